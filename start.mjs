@@ -9,7 +9,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-const home = dirname(fileURLToPath(import.meta.url))
+const projectRoot = dirname(fileURLToPath(import.meta.url))
 const major = Number(process.versions.node.split('.')[0])
 
 if (major < 20) {
@@ -17,19 +17,20 @@ if (major < 20) {
   process.exit(1)
 }
 if (!isInstalled()) install()
-const given = process.argv.slice(2)
-if (given[0] === '--station') handOver(['server/station/main.ts'])
-else if (given[0] === '--zones') handOver([...serverFlags(), 'server/zones.ts'])
-else handOver(given.length > 0 ? given : [...serverFlags(), 'server/main.ts'])
+const args = process.argv.slice(2)
+if (args[0] === '--station') runScript(['server/station/main.ts'])
+else if (args[0] === '--zones') runScript([...serverFlags(), 'server/zones.ts'])
+else runScript(args.length > 0 ? args : [...serverFlags(), 'server/main.ts'])
 
 /** Checks that node_modules matches the lock file. Optional packages for other platforms may be missing. */
 function isInstalled() {
-  const wanted = packagesIn(join(home, 'package-lock.json'))
-  const present = packagesIn(join(home, 'node_modules', '.package-lock.json'))
-  if (wanted === undefined) throw new Error('package-lock.json 缺失或损坏，请重新克隆 / is missing or damaged, clone again')
-  if (present === undefined) return false
-  return Object.entries(wanted).every(
-    ([path, { version, optional }]) => path === '' || (present[path] === undefined ? optional === true : present[path].version === version),
+  const locked = packagesIn(join(projectRoot, 'package-lock.json'))
+  const installed = packagesIn(join(projectRoot, 'node_modules', '.package-lock.json'))
+  if (locked === undefined) throw new Error('package-lock.json 缺失或损坏，请重新克隆 / is missing or damaged, clone again')
+  if (installed === undefined) return false
+  return Object.entries(locked).every(
+    ([path, { version, optional }]) =>
+      path === '' || (installed[path] === undefined ? optional === true : installed[path].version === version),
   )
 }
 
@@ -45,16 +46,16 @@ function packagesIn(file) {
 function install() {
   console.log('正在安装所需的包，首次约需一分钟… / Installing packages, about a minute the first time…')
   // Under `npm start`, npm provides its own path. With plain `node start.mjs`, use the PATH.
-  const own = process.env.npm_execpath
-  const [command, before] = own !== undefined && own.endsWith('.js') ? [process.execPath, [own]] : ['npm', []]
+  const npmPath = process.env.npm_execpath
+  const [command, leadingArgs] = npmPath !== undefined && npmPath.endsWith('.js') ? [process.execPath, [npmPath]] : ['npm', []]
   // npm's own retries can hang on a dead connection. Its cache keeps the downloads between our attempts.
   const flags = ['ci', '--fetch-retries=0', '--no-audit', '--no-fund', '--loglevel=error']
   for (let attempt = 1; attempt <= 3; attempt += 1) {
-    const { status, signal } = spawnSync(command, [...before, ...flags], {
-      cwd: home,
+    const { status, signal } = spawnSync(command, [...leadingArgs, ...flags], {
+      cwd: projectRoot,
       stdio: 'inherit',
       timeout: 600_000,
-      shell: process.platform === 'win32' && before.length === 0,
+      shell: process.platform === 'win32' && leadingArgs.length === 0,
     })
     if (status === 0) return
     if (signal === 'SIGINT') process.exit(130)
@@ -67,7 +68,7 @@ function install() {
 }
 
 function serverFlags() {
-  return JSON.parse(readFileSync(join(home, 'package.json'), 'utf8')).config.server.split(' ')
+  return JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8')).config.server.split(' ')
 }
 
 /** Returns the bundled Node 24, or the current Node if it is new enough. */
@@ -76,7 +77,7 @@ function findNode() {
     `node-${process.platform === 'win32' ? 'win' : process.platform}-${process.arch}`,
     `node-bin-${process.platform}-${process.arch}`,
   ]
-  const programs = names.map((name) => join(home, 'node_modules', name, 'bin', process.platform === 'win32' ? 'node.exe' : 'node'))
+  const programs = names.map((name) => join(projectRoot, 'node_modules', name, 'bin', process.platform === 'win32' ? 'node.exe' : 'node'))
   const found = programs.find((program) => existsSync(program) && spawnSync(program, ['--version']).status === 0)
   if (found !== undefined) return found
   if (major >= 24) return process.execPath
@@ -88,15 +89,15 @@ function findNode() {
 }
 
 /** Runs the script, forwards signals to it, and exits with its exit code. */
-function handOver(script) {
+function runScript(script) {
   const node = findNode()
-  const bin = [join(home, 'node_modules', '.bin'), dirname(node)].join(process.platform === 'win32' ? ';' : ':')
+  const bin = [join(projectRoot, 'node_modules', '.bin'), dirname(node)].join(process.platform === 'win32' ? ';' : ':')
   const child = spawn(node, script, {
-    cwd: home,
+    cwd: projectRoot,
     stdio: 'inherit',
     // The compile cache speeds up later starts.
     env: {
-      NODE_COMPILE_CACHE: join(home, 'node_modules', '.cache', 'node'),
+      NODE_COMPILE_CACHE: join(projectRoot, 'node_modules', '.cache', 'node'),
       ...process.env,
       PATH: `${bin}${process.platform === 'win32' ? ';' : ':'}${process.env.PATH ?? ''}`,
     },

@@ -17,7 +17,7 @@ const polling = { poll: { timeout: 90_000 } }
 
 /** The tests of `npm run check`. They need no database. */
 const staticTests = [
-  'server/test/{architecture,docs,forbidden,translationLoading}.test.ts',
+  'server/test/{architecture,docs,forbiddenFeatures,translationLoading}.test.ts',
   'server/test/compatibility/*.test.ts',
   'contract/{openapi,vocabulary}.test.ts',
   'web/shared/{styles,i18n/translations}.test.ts',
@@ -32,14 +32,14 @@ const office = ['server/modules/intranet/cadres/form/office.test.ts']
 /** Long tests of processes, simulations and access. They say little about SQL, so `--integration` skips them. */
 const longTests = [
   'server/{main,postgres,station/station,test/access,test/membershipSimulation}.test.ts',
-  'server/modules/*/*/{histories,protocol}.test.ts',
+  'server/modules/*/*/{simulation,protocol}.test.ts',
 ]
 
 /** What CI repeats on the oldest supported PostgreSQL: migrations, upgrades, and a sample of the SQL of the main jobs. */
 const smoke = [
   'server/platform/*/{migrate,roles,projections,database}.test.ts',
   'server/test/upgrade/*.test.ts',
-  'server/test/{placement,province}.test.ts',
+  'server/test/{tableDefinitions,province}.test.ts',
   'server/modules/*/{members/members,meetings/meetings,cases/cases,reports/reports,services/services,overview/overview}.test.ts',
   'server/modules/*/{imports,sms,setup,holidays}/{imports,sms,setup,holidays}.test.ts',
 ]
@@ -72,7 +72,7 @@ const inBrowser = {
   experimental,
 }
 
-const slowest = /\/(remote-assessment|first-forms|mobile|two-zones|members-life|console|fuzz|upgrade|access|main|secrecy)\.test/
+const slowest = /\/(remote-assessment|mainProcedures|mobile|two-zones|members-life|console|fuzz|upgrade|access|main|secrecy)\.test/
 const projectOrder = ['browser', 'browser-smoke', 'server', 'gates', 'pure']
 
 /** Starts the slowest projects and files first, so that a run does not end with one long file and an idle core. */

@@ -1,23 +1,23 @@
 /** Creates benchmark callers, each with an account, a post and a session, and open gatherings that they can sign in to. */
-import { type Context, makeToken, openPool, type RawBuilder, readSecrets, type Secrets, sql, transact } from '#platform'
-import type { Place } from './place.ts'
-import type { Rows } from './load.ts'
+import { type Context, createSessionToken, openPool, type RawBuilder, readSecrets, type Secrets, sql, transact } from '#platform'
+import type { BenchEnvironment } from './environment.ts'
+import type { TemplateRows } from './load.ts'
 
 /**
  * How many callers and gatherings to create. A caller's device id is the member id. Tokens are made as the server makes them; otherwise the
  * server would treat the caller as anonymous.
  */
-export interface Wanted {
+export interface CallerOptions {
   members: number
   /** Number of open gatherings per branch. The id of the n-th gathering contains n. */
   rounds: number
 }
 
-export const gatheringOf = (branch: string, round: number | string) =>
+export const gatheringIdFor = (branch: string, round: number | string) =>
   `00000000-0000-7000-8${(typeof round === 'number' ? round.toString(16) : round).padStart(3, '0')}-${branch}`
 
 /** Template placeholders for the columns of a caller's row. */
-export const row = {
+export const callerColumns = {
   organisation: '{0}',
   /** Suffix of the gathering ids of the caller's branch. */
   branch: '{1}',
@@ -38,9 +38,9 @@ export const row = {
  * @returns one row per caller, the same on every call, and the first round without sign-ins
  */
 export async function addCallers(
-  { url, dataDir }: Pick<Place, 'url' | 'dataDir'>,
-  { members, rounds }: Wanted,
-): Promise<{ rows: Rows; first: number }> {
+  { url, dataDir }: Pick<BenchEnvironment, 'url' | 'dataDir'>,
+  { members, rounds }: CallerOptions,
+): Promise<{ rows: TemplateRows; first: number }> {
   const pool = openPool(url, 'owner', 1, 3_600_000)
   try {
     return await transact(pool, async (ctx) => {
@@ -48,8 +48,8 @@ export async function addCallers(
       const { there } = await ctx.get(sql<{ there: boolean }>`select to_regclass('bench.caller') is not null as there`)
       if (!there) {
         const secrets = readSecrets(undefined, dataDir)
-        await choose(ctx, members)
-        await giveTokens(ctx, secrets, 'bench.caller', 'member_id')
+        await chooseBranches(ctx, members)
+        await assignTokens(ctx, secrets, 'bench.caller', 'member_id')
         await addSessions(ctx)
         await addLeaders(ctx, secrets)
         await addNotifications(ctx)
@@ -67,7 +67,7 @@ export async function addCallers(
 }
 
 /** Picks whole branches from across the province until they have enough members. */
-async function choose(ctx: Context, members: number): Promise<void> {
+async function chooseBranches(ctx: Context, members: number): Promise<void> {
   await ctx.query(sql`
     create table bench.branch as
     select county, organisation_id, path, lpad(to_hex(n), 12, '0') as branch from (
@@ -80,11 +80,11 @@ async function choose(ctx: Context, members: number): Promise<void> {
     from bench.branch b join members.member m on m.county = b.county and m.organisation_id = b.organisation_id`)
 }
 
-async function giveTokens(ctx: Context, secrets: Secrets, table: string, id: string): Promise<void> {
+async function assignTokens(ctx: Context, secrets: Secrets, table: string, id: string): Promise<void> {
   const rows = await ctx.query(sql<{ id: string }>`select ${sql.ref(id)} as id from ${sql.table(table)}`)
   await ctx.query(sql`
     update ${sql.table(table)} t set token = given.token
-    from unnest(${rows.map((found) => found.id)}::uuid[], ${rows.map((found) => makeToken(secrets, found.id))}::text[]) given(id, token) where t.${sql.ref(id)} = given.id`)
+    from unnest(${rows.map((found) => found.id)}::uuid[], ${rows.map((found) => createSessionToken(secrets, found.id))}::text[]) given(id, token) where t.${sql.ref(id)} = given.id`)
 }
 
 /**
@@ -111,7 +111,7 @@ async function addLeaders(ctx: Context, secrets: Secrets): Promise<void> {
     from bench.branch cross join (values ('BRANCH_SECRETARY'), ('RECORDER')) r(role)
     union all select id, 'ORG_DEPARTMENT', md5(id::text || 'ORG_DEPARTMENT')::uuid, ''
     from organisations.organisation where parent_id is null or kind <> 'BRANCH' and parent_id is not null`)
-  await giveTokens(ctx, secrets, 'bench.leader', 'account_id')
+  await assignTokens(ctx, secrets, 'bench.leader', 'account_id')
   await ctx.query(sql`
     insert into platform.account (id, name, phone_hash, phone_sealed) select account_id, '负责人', sha256(token::bytea), '\\x00' from bench.leader`)
   await ctx.query(sql`

@@ -5,23 +5,33 @@
  */
 import { randomUUID } from 'node:crypto'
 import { agencies, agencyId } from '#modules/directory/agencies'
-import { type EntryRow, newKey, sealAnswers, sealPacked } from '#modules/core/cases'
-import { type Context, createHookRegistry, makeToken, openPool, readSecrets, type Services, sql, transact, withHooks } from '#platform'
+import { type EntryRow, createCaseKey, encryptAnswers, packEntries } from '#modules/core/cases'
+import {
+  type Context,
+  createHookRegistry,
+  createSessionToken,
+  openPool,
+  readSecrets,
+  type Services,
+  sql,
+  transact,
+  withHooks,
+} from '#platform'
 import type { Answers } from '#procedures'
-import { checkCharacter, count, nationalDefault } from '#rules'
+import { checkCharacter, ruleInteger, nationalDefault } from '#rules'
 import { modules } from '../server/modules.ts'
-import type { Place } from './place.ts'
-import { inBulk } from './province.ts'
+import type { BenchEnvironment } from './environment.ts'
+import { bulkLoad } from './province.ts'
 
-const day = 86_400_000
+const msPerDay = 86_400_000
 const years = 10
-const atOnce = 2000
+const batchSize = 2000
 
 /**
  * Generates the cases unless some exist.
  * @returns the duration in seconds, or 0 if cases existed
  */
-export async function buildCases({ url, dataDir }: Pick<Place, 'url' | 'dataDir'>, cases: number): Promise<number> {
+export async function buildCases({ url, dataDir }: Pick<BenchEnvironment, 'url' | 'dataDir'>, cases: number): Promise<number> {
   const pool = withHooks(openPool(url, 'owner', 1, 3_600_000), createHookRegistry(modules))
   const began = performance.now()
   try {
@@ -32,7 +42,7 @@ export async function buildCases({ url, dataDir }: Pick<Place, 'url' | 'dataDir'
       await addOfficers(ctx, dataDir, ids)
       await ctx.query(sql`
         update platform.post p set role = 'AGENCY_HEAD' from agencies.agency g where g.id = p.node_id and g.kind = 'GOVERNMENT'`)
-      await inBulk(ctx, 'cases.case', () => addCases(ctx, { secrets: readSecrets(undefined, dataDir) }, cases))
+      await bulkLoad(ctx, 'cases.case', () => addCases(ctx, { secrets: readSecrets(undefined, dataDir) }, cases))
       return (performance.now() - began) / 1000
     })
   } finally {
@@ -45,19 +55,19 @@ export async function addOfficers(ctx: Context, dataDir: string, offices: readon
   const secrets = readSecrets(undefined, dataDir)
   const chosen = await ctx.query(sql<{ id: string; nodeId: string }>`
     select md5(id::text || 'officer')::uuid as id, id as "nodeId" from unnest(${offices}::uuid[]) id`)
-  const tokens = chosen.map(({ id }) => makeToken(secrets, id))
-  const given = sql`unnest(${chosen.map(({ id }) => id)}::uuid[], ${chosen.map(({ nodeId }) => nodeId)}::uuid[], ${tokens}::text[]) as g(id, node_id, token)`
+  const tokens = chosen.map(({ id }) => createSessionToken(secrets, id))
+  const officerRows = sql`unnest(${chosen.map(({ id }) => id)}::uuid[], ${chosen.map(({ nodeId }) => nodeId)}::uuid[], ${tokens}::text[]) as g(id, node_id, token)`
   await ctx.query(sql`create schema if not exists bench`)
-  await ctx.query(sql`create table bench.officer as select * from ${given}`)
+  await ctx.query(sql`create table bench.officer as select * from ${officerRows}`)
   await ctx.query(
-    sql`insert into platform.account (id, name, phone_hash, phone_sealed) select id, '办事员', sha256(token::bytea), '\\x00' from ${given}`,
+    sql`insert into platform.account (id, name, phone_hash, phone_sealed) select id, '办事员', sha256(token::bytea), '\\x00' from ${officerRows}`,
   )
   await ctx.query(
-    sql`insert into platform.post (id, account_id, role, node_id, from_day) select id, id, 'CASE_OFFICER', node_id, '2020-01-01' from ${given}`,
+    sql`insert into platform.post (id, account_id, role, node_id, from_day) select id, id, 'CASE_OFFICER', node_id, '2020-01-01' from ${officerRows}`,
   )
   await ctx.query(sql`
     insert into platform.session (id, account_id, token_hash, device_id, used_on, expires_at)
-    select id, id, sha256(token::bytea), id, current_date, now() + interval '100 days' from ${given}`)
+    select id, id, sha256(token::bytea), id, current_date, now() + interval '100 days' from ${officerRows}`)
 }
 
 /** The inserted columns and their types by table, in the order of the values. */
@@ -73,7 +83,7 @@ const columns = {
     'county text, id uuid, case_id uuid, place int, step text, side text, node_id uuid, account_id uuid, on_day date, at timestamptz, state text, answers bytea',
   'cases.packed': 'county text, case_id uuid, entries bytea',
 }
-type Written = Record<keyof typeof columns, unknown[][]>
+type RowsByTable = Record<keyof typeof columns, unknown[][]>
 
 interface Office {
   id: string
@@ -110,13 +120,19 @@ async function addCases(ctx: Context, keys: Province['keys'], cases: number): Pr
   const counties = [...Map.groupBy(served, ({ code }) => code.slice(0, 6)).values()]
   const secret = '0'.repeat(26)
   const receipt = [keys.secrets.seal(secret), keys.secrets.lookup('case', secret)]
-  const province = { keys, counties, receipt, now, packedUntil: dayAt(now - count('CASE-PACKED', 'days', nationalDefault) * day) }
-  for (let from = 0; from < cases; from += atOnce) {
-    const written = Object.fromEntries(Object.keys(columns).map((table) => [table, [] as unknown[][]])) as Written
-    for (let n = from; n < Math.min(cases, from + atOnce); n += 1)
-      addCase(written, province, n, now - ((cases - n) / cases) * years * 365 * day)
-    for (const [table, rows] of Object.entries(written)) {
-      const typed = columns[table as keyof Written].split(', ').map((column) => column.split(' '))
+  const province = {
+    keys,
+    counties,
+    receipt,
+    now,
+    packedUntil: dayAt(now - ruleInteger('CASE-PACKED', 'days', nationalDefault) * msPerDay),
+  }
+  for (let from = 0; from < cases; from += batchSize) {
+    const rowsByTable = Object.fromEntries(Object.keys(columns).map((table) => [table, [] as unknown[][]])) as RowsByTable
+    for (let n = from; n < Math.min(cases, from + batchSize); n += 1)
+      addCase(rowsByTable, province, n, now - ((cases - n) / cases) * years * 365 * msPerDay)
+    for (const [table, rows] of Object.entries(rowsByTable)) {
+      const typed = columns[table as keyof RowsByTable].split(', ').map((column) => column.split(' '))
       const values = typed.map(([, type = ''], i) => sql`${rows.map((row) => row[i])}::${sql.raw(type)}[]`)
       await ctx.query(
         sql`insert into ${sql.table(table)} (${sql.raw(typed.map(([name]) => name).join())}) select * from unnest(${sql.join(values)})`,
@@ -126,8 +142,8 @@ async function addCases(ctx: Context, keys: Province['keys'], cases: number): Pr
 }
 
 /** Returns a pseudo-random number in [0, 1) that depends only on the arguments. */
-function chance(n: number, what: number): number {
-  let mixed = Math.imul(n + 1, 0x9e3779b1) ^ Math.imul(what, 0x85ebca6b)
+function hashToFraction(n: number, salt: number): number {
+  let mixed = Math.imul(n + 1, 0x9e3779b1) ^ Math.imul(salt, 0x85ebca6b)
   for (const factor of [0x7feb352d, 0x846ca68b]) mixed = Math.imul(mixed ^ (mixed >>> 16), factor)
   return ((mixed ^ (mixed >>> 16)) >>> 0) / 2 ** 32
 }
@@ -136,8 +152,8 @@ function chance(n: number, what: number): number {
  * Picks an item; a higher `power` favours early items. The largest of 129 counties gets 3.9 %, as in Yunnan, and the surname 李 gets a
  * seventh.
  */
-function among<T>(choices: ArrayLike<T>, luck: number, power: number): T {
-  return choices[Math.floor(luck ** power * choices.length)] as T
+function pickSkewed<T>(choices: ArrayLike<T>, fraction: number, power: number): T {
+  return choices[Math.floor(fraction ** power * choices.length)] as T
 }
 
 const surnames = '李杨张王陈刘赵罗周黄马何吴徐朱普段胡高郭孙唐白邓和余彭肖尹许苏郑金陶熊田钱袁龙曾'
@@ -145,7 +161,7 @@ const givenNames =
   '文秀华国德玉永明云英芳春建正光美兰学荣林志金凤红丽忠琼珍兴家平祥成福绍顺仙富海梅桂贵小发有朝萍艳芬伟军辉东天元清世会菊花昌开自应树加宏庆燕刚勇强斌波涛敏娟'
 
 /** Returns a well-formed identity number that no real person has, because its area code is never issued. */
-export function identityNumber(n: number): string {
+export function fakeIdentityNumber(n: number): string {
   const born = new Date(Date.UTC(1915, 0, 1 + Math.floor(n / 1000))).toISOString().slice(0, 10).replaceAll('-', '')
   const digits = `530000${born}${String(n % 1000).padStart(3, '0')}`
   return `${digits}${checkCharacter(digits)}`
@@ -153,7 +169,7 @@ export function identityNumber(n: number): string {
 
 /** The step, the side that takes it, the resulting state and the form values. */
 type Step = [step: string, side: string, state: string, answers?: (on: string) => Answers]
-const subsidy: Step[] = [
+const subsidySteps: Step[] = [
   ['open', 'citizen', 'RECEIVED'],
   ['accept', 'town', 'ACCEPTED'],
   ['plan', 'town', 'VISIT', (on) => ({ visitOn: on })],
@@ -163,13 +179,13 @@ const subsidy: Step[] = [
   ['grant', 'head', 'GRANTED', () => ({ monthly: 10_000 })],
   ['pay', 'finance', 'PAID'],
 ]
-const card: Step[] = [
+const seniorCardSteps: Step[] = [
   ['open', 'citizen', 'CHECK'],
   ['check', 'machine', 'ISSUED'],
 ]
 
 /** Returns the date in Asia/Shanghai. `dayOf` is too slow here: it would take a tenth of the run time. */
-const dayAt = (moment: number): string => new Date(moment + day / 3).toISOString().slice(0, 10)
+const dayAt = (moment: number): string => new Date(moment + msPerDay / 3).toISOString().slice(0, 10)
 
 /** Returns a time-ordered id (UUIDv7), as devices create them. */
 function idAt(moment: number): string {
@@ -181,21 +197,21 @@ function idAt(moment: number): string {
  * @param n index of the case; every second case has an applicant who applied before
  * @param began ms since 1970
  */
-function addCase(written: Written, { keys, counties, now, packedUntil, receipt }: Province, n: number, began: number): void {
+function addCase(rowsByTable: RowsByTable, { keys, counties, now, packedUntil, receipt }: Province, n: number, began: number): void {
   const { secrets } = keys
-  const who = n % 2 === 0 ? n / 2 : Math.floor((chance(n, 1) * n) / 2)
-  const { code, offices } = among(among(counties, chance(who, 2), 1.5), chance(who, 3), 1.5)
-  const name = `${among(surnames, chance(who, 4), 1.9)}${among(givenNames, chance(who, 5), 1.3)}${who % 5 === 0 ? '' : among(givenNames, chance(who, 6), 1.3)}`
-  const person = { name, identityNumber: identityNumber(who), phone: `198${String(who).padStart(8, '0')}` }
-  const personId = `00000000-0000-7000-a000-${who.toString(16).padStart(12, '0')}`
+  const personIndex = n % 2 === 0 ? n / 2 : Math.floor((hashToFraction(n, 1) * n) / 2)
+  const { code, offices } = pickSkewed(pickSkewed(counties, hashToFraction(personIndex, 2), 1.5), hashToFraction(personIndex, 3), 1.5)
+  const name = `${pickSkewed(surnames, hashToFraction(personIndex, 4), 1.9)}${pickSkewed(givenNames, hashToFraction(personIndex, 5), 1.3)}${personIndex % 5 === 0 ? '' : pickSkewed(givenNames, hashToFraction(personIndex, 6), 1.3)}`
+  const person = { name, identityNumber: fakeIdentityNumber(personIndex), phone: `198${String(personIndex).padStart(8, '0')}` }
+  const personId = `00000000-0000-7000-a000-${personIndex.toString(16).padStart(12, '0')}`
   const [county, id, openedOn] = [code.slice(0, 6), idAt(began), dayAt(began)]
-  const isSubsidy = chance(n, 7) < 0.5
-  const steps = isSubsidy ? subsidy : card
+  const isSubsidy = hashToFraction(n, 7) < 0.5
+  const steps = isSubsidy ? subsidySteps : seniorCardSteps
   const opening = isSubsidy
-    ? { person, kinds: ['LIVING'], grade: String(1 + (n % 4)), lowIncome: true, account: `623000${String(who).padStart(10, '0')}` }
-    : { person, age: 60 + (who % 30) }
-  const counter = chance(n, 8) < 0.8 ? offices['station'] : offices['town']
-  const pace = isSubsidy ? (0.5 + chance(n, 9) * 3) * day : 1
+    ? { person, kinds: ['LIVING'], grade: String(1 + (n % 4)), lowIncome: true, account: `623000${String(personIndex).padStart(10, '0')}` }
+    : { person, age: 60 + (personIndex % 30) }
+  const counter = hashToFraction(n, 8) < 0.8 ? offices['station'] : offices['town']
+  const pace = isSubsidy ? (0.5 + hashToFraction(n, 9) * 3) * msPerDay : 1
   const rows = steps.flatMap(([step, side, state, answers], i): EntryRow[] => {
     const at = new Date(began + i * pace)
     if (at.getTime() > now) return []
@@ -209,14 +225,14 @@ function addCase(written: Written, { keys, counties, now, packedUntil, receipt }
   const closedOn = rows.length === steps.length ? (last?.on ?? null) : null
   const packed = closedOn !== null && closedOn <= packedUntil
   const number = `${county}${openedOn.slice(2, 4)}${openedOn.slice(5, 7)}${String((n * 7_654_321) % 10_000_000).padStart(7, '0')}`
-  const { key, sealed } = newKey(keys)
+  const { key, sealed } = createCaseKey(keys)
   const identity = [secrets.seal(person.identityNumber), secrets.lookup('identity', person.identityNumber)]
-  const dueOn = isSubsidy ? dayAt(began + 30 * day) : null
+  const dueOn = isSubsidy ? dayAt(began + 30 * msPerDay) : null
   const procedure = isSubsidy ? 'disability-subsidy' : 'senior-card'
-  if (n % 2 === 0) written['persons.person'].push([personId, name, ...identity, openedOn])
+  if (n % 2 === 0) rowsByTable['persons.person'].push([personId, name, ...identity, openedOn])
   // prettier-ignore
-  written['cases.case'].push([county, id, number, procedure, 1, last?.state, code, offices['town']?.id, personId, openedOn, dueOn, closedOn, rows.length, sealed, ...receipt, packed])
-  written['cases.concerned'].push([
+  rowsByTable['cases.case'].push([county, id, number, procedure, 1, last?.state, code, offices['town']?.id, personId, openedOn, dueOn, closedOn, rows.length, sealed, ...receipt, packed])
+  rowsByTable['cases.concerned'].push([
     county,
     id,
     openedOn,
@@ -226,10 +242,10 @@ function addCase(written: Written, { keys, counties, now, packedUntil, receipt }
     secrets.seal(person.phone),
     secrets.lookup('phone', person.phone),
   ])
-  if (packed) written['cases.packed'].push([county, id, sealPacked(key, id, rows)])
+  if (packed) rowsByTable['cases.packed'].push([county, id, packEntries(key, id, rows)])
   for (const [i, row] of packed ? [] : rows.entries()) {
-    const answers = sealAnswers(key, row.id, row.answers)
-    written['cases.entry'].push([
+    const answers = encryptAnswers(key, row.id, row.answers)
+    rowsByTable['cases.entry'].push([
       county,
       row.id,
       id,
@@ -244,16 +260,16 @@ function addCase(written: Written, { keys, counties, now, packedUntil, receipt }
       answers,
     ])
   }
-  const had = new Set<Office | undefined>()
-  const turn = (side: string, office: Office | undefined, since: string, due: string | null, done: string | null) => {
-    const whose = [office?.id ?? null, office?.path ?? null, office === undefined ? personId : null]
-    if (!packed || !had.has(office))
-      written['cases.turn'].push([county, idAt(began), id, side, ...whose, since, due, done, !had.has(office)])
-    had.add(office)
+  const officesWithTask = new Set<Office | undefined>()
+  const addTask = (side: string, office: Office | undefined, since: string, due: string | null, done: string | null) => {
+    const assignee = [office?.id ?? null, office?.path ?? null, office === undefined ? personId : null]
+    if (!packed || !officesWithTask.has(office))
+      rowsByTable['cases.turn'].push([county, idAt(began), id, side, ...assignee, since, due, done, !officesWithTask.has(office)])
+    officesWithTask.add(office)
   }
-  for (const office of new Set([undefined, counter, offices['town']])) turn('citizen', office, openedOn, null, openedOn)
+  for (const office of new Set([undefined, counter, offices['town']])) addTask('citizen', office, openedOn, null, openedOn)
   for (const [i, { on }] of isSubsidy ? rows.entries() : []) {
     const [, side] = steps[i + 1] ?? []
-    if (side !== undefined) turn(side, offices[side], on, dueOn, rows[i + 1]?.on ?? null)
+    if (side !== undefined) addTask(side, offices[side], on, dueOn, rows[i + 1]?.on ?? null)
   }
 }

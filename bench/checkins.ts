@@ -3,79 +3,90 @@
  * an event and an audit row.
  */
 import { openPool, sql, transact } from '#platform'
-import { gatheringOf, row } from './callers.ts'
-import { DiskWatch } from './disk.ts'
-import { type Generator, type Measured, request } from './load.ts'
-import { measurePair, type Pair, type Turns } from './pair.ts'
-import { memoryOf, type Running } from './server.ts'
+import { gatheringIdFor, callerColumns } from './callers.ts'
+import { DiskStallMonitor } from './disk.ts'
+import { type LoadGenerator, type LoadResult, buildRequest } from './load.ts'
+import { compareWithBaseline, type Comparison, type ComparisonOptions } from './comparison.ts'
+import { residentMegabytes, type RunningServer } from './server.ts'
 
 const body = { how: 'ONLINE', deviceAt: '2026-03-02T01:02:03.000Z' }
-const gathering = gatheringOf(row.branch, '{r}')
+const gathering = gatheringIdFor(callerColumns.branch, '{r}')
 
-export const signInTemplate = request(
+export const signInTemplate = buildRequest(
   'PUT',
-  `/api/organisations/${row.organisation}/gatherings/${gathering}/sign-ins/${row.member}`,
-  { cookie: `yigongli=${row.token}`, 'x-device-id': row.member },
+  `/api/organisations/${callerColumns.organisation}/gatherings/${gathering}/sign-ins/${callerColumns.member}`,
+  { cookie: `yigongli=${callerColumns.token}`, 'x-device-id': callerColumns.member },
   body,
 )
 /** The baseline request: the same writes, without batching. */
-const bareTemplate = request('PUT', `/sign-in/${row.county}/${gathering}/${row.member}/${row.organisation}/${row.path}`, {}, body)
-const compared: [name: string, bare: string][] = [
-  ['check-in, against the same inserts', bareTemplate],
-  ['check-in, against the bare update alone', request('PUT', `/update-only/${row.county}/${gathering}/${row.member}`, {}, body)],
+const baselineTemplate = buildRequest(
+  'PUT',
+  `/sign-in/${callerColumns.county}/${gathering}/${callerColumns.member}/${callerColumns.organisation}/${callerColumns.path}`,
+  {},
+  body,
+)
+const comparisons: [name: string, bare: string][] = [
+  ['check-in, against the same inserts', baselineTemplate],
+  [
+    'check-in, against the bare update alone',
+    buildRequest('PUT', `/update-only/${callerColumns.county}/${gathering}/${callerColumns.member}`, {}, body),
+  ],
 ]
 
 /** Rounds reserved for each server. */
-const roundsOfASide = 4
-export const roundsOfCheckIns = 2 * roundsOfASide * compared.length
+const roundsPerServer = 4
+export const checkInRounds = 2 * roundsPerServer * comparisons.length
 
 /**
  * Compares check-in throughput with each baseline.
- * @param first the first round without sign-ins; `roundsOfCheckIns` rounds are used
+ * @param first the first round without sign-ins; `checkInRounds` rounds are used
  */
 export async function measureCheckIns(
-  generator: Generator,
-  servers: { ours: Running; bare: Running },
+  generator: LoadGenerator,
+  servers: { ours: RunningServer; bare: RunningServer },
   first: number,
-  turns: Turns,
-): Promise<[name: string, Pair][]> {
-  const measured: [string, Pair][] = []
-  for (const [name, bare] of compared) {
-    const round = first + 2 * roundsOfASide * measured.length
+  options: ComparisonOptions,
+): Promise<[name: string, Comparison][]> {
+  const measured: [string, Comparison][] = []
+  for (const [name, bare] of comparisons) {
+    const round = first + 2 * roundsPerServer * measured.length
     const ours = { server: servers.ours, template: signInTemplate, round }
-    measured.push([name, await measurePair(generator, ours, { server: servers.bare, template: bare, round: round + roundsOfASide }, turns)])
+    measured.push([
+      name,
+      await compareWithBaseline(generator, ours, { server: servers.bare, template: bare, round: round + roundsPerServer }, options),
+    ])
   }
   return measured
 }
 
 /** The minimum check-ins per second under any load (docs/benchmarks.md). */
-export const leastASecond = 1200
+export const minCheckInsPerSecond = 1200
 const warmUpSeconds = 10
 /** Upper limit for the baseline's run. Three minutes are enough to show the machine's own variation. */
-const mostBareMinutes = 3
+const maxBaselineMinutes = 3
 /** An upper bound that two cores cannot sustain. If a server ran out of rounds, it would receive only duplicate check-ins. */
-const mostASecond = 5000
-const roundsFor = (minutes: number, callers: number) => Math.ceil(((minutes * 60 + warmUpSeconds) * mostASecond) / callers)
+const maxCheckInsPerSecond = 5000
+const roundsFor = (minutes: number, callers: number) => Math.ceil(((minutes * 60 + warmUpSeconds) * maxCheckInsPerSecond) / callers)
 /** Returns the number of rounds that a sustained run needs for both servers. */
-export const roundsOfAHold = (minutes: number, callers: number): number =>
-  roundsFor(minutes, callers) + roundsFor(Math.min(minutes, mostBareMinutes), callers)
+export const roundsForSustainedLoad = (minutes: number, callers: number): number =>
+  roundsFor(minutes, callers) + roundsFor(Math.min(minutes, maxBaselineMinutes), callers)
 
 /**
  * Sends check-ins at full speed for several minutes, then does the same to the baseline. This shows whether the server or the machine
  * causes slow seconds.
  * @returns the measurements, memory in MB every ten seconds, and counts of the stored rows
  */
-export async function holdCheckIns(
-  generator: Generator,
-  { ours: server, bare }: { ours: Running; bare: Running },
+export async function measureSustainedCheckIns(
+  generator: LoadGenerator,
+  { ours: server, bare }: { ours: RunningServer; bare: RunningServer },
   first: number,
   { minutes, callers }: { minutes: number; callers: number },
-  place: { url: string; dataDir: string },
+  environment: { url: string; dataDir: string },
 ) {
-  const { url } = place
-  const disk = new DiskWatch(place.dataDir)
+  const { url } = environment
+  const disk = new DiskStallMonitor(environment.dataDir)
   const memory: number[] = []
-  const watch = setInterval(() => memory.push(memoryOf(server)), 10_000)
+  const watch = setInterval(() => memory.push(residentMegabytes(server)), 10_000)
   const load = { port: server.port, template: signInTemplate, connections: 64, from: 0, round: first }
   const before = await countSignIns(url)
   // Warm up the JIT compiler. The measurement follows without a pause.
@@ -83,14 +94,14 @@ export async function holdCheckIns(
   const measured = await generator.run({ ...load, seconds: minutes * 60, from: warm.next })
   clearInterval(watch)
   const after = await countSignIns(url)
-  const bareLoad = { ...load, port: bare.port, template: bareTemplate, round: first + roundsFor(minutes, callers) }
+  const bareLoad = { ...load, port: bare.port, template: baselineTemplate, round: first + roundsFor(minutes, callers) }
   const bareWarm = await generator.run({ ...bareLoad, seconds: warmUpSeconds })
-  const bareMeasured = await generator.run({ ...bareLoad, seconds: Math.min(minutes, mostBareMinutes) * 60, from: bareWarm.next })
+  const bareMeasured = await generator.run({ ...bareLoad, seconds: Math.min(minutes, maxBaselineMinutes) * 60, from: bareWarm.next })
   disk.stop()
   return {
     measured,
     bare: bareMeasured,
-    slow: [measured, bareMeasured].map((side) => slowSeconds(side, disk)),
+    slow: [measured, bareMeasured].map((side) => findSlowSeconds(side, disk)),
     acknowledged: warm.ok + measured.ok,
     first: warm.ok + measured.ok - warm.repeated - measured.repeated,
     memory,
@@ -102,9 +113,9 @@ export async function holdCheckIns(
 }
 
 /** Lists the seconds below the minimum rate, each with its disk stall time in milliseconds. */
-function slowSeconds({ began, eachSecond }: Measured, disk: DiskWatch): { answered: number; stoodStill: number }[] {
+function findSlowSeconds({ began, eachSecond }: LoadResult, disk: DiskStallMonitor): { answered: number; stoodStill: number }[] {
   return eachSecond.flatMap((answered, n) =>
-    answered < leastASecond ? [{ answered, stoodStill: Math.round(disk.stillIn(began + n * 1000, began + (n + 1) * 1000)) }] : [],
+    answered < minCheckInsPerSecond ? [{ answered, stoodStill: Math.round(disk.stillIn(began + n * 1000, began + (n + 1) * 1000)) }] : [],
   )
 }
 

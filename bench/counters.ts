@@ -2,6 +2,6 @@
  * `npm run bench:counters [histories]`: runs the simulation of three offline counters in server/test/counters.test.ts, 10,000 times by
  * default. `SEED` repeats a run.
  */
-import { liveMany } from './histories.ts'
+import { runSimulation } from './runSimulation.ts'
 
-liveMany('server/test/counters.test.ts')
+runSimulation('server/test/counters.test.ts')

@@ -20,29 +20,29 @@ const year = new Date().getFullYear()
  * Returns the next occurrence of a date and time in Asia/Shanghai.
  * @param of gives the date in a year, or undefined if that year has none
  */
-function next(of: (year: number) => string | undefined, time: string): Date {
+function nextOccurrence(of: (year: number) => string | undefined, time: string): Date {
   for (let n = year; ; n += 1) {
     const moment = new Date(`${of(n)}T${time}:00+08:00`)
     if (moment.getTime() > Date.now()) return moment
   }
 }
-const each = (day: string) => (n: number) => `${n}-${day}`
+const everyYear = (day: string) => (n: number) => `${n}-${day}`
 const isLeap = (n: number) => new Date(Date.UTC(n, 1, 29)).getUTCDate() === 29
 
 const days: [name: string, moment: Date][] = [
   ['today', new Date()],
-  ["New Year's Eve, last minutes of year, quarter and month", next(each('12-31'), '23:48')],
-  ['1 January, first minutes of the year', next(each('01-01'), '00:02')],
-  ['early in a quarter, when nothing is due and the year has no records', next(each('01-05'), '10:00')],
-  ['Spring Festival', next((n) => calendar.getSolarDateFromLunar(`${n}-01-01`).date, '10:00')],
-  ['29 February', next((n) => (isLeap(n) ? `${n}-02-29` : undefined), '10:00')],
-  ['last minutes of a month', next(each('05-31'), '23:48')],
-  ['first minutes of a month', next(each('06-01'), '00:02')],
-  ['last minutes of a quarter', next(each('06-30'), '23:48')],
-  ['first minutes of a quarter', next(each('07-01'), '00:02')],
+  ["New Year's Eve, last minutes of year, quarter and month", nextOccurrence(everyYear('12-31'), '23:48')],
+  ['1 January, first minutes of the year', nextOccurrence(everyYear('01-01'), '00:02')],
+  ['early in a quarter, when nothing is due and the year has no records', nextOccurrence(everyYear('01-05'), '10:00')],
+  ['Spring Festival', nextOccurrence((n) => calendar.getSolarDateFromLunar(`${n}-01-01`).date, '10:00')],
+  ['29 February', nextOccurrence((n) => (isLeap(n) ? `${n}-02-29` : undefined), '10:00')],
+  ['last minutes of a month', nextOccurrence(everyYear('05-31'), '23:48')],
+  ['first minutes of a month', nextOccurrence(everyYear('06-01'), '00:02')],
+  ['last minutes of a quarter', nextOccurrence(everyYear('06-30'), '23:48')],
+  ['first minutes of a quarter', nextOccurrence(everyYear('07-01'), '00:02')],
 ]
 
-const red: string[] = []
+const failedDays: string[] = []
 for (const [name, moment] of days.filter(([title]) => title.includes(values.only))) {
   const day = moment.toLocaleString('sv', { timeZone: 'Asia/Shanghai' })
   console.log(`\n== ${name}: ${day} ==`)
@@ -57,7 +57,7 @@ for (const [name, moment] of days.filter(([title]) => title.includes(values.only
     ],
     { cwd: projectRoot, stdio: 'inherit', env: { ...process.env, CLOCK: moment.toISOString() } },
   )
-  if (status !== 0) red.push(`${name}: ${day}`)
+  if (status !== 0) failedDays.push(`${name}: ${day}`)
 }
-console.log(red.length === 0 ? '\nTests passed on all dates' : `\nFailed:\n${red.join('\n')}`)
-process.exitCode = red.length === 0 ? 0 : 1
+console.log(failedDays.length === 0 ? '\nTests passed on all dates' : `\nFailed:\n${failedDays.join('\n')}`)
+process.exitCode = failedDays.length === 0 ? 0 : 1

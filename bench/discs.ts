@@ -2,6 +2,6 @@
  * `npm run bench:discs [histories]`: runs the simulation of exchange by disc in server/modules/core/exchange/protocol.test.ts, 10,000 times
  * by default.
  */
-import { liveMany } from './histories.ts'
+import { runSimulation } from './runSimulation.ts'
 
-liveMany('server/modules/core/exchange/protocol.test.ts')
+runSimulation('server/modules/core/exchange/protocol.test.ts')

@@ -4,10 +4,10 @@
  */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 
-const everyMilliseconds = 20
-const file = '/proc/diskstats'
+const pollIntervalMs = 20
+const diskStatsFile = '/proc/diskstats'
 
-export class DiskWatch {
+export class DiskStallMonitor {
   readonly #device: string
   readonly #still: { from: number; to: number }[] = []
   readonly #timer: NodeJS.Timeout | undefined
@@ -18,7 +18,7 @@ export class DiskWatch {
     const { dev } = statSync(folder)
     // The kernel's device number has twelve bits of the major number above eight bits of the minor number.
     this.#device = `${Math.floor(dev / 256) % 4096}:${dev % 256}`
-    if (existsSync(file)) this.#timer = setInterval(() => this.#look(), everyMilliseconds)
+    if (existsSync(diskStatsFile)) this.#timer = setInterval(() => this.#look(), pollIntervalMs)
   }
 
   stop(): void {
@@ -27,16 +27,16 @@ export class DiskWatch {
 
   /** Returns the stall time in milliseconds between two moments (ms since 1970). */
   stillIn(from: number, to: number): number {
-    return this.#still.reduce((sum, still) => sum + Math.max(0, Math.min(to, still.to) - Math.max(from, still.from)), 0)
+    return this.#still.reduce((sum, stall) => sum + Math.max(0, Math.min(to, stall.to) - Math.max(from, stall.from)), 0)
   }
 
   #look(): void {
-    const line = readFileSync(file, 'utf8')
+    const line = readFileSync(diskStatsFile, 'utf8')
       .split('\n')
       .map((text) => text.trim().split(/\s+/))
       .find(([major, minor]) => `${major}:${minor}` === this.#device)
     if (line === undefined) return
-    const [reads, writes, underWay, flushes] = [3, 7, 11, 18].map((place) => Number(line[place] ?? 0))
+    const [reads, writes, underWay, flushes] = [3, 7, 11, 18].map((column) => Number(line[column] ?? 0))
     const now = { at: Date.now(), done: (reads ?? 0) + (writes ?? 0) + (flushes ?? 0), underWay: underWay ?? 0 }
     const { at, done, underWay: waiting } = this.#before ?? now
     if (now.done === done && now.underWay > 0 && waiting > 0) this.#still.push({ from: at, to: now.at })

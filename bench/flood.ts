@@ -5,25 +5,25 @@ import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import sharp from 'sharp'
 import { getSurroundings } from '#contract/public-services/reports'
-import { addPeople, byPassword } from './burst.ts'
+import { addPasswordAccounts, passwordSignInTemplate } from './burst.ts'
 import { signInTemplate } from './checkins.ts'
-import { Generator, type Measured, request, type Rows } from './load.ts'
-import { median } from './pair.ts'
-import type { Place } from './place.ts'
-import { centre, community, type Samples } from './reported.ts'
-import type { Running } from './server.ts'
-import type { Settler } from './settle.ts'
-import { ask as send, open } from './socket.ts'
-import { milliseconds, number, table, times } from './table.ts'
+import { LoadGenerator, type LoadResult, buildRequest, type TemplateRows } from './load.ts'
+import { median } from './comparison.ts'
+import type { BenchEnvironment } from './environment.ts'
+import { centre, community, type ReportSamples } from './reportData.ts'
+import type { RunningServer } from './server.ts'
+import type { ProjectionMonitor } from './projectionMonitor.ts'
+import { sendRequest as send, openSocket } from './socket.ts'
+import { formatMs, formatNumber, formatTable, formatRatio } from './table.ts'
 
-const [seconds, reportsASecond] = [4, 200]
+const [seconds, reportsPerSecond] = [4, 200]
 
-interface Answered {
+interface FloodResponse {
   status: number
   body: { code?: string; id?: string; others?: number }
 }
 
-type Address = Pick<Running, 'port'>
+type Address = Pick<RunningServer, 'port'>
 
 /** Opens a socket that rejects every report unread. Sending to it shows the sender's own CPU cost, with no load on the server. */
 async function openSink(): Promise<Address> {
@@ -34,53 +34,59 @@ async function openSink(): Promise<Address> {
 }
 
 /** Idle keep-alive connections by port, as a reverse proxy would keep them. */
-const idle = new Map<number, Socket[]>()
+const idleSockets = new Map<number, Socket[]>()
 
 /** Sends a GET, or with a body a PUT unless `method` is given. */
-async function ask({ port }: Address, path: string, own: Record<string, string> = {}, sent?: object, method = 'PUT'): Promise<Answered> {
-  const free = idle.get(port) ?? []
-  idle.set(port, free)
+async function callApi(
+  { port }: Address,
+  path: string,
+  headers: Record<string, string> = {},
+  sent?: object,
+  method = 'PUT',
+): Promise<FloodResponse> {
+  const free = idleSockets.get(port) ?? []
+  idleSockets.set(port, free)
   let socket = free.pop()
   while (socket?.destroyed === true) socket = free.pop()
-  socket ??= (await open(port)).on('error', () => {})
+  socket ??= (await openSocket(port)).on('error', () => {})
   const bytes = Buffer.isBuffer(sent)
     ? Buffer.concat([
-        Buffer.from(request('PUT', `/api${path}`, { ...own, 'content-type': 'image/jpeg', 'content-length': `${sent.length}` })),
+        Buffer.from(buildRequest('PUT', `/api${path}`, { ...headers, 'content-type': 'image/jpeg', 'content-length': `${sent.length}` })),
         sent,
       ])
-    : request(sent ? method : 'GET', `/api${path}`, own, sent)
+    : buildRequest(sent ? method : 'GET', `/api${path}`, headers, sent)
   // Status 0 means that the connection closed without a response.
   const { status, body } = await send(socket.ref(), bytes).catch(() => ({ status: '0', body: '{}' }))
   free.push(socket.unref())
   if (status === '500') throw new Error(`${path}: ${body}`)
-  return { status: Number(status), body: status === '503' ? {} : (JSON.parse(body) as Answered['body']) }
+  return { status: Number(status), body: status === '503' ? {} : (JSON.parse(body) as FloodResponse['body']) }
 }
 
-const anyAddress = () => `10.${randomInt(100, 200)}.${randomInt(256)}.${randomInt(256)}`
-const anyNetwork = () => ({ 'x-forwarded-for': anyAddress() })
-const what = '桥头的垃圾堆了三天，很臭'
+const randomAddress = () => `10.${randomInt(100, 200)}.${randomInt(256)}.${randomInt(256)}`
+const randomNetwork = () => ({ 'x-forwarded-for': randomAddress() })
+const reportText = '桥头的垃圾堆了三天，很臭'
 
 /** Submits a report as the phone does: it uploads the photo only after the server responds with FILE_MISSING. */
-async function report(server: Address, villages: string[], network = anyNetwork(), photo?: Buffer): Promise<Answered> {
+async function submitReport(server: Address, villages: string[], network = randomNetwork(), photo?: Buffer): Promise<FloodResponse> {
   const id = randomUUID()
-  const body = { secret: id, what, areaCode: villages[randomInt(villages.length)], fileIds: photo ? [id] : [] }
-  const put = () => ask(server, `/report-tokens/${id}`, network, body)
+  const body = { secret: id, what: reportText, areaCode: villages[randomInt(villages.length)], fileIds: photo ? [id] : [] }
+  const put = () => callApi(server, `/report-tokens/${id}`, network, body)
   const first = await put()
   if (first.body.code !== 'FILE_MISSING') return first
-  const file = await ask(server, `/report-files/${id}`, network, photo)
+  const file = await callApi(server, `/report-files/${id}`, network, photo)
   return file.status === 200 ? put() : file
 }
 
 /** Returns random send times for one run, in ms. A fixed interval would leave unrealistic, predictable gaps. */
-const atRandom = (perSecond: number) =>
+const randomSendTimes = (perSecond: number) =>
   Array.from({ length: seconds * perSecond }, () => Math.random() * seconds * 1000).sort((a, b) => a - b)
 
 /** @returns every response's status, and the requests accepted per second during the flood */
-async function flood(one: () => Promise<Answered>): Promise<{ statuses: number[]; rate: number }> {
-  const [began, sent] = [performance.now(), [] as Promise<Answered>[]]
+async function sendFlood(one: () => Promise<FloodResponse>): Promise<{ statuses: number[]; rate: number }> {
+  const [began, sent] = [performance.now(), [] as Promise<FloodResponse>[]]
   let accepted = 0
-  const count = (answer: Answered) => ((accepted += Number(answer.status === 200)), answer)
-  for (const moment of atRandom(reportsASecond)) {
+  const count = (answer: FloodResponse) => ((accepted += Number(answer.status === 200)), answer)
+  for (const moment of randomSendTimes(reportsPerSecond)) {
     const early = began + moment - performance.now()
     if (early > 0) await pause(early)
     sent.push(one().then(count))
@@ -92,21 +98,21 @@ async function flood(one: () => Promise<Answered>): Promise<{ statuses: number[]
 /**
  * Starts member traffic in a separate process. Each `turn` continues at the row where the last one ended, and `draw` picks new send times.
  */
-async function steady({ port }: Running, rows: Rows, template: string, perSecond: number, round: number) {
-  const generator = new Generator()
+async function startMemberLoad({ port }: RunningServer, rows: TemplateRows, template: string, perSecond: number, round: number) {
+  const generator = new LoadGenerator()
   await generator.give(rows)
-  let [from, moments] = [0, atRandom(perSecond)]
-  async function turn(): Promise<Measured> {
+  let [from, moments] = [0, randomSendTimes(perSecond)]
+  async function turn(): Promise<LoadResult> {
     const measured = await generator.run({ port, template, connections: 16, seconds, from, round, perSecond, moments })
     if (measured.strange.length > 0) throw new Error(`a member was refused: ${measured.strange.join('\n')}`)
     from = measured.next
     return measured
   }
-  return { generator, turn, draw: () => void (moments = atRandom(perSecond)) }
+  return { generator, turn, draw: () => void (moments = randomSendTimes(perSecond)) }
 }
 
-interface Turn {
-  members: Measured[]
+interface ScenarioResult {
+  members: LoadResult[]
   statuses: number[]
   rate: number
   /** Lag of the slowest projection at the end of the run, in seconds. */
@@ -114,10 +120,10 @@ interface Turn {
 }
 
 /** Formats the median ratio with its 95 % confidence interval, which is rank-based and assumes no distribution. */
-function within(ratios: number[]): string {
+function formatMedianWithInterval(ratios: number[]): string {
   const sorted = ratios.toSorted((a, b) => a - b)
   const outside = Math.max(0, Math.floor((sorted.length - 1 - 1.96 * Math.sqrt(sorted.length)) / 2))
-  return `${times(median(sorted))} (${[sorted[outside], sorted.at(-1 - outside)].map((ratio = 0) => ratio.toFixed(2)).join('–')})`
+  return `${formatRatio(median(sorted))} (${[sorted[outside], sorted.at(-1 - outside)].map((ratio = 0) => ratio.toFixed(2)).join('–')})`
 }
 
 /**
@@ -125,11 +131,11 @@ function within(ratios: number[]): string {
  * @returns Markdown
  */
 export async function measureFlood(
-  place: Place,
-  server: Running,
-  { villages }: Samples,
-  callers: { rows: Rows; first: number },
-  settler: Settler,
+  environment: BenchEnvironment,
+  server: RunningServer,
+  { villages }: ReportSamples,
+  callers: { rows: TemplateRows; first: number },
+  settler: ProjectionMonitor,
   rounds: number,
 ): Promise<string> {
   const noise = { type: 'gaussian', mean: 128, sigma: 30 } as const
@@ -137,29 +143,37 @@ export async function measureFlood(
     .blur(1)
     .jpeg()
     .toBuffer()
-  const [oneNetwork, sink] = [anyNetwork(), await openSink()]
+  const [oneNetwork, sink] = [randomNetwork(), await openSink()]
   const secret = randomUUID()
-  await ask(server, `/report-tokens/${secret}`, anyNetwork(), { secret, what, areaCode: community })
-  const { body: joined } = await ask(server, `/report-tokens/${secret}`, { 'x-secret': secret })
-  const kind = (name: string, one?: () => Promise<Answered>) => ({ name, one, turns: [] as Turn[] })
-  const [quiet, again, alone] = [kind('quiet'), kind('quiet again'), kind('the sender alone', () => report(sink, villages))]
+  await callApi(server, `/report-tokens/${secret}`, randomNetwork(), { secret, what: reportText, areaCode: community })
+  const { body: joined } = await callApi(server, `/report-tokens/${secret}`, { 'x-secret': secret })
+  const scenario = (name: string, one?: () => Promise<FloodResponse>) => ({ name, one, turns: [] as ScenarioResult[] })
+  const [quiet, again, alone] = [
+    scenario('quiet'),
+    scenario('quiet again'),
+    scenario('the sender alone', () => submitReport(sink, villages)),
+  ]
   const bursts = [
-    kind('from many networks', () => report(server, villages)),
-    kind('from one network', () => report(server, villages, oneNetwork)),
-    kind('from many, each asking first what is near', async () => {
-      await ask(server, getSurroundings.path, anyNetwork(), { areaCode: community }, 'POST')
-      return report(server, villages)
+    scenario('from many networks', () => submitReport(server, villages)),
+    scenario('from one network', () => submitReport(server, villages, oneNetwork)),
+    scenario('from many, each asking first what is near', async () => {
+      await callApi(server, getSurroundings.path, randomNetwork(), { areaCode: community }, 'POST')
+      return submitReport(server, villages)
     }),
-    kind('“me too” from many', () => ask(server, `/reports/${joined.id}/others/${randomUUID()}`, anyNetwork(), { secret: randomUUID() })),
-    kind(`from many, with a photo of ${number(photo.length / 1024)} KB`, () => report(server, villages, anyNetwork(), photo)),
+    scenario('“me too” from many', () =>
+      callApi(server, `/reports/${joined.id}/others/${randomUUID()}`, randomNetwork(), { secret: randomUUID() }),
+    ),
+    scenario(`from many, with a photo of ${formatNumber(photo.length / 1024)} KB`, () =>
+      submitReport(server, villages, randomNetwork(), photo),
+    ),
   ]
-  const people = (await addPeople(place)).map((phone) => [phone, randomUUID(), anyAddress()])
+  const people = (await addPasswordAccounts(environment)).map((phone) => [phone, randomUUID(), randomAddress()])
   const members = [
-    await steady(server, people, byPassword.replace('\r\n', '\r\nx-forwarded-for: {2}\r\n'), 11, 0),
-    await steady(server, callers.rows, signInTemplate, 100, callers.first),
+    await startMemberLoad(server, people, passwordSignInTemplate.replace('\r\n', '\r\nx-forwarded-for: {2}\r\n'), 11, 0),
+    await startMemberLoad(server, callers.rows, signInTemplate, 100, callers.first),
   ]
-  async function take({ one }: typeof quiet): Promise<Turn> {
-    const flooding = one === undefined ? { statuses: [], rate: 0 } : flood(one)
+  async function runScenario({ one }: typeof quiet): Promise<ScenarioResult> {
+    const flooding = one === undefined ? { statuses: [], rate: 0 } : sendFlood(one)
     const measured = await Promise.all(members.map(({ turn }) => turn()))
     const behind = await settler.lag()
     const answers = await flooding
@@ -169,22 +183,24 @@ export async function measureFlood(
   const all = [quiet, again, alone, ...bursts]
   const unhindered: string[] = []
   try {
-    for (const each of bursts) await take(each)
+    for (const each of bursts) await runScenario(each)
     for (let round = 0; round < rounds; round += 1) {
       for (const { draw } of members) draw()
       for (const left = [...all]; left.length > 0;)
-        for (const each of left.splice(randomInt(left.length), 1)) each.turns.push(await take(each))
+        for (const each of left.splice(randomInt(left.length), 1)) each.turns.push(await runScenario(each))
     }
-    for (const { one } of bursts) if (one !== undefined) unhindered.push((await flood(one)).rate.toFixed(1))
+    for (const { one } of bursts) if (one !== undefined) unhindered.push((await sendFlood(one)).rate.toFixed(1))
   } finally {
     for (const { generator } of members) generator.stop()
   }
-  const shares = members.flatMap((_, n) => (['p50', 'p95'] as const).map((share) => (turn?: Turn) => turn?.members[n]?.[share] ?? 0))
+  const percentiles = members.flatMap((_, n) =>
+    (['p50', 'p95'] as const).map((share) => (turn?: ScenarioResult) => turn?.members[n]?.[share] ?? 0),
+  )
   const against = (before: typeof quiet) => (each: typeof quiet) => [
     `${each.name}, against ${before.name}`,
-    ...shares.map((of) => within(each.turns.map((turn, round) => of(turn) / of(before.turns[round])))),
+    ...percentiles.map((of) => formatMedianWithInterval(each.turns.map((turn, round) => of(turn) / of(before.turns[round])))),
   ]
-  const waits = ['sign-in by password, p50', 'p95', 'check-in, p50', 'p95']
+  const latencyHeadings = ['sign-in by password, p50', 'p95', 'check-in, p50', 'p95']
   const answers = ({ turns }: typeof quiet) =>
     Object.entries(
       Object.groupBy(
@@ -192,16 +208,19 @@ export async function measureFlood(
         (status) => status,
       ),
     )
-      .map(([status, those = []]) => `${status}: ${number(those.length)}`)
+      .map(([status, those = []]) => `${status}: ${formatNumber(those.length)}`)
       .join('; ')
   return [
-    table([`200 a second, ${rounds} rounds`, ...waits], [...bursts.map(against(alone)), ...all.slice(1).map(against(quiet))]),
-    table(
-      ['', ...waits, 'projections behind', 'answers', 'accepted a second', 'with nobody signing in'],
+    formatTable(
+      [`200 a second, ${rounds} rounds`, ...latencyHeadings],
+      [...bursts.map(against(alone)), ...all.slice(1).map(against(quiet))],
+    ),
+    formatTable(
+      ['', ...latencyHeadings, 'projections behind', 'answers', 'accepted a second', 'with nobody signing in'],
       all.map((each) => [
         each.name,
-        ...shares.map((of) => milliseconds(median(each.turns.map(of)))),
-        milliseconds(1000 * median(each.turns.map(({ behind }) => behind))),
+        ...percentiles.map((of) => formatMs(median(each.turns.map(of)))),
+        formatMs(1000 * median(each.turns.map(({ behind }) => behind))),
         ...(bursts.includes(each)
           ? [
               answers(each),
@@ -218,10 +237,10 @@ export async function measureFlood(
  * Users with phone numbers join one report, sixteen at a time. Then the centre assigns the report.
  * @returns Markdown
  */
-export async function measureJoining(server: Running, { officers }: Samples): Promise<string> {
+export async function measureJoining(server: RunningServer, { officers }: ReportSamples): Promise<string> {
   async function timed(path: string, headers?: Record<string, string>, sent?: object) {
     const began = performance.now()
-    const { status, body } = await ask(server, path, headers, sent)
+    const { status, body } = await callApi(server, path, headers, sent)
     if (status !== 200) throw new Error(`${path}: ${JSON.stringify(body)}`)
     return { ...body, took: performance.now() - began }
   }
@@ -229,19 +248,22 @@ export async function measureJoining(server: Running, { officers }: Samples): Pr
   for (const count of [16, 10_000]) {
     const secret = randomUUID()
     const follow = () => timed(`/report-tokens/${secret}`, { 'x-secret': secret })
-    await timed(`/report-tokens/${secret}`, anyNetwork(), { secret, what, areaCode: community })
+    await timed(`/report-tokens/${secret}`, randomNetwork(), { secret, what: reportText, areaCode: community })
     const [{ id }, began] = [await follow(), performance.now()]
     let joined = 0
     const join = async () => {
       while (joined < count)
-        await timed(`/reports/${id}/others/${randomUUID()}`, anyNetwork(), { secret, reporter: { phone: `${19_910_000_000 + joined++}` } })
+        await timed(`/reports/${id}/others/${randomUUID()}`, randomNetwork(), {
+          secret,
+          reporter: { phone: `${19_910_000_000 + joined++}` },
+        })
     }
     await Promise.all(Array.from({ length: 16 }, join))
     const rate = (count * 1000) / (performance.now() - began)
     const dispatch = { step: 'dispatch', answers: { category: 'E0102', ownership: 'PUBLIC' }, seen: 1 }
     const step = await timed(`/organisations/${centre}/cases/${id}/steps/${randomUUID()}`, officers[centre], dispatch)
     const { others = 0, took } = await follow()
-    rows.push([...[count, others, rate].map(number), ...[step.took, took].map(milliseconds)])
+    rows.push([...[count, others, rate].map(formatNumber), ...[step.took, took].map(formatMs)])
   }
-  return table(['“me too”', 'counted', 'a second', 'the next step', 'following it'], rows)
+  return formatTable(['“me too”', 'counted', 'a second', 'the next step', 'following it'], rows)
 }

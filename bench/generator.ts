@@ -1,10 +1,10 @@
 /** The load generator. It runs in its own process, so it never shares an event loop with the measured code. */
-import { ask, open } from './socket.ts'
-import type { Load, Measured, Rows } from './load.ts'
+import { sendRequest, openSocket } from './socket.ts'
+import type { LoadOptions, LoadResult, TemplateRows } from './load.ts'
 
-let rows: Rows = []
+let rows: TemplateRows = []
 
-process.on('message', (message: { rows: Rows } | { load: Load }) => {
+process.on('message', (message: { rows: TemplateRows } | { load: LoadOptions }) => {
   if ('rows' in message) {
     rows = message.rows
     process.send?.({ ready: true })
@@ -13,7 +13,7 @@ process.on('message', (message: { rows: Rows } | { load: Load }) => {
 process.on('disconnect', () => process.exit(0))
 
 /** Statistics of one run. */
-class Counts {
+class RunStats {
   readonly began = performance.now()
   readonly milliseconds: number[] = []
   readonly perSecond: number[] = []
@@ -31,9 +31,9 @@ class Counts {
   }
 }
 
-async function run(load: Load): Promise<Measured> {
+async function run(load: LoadOptions): Promise<LoadResult> {
   const parts = load.template.split(/\{(\w)\}/)
-  const counts = new Counts()
+  const counts = new RunStats()
   const end = counts.began + load.seconds * 1000
   let next = load.from
   /** At a fixed rate, returns the earliest start time of the next request. */
@@ -49,7 +49,7 @@ async function run(load: Load): Promise<Measured> {
   }
   await Promise.all(
     Array.from({ length: load.connections }, async () => {
-      const line = await open(load.port)
+      const socket = await openSocket(load.port)
       for (let at = performance.now(); at < end; at = performance.now()) {
         const start = due()
         if (start >= end) break
@@ -57,15 +57,15 @@ async function run(load: Load): Promise<Measured> {
         const text = fill(next++)
         if (start > at) await new Promise((resolve) => setTimeout(resolve, start - at))
         const sent = performance.now()
-        const { status, body } = await ask(line, text)
+        const { status, body } = await sendRequest(socket, text)
         // At a fixed rate, latency includes the wait for a free connection, because a real caller would wait too.
         counts.answered(status, performance.now() - (load.perSecond === undefined ? sent : Math.max(start, counts.began)), body)
       }
-      line.destroy()
+      socket.destroy()
     }),
   )
   const sorted = counts.milliseconds.sort((a, b) => a - b)
-  const share = (part: number) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * part))] ?? 0
+  const percentile = (part: number) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * part))] ?? 0
   const seconds = (performance.now() - counts.began) / 1000
   const ok = Object.entries(counts.statuses).reduce((sum, [status, n]) => sum + (status.startsWith('2') ? n : 0), 0)
   // Leave out the last, incomplete second.
@@ -79,9 +79,9 @@ async function run(load: Load): Promise<Measured> {
     perSecond: ok / seconds,
     slowestSecond: Math.min(...eachSecond),
     eachSecond,
-    p50: share(0.5),
-    p95: share(0.95),
-    p99: share(0.99),
+    p50: percentile(0.5),
+    p95: percentile(0.95),
+    p99: percentile(0.99),
     worst: sorted.at(-1) ?? 0,
     statuses: counts.statuses,
     strange: counts.strange,

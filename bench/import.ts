@@ -20,23 +20,23 @@ import { keyFileOf, readConfig, readKeys, sessionCookie, transact } from '#platf
 import { dayOf } from '#rules'
 import { openYigongli } from '../server/open.ts'
 import { organisationsWorkbook, postsWorkbook, rosterWorkbook, type Sizes, sizesAt, topName } from './importWorkbooks.ts'
-import { openPlace, type Place } from './place.ts'
-import { type Running, startServer } from './server.ts'
-import { machine, number, table } from './table.ts'
+import { createBenchEnvironment, type BenchEnvironment } from './environment.ts'
+import { type RunningServer, startServer } from './server.ts'
+import { describeMachine, formatNumber, formatTable } from './table.ts'
 
 const targets = { countySeconds: 60, tenfoldRatio: 12, megabytes: 600, refusalSeconds: 2 }
 
 type Headers = Record<string, string>
 
 interface Installation {
-  server: Running
+  server: RunningServer
   topId: string
   importer: Headers
   approver: Headers
 }
 
 /** Creates what the set-up wizard creates: the top organisation and its two administrators, signed in. */
-async function setUp({ dataDir, url }: Place): Promise<Omit<Installation, 'server'>> {
+async function setUp({ dataDir, url }: BenchEnvironment): Promise<Omit<Installation, 'server'>> {
   readKeys(undefined, dataDir)
   const environment = { DATA_DIR: dataDir, MEMORY_DIR: dataDir, KEY_FILE: keyFileOf(undefined, dataDir), DATABASE_URL: url, DEMO: '0' }
   const app = await openYigongli(readConfig({ ...environment, LOG_LEVEL: 'error' }), url)
@@ -62,13 +62,13 @@ async function setUp({ dataDir, url }: Place): Promise<Omit<Installation, 'serve
 }
 
 async function withInstallation<T>(work: (installation: Installation) => Promise<T>): Promise<T> {
-  const place = await openPlace()
+  const environment = await createBenchEnvironment()
   try {
-    const people = await setUp(place)
-    const server = await startServer(place.dataDir, place.url)
+    const people = await setUp(environment)
+    const server = await startServer(environment.dataDir, environment.url)
     return await work({ ...people, server }).finally(() => server.stop())
   } finally {
-    await place.close()
+    await environment.close()
   }
 }
 
@@ -78,7 +78,7 @@ interface Request {
   body?: object
 }
 
-function send({ port }: Running, headers: Headers, operation: Operation, { params, query, body }: Request): Promise<Response> {
+function send({ port }: RunningServer, headers: Headers, operation: Operation, { params, query, body }: Request): Promise<Response> {
   const path = placeOf(operation).replaceAll(/:(\w+)/g, (_, name: string) => params[name] ?? '')
   const type = Buffer.isBuffer(body) ? 'application/octet-stream' : 'application/json'
   return fetch(`http://127.0.0.1:${port}${path}?${new URLSearchParams(query)}`, {
@@ -89,13 +89,13 @@ function send({ port }: Running, headers: Headers, operation: Operation, { param
 }
 
 /** @throws Error if the server rejects the call */
-async function call<O extends Operation>(server: Running, headers: Headers, operation: O, request: Request): Promise<ReturnsOf<O>> {
+async function call<O extends Operation>(server: RunningServer, headers: Headers, operation: O, request: Request): Promise<ReturnsOf<O>> {
   const response = await send(server, headers, operation, request)
   if (!response.ok) throw new Error(`${operation.id}: ${response.status} ${await response.text()}`)
   return (await response.json()) as ReturnsOf<O>
 }
 
-const uploadOf = ({ topId }: Installation, kind: imports.ImportKind, body: Buffer) => ({
+const buildUploadRequest = ({ topId }: Installation, kind: imports.ImportKind, body: Buffer) => ({
   params: { organisationId: topId, importId: randomUUID() },
   query: { kind, name: `${kind}.xlsx` },
   body,
@@ -111,7 +111,7 @@ const secondsSince = (start: number) => (performance.now() - start) / 1000
 async function importWorkbook(installation: Installation, kind: imports.ImportKind, file: Buffer, rows: number): Promise<number> {
   const { server, importer, approver } = installation
   const start = performance.now()
-  const { id } = await call(server, importer, imports.uploadImport, uploadOf(installation, kind, file))
+  const { id } = await call(server, importer, imports.uploadImport, buildUploadRequest(installation, kind, file))
   const params = { importId: id }
   async function finished(): Promise<imports.ImportDetail> {
     for (;;) {
@@ -133,7 +133,7 @@ async function importWorkbook(installation: Installation, kind: imports.ImportKi
   return secondsSince(start)
 }
 
-function peakMegabytes({ process: { pid } }: Running): number {
+function peakMegabytes({ process: { pid } }: RunningServer): number {
   const file = `/proc/${pid}/status`
   return existsSync(file) ? Number(/VmHWM:\s+(\d+)/.exec(readFileSync(file, 'utf8'))?.[1]) / 1024 : 0
 }
@@ -149,22 +149,22 @@ async function measureImport(sizes: Sizes) {
     let seconds = 0
     for (const [kind, file, rows] of files) {
       const took = await importWorkbook(installation, kind, file, rows)
-      parts.push(`${number(rows)} in ${took.toFixed(1)} s`)
+      parts.push(`${formatNumber(rows)} in ${took.toFixed(1)} s`)
       seconds += took
     }
     return { parts, seconds, megabytes: peakMegabytes(installation.server) }
   })
 }
 
-function verdict(target: string, isMet: boolean): string {
+function checkTarget(target: string, isMet: boolean): string {
   if (!isMet) process.exitCode = 1
   return `${target}: ${isMet ? 'met' : 'MISSED'}`
 }
 
-async function measureRefusals(): Promise<string[][]> {
+async function measureRejections(): Promise<string[][]> {
   const files = [
     [`more than ${limits.fileBytes / 2 ** 20} MB`, Buffer.alloc(limits.fileBytes + 1, 'a')],
-    [`more than ${number(limits.rows)} rows`, await rosterWorkbook({ ...sizesAt(10), members: limits.rows })],
+    [`more than ${formatNumber(limits.rows)} rows`, await rosterWorkbook({ ...sizesAt(10), members: limits.rows })],
     [
       `more than ${limits.unpackedBytes / 2 ** 20} MB unpacked`,
       Buffer.from(zipSync({ 'xl/sharedStrings.xml': Buffer.alloc(limits.unpackedBytes + 1, ' ') }, { level: 1 })),
@@ -174,7 +174,12 @@ async function measureRefusals(): Promise<string[][]> {
     const rows: string[][] = []
     for (const [name, file] of files) {
       const start = performance.now()
-      const response = await send(installation.server, installation.importer, imports.uploadImport, uploadOf(installation, 'roster', file))
+      const response = await send(
+        installation.server,
+        installation.importer,
+        imports.uploadImport,
+        buildUploadRequest(installation, 'roster', file),
+      )
       const { detail } = (await response.json()) as { detail?: string }
       const seconds = secondsSince(start)
       const isMet = [400, 413].includes(response.status) && seconds < targets.refusalSeconds
@@ -182,7 +187,7 @@ async function measureRefusals(): Promise<string[][]> {
         name,
         `${response.status} ${detail ?? ''}`,
         `${seconds.toFixed(2)} s`,
-        verdict(`under ${targets.refusalSeconds} s`, isMet),
+        checkTarget(`under ${targets.refusalSeconds} s`, isMet),
       ])
     }
     return rows
@@ -201,18 +206,18 @@ if (chosen.includes('county') || chosen.includes('tenfold')) {
   const rowOf = ({ parts, seconds, megabytes }: Awaited<ReturnType<typeof measureImport>>, target: string) => [
     ...parts,
     `${seconds.toFixed(1)} s`,
-    `${number(megabytes)} MB`,
+    `${formatNumber(megabytes)} MB`,
     target,
   ]
   const county = await measureImport(sizesAt(scale))
-  const rows = [rowOf(county, verdict(`under ${targets.countySeconds} s`, county.seconds < targets.countySeconds))]
+  const rows = [rowOf(county, checkTarget(`under ${targets.countySeconds} s`, county.seconds < targets.countySeconds))]
   if (chosen.includes('tenfold')) {
     const tenfold = await measureImport(sizesAt(10 * scale))
     const ratio = tenfold.seconds / county.seconds
-    const time = verdict(`${ratio.toFixed(1)} × as long, at most ${targets.tenfoldRatio}`, ratio <= targets.tenfoldRatio)
-    rows.push(rowOf(tenfold, `${time}; ${verdict(`under ${targets.megabytes} MB`, tenfold.megabytes < targets.megabytes)}`))
+    const time = checkTarget(`${ratio.toFixed(1)} × as long, at most ${targets.tenfoldRatio}`, ratio <= targets.tenfoldRatio)
+    rows.push(rowOf(tenfold, `${time}; ${checkTarget(`under ${targets.megabytes} MB`, tenfold.megabytes < targets.megabytes)}`))
   }
-  console.log(`${table(['organisations', 'members', 'posts, approved', 'in all', 'peak memory', 'target'], rows)}\n`)
+  console.log(`${formatTable(['organisations', 'members', 'posts, approved', 'in all', 'peak memory', 'target'], rows)}\n`)
 }
-if (chosen.includes('limits')) console.log(`${table(['file', 'answer', 'time', 'target'], await measureRefusals())}\n`)
-console.log(machine())
+if (chosen.includes('limits')) console.log(`${formatTable(['file', 'answer', 'time', 'target'], await measureRejections())}\n`)
+console.log(describeMachine())

@@ -19,8 +19,8 @@ export const sizesAt = (scale: number): Sizes => ({
 })
 
 /** One committee for every 40 branches. */
-const committeesOf = ({ organisations }: Sizes) => Math.ceil(organisations / 41)
-const branchesOf = (sizes: Sizes) => sizes.organisations - committeesOf(sizes)
+const countCommittees = ({ organisations }: Sizes) => Math.ceil(organisations / 41)
+const countBranches = (sizes: Sizes) => sizes.organisations - countCommittees(sizes)
 
 const characters = Array.from('安宁和平兴旺永丰长乐新华金银铜石山河江湖林竹松柏梅兰桃杏春秋')
 /** A different name of three characters for each number below 27,000. */
@@ -42,7 +42,7 @@ async function writeSheet(headings: string[], count: number, rowAt: (n: number) 
 }
 
 export function organisationsWorkbook(sizes: Sizes): Promise<Buffer> {
-  const committees = committeesOf(sizes)
+  const committees = countCommittees(sizes)
   return writeSheet(['党组织名称', '组织类别', '上级党组织', '成立日期'], sizes.organisations, (n) =>
     n < committees
       ? [committeeName(n), '基层党委', topName, '1984-03-01']
@@ -52,7 +52,7 @@ export function organisationsWorkbook(sizes: Sizes): Promise<Buffer> {
 
 export function rosterWorkbook(sizes: Sizes): Promise<Buffer> {
   const headings = ['姓名', '身份证号', '所在党支部', '性别', '民族', '学历', '人员类别', '入党时间', '转正时间', '手机号', '家庭住址']
-  const perBranch = sizes.members / branchesOf(sizes)
+  const perBranch = sizes.members / countBranches(sizes)
   return writeSheet(headings, sizes.members, (n) => {
     const bornOn = new Date(Date.UTC(1950, 0, 1 + (n % 12_000))).toISOString().slice(0, 10)
     const serial = 101 + Math.floor(n / 12_000)
@@ -65,7 +65,7 @@ export function rosterWorkbook(sizes: Sizes): Promise<Buffer> {
 
 /** Lists a secretary for every branch, then recorders for the remaining posts. */
 export function postsWorkbook(sizes: Sizes): Promise<Buffer> {
-  const branches = branchesOf(sizes)
+  const branches = countBranches(sizes)
   return writeSheet(['姓名', '手机号', '所在党组织', '岗位'], sizes.posts, (n) => {
     const member = Math.ceil(((n % branches) * sizes.members) / branches) + 1 + Math.floor(n / branches)
     return [memberName(member), phoneOf(member), branchName(n % branches), n < branches ? '支部书记' : '组织委员']

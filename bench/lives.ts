@@ -2,6 +2,6 @@
  * `npm run bench:lives [histories]`: runs the simulation in server/test/membershipSimulation.test.ts, 10,000 times by default. `SEED`
  * repeats a run.
  */
-import { liveMany } from './histories.ts'
+import { runSimulation } from './runSimulation.ts'
 
-liveMany('server/test/membershipSimulation.test.ts')
+runSimulation('server/test/membershipSimulation.test.ts')

@@ -3,9 +3,9 @@ import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 
 /** Values for the placeholders `{0}`, `{1}` … of a request template, one row per caller. */
-export type Rows = string[][]
+export type TemplateRows = string[][]
 
-export interface Load {
+export interface LoadOptions {
   port: number
   /** The raw HTTP request. `{0}` … are filled from the row. `{r}` is the round, which increases after each pass through all rows. */
   template: string
@@ -21,7 +21,7 @@ export interface Load {
   moments?: number[]
 }
 
-export interface Measured {
+export interface LoadResult {
   /** Position after the last request. */
   next: number
   /** Number of 2xx responses. */
@@ -45,12 +45,12 @@ export interface Measured {
 }
 
 /** Length of the value of each placeholder that may occur in a body, needed for `content-length`. See `callers.ts` for the columns. */
-const lengths: Record<string, number> = { '{0}': 36, '{1}': 12, '{2}': 36, '{5}': 12, '{7}': 18, '{8}': 12, '{r}': 3 }
+const placeholderLengths: Record<string, number> = { '{0}': 36, '{1}': 12, '{2}': 36, '{5}': 12, '{7}': 18, '{8}': 12, '{r}': 3 }
 
 /** Builds a raw HTTP/1.1 request. */
-export function request(method: string, path: string, headers: Record<string, string> = {}, body?: unknown): string {
+export function buildRequest(method: string, path: string, headers: Record<string, string> = {}, body?: unknown): string {
   const text = body === undefined ? '' : JSON.stringify(body)
-  const length = Buffer.byteLength(text.replaceAll(/\{\w\}/g, (place) => '0'.repeat(lengths[place] ?? 0)))
+  const length = Buffer.byteLength(text.replaceAll(/\{\w\}/g, (placeholder) => '0'.repeat(placeholderLengths[placeholder] ?? 0)))
   const all = {
     host: 'localhost',
     ...headers,
@@ -61,29 +61,29 @@ export function request(method: string, path: string, headers: Record<string, st
     .join('')}\r\n${text}`
 }
 
-export class Generator {
+export class LoadGenerator {
   readonly #child: ChildProcess = fork(fileURLToPath(new URL('generator.ts', import.meta.url)), { serialization: 'advanced' })
 
-  async give(rows: Rows): Promise<void> {
+  async give(rows: TemplateRows): Promise<void> {
     await this.#ask({ rows })
   }
 
-  async run(load: Load): Promise<Measured> {
-    return (await this.#ask({ load })).measured as Measured
+  async run(load: LoadOptions): Promise<LoadResult> {
+    return (await this.#ask({ load })).measured as LoadResult
   }
 
   stop(): void {
     this.#child.disconnect()
   }
 
-  #ask(message: object): Promise<{ measured?: Measured }> {
+  #ask(message: object): Promise<{ measured?: LoadResult }> {
     return new Promise((resolve, reject) => {
       this.#child.once('message', (answer) => {
-        this.#child.off('exit', gone)
-        resolve(answer as { measured?: Measured })
+        this.#child.off('exit', onExit)
+        resolve(answer as { measured?: LoadResult })
       })
-      const gone = () => reject(new Error('the load generator ended'))
-      this.#child.once('exit', gone)
+      const onExit = () => reject(new Error('the load generator ended'))
+      this.#child.once('exit', onExit)
       this.#child.send(message)
     })
   }

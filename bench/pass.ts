@@ -20,21 +20,21 @@ import {
   type verify,
 } from '#pass'
 import { content, issuerEntry, later, now, randomStatuses, roots, signerOf } from '#pass/example'
-import { launch } from '../web/e2e/browser.ts'
-import { median } from './pair.ts'
-import { machine, number, table, times } from './table.ts'
+import { launchBrowser } from '../web/e2e/browser.ts'
+import { median } from './comparison.ts'
+import { describeMachine, formatNumber, formatTable, formatRatio } from './table.ts'
 
 const presentations = 20_000
 /** Presentations per batch. Full verification and the baseline alternate by batch. */
-const turn = 1000
+const batchSize = 1000
 /** CPU throttling factor that imitates a slow phone. */
-const slowness = 4
-const slowTurns = 2
+const cpuThrottling = 4
+const throttledBatches = 2
 const origin = 'http://localhost'
 const ecdsa = { name: 'ECDSA', namedCurve: 'P-256' } as const
 
 /** One presentation: the QR code's text, and its raw signatures for the baseline. */
-interface Shown {
+interface Presentation {
   text: string
   holder: JsonWebKey
   /** Signed bytes and signature in base64, first of the pass and then of the holder proof. */
@@ -43,13 +43,13 @@ interface Shown {
 
 const base64 = (bytes: Uint8Array) => Buffer.from(bytes).toString('base64')
 
-function partsOf(signed: Uint8Array, context: Uint8Array): [string, string] {
+function extractSignature(signed: Uint8Array, context: Uint8Array): [string, string] {
   const { value } = decode(signed, { useMaps: true, tags: Tagged.preserve(18) }) as Tagged
   const [head, , payload, signature] = value as [Uint8Array, unknown, Uint8Array, Uint8Array]
   return [base64(encode(['Signature1', head, context, payload])), base64(signature)]
 }
 
-async function make(index: number, places: readonly number[]): Promise<Shown> {
+async function createPresentation(index: number, places: readonly number[]): Promise<Presentation> {
   const { privateKey, publicKey } = await crypto.subtle.generateKey(ecdsa, true, ['sign', 'verify'])
   const holder = await crypto.subtle.exportKey('jwk', publicKey)
   const list = index % 3
@@ -58,11 +58,15 @@ async function make(index: number, places: readonly number[]): Promise<Shown> {
   const text = await present(pass, privateKey, later(-5))
   const [, proof] = decode(fromBase45(text.slice(5))) as [Uint8Array, Uint8Array]
   const context = Buffer.concat([Buffer.from('YGL2:'), pass])
-  return { text, holder: contentOf(pass).holder ?? holder, bare: [...partsOf(pass, new Uint8Array()), ...partsOf(proof, context)] }
+  return {
+    text,
+    holder: contentOf(pass).holder ?? holder,
+    bare: [...extractSignature(pass, new Uint8Array()), ...extractSignature(proof, context)],
+  }
 }
 
 /** Bundles the pass library into one browser script. */
-async function bundle(): Promise<string> {
+async function bundlePassLibrary(): Promise<string> {
   const built = await build({
     configFile: false,
     logLevel: 'error',
@@ -84,19 +88,19 @@ interface Library {
   verify: typeof verify
 }
 
-interface Turn {
+interface BatchTiming {
   /** Milliseconds per presentation. */
   ours: number
   bare: number
 }
 
 /** Opens the trust bundle and fetches the presentations in the page. Returns the time to open the bundle, in milliseconds. */
-const prepare = (page: Page) =>
+const preparePage = (page: Page) =>
   page.evaluate(async () => {
     const here = globalThis as unknown as {
       pass: Library
       trust: unknown
-      shown: Shown[]
+      shown: Presentation[]
       issuer: CryptoKey
       bare: unknown[]
     }
@@ -105,7 +109,7 @@ const prepare = (page: Page) =>
     const trust = await here.pass.openTrust(bytes)
     const opened = performance.now() - began
     here.trust = trust
-    here.shown = (await (await fetch('/shown')).json()) as Shown[]
+    here.shown = (await (await fetch('/shown')).json()) as Presentation[]
     const keyOf = (jwk: JsonWebKey) => crypto.subtle.importKey('jwk', jwk, { name: 'ECDSA', namedCurve: 'P-256' }, false, ['verify'])
     here.issuer = await keyOf(trust.issuers[0]?.publicKey ?? {})
     const bytesOf = (text: string) => Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0))
@@ -114,14 +118,14 @@ const prepare = (page: Page) =>
   })
 
 /** Verifies `count` presentations in sequence in the page, then only their signatures. */
-const take = (page: Page, from: number, count: number, at: number): Promise<Turn> =>
+const verifyBatch = (page: Page, from: number, count: number, at: number): Promise<BatchTiming> =>
   page.evaluate(
     async ([first, many, time]) => {
       type Bare = { key: CryptoKey; parts: [BufferSource, BufferSource, BufferSource, BufferSource] }
       const { pass, trust, shown, issuer, bare } = globalThis as unknown as {
         pass: Library
         trust: Trust
-        shown: Shown[]
+        shown: Presentation[]
         issuer: CryptoKey
         bare: Bare[]
       }
@@ -152,14 +156,14 @@ const trust = packTrust({
   issuers: [await signIssuers({ uri: 'ygl:53:issuers', ...signed, issuers: [await issuerEntry('issuer')] }, root)],
   statuses: await Promise.all(lists.map((statuses, n) => signStatuses({ uri: `ygl:53:${n}`, ...signed, statuses }, root))),
 })
-const places = lists.map((statuses) => statuses.lastIndexOf(0))
-const shown: Shown[] = []
-for (let index = 0; index < presentations; index += 1) shown.push(await make(index, places))
+const statusIndexes = lists.map((statuses) => statuses.lastIndexOf(0))
+const shown: Presentation[] = []
+for (let index = 0; index < presentations; index += 1) shown.push(await createPresentation(index, statusIndexes))
 
-const browser = await launch()
+const browser = await launchBrowser()
 const page = await browser.newPage()
 // Pages on localhost may use Web Crypto. No server listens there: the route below responds to the browser.
-const script = await bundle()
+const script = await bundlePassLibrary()
 await page.route(`${origin}/**`, (route) => {
   const { pathname } = new URL(route.request().url())
   if (pathname === '/trust') return route.fulfill({ body: Buffer.from(trust), contentType: 'application/cbor' })
@@ -167,28 +171,28 @@ await page.route(`${origin}/**`, (route) => {
   return route.fulfill({ body: `<!doctype html><title>pass</title><script>${script}</script>`, contentType: 'text/html' })
 })
 await page.goto(origin)
-const opened = await prepare(page)
-const turns: Turn[] = []
-for (let from = 0; from < presentations; from += turn) turns.push(await take(page, from, turn, now.getTime()))
+const opened = await preparePage(page)
+const batches: BatchTiming[] = []
+for (let from = 0; from < presentations; from += batchSize) batches.push(await verifyBatch(page, from, batchSize, now.getTime()))
 const session = await page.context().newCDPSession(page)
-await session.send('Emulation.setCPUThrottlingRate', { rate: slowness })
-const slow: Turn[] = []
-for (let n = 0; n < slowTurns; n += 1) slow.push(await take(page, n * turn, turn, now.getTime()))
+await session.send('Emulation.setCPUThrottlingRate', { rate: cpuThrottling })
+const slow: BatchTiming[] = []
+for (let n = 0; n < throttledBatches; n += 1) slow.push(await verifyBatch(page, n * batchSize, batchSize, now.getTime()))
 await browser.close()
 
-const fine = (value: number) => `${value.toFixed(2)} ms`
-const row = (name: string, of: readonly Turn[]) => [
+const formatMs = (value: number) => `${value.toFixed(2)} ms`
+const row = (name: string, of: readonly BatchTiming[]) => [
   name,
-  fine(median(of.map(({ ours }) => ours))),
-  fine(Math.max(...of.map(({ ours }) => ours))),
-  fine(median(of.map(({ bare }) => bare))),
-  times(median(of.map(({ ours, bare }) => ours / bare))),
+  formatMs(median(of.map(({ ours }) => ours))),
+  formatMs(Math.max(...of.map(({ ours }) => ours))),
+  formatMs(median(of.map(({ bare }) => bare))),
+  formatRatio(median(of.map(({ ours, bare }) => ours / bare))),
 ]
-console.log(`${number(presentations)} presentations of one issuer, each of another holder. ${machine()}\n`)
+console.log(`${formatNumber(presentations)} presentations of one issuer, each of another holder. ${describeMachine()}\n`)
 console.log(
-  table(
+  formatTable(
     ['verifying a presentation in the browser', 'median', 'slowest batch', 'its two signatures alone', 'ratio'],
-    [row('this machine', turns), row(`the page’s thread ${slowness} × slower`, slow)],
+    [row('this machine', batches), row(`the page’s thread ${cpuThrottling} × slower`, slow)],
   ),
 )
-console.log(`\nOpening the bundle with three full lists (${Math.round(trust.length / 1024)} KB): ${fine(opened)}.`)
+console.log(`\nOpening the bundle with three full lists (${Math.round(trust.length / 1024)} KB): ${formatMs(opened)}.`)

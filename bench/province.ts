@@ -1,11 +1,11 @@
 /** Generates a province's organisations, members and gatherings with bulk SQL. The people and their identity numbers are fictitious. */
 import { randomUUID } from 'node:crypto'
-import { areas, listLevel } from '#modules/directory/areas'
+import { areas, listAreasOfLevel } from '#modules/directory/areas'
 import { addOrganisations, type NewOrganisation, pathUnder, recountAll } from '#modules/directory/organisations'
 import { type Context, createHookRegistry, openPool, sql, transact, withHooks } from '#platform'
 import { modules } from '../server/modules.ts'
 
-export interface Size {
+export interface ProvinceSize {
   /** Branches under the committees of the townships, at most ten in a village. */
   branches: number
   members: number
@@ -19,9 +19,9 @@ const branchNames = ['党支部', '第一党支部', '第二党支部', '第三�
  * Generates the missing data, one transaction per step.
  * @returns the duration of each step that ran, in seconds
  */
-export async function buildProvince(url: string, size: Size): Promise<{ step: string; seconds: number }[]> {
+export async function buildProvince(url: string, size: ProvinceSize): Promise<{ step: string; seconds: number }[]> {
   const pool = withHooks(openPool(url, 'owner', 1, 3_600_000), createHookRegistry(modules))
-  const took: { step: string; seconds: number }[] = []
+  const timings: { step: string; seconds: number }[] = []
   const steps: [step: string, table: string, work: (ctx: Context) => Promise<unknown>][] = [
     ['areas', 'areas.area', (ctx) => areas.seed?.(ctx, {} as never) ?? Promise.resolve()],
     ['organisations', 'organisations.organisation', (ctx) => addTree(ctx, size.branches)],
@@ -33,16 +33,16 @@ export async function buildProvince(url: string, size: Size): Promise<{ step: st
       const began = performance.now()
       const built = await transact(pool, async (ctx) => {
         const { there } = await ctx.get(sql<{ there: boolean }>`select exists (select from ${sql.table(table)}) as there`)
-        if (!there) await inBulk(ctx, table, () => work(ctx))
+        if (!there) await bulkLoad(ctx, table, () => work(ctx))
         return !there
       })
-      if (built) took.push({ step, seconds: (performance.now() - began) / 1000 })
+      if (built) timings.push({ step, seconds: (performance.now() - began) / 1000 })
     }
-    if (took.length > 0) await vacuum(url)
+    if (timings.length > 0) await vacuum(url)
   } finally {
     await pool.end()
   }
-  return took
+  return timings
 }
 
 /** Updates the visibility map and statistics as autovacuum eventually would, then flushes pending writes to disk. */
@@ -59,7 +59,7 @@ export async function vacuum(url: string): Promise<void> {
  * Runs `work` without foreign key checks, because generated rows are correct by construction. For large tables, drops the schema's indexes
  * and rebuilds them afterwards, except those behind constraints. Without this, a full province takes hours.
  */
-export async function inBulk(ctx: Context, table: string, work: () => Promise<unknown>): Promise<void> {
+export async function bulkLoad(ctx: Context, table: string, work: () => Promise<unknown>): Promise<void> {
   const [schema = ''] = table.split('.')
   const indexes = await ctx.query(sql<{ name: string; definition: string }>`
     select i.indexrelid::regclass::text as name, pg_get_indexdef(i.indexrelid) as definition from pg_index i join pg_class c on c.oid = i.indrelid
@@ -67,26 +67,26 @@ export async function inBulk(ctx: Context, table: string, work: () => Promise<un
   await ctx.query(sql`set local session_replication_role = replica`)
   await ctx.query(sql`set local maintenance_work_mem = '1GB'`)
   await ctx.query(sql`set local work_mem = '256MB'`)
-  if (bulky.has(table)) for (const { name } of indexes) await ctx.query(sql.raw(`drop index ${name}`))
+  if (largeTables.has(table)) for (const { name } of indexes) await ctx.query(sql.raw(`drop index ${name}`))
   await work()
-  if (bulky.has(table)) for (const { definition } of indexes) await ctx.query(sql.raw(definition))
+  if (largeTables.has(table)) for (const { definition } of indexes) await ctx.query(sql.raw(definition))
   await ctx.query(sql`set local session_replication_role = origin`)
 }
 
-const bulky = new Set(['members.member', 'meetings.gathering', 'cases.case', 'reports.report'])
+const largeTables = new Set(['members.member', 'meetings.gathering', 'cases.case', 'reports.report'])
 
 async function addTree(ctx: Context, branches: number): Promise<void> {
   const [province, prefectures, counties, townships, villages] = await Promise.all([
-    listLevel(ctx, 'PROVINCE'),
-    listLevel(ctx, 'PREFECTURE'),
-    listLevel(ctx, 'COUNTY'),
-    listLevel(ctx, 'TOWNSHIP'),
-    listLevel(ctx, 'VILLAGE'),
+    listAreasOfLevel(ctx, 'PROVINCE'),
+    listAreasOfLevel(ctx, 'PREFECTURE'),
+    listAreasOfLevel(ctx, 'COUNTY'),
+    listAreasOfLevel(ctx, 'TOWNSHIP'),
+    listAreasOfLevel(ctx, 'VILLAGE'),
   ])
-  const placed = new Map<string, NewOrganisation>()
+  const byAreaCode = new Map<string, NewOrganisation>()
   const rows: NewOrganisation[] = []
   const add = (code: string, above: string | undefined, kind: NewOrganisation['kind'], shortName: string): NewOrganisation => {
-    const superior = above === undefined ? undefined : placed.get(above)
+    const superior = above === undefined ? undefined : byAreaCode.get(above)
     const id = randomUUID()
     const row: NewOrganisation = {
       id,
@@ -106,17 +106,17 @@ async function addTree(ctx: Context, branches: number): Promise<void> {
     rows.push(row)
     return row
   }
-  for (const { code, shortName } of province) placed.set(code, add(code, undefined, 'LOCAL_COMMITTEE', `${shortName}委`))
+  for (const { code, shortName } of province) byAreaCode.set(code, add(code, undefined, 'LOCAL_COMMITTEE', `${shortName}委`))
   for (const { code, parentCode, shortName } of [...prefectures, ...counties])
-    placed.set(code, add(code, parentCode ?? '', 'LOCAL_COMMITTEE', `${shortName}委`))
+    byAreaCode.set(code, add(code, parentCode ?? '', 'LOCAL_COMMITTEE', `${shortName}委`))
   for (const { code, parentCode, shortName } of townships)
-    placed.set(code, add(code, parentCode ?? '', 'GRASSROOTS_COMMITTEE', `${shortName}党委`))
-  let made = 0
+    byAreaCode.set(code, add(code, parentCode ?? '', 'GRASSROOTS_COMMITTEE', `${shortName}党委`))
+  let branchCount = 0
   for (const name of branchNames) {
     for (const { code, parentCode, shortName } of villages) {
-      if (made >= branches) break
+      if (branchCount >= branches) break
       add(code, parentCode ?? '', 'BRANCH', `${shortName}${name}`)
-      made += 1
+      branchCount += 1
     }
   }
   for (let i = 0; i < rows.length; i += 5000) await addOrganisations(ctx, rows.slice(i, i + 5000))
@@ -128,7 +128,7 @@ async function addTree(ctx: Context, branches: number): Promise<void> {
 }
 
 /** SQL for all branches, numbered so that generated values vary between them. */
-const branchesOf = sql`select o.county, o.id, o.path, row_number() over (order by o.path) as n from organisations.organisation o where o.kind = 'BRANCH'`
+const numberedBranches = sql`select o.county, o.id, o.path, row_number() over (order by o.path) as n from organisations.organisation o where o.kind = 'BRANCH'`
 
 const perBranch = async (ctx: Context, all: number): Promise<number> => {
   const { branches } = await ctx.get(
@@ -146,7 +146,7 @@ async function addMembers(ctx: Context, members: number): Promise<void> {
       left(surname_py[1 + h % 12], 1) || given_in[1 + (h / 12) % 16], (1 + h % 2)::text, '\\x00', sha256((b.n || '-' || k)::bytea), '530***********0000',
       '01', date '1950-01-01' + (h % 18000)::int, '61', case when h % 30 = 0 then 'PROBATIONARY' else 'FULL' end, date '2000-07-01',
       case when h % 30 = 0 then null else date '2001-07-01' end, 'NORMAL', 'IN_CONTACT', case when h % 140 = 0 then 'FLOW_OUT' else 'RESIDENT' end, '\\x00'
-    from (${branchesOf}) b cross join generate_series(1, ${each}) k
+    from (${numberedBranches}) b cross join generate_series(1, ${each}) k
     cross join lateral (select abs(hashint8(b.n * 1000 + k)::bigint) as h) x
     cross join (select array['张','李','王','杨','普','马','白','罗','赵','陈','刀','和'] as surname,
       array['zhang','li','wang','yang','pu','ma','bai','luo','zhao','chen','dao','he'] as surname_py,
@@ -170,7 +170,7 @@ async function addGatherings(ctx: Context, gatherings: number): Promise<void> {
       confirmed_account_id, confirmed_name, confirmed_at, minutes, digest, expected, present, content_hash)
     select b.county, gen_random_uuid(), b.id, b.path, held || ' ' || title[1 + (k + b.n) % 4], 'ARCHIVED', 'ONSITE', '村委会会议室', start, start, start + interval '2 hours',
       held, b.id, '书记', start + interval '1 day', '学习文件，讨论议题，形成决议。', '\\x00', 15, 11 + (b.n + k) % 5, '\\x00'
-    from (${branchesOf}) b cross join generate_series(1, ${each}) k
+    from (${numberedBranches}) b cross join generate_series(1, ${each}) k
     cross join lateral (select date_trunc('day', now()) - (k * 30 + b.n % 28) * interval '1 day' + interval '9 hours' as start) x
     cross join lateral (select (start at time zone 'Asia/Shanghai')::date as held) y
     cross join (select array['支部党员大会', '支部委员会', '党课', '主题党日'] as title) words

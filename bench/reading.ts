@@ -6,22 +6,22 @@
  *   --prof <folder>  writes a CPU profile of the server there
  */
 import { parseArgs } from 'node:util'
-import { makeToken, openPool, readSecrets, sql, transact } from '#platform'
-import { Generator, request } from './load.ts'
-import { postmasterOf, processorOf, processorOfPostgres } from './meter.ts'
-import { median } from './pair.ts'
-import { openPlace, type Place } from './place.ts'
+import { createSessionToken, openPool, readSecrets, sql, transact } from '#platform'
+import { LoadGenerator, buildRequest } from './load.ts'
+import { getPostmasterPid, cpuTimeOf, postgresCpuTime } from './cpuTime.ts'
+import { median } from './comparison.ts'
+import { createBenchEnvironment, type BenchEnvironment } from './environment.ts'
 import { startServer } from './server.ts'
-import { machine, milliseconds, number, table, times } from './table.ts'
+import { describeMachine, formatMs, formatNumber, formatTable, formatRatio } from './table.ts'
 
-const { values: asked } = parseArgs({
+const { values: options } = parseArgs({
   options: { data: { type: 'string' }, seconds: { type: 'string', default: '4' }, prof: { type: 'string' } },
 })
 const connections = 4
-const turns = 3
+const runs = 3
 
 /** The queries, each with the tree level of its callers. The first one is the one-row baseline. */
-const questions: readonly { name: string; level: number; path: string }[] = [
+const queries: readonly { name: string; level: number; path: string }[] = [
   { name: 'baseline: the newest activity', level: 1, path: 'happenings?limit=1' },
   { name: 'members of the province: first 20', level: 1, path: 'members?limit=20' },
   { name: 'members of the province: 20 by name', level: 1, path: `members?limit=20&q=${encodeURIComponent('张')}` },
@@ -31,48 +31,48 @@ const questions: readonly { name: string; level: number; path: string }[] = [
   { name: 'overview of a county', level: 3, path: 'overview' },
 ]
 
-const place = await openPlace(asked.data)
+const environment = await createBenchEnvironment(options.data)
 try {
-  const server = await startServer(place.dataDir, place.url, {
+  const server = await startServer(environment.dataDir, environment.url, {
     demo: true,
-    execArgv: asked.prof === undefined ? [] : ['--cpu-prof', '--cpu-prof-dir', asked.prof],
+    execArgv: options.prof === undefined ? [] : ['--cpu-prof', '--cpu-prof-dir', options.prof],
   })
-  const generator = new Generator()
+  const generator = new LoadGenerator()
   try {
-    const postmaster = await postmasterOf(place.url)
-    const used = () => [processorOf(server.process.pid ?? 0), processorOfPostgres(postmaster)] as const
-    const askers = await signIn(place)
-    const measured = new Map(questions.map(({ name }) => [name, [] as { server: number; postgres: number; p50: number }[]]))
+    const postmaster = await getPostmasterPid(environment.url)
+    const cpuTimes = () => [cpuTimeOf(server.process.pid ?? 0), postgresCpuTime(postmaster)] as const
+    const callers = await signIn(environment)
+    const measured = new Map(queries.map(({ name }) => [name, [] as { server: number; postgres: number; p50: number }[]]))
     // The first run warms up the JIT compiler and the caches.
-    for (let turn = 0; turn <= turns; turn += 1) {
-      for (const { name, level, path } of questions) {
-        await generator.give(askers.filter((asker) => asker.level === level).map(({ row }) => row))
-        const template = request('GET', `/api/organisations/{0}/${path}`, { cookie: 'yigongli={1}', 'x-device-id': '{2}' })
-        const before = used()
-        const load = { port: server.port, template, connections, seconds: Number(asked.seconds), from: 0, round: 0 }
+    for (let run = 0; run <= runs; run += 1) {
+      for (const { name, level, path } of queries) {
+        await generator.give(callers.filter((caller) => caller.level === level).map(({ row }) => row))
+        const template = buildRequest('GET', `/api/organisations/{0}/${path}`, { cookie: 'yigongli={1}', 'x-device-id': '{2}' })
+        const before = cpuTimes()
+        const load = { port: server.port, template, connections, seconds: Number(options.seconds), from: 0, round: 0 }
         const { ok, p50, strange } = await generator.run(load)
-        const after = used()
+        const after = cpuTimes()
         if (strange.length > 0) throw new Error(`${name}: ${strange.join('\n')}`)
         const each = (i: 0 | 1) => ((after[i] - before[i]) * 1000) / Math.max(1, ok)
-        if (turn > 0) measured.get(name)?.push({ server: each(0), postgres: each(1), p50 })
+        if (run > 0) measured.get(name)?.push({ server: each(0), postgres: each(1), p50 })
       }
     }
     const rows = [...measured].map(([name, all]) => {
       const of = (key: 'server' | 'postgres' | 'p50') => median(all.map((each) => each[key]))
       return { name, server: of('server'), postgres: of('postgres'), p50: of('p50') }
     })
-    const floor = (rows[0]?.server ?? 0) + (rows[0]?.postgres ?? 0)
-    console.log(`${machine()}\n`)
+    const baseline = (rows[0]?.server ?? 0) + (rows[0]?.postgres ?? 0)
+    console.log(`${describeMachine()}\n`)
     console.log(
-      table(
+      formatTable(
         ['four concurrent callers', 'server µs', 'PostgreSQL µs', 'together', 'ratio to baseline', 'p50'],
         rows.map((row) => [
           row.name,
-          number(row.server),
-          number(row.postgres),
-          number(row.server + row.postgres),
-          times((row.server + row.postgres) / floor),
-          milliseconds(row.p50),
+          formatNumber(row.server),
+          formatNumber(row.postgres),
+          formatNumber(row.server + row.postgres),
+          formatRatio((row.server + row.postgres) / baseline),
+          formatMs(row.p50),
         ]),
       ),
     )
@@ -81,11 +81,11 @@ try {
     await server.stop()
   }
 } finally {
-  await place.close()
+  await environment.close()
 }
 
 /** Creates a session for each organisation department user. Row columns: organisation, token, device. */
-async function signIn({ url, dataDir }: Place): Promise<{ level: number; row: string[] }[]> {
+async function signIn({ url, dataDir }: BenchEnvironment): Promise<{ level: number; row: string[] }[]> {
   const secrets = readSecrets(undefined, dataDir)
   const pool = openPool(url, 'owner', 1)
   try {
@@ -93,7 +93,7 @@ async function signIn({ url, dataDir }: Place): Promise<{ level: number; row: st
       const people = await ctx.query(sql<{ id: string; organisationId: string; level: number }>`
         select distinct on (p.account_id) p.account_id as id, o.id as "organisationId", length(o.path) - length(replace(o.path, '/', '')) as level
         from platform.post p join organisations.organisation o on o.id = p.node_id where p.role = 'ORG_DEPARTMENT' order by p.account_id`)
-      const tokens = people.map(({ id }) => makeToken(secrets, id))
+      const tokens = people.map(({ id }) => createSessionToken(secrets, id))
       await ctx.query(sql`
         insert into platform.session (id, account_id, token_hash, device_id, used_on, expires_at)
         select gen_random_uuid(), id, sha256(token::bytea), id, current_date, now() + interval '1 day'

@@ -5,59 +5,59 @@
  *   --rounds <n>     number of burst rounds, 50 seconds each
  */
 import { parseArgs } from 'node:util'
-import { countAsRead, createHookRegistry, openPool, sql, transact, withHooks } from '#platform'
+import { markEventsRead, createHookRegistry, openPool, sql, transact, withHooks } from '#platform'
 import { modules } from '../server/modules.ts'
 import { addCallers } from './callers.ts'
 import { measureFlood, measureJoining } from './flood.ts'
 import { simulateHandovers } from './handovers.ts'
-import { Generator } from './load.ts'
-import { openPlace, type Place } from './place.ts'
+import { LoadGenerator } from './load.ts'
+import { createBenchEnvironment, type BenchEnvironment } from './environment.ts'
 import { buildProvince, vacuum } from './province.ts'
-import { buildReports, measureReportLists, readSamples } from './reported.ts'
+import { buildReports, measureReportLists, readSamples } from './reportData.ts'
 import { startServer } from './server.ts'
-import { Settler } from './settle.ts'
-import { machine } from './table.ts'
+import { ProjectionMonitor } from './projectionMonitor.ts'
+import { describeMachine } from './table.ts'
 
-const { values: asked } = parseArgs({
+const { values: options } = parseArgs({
   options: {
     data: { type: 'string' },
     rounds: { type: 'string', default: '25' },
     only: { type: 'string', default: 'hand-overs,lists,burst,joining' },
   },
 })
-const parts = new Set(asked.only.split(','))
+const parts = new Set(options.only.split(','))
 const projections = modules.flatMap((module) => module.projections ?? [])
-const say = (table: string) => console.log(`${table}\n\n${machine()}\n`)
+const printResult = (table: string) => console.log(`${table}\n\n${describeMachine()}\n`)
 
-if (parts.delete('hand-overs')) say(simulateHandovers(1_000_000))
+if (parts.delete('hand-overs')) printResult(simulateHandovers(1_000_000))
 if (parts.size > 0) {
-  const place = await openPlace(asked.data)
-  await measure(place).finally(() => place.close())
+  const environment = await createBenchEnvironment(options.data)
+  await measure(environment).finally(() => environment.close())
 }
 
-async function measure(place: Place): Promise<void> {
-  await buildProvince(place.url, { branches: 15_000, members: 230_000, gatherings: 50_000 })
-  const callers = await addCallers(place, { members: 30_000, rounds: Math.ceil(Number(asked.rounds) / 10) + 1 })
-  const pool = withHooks(openPool(place.url, 'owner', 1, 3_600_000), createHookRegistry(modules))
-  if (await transact(pool, (ctx) => buildReports(ctx, place.dataDir, 5_000_000))) await vacuum(place.url)
+async function measure(environment: BenchEnvironment): Promise<void> {
+  await buildProvince(environment.url, { branches: 15_000, members: 230_000, gatherings: 50_000 })
+  const callers = await addCallers(environment, { members: 30_000, rounds: Math.ceil(Number(options.rounds) / 10) + 1 })
+  const pool = withHooks(openPool(environment.url, 'owner', 1, 3_600_000), createHookRegistry(modules))
+  if (await transact(pool, (ctx) => buildReports(ctx, environment.dataDir, 5_000_000))) await vacuum(environment.url)
   const samples = await transact(pool, async (ctx) => {
     // Remove leftovers of earlier runs: rate-limit counts, and messages queued for a gateway that does not exist.
     await ctx.query(sql`truncate platform.attempt, platform.outgoing, graphile_worker._private_jobs`)
-    await countAsRead(ctx, projections)
+    await markEventsRead(ctx, projections)
     return readSamples(ctx)
   })
   await pool.end()
   process.env['TRUSTED_PROXIES'] = '127.0.0.1'
-  const server = await startServer(place.dataDir, place.url)
-  const generator = new Generator()
-  const settler = new Settler(
-    place.url,
+  const server = await startServer(environment.dataDir, environment.url)
+  const generator = new LoadGenerator()
+  const settler = new ProjectionMonitor(
+    environment.url,
     projections.map(({ name }) => name),
   )
   try {
-    if (parts.has('lists')) say(await measureReportLists(generator, server, samples))
-    if (parts.has('burst')) say(await measureFlood(place, server, samples, callers, settler, Number(asked.rounds)))
-    if (parts.has('joining')) say(await measureJoining(server, samples))
+    if (parts.has('lists')) printResult(await measureReportLists(generator, server, samples))
+    if (parts.has('burst')) printResult(await measureFlood(environment, server, samples, callers, settler, Number(options.rounds)))
+    if (parts.has('joining')) printResult(await measureJoining(server, samples))
   } finally {
     generator.stop()
     await Promise.all([settler.close(), server.stop()])

@@ -15,21 +15,21 @@ import { modules } from '../server/modules.ts'
 import { measureBurst } from './burst.ts'
 import { addCallers } from './callers.ts'
 import { buildCases } from './caseload.ts'
-import { bytesOfCases, forgetEarlierRuns, measureCaseLists, measureCases } from './cases.ts'
-import { holdCheckIns, leastASecond, measureCheckIns, roundsOfAHold, roundsOfCheckIns } from './checkins.ts'
-import { lists, measureLists, overviews } from './lists.ts'
-import { Generator, type Measured } from './load.ts'
-import { postmasterOf } from './meter.ts'
-import { median, type Pair, rateOf, ratioOf } from './pair.ts'
-import { openPlace } from './place.ts'
+import { measureCaseStorage, deleteEarlierCases, measureCaseLists, measureCases } from './cases.ts'
+import { measureSustainedCheckIns, minCheckInsPerSecond, measureCheckIns, roundsForSustainedLoad, checkInRounds } from './checkins.ts'
+import { listQueries, measureLists, overviewQueries } from './lists.ts'
+import { LoadGenerator, type LoadResult } from './load.ts'
+import { getPostmasterPid } from './cpuTime.ts'
+import { median, type Comparison, medianRate, medianRatio } from './comparison.ts'
+import { createBenchEnvironment } from './environment.ts'
 import { buildProvince, vacuum } from './province.ts'
-import { memoryOf, startBare, startServer } from './server.ts'
-import { Settler } from './settle.ts'
-import { type Morning, measureMorning, roundsOfAMorning } from './morning.ts'
+import { residentMegabytes, startBaseline, startServer } from './server.ts'
+import { ProjectionMonitor } from './projectionMonitor.ts'
+import { type MorningPeakResult, measureMorning, roundsForMorningPeak } from './morning.ts'
 import { measureSimple } from './simple.ts'
-import { load, machine, milliseconds, number, table, times } from './table.ts'
+import { loadAverage, describeMachine, formatMs, formatNumber, formatTable, formatRatio } from './table.ts'
 
-const { values: asked } = parseArgs({
+const { values: options } = parseArgs({
   options: {
     small: { type: 'boolean', default: false },
     data: { type: 'string' },
@@ -40,55 +40,60 @@ const { values: asked } = parseArgs({
     prof: { type: 'string' },
   },
 })
-const parts = new Set(asked.only.split(','))
-const minutes = Number(asked.minutes)
-const ofCases = ['cases', 'intake'].filter((part) => parts.has(part))
-const cases = Number(asked.cases ?? (asked.small ? 320_000 : 3_200_000))
+const parts = new Set(options.only.split(','))
+const minutes = Number(options.minutes)
+const caseParts = ['cases', 'intake'].filter((part) => parts.has(part))
+const cases = Number(options.cases ?? (options.small ? 320_000 : 3_200_000))
 if (!Number.isInteger(cases) || cases < 1000) throw new Error('--cases: a whole number, 1000 or more')
 const size =
-  ofCases.length === parts.size
+  caseParts.length === parts.size
     ? { branches: 1500, members: 23_000, gatherings: 50_000 }
-    : asked.small
+    : options.small
       ? { branches: 15_000, members: 230_000, gatherings: 500_000 }
       : { branches: 148_880, members: 2_300_000, gatherings: 5_000_000 }
 /** Each caller signs in once per round. */
-const callers = asked.small ? 30_000 : 60_000
-const connectionsOfTheBareLoop = 16
+const callers = options.small ? 30_000 : 60_000
+const baselineConnections = 16
 
 const projections = modules.flatMap((module) => module.projections ?? [])
-const place = await openPlace(asked.data)
-const say = (line = '') => console.log(line)
+const environment = await createBenchEnvironment(options.data)
+const log = (line = '') => console.log(line)
 
 try {
-  const built = await buildProvince(place.url, size)
-  const took = ofCases.length === 0 ? 0 : await buildCases(place, cases)
+  const built = await buildProvince(environment.url, size)
+  const took = caseParts.length === 0 ? 0 : await buildCases(environment, cases)
   if (took > 0) {
-    built.push({ step: `${number(cases)} cases: ${(took / 60).toFixed(1)} minutes`, seconds: took })
-    await vacuum(place.url)
+    built.push({ step: `${formatNumber(cases)} cases: ${(took / 60).toFixed(1)} minutes`, seconds: took })
+    await vacuum(environment.url)
   }
   for (const { name, rebuilt } of await fillProjections(built.length > 0)) built.push({ step: name, seconds: rebuilt })
   const morning = parts.has('morning')
-  const held = parts.has('hold') ? roundsOfAHold(minutes, callers) : 0
-  const measured = parts.has('check-ins') ? roundsOfCheckIns : 0
-  const ofMorning = morning ? 2 * roundsOfAMorning(minutes, callers) : 0
-  const { rows, first } = await addCallers(place, { members: callers, rounds: Math.max(1, measured + held + ofMorning) })
-  if (ofCases.length > 0) await forgetEarlierRuns(place.url)
-  await vacuum(place.url)
-  const server = await startServer(place.dataDir, place.url, {
-    execArgv: asked.prof === undefined ? [] : ['--cpu-prof', '--cpu-prof-dir', asked.prof],
+  const sustainedRounds = parts.has('hold') ? roundsForSustainedLoad(minutes, callers) : 0
+  const measured = parts.has('check-ins') ? checkInRounds : 0
+  const morningRounds = morning ? 2 * roundsForMorningPeak(minutes, callers) : 0
+  const { rows, first } = await addCallers(environment, {
+    members: callers,
+    rounds: Math.max(1, measured + sustainedRounds + morningRounds),
   })
-  const bare = await startBare(place.url, connectionsOfTheBareLoop)
-  const generator = new Generator()
-  const settler = new Settler(
-    place.url,
+  if (caseParts.length > 0) await deleteEarlierCases(environment.url)
+  await vacuum(environment.url)
+  const server = await startServer(environment.dataDir, environment.url, {
+    execArgv: options.prof === undefined ? [] : ['--cpu-prof', '--cpu-prof-dir', options.prof],
+  })
+  const bare = await startBaseline(environment.url, baselineConnections)
+  const generator = new LoadGenerator()
+  const settler = new ProjectionMonitor(
+    environment.url,
     projections.map(({ name }) => name),
   )
-  const turns = { turns: 5, seconds: 4, settle: () => settler.settle(), postmaster: await postmasterOf(place.url) }
+  const comparisonOptions = { turns: 5, seconds: 4, settle: () => settler.settle(), postmaster: await getPostmasterPid(environment.url) }
   try {
-    say(`${number(size.branches)} branches, ${number(size.members)} members, ${number(size.gatherings)} gatherings. ${machine()}\n`)
+    log(
+      `${formatNumber(size.branches)} branches, ${formatNumber(size.members)} members, ${formatNumber(size.gatherings)} gatherings. ${describeMachine()}\n`,
+    )
     if (built.length > 0)
-      say(
-        `${table(
+      log(
+        `${formatTable(
           ['built', 'seconds'],
           built.map(({ step, seconds }) => [step, seconds.toFixed(1)]),
         )}\n`,
@@ -96,47 +101,50 @@ try {
     await settler.settle()
     if (parts.has('check-ins')) {
       await generator.give(rows)
-      tellPairs(settler, await measureCheckIns(generator, { ours: server, bare }, first, turns))
+      printComparisons(settler, await measureCheckIns(generator, { ours: server, bare }, first, comparisonOptions))
     }
     if (parts.has('simple')) {
       await generator.give(rows)
-      tellPairs(settler, await measureSimple(generator, { ours: server, bare }, turns))
+      printComparisons(settler, await measureSimple(generator, { ours: server, bare }, comparisonOptions))
     }
-    if (parts.has('overview')) tellLists('overview', await measureLists(generator, server, place.url, overviews, 1, 4))
+    if (parts.has('overview')) printLists('overview', await measureLists(generator, server, environment.url, overviewQueries, 1, 4))
     if (parts.has('lists')) {
-      tellLists('one caller', await measureLists(generator, server, place.url, lists, 1, 3))
-      tellLists('four concurrent callers', await measureLists(generator, server, place.url, lists, 4, 3))
+      printLists('one caller', await measureLists(generator, server, environment.url, listQueries, 1, 3))
+      printLists('four concurrent callers', await measureLists(generator, server, environment.url, listQueries, 4, 3))
     }
     if (parts.has('cases')) {
-      say(`${await bytesOfCases(place.url)}\n`)
-      tellLists('cases, one caller', await measureCaseLists(generator, server, place.url, 3))
+      log(`${await measureCaseStorage(environment.url)}\n`)
+      printLists('cases, one caller', await measureCaseLists(generator, server, environment.url, 3))
     }
-    if (parts.has('intake')) tellPairs(settler, await measureCases(generator, { ours: server, bare }, place.url, turns))
-    if (parts.has('burst')) tellBurst(await measureBurst(generator, place, server, rows))
+    if (parts.has('intake'))
+      printComparisons(settler, await measureCases(generator, { ours: server, bare }, environment.url, comparisonOptions))
+    if (parts.has('burst')) printBurst(await measureBurst(generator, environment, server, rows))
     if (parts.has('hold')) {
       await generator.give(rows)
-      tellHeld(await holdCheckIns(generator, { ours: server, bare }, first + measured, { minutes, callers }, place))
+      printSustainedLoad(
+        await measureSustainedCheckIns(generator, { ours: server, bare }, first + measured, { minutes, callers }, environment),
+      )
     }
-    if (morning) tellMorning(await measureMorning(server, rows, first + measured + held, minutes, place.url))
-    say(`Memory of the server at the end: ${memoryOf(server)} MB; load average ${load()}`)
+    if (morning) printMorningPeak(await measureMorning(server, rows, first + measured + sustainedRounds, minutes, environment.url))
+    log(`Memory of the server at the end: ${residentMegabytes(server)} MB; load average ${loadAverage()}`)
   } finally {
     generator.stop()
     await settler.close()
     await Promise.all([server.stop(), bare.stop()])
   }
 } finally {
-  await place.close()
+  await environment.close()
 }
 
 /** Fills the projections from the records as a first start does, and marks all existing events as processed. */
 async function fillProjections(needed: boolean): Promise<{ name: string; rebuilt: number }[]> {
   if (!needed) return []
-  const pool = withHooks(openPool(place.url, 'owner', 1, 3_600_000), createHookRegistry(modules))
+  const pool = withHooks(openPool(environment.url, 'owner', 1, 3_600_000), createHookRegistry(modules))
   const done: { name: string; rebuilt: number }[] = []
   for (const projection of projections) {
     const { name, refills } = projection
     const began = performance.now()
-    if (refills === true && (asked.duties || !name.startsWith('duties.'))) await transact(pool, (ctx) => projection.reset(ctx))
+    if (refills === true && (options.duties || !name.startsWith('duties.'))) await transact(pool, (ctx) => projection.reset(ctx))
     done.push({ name, rebuilt: (performance.now() - began) / 1000 })
   }
   for (const { name } of projections) {
@@ -151,11 +159,11 @@ async function fillProjections(needed: boolean): Promise<{ name: string; rebuilt
   return done.filter(({ rebuilt }) => rebuilt > 0.05)
 }
 
-function tellPairs({ behind }: Settler, pairs: [string, Pair][]): void {
-  const cost = (side: Pair['ours']) =>
-    `${number(median(side.map((turn) => turn.serverMicroseconds)))} + ${number(median(side.map((turn) => turn.postgresMicroseconds)))}`
-  say(
-    table(
+function printComparisons({ behind }: ProjectionMonitor, pairs: [string, Comparison][]): void {
+  const cost = (side: Comparison['ours']) =>
+    `${formatNumber(median(side.map((turn) => turn.serverMicroseconds)))} + ${formatNumber(median(side.map((turn) => turn.postgresMicroseconds)))}`
+  log(
+    formatTable(
       [
         '',
         'ours per second',
@@ -169,69 +177,69 @@ function tellPairs({ behind }: Settler, pairs: [string, Pair][]): void {
       ],
       pairs.map(([name, pair]) => [
         name,
-        number(rateOf(pair.ours)),
-        number(rateOf(pair.bare)),
-        times(ratioOf(pair)),
-        [pair.ours, pair.bare].map((side) => number(Math.min(...side.map((turn) => turn.slowestSecond)))).join(' / '),
-        milliseconds(median(pair.ours.map((turn) => turn.p50))),
-        milliseconds(Math.max(...pair.ours.map((turn) => turn.p99))),
+        formatNumber(medianRate(pair.ours)),
+        formatNumber(medianRate(pair.bare)),
+        formatRatio(medianRatio(pair)),
+        [pair.ours, pair.bare].map((side) => formatNumber(Math.min(...side.map((turn) => turn.slowestSecond)))).join(' / '),
+        formatMs(median(pair.ours.map((turn) => turn.p50))),
+        formatMs(Math.max(...pair.ours.map((turn) => turn.p99))),
         cost(pair.ours),
         cost(pair.bare),
       ]),
     ),
   )
-  say(`\nProjections were at most ${Math.max(...behind).toFixed(1)} s behind right after a run; load average ${load()}\n`)
+  log(`\nProjections were at most ${Math.max(...behind).toFixed(1)} s behind right after a run; load average ${loadAverage()}\n`)
 }
 
-function tellLists(title: string, measured: [string, Measured][]): void {
+function printLists(title: string, measured: [string, LoadResult][]): void {
   const rows = measured.map(([name, { ok, statuses, p50, p95, worst }]) => [
     name,
-    `${number(ok)}${statuses[503] === undefined ? '' : `, ${statuses[503]} refused`}`,
-    milliseconds(p50),
-    milliseconds(p95),
-    milliseconds(worst),
+    `${formatNumber(ok)}${statuses[503] === undefined ? '' : `, ${statuses[503]} refused`}`,
+    formatMs(p50),
+    formatMs(p95),
+    formatMs(worst),
   ])
-  say(`${table([title, 'responses', 'p50', 'p95', 'worst'], rows)}\n\nload average ${load()}\n`)
+  log(`${formatTable([title, 'responses', 'p50', 'p95', 'worst'], rows)}\n\nload average ${loadAverage()}\n`)
 }
 
-function tellBurst({ quiet, during, burst }: { quiet: Measured; during: Measured; burst: Measured }): void {
-  const line = (name: string, m: Measured) => [
+function printBurst({ quiet, during, burst }: { quiet: LoadResult; during: LoadResult; burst: LoadResult }): void {
+  const line = (name: string, m: LoadResult) => [
     name,
-    number(m.ok),
-    number(m.perSecond),
-    milliseconds(m.p50),
-    milliseconds(m.p95),
-    milliseconds(m.p99),
+    formatNumber(m.ok),
+    formatNumber(m.perSecond),
+    formatMs(m.p50),
+    formatMs(m.p95),
+    formatMs(m.p99),
   ]
-  say(table(['sign-in burst', 'answered', 'a second', 'p50', 'p95', 'p99'], [line('reads, quiet', quiet), line('reads, during the burst', during), line('sign-ins by password', burst)])) // prettier-ignore
-  say(`\nAnswers of the burst by status: ${JSON.stringify(burst.statuses)}; load average ${load()}\n`)
+  log(formatTable(['sign-in burst', 'answered', 'a second', 'p50', 'p95', 'p99'], [line('reads, quiet', quiet), line('reads, during the burst', during), line('sign-ins by password', burst)])) // prettier-ignore
+  log(`\nAnswers of the burst by status: ${JSON.stringify(burst.statuses)}; load average ${loadAverage()}\n`)
 }
 
-function tellMorning({ online, replayed, again, rows, events, audits, twice, memory }: Morning): void {
-  const line = (name: string, m: Measured) => [
+function printMorningPeak({ online, replayed, again, rows, events, audits, twice, memory }: MorningPeakResult): void {
+  const line = (name: string, m: LoadResult) => [
     name,
-    number(m.ok),
-    number(m.ok - m.repeated),
-    number(m.perSecond),
-    milliseconds(m.p50),
-    milliseconds(m.p99),
+    formatNumber(m.ok),
+    formatNumber(m.ok - m.repeated),
+    formatNumber(m.perSecond),
+    formatMs(m.p50),
+    formatMs(m.p99),
   ]
-  say(
-    table(
+  log(
+    formatTable(
       ['a morning', 'acknowledged', 'not duplicates', 'a second', 'p50', 'p99'],
       [line('online', online), line('from offline outboxes', replayed), line('sent again', again)],
     ),
   )
   const firsts = [online, replayed, again].reduce((sum, m) => sum + m.ok - m.repeated, 0)
-  say(
-    `\nAcknowledged, without duplicates: ${number(firsts)}; on record ${number(rows)}, events ${number(events)}, audit rows ${number(audits)}; twice ${twice}.`,
+  log(
+    `\nAcknowledged, without duplicates: ${formatNumber(firsts)}; on record ${formatNumber(rows)}, events ${formatNumber(events)}, audit rows ${formatNumber(audits)}; twice ${twice}.`,
   )
-  say(
-    `Statuses: ${JSON.stringify([online, replayed, again].map((m) => m.statuses))}; memory ${memory[0] ?? 0} to ${Math.max(...memory, 0)} MB; load average ${load()}\n`,
+  log(
+    `Statuses: ${JSON.stringify([online, replayed, again].map((m) => m.statuses))}; memory ${memory[0] ?? 0} to ${Math.max(...memory, 0)} MB; load average ${loadAverage()}\n`,
   )
 }
 
-function tellHeld({
+function printSustainedLoad({
   measured,
   bare,
   slow,
@@ -242,25 +250,25 @@ function tellHeld({
   events,
   audits,
   twice,
-}: Awaited<ReturnType<typeof holdCheckIns>>): void {
-  say(
-    table(
+}: Awaited<ReturnType<typeof measureSustainedCheckIns>>): void {
+  log(
+    formatTable(
       ['sustained check-ins', 'ours', 'baseline, right after'],
       [
         ['minutes', ...[measured, bare].map(({ eachSecond }) => String(eachSecond.length / 60))],
-        ['a second, on average', ...[measured, bare].map(({ perSecond }) => number(perSecond))],
-        ['a second, slowest', ...[measured, bare].map(({ slowestSecond }) => number(slowestSecond))],
+        ['a second, on average', ...[measured, bare].map(({ perSecond }) => formatNumber(perSecond))],
+        ['a second, slowest', ...[measured, bare].map(({ slowestSecond }) => formatNumber(slowestSecond))],
         [
-          `seconds below ${number(leastASecond)}`,
+          `seconds below ${formatNumber(minCheckInsPerSecond)}`,
           ...[measured, bare].map(({ eachSecond }, side) => `${slow[side]?.length ?? 0} of ${eachSecond.length}`),
         ],
         [
           'responses in each slow second (disk stall)',
-          ...slow.map((side) => side.map(({ answered, stoodStill }) => `${number(answered)} (${stoodStill} ms)`).join(', ')),
+          ...slow.map((side) => side.map(({ answered, stoodStill }) => `${formatNumber(answered)} (${stoodStill} ms)`).join(', ')),
         ],
-        ['p99', ...[measured, bare].map(({ p99 }) => milliseconds(p99))],
-        ['acknowledged, and without duplicates', `${number(acknowledged)}, ${number(first)}`, ''],
-        ['on record / events / audit rows', `${number(onRecord)} / ${number(events)} / ${number(audits)}`, ''],
+        ['p99', ...[measured, bare].map(({ p99 }) => formatMs(p99))],
+        ['acknowledged, and without duplicates', `${formatNumber(acknowledged)}, ${formatNumber(first)}`, ''],
+        ['on record / events / audit rows', `${formatNumber(onRecord)} / ${formatNumber(events)} / ${formatNumber(audits)}`, ''],
         ['counted twice', String(twice), ''],
         [
           'memory, first / median / last / most',
@@ -270,5 +278,5 @@ function tellHeld({
       ],
     ),
   )
-  say()
+  log()
 }

@@ -10,13 +10,13 @@ import manifest from '../package.json' with { type: 'json' }
 import { keyFileOf, readKeys } from '#platform'
 import { webApps } from '../server/staticPages.ts'
 
-export interface Running {
+export interface RunningServer {
   port: number
   process: ChildProcess
   stop(): Promise<void>
 }
 
-const startMilliseconds = 120_000
+const startTimeoutMs = 120_000
 
 /**
  * Starts `server/main.ts` as `npm start` does, with an empty page for each web app.
@@ -26,7 +26,7 @@ export async function startServer(
   dataDir: string,
   url: string,
   more: { port?: number; execArgv?: string[]; demo?: boolean } = {},
-): Promise<Running> {
+): Promise<RunningServer> {
   const port = more.port ?? (await freePort())
   // Creates the key file if it is missing.
   readKeys(undefined, dataDir)
@@ -39,52 +39,52 @@ export async function startServer(
       PORT: String(port),
       ...(more.demo === true ? { DEMO: '1' } : { DEMO: '0', SMS_URL: 'http://127.0.0.1:9/' }),
       KEY_FILE: keyFileOf(undefined, dataDir),
-      WEB_DIST: await emptyPages(dataDir),
+      WEB_DIST: await writeEmptyPages(dataDir),
       LOG_LEVEL: 'fatal',
     },
     execArgv: [...manifest.config.server.split(' '), ...(more.execArgv ?? [])],
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   })
-  await answering(child, port, '/health')
-  return { port, process: child, stop: () => end(child) }
+  await waitUntilReady(child, port, '/health')
+  return { port, process: child, stop: () => stopProcess(child) }
 }
 
 /** Starts the baseline server, which uses only node:http and pg. */
-export async function startBare(url: string, connections: number): Promise<Running> {
+export async function startBaseline(url: string, connections: number): Promise<RunningServer> {
   const port = await freePort()
   const child = fork(fileURLToPath(new URL('bare.ts', import.meta.url)), [url, String(port), String(connections)])
-  await answering(child, port, '/health')
-  return { port, process: child, stop: () => end(child) }
+  await waitUntilReady(child, port, '/health')
+  return { port, process: child, stop: () => stopProcess(child) }
 }
 
 /** Returns a process's resident memory in MB, or 0 on systems without /proc. */
-export function memoryOf({ process: child }: Running): number {
+export function residentMegabytes({ process: child }: RunningServer): number {
   const file = `/proc/${child.pid}/status`
   const kilobytes = existsSync(file) ? /VmRSS:\s+(\d+)/.exec(readFileSync(file, 'utf8'))?.[1] : undefined
   return Math.round(Number(kilobytes ?? 0) / 1024)
 }
 
-async function emptyPages(dataDir: string): Promise<string> {
+async function writeEmptyPages(dataDir: string): Promise<string> {
   const dist = join(dataDir, 'pages')
-  for (const face of webApps) {
-    await mkdir(join(dist, face), { recursive: true })
-    await writeFile(join(dist, face, 'index.html'), '<!doctype html>')
+  for (const webApp of webApps) {
+    await mkdir(join(dist, webApp), { recursive: true })
+    await writeFile(join(dist, webApp, 'index.html'), '<!doctype html>')
   }
   return dist
 }
 
-async function answering(child: ChildProcess, port: number, path: string): Promise<void> {
-  const deadline = Date.now() + startMilliseconds
+async function waitUntilReady(child: ChildProcess, port: number, path: string): Promise<void> {
+  const deadline = Date.now() + startTimeoutMs
   for (;;) {
     if (child.exitCode !== null || child.signalCode !== null) throw new Error('the server ended while it started')
     if (Date.now() > deadline) throw new Error('the server did not start')
-    const answer = await fetch(`http://127.0.0.1:${port}${path}`).catch(() => undefined)
-    if (answer?.ok === true) return
+    const response = await fetch(`http://127.0.0.1:${port}${path}`).catch(() => undefined)
+    if (response?.ok === true) return
     await pause(50)
   }
 }
 
-async function end(child: ChildProcess): Promise<void> {
+async function stopProcess(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return
   const ended = new Promise((resolve) => child.once('exit', resolve))
   child.kill('SIGTERM')

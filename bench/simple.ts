@@ -1,68 +1,72 @@
 /** Benchmarks simple writes and reads on the real server against the same SQL in the baseline server. */
-import { row } from './callers.ts'
-import { type Generator, request } from './load.ts'
-import { measurePair, type Pair, type Turns } from './pair.ts'
-import type { Running } from './server.ts'
+import { callerColumns } from './callers.ts'
+import { type LoadGenerator, buildRequest } from './load.ts'
+import { compareWithBaseline, type Comparison, type ComparisonOptions } from './comparison.ts'
+import type { RunningServer } from './server.ts'
 
-const asMember = { cookie: `yigongli=${row.token}`, 'x-device-id': row.member }
-const asSecretary = { cookie: `yigongli=${row.secretaryToken}`, 'x-device-id': row.secretaryDevice }
+const memberHeaders = { cookie: `yigongli=${callerColumns.token}`, 'x-device-id': callerColumns.member }
+const secretaryHeaders = { cookie: `yigongli=${callerColumns.secretaryToken}`, 'x-device-id': callerColumns.secretaryDevice }
 const planned = { title: '主题党日', mode: 'ONSITE', plannedStart: '2026-03-02T01:00:00.000Z' }
-const gathering = `00000000-0000-7000-9{r}-${row.own}`
-const segment = `00000000-0000-7000-a{r}-${row.own}`
+const gathering = `00000000-0000-7000-9{r}-${callerColumns.own}`
+const segment = `00000000-0000-7000-a{r}-${callerColumns.own}`
 const choices = { muted: ['meetings.leave'], digest: true }
 
-const plan = request('PUT', `/api/organisations/${row.organisation}/gatherings/${gathering}`, asSecretary, {
+const plan = buildRequest('PUT', `/api/organisations/${callerColumns.organisation}/gatherings/${gathering}`, secretaryHeaders, {
   ...planned,
   segments: [{ id: segment, kind: 'THEME_DAY' }],
 })
-const barePlan = `${row.county}/${gathering}/${row.organisation}/${row.path}/${row.secretaryDevice}`
+const baselinePlanPath = `${callerColumns.county}/${gathering}/${callerColumns.organisation}/${callerColumns.path}/${callerColumns.secretaryDevice}`
 
 /** Each operation with its request to the real server and to the baseline. */
-const simple: [name: string, ours: string, bare: string][] = [
+const operations: [name: string, ours: string, bare: string][] = [
   [
     'write: mark a notification as read',
-    request('PUT', `/api/me/notifications/${row.notification}/read`, asMember),
-    request('PUT', `/read/${row.member}/${row.notification}`),
+    buildRequest('PUT', `/api/me/notifications/${callerColumns.notification}/read`, memberHeaders),
+    buildRequest('PUT', `/read/${callerColumns.member}/${callerColumns.notification}`),
   ],
   [
     'write: save notification settings',
-    request('PUT', '/api/me/notification-choices', asMember, choices),
-    request('PUT', `/choices/${row.member}`, {}, choices),
+    buildRequest('PUT', '/api/me/notification-choices', memberHeaders, choices),
+    buildRequest('PUT', `/choices/${callerColumns.member}`, {}, choices),
   ],
   [
     'write: plan a gathering, against the same statements one by one',
     plan,
-    request('PUT', `/gathering-alike/${barePlan}`, {}, { ...planned, segment, kind: 'THEME_DAY' }),
+    buildRequest('PUT', `/gathering-alike/${baselinePlanPath}`, {}, { ...planned, segment, kind: 'THEME_DAY' }),
   ],
   [
     'write: plan a gathering, against its inserts alone in one statement',
     plan,
-    request('PUT', `/gathering/${barePlan}`, {}, { ...planned, segment, kind: 'THEME_DAY' }),
+    buildRequest('PUT', `/gathering/${baselinePlanPath}`, {}, { ...planned, segment, kind: 'THEME_DAY' }),
   ],
   [
     'read: one organisation',
-    request('GET', `/api/organisations/${row.organisation}`, asSecretary),
-    request('GET', `/organisation/${row.organisation}`),
+    buildRequest('GET', `/api/organisations/${callerColumns.organisation}`, secretaryHeaders),
+    buildRequest('GET', `/organisation/${callerColumns.organisation}`),
   ],
-  ['read: my notifications', request('GET', '/api/me/notifications', asMember), request('GET', `/notifications/${row.member}`)],
+  [
+    'read: my notifications',
+    buildRequest('GET', '/api/me/notifications', memberHeaders),
+    buildRequest('GET', `/notifications/${callerColumns.member}`),
+  ],
 ]
 
 export async function measureSimple(
-  generator: Generator,
-  servers: { ours: Running; bare: Running },
-  turns: Turns,
-): Promise<[name: string, Pair][]> {
-  const measured: [string, Pair][] = []
-  for (const [name, ours, bare] of simple) {
+  generator: LoadGenerator,
+  servers: { ours: RunningServer; bare: RunningServer },
+  options: ComparisonOptions,
+): Promise<[name: string, Comparison][]> {
+  const measured: [string, Comparison][] = []
+  for (const [name, ours, bare] of operations) {
     // Gathering ids are derived from the round. A random round avoids the ids of earlier runs on a reused database.
     const round = Math.floor(Math.random() * 2000)
     measured.push([
       name,
-      await measurePair(
+      await compareWithBaseline(
         generator,
         { server: servers.ours, template: ours, round },
         { server: servers.bare, template: bare, round: round + 2000 },
-        turns,
+        options,
       ),
     ])
   }

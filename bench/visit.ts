@@ -9,17 +9,17 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
-import { launch } from '../web/e2e/browser.ts'
-import { median } from './pair.ts'
-import { machine, milliseconds, table } from './table.ts'
+import { launchBrowser } from '../web/e2e/browser.ts'
+import { median } from './comparison.ts'
+import { describeMachine, formatMs, formatTable } from './table.ts'
 
 /** 3 Mbit/s with the latency of a mobile network. */
-const line = { offline: false, downloadThroughput: (3 * 2 ** 20) / 8, uploadThroughput: 2 ** 20 / 8, latency: 70 }
-const slowness = 4
+const networkConditions = { offline: false, downloadThroughput: (3 * 2 ** 20) / 8, uploadThroughput: 2 ** 20 / 8, latency: 70 }
+const cpuThrottling = 4
 const visits = 5
 const port = 8399
 
-interface Visit {
+interface VisitTimings {
   /** Milliseconds until the page is usable: `signIn` on the first visit, `home` after one tap, `again` when home is reopened offline. */
   signIn: number
   home: number
@@ -32,44 +32,44 @@ interface Visit {
 async function openPage(context: BrowserContext, rate: number, offline: boolean): Promise<Page> {
   const page = await context.newPage()
   const session = await context.newCDPSession(page)
-  await session.send('Network.emulateNetworkConditions', { ...line, offline })
+  await session.send('Network.emulateNetworkConditions', { ...networkConditions, offline })
   await session.send('Emulation.setCPUThrottlingRate', { rate })
   return page
 }
 
-async function timed(page: Page, act: () => Promise<unknown>, shown: string): Promise<number> {
+async function timeUntilVisible(page: Page, action: () => Promise<unknown>, selector: string): Promise<number> {
   const began = performance.now()
-  await act()
-  await page.locator(shown).first().waitFor()
+  await action()
+  await page.locator(selector).first().waitFor()
   return performance.now() - began
 }
 
-async function visit(browser: Browser, url: string): Promise<Visit> {
+async function measureVisit(browser: Browser, url: string): Promise<VisitTimings> {
   const context = await browser.newContext({ viewport: { width: 360, height: 780 }, locale: 'zh-CN', timezoneId: 'Asia/Shanghai' })
-  const page = await openPage(context, slowness, false)
+  const page = await openPage(context, cpuThrottling, false)
   const open = (on: Page) => on.goto(url, { waitUntil: 'commit' })
-  const signIn = await timed(page, () => open(page), '.sign-in-demo button')
-  const home = await timed(page, () => page.locator('.sign-in-demo button', { hasText: '白云芬' }).first().click(), '.page main')
+  const signIn = await timeUntilVisible(page, () => open(page), '.sign-in-demo button')
+  const home = await timeUntilVisible(page, () => page.locator('.sign-in-demo button', { hasText: '白云芬' }).first().click(), '.page main')
   // Wait until the app has cached itself and the user's data for offline use.
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
   await page.waitForLoadState('networkidle')
   await pause(3000)
   await page.close()
   await context.setOffline(true)
-  const anew = async (rate: number) => {
+  const reopenOffline = async (rate: number) => {
     const second = await openPage(context, rate, true)
-    return timed(second, () => open(second), '.page main')
+    return timeUntilVisible(second, () => open(second), '.page main')
   }
-  const [again, fast] = [await anew(slowness), await anew(1)]
+  const [again, fast] = [await reopenOffline(cpuThrottling), await reopenOffline(1)]
   await context.close()
   return { signIn, home, again, fast }
 }
 
-async function answering(server: ChildProcess): Promise<void> {
+async function waitUntilReady(server: ChildProcess): Promise<void> {
   for (;;) {
     if (server.exitCode !== null) throw new Error('the server ended while it started')
-    const answer = await fetch(`http://127.0.0.1:${port}/ready`).catch(() => undefined)
-    if (answer?.ok === true) return
+    const response = await fetch(`http://127.0.0.1:${port}/ready`).catch(() => undefined)
+    if (response?.ok === true) return
     await pause(200)
   }
 }
@@ -80,19 +80,19 @@ const server = fork(fileURLToPath(new URL('../server/main.ts', import.meta.url))
   stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
 })
 try {
-  await answering(server)
-  const browser = await launch()
-  const all: Visit[] = []
-  for (let i = 0; i < visits; i += 1) all.push(await visit(browser, `http://127.0.0.1:${port}/`))
+  await waitUntilReady(server)
+  const browser = await launchBrowser()
+  const all: VisitTimings[] = []
+  for (let i = 0; i < visits; i += 1) all.push(await measureVisit(browser, `http://127.0.0.1:${port}/`))
   await browser.close()
-  const row = (name: string, of: keyof Visit) => [
+  const row = (name: string, of: keyof VisitTimings) => [
     name,
-    milliseconds(median(all.map((one) => one[of]))),
-    milliseconds(Math.max(...all.map((one) => one[of]))),
+    formatMs(median(all.map((one) => one[of]))),
+    formatMs(Math.max(...all.map((one) => one[of]))),
   ]
-  console.log(`3 Mbit/s, 70 ms, processor ${slowness} × slower, ${visits} visits. ${machine()}\n`)
+  console.log(`3 Mbit/s, 70 ms, processor ${cpuThrottling} × slower, ${visits} visits. ${describeMachine()}\n`)
   console.log(
-    table(
+    formatTable(
       ['phone app', 'median', 'longest'],
       [
         row('first visit, until one can sign in', 'signIn'),

@@ -2,7 +2,7 @@
  * Counts and truncates text by whole characters. 𠮷 and emoji take two UTF-16 code units, and half of such a pair cannot be stored or
  * used in a name. Length limits count code points, like PostgreSQL's `length`.
  */
-const characters = new Intl.Segmenter('zh', { granularity: 'grapheme' })
+const segmenter = new Intl.Segmenter('zh', { granularity: 'grapheme' })
 const utf8 = new TextEncoder()
 
 export const lengthOf = (text: string): number => Array.from(text).length
@@ -14,12 +14,12 @@ export const bytesOf = (text: string): number => utf8.encode(text).length
  * @param size measures text in the unit of `most`
  */
 export function cut(text: string, most: number, size = lengthOf): string {
-  let kept = ''
+  let prefix = ''
   let used = 0
-  for (const { segment } of characters.segment(text)) {
+  for (const { segment } of segmenter.segment(text)) {
     used += size(segment)
     if (used > most) break
-    kept += segment
+    prefix += segment
   }
-  return kept
+  return prefix
 }

@@ -161,8 +161,8 @@ function isOperation(value: unknown): value is Operation {
 }
 
 /** Collects the operations that the given contract modules export. */
-export const operationsOf = (some: readonly object[]): Operation[] =>
-  some.flatMap((contract) => Object.values(contract).filter(isOperation))
+export const operationsOf = (modules: readonly object[]): Operation[] =>
+  modules.flatMap((contract) => Object.values(contract).filter(isOperation))
 
 /** All operations of the extranet, in the order of the modules. */
 export const operations: Operation[] = operationsOf(contracts)

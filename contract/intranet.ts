@@ -15,18 +15,18 @@ export const innerContracts: object[] = [appointments, cadres, dossier, servants
 export const innerOperations: Operation[] = operationsOf(innerContracts)
 
 /** Modules that the intranet serves in full, because each zone has its own accounts, audit log and rules. */
-const whole = ['identity', 'audit', 'notifications', 'tasks', 'files', 'areas', 'provisions', 'holidays', 'exchange']
+const sharedModules = ['identity', 'audit', 'notifications', 'tasks', 'files', 'areas', 'provisions', 'holidays', 'exchange']
 
 /** Modules whose master data is on the extranet. The intranet has a read-only copy. */
-const copied = ['organisations', 'agencies', 'members']
+const readOnlyModules = ['organisations', 'agencies', 'members']
 
 /** All operations that the intranet serves. */
 export const intranetOperations: Operation[] = [
   ...operations.filter(({ id, method, access }) => {
-    const [part = ''] = id.split('.')
+    const [moduleName = ''] = id.split('.')
     // The intranet has no residents, so cases are accessible only through a post.
-    if (part === 'cases') return 'may' in access || /Procedures?$|Choices$/.test(id)
-    return whole.includes(part) || (method === 'GET' && copied.includes(part))
+    if (moduleName === 'cases') return 'may' in access || /Procedures?$|Choices$/.test(id)
+    return sharedModules.includes(moduleName) || (method === 'GET' && readOnlyModules.includes(moduleName))
   }),
   ...innerOperations,
 ]

@@ -13,7 +13,7 @@ export const nodeCookie = 'yigongli-node'
 export const nodeHeader = 'x-station-node'
 
 /** Users whom the platform allows to work this office's queue. */
-const ofDesks = { may: 'handle:case', within: 'organisationId', expect: {} } as const
+const clerkAccess = { may: 'handle:case', within: 'organisationId', expect: {} } as const
 
 /** A short note for the other clerks, encrypted with the key from `cases.getCounterKey`. */
 const Note = z.string().max(4000).nullable()
@@ -29,7 +29,7 @@ export const listParcels = operation({
   method: 'GET',
   path: '/node/:organisationId/parcels',
   summary: { zh: '查询站点主机为本单位暂存的数据', en: 'List the parcels that the node stores for an office' },
-  access: ofDesks,
+  access: clerkAccess,
   params: idParams('organisationId'),
   /** `reached` is true if the node's last request to the platform got a response. */
   returns: z.object({ items: z.array(Parcel), reached: z.boolean() }),
@@ -41,7 +41,7 @@ export const putParcel = operation({
   method: 'PUT',
   path: '/node/:organisationId/parcels/:parcelId',
   summary: { zh: '提交数据由站点主机暂存并转发', en: 'Store a parcel on the node for delivery' },
-  access: ofDesks,
+  access: clerkAccess,
   params: idParams('organisationId', 'parcelId'),
   /** `packageId`: null for a file. */
   body: z.strictObject({ packageId: Id.nullable(), sealed: z.string().min(1).max(mostSealedBytes), note: Note }),
@@ -56,7 +56,7 @@ export const removeParcel = operation({
   method: 'DELETE',
   path: '/node/:organisationId/parcels/:parcelId',
   summary: { zh: '清除已处理的退回件', en: 'Remove a rejected parcel after handling it' },
-  access: ofDesks,
+  access: clerkAccess,
   params: idParams('organisationId', 'parcelId'),
   returns: Done,
 })

@@ -10,7 +10,7 @@ const isObject = (value: Json | undefined): value is { [key: string]: Json } =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Returns the value at a JSON pointer (RFC 6901), or undefined. */
-function at(pointer: string): Json | undefined {
+function resolvePointer(pointer: string): Json | undefined {
   let value: Json | undefined = document
   for (const step of pointer
     .split('/')
@@ -21,16 +21,16 @@ function at(pointer: string): Json | undefined {
   return value
 }
 
-function refsIn(value: Json): string[] {
-  if (Array.isArray(value)) return value.flatMap(refsIn)
+function collectRefs(value: Json): string[] {
+  if (Array.isArray(value)) return value.flatMap(collectRefs)
   if (!isObject(value)) return []
-  return Object.entries(value).flatMap(([key, inner]) => (key === '$ref' && typeof inner === 'string' ? [inner] : refsIn(inner)))
+  return Object.entries(value).flatMap(([key, inner]) => (key === '$ref' && typeof inner === 'string' ? [inner] : collectRefs(inner)))
 }
 
 /** Lists the document's operation objects with their path and method. */
-function calls() {
+function listOperationObjects() {
   const found: { path: string; method: string; call: { [key: string]: Json } }[] = []
-  for (const [path, item] of Object.entries(at('/paths') as Record<string, { [key: string]: Json }>)) {
+  for (const [path, item] of Object.entries(resolvePointer('/paths') as Record<string, { [key: string]: Json }>)) {
     for (const [method, call] of Object.entries(item)) if (isObject(call)) found.push({ path, method, call })
   }
   return found
@@ -42,16 +42,16 @@ test('openapi.json is up to date; otherwise run npm run openapi', () => {
 })
 
 test('every reference resolves', () => {
-  const refs = refsIn(document)
+  const refs = collectRefs(document)
   expect(refs.length).toBeGreaterThan(0)
-  expect(refs.filter((ref) => !ref.startsWith('#/') || at(ref.slice(1)) === undefined)).toEqual([])
+  expect(refs.filter((ref) => !ref.startsWith('#/') || resolvePointer(ref.slice(1)) === undefined)).toEqual([])
 })
 
 test('every operation appears once, with a documented tag and all its path parameters', () => {
-  const tagNames = (at('/tags') as { name: string }[]).map((tag) => tag.name)
-  expect(calls().map(({ call }) => call['operationId'])).toEqual(expect.arrayContaining(operations.map((o) => o.id)))
-  expect(calls()).toHaveLength(operations.length)
-  for (const { path, call } of calls()) {
+  const tagNames = (resolvePointer('/tags') as { name: string }[]).map((tag) => tag.name)
+  expect(listOperationObjects().map(({ call }) => call['operationId'])).toEqual(expect.arrayContaining(operations.map((o) => o.id)))
+  expect(listOperationObjects()).toHaveLength(operations.length)
+  for (const { path, call } of listOperationObjects()) {
     expect(tagNames).toEqual(expect.arrayContaining(call['tags'] as string[]))
     const named = (call['parameters'] as { name: string; in: string; required: boolean }[]).filter((p) => p.in === 'path' && p.required)
     expect(named.map((p) => p.name).sort(), path).toEqual([...path.matchAll(/\{(\w+)\}/g)].map((m) => m[1] ?? '').sort())
@@ -59,7 +59,7 @@ test('every operation appears once, with a documented tag and all its path param
 })
 
 test('every operation has an access rule that lists exactly the roles with its permission', () => {
-  for (const { call } of calls()) expect(call['x-access']).toBeDefined()
+  for (const { call } of listOperationObjects()) expect(call['x-access']).toBeDefined()
   for (const { id, access } of operations) {
     if (!('may' in access)) continue
     const holders = roleNames.filter((role) => holds(role, access.may, true))

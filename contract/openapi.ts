@@ -16,11 +16,11 @@ type Registry = z.core.$ZodRegistry<{ id: string }>
 const file = fileURLToPath(new URL('./openapi.json', import.meta.url))
 
 /** Lists an operation's error codes: those it declares plus those implied by its input, access rule and method. */
-function failsOf(operation: Operation): string[] {
+function listErrorCodes(operation: Operation): string[] {
   const { access } = operation
-  const takes = operation.params ?? operation.query ?? operation.body
+  const input = operation.params ?? operation.query ?? operation.body
   return [
-    ...(takes === undefined ? [] : ['INVALID']),
+    ...(input === undefined ? [] : ['INVALID']),
     ...(operation.body === undefined && operation.bodyType === undefined ? [] : ['NOT_JSON', 'BODY_TYPE', 'TOO_LARGE']),
     ...('public' in access ? [] : 'secret' in access ? ['SECRET_NEEDED', 'TOO_MANY_ATTEMPTS'] : ['NOT_SIGNED_IN', 'NOT_ALLOWED']),
     ...('within' in access && access.within !== 'post' ? ['NOT_FOUND'] : []),
@@ -52,7 +52,7 @@ function registerSchemas(modules: readonly object[]): Registry {
 }
 
 /** Collects named schemas. Add all response schemas before the request schemas. */
-class Schemas {
+class SchemaCollector {
   readonly #answered = new Map<string, string>()
   readonly all: Record<string, JsonObject> = {}
   readonly #registry: Registry
@@ -63,59 +63,62 @@ class Schemas {
 
   /** Returns the JSON Schema of a response. */
   answered(schema: z.ZodType): JsonObject {
-    const { own, definitions } = parts(this.#registry, schema, 'output')
+    const { own, definitions } = convertSchema(this.#registry, schema, 'output')
     for (const [name, definition] of definitions) {
       this.#answered.set(name, JSON.stringify(definition))
-      this.all[name] = refer(definition, (n) => n) as JsonObject
+      this.all[name] = rewriteRefs(definition, (n) => n) as JsonObject
     }
-    return refer(own, (name) => name) as JsonObject
+    return rewriteRefs(own, (name) => name) as JsonObject
   }
 
   /**
    * Returns the JSON Schema of a request. A named schema that differs from its response form (fields with defaults are optional) gets the
-   * suffix `Sent`.
+   * suffix `ResolutionFields`.
    */
   sent(schema: z.ZodType): JsonObject {
-    const { own, definitions } = parts(this.#registry, schema, 'input')
+    const { own, definitions } = convertSchema(this.#registry, schema, 'input')
     const answered = definitions.filter(([name]) => this.#answered.has(name)).map(([name, d]) => ({ name, json: JSON.stringify(d) }))
     const differing = new Set(answered.filter(({ name, json }) => this.#answered.get(name) !== json).map(({ name }) => name))
     // A schema that refers to a differing one differs too. The loop also visits what it adds.
     for (const inner of differing) for (const { name, json } of answered) if (json.includes(`"#/$defs/${inner}"`)) differing.add(name)
     const nameOf = (name: string) => (differing.has(name) ? `${name}Sent` : name)
-    for (const [name, definition] of definitions) this.all[nameOf(name)] = refer(definition, nameOf) as JsonObject
-    return refer(own, nameOf) as JsonObject
+    for (const [name, definition] of definitions) this.all[nameOf(name)] = rewriteRefs(definition, nameOf) as JsonObject
+    return rewriteRefs(own, nameOf) as JsonObject
   }
 }
 
 /** Removes the safe-integer bounds that zod adds to every integer; they are not limits of the API. */
-function boundless({ jsonSchema }: { jsonSchema: { minimum?: number; maximum?: number } }): void {
+function removeSafeIntegerBounds({ jsonSchema }: { jsonSchema: { minimum?: number; maximum?: number } }): void {
   if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum
   if (jsonSchema.maximum === Number.MAX_SAFE_INTEGER) delete jsonSchema.maximum
 }
 
-function parts(registry: Registry, schema: z.ZodType, io: 'input' | 'output') {
+function convertSchema(registry: Registry, schema: z.ZodType, io: 'input' | 'output') {
   const {
     $schema: _dialect,
     $defs = {},
     ...own
-  } = z.toJSONSchema(schema, { io, metadata: registry, unrepresentable: 'any', override: boundless }) as JsonObject & {
+  } = z.toJSONSchema(schema, { io, metadata: registry, unrepresentable: 'any', override: removeSafeIntegerBounds }) as JsonObject & {
     $defs?: Record<string, JsonObject>
   }
   return { own, definitions: Object.entries($defs) }
 }
 
 /** Returns a copy in which `#/$defs/…` references point to `#/components/schemas/…`. */
-function refer(value: Json, nameOf: (name: string) => string): Json {
-  if (Array.isArray(value)) return value.map((inner) => refer(inner, nameOf))
+function rewriteRefs(value: Json, nameOf: (name: string) => string): Json {
+  if (Array.isArray(value)) return value.map((inner) => rewriteRefs(inner, nameOf))
   if (typeof value !== 'object' || value === null) return value
-  const turned = (ref: string) => ref.replace(/^#\/\$defs\/(\w+)$/, (_, name: string) => `#/components/schemas/${nameOf(name)}`)
+  const rewrite = (ref: string) => ref.replace(/^#\/\$defs\/(\w+)$/, (_, name: string) => `#/components/schemas/${nameOf(name)}`)
   return Object.fromEntries(
-    Object.entries(value).map(([key, inner]) => [key, key === '$ref' && typeof inner === 'string' ? turned(inner) : refer(inner, nameOf)]),
+    Object.entries(value).map(([key, inner]) => [
+      key,
+      key === '$ref' && typeof inner === 'string' ? rewrite(inner) : rewriteRefs(inner, nameOf),
+    ]),
   )
 }
 
 /** Builds one OpenAPI parameter per property of the schema. */
-function parametersOf(schemas: Schemas, schema: z.ZodType | undefined, where: 'path' | 'query'): JsonObject[] {
+function parametersOf(schemas: SchemaCollector, schema: z.ZodType | undefined, where: 'path' | 'query'): JsonObject[] {
   if (schema === undefined) return []
   const own = schemas.sent(schema)
   const resolved = typeof own['$ref'] === 'string' ? schemas.all[own['$ref'].split('/').at(-1) ?? ''] : own
@@ -151,7 +154,7 @@ function headersOf({ access }: Operation): JsonObject[] {
   return access.purpose === true ? [post, purpose] : [post]
 }
 
-function bodyOf(schemas: Schemas, operation: Operation): JsonObject {
+function bodyOf(schemas: SchemaCollector, operation: Operation): JsonObject {
   if (operation.bodyType === 'bytes') {
     return {
       requestBody: {
@@ -165,9 +168,9 @@ function bodyOf(schemas: Schemas, operation: Operation): JsonObject {
   return { requestBody: { required: true, content: { [type]: { schema: schemas.sent(operation.body) } } } }
 }
 
-function describe(schemas: Schemas, operation: Operation): JsonObject {
-  const codes = failsOf(operation)
-  const refused: JsonObject =
+function describeOperation(schemas: SchemaCollector, operation: Operation): JsonObject {
+  const codes = listErrorCodes(operation)
+  const errorResponse: JsonObject =
     operation.refuses === undefined
       ? { $ref: '#/components/responses/refused' }
       : { content: { 'application/json': { schema: schemas.answered(operation.refuses) } } }
@@ -190,7 +193,7 @@ function describe(schemas: Schemas, operation: Operation): JsonObject {
           [operation.stream === true ? 'text/event-stream' : 'application/json']: { schema: schemas.answered(operation.returns) },
         },
       },
-      default: { ...refused, description: `没有办成，见 code / Not done, see code: ${codes.join(', ')}` },
+      default: { ...errorResponse, description: `没有办成，见 code / Not done, see code: ${codes.join(', ')}` },
     },
     'x-access': operation.access as unknown as JsonObject,
     'x-errors': codes,
@@ -220,11 +223,11 @@ const Problem: JsonObject = {
  * @param moreContracts contract modules besides the extranet's, used to name their schemas
  * @throws Error if two operations share an id or route, or two schemas share a name
  */
-export function openapi(of: readonly Operation[], moreContracts: readonly object[] = []): JsonObject {
+export function openapi(included: readonly Operation[], moreContracts: readonly object[] = []): JsonObject {
   const paths: Record<string, JsonObject> = {}
   const ids = new Set<string>()
-  const schemas = new Schemas(registerSchemas([words, ...contracts, ...moreContracts]))
-  const sorted = of.toSorted((a, b) => (a.id < b.id ? -1 : 1))
+  const schemas = new SchemaCollector(registerSchemas([words, ...contracts, ...moreContracts]))
+  const sorted = included.toSorted((a, b) => (a.id < b.id ? -1 : 1))
   for (const { returns } of sorted) schemas.answered(returns)
   for (const operation of sorted) {
     const path = operation.path.replaceAll(/:([A-Za-z]+)/g, '{$1}')
@@ -232,9 +235,9 @@ export function openapi(of: readonly Operation[], moreContracts: readonly object
     const item = (paths[path] ??= operation.root === true ? { servers: [{ url: '/' }] } : {})
     if (ids.has(operation.id) || method in item) throw new Error(`${operation.id} is declared twice`)
     ids.add(operation.id)
-    item[method] = describe(schemas, operation)
+    item[method] = describeOperation(schemas, operation)
   }
-  const used = new Set(of.map((o) => o.id.split('.')[0]))
+  const used = new Set(included.map((o) => o.id.split('.')[0]))
   return {
     openapi: '3.1.1',
     jsonSchemaDialect: 'https://json-schema.org/draft/2020-12/schema',
@@ -271,8 +274,8 @@ export function openapi(of: readonly Operation[], moreContracts: readonly object
 }
 
 /** Serialises the document in the format of the committed file. */
-export const openapiText = (of: readonly Operation[] = operations, moreContracts: readonly object[] = []): string =>
-  `${JSON.stringify(openapi(of, moreContracts), null, 2)}\n`
+export const openapiText = (included: readonly Operation[] = operations, moreContracts: readonly object[] = []): string =>
+  `${JSON.stringify(openapi(included, moreContracts), null, 2)}\n`
 
 /** Reads the committed document. */
 export const readOpenapi = (): JsonObject => JSON.parse(readFileSync(file, 'utf8')) as JsonObject

@@ -229,7 +229,7 @@ export const innerRoles: readonly Role[] = ['PERSONNEL_OFFICER', 'PERSONNEL_HEAD
 export const ofMembership: readonly Role[] = ['MEMBER', 'GUEST']
 export const isOffice = (role: Role): boolean => !ofMembership.includes(role)
 
-interface Place {
+interface TreeNode {
   id: string
   path: string
   kind: string
@@ -244,10 +244,10 @@ export const isAgency = ({ kind }: { kind: string }): boolean => (agencyKinds as
  * Checks whether a node is in a post's scope. An office covers its subtree within its own tree (party or government). A member or guest
  * covers their organisation and its groups. Security administrators cover both trees, because they grant the posts of both.
  */
-export const reaches = ({ role, node }: { role: Role; node: Place }, place: Place): boolean =>
+export const reaches = ({ role, node }: { role: Role; node: TreeNode }, target: TreeNode): boolean =>
   isOffice(role)
-    ? place.path.startsWith(node.path) && (isAgency(place) === isAgency(node) || role === 'SECURITY_ADMIN')
-    : place.id === node.id || (place.kind === 'GROUP' && place.parentId === node.id)
+    ? target.path.startsWith(node.path) && (isAgency(target) === isAgency(node) || role === 'SECURITY_ADMIN')
+    : target.id === node.id || (target.kind === 'GROUP' && target.parentId === node.id)
 
 export type Permission =
   | (typeof roles)[Role]['may'][number]
@@ -267,7 +267,7 @@ export const isCommittee = ({ kind }: { kind: string }): boolean => kind === 'GR
  * Permissions that apply only at the post's own organisation, not below it. For example, a committee records its own meetings but not those
  * of its branches.
  */
-const atHome: Partial<Record<Role, readonly Permission[]>> = {
+const ownOrganisationPermissions: Partial<Record<Role, readonly Permission[]>> = {
   ORG_DEPARTMENT: ['decide:case', 'keep:dues', 'run:assessment', 'answer:assessment', 'manage:installation'],
   SECURITY_ADMIN: ['manage:installation'],
   SYSTEM_ADMIN: ['manage:installation'],
@@ -297,7 +297,7 @@ const atHome: Partial<Record<Role, readonly Permission[]>> = {
  */
 export const permissionsOf = (role: Role, isAtHome: boolean): readonly Permission[] => [
   ...roles[role].may,
-  ...(isAtHome ? (atHome[role] ?? []) : []),
+  ...(isAtHome ? (ownOrganisationPermissions[role] ?? []) : []),
 ]
 
 /**

@@ -7,7 +7,7 @@ import * as record from '#contract/party-life/record'
 import * as reviews from '#contract/party-life/reviews'
 import { gatheringSteps, reviewSteps } from '#contract/steps'
 
-const ofGatherings: Record<keyof typeof gatheringSteps, Operation> = {
+const gatheringOperations: Record<keyof typeof gatheringSteps, Operation> = {
   plan: meetings.putGathering,
   notify: meetings.notifyGathering,
   start: meetings.startGathering,
@@ -28,7 +28,7 @@ const ofGatherings: Record<keyof typeof gatheringSteps, Operation> = {
   amend: record.amendGathering,
 }
 
-const ofReviews: Record<Exclude<keyof typeof reviewSteps, 'assess' | 'cast'>, Operation> = {
+const reviewOperations: Record<Exclude<keyof typeof reviewSteps, 'assess' | 'cast'>, Operation> = {
   prepare: reviews.putPreparation,
   open: reviews.openRatings,
   tally: reviews.putTallies,
@@ -38,10 +38,12 @@ const ofReviews: Record<Exclude<keyof typeof reviewSteps, 'assess' | 'cast'>, Op
   amend: reviews.amendReview,
 }
 
-const permissionsOf = (asked: Record<string, Operation>) =>
-  Object.entries(asked).map(([step, { access }]) => [step, 'may' in access ? access.may : null])
+const permissionsOf = (operationsByStep: Record<string, Operation>) =>
+  Object.entries(operationsByStep).map(([step, { access }]) => [step, 'may' in access ? access.may : null])
 
 test('each step requires the same permission as its operation', () => {
-  expect(permissionsOf(ofGatherings)).toEqual(Object.entries(gatheringSteps).map(([step, { may }]) => [step, may]))
-  expect(permissionsOf(ofReviews)).toEqual(Object.entries(reviewSteps).flatMap(([step, { may }]) => (may === null ? [] : [[step, may]])))
+  expect(permissionsOf(gatheringOperations)).toEqual(Object.entries(gatheringSteps).map(([step, { may }]) => [step, may]))
+  expect(permissionsOf(reviewOperations)).toEqual(
+    Object.entries(reviewSteps).flatMap(([step, { may }]) => (may === null ? [] : [[step, may]])),
+  )
 })

@@ -26,18 +26,18 @@ export interface Asker {
  * Lists the steps available in a state, in table order.
  * @param allows checks whether the caller has a permission
  */
-const openAt = <Name extends string, State extends string>(
+const listAvailableSteps = <Name extends string, State extends string>(
   steps: Readonly<Record<Name, Step<State>>>,
   state: State,
   allows: (may: Permission | null) => boolean,
 ): Name[] => (Object.keys(steps) as Name[]).filter((name) => steps[name].from.includes(state) && allows(steps[name].may))
 
-const holdsAny =
+const permissionChecker =
   ({ role, isAtHome }: Pick<Asker, 'role' | 'isAtHome'>) =>
   (may: Permission | null) =>
     may !== null && holds(role, may, isAtHome)
 
-const ahead = ['PLANNED', 'NOTIFIED', 'POSTPONED'] as const
+const notStartedStates = ['PLANNED', 'NOTIFIED', 'POSTPONED'] as const
 
 /**
  * The lifecycle of a gathering.
@@ -52,9 +52,9 @@ const ahead = ['PLANNED', 'NOTIFIED', 'POSTPONED'] as const
  * CANCELLED     cancelled with a reason; never counts.
  */
 export const gatheringSteps = {
-  plan: { may: 'write:gathering', from: ahead, zh: '修改安排', en: 'change the plan' },
+  plan: { may: 'write:gathering', from: notStartedStates, zh: '修改安排', en: 'change the plan' },
   notify: { may: 'write:gathering', from: ['PLANNED', 'POSTPONED'], zh: '发通知', en: 'notify' },
-  start: { may: 'write:gathering', from: ahead, zh: '开始', en: 'start' },
+  start: { may: 'write:gathering', from: notStartedStates, zh: '开始', en: 'start' },
   takeBack: { may: 'write:gathering', from: ['IN_PROGRESS'], zh: '收回“开始”', en: 'take back the start' },
   callRoll: { may: 'write:gathering', from: ['IN_PROGRESS', 'DRAFT_MINUTES'], zh: '点名', en: 'call the roll' },
   leave: { may: 'attend:gathering', from: ['NOTIFIED', 'POSTPONED', 'IN_PROGRESS'], zh: '请假', en: 'ask for leave' },
@@ -72,8 +72,8 @@ export const gatheringSteps = {
   confirm: { may: 'confirm:gathering', from: ['DRAFT_MINUTES'], zh: '确认', en: 'confirm' },
   giveBack: { may: 'confirm:gathering', from: ['DRAFT_MINUTES'], zh: '退回记录', en: 'give the record back' },
   archive: { may: 'archive:gathering', from: ['CONFIRMED'], zh: '归档', en: 'archive' },
-  cancel: { may: 'write:gathering', from: ahead, zh: '取消', en: 'cancel' },
-  postpone: { may: 'write:gathering', from: ahead, zh: '延期', en: 'postpone' },
+  cancel: { may: 'write:gathering', from: notStartedStates, zh: '取消', en: 'cancel' },
+  postpone: { may: 'write:gathering', from: notStartedStates, zh: '延期', en: 'postpone' },
   amend: { may: 'amend:gathering', from: ['CONFIRMED', 'ARCHIVED'], zh: '更正', en: 'amend' },
 } as const satisfies Steps<GatheringState>
 
@@ -84,7 +84,7 @@ export const gatheringStepNames = Object.keys(gatheringSteps) as [GatheringStep,
 export const isPossible = (step: GatheringStep, state: GatheringState): boolean =>
   (gatheringSteps[step].from as readonly GatheringState[]).includes(state)
 
-interface Attended {
+interface GatheringSnapshot {
   state: GatheringState
   hostId: string | null
   roster: readonly { memberId: string; state: string }[]
@@ -95,20 +95,20 @@ interface Attended {
  * Lists the steps that the caller may take on a gathering now, in table order.
  * @param confirms true if the caller is eligible to confirm the record
  */
-export function gatheringMay({ state, hostId, roster, signatures }: Attended, asker: Asker, confirms: boolean): GatheringStep[] {
-  const own = roster.find(({ memberId }) => memberId === asker.memberId)
-  const isAwaited = own !== undefined && !own.state.startsWith('PRESENT')
-  const hosts = hostId !== null && hostId === asker.memberId && !signatures.some(({ as }) => as === 'HOST')
-  const forThem: Partial<Record<GatheringStep, boolean>> = {
+export function gatheringMay({ state, hostId, roster, signatures }: GatheringSnapshot, caller: Asker, confirms: boolean): GatheringStep[] {
+  const ownRosterRow = roster.find(({ memberId }) => memberId === caller.memberId)
+  const isAwaited = ownRosterRow !== undefined && !ownRosterRow.state.startsWith('PRESENT')
+  const canSignAsHost = hostId !== null && hostId === caller.memberId && !signatures.some(({ as }) => as === 'HOST')
+  const appliesToCaller: Partial<Record<GatheringStep, boolean>> = {
     leave: isAwaited,
     answer: isAwaited,
     signIn: isAwaited,
-    contribute: own !== undefined,
-    sign: hosts,
+    contribute: ownRosterRow !== undefined,
+    sign: canSignAsHost,
     confirm: confirms,
     giveBack: confirms,
   }
-  return openAt(gatheringSteps, state, holdsAny(asker)).filter((step) => forThem[step] ?? true)
+  return listAvailableSteps(gatheringSteps, state, permissionChecker(caller)).filter((step) => appliesToCaller[step] ?? true)
 }
 
 export type ReviewState = 'PREPARING' | 'RATING' | 'OPINION' | 'CLOSED'
@@ -137,7 +137,8 @@ export type ReviewStep = keyof typeof reviewSteps
 export const reviewStepNames = Object.keys(reviewSteps) as [ReviewStep, ...ReviewStep[]]
 
 /** Lists the steps that an organiser may take on a review now. */
-export const reviewMay = (state: ReviewState, asker: Omit<Asker, 'memberId'>): ReviewStep[] => openAt(reviewSteps, state, holdsAny(asker))
+export const reviewMay = (state: ReviewState, caller: Omit<Asker, 'memberId'>): ReviewStep[] =>
+  listAvailableSteps(reviewSteps, state, permissionChecker(caller))
 
 /** Lists the steps that a reviewed member may take for themselves now. */
-export const reviewedMay = (state: ReviewState): ReviewStep[] => openAt(reviewSteps, state, (may) => may === null)
+export const reviewedMay = (state: ReviewState): ReviewStep[] => listAvailableSteps(reviewSteps, state, (may) => may === null)

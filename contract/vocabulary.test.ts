@@ -27,7 +27,7 @@ const vocabularies = new Map(
 )
 
 /** Enums that need no vocabulary: pages word them in context, or only programs read them. */
-const codes: readonly (readonly string[])[] = [
+const unlabelledEnums: readonly (readonly string[])[] = [
   floatStates,
   floatActions,
   [...gatheringStates, 'BEGUN'],
@@ -60,23 +60,23 @@ const codes: readonly (readonly string[])[] = [
 ]
 
 /** Yields the path and values of each enum inside a schema. */
-function* enumsIn(schema: unknown, path: string, seen: Set<unknown>): Generator<[path: string, values: string[]]> {
+function* findEnums(schema: unknown, path: string, seen: Set<unknown>): Generator<[path: string, values: string[]]> {
   if (typeof schema !== 'object' || schema === null || seen.has(schema)) return
   seen.add(schema)
   if (schema instanceof z.ZodEnum) yield [path, schema.options.map(String)]
   const inner = schema instanceof z.ZodType ? schema.def : schema
   for (const [name, value] of Object.entries(inner))
-    yield* enumsIn(value, /^(shape|element|innerType|options)$/.test(name) ? path : `${path}.${name}`, seen)
+    yield* findEnums(value, /^(shape|element|innerType|options)$/.test(name) ? path : `${path}.${name}`, seen)
 }
 
 test('every enum of the contract is a vocabulary', () => {
   const seen = new Set<unknown>()
   const enums = [...operations, ...innerOperations].flatMap(({ id, params, query, body, returns }) => [
-    ...enumsIn({ params, query, body, returns }, id, seen),
+    ...findEnums({ params, query, body, returns }, id, seen),
   ])
   expect(enums.length).toBeGreaterThan(60)
-  const known = [...vocabularies.values(), ...codes]
-  const wrong = enums.filter(
+  const known = [...vocabularies.values(), ...unlabelledEnums]
+  const violations = enums.filter(
     ([path, values]) =>
       values.some((value) => /^[A-Z_]+$/.test(value)) &&
       !known.some(
@@ -86,17 +86,17 @@ test('every enum of the contract is a vocabulary', () => {
           (path.endsWith('.query') || path.includes('.query.') ? list.every((value) => values.includes(value)) : false),
       ),
   )
-  expect(wrong).toEqual([])
+  expect(violations).toEqual([])
 })
 
 test('every enum value has a Chinese and an English label', () => {
   expect(vocabularies.size).toBeGreaterThan(40)
-  const wrong = [...vocabularies].flatMap(([name, { words }]) =>
+  const violations = [...vocabularies].flatMap(([name, { words }]) =>
     Object.entries(words)
       .filter(([, { zh, en }]) => !/\p{Script=Han}/u.test(zh) || !/^[^\p{Script=Han}]+$/u.test(en))
       .map(([value]) => `${name}.${value}`),
   )
-  expect(wrong).toEqual([])
+  expect(violations).toEqual([])
 })
 
 test('no other source file duplicates the labels of a vocabulary', () => {
@@ -110,17 +110,17 @@ test('no other source file duplicates the labels of a vocabulary', () => {
         !/\.test\.|\/(dist|e2e|node_modules)\//.test(path),
     )
   expect(sources.length).toBeGreaterThan(500)
-  const wrong = sources.flatMap((path) => {
+  const violations = sources.flatMap((path) => {
     const text = readFileSync(join(projectRoot, path), 'utf8')
-    const said = [...text.matchAll(/(?<![\w.])["']?([A-Z][A-Z_]+)["']?: (?:\{ zh: )?["']([^"']+)["']/g)].map(
+    const labels = [...text.matchAll(/(?<![\w.])["']?([A-Z][A-Z_]+)["']?: (?:\{ zh: )?["']([^"']+)["']/g)].map(
       ([, value, word]) => `${value} ${word}`,
     )
     return [...vocabularies].flatMap(([name, { words }]) => {
-      const twice = said.filter((each) =>
+      const duplicates = labels.filter((each) =>
         Object.entries(words).some(([value, { zh, en }]) => each === `${value} ${zh}` || each === `${value} ${en}`),
       )
-      return new Set(twice).size > 1 ? [`${path} duplicates the labels of ${name}: ${twice.slice(0, 2).join(', ')}`] : []
+      return new Set(duplicates).size > 1 ? [`${path} duplicates the labels of ${name}: ${duplicates.slice(0, 2).join(', ')}`] : []
     })
   })
-  expect(wrong).toEqual([])
+  expect(violations).toEqual([])
 })

@@ -1,8 +1,8 @@
 /** Base45 (RFC 9285) encodes bytes for a QR code's alphanumeric mode. Implemented here because the npm package needs Node's Buffer. */
 import { PassProblem } from './problem.ts'
 
-const letters = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:'
-const digits = new Map(Array.from(letters, (letter, digit) => [letter, digit]))
+const alphabet = '0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:'
+const digits = new Map(Array.from(alphabet, (letter, digit) => [letter, digit]))
 
 /** Encodes each pair of bytes as three characters, and a final single byte as two. */
 export function toBase45(bytes: Uint8Array): string {
@@ -11,7 +11,7 @@ export function toBase45(bytes: Uint8Array): string {
     const pair = i + 1 < bytes.length
     let rest = pair ? (bytes[i] ?? 0) * 256 + (bytes[i + 1] ?? 0) : (bytes[i] ?? 0)
     for (let left = pair ? 3 : 2; left > 0; left -= 1) {
-      text += letters[rest % 45] ?? ''
+      text += alphabet[rest % 45] ?? ''
       rest = Math.floor(rest / 45)
     }
   }

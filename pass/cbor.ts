@@ -45,39 +45,39 @@ export function readTagged(bytes: Uint8Array): unknown {
   return value.value as unknown
 }
 
-export const malformed = (why: string): PassProblem => new PassProblem('MALFORMED', why)
+export const malformed = (reason: string): PassProblem => new PassProblem('MALFORMED', reason)
 
 /** Type checks for decoded values. Each throws PassProblem MALFORMED with the name of the invalid field. */
 export const must = {
-  map(value: unknown, what: string): Claims {
+  map(value: unknown, label: string): Claims {
     if (value instanceof Map) return value as Claims
-    throw malformed(`${what} is not a map`)
+    throw malformed(`${label} is not a map`)
   },
-  list(value: unknown, what: string): readonly unknown[] {
+  list(value: unknown, label: string): readonly unknown[] {
     if (Array.isArray(value)) return value as unknown[]
-    throw malformed(`${what} is not an array`)
+    throw malformed(`${label} is not an array`)
   },
-  bytes(value: unknown, what: string, length?: number): Bytes {
+  bytes(value: unknown, label: string, length?: number): Bytes {
     if (value instanceof Uint8Array && (length === undefined || value.length === length)) return new Uint8Array(value)
-    throw malformed(`${what} is not a byte string${length === undefined ? '' : ` of ${length}`}`)
+    throw malformed(`${label} is not a byte string${length === undefined ? '' : ` of ${length}`}`)
   },
-  text(value: unknown, what: string): string {
+  text(value: unknown, label: string): string {
     if (typeof value === 'string') return value
-    throw malformed(`${what} is not a text string`)
+    throw malformed(`${label} is not a text string`)
   },
   /** Requires a non-negative integer. */
-  number(value: unknown, what: string): number {
+  number(value: unknown, label: string): number {
     if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) return value
-    throw malformed(`${what} is not a non-negative integer`)
+    throw malformed(`${label} is not a non-negative integer`)
   },
-  time(value: unknown, what: string): Date {
-    const time = new Date(must.number(value, what) * 1000)
-    if (Number.isNaN(time.getTime())) throw malformed(`${what} is not a valid time`)
+  time(value: unknown, label: string): Date {
+    const time = new Date(must.number(value, label) * 1000)
+    if (Number.isNaN(time.getTime())) throw malformed(`${label} is not a valid time`)
     return time
   },
   /** Rejects unknown keys, so that no claim is silently ignored. */
-  only(value: Claims, keys: readonly unknown[], what: string): void {
-    for (const key of value.keys()) if (!keys.includes(key)) throw malformed(`${what} has an unknown key: ${String(key)}`)
+  only(value: Claims, keys: readonly unknown[], label: string): void {
+    for (const key of value.keys()) if (!keys.includes(key)) throw malformed(`${label} has an unknown key: ${String(key)}`)
   },
 }
 

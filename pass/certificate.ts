@@ -87,13 +87,13 @@ export async function verifyCertificate(
   const times = { issuedAt: new Date(iat * 1000), validFrom: new Date(nbf * 1000), expiresAt }
   const content = { issuer: iss, title, name, office, number, edition, ...times, status: { index, uri } }
   const list = await openStatusesTwin((await fetchList(uri)) ?? '', keys)
-  const stands = list?.uri === uri ? list.at(index) : undefined
-  if (stands === certificateStatus.TAKEN_BACK) return { outcome: 'TAKEN_BACK', content }
-  if (stands === certificateStatus.REPLACED) return { outcome: 'REPLACED', content }
+  const listedStatus = list?.uri === uri ? list.at(index) : undefined
+  if (listedStatus === certificateStatus.TAKEN_BACK) return { outcome: 'TAKEN_BACK', content }
+  if (listedStatus === certificateStatus.REPLACED) return { outcome: 'REPLACED', content }
   if (expiresAt !== null && expiresAt <= at) return { outcome: 'EXPIRED', content }
   // The presenter could have saved an old list from before the revocation.
   const isFresh = list !== undefined && at < list.expiresAt
-  return { outcome: stands === certificateStatus.VALID && isFresh ? 'GENUINE' : 'UNCHECKED', content }
+  return { outcome: listedStatus === certificateStatus.VALID && isFresh ? 'GENUINE' : 'UNCHECKED', content }
 }
 
 /**

@@ -54,7 +54,7 @@ describe('name masking', () => {
 })
 
 /** Builds the paper code and the phone code for a name and branch, and returns the branch name as each stores it. */
-async function codesOf(name: string, branch: string, copyOf = content) {
+async function buildCodes(name: string, branch: string, copyOf = content) {
   const bound = await signPass({ ...copyOf, name, branch }, issuer)
   const paper = await signPass({ ...copyOf, name, branch, holder: null }, issuer)
   return {
@@ -63,7 +63,7 @@ async function codesOf(name: string, branch: string, copyOf = content) {
     branches: [contentOf(paper).branch, contentOf(bound).branch],
   }
 }
-const drawn = (text: string) => {
+const encodeQr = (text: string) => {
   const level = qrLevel(text)
   const { version, modules, segments } = qrcode.create(text, { errorCorrectionLevel: level })
   return { level, version, modules, modes: segments.map(({ mode }) => mode.id) }
@@ -71,8 +71,8 @@ const drawn = (text: string) => {
 
 describe('a QR code', () => {
   test('with typical names is 57 modules wide on paper and 65 on a phone', async () => {
-    const { paper, shown } = await codesOf('王小明', '隔界村党支部')
-    expect([drawn(paper), drawn(shown)]).toMatchObject([
+    const { paper, shown } = await buildCodes('王小明', '隔界村党支部')
+    expect([encodeQr(paper), encodeQr(shown)]).toMatchObject([
       { level: 'M', version: 10, modes: ['Alphanumeric'] },
       { level: 'L', version: 12, modes: ['Alphanumeric'] },
     ])
@@ -88,9 +88,9 @@ describe('a QR code', () => {
     ['no branch', '王', ''],
   ])('with %s does not exceed version 13', async (_about, name, branch) => {
     const far = { ...content, status: { uri: 'ygl:530000:99', index: 2 ** 20 - 1 }, expiresAt: later(9e8) }
-    const { paper, shown, branches } = await codesOf(name, branch, far)
-    expect(drawn(paper).level).toBe('M')
-    for (const text of [paper, shown]) expect(drawn(text).version).toBeLessThanOrEqual(13)
+    const { paper, shown, branches } = await buildCodes(name, branch, far)
+    expect(encodeQr(paper).level).toBe('M')
+    for (const text of [paper, shown]) expect(encodeQr(text).version).toBeLessThanOrEqual(13)
     for (const written of branches) {
       expect(written.isWellFormed()).toBe(true)
       expect(written === branch || (written.endsWith('…') && branch.startsWith(written.slice(0, -1)) && written.length > 20)).toBe(true)
@@ -101,8 +101,8 @@ describe('a QR code', () => {
     const text = fc.string({ unit: 'grapheme', maxLength: 80 })
     await fc.assert(
       fc.asyncProperty(text, text, async (name, branch) => {
-        const { paper, shown } = await codesOf(name, branch)
-        for (const code of [paper, shown]) expect(drawn(code).version).toBeLessThanOrEqual(13)
+        const { paper, shown } = await buildCodes(name, branch)
+        for (const code of [paper, shown]) expect(encodeQr(code).version).toBeLessThanOrEqual(13)
       }),
       { numRuns: 60 },
     )
@@ -112,8 +112,8 @@ describe('a QR code', () => {
 })
 
 /** Simulates a camera image: renders the code at five pixels per module, then degrades it. */
-async function picture(text: string, spoil: (image: Sharp) => Sharp) {
-  const { modules } = drawn(text)
+async function renderQrImage(text: string, degrade: (image: Sharp) => Sharp) {
+  const { modules } = encodeQr(text)
   const [quiet, scale] = [4, 5]
   const side = modules.size + 2 * quiet
   const grey = new Uint8Array(side * side).fill(255)
@@ -124,7 +124,7 @@ async function picture(text: string, spoil: (image: Sharp) => Sharp) {
     .resize(side * scale, side * scale, { kernel: 'nearest' })
     .png()
     .toBuffer()
-  const { data, info } = await spoil(sharp(large))
+  const { data, info } = await degrade(sharp(large))
     .removeAlpha()
     .toColourspace('srgb')
     .ensureAlpha()
@@ -147,11 +147,11 @@ describe('scanning a QR image', () => {
     ['of low contrast, as in the sun', (image) => image.linear(0.4, 120)],
     ['turned, blurred and pale', (image) => image.rotate(-5, { background: white }).blur(1.2).linear(0.4, 110)],
     ['smaller, 3 pixels a module', (image) => image.resize({ width: 219 })],
-  ])('jsQR and ZXing decode an image that is %s', { timeout: 60_000 }, async (_how, spoil) => {
-    const long = await codesOf('买买提江·阿卜杜热合曼', '中共金平苗族瑶族傣族自治县金水河镇隔界村支部委员会')
-    const usual = await codesOf('王小明', '隔界村党支部')
+  ])('jsQR and ZXing decode an image that is %s', { timeout: 60_000 }, async (_how, degrade) => {
+    const long = await buildCodes('买买提江·阿卜杜热合曼', '中共金平苗族瑶族傣族自治县金水河镇隔界村支部委员会')
+    const usual = await buildCodes('王小明', '隔界村党支部')
     for (const text of [usual.paper, usual.shown, long.paper, long.shown]) {
-      const { data, width, height } = await picture(text, spoil)
+      const { data, width, height } = await renderQrImage(text, degrade)
       expect(jsqr(data, width, height, { inversionAttempts: 'dontInvert' })?.data).toBe(text)
       const [read] = await readBarcodes({ data, width, height, colorSpace: 'srgb' }, { formats: ['QRCode'] })
       expect(read?.text).toBe(text)

@@ -12,17 +12,17 @@ export const markOfPresentation = 'YGL2:'
  * Alphanumeric capacity of a version 13 QR code (ISO/IEC 18004, table 7). Its 69 modules are the most that a slow phone can read from
  * another screen, or from paper at 35 mm. Level M corrects 15 % of a code. L corrects 7 %, enough for a screen, which has no creases.
  */
-const lettersOfVersion13 = { M: 483, L: 619 } as const
+const version13Capacity = { M: 483, L: 619 } as const
 
-export type QrLevel = keyof typeof lettersOfVersion13
+export type QrLevel = keyof typeof version13Capacity
 
 /**
  * Chooses the error correction level at which a text fits a version 13 QR code: M if possible, otherwise L.
  * @throws PassProblem TOO_LONG
  */
 export function qrLevel(text: string): QrLevel {
-  if (text.length <= lettersOfVersion13.M) return 'M'
-  if (text.length <= lettersOfVersion13.L) return 'L'
+  if (text.length <= version13Capacity.M) return 'M'
+  if (text.length <= version13Capacity.L) return 'L'
   throw new PassProblem('TOO_LONG', `${text.length} letters are more than a QR code of version 13 holds`)
 }
 
@@ -32,7 +32,7 @@ export const passText = (pass: Uint8Array): string => markOfPass + toBase45(pass
 export const presentationText = (pass: Bytes, proof: Bytes): string => markOfPresentation + toBase45(write([pass, proof]))
 
 /** The capacity of the largest QR code. A longer text was pasted and cannot be a pass. */
-const mostLetters = 4296
+const maxQrLength = 4296
 
 interface Code {
   pass: Bytes
@@ -47,7 +47,7 @@ interface Code {
 export function readCode(text: string): Code | undefined {
   // Trimming and upper-casing are safe: base45 has no lower case and no group ends in a space. This supports scanners affected by Caps
   // Lock.
-  if (text.length > mostLetters) return undefined
+  if (text.length > maxQrLength) return undefined
   const code = text.trim().toUpperCase()
   if (code.startsWith(markOfPass)) return { pass: fromBase45(code.slice(markOfPass.length)), proof: null }
   if (!code.startsWith(markOfPresentation)) return undefined

@@ -91,7 +91,7 @@ export const content: PassContent = {
 /** Indexes in the example status list. */
 export const places = { good: 4711, revoked: 4712, suspended: 4713 } as const
 
-export async function issuerEntry(name: KeyName, more: Partial<IssuerEntry> = {}): Promise<IssuerEntry> {
+export async function issuerEntry(name: KeyName, overrides: Partial<IssuerEntry> = {}): Promise<IssuerEntry> {
   return {
     kid: await kidOf(publicOf(name)),
     publicKey: publicOf(name),
@@ -100,11 +100,11 @@ export async function issuerEntry(name: KeyName, more: Partial<IssuerEntry> = {}
     validFrom: later(-300 * day),
     validUntil: later(300 * day),
     withdrawnAt: null,
-    ...more,
+    ...overrides,
   }
 }
 
-interface Lists {
+interface TrustOptions {
   /** How long ago the lists were signed, seconds. */
   age?: number
   withdrawnAt?: Date
@@ -113,7 +113,7 @@ interface Lists {
 }
 
 /** Builds the example trust bundle. By default its lists were signed three hours ago and are valid for three days. */
-export async function trustBytes({ age = 3 * hour, withdrawnAt, validUntil, without }: Lists = {}): Promise<Uint8Array> {
+export async function trustBytes({ age = 3 * hour, withdrawnAt, validUntil, without }: TrustOptions = {}): Promise<Uint8Array> {
   const root = await signerOf('root')
   const signed = { issuedAt: later(-age), expiresAt: later(-age + 3 * day) }
   const statuses = new Uint8Array(10_000)
@@ -127,7 +127,7 @@ export async function trustBytes({ age = 3 * hour, withdrawnAt, validUntil, with
   })
 }
 
-interface Scene {
+interface Scenario {
   outcome: Outcome
   about: string
   text: string
@@ -135,51 +135,53 @@ interface Scene {
   at: Date
 }
 
-const sign = async (more: Partial<PassContent> = {}, by: KeyName = 'issuer') => signPass({ ...content, ...more }, await signerOf(by))
-const show = async (pass: Uint8Array, proofAge = 5, by: KeyName = 'holder') => present(pass, await privateOf(by), later(-proofAge))
-const placed = (index: number) => ({ status: { uri: 'ygl:53:0', index } })
+const signExample = async (overrides: Partial<PassContent> = {}, by: KeyName = 'issuer') =>
+  signPass({ ...content, ...overrides }, await signerOf(by))
+const presentExample = async (pass: Uint8Array, proofAge = 5, by: KeyName = 'holder') =>
+  present(pass, await privateOf(by), later(-proofAge))
+const withStatusIndex = (index: number) => ({ status: { uri: 'ygl:53:0', index } })
 
 /** Builds a test scenario for every outcome and each of its causes. */
-export async function scenes(): Promise<Scene[]> {
+export async function scenes(): Promise<Scenario[]> {
   const trust = await trustBytes()
-  const pass = await sign()
-  const paper = await sign({ holder: null })
-  const good = await show(pass)
-  const scene = (outcome: Outcome, about: string, text: string, more: Partial<Scene> = {}) => ({
+  const pass = await signExample()
+  const paper = await signExample({ holder: null })
+  const good = await presentExample(pass)
+  const scene = (outcome: Outcome, about: string, text: string, overrides: Partial<Scenario> = {}) => ({
     outcome,
     about,
     text,
     trust,
     at: now,
-    ...more,
+    ...overrides,
   })
   return [
     scene('VALID', 'shown by the phone it was made for, five seconds after the proof', good),
-    scene('VALID', 'the holder’s clock is 25 seconds ahead', await show(pass, -25)),
+    scene('VALID', 'the holder’s clock is 25 seconds ahead', await presentExample(pass, -25)),
     scene('VALID_PAPER', 'a copy without a holder key', passText(paper)),
     scene('LIST_OLD', 'the lists are five days old and were good for three', good, { trust: await trustBytes({ age: 5 * day }) }),
     scene('LIST_OLD', 'the same on paper', passText(paper), { trust: await trustBytes({ age: 5 * day }) }),
     scene('COPY', 'made for a phone, photocopied', passText(pass)),
-    scene('PROOF_OLD', 'a screenshot of two minutes ago', await show(pass, 120)),
-    scene('PROOF_WRONG', 'another phone signed the proof', await show(pass, 5, 'thief')),
-    scene('PROOF_WRONG', 'a proof on a paper copy', await show(paper)),
-    scene('CLOCK', 'the proof is ten minutes in the future', await show(pass, -600)),
-    scene('CLOCK', 'the proof is eight hours old: another time zone', await show(pass, 8 * hour)),
+    scene('PROOF_OLD', 'a screenshot of two minutes ago', await presentExample(pass, 120)),
+    scene('PROOF_WRONG', 'another phone signed the proof', await presentExample(pass, 5, 'thief')),
+    scene('PROOF_WRONG', 'a proof on a paper copy', await presentExample(paper)),
+    scene('CLOCK', 'the proof is ten minutes in the future', await presentExample(pass, -600)),
+    scene('CLOCK', 'the proof is eight hours old: another time zone', await presentExample(pass, 8 * hour)),
     scene('CLOCK', 'the verifier’s clock is before the day the lists were signed', good, { at: later(-2 * day) }),
-    scene('EXPIRED', 'ended yesterday', await show(await sign({ expiresAt: later(-day) }))),
-    scene('NOT_YET', 'begins tomorrow', await show(await sign({ issuedAt: later(day) }))),
-    scene('SUSPENDED', 'status 2', await show(await sign(placed(places.suspended)))),
-    scene('REVOKED', 'status 1', await show(await sign(placed(places.revoked)))),
-    scene('REVOKED', 'status 1, on paper', passText(await sign({ ...placed(places.revoked), holder: null }))),
+    scene('EXPIRED', 'ended yesterday', await presentExample(await signExample({ expiresAt: later(-day) }))),
+    scene('NOT_YET', 'begins tomorrow', await presentExample(await signExample({ issuedAt: later(day) }))),
+    scene('SUSPENDED', 'status 2', await presentExample(await signExample(withStatusIndex(places.suspended)))),
+    scene('REVOKED', 'status 1', await presentExample(await signExample(withStatusIndex(places.revoked)))),
+    scene('REVOKED', 'status 1, on paper', passText(await signExample({ ...withStatusIndex(places.revoked), holder: null }))),
     scene('LIST_MISSING', 'no status list in the bundle', good, { trust: await trustBytes({ without: 'statuses' }) }),
-    scene('LIST_MISSING', 'a place the list does not have', await show(await sign(placed(20_000)))),
+    scene('LIST_MISSING', 'a place the list does not have', await presentExample(await signExample(withStatusIndex(20_000)))),
     scene('ISSUER_WITHDRAWN', 'the key was withdrawn before this was signed', good, {
       trust: await trustBytes({ withdrawnAt: later(-30 * day) }),
     }),
     scene('VALID', 'the key was withdrawn after this was signed', good, { trust: await trustBytes({ withdrawnAt: later(-10 * day) }) }),
     scene('ISSUER_EXPIRED', 'the key had ended when this was signed', good, { trust: await trustBytes({ validUntil: later(-30 * day) }) }),
-    scene('ISSUER_UNKNOWN', 'signed by somebody nobody certifies', await show(await sign({}, 'thief'))),
-    scene('ALTERED', 'the name of another issuer on it', await show(await forged())),
+    scene('ISSUER_UNKNOWN', 'signed by somebody nobody certifies', await presentExample(await signExample({}, 'thief'))),
+    scene('ALTERED', 'the name of another issuer on it', await presentExample(await forgePass())),
     scene('ALTERED', 'cut off', good.slice(0, 300)),
     scene('OTHER_CODE', 'a web address', 'https://example.org/?p=1'),
     scene('OTHER_CODE', 'a part of a package carried by hand', 'YGL:00ABCDEF'),
@@ -187,7 +189,7 @@ export async function scenes(): Promise<Scene[]> {
 }
 
 /** Builds a pass that has the issuer's kid but is signed with another key. */
-async function forged(): Promise<Uint8Array> {
+async function forgePass(): Promise<Uint8Array> {
   const { kid } = await signerOf('issuer')
   return signPass(content, { kid, privateKey: await privateOf('thief') })
 }
@@ -195,9 +197,9 @@ async function forged(): Promise<Uint8Array> {
 /** Builds a status list, of maximum size by default, with a random share of revoked or suspended entries. */
 export function randomStatuses(share: number, seed = 53, length = mostStatuses): Uint8Array {
   let state = seed
-  const chance = () => {
+  const random = () => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0
     return state / 2 ** 32
   }
-  return Uint8Array.from({ length }, () => (chance() < share ? (chance() < 0.9 ? status.revoked : status.suspended) : status.valid))
+  return Uint8Array.from({ length }, () => (random() < share ? (random() < 0.9 ? status.revoked : status.suspended) : status.valid))
 }

@@ -13,7 +13,7 @@ export async function signJws(header: object, payload: object, key: CryptoKey): 
 /** A published public key with its id. */
 export type NamedKey = JsonWebKey & { kid: string }
 
-function objectIn(text: string): Record<string, unknown> {
+function decodeJsonObject(text: string): Record<string, unknown> {
   try {
     return { ...(JSON.parse(new TextDecoder().decode(fromBase64url(text))) as object) }
   } catch {
@@ -23,14 +23,14 @@ function objectIn(text: string): Record<string, unknown> {
 
 /** Verifies a JWS and returns its payload. Returns undefined unless it has this `typ` and one of the keys signed it. */
 export async function openJws(text: string, typ: string, keys: readonly NamedKey[]): Promise<Record<string, unknown> | undefined> {
-  const [head = '', payload = '', written = '', ...more] = text.split('.')
-  const header = objectIn(head)
+  const [head = '', payload = '', encodedSignature = '', ...more] = text.split('.')
+  const header = decodeJsonObject(head)
   const key = keys.find(({ kid }) => kid === header['kid'])
-  const signature = fromBase64url(written)
+  const signature = fromBase64url(encodedSignature)
   if (key === undefined || signature === undefined || more.length > 0 || header['alg'] !== 'ES256' || header['typ'] !== typ)
     return undefined
   // Require canonical base64url: the last character has four unused bits, so different texts could carry the same signature.
-  if (toBase64url(signature) !== written) return undefined
-  const fits = await crypto.subtle.verify(signing, await verifyingKey(pointOf(key)), signature, encode(`${head}.${payload}`))
-  return fits ? objectIn(payload) : undefined
+  if (toBase64url(signature) !== encodedSignature) return undefined
+  const isValid = await crypto.subtle.verify(signing, await verifyingKey(pointOf(key)), signature, encode(`${head}.${payload}`))
+  return isValid ? decodeJsonObject(payload) : undefined
 }

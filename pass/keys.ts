@@ -18,13 +18,13 @@ const b = 0x5ac635d8aa3a93e7b3ebbd55769886bc651d06b0cc53b0f63bce3c3e27d2604bn
 const rootExponent = Array.from(((p + 1n) / 4n).toString(2))
 const coordinateBytes = 32
 
-function numberOf(bytes: Uint8Array): bigint {
+function toBigInt(bytes: Uint8Array): bigint {
   let hex = '0x'
   for (const byte of bytes) hex += byte.toString(16).padStart(2, '0')
   return BigInt(hex)
 }
 
-function bytesOf(number: bigint): Bytes {
+function toCoordinateBytes(number: bigint): Bytes {
   const hex = number.toString(16).padStart(2 * coordinateBytes, '0')
   return Uint8Array.from({ length: coordinateBytes }, (_, i) => Number.parseInt(hex.slice(2 * i, 2 * i + 2), 16))
 }
@@ -34,7 +34,7 @@ function bytesOf(number: bigint): Bytes {
  * @throws PassProblem MALFORMED if the point is not on the curve
  */
 export function uncompressed({ x, odd }: Point): Bytes {
-  const abscissa = numberOf(x)
+  const abscissa = toBigInt(x)
   const square = (((abscissa * abscissa * abscissa - 3n * abscissa + b) % p) + p) % p
   let root = 1n
   for (const bit of rootExponent) {
@@ -46,7 +46,7 @@ export function uncompressed({ x, odd }: Point): Bytes {
   const point = new Uint8Array(1 + 2 * coordinateBytes)
   point[0] = 4
   point.set(x, 1)
-  point.set(bytesOf(y), 1 + coordinateBytes)
+  point.set(toCoordinateBytes(y), 1 + coordinateBytes)
   return point
 }
 
@@ -83,12 +83,12 @@ export function pointFrom(bytes: Bytes): Point {
 }
 
 export function jwkOf(point: Point): JsonWebKey {
-  const whole = uncompressed(point)
+  const bytes = uncompressed(point)
   return {
     kty: 'EC',
     crv: 'P-256',
-    x: toBase64url(whole.subarray(1, 1 + coordinateBytes)),
-    y: toBase64url(whole.subarray(1 + coordinateBytes)),
+    x: toBase64url(bytes.subarray(1, 1 + coordinateBytes)),
+    y: toBase64url(bytes.subarray(1 + coordinateBytes)),
   }
 }
 

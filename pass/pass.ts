@@ -29,8 +29,8 @@ const coseKey = 1
 const ec2 = { type: 1, curve: -1, x: -2, y: -3 } as const
 const [typeEc2, curveP256] = [2, 1]
 
-const clusters = new Intl.Segmenter('zh', { granularity: 'grapheme' })
-const charactersOf = (text: string): string[] => Array.from(clusters.segment(text.normalize('NFC').trim()), ({ segment }) => segment)
+const segmenter = new Intl.Segmenter('zh', { granularity: 'grapheme' })
+const charactersOf = (text: string): string[] => Array.from(segmenter.segment(text.normalize('NFC').trim()), ({ segment }) => segment)
 
 /** Masks a name, with one star for any number of hidden characters: 王小明 → 王*明, 王明 → 王*, 阿卜杜拉·买买提 → 阿*提. */
 export function maskName(name: string): string {
@@ -38,30 +38,30 @@ export function maskName(name: string): string {
   return rest.length < 2 ? `${first}*` : `${first}*${rest.at(-1) ?? ''}`
 }
 
-function bytesOfId(id: string): Bytes {
+function uuidToBytes(id: string): Bytes {
   if (!/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(id)) throw malformed('copyId must be a UUID')
   return Uint8Array.from(id.replaceAll('-', '').match(/../g) ?? [], (pair) => Number.parseInt(pair, 16))
 }
 
-function idOf(bytes: Uint8Array): string {
+function bytesToUuid(bytes: Uint8Array): string {
   const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
   return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-')
 }
 
-function claimsOf({ copyId, issuedAt, expiresAt, name, status, holder }: PassContent, branch: string): Bytes {
+function encodeClaims({ copyId, issuedAt, expiresAt, name, status, holder }: PassContent, branch: string): Bytes {
   const claims = new Map<number, unknown>([
     [claim.expires, secondsOf(expiresAt)],
     [claim.issued, secondsOf(issuedAt)],
-    [claim.copy, bytesOfId(copyId)],
+    [claim.copy, uuidToBytes(copyId)],
     [claim.status, { status_list: { idx: must.number(status.index, 'index'), uri: status.uri } }],
     [claim.name, maskName(name)],
     [claim.branch, branch],
   ])
-  if (holder !== null) claims.set(claim.confirmation, new Map([[coseKey, keyOf(pointOf(holder))]]))
+  if (holder !== null) claims.set(claim.confirmation, new Map([[coseKey, toCoseKey(pointOf(holder))]]))
   return write(claims)
 }
 
-const keyOf = ({ x, odd }: Point) =>
+const toCoseKey = ({ x, odd }: Point) =>
   new Map<number, unknown>([
     [ec2.type, typeEc2],
     [ec2.curve, curveP256],
@@ -70,11 +70,11 @@ const keyOf = ({ x, odd }: Point) =>
   ])
 
 /** Size of the envelope around the claims: tag, header with kid, signature, and up to three bytes for the claims' length. */
-const bytesAround = 86
+const envelopeBytes = 86
 
 /** Checks whether the claims fit a version 13 QR code: alone on paper, or with a proof on a screen. */
-function fits(claims: Bytes, bound: boolean): boolean {
-  const pass = new Uint8Array(bytesAround + claims.length)
+function fitsQrCode(claims: Bytes, bound: boolean): boolean {
+  const pass = new Uint8Array(envelopeBytes + claims.length)
   try {
     return qrLevel(bound ? presentationText(pass, new Uint8Array(proofBytes)) : passText(pass)) === 'M' || bound
   } catch {
@@ -86,13 +86,13 @@ function fits(claims: Bytes, bound: boolean): boolean {
  * Encodes the claims, truncating the branch name until they fit the QR code.
  * @throws PassProblem TOO_LONG if they do not fit even without it
  */
-function fittingClaims(content: PassContent): Bytes {
+function encodeClaimsToFit(content: PassContent): Bytes {
   const bound = content.holder !== null
-  const whole = charactersOf(content.branch)
-  for (let kept = whole.length; kept >= 0; kept -= 1) {
-    const branch = whole.slice(0, kept).join('') + (kept < whole.length ? '…' : '')
-    const claims = claimsOf(content, branch)
-    if (fits(claims, bound)) return claims
+  const characters = charactersOf(content.branch)
+  for (let length = characters.length; length >= 0; length -= 1) {
+    const branch = characters.slice(0, length).join('') + (length < characters.length ? '…' : '')
+    const claims = encodeClaims(content, branch)
+    if (fitsQrCode(claims, bound)) return claims
   }
   throw new PassProblem('TOO_LONG', '姓名和名单地址太长，二维码放不下 / name and status list address do not fit a QR code of version 13')
 }
@@ -104,7 +104,7 @@ function fittingClaims(content: PassContent): Bytes {
  */
 export async function signPass(content: PassContent, issuer: Signer): Promise<Uint8Array> {
   if (content.expiresAt <= content.issuedAt) throw new RangeError('expiresAt must be after issuedAt')
-  return sign1(fittingClaims(content), issuer.privateKey, { kid: issuer.kid })
+  return sign1(encodeClaimsToFit(content), issuer.privateKey, { kid: issuer.kid })
 }
 
 /** A parsed pass that is not yet verified. */
@@ -131,17 +131,17 @@ export function readPass(bytes: Uint8Array): ReadPass {
   return {
     kid: signed.kid,
     signed,
-    copyId: idOf(must.bytes(claims.get(claim.copy), 'cti', 16)),
+    copyId: bytesToUuid(must.bytes(claims.get(claim.copy), 'cti', 16)),
     issuedAt: must.time(claims.get(claim.issued), 'iat'),
     expiresAt: must.time(claims.get(claim.expires), 'exp'),
     name: must.text(claims.get(claim.name), 'name'),
     branch: must.text(claims.get(claim.branch), 'branch'),
     status: { uri: must.text(list.get('uri'), 'uri'), index: must.number(list.get('idx'), 'idx') },
-    holder: claims.has(claim.confirmation) ? holderOf(must.map(claims.get(claim.confirmation), 'cnf')) : null,
+    holder: claims.has(claim.confirmation) ? readHolderKey(must.map(claims.get(claim.confirmation), 'cnf')) : null,
   }
 }
 
-function holderOf(confirmation: Claims): Point {
+function readHolderKey(confirmation: Claims): Point {
   const key = must.map(confirmation.get(coseKey), 'COSE_Key')
   const odd = key.get(ec2.y)
   if (key.get(ec2.type) !== typeEc2 || key.get(ec2.curve) !== curveP256 || typeof odd !== 'boolean')

@@ -12,14 +12,14 @@ export const proofSeconds = 30
 /** A proof's size in bytes: header, four-byte time and signature. Constant until 2106. */
 export const proofBytes = 81
 
-const issued = 6
+const issuedAtClaim = 6
 
 /** Builds the external data that a proof also signs: the presentation prefix and the exact bytes of the pass. */
 const contextOf = (pass: Uint8Array): Bytes => {
-  const mark = new TextEncoder().encode('YGL2:')
-  const context = new Uint8Array(mark.length + pass.length)
-  context.set(mark)
-  context.set(pass, mark.length)
+  const prefix = new TextEncoder().encode('YGL2:')
+  const context = new Uint8Array(prefix.length + pass.length)
+  context.set(prefix)
+  context.set(pass, prefix.length)
   return context
 }
 
@@ -28,7 +28,7 @@ const contextOf = (pass: Uint8Array): Bytes => {
  * @param holderKey the private key to which the pass is bound; it may be a non-extractable browser key
  */
 export async function present(pass: Uint8Array, holderKey: CryptoKey, at: Date): Promise<string> {
-  const payload = write(new Map([[issued, secondsOf(at)]]))
+  const payload = write(new Map([[issuedAtClaim, secondsOf(at)]]))
   const proof = await sign1(payload, holderKey, { context: contextOf(pass) })
   return presentationText(new Uint8Array(pass), proof)
 }
@@ -42,8 +42,8 @@ export interface Proof {
 export function readProof(bytes: Uint8Array): Proof {
   const signed = readSign1(bytes)
   const claims = must.map(read(signed.payload), 'proof')
-  must.only(claims, [issued], 'the proof')
-  return { signed, at: must.time(claims.get(issued), 'time of the proof') }
+  must.only(claims, [issuedAtClaim], 'the proof')
+  return { signed, at: must.time(claims.get(issuedAtClaim), 'time of the proof') }
 }
 
 /** Checks that the holder's key signed this proof for this pass. */

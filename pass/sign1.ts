@@ -7,7 +7,7 @@ import { toBase64url } from './base64url.ts'
 const header = { algorithm: 1, kid: 4, typ: 16 } as const
 const es256 = -7
 const signatureBytes = 64
-const nothing = new Uint8Array()
+const emptyBytes = new Uint8Array()
 
 /** A private key and the id by which verifiers find its public key. */
 export interface Signer {
@@ -30,7 +30,7 @@ export interface Signed {
 
 const toBeSigned = (head: Bytes, context: Bytes, payload: Bytes): Bytes => write(['Signature1', head, context, payload])
 
-interface How {
+interface SignOptions {
   kid?: string
   typ?: string
   /** external_aad: data that is signed but not transmitted. */
@@ -38,7 +38,7 @@ interface How {
 }
 
 /** Signs a payload and returns a COSE_Sign1 with tag 18. */
-export async function sign1(payload: Bytes, privateKey: CryptoKey, { kid, typ, context = nothing }: How): Promise<Bytes> {
+export async function sign1(payload: Bytes, privateKey: CryptoKey, { kid, typ, context = emptyBytes }: SignOptions): Promise<Bytes> {
   const parameters = new Map<number, unknown>([[header.algorithm, es256]])
   if (kid !== undefined) parameters.set(header.kid, kidFrom(kid))
   if (typ !== undefined) parameters.set(header.typ, typ)
@@ -70,6 +70,10 @@ export function readSign1(bytes: Uint8Array): Signed {
 }
 
 /** Verifies the signature against a public key. */
-export async function isSignedBy({ head, payload, signature }: Signed, publicKey: CryptoKey, context: Bytes = nothing): Promise<boolean> {
+export async function isSignedBy(
+  { head, payload, signature }: Signed,
+  publicKey: CryptoKey,
+  context: Bytes = emptyBytes,
+): Promise<boolean> {
   return crypto.subtle.verify(signing, publicKey, signature, toBeSigned(head, context, payload))
 }

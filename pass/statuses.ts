@@ -12,10 +12,10 @@ export const status = { valid: 0, revoked: 1, suspended: 2 } as const
 export const mostStatuses = 2 ** 20
 
 /** How often an online verifier refreshes the list, in seconds: often enough to learn of a lost phone on the same morning. */
-const lookAgainSeconds = 4 * 3600
+const refreshSeconds = 4 * 3600
 
 const typ = 'application/statuslist+cwt'
-const typOfTwin = 'statuslist+jwt'
+const jwtTyp = 'statuslist+jwt'
 const claim = { subject: 2, expires: 4, issued: 6, list: 65_533, lookAgain: 65_534 } as const
 const bits = 2
 const perByte = 8 / bits
@@ -36,7 +36,7 @@ export async function signStatuses(list: StatusesContent, root: Signer): Promise
     [claim.subject, list.uri],
     [claim.issued, secondsOf(list.issuedAt)],
     [claim.expires, secondsOf(list.expiresAt)],
-    [claim.lookAgain, lookAgainSeconds],
+    [claim.lookAgain, refreshSeconds],
     [claim.list, { bits, lst: await deflate(pack(list.statuses)) }],
   ])
   return sign1(write(claims), root.privateKey, { kid: root.kid, typ })
@@ -51,10 +51,10 @@ export async function signStatusesTwin({ uri, issuedAt, expiresAt, statuses }: S
     sub: uri,
     iat: secondsOf(issuedAt),
     exp: secondsOf(expiresAt),
-    ttl: lookAgainSeconds,
+    ttl: refreshSeconds,
     status_list: { bits, lst: toBase64url(await deflate(pack(statuses))) },
   }
-  return signJws({ alg: 'ES256', typ: typOfTwin, kid: root.kid }, payload, root.privateKey)
+  return signJws({ alg: 'ES256', typ: jwtTyp, kid: root.kid }, payload, root.privateKey)
 }
 
 /** Packs the statuses as the draft specifies, with index 0 in the lowest bits of the first byte. */
@@ -100,9 +100,7 @@ export async function readStatuses(bytes: Uint8Array): Promise<Statuses> {
  * @throws PassProblem MALFORMED
  */
 export async function openStatusesTwin(text: string, keys: readonly NamedKey[]): Promise<Statuses | undefined> {
-  const claims = (await openJws(text, typOfTwin, keys)) as
-    | { sub: string; iat: number; exp: number; status_list: { lst: string } }
-    | undefined
+  const claims = (await openJws(text, jwtTyp, keys)) as { sub: string; iat: number; exp: number; status_list: { lst: string } } | undefined
   if (claims === undefined) return undefined
   const packed = await inflate(fromBase64url(claims.status_list.lst) ?? new Uint8Array())
   const [issuedAt, expiresAt] = [new Date(claims.iat * 1000), new Date(claims.exp * 1000)]
@@ -120,21 +118,21 @@ async function deflate(bytes: Bytes): Promise<Bytes> {
 
 /** Decompresses up to the size of a full list, which protects phones from decompression bombs. */
 async function inflate(bytes: Bytes): Promise<Bytes> {
-  const most = mostStatuses / perByte
-  const whole = new Uint8Array(most)
+  const maxBytes = mostStatuses / perByte
+  const output = new Uint8Array(maxBytes)
   let length = 0
   try {
     const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate')).getReader()
     for (let part = await reader.read(); !part.done; part = await reader.read()) {
-      if (length + part.value.length > most) {
+      if (length + part.value.length > maxBytes) {
         await reader.cancel()
         throw malformed('a status list of more than 2²⁰ entries')
       }
-      whole.set(part.value, length)
+      output.set(part.value, length)
       length += part.value.length
     }
   } catch (error) {
     throw error instanceof PassProblem ? error : malformed('a status list that is not compressed with zlib')
   }
-  return whole.slice(0, length)
+  return output.slice(0, length)
 }

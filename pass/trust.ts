@@ -26,20 +26,20 @@ export interface TrustContent {
   statuses: readonly Uint8Array[]
 }
 
-const part = { roots: 1, issuers: 2, statuses: 3 } as const
+const bundleField = { roots: 1, issuers: 2, statuses: 3 } as const
 
 /** Encodes the bundle for download. It needs no signature of its own, because the roots sign its lists. */
 export function packTrust({ roots, issuers, statuses }: TrustContent): Uint8Array {
   return write(
     new Map<number, unknown>([
-      [part.roots, roots.map(({ publicKey, name, areaCode }) => [compressed(pointOf(publicKey)), name, areaCode])],
-      [part.issuers, [...issuers]],
-      [part.statuses, [...statuses]],
+      [bundleField.roots, roots.map(({ publicKey, name, areaCode }) => [compressed(pointOf(publicKey)), name, areaCode])],
+      [bundleField.issuers, [...issuers]],
+      [bundleField.statuses, [...statuses]],
     ]),
   )
 }
 
-interface Known extends IssuerEntry {
+interface CertifiedIssuer extends IssuerEntry {
   /** Area of the root that certified the issuer. */
   area: string
   /** Issue and expiry times of the list that contains the issuer. */
@@ -56,11 +56,11 @@ export interface KnownList {
 /** A verified trust bundle, created by `openTrust`. */
 export class Trust {
   readonly roots: readonly RootKey[]
-  readonly #issuers: ReadonlyMap<string, Known>
+  readonly #issuers: ReadonlyMap<string, CertifiedIssuer>
   readonly #statuses: ReadonlyMap<string, Statuses>
-  readonly #keys = new Map<Known, Promise<CryptoKey>>()
+  readonly #keys = new Map<CertifiedIssuer, Promise<CryptoKey>>()
 
-  constructor(roots: readonly RootKey[], issuers: ReadonlyMap<string, Known>, statuses: ReadonlyMap<string, Statuses>) {
+  constructor(roots: readonly RootKey[], issuers: ReadonlyMap<string, CertifiedIssuer>, statuses: ReadonlyMap<string, Statuses>) {
     this.roots = roots
     this.#issuers = issuers
     this.#statuses = statuses
@@ -83,24 +83,24 @@ export class Trust {
   }
 
   /** Finds a pass's issuer. Only the roots of the area named in `statusUri` count, because another province may list the same key. */
-  issuer(kid: string, statusUri: string): Known | undefined {
+  issuer(kid: string, statusUri: string): CertifiedIssuer | undefined {
     const root = this.roots.find(({ areaCode }) => statusUri.startsWith(`ygl:${areaCode}`))
-    return root && this.#issuers.get(nameIn(root.areaCode, kid))
+    return root && this.#issuers.get(areaScopedKey(root.areaCode, kid))
   }
 
   /** Returns an issuer's CryptoKey, cached after the first import. */
-  keyOf(issuer: Known): Promise<CryptoKey> {
-    const made = this.#keys.get(issuer) ?? verifyingKey(pointOf(issuer.publicKey))
-    this.#keys.set(issuer, made)
-    return made
+  keyOf(issuer: CertifiedIssuer): Promise<CryptoKey> {
+    const key = this.#keys.get(issuer) ?? verifyingKey(pointOf(issuer.publicKey))
+    this.#keys.set(issuer, key)
+    return key
   }
 
-  statuses({ area }: Known, uri: string): Statuses | undefined {
-    return this.#statuses.get(nameIn(area, uri))
+  statuses({ area }: CertifiedIssuer, uri: string): Statuses | undefined {
+    return this.#statuses.get(areaScopedKey(area, uri))
   }
 }
 
-const nameIn = (area: string, name: string) => `${area} ${name}`
+const areaScopedKey = (area: string, name: string) => `${area} ${name}`
 
 interface OpenOptions {
   /** The verifier's own trusted roots. Default: the roots in the bundle, which is then only as trustworthy as its transport. */
@@ -114,7 +114,7 @@ interface OpenOptions {
  */
 export async function openTrust(bytes: Uint8Array, { anchors }: OpenOptions = {}): Promise<Trust> {
   const bundle = must.map(read(bytes), 'trust bundle')
-  const roots = anchors ?? must.list(bundle.get(part.roots), 'roots').map(readRoot)
+  const roots = anchors ?? must.list(bundle.get(bundleField.roots), 'roots').map(readRoot)
   const keys = new Map(
     await Promise.all(
       roots.map(async ({ publicKey, areaCode }) => {
@@ -134,26 +134,26 @@ export async function openTrust(bytes: Uint8Array, { anchors }: OpenOptions = {}
   }
   const listsOf = (which: number, what: string) => must.list(bundle.get(which), what).map((list) => must.bytes(list, what))
 
-  const issuerLists = new Map<string, Omit<Known, keyof IssuerEntry> & { issuers: readonly IssuerEntry[] }>()
-  for (const list of listsOf(part.issuers, 'issuers')) {
+  const issuerLists = new Map<string, Omit<CertifiedIssuer, keyof IssuerEntry> & { issuers: readonly IssuerEntry[] }>()
+  for (const list of listsOf(bundleField.issuers, 'issuers')) {
     const area = await areaOf(list, isIssuers)
     if (area === undefined) continue
     const { uri, issuedAt, expiresAt, issuers } = readIssuers(list)
-    const before = issuerLists.get(nameIn(area, uri))
-    if (before === undefined || before.listedAt < issuedAt)
-      issuerLists.set(nameIn(area, uri), { area, listedAt: issuedAt, listExpiresAt: expiresAt, issuers })
+    const existing = issuerLists.get(areaScopedKey(area, uri))
+    if (existing === undefined || existing.listedAt < issuedAt)
+      issuerLists.set(areaScopedKey(area, uri), { area, listedAt: issuedAt, listExpiresAt: expiresAt, issuers })
   }
-  const known = new Map<string, Known>()
+  const known = new Map<string, CertifiedIssuer>()
   for (const { issuers, ...of } of [...issuerLists.values()].sort((one, other) => one.listedAt.getTime() - other.listedAt.getTime()))
-    for (const issuer of issuers) known.set(nameIn(of.area, issuer.kid), { ...issuer, ...of })
+    for (const issuer of issuers) known.set(areaScopedKey(of.area, issuer.kid), { ...issuer, ...of })
 
   const statuses = new Map<string, Statuses>()
-  for (const list of listsOf(part.statuses, 'statuses')) {
+  for (const list of listsOf(bundleField.statuses, 'statuses')) {
     const area = await areaOf(list, isStatuses)
     if (area === undefined) continue
     const opened = await readStatuses(list)
-    const before = statuses.get(nameIn(area, opened.uri))
-    if (before === undefined || before.issuedAt < opened.issuedAt) statuses.set(nameIn(area, opened.uri), opened)
+    const existing = statuses.get(areaScopedKey(area, opened.uri))
+    if (existing === undefined || existing.issuedAt < opened.issuedAt) statuses.set(areaScopedKey(area, opened.uri), opened)
   }
   return new Trust(roots, known, statuses)
 }

@@ -33,7 +33,7 @@ interface Vectors {
 
 const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString('hex')
 
-async function make(): Promise<Vectors> {
+async function generateVectors(): Promise<Vectors> {
   const all = await scenes()
   const bundles: Record<string, string> = {}
   const nameOf = (bytes: Uint8Array) => {
@@ -45,7 +45,7 @@ async function make(): Promise<Vectors> {
   const vectors: Vector[] = []
   for (const { about, text, at, trust } of all) {
     const { outcome, accepted, pass, listAge, title, sentence, next } = await verify(text, await openTrust(trust), at)
-    const said = (language: 'zh' | 'en') => [title[language], sentence[language], next[language]]
+    const messages = (language: 'zh' | 'en') => [title[language], sentence[language], next[language]]
     vectors.push({
       about,
       text,
@@ -55,8 +55,8 @@ async function make(): Promise<Vectors> {
       accepted,
       pass,
       listAge,
-      zh: said('zh'),
-      en: said('en'),
+      zh: messages('zh'),
+      en: messages('en'),
     })
   }
   return {
@@ -71,40 +71,40 @@ async function make(): Promise<Vectors> {
 function withoutSignatures(value: unknown): unknown {
   if (value instanceof Tagged) {
     const [head, , payload] = value.value as Uint8Array[]
-    return { head: opened(head ?? new Uint8Array()), payload: opened(payload ?? new Uint8Array()) }
+    return { head: decodeUnsigned(head ?? new Uint8Array()), payload: decodeUnsigned(payload ?? new Uint8Array()) }
   }
   if (value instanceof Map) return Array.from(value, ([key, inner]) => [key, withoutSignatures(inner)])
   if (Array.isArray(value)) return value.map(withoutSignatures)
   if (value instanceof Uint8Array) {
     try {
-      return value.length > 40 ? opened(value) : hex(value)
+      return value.length > 40 ? decodeUnsigned(value) : hex(value)
     } catch {
       return hex(value)
     }
   }
   return value
 }
-const opened = (bytes: Uint8Array): unknown => withoutSignatures(decode(bytes, { useMaps: true, tags: Tagged.preserve(18) }))
+const decodeUnsigned = (bytes: Uint8Array): unknown => withoutSignatures(decode(bytes, { useMaps: true, tags: Tagged.preserve(18) }))
 
 /** Decodes a vector's text without its signatures. Returns other codes unchanged, and only the length of the truncated one. */
-function readable({ text, about }: Vector): unknown {
+function comparableText({ text, about }: Vector): unknown {
   if (!/^YGL[12]:/.test(text)) return text
-  return about === 'cut off' ? text.length : opened(fromBase45(text.slice(5)))
+  return about === 'cut off' ? text.length : decodeUnsigned(fromBase45(text.slice(5)))
 }
 
 test('the published vectors match the generated ones', async () => {
-  const fresh = await make()
-  if (process.env['VECTORS'] === 'write') writeFileSync(file, `${JSON.stringify(fresh, null, 1)}\n`)
-  const kept = JSON.parse(readFileSync(file, 'utf8')) as Vectors
+  const generated = await generateVectors()
+  if (process.env['VECTORS'] === 'write') writeFileSync(file, `${JSON.stringify(generated, null, 1)}\n`)
+  const published = JSON.parse(readFileSync(file, 'utf8')) as Vectors
   const comparable = ({ bundles, vectors, ...rest }: Vectors) =>
     JSON.parse(
       JSON.stringify({
         ...rest,
-        bundles: Object.entries(bundles).map(([name, bytes]) => [name, opened(Buffer.from(bytes, 'hex'))]),
-        vectors: vectors.map((vector) => ({ ...vector, text: readable(vector) })),
+        bundles: Object.entries(bundles).map(([name, bytes]) => [name, decodeUnsigned(Buffer.from(bytes, 'hex'))]),
+        vectors: vectors.map((vector) => ({ ...vector, text: comparableText(vector) })),
       }),
     ) as unknown
-  expect(comparable(kept)).toEqual(comparable(fresh))
+  expect(comparable(published)).toEqual(comparable(generated))
 })
 
 test('every published vector gets its expected verdict', async () => {
@@ -112,8 +112,8 @@ test('every published vector gets its expected verdict', async () => {
   for (const { about, text, trust, at, ...expected } of vectors) {
     const opener = await openTrust(Buffer.from(bundles[trust] ?? '', 'hex'))
     const { title, sentence, next, ...got } = await verify(text, opener, new Date(at))
-    const said = { zh: [title.zh, sentence.zh, next.zh], en: [title.en, sentence.en, next.en] }
-    expect(JSON.parse(JSON.stringify({ ...got, ...said })), about).toEqual(expected)
+    const messages = { zh: [title.zh, sentence.zh, next.zh], en: [title.en, sentence.en, next.en] }
+    expect(JSON.parse(JSON.stringify({ ...got, ...messages })), about).toEqual(expected)
   }
 })
 

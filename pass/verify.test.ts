@@ -22,13 +22,13 @@ import {
 } from '#pass'
 import { content, issuerEntry, later, now, places, privateOf, publicOf, roots, scenes, secrets, signerOf, trustBytes } from './example.ts'
 
-const all = await scenes()
+const scenarios = await scenes()
 const trust = await openTrust(await trustBytes())
 const pass = await signPass(content, await signerOf('issuer'))
 const holder = await privateOf('holder')
 
 describe('each outcome', () => {
-  test.each(all.map((scene) => [scene.outcome, scene.about, scene] as const))('%s: %s', async (outcome, _about, scene) => {
+  test.each(scenarios.map((scene) => [scene.outcome, scene.about, scene] as const))('%s: %s', async (outcome, _about, scene) => {
     const verdict = await verify(scene.text, await openTrust(scene.trust), scene.at)
     expect(verdict.outcome).toBe(outcome)
     expect(verdict.accepted).toBe(['VALID', 'VALID_PAPER', 'LIST_OLD'].includes(outcome))
@@ -43,9 +43,9 @@ describe('each outcome', () => {
   })
 
   test('has a scenario and a distinct title', async () => {
-    expect([...new Set(all.map(({ outcome }) => outcome))].sort()).toEqual([...outcomes].sort())
-    const said = await Promise.all(all.map(async ({ text, trust: bytes, at }) => verify(text, await openTrust(bytes), at)))
-    const byTitle = new Map(said.map(({ outcome, title }) => [outcome, title.zh]))
+    expect([...new Set(scenarios.map(({ outcome }) => outcome))].sort()).toEqual([...outcomes].sort())
+    const verdicts = await Promise.all(scenarios.map(async ({ text, trust: bytes, at }) => verify(text, await openTrust(bytes), at)))
+    const byTitle = new Map(verdicts.map(({ outcome, title }) => [outcome, title.zh]))
     expect(new Set(byTitle.values()).size).toBe(outcomes.length)
   })
 })
@@ -68,8 +68,8 @@ test('a valid pass returns its content and the age of the status list', async ()
 })
 
 test('messages include the list age, proof age, clock difference and expiry date', async () => {
-  const said = await Promise.all(all.map(async ({ text, trust: bytes, at }) => verify(text, await openTrust(bytes), at)))
-  const sentences = said.map(({ sentence }) => sentence.zh).join('\n')
+  const verdicts = await Promise.all(scenarios.map(async ({ text, trust: bytes, at }) => verify(text, await openTrust(bytes), at)))
+  const sentences = verdicts.map(({ sentence }) => sentence.zh).join('\n')
   expect(sentences).toContain('按 5 天前的吊销名单核对')
   expect(sentences).toContain('2 分钟前生成')
   expect(sentences).toContain('相差 8 小时')
@@ -162,9 +162,9 @@ test('any signed pass is valid until its expiry and expired afterwards', { timeo
 
 test('with the afterwards option, lists newer than the check time cause no clock error', async () => {
   const before = later(-86_400)
-  const shown = await present(pass, holder, before)
-  expect((await verify(shown, trust, before)).outcome).toBe('CLOCK')
-  expect((await verify(shown, trust, before, { afterwards: true })).outcome).toBe('VALID')
+  const presentation = await present(pass, holder, before)
+  expect((await verify(presentation, trust, before)).outcome).toBe('CLOCK')
+  expect((await verify(presentation, trust, before, { afterwards: true })).outcome).toBe('VALID')
 })
 
 test('a proof made for another pass is rejected', async () => {

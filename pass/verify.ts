@@ -7,7 +7,7 @@ import { type Proof, proofSeconds, proves, readProof } from './proof.ts'
 import { isSignedBy } from './sign1.ts'
 import { status } from './statuses.ts'
 import type { Trust } from './trust.ts'
-import { accepting, ageInWords, dayInWords, type Facts, inWords, type Outcome, type Sentence, type Variant } from './words.ts'
+import { accepting, ageInWords, dayInWords, type Facts, inWords, type Outcome, type Sentence, type Variant } from './messages.ts'
 
 /** The content of a pass whose signature is valid. */
 export interface VerifiedPass {
@@ -55,13 +55,13 @@ export const documentClockSeconds = 300
  * `phoneClockSeconds`) may indicate a wrong clock rather than a screenshot. Both are rejected, with different messages.
  */
 const hourSeconds = 3600
-const mostHoursOff = 24
+const maxHoursOff = 24
 
-const seconds = (from: Date, to: Date): number => Math.floor((to.getTime() - from.getTime()) / 1000)
-const nothing: Sentence = { zh: '', en: '' }
+const secondsBetween = (from: Date, to: Date): number => Math.floor((to.getTime() - from.getTime()) / 1000)
+const emptyText: Sentence = { zh: '', en: '' }
 
 /** The result of a check, with the values for its message. */
-interface Found {
+interface Finding {
   variant: Variant
   age?: number
   on?: Date
@@ -87,43 +87,51 @@ export async function verify(text: string, trust: Trust, at: Date, { afterwards 
   let proof: Proof | null
   try {
     code = readCode(text)
-    if (code === undefined) return verdict({ variant: 'OTHER_CODE' })
+    if (code === undefined) return buildVerdict({ variant: 'OTHER_CODE' })
     pass = readPass(code.pass)
     proof = code.proof === null ? null : readProof(code.proof)
   } catch (error) {
-    if (error instanceof PassProblem) return verdict({ variant: 'ALTERED' })
+    if (error instanceof PassProblem) return buildVerdict({ variant: 'ALTERED' })
     throw error
   }
   const issuer = trust.issuer(pass.kid, pass.status.uri)
-  if (issuer === undefined) return verdict({ variant: 'ISSUER_UNKNOWN' })
-  if (!(await isSignedBy(pass.signed, await trust.keyOf(issuer)))) return verdict({ variant: 'ALTERED' })
+  if (issuer === undefined) return buildVerdict({ variant: 'ISSUER_UNKNOWN' })
+  if (!(await isSignedBy(pass.signed, await trust.keyOf(issuer)))) return buildVerdict({ variant: 'ALTERED' })
 
   const list = trust.statuses(issuer, pass.status.uri)
   const { copyId, name, branch, issuedAt, expiresAt, holder } = pass
   const verified = { copyId, name, branch, issuer: issuer.name, issuedAt, expiresAt, holderBound: holder !== null }
-  const answer = (found: Found) => verdict(found, verified, list === undefined ? null : Math.max(0, seconds(list.issuedAt, at)))
+  const toVerdict = (finding: Finding) =>
+    buildVerdict(finding, verified, list === undefined ? null : Math.max(0, secondsBetween(list.issuedAt, at)))
 
   const listedAt = Math.max(issuer.listedAt.getTime(), list?.issuedAt.getTime() ?? 0)
-  const behind = seconds(at, new Date(listedAt))
-  if (!afterwards && behind > documentClockSeconds) return answer({ variant: 'CLOCK_LIST', age: behind })
-  if (issuer.withdrawnAt !== null && issuedAt >= issuer.withdrawnAt) return answer({ variant: 'ISSUER_WITHDRAWN', on: issuer.withdrawnAt })
-  if (issuedAt < issuer.validFrom || issuedAt > issuer.validUntil) return answer({ variant: 'ISSUER_EXPIRED', on: issuedAt })
-  if (seconds(at, issuedAt) > documentClockSeconds) return answer({ variant: 'NOT_YET', on: issuedAt })
-  if (at >= expiresAt) return answer({ variant: 'EXPIRED', on: expiresAt })
+  const behind = secondsBetween(at, new Date(listedAt))
+  if (!afterwards && behind > documentClockSeconds) return toVerdict({ variant: 'CLOCK_LIST', age: behind })
+  if (issuer.withdrawnAt !== null && issuedAt >= issuer.withdrawnAt)
+    return toVerdict({ variant: 'ISSUER_WITHDRAWN', on: issuer.withdrawnAt })
+  if (issuedAt < issuer.validFrom || issuedAt > issuer.validUntil) return toVerdict({ variant: 'ISSUER_EXPIRED', on: issuedAt })
+  if (secondsBetween(at, issuedAt) > documentClockSeconds) return toVerdict({ variant: 'NOT_YET', on: issuedAt })
+  if (at >= expiresAt) return toVerdict({ variant: 'EXPIRED', on: expiresAt })
   const value = list?.at(pass.status.index)
-  if (value === status.revoked) return answer({ variant: 'REVOKED' })
-  if (value !== undefined && value !== status.valid) return answer({ variant: 'SUSPENDED' })
-  const shown = await judgeHolder(pass, code.pass, proof, at)
-  if (shown !== undefined) return answer(shown)
-  if (list === undefined || value === undefined) return answer({ variant: 'LIST_MISSING' })
+  if (value === status.revoked) return toVerdict({ variant: 'REVOKED' })
+  if (value !== undefined && value !== status.valid) return toVerdict({ variant: 'SUSPENDED' })
+  const holderProblem = await checkHolderProof(pass, code.pass, proof, at)
+  if (holderProblem !== undefined) return toVerdict(holderProblem)
+  if (list === undefined || value === undefined) return toVerdict({ variant: 'LIST_MISSING' })
   const paper = holder === null
-  if (at > list.expiresAt) return answer({ variant: paper ? 'LIST_OLD_PAPER' : 'LIST_OLD', age: seconds(list.issuedAt, at) })
-  if (at > issuer.listExpiresAt) return answer({ variant: paper ? 'ISSUERS_OLD_PAPER' : 'ISSUERS_OLD', age: seconds(issuer.listedAt, at) })
-  return answer({ variant: paper ? 'VALID_PAPER' : 'VALID' })
+  if (at > list.expiresAt) return toVerdict({ variant: paper ? 'LIST_OLD_PAPER' : 'LIST_OLD', age: secondsBetween(list.issuedAt, at) })
+  if (at > issuer.listExpiresAt)
+    return toVerdict({ variant: paper ? 'ISSUERS_OLD_PAPER' : 'ISSUERS_OLD', age: secondsBetween(issuer.listedAt, at) })
+  return toVerdict({ variant: paper ? 'VALID_PAPER' : 'VALID' })
 }
 
 /** Checks that the bound phone is showing the pass. Returns undefined on success, or for a paper copy shown without a proof. */
-async function judgeHolder({ holder, issuedAt }: ReadPass, pass: Uint8Array, proof: Proof | null, at: Date): Promise<Found | undefined> {
+async function checkHolderProof(
+  { holder, issuedAt }: ReadPass,
+  pass: Uint8Array,
+  proof: Proof | null,
+  at: Date,
+): Promise<Finding | undefined> {
   if (holder === null) return proof === null ? undefined : { variant: 'PROOF_WRONG' }
   if (proof === null) return { variant: 'COPY' }
   let key: CryptoKey
@@ -133,27 +141,27 @@ async function judgeHolder({ holder, issuedAt }: ReadPass, pass: Uint8Array, pro
     return { variant: 'PROOF_WRONG' }
   }
   if (!(await proves(proof, pass, key))) return { variant: 'PROOF_WRONG' }
-  const age = seconds(proof.at, at)
+  const age = secondsBetween(proof.at, at)
   if (Math.abs(age) <= (age > 0 ? proofSeconds : phoneClockSeconds)) return undefined
-  const early = seconds(proof.at, issuedAt)
+  const early = secondsBetween(proof.at, issuedAt)
   if (age < 0 || early > documentClockSeconds || isWholeHours(age)) return { variant: 'CLOCK', age: Math.abs(age) }
   return { variant: 'PROOF_OLD', age }
 }
 
 function isWholeHours(age: number): boolean {
   const hours = Math.round(age / hourSeconds)
-  return hours >= 1 && hours <= mostHoursOff && Math.abs(age - hours * hourSeconds) <= phoneClockSeconds
+  return hours >= 1 && hours <= maxHoursOff && Math.abs(age - hours * hourSeconds) <= phoneClockSeconds
 }
 
-const outcomeOf: Record<Exclude<Variant, Outcome>, Outcome> = {
+const outcomeByVariant: Record<Exclude<Variant, Outcome>, Outcome> = {
   LIST_OLD_PAPER: 'LIST_OLD',
   ISSUERS_OLD: 'LIST_OLD',
   ISSUERS_OLD_PAPER: 'LIST_OLD',
   CLOCK_LIST: 'CLOCK',
 }
 
-function verdict({ variant, age = 0, on }: Found, pass: VerifiedPass | null = null, listAge: number | null = null): Verdict {
-  const outcome = variant in outcomeOf ? outcomeOf[variant as keyof typeof outcomeOf] : (variant as Outcome)
-  const facts: Facts = { issuer: pass?.issuer ?? '', on: on === undefined ? nothing : dayInWords(on), age: ageInWords(age) }
+function buildVerdict({ variant, age = 0, on }: Finding, pass: VerifiedPass | null = null, listAge: number | null = null): Verdict {
+  const outcome = variant in outcomeByVariant ? outcomeByVariant[variant as keyof typeof outcomeByVariant] : (variant as Outcome)
+  const facts: Facts = { issuer: pass?.issuer ?? '', on: on === undefined ? emptyText : dayInWords(on), age: ageInWords(age) }
   return { outcome, accepted: accepting.includes(outcome), ...inWords(variant, facts), pass, listAge }
 }

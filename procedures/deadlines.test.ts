@@ -3,14 +3,14 @@
  * Saturdays and Sundays. The region is 昭通, which has no local holidays.
  */
 import { describe, expect, test } from 'vitest'
-import { dueAfter, type Entry } from './index.ts'
+import { calculateDueDate, type HistoryEntry } from './index.ts'
 import { findProcedure } from './definitions.ts'
-import { clocksOf } from './engine/machine.ts'
+import { calculateCaseClocks } from './engine/machine.ts'
 
 const at = '530602'
 
 /** Start date, number of working days, pauses (from, until) and expected due date. */
-const plain: [since: string, days: number, stops: [string, string][], due: string][] = [
+const workingDayExamples: [since: string, days: number, stops: [string, string][], due: string][] = [
   ['2025-01-22', 5, [], '2025-02-05'],
   ['2025-01-24', 5, [], '2025-02-07'],
   ['2025-01-27', 1, [], '2025-02-05'],
@@ -77,7 +77,7 @@ const plain: [since: string, days: number, stops: [string, string][], due: strin
  * 残疾人两项补贴, with a limit of 15 working days: date received, date accepted (null: automatically), start and end of the home visit,
  * whether the limit was extended by 10 days, and expected due date.
  */
-const whole: [received: string, accepted: string | null, from: string, until: string, extended: boolean, due: string][] = [
+const subsidyExamples: [received: string, accepted: string | null, from: string, until: string, extended: boolean, due: string][] = [
   ['2025-01-20', '2025-01-24', '2025-02-05', '2025-02-10', false, '2025-02-26'],
   ['2025-01-20', null, '2025-02-05', '2025-02-14', false, '2025-02-26'],
   ['2025-04-24', '2025-04-25', '2025-04-28', '2025-05-07', false, '2025-05-26'],
@@ -98,8 +98,8 @@ const whole: [received: string, accepted: string | null, from: string, until: st
 
 describe('deadlines', () => {
   test('match the table across two years of holidays, with and without pauses', () => {
-    const found = plain.map(([since, n, stops]) => {
-      const due = dueAfter(
+    const found = workingDayExamples.map(([since, n, stops]) => {
+      const due = calculateDueDate(
         since,
         { n, unit: 'workingDays' },
         stops.map(([from, until]) => ({ from, until })),
@@ -107,7 +107,7 @@ describe('deadlines', () => {
       )
       return { since, n, day: due?.day, provisional: due?.provisional }
     })
-    expect(found).toEqual(plain.map(([since, n, , day]) => ({ since, n, day, provisional: false })))
+    expect(found).toEqual(workingDayExamples.map(([since, n, , day]) => ({ since, n, day, provisional: false })))
   })
 
   // Counted from the notice's dates by a separate script that shares no code with the platform.
@@ -128,14 +128,14 @@ describe('deadlines', () => {
     ['2027-09-30', 2, '2027-10-09'],
     ['2027-12-03', 20, '2027-12-31'],
   ])('in 2027: %s plus %i working days is %s, and is final', (since, n, day) => {
-    expect(dueAfter(since, { n, unit: 'workingDays' }, [], at)).toEqual({ day, provisional: false })
+    expect(calculateDueDate(since, { n, unit: 'workingDays' }, [], at)).toEqual({ day, provisional: false })
   })
 
   test('match the table for cases with automatic acceptance, pauses and extensions', () => {
     const subsidy = findProcedure('disability-subsidy')
     if (subsidy === undefined) throw new Error('the definition is gone')
-    const found = whole.map(([received, accepted, from, until, extended]) => {
-      const entry = (step: string, on: string, state: string): Entry => ({ step, on, state, side: '', who: '' })
+    const found = subsidyExamples.map(([received, accepted, from, until, extended]) => {
+      const entry = (step: string, on: string, state: string): HistoryEntry => ({ step, on, state, side: '', who: '' })
       const entries = [
         entry('open', received, 'RECEIVED'),
         accepted === null ? entry('silence', from, 'ACCEPTED') : entry('accept', accepted, 'ACCEPTED'),
@@ -143,28 +143,28 @@ describe('deadlines', () => {
         entry('visit', until, 'JOINT'),
         ...(extended ? [entry('extend', until, 'JOINT')] : []),
       ]
-      return clocksOf(subsidy, { entries, answers: {}, at })[0]?.due?.day
+      return calculateCaseClocks(subsidy, { entries, answers: {}, at })[0]?.due?.day
     })
-    expect(found).toEqual(whole.map(([, , , , , due]) => due))
-    expect(plain.length + whole.length).toBe(60)
+    expect(found).toEqual(subsidyExamples.map(([, , , , , due]) => due))
+    expect(workingDayExamples.length + subsidyExamples.length).toBe(60)
   })
 
   test('are null during a pause, and provisional when holidays are not yet published', () => {
     const days = (n: number) => ({ n, unit: 'workingDays' as const })
-    expect(dueAfter('2026-03-02', days(5), [{ from: '2026-03-04', until: null }], at)).toBeNull()
-    expect(dueAfter('2034-12-28', days(5), [], at)).toMatchObject({ provisional: true })
+    expect(calculateDueDate('2026-03-02', days(5), [{ from: '2026-03-04', until: null }], at)).toBeNull()
+    expect(calculateDueDate('2034-12-28', days(5), [], at)).toMatchObject({ provisional: true })
     // 楚雄 has local holidays on 15 and 16 April, which are announced each year.
-    expect(dueAfter('2026-04-14', days(1), [], '532301')).toMatchObject({ day: '2026-04-17', provisional: true })
-    expect(dueAfter('2026-01-31', { n: 1, unit: 'months' }, [], at)).toMatchObject({ day: '2026-02-28', provisional: false })
-    expect(dueAfter('2026-02-14', { n: 30, unit: 'days' }, [], at)).toMatchObject({ day: '2026-03-16', provisional: false })
+    expect(calculateDueDate('2026-04-14', days(1), [], '532301')).toMatchObject({ day: '2026-04-17', provisional: true })
+    expect(calculateDueDate('2026-01-31', { n: 1, unit: 'months' }, [], at)).toMatchObject({ day: '2026-02-28', provisional: false })
+    expect(calculateDueDate('2026-02-14', { n: 30, unit: 'days' }, [], at)).toMatchObject({ day: '2026-03-16', provisional: false })
     // Limits in minutes also run on holidays.
-    expect(dueAfter('2026-02-17', { n: 30, unit: 'minutes' }, [], at)?.day).toBe('2026-02-17')
-    expect(dueAfter('2026-02-17', { n: 4320, unit: 'minutes' }, [], at)?.day).toBe('2026-02-20')
+    expect(calculateDueDate('2026-02-17', { n: 30, unit: 'minutes' }, [], at)?.day).toBe('2026-02-17')
+    expect(calculateDueDate('2026-02-17', { n: 4320, unit: 'minutes' }, [], at)?.day).toBe('2026-02-20')
   })
 })
 
 test('a 30-minute limit that crosses midnight is due on the next day', () => {
   const half = { n: 30, unit: 'minutes' } as const
-  const day = (moment: string) => dueAfter(new Date(moment).toISOString(), half, [], '532530')?.day
+  const day = (moment: string) => calculateDueDate(new Date(moment).toISOString(), half, [], '532530')?.day
   expect([day('2026-12-20T23:45:00+08:00'), day('2026-12-20T23:29:00+08:00')]).toEqual(['2026-12-21', '2026-12-20'])
 })

@@ -5,11 +5,11 @@ import { innerRoles, type Role } from '#contract/roles'
 import type { CompiledCondition } from './engine/compiledCondition.ts'
 import { coBuilding } from './community/coBuilding.ts'
 import { project } from './community/project.ts'
-import { projectSay, topicSay } from './community/say.ts'
+import { projectSay, topicSay } from './community/residentComment.ts'
 import { topic } from './community/topic.ts'
 import { neighbour, volunteerHours } from './community/volunteering.ts'
 import { whistle } from './community/whistle.ts'
-import { compile, compileRegister } from './engine/conditions.ts'
+import { compileProcedure, compileRegister } from './engine/conditions.ts'
 import { disclosure } from './governance/disclosure.ts'
 import { event } from './governance/event.ts'
 import { figure } from './governance/figure.ts'
@@ -31,14 +31,14 @@ import { election } from './membership/election.ts'
 import { duesRelief } from './membership/duesRelief.ts'
 import { admission } from './membership/admission.ts'
 import { assessmentAppeal } from './membership/assessmentAppeal.ts'
-import { assessmentMending } from './membership/assessmentMending.ts'
+import { assessmentMending } from './membership/assessmentRectification.ts'
 import { promise } from './membership/promise.ts'
 import { disposition } from './membership/disposition.ts'
 import { standing } from './membership/standing.ts'
 import { rectification } from './membership/rectification.ts'
 import { transfer } from './membership/transfer.ts'
 import { transferIn } from './membership/transferIn.ts'
-import { transferWhole } from './membership/transferWhole.ts'
+import { transferWhole } from './membership/organisationTransfer.ts'
 import { talent } from './people/talent.ts'
 import { talentObjection } from './people/talentObjection.ts'
 import { talentService } from './people/talentService.ts'
@@ -59,7 +59,7 @@ import { complaint } from './reports/complaint.ts'
 import { report } from './reports/report.ts'
 import { badReview } from './services/badReview.ts'
 import { disabilitySubsidy } from './services/disabilitySubsidy.ts'
-import { findHeld, kinds } from './services/held.ts'
+import { findCatalogueProcedure, catalogueKinds } from './services/catalogueCache.ts'
 import { homeVisit } from './services/homeVisit.ts'
 import { mandate } from './services/mandate.ts'
 import { seniorCard } from './services/seniorCard.ts'
@@ -126,31 +126,42 @@ export const written: readonly Procedure[] = [
  * Every extranet case kind. One entry represents all service items, and one all life events. Use `findProcedure` to get a specific item or
  * life event.
  */
-export const procedures: readonly Procedure<CompiledCondition>[] = [...written, ...kinds].map(compile)
+export const procedures: readonly Procedure<CompiledCondition>[] = [...written, ...catalogueKinds].map(compileProcedure)
 
-export { addHeldItems, findItem, findLife, holdItems, isPartOfLife, itemsOn, livesOn, versionsOf } from './services/held.ts'
-export { heldAmong, isCatchAll, lintItem, lintTogether } from './services/itemLint.ts'
+export {
+  addCachedItems,
+  findItem,
+  findLifeEvent,
+  setCachedItems,
+  isPartOfLifeEvent,
+  itemsOn,
+  lifeEventsOn,
+  getItemVersions,
+} from './services/catalogueCache.ts'
+export { findDepartmentDocuments, isCatchAll, lintItem, lintSharedQuestions } from './services/itemLint.ts'
 
 const compiled = procedures.slice(0, written.length)
 
-const inner: Procedure<CompiledCondition>[] = []
+const intranetProcedures: Procedure<CompiledCondition>[] = []
 
 /** Registers the intranet's procedures. The intranet calls this once. */
-export function addProcedures(own: readonly Procedure[]): void {
-  inner.push(...own.map(compile))
-  compiled.push(...inner)
+export function addProcedures(definitions: readonly Procedure[]): void {
+  intranetProcedures.push(...definitions.map(compileProcedure))
+  compiled.push(...intranetProcedures)
 }
 
 /** Returns the case kinds for a role. Intranet roles get only the intranet's kinds. */
-export const proceduresOf = (role: Role): readonly Procedure<CompiledCondition>[] => (innerRoles.includes(role) ? inner : procedures)
+export const proceduresForRole = (role: Role): readonly Procedure<CompiledCondition>[] =>
+  innerRoles.includes(role) ? intranetProcedures : procedures
 
 /** Returns the case kinds of a zone. */
-export const proceduresIn = (zone: 'extranet' | 'intranet'): readonly Procedure<CompiledCondition>[] =>
-  zone === 'intranet' ? inner : procedures
+export const proceduresForZone = (zone: 'extranet' | 'intranet'): readonly Procedure<CompiledCondition>[] =>
+  zone === 'intranet' ? intranetProcedures : procedures
 
 /** Finds a procedure by code. For an existing case, pass the version it was opened with. */
 export const findProcedure = (code: string, version?: number): Procedure<CompiledCondition> | undefined =>
-  compiled.find((each) => each.code === code && (version === undefined || each.version === version)) ?? findHeld(code, version)
+  compiled.find((each) => each.code === code && (version === undefined || each.version === version)) ??
+  findCatalogueProcedure(code, version)
 
 /** The registers (名册), in display order. */
 export const registers: readonly Register<CompiledCondition>[] = [
@@ -171,3 +182,21 @@ export const findRegister = (code: string): Register<CompiledCondition> | undefi
 
 export { matchPolicy, policies } from './people/policies.ts'
 export { tracks } from './people/tracks.ts'
+/** @deprecated Use `findLifeEvent`. */
+export { findLifeEvent as findLife } from './services/catalogueCache.ts'
+/** @deprecated Use `setCachedItems`. */
+export { setCachedItems as holdItems } from './services/catalogueCache.ts'
+/** @deprecated Use `lifeEventsOn`. */
+export { lifeEventsOn as livesOn } from './services/catalogueCache.ts'
+/** @deprecated Use `getItemVersions`. */
+export { getItemVersions as versionsOf } from './services/catalogueCache.ts'
+/** @deprecated Use `findDepartmentDocuments`. */
+export { findDepartmentDocuments as heldAmong } from './services/itemLint.ts'
+/** @deprecated Use `lintSharedQuestions`. */
+export { lintSharedQuestions as lintTogether } from './services/itemLint.ts'
+
+/** @deprecated Use `proceduresForRole`. */
+export { proceduresForRole as proceduresOf }
+
+/** @deprecated Use `proceduresForZone`. */
+export { proceduresForZone as proceduresIn }

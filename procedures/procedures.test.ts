@@ -3,47 +3,47 @@ import fc from 'fast-check'
 import { Environment } from '@marcbachmann/cel-js'
 import { addDays } from '#rules'
 import { describe, expect, test } from 'vitest'
-import { checker, compile } from './engine/conditions.ts'
+import { createConditionChecker, compileProcedure } from './engine/conditions.ts'
 import { findProcedure, findRegister, procedures, registers, written } from './definitions.ts'
 import {
-  type Act,
+  type StepAttempt,
   after,
   type Answers,
   findViolation,
-  dueHere,
-  filled,
-  holds,
+  getEarliestDueDate,
+  withDerivedAnswers,
+  isConditionTrue,
   isHandled,
-  isKnown,
-  type Life,
+  isDerivedField,
+  type CaseHistory,
   list,
-  machineSide,
-  machineStep,
+  getMachineSide,
+  findDueMachineStep,
   nextWorkingDay,
-  refusalOf,
-  stateOf,
-  waitsFor,
+  validateStep,
+  getCaseState,
+  getAwaitedSides,
 } from './index.ts'
-import { innerProcedures } from './intranet/index.ts'
-import { lint } from './engine/lint.ts'
+import { intranetProcedures } from './intranet/index.ts'
+import { lintProcedure } from './engine/lint.ts'
 import { type Field, type Form, partsOf, type Procedure } from './engine/procedure.ts'
 import published from './published.json' with { type: 'json' }
 
-const ofBothZones = [...written, ...innerProcedures]
+const allDefinitions = [...written, ...intranetProcedures]
 
 test('all definitions pass the lint', () => {
-  expect(ofBothZones.flatMap((each) => lint(each).map((finding) => ({ procedure: each.code, ...finding })))).toEqual([])
+  expect(allDefinitions.flatMap((each) => lintProcedure(each).map((finding) => ({ procedure: each.code, ...finding })))).toEqual([])
   expect(written.length).toBeGreaterThan(1)
 })
 
 test('every number field that users fill in has a range', () => {
   const forms = [...procedures.flatMap((each) => Object.values(each.forms)), ...registers.map(({ fields }) => fields)]
-  const numbers = forms.flatMap(Object.values<Field<unknown>>).filter((field) => field.type === 'number' && !isKnown(field))
+  const numbers = forms.flatMap(Object.values<Field<unknown>>).filter((field) => field.type === 'number' && !isDerivedField(field))
   expect(numbers.filter(({ between, from }) => (between ?? from) === undefined).map(({ words }) => words.en)).toEqual([])
 })
 
 /** Lists the names that stored cases and register entries depend on (states, steps, fields and options), separated by spaces. */
-const footing = ({ forms, states = {}, steps = {} }: Pick<Procedure, 'forms'> & Partial<Procedure>): string =>
+const listStoredNames = ({ forms, states = {}, steps = {} }: Pick<Procedure, 'forms'> & Partial<Procedure>): string =>
   [
     ...Object.keys(states),
     ...Object.keys(steps),
@@ -58,13 +58,13 @@ const footing = ({ forms, states = {}, steps = {} }: Pick<Procedure, 'forms'> & 
 // A case keeps its version for years, so names may only be added. Removing a state makes this test fail.
 test('no published state, step, field or option is removed', async () => {
   const now: Record<string, string> = Object.fromEntries([
-    ...ofBothZones.map((each) => [`${each.code} ${each.version}`, footing(each)]),
-    ...registers.map((each) => [each.code, footing({ forms: { entry: each.fields as unknown as Form } })]),
+    ...allDefinitions.map((each) => [`${each.code} ${each.version}`, listStoredNames(each)]),
+    ...registers.map((each) => [each.code, listStoredNames({ forms: { entry: each.fields as unknown as Form } })]),
   ])
-  const gone = Object.entries(published).flatMap(([name, words]) =>
+  const removed = Object.entries(published).flatMap(([name, words]) =>
     words.split(' ').flatMap((word) => (now[name]?.split(' ').includes(word) === true ? [] : [`${name}: ${word}`])),
   )
-  expect(gone, 'put it back, or write a new version beside this one').toEqual([])
+  expect(removed, 'put it back, or write a new version beside this one').toEqual([])
   // Run this test with `-u` to record added names.
   await expect(`${JSON.stringify(now, null, 2)}\n`).toMatchFileSnapshot('./published.json')
 })
@@ -77,8 +77,8 @@ test('every referenced field or step of a linked procedure exists', () => {
       const { among } = fields[field] ?? {}
       return { name, found: written.find((each) => among !== undefined && 'shown' in among && each.code === among.shown) }
     }
-    const asked = [...Object.values(fields).map(({ from }) => from), ...Object.values(steps).map(({ room }) => room)]
-    const answers = asked.filter((each) => each !== undefined).map((reference) => ({ reference, table: 'forms' as const }))
+    const references = [...Object.values(fields).map(({ from }) => from), ...Object.values(steps).map(({ room }) => room)]
+    const answers = references.filter((each) => each !== undefined).map((reference) => ({ reference, table: 'forms' as const }))
     const followed = Object.values(steps).flatMap(({ follows }) =>
       follows === undefined ? [] : { reference: follows, table: 'steps' as const },
     )
@@ -111,8 +111,8 @@ test('every "signs" reference names a text field of the register', () => {
     Object.values(steps).flatMap(({ signs }) => {
       const { field, name } = partsOf(signs ?? '')
       const among = Object.values(forms).flatMap((form) => form[field]?.among ?? [])[0]
-      const kept = among !== undefined && 'register' in among ? findRegister(among.register) : undefined
-      return signs === undefined ? [] : [kept?.fields[name]?.type]
+      const register = among !== undefined && 'register' in among ? findRegister(among.register) : undefined
+      return signs === undefined ? [] : [register?.fields[name]?.type]
     }),
   )
   expect(signing).toEqual(['text'])
@@ -121,7 +121,7 @@ test('every "signs" reference names a text field of the register', () => {
 describe('the lint', () => {
   const [subsidy] = written
   /** Lints a modified copy of the subsidy definition. */
-  const broken = (
+  const lintModified = (
     change: (copy: {
       states: Record<string, object>
       steps: Record<string, object>
@@ -130,7 +130,7 @@ describe('the lint', () => {
   ) => {
     const copy = structuredClone(subsidy) as never
     change(copy)
-    return lint(copy)
+    return lintProcedure(copy)
   }
 
   test.each([
@@ -202,7 +202,7 @@ describe('the lint', () => {
       'fault.what',
     ],
   ] as const)('reports %s', (_name, changes, rule, at) => {
-    const found = broken((copy) => {
+    const found = lintModified((copy) => {
       for (const [table, rows] of Object.entries(changes)) Object.assign(copy[table as 'states'], rows)
     })
     expect(found).toContainEqual(expect.objectContaining({ rule, at, level: 'error' }))
@@ -216,7 +216,7 @@ describe('the lint', () => {
     ['answers.account == "1"', 'account'],
     ['answers.grade', 'yes or no'],
   ])('marks the position of the error in the condition %s', (condition, says) => {
-    const found = broken((copy) => Object.assign(copy.steps['accept'] ?? {}, { when: condition }))
+    const found = lintModified((copy) => Object.assign(copy.steps['accept'] ?? {}, { when: condition }))
     const [first] = found.filter(({ rule }) => rule === 'condition')
     expect(first?.says.toLowerCase()).toContain(says)
     expect(first?.says).toMatch(/».*«/s)
@@ -224,7 +224,7 @@ describe('the lint', () => {
 })
 
 /** Generates a random answer of the field's type. */
-function anyAnswer({ type, options = {} }: Field<unknown>): fc.Arbitrary<unknown> {
+function arbitraryAnswer({ type, options = {} }: Field<unknown>): fc.Arbitrary<unknown> {
   if (type === 'number') return fc.integer({ min: 0, max: 120 })
   if (type === 'money') return fc.integer({ min: 0, max: 100_000 })
   if (type === 'yes/no') return fc.boolean()
@@ -244,18 +244,18 @@ function anyAnswer({ type, options = {} }: Field<unknown>): fc.Arbitrary<unknown
   if (type === 'person') return fc.constant({ name: '李阿香', identityNumber: '530000190001010010', phone: '' })
   return fc.constantFrom('情况属实', '缺残疾人证复印件')
 }
-const answersTo = (form: Form<unknown>, requiredKeys = Object.keys(form)): fc.Arbitrary<Record<string, unknown>> =>
-  fc.record(Object.fromEntries(Object.entries(form).map(([key, field]) => [key, anyAnswer(field)])), { requiredKeys })
+const arbitraryAnswers = (form: Form<unknown>, requiredKeys = Object.keys(form)): fc.Arbitrary<Record<string, unknown>> =>
+  fc.record(Object.fromEntries(Object.entries(form).map(([key, field]) => [key, arbitraryAnswer(field)])), { requiredKeys })
 /** Generates answers that sometimes omit optional fields. */
-const someAnswersTo = (form: Form<unknown>) =>
-  answersTo(
+const arbitraryPartialAnswers = (form: Form<unknown>) =>
+  arbitraryAnswers(
     form,
     Object.keys(form).filter((key) => form[key]?.optional !== true || (form[key].brought === true && form[key].type === 'day')),
   )
 
 test('compiled conditions give the same results as the CEL library', () => {
   let compared = 0
-  for (const { forms, steps } of ofBothZones) {
+  for (const { forms, steps } of allDefinitions) {
     const all: Form = Object.assign({}, ...Object.values(forms)) as Form
     const conditions = [
       ...Object.values(all).flatMap(({ when, must }) => [when, must?.hold]),
@@ -266,13 +266,13 @@ test('compiled conditions give the same results as the CEL library', () => {
       ]),
     ].filter((each) => each !== undefined)
     const library = new Environment().registerVariable('answers', 'dyn')
-    const check = checker(forms)
+    const check = createConditionChecker(forms)
     for (const condition of conditions) {
       const { carried } = check(condition)
       fc.assert(
-        fc.property(answersTo(all), (answers) => {
+        fc.property(arbitraryAnswers(all), (answers) => {
           compared += 1
-          expect(holds(carried, answers)).toBe(library.evaluate(condition, { answers }))
+          expect(isConditionTrue(carried, answers)).toBe(library.evaluate(condition, { answers }))
         }),
         { numRuns: 50 },
       )
@@ -285,81 +285,86 @@ test('compiled conditions give the same results as the CEL library', () => {
  * Simulates a case in which the `silent` sides never respond. An awaited side either acts or misses its deadline. After a missed deadline,
  * the machine or the side's superior acts.
  */
-function live(
+function simulateCase(
   procedure: Procedure<unknown>,
   silent: ReadonlySet<string>,
   choose: (most: number) => number,
   answer: (form: string) => Answers,
-): Life {
+): CaseHistory {
   const defined = procedure as (typeof procedures)[number]
   const { opens } = defined
   const at = '530602'
   let today = '2026-03-02'
   /** Generates a form's answers, including those that the owning module would supply. */
-  const said = (name = ''): Answers => {
+  const generateAnswers = (name = ''): Answers => {
     const [form, all] = [defined.forms[name] ?? {}, answer(name)]
-    return { ...filled(form, all, today), ...Object.fromEntries(Object.entries(all).filter(([key]) => form[key]?.brought)) }
+    return { ...withDerivedAnswers(form, all, today), ...Object.fromEntries(Object.entries(all).filter(([key]) => form[key]?.brought)) }
   }
-  const answers = said(opens.form)
-  let life: Life = {
+  const answers = generateAnswers(opens.form)
+  let history: CaseHistory = {
     entries: [{ step: 'open', side: list(opens.by)[0] ?? '', who: 'applicant', on: today, state: opens.state, answers }],
     answers,
     at,
   }
   const people = ['a', 'b', 'c']
   for (let n = 0; n < 200; n += 1) {
-    if (defined.states[stateOf(life)]?.end !== undefined) return life
-    const own = machineStep(defined, life, today)
-    if (own !== undefined) {
-      life = after(defined, life, { step: own, side: machineSide(defined, own), who: '', on: today }, said(defined.steps[own]?.form))
+    if (defined.states[getCaseState(history)]?.end !== undefined) return history
+    const automaticStep = findDueMachineStep(defined, history, today)
+    if (automaticStep !== undefined) {
+      history = after(
+        defined,
+        history,
+        { step: automaticStep, side: getMachineSide(defined, automaticStep), who: '', on: today },
+        generateAnswers(defined.steps[automaticStep]?.form),
+      )
       continue
     }
     // A linked case may change, be cancelled or end at any time.
     const following = Object.entries(defined.steps).filter(
-      ([, { follows, from }]) => follows !== undefined && list(from).includes(stateOf(life)),
+      ([, { follows, from }]) => follows !== undefined && list(from).includes(getCaseState(history)),
     )
     const [followed, { by: machine = '' } = {}] = following[choose(following.length * 3)] ?? []
     if (followed !== undefined) {
-      life = after(defined, life, { step: followed, side: list(machine)[0] ?? '', who: '', on: today })
+      history = after(defined, history, { step: followed, side: list(machine)[0] ?? '', who: '', on: today })
       continue
     }
-    const due = dueHere(defined, life)
+    const due = getEarliestDueDate(defined, history)
     const isLate = due === null || due.day < today
     // Sometimes take an optional step, more often when no side is awaited.
-    const quiet =
-      choose(waitsFor(defined, life).size === 0 ? 2 : 12) === 0
+    const optionalSteps =
+      choose(getAwaitedSides(defined, history).size === 0 ? 2 : 12) === 0
         ? Object.entries(defined.steps).filter(([, { anytime }]) => anytime === true)
         : []
-    const besides = quiet.flatMap(([step, { by }]) =>
+    const optionalAttempts = optionalSteps.flatMap(([step, { by }]) =>
       list(by)
-        .map((side): Act => ({ step, side, who: defined.steps[step]?.onlyWhoOpened ? 'applicant' : 'd', on: today }))
-        .filter((act) => refusalOf(defined, life, act) === undefined)
+        .map((side): StepAttempt => ({ step, side, who: defined.steps[step]?.onlyWhoOpened ? 'applicant' : 'd', on: today }))
+        .filter((act) => validateStep(defined, history, act) === undefined)
         // Take a step that keeps the state at most five times.
-        .filter(() => defined.steps[step]?.to !== 'same' || life.entries.filter((entry) => entry.step === step).length < 5),
+        .filter(() => defined.steps[step]?.to !== 'same' || history.entries.filter((entry) => entry.step === step).length < 5),
     )
-    const able = [...waitsFor(defined, life)].flatMap(([side, steps]) =>
-      steps.flatMap((step): Act[] => {
+    const awaitedAttempts = [...getAwaitedSides(defined, history)].flatMap(([side, steps]) =>
+      steps.flatMap((step): StepAttempt[] => {
         // An overdue task goes to a new person at the next level, who has taken no earlier step.
-        const who = defined.sides[side] === 'applicant' ? ['applicant'] : isLate ? [`above ${side} ${life.entries.length}`] : people
+        const who = defined.sides[side] === 'applicant' ? ['applicant'] : isLate ? [`above ${side} ${history.entries.length}`] : people
         if (silent.has(side) && (!isLate || defined.sides[side] === 'applicant')) return []
-        return who.map((one) => ({ step, side, who: one, on: today })).filter((act) => refusalOf(defined, life, act) === undefined)
+        return who.map((one) => ({ step, side, who: one, on: today })).filter((act) => validateStep(defined, history, act) === undefined)
       }),
     )
-    const act = besides[choose(besides.length)] ?? able[choose(able.length)]
+    const act = optionalAttempts[choose(optionalAttempts.length)] ?? awaitedAttempts[choose(awaitedAttempts.length)]
     if (act === undefined || (choose(4) === 0 && !isLate)) {
       today = due === null ? addDays(today, 1) : addDays(due.day < today ? nextWorkingDay(today, at) : due.day, 1)
       continue
     }
-    life = after(defined, life, act, said(defined.steps[act.step]?.form))
+    history = after(defined, history, act, generateAnswers(defined.steps[act.step]?.form))
   }
-  return life
+  return history
 }
 
 /**
  * End states that the simulation rarely or never reaches, for example because they need an applicant under 60 or a stopped payment. They
  * have separate tests.
  */
-const rare = new Set([
+const rareEndStates = new Set([
   'disability-subsidy STOPPED',
   'senior-card REFUSED',
   'senior-card WITHDRAWN',
@@ -375,23 +380,25 @@ test('10,000 simulated cases all end, even when some sides never respond', () =>
   const items = ['old-age-allowance', 'residence-proof', 'food-stall-filing'].map((code) => `service.${code}`)
   const handled = [
     ...procedures.slice(0, written.length),
-    ...innerProcedures.map(compile),
+    ...intranetProcedures.map(compileProcedure),
     ...items.flatMap((code) => findProcedure(code) ?? []),
   ].filter(isHandled)
   for (const procedure of handled) {
     const { code, states } = procedure
-    const forms = Object.fromEntries(Object.entries(procedure.forms).map(([name, form]) => [name, someAnswersTo(form)]))
-    const unreached = new Set(Object.keys(states).filter((name) => states[name]?.end !== undefined && !rare.has(`${code} ${name}`)))
+    const forms = Object.fromEntries(Object.entries(procedure.forms).map(([name, form]) => [name, arbitraryPartialAnswers(form)]))
+    const unreached = new Set(
+      Object.keys(states).filter((name) => states[name]?.end !== undefined && !rareEndStates.has(`${code} ${name}`)),
+    )
     const ends = fc.property(fc.subarray(Object.keys(procedure.sides)), fc.gen(), (silent, gen) => {
-      const life = live(
+      const history = simulateCase(
         procedure,
         new Set(silent),
         (most) => (most === 0 ? 0 : gen(fc.nat, { max: most - 1 })),
         (form) => gen(() => forms[form] ?? fc.constant({})),
       )
-      const state = stateOf(life)
+      const state = getCaseState(history)
       unreached.delete(state)
-      expect(states[state]?.end, `${code} sticks at ${state}: ${JSON.stringify(life.entries.slice(-5))}`).toBeDefined()
+      expect(states[state]?.end, `${code} sticks at ${state}: ${JSON.stringify(history.entries.slice(-5))}`).toBeDefined()
     })
     const numRuns = Math.ceil(10_000 / handled.length)
     fc.assert(ends, { numRuns })
@@ -404,36 +411,36 @@ test('10,000 simulated cases all end, even when some sides never respond', () =>
 test('joint handling waits for each selected side once per state, and not for unselected sides', () => {
   const words = { zh: '', en: '' }
   const both = { words, by: ['one', 'other'], each: true } as const
-  const joint = compile({
+  const joint = compileProcedure({
     ...(written[0] as Procedure),
     sides: { one: { may: 'take:case', whose: 'one' }, other: { may: 'take:case', whose: 'other' } },
     states: { CALLED: { words }, THERE: { words }, OVER: { words, end: 'done' } },
     steps: { arrive: { ...both, from: 'CALLED', to: 'THERE' }, finish: { ...both, from: 'THERE', to: 'OVER' } },
   })
   const place = { entryId: '', name: '', organisationId: '' }
-  const begun = (answers: Answers): Life => ({
+  const begun = (answers: Answers): CaseHistory => ({
     entries: [{ step: 'open', side: '', who: '', on: '2026-03-02', state: 'CALLED' }],
     answers,
     at: '530602',
   })
-  const by = (life: Life, ...acts: readonly (readonly [step: string, side: string])[]) =>
+  const by = (history: CaseHistory, ...acts: readonly (readonly [step: string, side: string])[]) =>
     acts.reduce((before, [step, side]) => {
       const act = { step, side, who: side, on: '2026-03-02' }
-      expect(refusalOf(joint, before, act)).toBeUndefined()
+      expect(validateStep(joint, before, act)).toBeUndefined()
       return after(joint, before, act)
-    }, life)
+    }, history)
   const alone = by(begun({ one: place }), ['arrive', 'one'])
-  expect([stateOf(alone), [...waitsFor(joint, alone).keys()]]).toEqual(['THERE', ['one']])
+  expect([getCaseState(alone), [...getAwaitedSides(joint, alone).keys()]]).toEqual(['THERE', ['one']])
   const there = by(begun({ one: place, other: place }), ['arrive', 'one'], ['arrive', 'other'])
-  expect([...waitsFor(joint, there).keys()], 'includes the side that arrived last').toEqual(['one', 'other'])
-  expect(stateOf(by(there, ['finish', 'other'], ['finish', 'one']))).toBe('OVER')
+  expect([...getAwaitedSides(joint, there).keys()], 'includes the side that arrived last').toEqual(['one', 'other'])
+  expect(getCaseState(by(there, ['finish', 'other'], ['finish', 'one']))).toBe('OVER')
 })
 
 test('when a unit declines, the case continues with the remaining units', () => {
   const event = findProcedure('event')
   if (event === undefined) throw new Error('no event')
   const place = { entryId: '', name: '', organisationId: '' }
-  const called: Life = {
+  const called: CaseHistory = {
     entries: [
       { step: 'open', side: 'town', who: 'town', on: '2026-03-02', state: 'TOWN' },
       { step: 'call', side: 'town', who: 'town', on: '2026-03-02', state: 'CALLED' },
@@ -441,22 +448,22 @@ test('when a unit declines, the case continues with the remaining units', () => 
     answers: { level: 'ROUTINE', unit: place, second: place },
     at: '530602',
   }
-  const by = (life: Life, step: string, side: string) => after(event, life, { step, side, who: side, on: '2026-03-02' })
-  const stands = (life: Life) => [stateOf(life), ...waitsFor(event, life).keys()]
+  const by = (history: CaseHistory, step: string, side: string) => after(event, history, { step, side, who: side, on: '2026-03-02' })
+  const stateAndSides = (history: CaseHistory) => [getCaseState(history), ...getAwaitedSides(event, history).keys()]
   const without = by(called, 'decline', 'second')
-  expect(stands(without)).toEqual(['CALLED', 'unit'])
-  expect(stands(by(without, 'arrive', 'unit'))).toEqual(['ON_SITE', 'unit'])
-  expect(stands(by(by(called, 'arrive', 'unit'), 'decline', 'second')), 'nobody else was on the way').toEqual(['ON_SITE', 'unit'])
-  expect(stands(by(without, 'decline', 'unit')), 'nobody is left').toEqual(['TOWN', 'town'])
+  expect(stateAndSides(without)).toEqual(['CALLED', 'unit'])
+  expect(stateAndSides(by(without, 'arrive', 'unit'))).toEqual(['ON_SITE', 'unit'])
+  expect(stateAndSides(by(by(called, 'arrive', 'unit'), 'decline', 'second')), 'nobody else was on the way').toEqual(['ON_SITE', 'unit'])
+  expect(stateAndSides(by(without, 'decline', 'unit')), 'nobody is left').toEqual(['TOWN', 'town'])
   const again = after(event, by(without, 'decline', 'unit'), { step: 'call', side: 'town', who: 'town', on: '2026-03-02' }, called.answers)
-  expect(stands(again), 'called again').toEqual(['CALLED', 'unit', 'second'])
+  expect(stateAndSides(again), 'called again').toEqual(['CALLED', 'unit', 'second'])
 })
 
 test("a disclosure's end date is kept between the minimum and maximum period", () => {
   const disclosure = findProcedure('disclosure')
   if (disclosure === undefined) throw new Error('no disclosure')
   const due = (until: string) =>
-    dueHere(disclosure, {
+    getEarliestDueDate(disclosure, {
       entries: [{ step: 'publish', side: 'head', who: '', on: '2026-03-02', state: 'SHOWN' }],
       answers: { until },
       at: '530602',
@@ -467,18 +474,18 @@ test("a disclosure's end date is kept between the minimum and maximum period", (
 describe('a form', () => {
   const { apply = {} } = procedures[0]?.forms ?? {}
   const person = { name: '李阿香', identityNumber: '530000190001010010', phone: '' }
-  const right = { person, kinds: ['LIVING'], grade: '3', lowIncome: true, account: '6230000000000001' }
+  const validAnswers = { person, kinds: ['LIVING'], grade: '3', lowIncome: true, account: '6230000000000001' }
 
   test('accepts valid answers and names the field of an invalid answer', () => {
-    expect(findViolation(apply, right)).toBeUndefined()
-    expect(findViolation(apply, { ...right, kinds: ['CARE'] })).toMatchObject({
+    expect(findViolation(apply, validAnswers)).toBeUndefined()
+    expect(findViolation(apply, { ...validAnswers, kinds: ['CARE'] })).toMatchObject({
       key: 'grade',
       sentence: { zh: expect.stringContaining('护理补贴只发给一级、二级') as string },
     })
-    expect(findViolation(apply, { ...right, kinds: [] })?.key).toBe('kinds')
-    expect(findViolation(apply, { ...right, person: { ...person, identityNumber: '530000190001010011' } })?.key).toBe('person')
-    expect(findViolation(apply, { ...right, wish: 'x' })?.key).toBe('wish')
-    expect(findViolation(apply, { ...right, account: 6230 })?.key).toBe('account')
+    expect(findViolation(apply, { ...validAnswers, kinds: [] })?.key).toBe('kinds')
+    expect(findViolation(apply, { ...validAnswers, person: { ...person, identityNumber: '530000190001010011' } })?.key).toBe('person')
+    expect(findViolation(apply, { ...validAnswers, wish: 'x' })?.key).toBe('wish')
+    expect(findViolation(apply, { ...validAnswers, account: 6230 })?.key).toBe('account')
   })
 
   test('accepts more than 2,000 characters only in a long text field', () => {
@@ -488,8 +495,8 @@ describe('a form', () => {
   })
 
   test('drops answers to hidden fields and derives the age', () => {
-    expect(filled(apply, { ...right, kinds: ['CARE'], grade: '1' }, '2026-03-10')).not.toHaveProperty('lowIncome')
-    const card = compile(written[1] as Procedure).forms['apply'] ?? {}
-    expect(filled(card, { person, age: 3 }, '2026-03-10')).toMatchObject({ age: 126 })
+    expect(withDerivedAnswers(apply, { ...validAnswers, kinds: ['CARE'], grade: '1' }, '2026-03-10')).not.toHaveProperty('lowIncome')
+    const card = compileProcedure(written[1] as Procedure).forms['apply'] ?? {}
+    expect(withDerivedAnswers(card, { person, age: 3 }, '2026-03-10')).toMatchObject({ age: 126 })
   })
 })

@@ -2,13 +2,13 @@
 import { SolarDay } from 'tyme4ts'
 import { describe, expect, test } from 'vitest'
 import { addWorkingDays, calendarOf } from './calendar.ts'
-import { isMarketDay, marketInWords } from './calendarMarket.ts'
+import { isMarketDay, formatMarket } from './calendarMarket.ts'
 import { addDays } from './dates.ts'
 
-const nowhere = { county: '110101', market: null }
+const withoutLocalHolidays = { county: '110101', market: null }
 const jinping = { county: '532530', market: null }
 
-function dayOf(day: string, place = nowhere) {
+function calendarDayOf(day: string, place = withoutLocalHolidays) {
   const [found] = calendarOf(day, day, place)
   if (found === undefined) throw new Error(day)
   return found
@@ -16,8 +16,11 @@ function dayOf(day: string, place = nowhere) {
 
 test('working days skip statutory holidays in an unpublished year, and local holidays of an autonomous area', () => {
   // 1 January 2097 is a Tuesday.
-  expect(addWorkingDays('2096-12-31', 1, nowhere.county)).toBe('2097-01-02')
-  expect([nowhere.county, '532301'].map((county) => addWorkingDays('2026-04-14', 1, county))).toEqual(['2026-04-15', '2026-04-17'])
+  expect(addWorkingDays('2096-12-31', 1, withoutLocalHolidays.county)).toBe('2097-01-02')
+  expect([withoutLocalHolidays.county, '532301'].map((county) => addWorkingDays('2026-04-14', 1, county))).toEqual([
+    '2026-04-15',
+    '2026-04-17',
+  ])
 })
 
 describe('a published year', () => {
@@ -31,7 +34,7 @@ describe('a published year', () => {
     { day: '2026-11-25', work: 'WORKDAY', name: undefined },
     { day: '2026-11-28', work: 'WEEKEND', name: undefined },
   ])('$day is $work', ({ day, work, name }) => {
-    const { holidays, provisional, ...about } = dayOf(day)
+    const { holidays, provisional, ...about } = calendarDayOf(day)
     expect(about.work).toBe(work)
     expect(holidays[0]?.name.zh).toBe(name)
     expect(provisional).toBe(false)
@@ -39,13 +42,15 @@ describe('a published year', () => {
 })
 
 test('working days per month of 2027 match the published notice', () => {
-  const working = calendarOf('2027-01-01', '2027-12-31', nowhere).filter(({ work }) => work === 'WORKDAY' || work === 'MAKE_UP')
+  const working = calendarOf('2027-01-01', '2027-12-31', withoutLocalHolidays).filter(
+    ({ work }) => work === 'WORKDAY' || work === 'MAKE_UP',
+  )
   const months = Object.values(Object.groupBy(working, ({ day }) => day.slice(0, 7)))
   expect(months.map((days) => days?.length)).toEqual([21, 15, 23, 21, 19, 21, 22, 22, 22, 17, 22, 23])
 })
 
 test('a year without a notice uses the statutory holidays and marks them provisional', () => {
-  const holidays = calendarOf('2028-01-01', '2028-12-31', nowhere).filter(({ work }) => work === 'HOLIDAY')
+  const holidays = calendarOf('2028-01-01', '2028-12-31', withoutLocalHolidays).filter(({ work }) => work === 'HOLIDAY')
   expect(holidays.map(({ day, holidays: [first] }) => `${day} ${first?.name.zh}`)).toEqual([
     '2028-01-01 元旦',
     '2028-01-25 春节',
@@ -65,20 +70,20 @@ test('a year without a notice uses the statutory holidays and marks them provisi
 
 describe('an autonomous area', () => {
   test('has its own holidays, each with its source document', () => {
-    const [torch] = dayOf('2024-07-29', jinping).holidays
+    const [torch] = calendarDayOf('2024-07-29', jinping).holidays
     expect(torch).toEqual({
       name: { zh: '火把节', en: 'Torch Festival' },
       source: { zh: '《云南省红河哈尼族彝族自治州自治条例》第69条', en: 'the autonomy regulations of Honghe' },
       reach: 'LOCAL',
       provisional: false,
     })
-    expect(dayOf('2024-07-29').holidays).toEqual([])
+    expect(calendarDayOf('2024-07-29').holidays).toEqual([])
   })
 
   test('uses an announced date if there is one, otherwise the lunar date as provisional', () => {
-    expect(dayOf('2023-08-11', jinping).holidays[0]?.name.zh).toBe('火把节')
-    expect(dayOf('2023-08-10', jinping).holidays).toEqual([])
-    expect(dayOf('2026-08-06', jinping)).toMatchObject({
+    expect(calendarDayOf('2023-08-11', jinping).holidays[0]?.name.zh).toBe('火把节')
+    expect(calendarDayOf('2023-08-10', jinping).holidays).toEqual([])
+    expect(calendarDayOf('2026-08-06', jinping)).toMatchObject({
       lunar: { zh: '六月廿四', en: '6-24' },
       provisional: true,
       holidays: [{ name: { zh: '火把节' } }],
@@ -87,15 +92,15 @@ describe('an autonomous area', () => {
 })
 
 test('lunar dates and earthly branches match a reference library for every day from 2020 to 2045', () => {
-  const wrong: string[] = []
+  const mismatches: string[] = []
   for (let day = '2020-01-01'; day < '2046-01-01'; day = addDays(day, 1)) {
     const [year, month, date] = day.split('-').map(Number)
     const other = SolarDay.fromYmd(year ?? 0, month ?? 0, date ?? 0).getLunarDay()
     const branch = other.getSixtyCycle().getEarthBranch().getIndex()
-    if (dayOf(day).lunarDay !== other.getDay()) wrong.push(`${day} lunar`)
-    if (!isMarketDay(day, { by: 'BRANCH', branches: [branch] })) wrong.push(`${day} branch`)
+    if (calendarDayOf(day).lunarDay !== other.getDay()) mismatches.push(`${day} lunar`)
+    if (!isMarketDay(day, { by: 'BRANCH', branches: [branch] })) mismatches.push(`${day} branch`)
   }
-  expect(wrong).toEqual([])
+  expect(mismatches).toEqual([])
 }, 60_000)
 
 describe('market days', () => {
@@ -109,6 +114,6 @@ describe('market days', () => {
     { market: { by: 'EVERY' as const, days: 6, from: '2026-11-02' }, days: ['02', '08', '14', '20', '26'], zh: '每6天一街' },
   ])('$zh', ({ market, days, zh }) => {
     expect(inNovember(market)).toEqual(days)
-    expect(marketInWords(market).zh).toBe(zh)
+    expect(formatMarket(market).zh).toBe(zh)
   })
 })

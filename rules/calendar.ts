@@ -5,7 +5,7 @@
 import calendar from 'chinese-days'
 import data from './calendarDays.json' with { type: 'json' }
 import { isMarketDay, type Market } from './calendarMarket.ts'
-import { addDays, daysFrom } from './dates.ts'
+import { addDays, countDaysInclusive } from './dates.ts'
 import { enteredSchedules } from './enteredSchedules.ts'
 import type { LocalizedText } from './rule.ts'
 import { calendarChanges, changeOn, holidaySchedules, isPublished, noonOf, noticeOn } from './workdays.ts'
@@ -49,14 +49,14 @@ export interface CalendarPlace {
 export function calendarOf(from: string, until: string, { county, market }: CalendarPlace): CalendarDay[] {
   dropStaleCaches()
   const local = localHolidays(county, from, until)
-  return Array.from({ length: Math.max(0, daysFrom(from, until)) }, (_, n) => {
+  return Array.from({ length: Math.max(0, countDaysInclusive(from, until)) }, (_, n) => {
     const day = addDays(from, n)
-    return changed(dayAt(day, local.get(day) ?? [], market), county)
+    return applyLateChange(dayAt(day, local.get(day) ?? [], market), county)
   })
 }
 
 type WorkDay = { working: boolean; provisional: boolean }
-const years = new Map<string, ReadonlyMap<string, WorkDay>>()
+const workDayCache = new Map<string, ReadonlyMap<string, WorkDay>>()
 
 /**
  * Returns whether a county's offices work on a day. Local holidays are days off. Cached per county and year.
@@ -68,7 +68,7 @@ export function workDay(day: string, county: string): WorkDay {
   dropStaleCaches()
   const year = day.slice(0, 4)
   const key = `${county} ${year}`
-  let known = years.get(key)
+  let known = workDayCache.get(key)
   if (known === undefined) {
     const days = calendarOf(`${year}-01-01`, `${year}-12-31`, { county, market: null })
     known = new Map(
@@ -77,22 +77,22 @@ export function workDay(day: string, county: string): WorkDay {
         return [each, { working: !local && (work === 'WORKDAY' || work === 'MAKE_UP'), provisional }]
       }),
     )
-    years.set(key, known)
+    workDayCache.set(key, known)
   }
   return known.get(day) ?? { working: false, provisional: true }
 }
 
-export const worksOn = (day: string, county: string): boolean => workDay(day, county).working
+export const isWorkingDay = (day: string, county: string): boolean => workDay(day, county).working
 
 /** Returns the county's `n`th working day after `day`, which itself does not count. */
 export function addWorkingDays(day: string, n: number, county: string): string {
   let current = day
-  for (let left = n; left > 0; left -= Number(worksOn(current, county))) current = addDays(current, 1)
+  for (let left = n; left > 0; left -= Number(isWorkingDay(current, county))) current = addDays(current, 1)
   return current
 }
 
 /** Applies a change announced after the year was published. It overrides the day's holidays and working status. */
-function changed(known: CalendarDay, county: string): CalendarDay {
+function applyLateChange(known: CalendarDay, county: string): CalendarDay {
   const change = changeOn(known.day, county)
   if (change === undefined) return known
   const { works, zh, en, source, area } = change
@@ -110,7 +110,7 @@ function dropStaleCaches(): void {
   if (cachedFor === enteredSchedules()) return
   cachedFor = enteredSchedules()
   notices = undefined
-  for (const cache of [years, nationalDays, published]) cache.clear()
+  for (const cache of [workDayCache, nationalDays, published]) cache.clear()
 }
 
 /** Returns all data that working days depend on. Due dates need recalculating only when this value changes. */
@@ -118,7 +118,7 @@ export function calendarEdition(): unknown {
   dropStaleCaches()
   if (notices === undefined) {
     notices = []
-    for (let year = 2025; isKnown(String(year)); year += 1)
+    for (let year = 2025; isYearPublished(String(year)); year += 1)
       notices.push(calendar.getHolidaysInRange(noonOf(`${year}-01-01`), noonOf(`${year}-12-31`), true))
   }
   return [notices, data, calendarChanges, holidaySchedules()]
@@ -141,8 +141,8 @@ const nationalDays = new Map<string, Omit<CalendarDay, 'market'>>()
 function nationalDay(day: string): Omit<CalendarDay, 'market'> {
   const lunar = calendar.getLunarDate(day)
   const weekday = ((new Date(`${day}T00:00:00Z`).getUTCDay() + 6) % 7) + 1
-  const published = isKnown(day.slice(0, 4))
-  const national = published ? publishedHoliday(day) : lawfulHoliday(day)
+  const published = isYearPublished(day.slice(0, 4))
+  const national = published ? publishedHoliday(day) : statutoryHolidayOn(day)
   const working = (published ? noticeOn(day)?.work : undefined) ?? (weekday <= 5 && national === undefined)
   return {
     day,
@@ -161,7 +161,7 @@ function nationalDay(day: string): Omit<CalendarDay, 'market'> {
 /** Cache by year, because the library scans the whole year on each call. */
 const published = new Map<string, boolean>()
 
-function isKnown(year: string): boolean {
+function isYearPublished(year: string): boolean {
   const known = published.get(year) ?? isPublished(`${year}-01-01`)
   published.set(year, known)
   return known
@@ -178,10 +178,10 @@ function publishedHoliday(day: string): Holiday | undefined {
   }
 }
 
-type Entry = (typeof data.areas)[number]['days'][number] | (typeof data.national.days)[number]
+type HolidayEntry = (typeof data.areas)[number]['days'][number] | (typeof data.national.days)[number]
 
 /** Returns a holiday's first day in a Gregorian year, or undefined if it is neither announced nor computable. */
-function firstDay(entry: Entry, year: string): string | undefined {
+function firstDay(entry: HolidayEntry, year: string): string | undefined {
   const announced = 'announced' in entry ? entry.announced?.find((day) => day.startsWith(year)) : undefined
   if (announced !== undefined) return announced
   if ('solar' in entry && entry.solar !== undefined) return `${year}-${entry.solar}`
@@ -191,15 +191,15 @@ function firstDay(entry: Entry, year: string): string | undefined {
   return 'before' in entry && entry.before !== undefined ? addDays(date, -entry.before) : date
 }
 
-const isAnnounced = (entry: Entry, day: string) => 'announced' in entry && (entry.announced ?? []).includes(day)
+const isAnnounced = (entry: HolidayEntry, day: string) => 'announced' in entry && (entry.announced ?? []).includes(day)
 
-const lawful = new Map<string, Map<string, LocalizedText>>()
+const statutoryCache = new Map<string, Map<string, LocalizedText>>()
 
 /** Returns the statutory holiday on a day, for years without a notice. */
-function lawfulHoliday(day: string): Holiday | undefined {
+function statutoryHolidayOn(day: string): Holiday | undefined {
   const year = day.slice(0, 4)
-  const known = lawful.get(year) ?? lawfulDays(year)
-  lawful.set(year, known)
+  const known = statutoryCache.get(year) ?? statutoryHolidays(year)
+  statutoryCache.set(year, known)
   const name = known.get(day)
   if (name === undefined) return undefined
   const source = { zh: '《全国年节及纪念日放假办法》', en: 'the law on public holidays' }
@@ -207,7 +207,7 @@ function lawfulHoliday(day: string): Holiday | undefined {
 }
 
 /** Returns the statutory holidays of a year, by day. */
-export function lawfulDays(year: string): Map<string, LocalizedText> {
+export function statutoryHolidays(year: string): Map<string, LocalizedText> {
   const days = new Map<string, LocalizedText>()
   for (const entry of data.national.days) {
     const first = firstDay(entry, year)

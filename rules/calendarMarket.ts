@@ -1,6 +1,6 @@
 /** Market days 街天. A town schedules them by the last digit of the lunar or Gregorian date, by earthly branch, or at a fixed interval. */
 import calendar from 'chinese-days'
-import { daysFrom } from './dates.ts'
+import { countDaysInclusive } from './dates.ts'
 import type { LocalizedText } from './rule.ts'
 
 export type Market =
@@ -23,20 +23,20 @@ export function isMarketDay(day: string, market: Market): boolean {
     case 'SOLAR_TEN':
       return market.ends.includes(Number(day.slice(8)) % 10)
     case 'BRANCH':
-      return market.branches.includes(branchOf(day))
+      return market.branches.includes(earthlyBranchOf(day))
     case 'EVERY':
-      return market.days > 0 && (daysFrom(market.from, day) - 1) % market.days === 0
+      return market.days > 0 && (countDaysInclusive(market.from, day) - 1) % market.days === 0
   }
 }
 
 /** Returns a day's earthly branch, 0 子 … 11 亥. The 60-day cycle is continuous, and 1 January 2000 was 戊午. */
-function branchOf(day: string): number {
-  const passed = daysFrom('2000-01-01', day) - 1
+function earthlyBranchOf(day: string): number {
+  const passed = countDaysInclusive('2000-01-01', day) - 1
   return (((branches.indexOf('午') + passed) % 12) + 12) % 12
 }
 
 /** Describes a market schedule: 农历每旬逢三、逢八赶街. */
-export function marketInWords(market: Market): LocalizedText {
+export function formatMarket(market: Market): LocalizedText {
   switch (market.by) {
     case 'LUNAR_TEN':
     case 'SOLAR_TEN': {

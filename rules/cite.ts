@@ -1,11 +1,20 @@
 /** Formats rule citations: the document, and the article only if it has been verified. */
-import { nationalDefault, findRule, type Rule, rule, type CitedVerdict, ruled, type LocalizedText, type RuleContext } from './rule.ts'
-import { titles } from './titles.ts'
+import {
+  nationalDefault,
+  findRule,
+  type Rule,
+  rule,
+  type CitedVerdict,
+  withRuleVersion,
+  type LocalizedText,
+  type RuleContext,
+} from './rule.ts'
+import { englishTitles } from './titles.ts'
 
 const digits = ['零', '一', '二', '三', '四', '五', '六', '七', '八', '九']
 
 /** Converts 0 to 999 into Chinese numerals: 11 → 十一. */
-export function inChinese(n: number): string {
+export function toChineseNumeral(n: number): string {
   const ones = n % 10 === 0 && n > 0 ? '' : (digits[n % 10] ?? '')
   if (n < 10) return ones
   if (n < 20) return `十${ones}`
@@ -16,21 +25,24 @@ export function inChinese(n: number): string {
 }
 
 /** Formats the article or chapter: 第十一条 / Art. 11, 第二章 / ch. 2. Empty if it is unverified or in an unknown format. */
-function place({ article, confidence }: Rule): LocalizedText {
+function formatArticle({ article, confidence }: Rule): LocalizedText {
   if (article === null || confidence === 'knowledge') return { zh: '', en: '' }
   const chapter = /^ch\.(\d+)$/.exec(article)?.[1]
-  if (chapter !== undefined) return { zh: `第${inChinese(Number(chapter))}章`, en: ` ch. ${chapter}` }
+  if (chapter !== undefined) return { zh: `第${toChineseNumeral(Number(chapter))}章`, en: ` ch. ${chapter}` }
   const range = /^(\d+)-(\d+)$/.exec(article)
   if (range !== null) {
-    return { zh: `第${inChinese(Number(range[1]))}条至第${inChinese(Number(range[2]))}条`, en: ` Art. ${range[1]}–${range[2]}` }
+    return {
+      zh: `第${toChineseNumeral(Number(range[1]))}条至第${toChineseNumeral(Number(range[2]))}条`,
+      en: ` Art. ${range[1]}–${range[2]}`,
+    }
   }
   if (!/^\d+(,\d+)*$/.test(article)) return { zh: '', en: '' }
   const numbers = article.split(',')
-  return { zh: numbers.map((n) => `第${inChinese(Number(n))}条`).join('、'), en: ` Art. ${numbers.join(', ')}` }
+  return { zh: numbers.map((n) => `第${toChineseNumeral(Number(n))}条`).join('、'), en: ` Art. ${numbers.join(', ')}` }
 }
 
 /** Puts a document title in 《》. A title ends in a bracketed year or number, or in 法, 章程 or 条例. Other sources are descriptions. */
-function title(source: string): string {
+function formatTitle(source: string): string {
   if (source === 'product') return '本平台规则'
   const dated = /^(.+?)\([^()]*\d{3,}[^()]*\)$/.exec(source)?.[1]
   if (dated !== undefined) return `《${dated}》`
@@ -38,13 +50,13 @@ function title(source: string): string {
 }
 
 /** A document without a translation, such as a county's, keeps its Chinese title. */
-const inEnglish = (source: string): string => titles[title(source).replaceAll(/^《|》$/g, '')] ?? title(source)
+const englishTitle = (source: string): string => englishTitles[formatTitle(source).replaceAll(/^《|》$/g, '')] ?? formatTitle(source)
 
 /**
  * Cites a rule in both languages: 《中国共产党支部工作条例（试行）》第十一条.
  * @param when the date and area; without it, local overrides are ignored
  */
-export const cite = (id: string, when: RuleContext = nationalDefault): LocalizedText => citationIn(rule(id, when))
+export const cite = (id: string, when: RuleContext = nationalDefault): LocalizedText => citeRuleVersion(rule(id, when))
 
 let citingProvince: string | undefined
 
@@ -54,38 +66,39 @@ export function setCitingProvince(code: string | undefined): void {
 }
 
 /** Cites the source of one version of a rule. */
-export function citationIn(read: Rule): LocalizedText {
-  const citation = documentOf(read)
-  const isForeign = read.scope === 'provincial' && citingProvince !== undefined && (read.province ?? citingProvince) !== citingProvince
-  if (!isForeign || read.source !== findRule(read.id)?.source) return citation
+export function citeRuleVersion(version: Rule): LocalizedText {
+  const citation = formatCitation(version)
+  const isForeign =
+    version.scope === 'provincial' && citingProvince !== undefined && (version.province ?? citingProvince) !== citingProvince
+  if (!isForeign || version.source !== findRule(version.id)?.source) return citation
   return { zh: `${citation.zh}（外省规定，仅供参考）`, en: `${citation.en} (another province's rule, for reference only)` }
 }
 
-function documentOf(read: Rule): LocalizedText {
-  const known = cited.get(read)
-  if (known !== undefined) return known
-  const { source } = read
+function formatCitation(version: Rule): LocalizedText {
+  const cached = citationCache.get(version)
+  if (cached !== undefined) return cached
+  const { source } = version
   const [first = '', ...others] = source.split(/(?<=\))\//)
-  const { zh, en } = place(read)
-  const also = others.map((other) => `、${title(other)}`).join('')
+  const { zh, en } = formatArticle(version)
+  const also = others.map((other) => `、${formatTitle(other)}`).join('')
   const citation = {
-    zh: `${title(first)}${zh}${also}`,
-    en: source === 'product' ? 'rule of this platform' : [`${inEnglish(first)}${en}`, ...others.map(inEnglish)].join('; '),
+    zh: `${formatTitle(first)}${zh}${also}`,
+    en: source === 'product' ? 'rule of this platform' : [`${englishTitle(first)}${en}`, ...others.map(englishTitle)].join('; '),
   }
-  cited.set(read, citation)
+  citationCache.set(version, citation)
   return citation
 }
 
 /** Cache: the same rule is cited thousands of times. */
-const cited = new WeakMap<Rule, LocalizedText>()
+const citationCache = new WeakMap<Rule, LocalizedText>()
 
 /** Returns the Chinese citation, as used in API responses. */
 export const citationOf = (id: string, when: RuleContext = nationalDefault): string => cite(id, when).zh
 
-const ended = (sentence: string, stop: string) => (/[。！？.!?]$/.test(sentence) ? sentence : `${sentence}${stop}`)
+const withFullStop = (sentence: string, stop: string) => (/[。！？.!?]$/.test(sentence) ? sentence : `${sentence}${stop}`)
 
 /** Builds a verdict whose message ends with the rule's citation. */
-export function said(id: string, when: RuleContext, { zh, en }: LocalizedText): CitedVerdict {
+export function withCitation(id: string, when: RuleContext, { zh, en }: LocalizedText): CitedVerdict {
   const source = cite(id, when)
-  return ruled(id, when, { zh: `${ended(zh, '。')}${source.zh}`, en: `${ended(en, '.')} ${source.en}` })
+  return withRuleVersion(id, when, { zh: `${withFullStop(zh, '。')}${source.zh}`, en: `${withFullStop(en, '.')} ${source.en}` })
 }

@@ -6,62 +6,62 @@
 /** Returns the date of a moment in Asia/Shanghai. */
 export function dayOf(moment: Date): string {
   const time = moment.getTime()
-  return time >= withoutSummerTime ? new Date(time + 8 * 3_600_000).toISOString().slice(0, 10) : shanghai.format(moment)
+  return time >= fixedOffsetSince ? new Date(time + 8 * 3_600_000).toISOString().slice(0, 10) : shanghai.format(moment)
 }
 
 /** China has had no daylight saving time since 1992. Adding eight hours is much faster than `Intl`. */
-const withoutSummerTime = Date.UTC(1992, 0)
+const fixedOffsetSince = Date.UTC(1992, 0)
 
 // sv-SE writes dates as ISO 8601 does.
 const shanghai = new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', year: 'numeric', month: '2-digit', day: '2-digit' })
 
-const shape = /^\d{4}-\d{2}-\d{2}$/
+const datePattern = /^\d{4}-\d{2}-\d{2}$/
 
 /** @throws RangeError unless `day` is a valid `YYYY-MM-DD` date */
-function parts(day: string): { year: number; month: number; date: number } {
+function parseDay(day: string): { year: number; month: number; date: number } {
   if (!isDay(day)) throw new RangeError(`not a day: ${day}`)
   return { year: Number(day.slice(0, 4)), month: Number(day.slice(5, 7)), date: Number(day.slice(8)) }
 }
 
 const isLeap = (year: number) => (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0
-const daysIn = (year: number, month: number) => (month === 2 ? (isLeap(year) ? 29 : 28) : [4, 6, 9, 11].includes(month) ? 30 : 31)
-const write = (year: number, month: number, date: number) =>
+const daysInMonth = (year: number, month: number) => (month === 2 ? (isLeap(year) ? 29 : 28) : [4, 6, 9, 11].includes(month) ? 30 : 31)
+const toIsoDay = (year: number, month: number, date: number) =>
   `${String(year).padStart(4, '0')}-${String(month).padStart(2, '0')}-${String(date).padStart(2, '0')}`
 
 /** Returns whether the string is a valid `YYYY-MM-DD` date. */
 export function isDay(day: string): boolean {
-  if (!shape.test(day)) return false
+  if (!datePattern.test(day)) return false
   const [month, date] = [Number(day.slice(5, 7)), Number(day.slice(8))]
-  return month >= 1 && month <= 12 && date >= 1 && date <= daysIn(Number(day.slice(0, 4)), month)
+  return month >= 1 && month <= 12 && date >= 1 && date <= daysInMonth(Number(day.slice(0, 4)), month)
 }
 
 /** Adds `n` calendar days; `n` may be negative. */
 export function addDays(day: string, n: number): string {
-  const { year, month, date } = parts(day)
-  const within = date + n
-  if (within >= 1 && within <= daysIn(year, month)) return write(year, month, within)
-  return new Date(Date.UTC(year, month - 1, within)).toISOString().slice(0, 10)
+  const { year, month, date } = parseDay(day)
+  const shiftedDate = date + n
+  if (shiftedDate >= 1 && shiftedDate <= daysInMonth(year, month)) return toIsoDay(year, month, shiftedDate)
+  return new Date(Date.UTC(year, month - 1, shiftedDate)).toISOString().slice(0, 10)
 }
 
 /** Adds `n` calendar months, clamping to the end of a shorter month. */
 export function addMonths(day: string, n: number): string {
-  const { year, month, date } = parts(day)
+  const { year, month, date } = parseDay(day)
   const months = year * 12 + month - 1 + n
   const [toYear, toMonth] = [Math.floor(months / 12), (((months % 12) + 12) % 12) + 1]
-  return write(toYear, toMonth, Math.min(date, daysIn(toYear, toMonth)))
+  return toIsoDay(toYear, toMonth, Math.min(date, daysInMonth(toYear, toMonth)))
 }
 
 export function endOfMonth(day: string): string {
-  const { year, month } = parts(day)
-  return write(year, month, daysIn(year, month))
+  const { year, month } = parseDay(day)
+  return toIsoDay(year, month, daysInMonth(year, month))
 }
 
 /** Adds `n` calendar years. 29 February becomes 28 February in a common year. */
 export const addYears = (day: string, n: number): string => addMonths(day, n * 12)
 
 /** Counts the days from `first` to `last`, including both: 2026-03-01 to 2026-03-31 gives 31. */
-export function daysFrom(first: string, last: string): number {
-  const [a, b] = [parts(first), parts(last)]
+export function countDaysInclusive(first: string, last: string): number {
+  const [a, b] = [parseDay(first), parseDay(last)]
   return (Date.UTC(b.year, b.month - 1, b.date) - Date.UTC(a.year, a.month - 1, a.date)) / 86_400_000 + 1
 }
 

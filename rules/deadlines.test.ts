@@ -1,21 +1,29 @@
 /** Tests legal deadlines, their explanations, and date arithmetic. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { addDays, addMonths, addYears, dayOf, daysFrom, isDay } from './dates.ts'
-import { probationEnds, probationExtendedUntil, remindOn, removalFrom, suspensionFrom, talkBy, targetFrom } from './deadlines.ts'
+import { addDays, addMonths, addYears, dayOf, countDaysInclusive, isDay } from './dates.ts'
+import {
+  probationEnds,
+  probationExtendedUntil,
+  electionReminderDay,
+  earliestRemovalDay,
+  earliestSuspensionDay,
+  applicantTalkDeadline,
+  earliestTargetDay,
+} from './deadlines.ts'
 
 const at = '532530'
 
 describe('admission', () => {
   test('the talk is due one month after the application, clamped to a shorter month', () => {
-    expect(talkBy('2025-01-31', at)).toMatchObject({
+    expect(applicantTalkDeadline('2025-01-31', at)).toMatchObject({
       day: '2025-02-28',
       sentence: { zh: '2025年1月31日递交入党申请书，1个月内派人谈话，最迟2025年2月28日。《中国共产党发展党员工作细则》' },
     })
   })
 
   test('an activist can become a development target after one year', () => {
-    expect(targetFrom('2025-03-10', at)).toMatchObject({
+    expect(earliestTargetDay('2025-03-10', at)).toMatchObject({
       day: '2026-03-10',
       sentence: {
         zh: '2025年3月10日确定为入党积极分子，培养教育考察至少1年，最早2026年3月10日可以列为发展对象。《中国共产党发展党员工作细则》',
@@ -40,7 +48,7 @@ describe('admission', () => {
 
 describe('membership', () => {
   test('may be suspended six months after the last contact', () => {
-    expect(suspensionFrom('2026-01-15', at)).toMatchObject({
+    expect(earliestSuspensionDay('2026-01-15', at)).toMatchObject({
       day: '2026-07-15',
       sentence: {
         zh: '最后一次联系在2026年1月15日，失联满6个月、查找无果的，从2026年7月15日起可以停止党籍。《中国共产党党员教育管理工作条例》第二十四条',
@@ -49,7 +57,7 @@ describe('membership', () => {
   })
 
   test('may end by removal two years after suspension', () => {
-    expect(removalFrom('2026-08-01', at)).toMatchObject({
+    expect(earliestRemovalDay('2026-08-01', at)).toMatchObject({
       day: '2028-08-01',
       sentence: {
         zh: '2026年8月1日停止党籍，满2年仍无法联系的，从2028年8月1日起可以按自行脱党除名。《中国共产党党员教育管理工作条例》第二十四条',
@@ -59,7 +67,7 @@ describe('membership', () => {
 })
 
 test('the election reminder starts six months before the term ends', () => {
-  expect(remindOn('2029-05-20', { on: '2028-11-20', at })).toMatchObject({
+  expect(electionReminderDay('2029-05-20', { on: '2028-11-20', at })).toMatchObject({
     day: '2028-11-20',
     sentence: { zh: '任期至2029年5月20日届满，提前6个月、从2028年11月20日起提醒换届。《中国共产党支部工作条例（试行）》' },
   })
@@ -77,7 +85,7 @@ describe('dates', () => {
     expect(addYears('2024-02-29', 1)).toBe('2025-02-28')
     expect(addYears('2024-02-29', 4)).toBe('2028-02-29')
     expect(addDays('2026-02-28', 1)).toBe('2026-03-01')
-    expect(daysFrom('2026-03-01', '2026-03-31')).toBe(31)
+    expect(countDaysInclusive('2026-03-01', '2026-03-31')).toBe(31)
   })
 
   test('are rejected when invalid', () => {

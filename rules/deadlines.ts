@@ -2,9 +2,9 @@
  * Deadlines for admission, membership status and terms of office, each with an explanation. `at` is the area code, as in `RuleContext`. The
  * rule version in force on the start date applies.
  */
-import { said } from './cite.ts'
+import { withCitation } from './cite.ts'
 import { addMonths, addYears, formatDay } from './dates.ts'
-import { count, type CitedVerdict, type LocalizedText, type RuleContext } from './rule.ts'
+import { ruleInteger, type CitedVerdict, type LocalizedText, type RuleContext } from './rule.ts'
 
 export interface Deadline extends CitedVerdict {
   day: string
@@ -13,42 +13,42 @@ export interface Deadline extends CitedVerdict {
 /** Builds a deadline whose explanation ends with the rule's citation. */
 export const deadline = (ruleId: string, when: RuleContext, day: string, sentence: LocalizedText): Deadline => ({
   day,
-  ...said(ruleId, when, sentence),
+  ...withCitation(ruleId, when, sentence),
 })
 
 /** Formats a date with its year: 2026年3月10日 / 10 Mar 2026. */
-export const dated = (day: string): LocalizedText => formatDay(day, '-')
+export const formatDayWithYear = (day: string): LocalizedText => formatDay(day, '-')
 
 /** Returns the last day for the talk with an applicant. */
-export function talkBy(appliedOn: string, at: string): Deadline {
+export function applicantTalkDeadline(appliedOn: string, at: string): Deadline {
   const when = { on: appliedOn, at }
-  const months = count('DEV-02', 'withinMonths', when)
+  const months = ruleInteger('DEV-02', 'withinMonths', when)
   const day = addMonths(appliedOn, months)
   return deadline('DEV-02', when, day, {
-    zh: `${dated(appliedOn).zh}递交入党申请书，${months}个月内派人谈话，最迟${dated(day).zh}`,
-    en: `Applied on ${dated(appliedOn).en}: the talk follows within ${months} month, by ${dated(day).en}`,
+    zh: `${formatDayWithYear(appliedOn).zh}递交入党申请书，${months}个月内派人谈话，最迟${formatDayWithYear(day).zh}`,
+    en: `Applied on ${formatDayWithYear(appliedOn).en}: the talk follows within ${months} month, by ${formatDayWithYear(day).en}`,
   })
 }
 
 /** Returns the first day on which an activist may become a development target. */
-export function targetFrom(activistOn: string, at: string): Deadline {
+export function earliestTargetDay(activistOn: string, at: string): Deadline {
   const when = { on: activistOn, at }
-  const years = count('DEV-06', 'minYears', when)
+  const years = ruleInteger('DEV-06', 'minYears', when)
   const day = addYears(activistOn, years)
   return deadline('DEV-06', when, day, {
-    zh: `${dated(activistOn).zh}确定为入党积极分子，培养教育考察至少${years}年，最早${dated(day).zh}可以列为发展对象`,
-    en: `Activist since ${dated(activistOn).en}: trained at least ${years} year, development target from ${dated(day).en} at the earliest`,
+    zh: `${formatDayWithYear(activistOn).zh}确定为入党积极分子，培养教育考察至少${years}年，最早${formatDayWithYear(day).zh}可以列为发展对象`,
+    en: `Activist since ${formatDayWithYear(activistOn).en}: trained at least ${years} year, development target from ${formatDayWithYear(day).en} at the earliest`,
   })
 }
 
 /** Returns the last day of probation. Probation starts at the admission meeting, even if approval comes months later. */
 export function probationEnds(admittedOn: string, at: string): Deadline {
   const when = { on: admittedOn, at }
-  const years = count('DEV-21', 'years', when)
+  const years = ruleInteger('DEV-21', 'years', when)
   const day = addYears(admittedOn, years)
   return deadline('DEV-21', when, day, {
-    zh: `预备期${years}年，从${dated(admittedOn).zh}支部大会通过之日算起，到${dated(day).zh}止`,
-    en: `Probation lasts ${years} year from the admission meeting of ${dated(admittedOn).en}, until ${dated(day).en}`,
+    zh: `预备期${years}年，从${formatDayWithYear(admittedOn).zh}支部大会通过之日算起，到${formatDayWithYear(day).zh}止`,
+    en: `Probation lasts ${years} year from the admission meeting of ${formatDayWithYear(admittedOn).en}, until ${formatDayWithYear(day).en}`,
   })
 }
 
@@ -56,45 +56,45 @@ export function probationEnds(admittedOn: string, at: string): Deadline {
 export function probationExtendedUntil(admittedOn: string, at: string): { earliest: string; latest: string } & CitedVerdict {
   const when = { on: admittedOn, at }
   const ends = probationEnds(admittedOn, at).day
-  const [least, most] = [count('DEV-23', 'minMonths', when), count('DEV-23', 'maxMonths', when)]
+  const [least, most] = [ruleInteger('DEV-23', 'minMonths', when), ruleInteger('DEV-23', 'maxMonths', when)]
   const [earliest, latest] = [addMonths(ends, least), addMonths(ends, most)]
-  const { day: _day, ...told } = deadline('DEV-23', when, latest, {
-    zh: `预备期到${dated(ends).zh}止，可以延长一次，不少于${least}个月、不超过${most}个月，即延长到${dated(earliest).zh}至${dated(latest).zh}之间`,
-    en: `Probation ends on ${dated(ends).en} and may be extended once by ${least} to ${most} months, until a day from ${dated(earliest).en} to ${dated(latest).en}`,
+  const { day: _day, ...verdict } = deadline('DEV-23', when, latest, {
+    zh: `预备期到${formatDayWithYear(ends).zh}止，可以延长一次，不少于${least}个月、不超过${most}个月，即延长到${formatDayWithYear(earliest).zh}至${formatDayWithYear(latest).zh}之间`,
+    en: `Probation ends on ${formatDayWithYear(ends).en} and may be extended once by ${least} to ${most} months, until a day from ${formatDayWithYear(earliest).en} to ${formatDayWithYear(latest).en}`,
   })
-  return { earliest, latest, ...told }
+  return { earliest, latest, ...verdict }
 }
 
 /** Returns the first day on which membership may be suspended after lost contact. Suspension needs a decision and is never automatic. */
-export function suspensionFrom(lastContactOn: string, at: string): Deadline {
+export function earliestSuspensionDay(lastContactOn: string, at: string): Deadline {
   const when = { on: lastContactOn, at }
-  const months = count('MEM-LOST-SUSPEND', 'months', when)
+  const months = ruleInteger('MEM-LOST-SUSPEND', 'months', when)
   const day = addMonths(lastContactOn, months)
   return deadline('MEM-LOST-SUSPEND', when, day, {
-    zh: `最后一次联系在${dated(lastContactOn).zh}，失联满${months}个月、查找无果的，从${dated(day).zh}起可以停止党籍`,
-    en: `Last contact on ${dated(lastContactOn).en}: lost for ${months} months and not found, membership may be stopped from ${dated(day).en}`,
+    zh: `最后一次联系在${formatDayWithYear(lastContactOn).zh}，失联满${months}个月、查找无果的，从${formatDayWithYear(day).zh}起可以停止党籍`,
+    en: `Last contact on ${formatDayWithYear(lastContactOn).en}: lost for ${months} months and not found, membership may be stopped from ${formatDayWithYear(day).en}`,
   })
 }
 
 /** Returns the first day on which a suspended member may be removed. */
-export function removalFrom(suspendedOn: string, at: string): Deadline {
+export function earliestRemovalDay(suspendedOn: string, at: string): Deadline {
   const when = { on: suspendedOn, at }
-  const years = count('MEM-SUSPEND-REMOVE', 'years', when)
+  const years = ruleInteger('MEM-SUSPEND-REMOVE', 'years', when)
   const day = addYears(suspendedOn, years)
   return deadline('MEM-SUSPEND-REMOVE', when, day, {
-    zh: `${dated(suspendedOn).zh}停止党籍，满${years}年仍无法联系的，从${dated(day).zh}起可以按自行脱党除名`,
-    en: `Membership stopped on ${dated(suspendedOn).en}: still unreachable after ${years} years, removal is possible from ${dated(day).en}`,
+    zh: `${formatDayWithYear(suspendedOn).zh}停止党籍，满${years}年仍无法联系的，从${formatDayWithYear(day).zh}起可以按自行脱党除名`,
+    en: `Membership stopped on ${formatDayWithYear(suspendedOn).en}: still unreachable after ${years} years, removal is possible from ${formatDayWithYear(day).en}`,
   })
 }
 
 /**
  * Returns the first day of the superior's election reminder. It is counted back from a future date, so the rule version of `when` applies.
  */
-export function remindOn(termEndsOn: string, when: RuleContext): Deadline {
-  const months = count('ORG-TERM-REMIND', 'monthsBefore', when)
+export function electionReminderDay(termEndsOn: string, when: RuleContext): Deadline {
+  const months = ruleInteger('ORG-TERM-REMIND', 'monthsBefore', when)
   const day = addMonths(termEndsOn, -months)
   return deadline('ORG-TERM-REMIND', when, day, {
-    zh: `任期至${dated(termEndsOn).zh}届满，提前${months}个月、从${dated(day).zh}起提醒换届`,
-    en: `The term ends on ${dated(termEndsOn).en}: the election is called to mind ${months} months before, from ${dated(day).en}`,
+    zh: `任期至${formatDayWithYear(termEndsOn).zh}届满，提前${months}个月、从${formatDayWithYear(day).zh}起提醒换届`,
+    en: `The term ends on ${formatDayWithYear(termEndsOn).en}: the election is called to mind ${months} months before, from ${formatDayWithYear(day).en}`,
   })
 }

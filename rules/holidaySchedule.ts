@@ -1,7 +1,7 @@
 /** Reading and checking one year's holiday schedule. The console and the server run the same checks. */
 import type { Violation } from './party-life/violations.ts'
-import { lawfulDays } from './calendar.ts'
-import { addDays, daysFrom, isDay } from './dates.ts'
+import { statutoryHolidays } from './calendar.ts'
+import { addDays, countDaysInclusive, isDay } from './dates.ts'
 import type { HolidaySchedule } from './enteredSchedules.ts'
 import { holidaySchedules, isPublished, noticeOn } from './workdays.ts'
 
@@ -11,7 +11,7 @@ const maxHolidayDays = 14
 const maxMakeUpDistanceDays = 14
 
 const problem = (field: string, zh: string, en: string): Violation => ({ code: 'INVALID', field, sentence: { zh, en } })
-const inChinese = (day: string) => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
+const formatChineseDay = (day: string) => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
 
 /** Returns the schedule in force for a year, entered or built in, or undefined if there is none. */
 export function findHolidaySchedule(year: number): HolidaySchedule | undefined {
@@ -36,9 +36,9 @@ export function holidayScheduleProblems(schedule: HolidaySchedule): Violation[] 
     ...schedule.workdays.flatMap((day, index) => workdayProblem(schedule, day, index) ?? []),
   ]
   // Source: 全国年节及纪念日放假办法. A notice extends these days and never drops one.
-  const missing = [...lawfulDays(String(schedule.year))].filter(([day]) => holidayOn(schedule, day) === undefined)
+  const missing = [...statutoryHolidays(String(schedule.year))].filter(([day]) => holidayOn(schedule, day) === undefined)
   for (const [name, days] of Map.groupBy(missing, ([, { zh }]) => zh)) {
-    const zh = `${days.map(([day]) => inChinese(day)).join('、')}是${name}法定假日，请列入放假日期。`
+    const zh = `${days.map(([day]) => formatChineseDay(day)).join('、')}是${name}法定假日，请列入放假日期。`
     const en = `Add the statutory holiday ${days[0]?.[1].en}: ${days.map(([day]) => day).join(', ')}.`
     problems.push(problem('holidays', zh, en))
   }
@@ -60,7 +60,7 @@ function holidayProblem(
     return problem(field, `${name}的日期不在${year}年，请核对年份。`, `${name} is not in ${year}. Check the year.`)
   }
   if (until < from) return problem(field, `${name}的结束日期早于开始日期，请核对。`, `${name} ends before it starts. Check both dates.`)
-  if (daysFrom(from, until) > maxHolidayDays) {
+  if (countDaysInclusive(from, until) > maxHolidayDays) {
     return problem(field, `${name}放假超过${maxHolidayDays}天，请核对月份。`, `${name} is over ${maxHolidayDays} days. Check the months.`)
   }
   const other = holidays.slice(0, index).find((each) => each.from <= until && from <= each.until)
@@ -70,18 +70,18 @@ function holidayProblem(
 }
 
 function workdayProblem(schedule: HolidaySchedule, day: string, index: number): Violation | undefined {
-  const wrong = (zh: string, en: string) => problem(`workdays.${index}`, `${inChinese(day)}${zh}`, `${day} ${en}`)
+  const invalid = (zh: string, en: string) => problem(`workdays.${index}`, `${formatChineseDay(day)}${zh}`, `${day} ${en}`)
   const { year, holidays, workdays } = schedule
-  if (!isInYear(year, day)) return wrong(`不在${year}年，请核对年份。`, `is not in ${year}. Check the year.`)
-  if (workdays.indexOf(day) < index) return wrong('重复，请删除一个。', 'is listed twice. Remove one.')
+  if (!isInYear(year, day)) return invalid(`不在${year}年，请核对年份。`, `is not in ${year}. Check the year.`)
+  if (workdays.indexOf(day) < index) return invalid('重复，请删除一个。', 'is listed twice. Remove one.')
   const holiday = holidayOn(schedule, day)
-  if (holiday !== undefined) return wrong(`在${holiday.name}假期内，请核对。`, `is inside ${holiday.name}. Check the date.`)
+  if (holiday !== undefined) return invalid(`在${holiday.name}假期内，请核对。`, `is inside ${holiday.name}. Check the date.`)
   if (![0, 6].includes(new Date(`${day}T00:00:00Z`).getUTCDay())) {
-    return wrong('不是周六或周日，请核对调休上班日期。', 'is not a Saturday or Sunday. Check the date.')
+    return invalid('不是周六或周日，请核对调休上班日期。', 'is not a Saturday or Sunday. Check the date.')
   }
   const [earliest, latest] = [addDays(day, -maxMakeUpDistanceDays), addDays(day, maxMakeUpDistanceDays)]
   if (holidays.some(({ from, until }) => from <= latest && earliest <= until)) return undefined
-  return wrong(
+  return invalid(
     `前后${maxMakeUpDistanceDays}天内没有假期，请核对月份。`,
     `is over ${maxMakeUpDistanceDays} days from any holiday. Check the month.`,
   )
@@ -92,15 +92,15 @@ function workdayProblem(schedule: HolidaySchedule, day: string, index: number): 
  * It only prefills a form: text in another wording gives fewer rows, never an error.
  */
 export function parseHolidayNotice(text: string, year: number): HolidaySchedule {
-  const plain = text.normalize('NFKC').replaceAll(/\s/g, '')
-  const source = /国务院办公厅关于\d{4}年部分节假日安排的通知/.exec(plain)?.[0] ?? ''
+  const normalized = text.normalize('NFKC').replaceAll(/\s/g, '')
+  const source = /国务院办公厅关于\d{4}年部分节假日安排的通知/.exec(normalized)?.[0] ?? ''
   const schedule: HolidaySchedule = { year, source, holidays: [], workdays: [] }
-  const sections = plain
+  const sections = normalized
     .replaceAll(/\([^()]*\)/g, '')
     .matchAll(/[一二三四五六七八九十]、([^:。]{2,20}):(.*?)(?=[一二三四五六七八九十]、|$)/g)
   for (const [, name = '', body = ''] of sections) {
     for (const clause of body.split(/[。,;]/)) {
-      const days = daysIn(clause, year)
+      const days = extractDays(clause, year)
       const [from, until] = [days[0], days.at(-1)]
       if (clause.includes('上班')) schedule.workdays.push(...days)
       else if (clause.includes('放假') && from !== undefined && until !== undefined) schedule.holidays.push({ name, from, until })
@@ -110,7 +110,7 @@ export function parseHolidayNotice(text: string, year: number): HolidaySchedule 
 }
 
 /** A date without a month continues the one before it. December without a year belongs to the New Year holiday, so to the year before. */
-function daysIn(clause: string, year: number): string[] {
+function extractDays(clause: string, year: number): string[] {
   let month = ''
   return [...clause.matchAll(/(?:(\d{4})年)?(?:(\d{1,2})月)?(\d{1,2})日/g)].flatMap(([, ownYear, ownMonth, date = '']) => {
     month = ownMonth ?? month

@@ -17,29 +17,32 @@ export const maskPhone = (phone: string | null): string =>
   phone === null || phone === '' ? '' : `${phone.slice(0, 3)}****${phone.slice(-4)}`
 
 const source = 'GB 11643-1999'
-const wrong = (zh: string, en: string): IdentityVerdict => ({ ok: false, reason: { zh: `${zh}（${source}）。`, en: `${en} (${source}).` } })
+const invalid = (zh: string, en: string): IdentityVerdict => ({
+  ok: false,
+  reason: { zh: `${zh}（${source}）。`, en: `${en} (${source}).` },
+})
 
 /** Reports the first error, in the order that is easiest to correct: length, characters, date, check character. */
 export function checkIdentityNumber(number: string): IdentityVerdict {
   if (number.length !== 18) {
-    return wrong(
+    return invalid(
       `公民身份号码应为18位，现在是${number.length}位，请补全或删去多余的字`,
       `An identity number has 18 characters, this one has ${number.length}`,
     )
   }
   if (!/^\d{17}[\dX]$/.test(number)) {
-    return wrong('公民身份号码前17位应为数字，末位为数字或大写X，请核对', 'The first 17 characters must be digits, the last a digit or X')
+    return invalid('公民身份号码前17位应为数字，末位为数字或大写X，请核对', 'The first 17 characters must be digits, the last a digit or X')
   }
   const day = `${number.slice(6, 10)}-${number.slice(10, 12)}-${number.slice(12, 14)}`
   if (!isDay(day) || day < '1900') {
-    return wrong(
+    return invalid(
       `公民身份号码第7至14位是出生日期，但${day}不是真实的日期，请核对`,
       `Characters 7 to 14 are a date of birth, and ${day} is not a day`,
     )
   }
   const check = checkCharacter(number.slice(0, 17))
   if (check !== number[17]) {
-    return wrong(
+    return invalid(
       `公民身份号码末位应为${check}，现在是${number[17]}，至少有一位写错，请核对`,
       `The last character should be ${check}, not ${number[17]}: at least one is wrong`,
     )

@@ -1,186 +1,244 @@
 /** Entry point `#rules`: pure functions over `rules.json`, shared by the web apps, the server and the tests. */
-export { isSized, lacksSecretary, organisationFindings } from './directory/findings.ts'
+export { hasSizeThreshold, lacksSecretary, organisationFindings } from './directory/findings.ts'
 export {
-  adultFrom,
-  approvalBy,
-  considerFrom,
+  earliestApplicationDay,
+  admissionApprovalDeadline,
+  applicantReminderDay,
   examinationOn,
-  examinationsBy,
-  extendedTo,
-  isAgainst,
-  isTrained,
+  countExaminationsDue,
+  extendedProbationEnd,
+  isNegativeMotion,
+  checkTrainingLength,
   meetingAfterNotice,
-  monthsIn,
+  parseExtensionMonths,
   type Motion,
-  motionIn,
-  motionInWords,
-  namedIn,
-  settlementBy,
+  parseMotion,
+  formatMotion,
+  findNamesInTitle,
+  probationApprovalDeadline,
 } from './membership/admission.ts'
-export { dated, probationEnds, probationExtendedUntil, talkBy, targetFrom, remindOn } from './deadlines.ts'
-export { addDays, addMonths, addYears, formatDay, dayOf, daysFrom, endOfMonth, isDay } from './dates.ts'
+export {
+  formatDayWithYear,
+  probationEnds,
+  probationExtendedUntil,
+  applicantTalkDeadline,
+  earliestTargetDay,
+  electionReminderDay,
+} from './deadlines.ts'
+export { addDays, addMonths, addYears, formatDay, dayOf, countDaysInclusive, endOfMonth, isDay } from './dates.ts'
 export {
   activityOf,
-  type Circumstances,
-  dutiesOf,
-  kindFor,
+  type DutyContext,
+  calculateDuties,
+  gatheringKindForRule,
   kindsWithDuties,
-  lookAgainOn,
-  type OnRecord,
-  type OwedDuty,
-  recordsLookedAt,
+  nextRecalculationDay,
+  type RecordedSegment,
+  type CalculatedDuty,
+  dutyRecordRange,
 } from './party-life/duties.ts'
 export {
-  declaredAmiss,
+  validateDuesDeclaration,
   duesCategories,
   type DuesCategory,
   type DuesMonth,
   duesMonths,
-  fenOf,
+  parseYuanToFen,
   fixedDues,
-  inCapitals,
-  inYuan,
-  lastMonthAhead,
+  formatFinancialNumerals,
+  formatFenAsYuan,
+  lastPayableMonth,
   monthAfter,
   monthlyDues,
   type MonthPart,
-  monthsInWords,
+  formatMonthRange,
   paidThrough,
-  toPay,
+  calculatePaymentDue,
   voluntaryDues,
 } from './membership/dues.ts'
-export { type Given, standingOut, whatChanged } from './appraisal/calibration.ts'
-export { tooPersonal } from './desensitised.ts'
+export { type ScoreSubmission, findOutlierMarks, listMarkChanges } from './appraisal/calibration.ts'
+export { checkForPersonalData } from './personalData.ts'
 export { SeededRandom } from './seededRandom.ts'
 export { drawPanels, drawReplacement } from './appraisal/panels.ts'
 export { solveSchedule } from './appraisal/schedule.ts'
-export { clashes, clockOf, expertHours, momentOn, type Placed, scheduleAround, startsOf } from './appraisal/sittings.ts'
-export { committeesOf } from './directory/terms.ts'
-export { leastCandidates } from './membership/candidates.ts'
-export { committeeAdvice, electionTiming, extensionOf } from './membership/electionDays.ts'
 export {
-  type Counted,
-  judgeCount,
-  judgeFewer,
-  judgeSitting,
+  findScheduleClashes,
+  formatShanghaiTime,
+  expertHours,
+  momentOn,
+  type ScheduledSession,
+  buildScheduleContext,
+  listSessionStarts,
+} from './appraisal/sessionTimes.ts'
+export { committeePeriods } from './directory/terms.ts'
+export { minCandidates } from './membership/candidates.ts'
+export { recommendCommitteeSize, electionTiming, checkTermExtension } from './membership/electionDays.ts'
+export {
+  type CountResult,
+  evaluateCount,
+  evaluateSeatReduction,
+  evaluateSitting,
   type Round,
   type Tally,
-  tellersAmiss,
-  toWin,
+  validateTellers,
+  describeVotesToWin,
 } from './membership/electionCount.ts'
 export {
-  type Course,
-  courseOf,
-  type Happening,
+  type ElectionProgress,
+  getElectionProgress,
+  type ElectionEvent,
   type Plan,
-  roundsAhead,
+  remainingRounds,
   type Sitting,
   type Slate,
-  slateAmiss,
-  tellersAmong,
-} from './membership/electionCourse.ts'
-export { byStrokes } from './membership/strokes.ts'
-export { type GatheringKind, gatheringKinds, isForSome, kindOf } from './party-life/gatheringKinds.ts'
-export { helpFor } from './party-life/dutiesHelp.ts'
-export { type GatheringState, isAhead, isGoing, isOver, isSettled } from './party-life/phases.ts'
-export { canCarry, cheapestWay, type Way, wayInWords } from './party-life/dutiesSuggestion.ts'
-export { checkCharacter, checkIdentityNumber, isCreditCode, maskIdentity, maskPhone } from './identity.ts'
-export { type Advice, earlierRecords, proposedEnd, recordAdvice, textOf } from './party-life/check.ts'
-export { committeeQuorum, electionQuorum, isFew, meetingQuorum, readVerdict, withoutQuorum } from './party-life/quorum.ts'
+  validateSlate,
+  listEligibleTellers,
+} from './membership/electionProgress.ts'
+export { compareByStrokes } from './membership/strokes.ts'
+export { type GatheringKind, gatheringKinds, hasLimitedAudience, findGatheringKind } from './party-life/gatheringKinds.ts'
+export { suggestHelp } from './party-life/dutiesHelp.ts'
 export {
-  departureAmiss,
-  endAmiss,
-  heldAmiss,
+  type GatheringState,
+  isGatheringUpcoming,
+  isGatheringUnderway,
+  isGatheringFinished,
+  isGatheringConfirmed,
+} from './party-life/phases.ts'
+export { canAddKinds, suggestForDuty, type DutySuggestion, formatDutySuggestion } from './party-life/dutiesSuggestion.ts'
+export { checkCharacter, checkIdentityNumber, isCreditCode, maskIdentity, maskPhone } from './identity.ts'
+export { type Advice, comparedRecordCount, proposedEnd, recordAdvice, joinRecordText } from './party-life/recordCheck.ts'
+export {
+  committeeQuorum,
+  electionQuorum,
+  isLowAttendance,
+  meetingQuorum,
+  classifyVerdict,
+  describeAttendance,
+} from './party-life/quorum.ts'
+export {
+  validateDepartureDates,
+  validatePlannedEnd,
+  validateRecordBasics,
   isLateEntry,
   type Violation,
-  planAmiss,
-  rollAmiss,
-  timesAmiss,
-  visitAmiss,
+  validateGatheringPlan,
+  validateAgainstRoster,
+  validateActualTimes,
+  validateVisitDate,
 } from './party-life/violations.ts'
-export { decidersAt, isOfCommittee, liveVerdicts, verdictOn, whenHeld } from './party-life/verdicts.ts'
-export { type Deciders, type Heads, headsOf, judgeVote, papersSentence, votesAmiss } from './party-life/quorumVote.ts'
+export { votingBodyOf, isCommitteeMeeting, liveVerdicts, evaluateSegment, gatheringRuleContext } from './party-life/verdicts.ts'
 export {
-  ballotsToCount,
+  type VotingBody,
+  type RosterCounts,
+  countRoster,
+  evaluateVote,
+  describeBallotCounts,
+  validateVoteCounts,
+} from './party-life/quorumVote.ts'
+export {
+  minBallotsToCount,
   excellentQuota,
-  gradeIsNoDecision,
+  gradeDisclaimer,
   politicalBirthday,
   preparationSteps,
-  talksAsked,
-  votesToShow,
+  checkTalkRequirements,
+  minVotesToShow,
 } from './party-life/reviews.ts'
-export { type Parameter, parametersOf, paramsInWords, valueInWords, withParameter } from './parameters.ts'
-export { provisionAmiss } from './provision.ts'
-export { ageBandOf, ageBands, explainYear, lockBy, yearEnd } from './membership/statistics.ts'
+export { type Parameter, parametersOf, formatRuleParameters, formatParameterValue, withParameter } from './parameters.ts'
+export { validateRuleOverride } from './provision.ts'
+export { ageBandOf, ageBands, explainMembershipChange, statisticsLockDeadline, yearEnd } from './membership/statistics.ts'
 export { rightsOf } from './directory/rights.ts'
 export {
   allRules,
-  count,
+  ruleInteger,
   nationalDefault,
   findRule,
   fingerprintOf,
-  holdsArea,
-  holdWordings,
-  type LocalWording,
+  areaContains,
+  setRuleOverrides,
+  type RuleOverride,
   type Rule,
   rule,
   type LocalizedText,
-  spansOf,
+  ruleVersionTable,
   versionOf,
   type RuleContext,
-  within,
-  withinEach,
-  wordingOf,
+  lowerFirstLetter,
+  lowerFirstLetters,
+  findRuleVersion,
 } from './rule.ts'
-export { inHours, type Learned, learningOf, minutesInYear, minutesThatCount, tenthsOf } from './party-life/study.ts'
-export { citationIn, cite, citationOf, inChinese, setCitingProvince } from './cite.ts'
-export { arrange, type Arrangement, betterDay, type ProposedAddition, type ProposedGathering } from './party-life/arrange.ts'
-export { type Clash, clashesOf, sittingOf, type Surroundings } from './party-life/arrangeClash.ts'
-export { type KnownGathering, peopleOf } from './party-life/arrangeNeeds.ts'
-export { agendaFor, lectureBy, lecturerIn } from './party-life/arrangeWords.ts'
-export { addWorkingDays, type CalendarDay, calendarEdition, calendarOf, springFestival, workDay, worksOn } from './calendar.ts'
+export {
+  formatStudyHours,
+  type StudyCredit,
+  calculateStudyProgress,
+  classMinutesInYear,
+  creditedStudyMinutes,
+  toStudyHourTenths,
+} from './party-life/study.ts'
+export { citeRuleVersion, cite, citationOf, toChineseNumeral, setCitingProvince } from './cite.ts'
+export { arrangeGatherings, type Arrangement, findBetterDay, type ProposedAddition, type ProposedGathering } from './party-life/arrange.ts'
+export { type Clash, findDayClashes, meetingSlotOf, type PlanningContext } from './party-life/arrangeClash.ts'
+export { type KnownGathering, gatheringAudience } from './party-life/arrangeNeeds.ts'
+export { agendaFor, formatLectureItem, parseLecturer } from './party-life/arrangeMessages.ts'
+export { addWorkingDays, type CalendarDay, calendarEdition, calendarOf, springFestival, workDay, isWorkingDay } from './calendar.ts'
 export { calendarChanges, changesBetween, isPublished } from './workdays.ts'
 export { type HolidaySchedule, setEnteredSchedules } from './enteredSchedules.ts'
 export { findHolidaySchedule, holidayScheduleProblems, parseHolidayNotice } from './holidaySchedule.ts'
 export { defaultReason, rulesOfProvince } from './defaults.ts'
-export { marketInWords } from './calendarMarket.ts'
-export { daysOfSeries, habitsOf, proposeYear, seriesDayInWords } from './party-life/year.ts'
-export { departureAdvice, groupDeparture, homeSeason, lookingFor, passValidUntil, stillToTry, waysToLook } from './party-life/floating.ts'
-export { type Credit, creditOf, overlapSentence, type TookPart } from './party-life/floatCredits.ts'
+export { formatMarket } from './calendarMarket.ts'
+export { daysOfSeries, habitsOf, proposeYear, formatSeriesDay } from './party-life/year.ts'
+export {
+  departureAdvice,
+  groupDepartureAdvice,
+  homeSeason,
+  tracingMethods,
+  passValidUntil,
+  untriedTracingMethods,
+  minTracingMethods,
+} from './party-life/floating.ts'
+export { type Credit, creditOf, adviseOnOverlap, type FloatParticipation } from './party-life/floatCredits.ts'
 export { type FloatClock, floatClockRules, floatClocks, type FloatFacts } from './party-life/floatClocks.ts'
 export {
   type FloatAction,
   floatActions,
   type FloatField,
-  type FloatMove,
+  type FloatTransition,
   type FloatSide,
   type FloatState,
   floatStates,
-  floatStateWords,
-  floatStep,
+  floatStateLabels,
+  findFloatTransition,
   floatSteps,
-  floatStepsOf,
-  isAnothers,
+  allowedFloatActions,
+  requiresOtherPerson,
   isAway,
   type PassState,
 } from './party-life/floatSteps.ts'
-export { abroadSuspensionFrom, appealBy, droppedOutFrom, mendedBy } from './membership/standing.ts'
-export { type Deadline, removalFrom, suspensionFrom } from './deadlines.ts'
-export { reckonAge } from './directory/threeAges.ts'
-export { letterValidity, receiptBy, yearsOld } from './membership/transfer.ts'
+export { abroadSuspensionFrom, dispositionAppealDeadline, droppedOutFrom, correctionDeadline } from './membership/standing.ts'
+export { type Deadline, earliestRemovalDay, earliestSuspensionDay } from './deadlines.ts'
+export { verifyAge } from './directory/threeAges.ts'
+export { letterValidity, transferReceiptDeadline, yearsOld } from './membership/transfer.ts'
 export {
   type Band,
   bandOf,
   fullMarks,
   formatPoints,
-  isExtreme,
-  leastScores,
+  isExtremeMark,
+  minPanelScores,
   type Marks,
-  type Measured,
+  type MeasuredValues,
   panelMean,
-  reckon,
-  standsOut,
+  calculateScore,
+  isOutlierMark,
 } from './appraisal/scoring.ts'
-export { differences, explain, type Finding, isMet, proposedWords, type ToldLine, valueFor } from './appraisal/feedback.ts'
-export { blinded, conflictOf, nameLeftIn } from './appraisal/judging.ts'
+export {
+  describeResultChanges,
+  buildFeedback,
+  type IndicatorOverride,
+  isIndicatorMet,
+  draftFeedbackText,
+  type IndicatorFeedback,
+  valueForPoints,
+} from './appraisal/feedback.ts'
+export { redactApplicant, findReviewerConflict, findUnredactedName } from './appraisal/judging.ts'
 export * from './deprecated.ts'

@@ -1,8 +1,8 @@
 /** Lists a rule's editable parameters with display labels. Other parameters define the rule itself and cannot be overridden. */
-import { isPer, nameOfPer } from './periods.ts'
+import { isPeriodUnit, periodUnitLabel } from './periods.ts'
 import type { Params, LocalizedText } from './rule.ts'
 
-const words: Readonly<Record<string, readonly [zh: string, en: string]>> = {
+const parameterLabels: Readonly<Record<string, readonly [zh: string, en: string]>> = {
   min: ['至少', 'at least'],
   max: ['至多', 'at most'],
   hardMax: ['最多不得超过', 'never more than'],
@@ -189,19 +189,19 @@ export interface Parameter {
 }
 
 /** A key without a label, such as 创新团队, is displayed unchanged. */
-const named = (key: string): LocalizedText => {
-  const [zh, en] = words[key] ?? [key, key]
+const labelOf = (key: string): LocalizedText => {
+  const [zh, en] = parameterLabels[key] ?? [key, key]
   return { zh, en }
 }
 
 /** Lists the parameters that an area can override: numbers, period lengths, and values with listed options. */
-export function parametersOf(params: Params, above = '', of?: LocalizedText): Parameter[] {
+export function parametersOf(params: Params, parentPath = '', parentName?: LocalizedText): Parameter[] {
   return Object.entries(params).flatMap(([key, value]): Parameter[] => {
-    const path = above === '' ? key : `${above}.${key}`
-    const own = named(key)
-    const name = of === undefined ? own : { zh: `${of.zh}${own.zh}`, en: `${of.en}, ${own.en}` }
+    const path = parentPath === '' ? key : `${parentPath}.${key}`
+    const own = labelOf(key)
+    const name = parentName === undefined ? own : { zh: `${parentName.zh}${own.zh}`, en: `${parentName.en}, ${own.en}` }
     if (typeof value === 'number') return [{ path, name, value }]
-    if (isPer(value)) return [{ path, name, value, choices: ['MONTH', 'QUARTER', 'YEAR'] }]
+    if (isPeriodUnit(value)) return [{ path, name, value, choices: ['MONTH', 'QUARTER', 'YEAR'] }]
     const { options } = params
     if (typeof value === 'string' && Array.isArray(options) && options.includes(value)) {
       return [{ path, name, value, choices: options.filter((each): each is string => typeof each === 'string') }]
@@ -210,21 +210,21 @@ export function parametersOf(params: Params, above = '', of?: LocalizedText): Pa
   })
 }
 
-const choiceWords: Readonly<Record<string, LocalizedText>> = {
+const choiceLabels: Readonly<Record<string, LocalizedText>> = {
   EXPECTED: { zh: '应到会人数', en: 'those expected' },
   PRESENT: { zh: '实到会人数', en: 'those present' },
 }
 
 /** Formats a parameter value: 季度, 应到会人数 or 3. */
-export const valueInWords = (value: number | string): LocalizedText =>
-  isPer(value) ? nameOfPer(value) : (choiceWords[value] ?? { zh: String(value), en: String(value) })
+export const formatParameterValue = (value: number | string): LocalizedText =>
+  isPeriodUnit(value) ? periodUnitLabel(value) : (choiceLabels[value] ?? { zh: String(value), en: String(value) })
 
 /** Formats all editable parameters: 每季度，至少1. */
-export function paramsInWords(params: Params): LocalizedText {
-  const said = parametersOf(params).map(({ name, value }) => ({ name, value: valueInWords(value) }))
+export function formatRuleParameters(params: Params): LocalizedText {
+  const entries = parametersOf(params).map(({ name, value }) => ({ name, value: formatParameterValue(value) }))
   return {
-    zh: said.map(({ name, value }) => `${name.zh}${value.zh}`).join('，'),
-    en: said.map(({ name, value }) => `${name.en} ${value.en}`).join(', '),
+    zh: entries.map(({ name, value }) => `${name.zh}${value.zh}`).join('，'),
+    en: entries.map(({ name, value }) => `${name.en} ${value.en}`).join(', '),
   }
 }
 

@@ -1,15 +1,25 @@
 /** Tests the rule catalogue, local overrides and citations. */
 import { afterEach, describe, expect, test } from 'vitest'
 import catalogue from './rules.json' with { type: 'json' }
-import { citationOf, cite, inChinese } from './cite.ts'
-import { type Circumstances, dutiesOf, lookAgainOn } from './party-life/duties.ts'
+import { citationOf, cite, toChineseNumeral } from './cite.ts'
+import { type DutyContext, calculateDuties, nextRecalculationDay } from './party-life/duties.ts'
 import { type FloatFacts, floatClocks } from './party-life/floatClocks.ts'
-import { waysToLook } from './party-life/floating.ts'
+import { minTracingMethods } from './party-life/floating.ts'
 import './intranet.ts'
-import { parametersOf, paramsInWords, withParameter } from './parameters.ts'
-import { provisionAmiss } from './provision.ts'
+import { parametersOf, formatRuleParameters, withParameter } from './parameters.ts'
+import { validateRuleOverride } from './provision.ts'
 import released from './released.json' with { type: 'json' }
-import { allRules, count, nationalDefault, findRule, holdWordings, type LocalWording, rule, versionOf, wordingOf } from './rule.ts'
+import {
+  allRules,
+  ruleInteger,
+  nationalDefault,
+  findRule,
+  setRuleOverrides,
+  type RuleOverride,
+  rule,
+  versionOf,
+  findRuleVersion,
+} from './rule.ts'
 import { dutiesOfYear } from './party-life/year.ts'
 
 const when = { on: '2026-03-10', at: '532530' }
@@ -35,7 +45,7 @@ describe('the catalogue', () => {
   test('keeps every released rule version', () => {
     const known: Readonly<Record<string, readonly string[]>> = released
     const lost = Object.entries(known).flatMap(([id, versions]) =>
-      versions.filter((version) => wordingOf(id, version) === undefined).map((version) => `${id} ${version}`),
+      versions.filter((version) => findRuleVersion(id, version) === undefined).map((version) => `${id} ${version}`),
     )
     expect(lost, 'put the previous version under `earlier` in rules.json').toEqual([])
     const unlisted = allRules().flatMap(({ id }) =>
@@ -48,9 +58,9 @@ describe('the catalogue', () => {
 })
 
 describe('a local override', () => {
-  afterEach(() => holdWordings([]))
+  afterEach(() => setRuleOverrides([]))
 
-  const twoThemeDays: LocalWording = {
+  const twoThemeDays: RuleOverride = {
     ruleId: 'MEET-THEME',
     at: '532530',
     from: '2026-05-01',
@@ -58,23 +68,23 @@ describe('a local override', () => {
     source: '金平县委组织部关于主题党日的通知(2026)',
     article: '2',
   }
-  const themeDays = (on: string, at: string) => count('MEET-THEME', 'min', { on, at })
+  const themeDays = (on: string, at: string) => ruleInteger('MEET-THEME', 'min', { on, at })
 
   test('applies only in its area and from its start date', () => {
-    holdWordings([twoThemeDays])
+    setRuleOverrides([twoThemeDays])
     expect([themeDays('2026-04-30', '532530'), themeDays('2026-05-01', '532530'), themeDays('2026-05-01', '532531')]).toEqual([1, 2, 1])
     expect(citationOf('MEET-THEME', { on: '2026-05-01', at: '532530' })).toBe('《金平县委组织部关于主题党日的通知》第二条')
   })
 
   test('of the most specific area wins until it is withdrawn', () => {
     const province = { ...twoThemeDays, at: '530000', from: '2026-03-01', params: { per: 'MONTH', min: 3, fixedDay: true } }
-    holdWordings([province, twoThemeDays, { ...twoThemeDays, from: '2026-08-01', params: null }])
+    setRuleOverrides([province, twoThemeDays, { ...twoThemeDays, from: '2026-08-01', params: null }])
     const days = ['2026-02-28', '2026-03-01', '2026-05-01', '2026-07-31', '2026-08-01']
     expect(days.map((day) => themeDays(day, '532530'))).toEqual([1, 3, 2, 2, 3])
     expect(themeDays('2026-05-01', '440000'), 'another province').toBe(1)
   })
 
-  const branch: Circumstances = {
+  const branch: DutyContext = {
     county: '532530',
     kind: 'BRANCH',
     units: [],
@@ -89,21 +99,21 @@ describe('a local override', () => {
   }
 
   test("applies to months that begin under it, and can be found by a duty's rule version", () => {
-    holdWordings([twoThemeDays])
-    const duties = dutiesOf(branch, [], '2026-06-20').filter(({ ruleId, period }) => ruleId === 'MEET-THEME' && period >= '2026-04')
+    setRuleOverrides([twoThemeDays])
+    const duties = calculateDuties(branch, [], '2026-06-20').filter(({ ruleId, period }) => ruleId === 'MEET-THEME' && period >= '2026-04')
     expect(duties.map(({ period, required }) => [period, required])).toEqual([
       ['2026-04', 1],
       ['2026-05', 2],
       ['2026-06', 2],
     ])
-    expect(duties.map(({ ruleVersion }) => wordingOf('MEET-THEME', ruleVersion)?.params['min'])).toEqual([1, 2, 2])
+    expect(duties.map(({ ruleVersion }) => findRuleVersion('MEET-THEME', ruleVersion)?.params['min'])).toEqual([1, 2, 2])
     expect(duties[1]?.sentence.zh).toContain('《金平县委组织部关于主题党日的通知》')
   })
 
   test('can change a monthly duty to quarterly without changing past months', () => {
-    holdWordings([{ ...twoThemeDays, from: '2026-04-01', params: { per: 'QUARTER', min: 1, fixedDay: true } }])
+    setRuleOverrides([{ ...twoThemeDays, from: '2026-04-01', params: { per: 'QUARTER', min: 1, fixedDay: true } }])
     const young = { ...branch, establishedOn: '2026-01-01' }
-    const periods = dutiesOf(young, [], '2026-06-20').flatMap(({ ruleId, period }) => (ruleId === 'MEET-THEME' ? [period] : []))
+    const periods = calculateDuties(young, [], '2026-06-20').flatMap(({ ruleId, period }) => (ruleId === 'MEET-THEME' ? [period] : []))
     expect(periods).toEqual(['2026-01', '2026-02', '2026-03', '2026-Q2', '2026-Q3', '2026-Q4'])
   })
 
@@ -134,24 +144,24 @@ describe('a local override', () => {
     // This would leave weeks without a duty between the last month and the first quarter.
     [{ from: '2026-05-10', params: { per: 'QUARTER', min: 1, fixedDay: true } }, 'from'],
   ])('%j is rejected at the field %s', (part, field) => {
-    expect(provisionAmiss({ ...twoThemeDays, ...part }, '2026-03-10')?.field).toBe(field)
+    expect(validateRuleOverride({ ...twoThemeDays, ...part }, '2026-03-10')?.field).toBe(field)
   })
 
   // Duties of future months may already refer to the replaced version.
   test('replaces an older one with the same start date, whose version can still be found', () => {
     const three = { ...twoThemeDays, params: { per: 'MONTH', min: 3, fixedDay: true } }
-    holdWordings([twoThemeDays])
+    setRuleOverrides([twoThemeDays])
     const before = versionOf('MEET-THEME', { on: '2026-05-01', at: '532530' })
-    holdWordings([three, twoThemeDays])
+    setRuleOverrides([three, twoThemeDays])
     expect(themeDays('2026-05-01', '532530')).toBe(3)
-    expect(wordingOf('MEET-THEME', before)?.params['min']).toBe(2)
+    expect(findRuleVersion('MEET-THEME', before)?.params['min']).toBe(2)
   })
 
   // Otherwise contact could never be declared lost.
   test('cannot require more tracing methods than exist', () => {
     const asked = (waysAtLeast: number) => {
-      holdWordings([{ ...twoThemeDays, ruleId: 'FLOW-LOOK', params: { waysAtLeast } }])
-      return waysToLook({ on: '2026-05-01', at: '532530' })
+      setRuleOverrides([{ ...twoThemeDays, ruleId: 'FLOW-LOOK', params: { waysAtLeast } }])
+      return minTracingMethods({ on: '2026-05-01', at: '532530' })
     }
     expect([2, 9].map(asked)).toEqual([2, 4])
   })
@@ -159,7 +169,7 @@ describe('a local override', () => {
   // The server must still start, and the county must get the new parameter's default.
   test('does no harm when a later release removes its rule or adds a parameter', () => {
     const { min: _min, ...before } = twoThemeDays.params as { min: number }
-    holdWordings([
+    setRuleOverrides([
       { ...twoThemeDays, ruleId: 'MEET-GONE' },
       { ...twoThemeDays, params: before },
     ])
@@ -169,23 +179,23 @@ describe('a local override', () => {
   // With today's rule version, the state change could be missed until the next month.
   test('does not move the recalculation date of a period that began before it', () => {
     const params = { MONTH: 25, QUARTER: 30, YEAR: 60 }
-    holdWordings([{ ...twoThemeDays, ruleId: 'DUTY-DUE-SOON', from: '2026-05-12', params }])
-    const duties = dutiesOf(branch, [], '2026-05-15').filter(({ ruleId, period }) => ruleId === 'MEET-THEME' && period === '2026-05')
-    expect([duties[0]?.state, lookAgainOn(branch, duties, '2026-05-15')]).toEqual(['UPCOMING', '2026-05-21'])
+    setRuleOverrides([{ ...twoThemeDays, ruleId: 'DUTY-DUE-SOON', from: '2026-05-12', params }])
+    const duties = calculateDuties(branch, [], '2026-05-15').filter(({ ruleId, period }) => ruleId === 'MEET-THEME' && period === '2026-05')
+    expect([duties[0]?.state, nextRecalculationDay(branch, duties, '2026-05-15')]).toEqual(['UPCOMING', '2026-05-21'])
   })
 
   // A change in the middle of a month must not wait for the next month.
   test('triggers recalculation in its area on its start date', () => {
-    holdWordings([{ ...twoThemeDays, ruleId: 'ORG-BRANCH-MIN', from: '2026-05-12', params: { countOf: 'FULL', min: 6 } }])
-    expect(lookAgainOn(branch, dutiesOf(branch, [], '2026-05-09'), '2026-05-09')).toBe('2026-05-12')
-    expect(lookAgainOn({ ...branch, county: '532531' }, [], '2026-05-09')).toBe('2026-06-01')
+    setRuleOverrides([{ ...twoThemeDays, ruleId: 'ORG-BRANCH-MIN', from: '2026-05-12', params: { countOf: 'FULL', min: 6 } }])
+    expect(nextRecalculationDay(branch, calculateDuties(branch, [], '2026-05-09'), '2026-05-09')).toBe('2026-05-12')
+    expect(nextRecalculationDay({ ...branch, county: '532531' }, [], '2026-05-09')).toBe('2026-06-01')
   })
 
   // Looking up the rule for the term's last day would apply the override too early.
   test('changes election reminders only from its start date', () => {
-    holdWordings([{ ...twoThemeDays, ruleId: 'ORG-TERM-REMIND', params: { monthsBefore: 12 } }])
+    setRuleOverrides([{ ...twoThemeDays, ruleId: 'ORG-TERM-REMIND', params: { monthsBefore: 12 } }])
     const term = { startOn: '2024-02-01', nominalEndOn: '2027-02-01', extendedTo: null, seats: [{ role: '书记' }] }
-    const reminded = (today: string) => dutiesOf({ ...branch, term }, [], today).some(({ ruleId }) => ruleId === 'ORG-TERM-REMIND')
+    const reminded = (today: string) => calculateDuties({ ...branch, term }, [], today).some(({ ruleId }) => ruleId === 'ORG-TERM-REMIND')
     expect(['2026-04-30', '2026-05-01'].map(reminded)).toEqual([false, true])
   })
 
@@ -207,7 +217,7 @@ describe('a local override', () => {
       lastTookPartOn: null,
       lostSince: null,
     }
-    holdWordings([{ ...twoThemeDays, ruleId: 'FLOW-ARRIVE', params: { days: 7 } }])
+    setRuleOverrides([{ ...twoThemeDays, ruleId: 'FLOW-ARRIVE', params: { days: 7 } }])
     const arrive = (outOn: string) =>
       floatClocks({ ...facts, outOn, issuedOn: outOn }, '2026-05-10').find(({ ruleId }) => ruleId === 'FLOW-ARRIVE')
     expect(arrive('2026-04-20')).toMatchObject({ dueOn: '2026-05-20', late: false })
@@ -215,7 +225,7 @@ describe('a local override', () => {
   })
 
   test("with a future start date applies to next year's plan", () => {
-    holdWordings([{ ...twoThemeDays, from: '2027-01-01' }])
+    setRuleOverrides([{ ...twoThemeDays, from: '2027-01-01' }])
     const listed = {
       ruleId: 'MEET-THEME',
       kind: 'THEME_DAY' as const,
@@ -230,16 +240,16 @@ describe('a local override', () => {
   test('has a Chinese label for every editable parameter', () => {
     const numbers = allRules().flatMap(({ configurable, params }) => (configurable ? parametersOf(params) : []))
     expect(numbers.filter(({ name }) => /[a-zA-Z]/.test(name.zh.replaceAll('dp', ''))).map(({ path }) => path)).toEqual([])
-    expect(paramsInWords(rule('MEET-GENERAL', when).params).zh).toBe('每季度，至少1')
+    expect(formatRuleParameters(rule('MEET-GENERAL', when).params).zh).toBe('每季度，至少1')
     expect(withParameter(rule('ORG-COMMITTEE-MIN', when).params, 'seats.max', 7)).toMatchObject({ min: 7, seats: { min: 3, max: 7 } })
   })
 
   test('is valid with the default values of any configurable rule', () => {
     const rules = allRules().filter(({ configurable }) => configurable)
-    const amiss = rules.flatMap(
-      ({ id, params }) => provisionAmiss({ ruleId: id, at: '532530', from: '2026-05-01', params }, '2026-03-10')?.field ?? [],
+    const violations = rules.flatMap(
+      ({ id, params }) => validateRuleOverride({ ruleId: id, at: '532530', from: '2026-05-01', params }, '2026-03-10')?.field ?? [],
     )
-    expect(amiss).toEqual([])
+    expect(violations).toEqual([])
     expect(rules.length).toBeGreaterThan(100)
   })
 })
@@ -277,7 +287,7 @@ describe('a citation', () => {
   })
 
   test('uses Chinese numerals', () => {
-    expect([0, 7, 10, 11, 20, 82, 100, 101, 110, 121].map(inChinese)).toEqual([
+    expect([0, 7, 10, 11, 20, 82, 100, 101, 110, 121].map(toChineseNumeral)).toEqual([
       '零',
       '七',
       '十',

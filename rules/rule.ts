@@ -38,7 +38,7 @@ export interface RuleContext {
 export const nationalDefault: RuleContext = { on: '9999-12-31', at: '000000' }
 
 /** An area's override of a `configurable` rule, effective on `from`. */
-export interface LocalWording {
+export interface RuleOverride {
   ruleId: string
   /** As in `RuleContext`. */
   at: string
@@ -51,7 +51,7 @@ export interface LocalWording {
 }
 
 /** An override merged into a complete rule. `reads` is undefined for a withdrawal. */
-interface Reading {
+interface ResolvedOverride {
   /** Area code prefix: 53, 5306 or 530602. */
   area: string
   from: string
@@ -59,13 +59,13 @@ interface Reading {
 }
 
 let byId: ReadonlyMap<string, Rule> | undefined
-let local: ReadonlyMap<string, readonly Reading[]> = new Map()
+let overridesByRule: ReadonlyMap<string, readonly ResolvedOverride[]> = new Map()
 
 /** Returns the prefix shared by all codes within an area: `530600` → `5306`. */
-const inside = (code: string) => code.replace(/(00){1,3}$/, '')
+const areaPrefix = (code: string) => code.replace(/(00){1,3}$/, '')
 
 /** Returns whether the first area contains or equals the second. */
-export const holdsArea = (code: string, other: string): boolean => other.startsWith(inside(code))
+export const areaContains = (code: string, other: string): boolean => other.startsWith(areaPrefix(code))
 
 /** Returns a rule's current built-in version, or undefined. The index is built on first use, to keep start-up fast. */
 export function findRule(id: string): Rule | undefined {
@@ -77,34 +77,36 @@ export function findRule(id: string): Rule | undefined {
  * Replaces the local overrides in this process. Of two with the same area and date, the first wins. The server loads them from its
  * database, and clients fetch them. Stored overrides outlast releases, so those for unknown rules are ignored.
  */
-export function holdWordings(all: readonly LocalWording[]): void {
-  const readings = all.flatMap(({ ruleId, at, from, params, source, article }) => {
+export function setRuleOverrides(all: readonly RuleOverride[]): void {
+  const overrides = all.flatMap(({ ruleId, at, from, params, source, article }) => {
     const known = findRule(ruleId)
     if (known === undefined) return []
     const reads = params === null ? undefined : { ...known, params, source, article, confidence: 'confirmed' }
-    return [{ ruleId, area: inside(at), from, reads }]
+    return [{ ruleId, area: areaPrefix(at), from, reads }]
   })
   // Most specific area first, then latest date first.
-  readings.sort((a, b) => b.area.length - a.area.length || (a.from < b.from ? 1 : a.from > b.from ? -1 : 0))
-  local = Map.groupBy(readings, ({ ruleId }) => ruleId)
+  overrides.sort((a, b) => b.area.length - a.area.length || (a.from < b.from ? 1 : a.from > b.from ? -1 : 0))
+  overridesByRule = Map.groupBy(overrides, ({ ruleId }) => ruleId)
 }
 
 /** Lists the dates after `on` when an override takes effect in the area. */
-export const wordingsAhead = ({ on, at }: RuleContext): string[] =>
-  [...local.values()].flatMap((readings) => readings.flatMap(({ area, from }) => (from > on && at.startsWith(area) ? [from] : [])))
+export const upcomingOverrideDays = ({ on, at }: RuleContext): string[] =>
+  [...overridesByRule.values()].flatMap((overrides) =>
+    overrides.flatMap(({ area, from }) => (from > on && at.startsWith(area) ? [from] : [])),
+  )
 
-let added: readonly Rule[] = []
+let zoneRules: readonly Rule[] = []
 
 /** Lists the current built-in version of every rule. */
-export const allRules = (): readonly Rule[] => [...catalogue.rules, ...added]
+export const allRules = (): readonly Rule[] => [...catalogue.rules, ...zoneRules]
 
 /** Registers rules that only one zone loads. */
 export function addRules(rules: readonly Rule[]): void {
-  added = [...added, ...rules]
+  zoneRules = [...zoneRules, ...rules]
   byId = undefined
 }
 
-function general(id: string): Rule {
+function getBuiltInRule(id: string): Rule {
   const found = findRule(id)
   if (found === undefined) throw new Error(`rules.json has no rule ${id}`)
   return found
@@ -115,37 +117,37 @@ function general(id: string): Rule {
  * @throws Error for an unknown id, which is a programming error
  */
 export function rule(id: string, when: RuleContext): Rule {
-  const settled = new Set<string>()
-  for (const { area, from, reads } of local.get(id) ?? []) {
-    if (from > when.on || settled.has(area) || !when.at.startsWith(area)) continue
+  const withdrawnAreas = new Set<string>()
+  for (const { area, from, reads } of overridesByRule.get(id) ?? []) {
+    if (from > when.on || withdrawnAreas.has(area) || !when.at.startsWith(area)) continue
     if (reads !== undefined) return reads
-    settled.add(area)
+    withdrawnAreas.add(area)
   }
-  return generalOn(id, when.on)
+  return builtInRuleOn(id, when.on)
 }
 
-function generalOn(id: string, day: string): Rule {
-  const now = general(id)
+function builtInRuleOn(id: string, day: string): Rule {
+  const now = getBuiltInRule(id)
   const then = now.earlier?.findLast(({ until }) => day <= until)
   if (then === undefined) return now
-  const known = former.get(then)
+  const known = earlierVersionCache.get(then)
   if (known !== undefined) return known
-  const { until: _until, ...said } = then
-  const read = { ...now, ...said }
-  former.set(then, read)
-  return read
+  const { until: _until, ...earlierFields } = then
+  const resolved = { ...now, ...earlierFields }
+  earlierVersionCache.set(then, resolved)
+  return resolved
 }
 
 /** Cache of earlier versions, merged into complete rules. */
-const former = new WeakMap<object, Rule>()
+const earlierVersionCache = new WeakMap<object, Rule>()
 
 /**
  * Returns an integer parameter of a rule.
  * @throws Error if it is missing or not an integer
  */
-export function count(id: string, name: string, when: RuleContext): number {
+export function ruleInteger(id: string, name: string, when: RuleContext): number {
   // An override may be older than this parameter, so fall back to the built-in value.
-  const value = rule(id, when).params[name] ?? general(id).params[name]
+  const value = rule(id, when).params[name] ?? getBuiltInRule(id).params[name]
   if (typeof value !== 'number' || !Number.isInteger(value)) throw new Error(`${id} has no integer parameter ${name}`)
   return value
 }
@@ -154,7 +156,7 @@ export function count(id: string, name: string, when: RuleContext): number {
  * Returns a string parameter of a rule, such as `present*2>=eligible`.
  * @throws Error if it is missing or not a string
  */
-export function wording(id: string, name: string, when: RuleContext): string {
+export function ruleString(id: string, name: string, when: RuleContext): string {
   const value = rule(id, when).params[name]
   if (typeof value !== 'string') throw new Error(`${id} has no string parameter ${name}`)
   return value
@@ -162,7 +164,7 @@ export function wording(id: string, name: string, when: RuleContext): string {
 
 /**
  * Returns a rule's version id: `1-` and eight hex digits, an FNV-1a hash of source, article and parameters. Only these affect the id.
- * `wordingOf` finds the version by its id.
+ * `findRuleVersion` finds the version by its id.
  */
 export const versionOf = (id: string, when: RuleContext): string => fingerprintOf(rule(id, when))
 
@@ -170,40 +172,40 @@ export const versionOf = (id: string, when: RuleContext): string => fingerprintO
  * Returns `versionOf` as a lookup table for SQL. Keys are area prefixes (`532530`, `5325`, `53`, and '' for the default); entries are
  * newest first. Use only the longest matching prefix.
  */
-export function spansOf(id: string): Record<string, { from: string; version: string }[]> {
-  const readings = local.get(id) ?? []
-  const changes = (general(id).earlier ?? []).map(({ until }) => addDays(until, 1))
+export function ruleVersionTable(id: string): Record<string, { from: string; version: string }[]> {
+  const overrides = overridesByRule.get(id) ?? []
+  const changes = (getBuiltInRule(id).earlier ?? []).map(({ until }) => addDays(until, 1))
   const spansIn = (area: string) => {
-    const laidDown = readings.flatMap((reading) => (area.startsWith(reading.area) ? [reading.from] : []))
-    const days = [...new Set(['1900-01-01', ...changes, ...laidDown])].toSorted().toReversed()
+    const overridden = overrides.flatMap((override) => (area.startsWith(override.area) ? [override.from] : []))
+    const days = [...new Set(['1900-01-01', ...changes, ...overridden])].toSorted().toReversed()
     return days.map((from) => ({ from, version: versionOf(id, { on: from, at: area.padEnd(6, '0') }) }))
   }
-  return Object.fromEntries(['', ...readings.map(({ area }) => area)].map((area) => [area, spansIn(area)]))
+  return Object.fromEntries(['', ...overrides.map(({ area }) => area)].map((area) => [area, spansIn(area)]))
 }
 
 /** Calculates the version id of a rule object. */
-export function fingerprintOf(read: Rule): string {
-  const known = versions.get(read)
+export function fingerprintOf(resolved: Rule): string {
+  const known = versions.get(resolved)
   if (known !== undefined) return known
-  const { source, article, params } = read
+  const { source, article, params } = resolved
   let hash = 0x811c9dc5
   for (const unit of JSON.stringify([source, article, params])) {
     hash = Math.imul(hash ^ (unit.codePointAt(0) ?? 0), 0x01000193)
   }
   const version = `${catalogue.schemaVersion}-${(hash >>> 0).toString(16).padStart(8, '0')}`
-  versions.set(read, version)
+  versions.set(resolved, version)
   return version
 }
 
 const versions = new WeakMap<Rule, string>()
 
 /** Finds a rule version by the id stored in a record, or undefined if it is unknown. */
-export function wordingOf(id: string, version: string): Rule | undefined {
+export function findRuleVersion(id: string, version: string): Rule | undefined {
   const now = findRule(id)
   if (now === undefined) return undefined
-  const before = (now.earlier ?? []).map(({ until }) => generalOn(id, until))
-  const laidDown = (local.get(id) ?? []).flatMap(({ reads }) => reads ?? [])
-  return [now, ...before, ...laidDown].find((read) => fingerprintOf(read) === version)
+  const before = (now.earlier ?? []).map(({ until }) => builtInRuleOn(id, until))
+  const overridden = (overridesByRule.get(id) ?? []).flatMap(({ reads }) => reads ?? [])
+  return [now, ...before, ...overridden].find((resolved) => fingerprintOf(resolved) === version)
 }
 
 /** A text in Chinese and English. */
@@ -213,11 +215,14 @@ export interface LocalizedText {
 }
 
 /** Lower-cases the first English letter, for use inside a sentence: “the general meeting”. */
-export const within = ({ zh, en }: LocalizedText): LocalizedText => ({ zh, en: `${en.charAt(0).toLowerCase()}${en.slice(1)}` })
+export const lowerFirstLetter = ({ zh, en }: LocalizedText): LocalizedText => ({ zh, en: `${en.charAt(0).toLowerCase()}${en.slice(1)}` })
 
-/** Applies `within` to every label. */
-export const withinEach = <Name extends string>(words: Readonly<Record<Name, LocalizedText>>): Record<Name, LocalizedText> =>
-  Object.fromEntries(Object.entries<LocalizedText>(words).map(([name, word]) => [name, within(word)])) as Record<Name, LocalizedText>
+/** Applies `lowerFirstLetter` to every label. */
+export const lowerFirstLetters = <Name extends string>(labels: Readonly<Record<Name, LocalizedText>>): Record<Name, LocalizedText> =>
+  Object.fromEntries(Object.entries<LocalizedText>(labels).map(([name, label]) => [name, lowerFirstLetter(label)])) as Record<
+    Name,
+    LocalizedText
+  >
 
 /** A result's explanation, with the id and version of the rule that was applied. */
 export interface CitedVerdict {
@@ -227,7 +232,7 @@ export interface CitedVerdict {
 }
 
 /** Attaches the rule's id and version to a message, without adding a citation to the text. */
-export const ruled = (id: string, when: RuleContext, sentence: LocalizedText): CitedVerdict => ({
+export const withRuleVersion = (id: string, when: RuleContext, sentence: LocalizedText): CitedVerdict => ({
   sentence,
   ruleId: id,
   ruleVersion: versionOf(id, when),

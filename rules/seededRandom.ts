@@ -2,10 +2,10 @@
 export class SeededRandom {
   #state: number
 
-  constructor(name: string) {
+  constructor(seed: string) {
     // FNV-1a hashes the seed; mulberry32 generates the numbers.
     let hash = 0x811c9dc5
-    for (const unit of name) hash = Math.imul(hash ^ (unit.codePointAt(0) ?? 0), 0x01000193)
+    for (const unit of seed) hash = Math.imul(hash ^ (unit.codePointAt(0) ?? 0), 0x01000193)
     this.#state = hash >>> 0
   }
 

@@ -1,5 +1,5 @@
 /** Short English titles of the documents in rules.json. They are not official translations. */
-export const titles: Readonly<Record<string, string>> = {
+export const englishTitles: Readonly<Record<string, string>> = {
   中国共产党章程: 'Party Constitution',
   '中国共产党支部工作条例（试行）': 'Regulations on the Work of Party Branches',
   中国共产党党员教育管理工作条例: 'Regulations on the Education and Management of Members',

@@ -4,31 +4,46 @@
  */
 import { expect, test } from 'vitest'
 import { admissionDay, admissionDays, admissionVote, admissionVotes } from './membership/admission.vectors.ts'
-import { leastCandidates } from './membership/candidates.ts'
+import { minCandidates } from './membership/candidates.ts'
 import { addMonths, dayOf } from './dates.ts'
-import { probationEnds, probationExtendedUntil, remindOn, removalFrom, suspensionFrom, talkBy, targetFrom } from './deadlines.ts'
-import { monthlyOf, monthlyVectors, payingOf, payingVectors, voluntaryOf, voluntaryVectors } from './membership/dues.vectors.ts'
-import { type Circumstances, dutiesOf, type OnRecord } from './party-life/duties.ts'
-import { cheapestWay, wayInWords } from './party-life/dutiesSuggestion.ts'
+import {
+  probationEnds,
+  probationExtendedUntil,
+  electionReminderDay,
+  earliestRemovalDay,
+  earliestSuspensionDay,
+  applicantTalkDeadline,
+  earliestTargetDay,
+} from './deadlines.ts'
+import {
+  runMonthlyVector,
+  monthlyVectors,
+  runPayingVector,
+  payingVectors,
+  runVoluntaryVector,
+  voluntaryVectors,
+} from './membership/dues.vectors.ts'
+import { type DutyContext, calculateDuties, type RecordedSegment } from './party-life/duties.ts'
+import { suggestForDuty, formatDutySuggestion } from './party-life/dutiesSuggestion.ts'
 import * as election from './membership/election.vectors.ts'
 import { checkIdentityNumber, isCreditCode } from './identity.ts'
-import { admissionQuorum, committeeQuorum, electionQuorum, meetingQuorum, resolution } from './party-life/quorum.ts'
-import { firstDayOf, standingVectors } from './membership/standing.vectors.ts'
-import { ageVectors, bandOf, yearInWords, yearVectors } from './membership/statistics.vectors.ts'
-import { letterOf, letterVectors, receiptOf, receiptVectors } from './membership/transfer.vectors.ts'
+import { admissionQuorum, committeeQuorum, electionQuorum, meetingQuorum, evaluateResolution } from './party-life/quorum.ts'
+import { earliestDecisionDay, standingVectors } from './membership/standing.vectors.ts'
+import { ageVectors, runAgeVector, runYearVector, yearVectors } from './membership/statistics.vectors.ts'
+import { runLetterVector, letterVectors, runReceiptVector, receiptVectors } from './membership/transfer.vectors.ts'
 
 const at = '532530'
 const when = { on: '2026-03-10', at }
 
 test('letter validity and receipt deadlines match the vectors', () => {
-  expect(letterVectors.map(letterOf)).toEqual(letterVectors.map(({ gives }) => gives))
-  expect(receiptVectors.map(receiptOf)).toEqual(receiptVectors.map(({ gives }) => gives))
+  expect(letterVectors.map(runLetterVector)).toEqual(letterVectors.map(({ gives }) => gives))
+  expect(receiptVectors.map(runReceiptVector)).toEqual(receiptVectors.map(({ gives }) => gives))
 })
 
-test.each(election.quorums)('%i voters need %i to elect, %i to meet, %i to pass', (n, elect, meet, pass) => {
+test.each(election.quorumVectors)('%i voters need %i to elect, %i to meet, %i to pass', (n, elect, meet, pass) => {
   const all = { eligible: n, present: n }
   expect([electionQuorum(all, when).need, meetingQuorum(all, when).need, committeeQuorum(all, when).need]).toEqual([elect, meet, meet])
-  expect([admissionQuorum(all, when).need, resolution({ eligible: n, agree: n }, when).need]).toEqual([pass, pass])
+  expect([admissionQuorum(all, when).need, evaluateResolution({ eligible: n, agree: n }, when).need]).toEqual([pass, pass])
   const enough = (present: number) =>
     [electionQuorum, meetingQuorum, admissionQuorum].map((judge) => judge({ eligible: n, present }, when).met)
   expect(enough(elect - 1)[0]).toEqual(false)
@@ -37,44 +52,44 @@ test.each(election.quorums)('%i voters need %i to elect, %i to meet, %i to pass'
 })
 
 test('candidates must exceed seats by a fifth, and by at least one', () => {
-  expect(election.surpluses.map(([seats]) => [seats, leastCandidates(seats, when).need])).toEqual(election.surpluses)
+  expect(election.candidateVectors.map(([seats]) => [seats, minCandidates(seats, when).need])).toEqual(election.candidateVectors)
 })
 
-test.each(election.counts.map((vector) => [vector.name, vector] as const))('election count: %s', (_name, vector) => {
-  expect(election.countGives(vector)).toEqual(vector.gives)
+test.each(election.countVectors.map((vector) => [vector.name, vector] as const))('election count: %s', (_name, vector) => {
+  expect(election.runCountVector(vector)).toEqual(vector.gives)
 })
 
 test('election quorums, dates and ballot order match the vectors', () => {
-  expect(election.sittings.map(election.sittingGives)).toEqual(election.sittings.map((vector) => vector.slice(4)))
-  expect(election.days.map(election.dayGives)).toEqual(election.days.map((vector) => vector[3]))
-  expect(election.orders.map(election.orderGives)).toEqual(election.orders)
+  expect(election.sittingVectors.map(election.runSittingVector)).toEqual(election.sittingVectors.map((vector) => vector.slice(4)))
+  expect(election.electionDayVectors.map(election.runElectionDayVector)).toEqual(election.electionDayVectors.map((vector) => vector[3]))
+  expect(election.nameOrderVectors.map(election.runNameOrderVector)).toEqual(election.nameOrderVectors)
 })
 
 test('calculates admission, suspension, removal and reminder dates', () => {
-  expect(talkBy('2025-01-31', at).day).toEqual('2025-02-28')
-  expect(targetFrom('2025-03-10', at).day).toEqual('2026-03-10')
+  expect(applicantTalkDeadline('2025-01-31', at).day).toEqual('2025-02-28')
+  expect(earliestTargetDay('2025-03-10', at).day).toEqual('2026-03-10')
   expect(probationEnds('2026-06-30', at).day).toEqual('2027-06-30')
   const extended = probationExtendedUntil('2026-06-30', at)
   expect([extended.earliest, extended.latest]).toEqual(['2027-12-30', '2028-06-30'])
-  expect(suspensionFrom('2026-01-15', at).day).toEqual('2026-07-15')
-  expect(removalFrom('2026-08-01', at).day).toEqual('2028-08-01')
-  expect(remindOn('2029-05-20', { on: '2028-11-20', at }).day).toEqual('2028-11-20')
+  expect(earliestSuspensionDay('2026-01-15', at).day).toEqual('2026-07-15')
+  expect(earliestRemovalDay('2026-08-01', at).day).toEqual('2028-08-01')
+  expect(electionReminderDay('2029-05-20', { on: '2028-11-20', at }).day).toEqual('2028-11-20')
 })
 
 test.each(standingVectors)('%s counted from %s is allowed from %s', (what, since, first) => {
-  expect(firstDayOf(what, since, at)).toEqual(first)
+  expect(earliestDecisionDay(what, since, at)).toEqual(first)
 })
 test.each(monthlyVectors)('monthly dues for %s with a declared amount of %s', (category, declared, ...is) =>
-  expect(monthlyOf(category, declared)).toEqual(is),
+  expect(runMonthlyVector(category, declared)).toEqual(is),
 )
-test.each(payingVectors)('dues to pay: %s', (_name, vector) => expect(payingOf(vector)).toEqual(vector.is))
+test.each(payingVectors)('dues to pay: %s', (_name, vector) => expect(runPayingVector(vector)).toEqual(vector.is))
 test.each(voluntaryVectors)('destination and receipt text of a voluntary payment of %s yuan', (given, ...is) =>
-  expect(voluntaryOf(given)).toEqual(is),
+  expect(runVoluntaryVector(given)).toEqual(is),
 )
 
 test('age bands and the change from the previous year match the vectors', () => {
-  expect(ageVectors.map(bandOf)).toEqual(ageVectors.map(({ band }) => band))
-  expect(yearVectors.map(yearInWords)).toEqual(yearVectors.map(({ says }) => says))
+  expect(ageVectors.map(runAgeVector)).toEqual(ageVectors.map(({ band }) => band))
+  expect(yearVectors.map(runYearVector)).toEqual(yearVectors.map(({ says }) => says))
 })
 
 test.each(admissionDays)('admission: %s from %s is %s', (what, from, day) => {
@@ -103,7 +118,7 @@ test('dates use Asia/Shanghai in any device time zone', () => {
   expect(addMonths('2024-01-31', 1)).toEqual('2024-02-29')
 })
 
-const branch: Circumstances = {
+const branch: DutyContext = {
   county: at,
   kind: 'BRANCH',
   units: [],
@@ -116,7 +131,7 @@ const branch: Circumstances = {
   exceptions: [],
   recordsFrom: '2010-07-01',
 }
-const on = (kind: string, heldOn: string, more: Partial<OnRecord> = {}): OnRecord => ({
+const recordedSegment = (kind: string, heldOn: string, more: Partial<RecordedSegment> = {}): RecordedSegment => ({
   gatheringId: `${kind} ${heldOn}`,
   groupId: null,
   kind,
@@ -128,13 +143,13 @@ const on = (kind: string, heldOn: string, more: Partial<OnRecord> = {}): OnRecor
 
 test("calculates a branch's duty states from its first-quarter records", () => {
   const record = [
-    on('THEME_DAY', '2026-01-05'),
-    on('THEME_DAY', '2026-02-05', { lateEntry: true }),
-    on('GENERAL_MEETING', '2026-03-20', { valid: false }),
-    on('COMMITTEE_MEETING', '2026-03-02'),
+    recordedSegment('THEME_DAY', '2026-01-05'),
+    recordedSegment('THEME_DAY', '2026-02-05', { lateEntry: true }),
+    recordedSegment('GENERAL_MEETING', '2026-03-20', { valid: false }),
+    recordedSegment('COMMITTEE_MEETING', '2026-03-02'),
   ]
   const states = (today: string) =>
-    dutiesOf(branch, record, today)
+    calculateDuties(branch, record, today)
       .filter(({ period }) => ['2026-01', '2026-02', '2026-03', '2026-Q1'].includes(period))
       .map(({ ruleId, period, state, done }) => `${ruleId} ${period} ${state} ${done}`)
   expect(states('2026-03-25')).toEqual([
@@ -146,7 +161,9 @@ test("calculates a branch's duty states from its first-quarter records", () => {
     'MEET-THEME 2026-02 MET_LATE_ENTRY 1',
     'MEET-THEME 2026-03 DUE_SOON 0',
   ])
-  const general = dutiesOf(branch, record, '2026-03-25').find(({ ruleId, period }) => ruleId === 'MEET-GENERAL' && period === '2026-Q1')
+  const general = calculateDuties(branch, record, '2026-03-25').find(
+    ({ ruleId, period }) => ruleId === 'MEET-GENERAL' && period === '2026-Q1',
+  )
   expect(general?.sentence.zh).toEqual(
     '2026年第一季度应召开支部党员大会1次，已有0次，另有1次因到会人数不足不计入，还差1次，请在2026-03-31前完成。《中国共产党支部工作条例（试行）》第十一条',
   )
@@ -190,5 +207,5 @@ test.each([
     '3月12日“党员大会”的记录确认后就完成了。',
   ],
 ] as const)('suggests the easiest way to meet a duty when %s', (...[, gatherings, zh, today = '2026-03-24']) => {
-  expect(wayInWords(cheapestWay({ kind: 'GENERAL_MEETING', ...march }, gatherings, today), general).zh).toEqual(zh)
+  expect(formatDutySuggestion(suggestForDuty({ kind: 'GENERAL_MEETING', ...march }, gatherings, today), general).zh).toEqual(zh)
 })

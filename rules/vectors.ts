@@ -5,3 +5,5 @@ export { monthlyVectors, payingOn, payingVectors, voluntaryVectors } from './mem
 export { admissionDays, admissionVotes } from './membership/admission.vectors.ts'
 export * as election from './membership/election.vectors.ts'
 export { letterVectors, receiptVectors } from './membership/transfer.vectors.ts'
+/** @deprecated Use `earliestDecisionDay`. */
+export { earliestDecisionDay as firstDayOf } from './membership/standing.vectors.ts'

@@ -9,27 +9,27 @@ import { promisify } from 'node:util'
 import { brotliCompress, constants } from 'node:zlib'
 
 const projectRoot = fileURLToPath(new URL('..', import.meta.url))
-const dists = { extranet: join(projectRoot, 'web', 'dist'), intranet: join(projectRoot, 'web', 'intranet', 'dist') }
+const outputFolders = { extranet: join(projectRoot, 'web', 'dist'), intranet: join(projectRoot, 'web', 'intranet', 'dist') }
 /** build.test.ts checks that these cover everything the pages import. */
 const inputFolders = ['web', 'contract', 'pass', 'procedures', 'rules']
 /** The `#` import names, the package versions, the compiler options and the compression below. */
 const inputFiles = ['package.json', 'package-lock.json', 'tsconfig.json', 'server/build.ts']
 const notInput = /^web\/(dist|intranet\/dist|e2e)\/|\.test\.tsx?$/
-const compressed = /\.(js|css|svg|json|webmanifest)$/
+const compressiblePattern = /\.(js|css|svg|json|webmanifest)$/
 
 /**
  * Builds the pages if they are out of date.
  * @returns the output folder
  * @throws Error with Vite's output if the build fails
  */
-export async function buildPages(zone: keyof typeof dists = 'extranet'): Promise<string> {
-  const dist = dists[zone]
+export async function buildPages(zone: keyof typeof outputFolders = 'extranet'): Promise<string> {
+  const dist = outputFolders[zone]
   const stamp = join(dist, '.stamp')
-  const wanted = await fingerprint(projectRoot)
-  if (existsSync(stamp) && (await readFile(stamp, 'utf8')) === wanted) return dist
+  const currentHash = await fingerprint(projectRoot)
+  if (existsSync(stamp) && (await readFile(stamp, 'utf8')) === currentHash) return dist
   await runVite(zone)
   await compress(dist)
-  await writeFile(stamp, wanted)
+  await writeFile(stamp, currentHash)
   return dist
 }
 
@@ -59,21 +59,21 @@ function runVite(zone: string): Promise<void> {
       stdio: ['ignore', 'pipe', 'pipe'],
       env: { ...process.env, NODE_ENV: 'production', ZONE: zone },
     })
-    let said = ''
+    let output = ''
     for (const stream of [child.stdout, child.stderr]) {
       stream.on('data', (chunk: Buffer) => {
-        said += chunk.toString()
+        output += chunk.toString()
       })
     }
     child.on('error', fail)
-    child.on('close', (code) => (code === 0 ? done() : fail(new Error(`网页没有构建成功 / building the pages failed:\n${said}`))))
+    child.on('close', (code) => (code === 0 ? done() : fail(new Error(`网页没有构建成功 / building the pages failed:\n${output}`))))
   })
 }
 
 /** Writes a `.br` copy of each text file, for browsers that accept Brotli. */
 async function compress(folder: string): Promise<void> {
   const files = (await readdir(folder, { withFileTypes: true, recursive: true }))
-    .filter((entry) => entry.isFile() && compressed.test(entry.name))
+    .filter((entry) => entry.isFile() && compressiblePattern.test(entry.name))
     .map((entry) => join(entry.parentPath, entry.name))
   await Promise.all(
     files.map(async (file) => {

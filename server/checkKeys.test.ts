@@ -7,14 +7,14 @@ import { promisify } from 'node:util'
 import { expect, inject, onTestFinished, test } from 'vitest'
 import { createKeyFile, readConfig } from '#platform'
 import { openYigongli } from './open.ts'
-import { databaseUrl, onServer } from './test/database.ts'
+import { databaseUrl, runStatement } from './test/database.ts'
 
 test('keys and first share one key file, and a key file of another installation is refused', { timeout: 240_000 }, async () => {
   const name = `keys_${randomBytes(6).toString('hex')}`
-  await onServer(inject('adminUrl'), `create database ${name} template ${inject('template')}`)
+  await runStatement(inject('adminUrl'), `create database ${name} template ${inject('template')}`)
   const folder = await mkdtemp(join(tmpdir(), 'yigongli-keys-'))
   onTestFinished(async () => {
-    await onServer(inject('adminUrl'), `drop database ${name} with (force)`)
+    await runStatement(inject('adminUrl'), `drop database ${name} with (force)`)
     await rm(folder, { recursive: true })
   })
   const env = { NODE_ENV: 'production', DATA_DIR: folder, DATABASE_URL: databaseUrl(inject('adminUrl'), name), LOG_LEVEL: 'error' }

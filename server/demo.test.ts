@@ -7,11 +7,11 @@ import { createTestDatabase, type TestDatabase } from '#test-app'
 import { openPool, readConfig, sql, transact } from '#platform'
 import { isDemo } from './demo.ts'
 
-const places: Record<'empty' | 'demo' | 'real', TestDatabase | undefined> = { empty: undefined, demo: undefined, real: undefined }
+const databases: Record<'empty' | 'demo' | 'real', TestDatabase | undefined> = { empty: undefined, demo: undefined, real: undefined }
 beforeAll(async () => {
-  for (const name of ['empty', 'demo', 'real'] as const) places[name] = await createTestDatabase()
+  for (const name of ['empty', 'demo', 'real'] as const) databases[name] = await createTestDatabase()
   const put = async (name: 'demo' | 'real', statement: ReturnType<typeof sql>) => {
-    const pool = openPool(places[name]?.url ?? '', 'owner', 1)
+    const pool = openPool(databases[name]?.url ?? '', 'owner', 1)
     await transact(pool, (ctx) => ctx.query(statement)).finally(() => pool.end())
   }
   const organisation = sql`
@@ -25,28 +25,38 @@ beforeAll(async () => {
   )
 })
 afterAll(async () => {
-  for (const place of Object.values(places)) await place?.close()
+  for (const database of Object.values(databases)) await database?.close()
 })
 
-const own = {}
-const named = { DATABASE_URL: 'postgres://x/y' }
-const real = { ...named, SMS_URL: 'https://sms.example', KEY_FILE: '/run/keys.json' }
-const production = { ...real, NODE_ENV: 'production' }
+const defaultEnv = {}
+const externalDatabaseEnv = { DATABASE_URL: 'postgres://x/y' }
+const realEnv = { ...externalDatabaseEnv, SMS_URL: 'https://sms.example', KEY_FILE: '/run/keys.json' }
+const productionEnv = { ...realEnv, NODE_ENV: 'production' }
 
 test.each([
-  ['an empty database with default settings is a demo', 'empty', own, true],
-  ['demo data with default settings is a demo', 'demo', own, true],
-  ['an empty external database is not a demo', 'empty', named, false],
-  ['an empty external database with DEMO=1 is a demo', 'empty', { ...named, DEMO: '1' }, true],
-  ['real data without NODE_ENV is not a demo', 'real', real, false],
-  ['real data in production is not a demo', 'real', production, false],
-  ['real data with DEMO=1 is rejected', 'real', { ...real, DEMO: '1' }, 'holds real records'],
-  ['demo data with an SMS gateway is rejected', 'demo', real, 'holds the demo'],
-  ['demo data in production is rejected', 'demo', { ...named, KEY_FILE: '/run/keys.json', NODE_ENV: 'production' }, 'holds the demo'],
-  ['production with DEMO=1 is a demo', 'demo', { ...named, KEY_FILE: '/run/keys.json', NODE_ENV: 'production', DEMO: '1' }, true],
-  ['demo data with DEMO=0 is rejected', 'demo', { ...named, DEMO: '0' }, 'holds the demo'],
-] as const)('%s', async (_name, place, environment, expected) => {
-  const judged = isDemo(places[place]?.url ?? '', readConfig(environment))
-  if (typeof expected === 'string') await expect(judged).rejects.toThrow(expected)
-  else expect(await judged).toBe(expected)
+  ['an empty database with default settings is a demo', 'empty', defaultEnv, true],
+  ['demo data with default settings is a demo', 'demo', defaultEnv, true],
+  ['an empty external database is not a demo', 'empty', externalDatabaseEnv, false],
+  ['an empty external database with DEMO=1 is a demo', 'empty', { ...externalDatabaseEnv, DEMO: '1' }, true],
+  ['real data without NODE_ENV is not a demo', 'real', realEnv, false],
+  ['real data in production is not a demo', 'real', productionEnv, false],
+  ['real data with DEMO=1 is rejected', 'real', { ...realEnv, DEMO: '1' }, 'holds real records'],
+  ['demo data with an SMS gateway is rejected', 'demo', realEnv, 'holds the demo'],
+  [
+    'demo data in production is rejected',
+    'demo',
+    { ...externalDatabaseEnv, KEY_FILE: '/run/keys.json', NODE_ENV: 'production' },
+    'holds the demo',
+  ],
+  [
+    'production with DEMO=1 is a demo',
+    'demo',
+    { ...externalDatabaseEnv, KEY_FILE: '/run/keys.json', NODE_ENV: 'production', DEMO: '1' },
+    true,
+  ],
+  ['demo data with DEMO=0 is rejected', 'demo', { ...externalDatabaseEnv, DEMO: '0' }, 'holds the demo'],
+] as const)('%s', async (_name, database, environment, expected) => {
+  const result = isDemo(databases[database]?.url ?? '', readConfig(environment))
+  if (typeof expected === 'string') await expect(result).rejects.toThrow(expected)
+  else expect(await result).toBe(expected)
 })

@@ -4,30 +4,30 @@
  */
 import { type Config, openPool, sql, transact } from '#platform'
 
-const refuse = (zh: string, en: string) => new Error(`${zh}\n${en}`)
+const bilingualError = (zh: string, en: string) => new Error(`${zh}\n${en}`)
 
 /**
  * Returns true for a demo database, or an empty one that should be seeded with the demo.
  * @param url a migrated database
  * @throws Error if the settings contradict the database
  */
-export async function isDemo(url: string, { demo: wanted, databaseUrl, smsUrl, production }: Config): Promise<boolean> {
+export async function isDemo(url: string, { demo: demoSetting, databaseUrl, smsUrl, production }: Config): Promise<boolean> {
   const pool = openPool(url, 'jobs', 1)
-  const look = sql<{ marked: boolean; used: boolean }>`
+  const query = sql<{ marked: boolean; used: boolean }>`
     select exists (select from identity.demo_person) as marked, 
       exists (select from organisations.organisation) or exists (select from setup.installation where in_progress) as used`
-  const { marked, used } = await transact(pool, (ctx) => ctx.get(look), { reads: true }).finally(() => pool.end())
+  const { marked, used } = await transact(pool, (ctx) => ctx.get(query), { reads: true }).finally(() => pool.end())
   if (marked) {
-    const isReal = wanted === false || smsUrl !== undefined || (production && wanted !== true)
+    const isReal = demoSetting === false || smsUrl !== undefined || (production && demoSetting !== true)
     if (!isReal) return true
-    throw refuse(
+    throw bilingualError(
       '这个数据库里是演示数据：虚构的人用页面上显示的验证码就能登录，不能作为正式平台启动。请先用 npm run reset 删除演示数据，或用 DATA_DIR、DATABASE_URL 指定空的目录或数据库，再运行 npm run setup。',
       'This database holds the demo: its fictional users sign in with codes shown on the page, so it cannot be used for a real platform. Remove the demo with npm run reset, or set an empty DATA_DIR or DATABASE_URL, and run npm run setup.',
     )
   }
-  if (!used) return wanted ?? (databaseUrl === undefined && !production)
-  if (wanted !== true) return false
-  throw refuse(
+  if (!used) return demoSetting ?? (databaseUrl === undefined && !production)
+  if (demoSetting !== true) return false
+  throw bilingualError(
     '这个数据库里是正式数据，不能用 DEMO=1 打开演示。请去掉 DEMO，或换一个空的数据库。',
     'This database holds real records; DEMO=1 cannot open the demo on it. Remove DEMO, or name an empty database.',
   )

@@ -4,34 +4,45 @@ import { innerActs } from '#contract/portal/intranetAuditActions'
 import { intranetOperations } from '#contract/intranet'
 import type { Module } from '#platform'
 import { addProcedures } from '#procedures/definitions'
-import { innerProcedures } from '#procedures/intranet'
+import { intranetProcedures } from '#procedures/intranet'
 import { servants } from '#modules/intranet/servants'
 import { judging } from '#modules/intranet/judging'
 import { modules as outer } from './modules.ts'
 import { appointments } from '#modules/intranet/appointments'
-import { addActs } from '#modules/portal/identity'
+import { registerAuditActions } from '#modules/portal/identity'
 
 /** Intranet-only modules in dependency order. They load after all the others. */
 export const intranetModules: readonly Module[] = [cadres, appointments, servants, judging]
 
 /** Extranet modules that also run on the intranet. The others are inactive there and their tables stay empty. */
-const awake = ['areas', 'organisations', 'agencies', 'provisions', 'holidays', 'persons', 'members', 'cases', 'exchange', 'identity']
+const activeModules = [
+  'areas',
+  'organisations',
+  'agencies',
+  'provisions',
+  'holidays',
+  'persons',
+  'members',
+  'cases',
+  'exchange',
+  'identity',
+]
 
 /** Modules whose demo data both zones need before the first exchange. */
-const seeded = ['areas', 'organisations', 'agencies']
+const seededModules = ['areas', 'organisations', 'agencies']
 
-function inside(module: Module): Module {
-  const without = [
-    ...(seeded.includes(module.name) ? [] : ['seed']),
-    ...(awake.includes(module.name) ? [] : ['tasks', 'jobs', 'projections', 'whileOpen', 'whileServing']),
+function adaptForIntranet(module: Module): Module {
+  const omittedKeys = [
+    ...(seededModules.includes(module.name) ? [] : ['seed']),
+    ...(activeModules.includes(module.name) ? [] : ['tasks', 'jobs', 'projections', 'whileOpen', 'whileServing']),
   ]
-  return Object.fromEntries(Object.entries(module).filter(([part]) => !without.includes(part))) as Module
+  return Object.fromEntries(Object.entries(module).filter(([part]) => !omittedKeys.includes(part))) as Module
 }
 
-addProcedures(innerProcedures)
-addActs(innerActs)
+addProcedures(intranetProcedures)
+registerAuditActions(innerActs)
 
-export const modules: readonly Module[] = [...outer.map(inside), ...intranetModules]
+export const modules: readonly Module[] = [...outer.map(adaptForIntranet), ...intranetModules]
 export const operations = intranetOperations
 
 /** @public @deprecated Use `intranetModules`. */

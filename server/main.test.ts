@@ -13,41 +13,41 @@ import { webApps } from './staticPages.ts'
 
 const program = fileURLToPath(new URL('./main.ts', import.meta.url))
 
-let place: TestDatabase
+let database: TestDatabase
 let folder: string
 let port: number
-let server: Started
+let server: ServerProcess
 
-interface Started {
+interface ServerProcess {
   process: ChildProcess
   said: () => string
   ended: Promise<number | null>
 }
 
 beforeAll(async () => {
-  place = await createTestDatabase()
+  database = await createTestDatabase()
   // Real users' paths contain spaces and Chinese characters.
   folder = await mkdtemp(join(tmpdir(), 'yigongli 一公里 '))
-  for (const face of webApps) {
-    await mkdir(join(folder, 'dist', face), { recursive: true })
-    await writeFile(join(folder, 'dist', face, 'index.html'), `<meta name="csp-nonce" content="__NONCE__"><p>${face}</p>`)
+  for (const webApp of webApps) {
+    await mkdir(join(folder, 'dist', webApp), { recursive: true })
+    await writeFile(join(folder, 'dist', webApp, 'index.html'), `<meta name="csp-nonce" content="__NONCE__"><p>${webApp}</p>`)
   }
   await mkdir(join(folder, 'dist', 'assets'))
   await writeFile(join(folder, 'dist', 'assets', 'a-1234.js'), 'export {}')
   writeKeys(join(folder, 'keys.json'), newKeys())
   port = await freePort()
-  server = start({ PORT: String(port) })
-  await waitFor(server, 'Ctrl-C')
+  server = startServer({ PORT: String(port) })
+  await waitForOutput(server, 'Ctrl-C')
 })
 
 afterAll(async () => {
   server.process.kill('SIGKILL')
-  await place.close()
+  await database.close()
   await rm(folder, { recursive: true, force: true })
 })
 
 /** Starts the program without the demo, on the test's database. */
-function start(more: Record<string, string>): Started {
+function startServer(extraEnv: Record<string, string>): ServerProcess {
   const child = spawn(process.execPath, [program], {
     env: {
       PATH: process.env['PATH'],
@@ -55,11 +55,11 @@ function start(more: Record<string, string>): Started {
       DEMO: '0',
       SMS_URL: 'http://127.0.0.1:9/',
       KEY_FILE: join(folder, 'keys.json'),
-      DATABASE_URL: place.url,
+      DATABASE_URL: database.url,
       DATA_DIR: join(folder, 'data'),
       WEB_DIST: join(folder, 'dist'),
       LOG_LEVEL: 'error',
-      ...more,
+      ...extraEnv,
     },
     stdio: ['ignore', 'pipe', 'pipe'],
   })
@@ -72,8 +72,8 @@ function start(more: Record<string, string>): Started {
   return { process: child, said: () => text, ended: once(child, 'close').then(([code]) => code as number | null) }
 }
 
-async function waitFor(started: Started, words: string): Promise<void> {
-  while (!started.said().includes(words)) {
+async function waitForOutput(started: ServerProcess, text: string): Promise<void> {
+  while (!started.said().includes(text)) {
     const ended = await Promise.race([started.ended, new Promise<'still'>((done) => setTimeout(() => done('still'), 50))])
     if (ended !== 'still') throw new Error(`the server exited with ${String(ended)}: ${started.said()}`)
   }
@@ -87,46 +87,46 @@ async function freePort(): Promise<number> {
   return typeof address === 'object' && address !== null ? address.port : 0
 }
 
-const ask = (path: string) => fetch(`http://127.0.0.1:${port}${path}`)
+const fetchPath = (path: string) => fetch(`http://127.0.0.1:${port}${path}`)
 
 test('prints the URLs of the three front ends', () => {
   for (const path of ['/', '/console', '/screen']) expect(server.said()).toContain(`http://localhost:${port}${path}\n`)
 })
 
 test('serves each front end with a same-origin script policy and a new nonce per request', async () => {
-  for (const [path, face] of [
+  for (const [path, webApp] of [
     ['/', 'mobile'],
     ['/meetings/some/where', 'mobile'],
     ['/console/o/x', 'console'],
     ['/screen', 'screen'],
     ['/verify', 'verify'],
   ] as const) {
-    const page = await ask(path)
+    const page = await fetchPath(path)
     const html = await page.text()
-    expect(html).toContain(`<p>${face}</p>`)
+    expect(html).toContain(`<p>${webApp}</p>`)
     const policy = page.headers.get('content-security-policy') ?? ''
     expect(policy).toContain("default-src 'none'; script-src 'self';")
     expect(policy).not.toContain('unsafe')
     expect(policy).toContain(`'nonce-${/content="([^"]+)"/.exec(html)?.[1] ?? 'none'}'`)
   }
-  expect(await (await ask('/')).text()).not.toBe(await (await ask('/')).text())
+  expect(await (await fetchPath('/')).text()).not.toBe(await (await fetchPath('/')).text())
 })
 
 test('serves hashed assets as immutable, and returns 404 for missing files', async () => {
-  const file = await ask('/assets/a-1234.js')
+  const file = await fetchPath('/assets/a-1234.js')
   expect(file.headers.get('cache-control')).toContain('immutable')
-  expect((await ask('/assets/b-5678.js')).status).toBe(404)
-  expect((await ask('/api/no-such-thing')).headers.get('content-type')).toContain('application/problem+json')
-  expect((await ask('/../../package.json')).status).toBe(404)
-  expect((await ask('/health')).status).toBe(200)
+  expect((await fetchPath('/assets/b-5678.js')).status).toBe(404)
+  expect((await fetchPath('/api/no-such-thing')).headers.get('content-type')).toContain('application/problem+json')
+  expect((await fetchPath('/../../package.json')).status).toBe(404)
+  expect((await fetchPath('/health')).status).toBe(200)
 })
 
 test('a second start on the same port exits and suggests another port', { timeout: 60_000 }, async () => {
-  const second = start({ PORT: String(port), DATA_DIR: join(folder, 'other') })
+  const second = startServer({ PORT: String(port), DATA_DIR: join(folder, 'other') })
   expect(await second.ended).toBe(1)
   expect(second.said()).toContain(`端口 ${port} 已被占用`)
   expect(second.said()).toContain('PORT=8081 npm start')
-  expect((await ask('/health')).status).toBe(200)
+  expect((await fetchPath('/health')).status).toBe(200)
 })
 
 test.each<[Record<string, string>, string]>([
@@ -135,13 +135,13 @@ test.each<[Record<string, string>, string]>([
   [{ SMS_URL: 'not an address' }, 'SMS_URL'],
   [{ WITNESS_URL: 'https://witness.example' }, 'WITNESS_KEY'],
 ])('the invalid setting %j stops the start and is named in the error', { timeout: 60_000 }, async (setting, name) => {
-  const refused = start({ PORT: '0', ...setting })
+  const refused = startServer({ PORT: '0', ...setting })
   expect(await refused.ended).toBe(1)
   expect(refused.said()).toContain(name)
 })
 
 /** Lists the ids of a process's children. */
-const startedBy = (pid: number | undefined): number[] =>
+const childPidsOf = (pid: number | undefined): number[] =>
   execFileSync('ps', ['-A', '-o', 'pid=,ppid='], { encoding: 'utf8' })
     .split('\n')
     .map((line) => line.trim().split(/\s+/).map(Number))
@@ -157,22 +157,22 @@ function isAlive(pid: number): boolean {
 }
 
 test('the local witness restarts after a crash, and exits when the server is killed', { timeout: 120_000 }, async () => {
-  const killed = start({ PORT: String(await freePort()), DATA_DIR: join(folder, 'killed') })
-  await waitFor(killed, 'Ctrl-C')
-  const [first = 0] = startedBy(killed.process.pid)
+  const killed = startServer({ PORT: String(await freePort()), DATA_DIR: join(folder, 'killed') })
+  await waitForOutput(killed, 'Ctrl-C')
+  const [first = 0] = childPidsOf(killed.process.pid)
   process.kill(first, 'SIGKILL')
-  await expect.poll(() => startedBy(killed.process.pid).some((pid) => pid !== first)).toBe(true)
-  const [witness = 0] = startedBy(killed.process.pid)
+  await expect.poll(() => childPidsOf(killed.process.pid).some((pid) => pid !== first)).toBe(true)
+  const [witness = 0] = childPidsOf(killed.process.pid)
   killed.process.kill('SIGKILL')
   await killed.ended
   await expect.poll(() => isAlive(witness)).toBe(false)
 })
 
 test('Ctrl-C stops the server and its witness', async () => {
-  const witnesses = startedBy(server.process.pid)
+  const witnesses = childPidsOf(server.process.pid)
   expect(witnesses).toHaveLength(1)
   server.process.kill('SIGINT')
   expect(await server.ended).toBe(0)
-  await expect(ask('/health')).rejects.toThrow('fetch failed')
+  await expect(fetchPath('/health')).rejects.toThrow('fetch failed')
   expect(witnesses.filter(isAlive)).toEqual([])
 })

@@ -9,53 +9,53 @@ import { startPostgres } from './postgres.ts'
 import { seedDemo } from './seed.ts'
 import { startWitness } from './witness.ts'
 
-const began = performance.now()
+const startedAt = performance.now()
 /** Cleanup functions, run in reverse order at shutdown. */
-const open: (() => Promise<void>)[] = []
+const cleanups: (() => Promise<void>)[] = []
 
 async function start(): Promise<void> {
   const config = readConfig(process.env)
   setClock(config.clock)
-  if (config.role !== 'worker') await refuseUsedPort(config.host, config.port)
+  if (config.role !== 'worker') await assertPortFree(config.host, config.port)
   // The pages build while the database starts. A build failure is reported once, where `pages` is awaited.
   const pages = config.role === 'worker' ? Promise.resolve('') : (config.webDist ?? buildPages(config.zone))
   if (pages instanceof Promise) pages.catch(() => {})
-  const url = config.databaseUrl ?? (await ownDatabase(config.dataDir))
-  const app = await openYigongli(config, url, ownWitness(config))
-  open.push(() => app.close())
+  const url = config.databaseUrl ?? (await startLocalDatabase(config.dataDir))
+  const app = await openYigongli(config, url, startLocalWitness(config))
+  cleanups.push(() => app.close())
   if (app.services.demo) {
-    say('准备演示数据，首次约需十几秒… / preparing the demo; the first start takes a little longer…')
+    log('准备演示数据，首次约需十几秒… / preparing the demo; the first start takes a little longer…')
     const { modules } = await loadZone(config.zone)
-    await seedDemo(url, app, modules, (module, seconds) => say(`  ${module} ${seconds.toFixed(1)} s`))
+    await seedDemo(url, app, modules, (module, seconds) => log(`  ${module} ${seconds.toFixed(1)} s`))
   }
   if (config.role !== 'web') await app.startWorker()
-  if (config.role === 'worker') return say('后台进程已启动 / the worker is running')
+  if (config.role === 'worker') return log('后台进程已启动 / the worker is running')
   if (!app.services.demo && config.publicUrl === undefined)
-    say('未设置 PUBLIC_URL，只能在本机登录 / PUBLIC_URL is not set, so people can sign in on this machine only')
+    log('未设置 PUBLIC_URL，只能在本机登录 / PUBLIC_URL is not set, so people can sign in on this machine only')
   await servePages(app.http, await pages, config.zone)
   const address = await app.http.listen({ port: config.port, host: config.host })
   // Browsers scope cookies by host, not by port. Different host names let a user sign in to both zones at once.
-  await introduce(app, config.zone === 'intranet' ? address : address.replace('127.0.0.1', 'localhost'), app.services.demo)
+  await printStartupBanner(app, config.zone === 'intranet' ? address : address.replace('127.0.0.1', 'localhost'), app.services.demo)
 }
 
-const say = (line: string) => console.log(line)
+const log = (line: string) => console.log(line)
 
-async function ownDatabase(dataDir: string): Promise<string> {
+async function startLocalDatabase(dataDir: string): Promise<string> {
   const server = await startPostgres({ dataDir })
-  open.push(() => server.stop())
+  cleanups.push(() => server.stop())
   return server.url
 }
 
 /** Starts a local audit witness in the process that uploads the audit log, unless an external witness is configured. */
-function ownWitness(config: Config): (() => WitnessEndpoint | undefined) | undefined {
+function startLocalWitness(config: Config): (() => WitnessEndpoint | undefined) | undefined {
   if (config.witness !== undefined || config.role === 'web') return undefined
   const witness = startWitness(config.dataDir)
-  open.push(() => witness.stop())
+  cleanups.push(() => witness.stop())
   return () => witness.place()
 }
 
 /** Checks the port before anything else starts, so that a second instance exits at once with a clear error. */
-function refuseUsedPort(host: string, port: number): Promise<void> {
+function assertPortFree(host: string, port: number): Promise<void> {
   return new Promise((done, fail) => {
     const probe = createServer()
     probe.on('error', (error: NodeJS.ErrnoException) => {
@@ -73,14 +73,14 @@ function refuseUsedPort(host: string, port: number): Promise<void> {
 }
 
 /** Prints the front-end URLs and the demo users. */
-async function introduce(app: App, address: string, demo: boolean): Promise<void> {
-  const seconds = ((performance.now() - began) / 1000).toFixed(1)
-  say(`\n一公里 Yigongli 已就绪（${seconds} 秒）/ is ready\n`)
-  if (app.services.zone === 'intranet') say(`  内网办公 intranet console  ${address}/console`)
+async function printStartupBanner(app: App, address: string, demo: boolean): Promise<void> {
+  const seconds = ((performance.now() - startedAt) / 1000).toFixed(1)
+  log(`\n一公里 Yigongli 已就绪（${seconds} 秒）/ is ready\n`)
+  if (app.services.zone === 'intranet') log(`  内网办公 intranet console  ${address}/console`)
   else {
-    say(`  手机 phone    ${address}/`)
-    say(`  办公 console  ${address}/console`)
-    say(`  大屏 screen   ${address}/screen`)
+    log(`  手机 phone    ${address}/`)
+    log(`  办公 console  ${address}/console`)
+    log(`  大屏 screen   ${address}/screen`)
   }
   if (demo) {
     const people = await transact(
@@ -89,19 +89,19 @@ async function introduce(app: App, address: string, demo: boolean): Promise<void
         ctx.query(sql<{ phone: string; name: string; post: string }>`select phone, name, post from identity.demo_person order by place`),
       { reads: true },
     )
-    say('\n演示人物（验证码由页面给出）/ demo users (the page shows the sign-in code):')
-    for (const { phone, name, post } of people) say(`  ${phone}  ${name}  ${post}`)
+    log('\n演示人物（验证码由页面给出）/ demo users (the page shows the sign-in code):')
+    for (const { phone, name, post } of people) log(`  ${phone}  ${name}  ${post}`)
   }
   const hasTop = await transact(app.jobsPool, (ctx) => ctx.find(sql`select from organisations.organisation limit 1`), { reads: true })
-  if (hasTop === undefined) say('\n尚未初始化：请打开 npm run setup 给出的链接 / not set up yet: open the link that npm run setup prints')
-  say('\nCtrl-C 停止 / stops everything\n')
+  if (hasTop === undefined) log('\n尚未初始化：请打开 npm run setup 给出的链接 / not set up yet: open the link that npm run setup prints')
+  log('\nCtrl-C 停止 / stops everything\n')
 }
 
 let stopping = false
 async function stop(code: number): Promise<void> {
   if (stopping) process.exit(code === 0 ? 130 : code)
   stopping = true
-  for (const close of open.toReversed()) await close().catch((error: unknown) => console.error((error as Error).message))
+  for (const close of cleanups.toReversed()) await close().catch((error: unknown) => console.error((error as Error).message))
   process.exit(code)
 }
 

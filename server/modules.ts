@@ -15,7 +15,7 @@ import { maps } from '#modules/directory/maps'
 import { meetings } from '#modules/party-life/meetings'
 import { members } from '#modules/directory/members'
 import { organisations } from '#modules/directory/organisations'
-import { countAll, overview } from '#modules/portal/overview'
+import { registerMeasures, overview } from '#modules/portal/overview'
 import { papers } from '#modules/portal/papers'
 import { partners } from '#modules/public-services/partners'
 import { persons } from '#modules/directory/persons'
@@ -84,4 +84,4 @@ export const modules: readonly Module[] = [
   setup,
 ]
 
-countAll(modules)
+registerMeasures(modules)

@@ -22,20 +22,20 @@ import { loadZone } from './zoneModules.ts'
 import { assertZone } from './zone.ts'
 
 /** For the demo, which shows codes and reminders on its pages, and for the intranet, which uses passwords and the inbox. */
-const sendsNothing: SmsGateway = { send: () => Promise.resolve() }
+const noopSmsGateway: SmsGateway = { send: () => Promise.resolve() }
 
 /**
  * Selects the SMS gateway.
  * @throws Error if a real platform has no key file, regardless of NODE_ENV
  */
 function gatewayOf({ keyFile, zone }: Config, demo: boolean): AppOptions['sms'] {
-  if (demo) return sendsNothing
+  if (demo) return noopSmsGateway
   if (keyFile === undefined) {
     throw new Error(
       '正式平台需要 KEY_FILE（密钥文件）：已有数据的请从备份恢复，新安装请运行 npm run setup / a real platform needs KEY_FILE: restore it from the backup, or run npm run setup for a new installation. For a demo, set DEMO=1 on an empty database',
     )
   }
-  return zone === 'intranet' ? sendsNothing : createSmsGateway
+  return zone === 'intranet' ? noopSmsGateway : createSmsGateway
 }
 
 /**
@@ -51,7 +51,7 @@ export async function openYigongli(config: Config, url: string, witness?: () => 
   const sms = gatewayOf(config, demo)
   const secrets = readSecrets(config.keyFile, config.dataDir)
   if (!demo) await assertKeysMatch(url, secrets, keyFileOf(config.keyFile, config.dataDir))
-  const place = witness ?? (config.witness === undefined ? undefined : () => config.witness)
+  const witnessEndpoint = witness ?? (config.witness === undefined ? undefined : () => config.witness)
   const app = await createApp({
     zone: config.zone,
     url,
@@ -64,7 +64,7 @@ export async function openYigongli(config: Config, url: string, witness?: () => 
     findNodes: findPlaces,
     sms,
     smsUrl: config.smsUrl,
-    witness: place === undefined ? undefined : new Witness(place, secrets),
+    witness: witnessEndpoint === undefined ? undefined : new Witness(witnessEndpoint, secrets),
     demo,
     publicUrl: config.publicUrl,
     proxies: config.proxies,

@@ -8,21 +8,21 @@ import { fileURLToPath } from 'node:url'
 import pg from 'pg'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { removeDatabase, startPostgres } from './postgres.ts'
-import { findPrograms, unprivileged } from './postgres/place.ts'
+import { findPrograms, findUnprivilegedAccount } from './postgres/installation.ts'
 
-let outside: string
+let tempRoot: string
 let dataDir: string
 
 beforeEach(async () => {
-  outside = await mkdtemp(join(tmpdir(), 'yigongli postgres '))
-  await chmod(outside, 0o755)
-  dataDir = join(outside, '.data')
+  tempRoot = await mkdtemp(join(tmpdir(), 'yigongli postgres '))
+  await chmod(tempRoot, 0o755)
+  dataDir = join(tempRoot, '.data')
 })
-afterEach(() => rm(outside, { recursive: true, force: true }))
+afterEach(() => rm(tempRoot, { recursive: true, force: true }))
 
 const start = () => startPostgres({ dataDir, durable: false, sharedBuffers: '16MB' })
 
-async function ask<Row extends pg.QueryResultRow>(url: string, query: string): Promise<Row[]> {
+async function runQuery<Row extends pg.QueryResultRow>(url: string, query: string): Promise<Row[]> {
   const client = new pg.Client({ connectionString: url })
   await client.connect()
   try {
@@ -33,7 +33,7 @@ async function ask<Row extends pg.QueryResultRow>(url: string, query: string): P
 }
 
 /** Starts PostgreSQL for the data folder from another process, and returns that process and the URL. */
-async function startElsewhere(): Promise<{ process: ChildProcess; url: string }> {
+async function startInChildProcess(): Promise<{ process: ChildProcess; url: string }> {
   const script = `import { startPostgres } from ${JSON.stringify(fileURLToPath(new URL('./postgres.ts', import.meta.url)))}
     console.log((await startPostgres({ dataDir: process.argv[1], durable: false, sharedBuffers: '16MB' })).url)
     setInterval(() => {}, 1000)`
@@ -42,34 +42,34 @@ async function startElsewhere(): Promise<{ process: ChildProcess; url: string }>
   return { process: child, url: chunk.toString().trim() }
 }
 
-async function killed(child: ChildProcess): Promise<void> {
+async function killAndWait(child: ChildProcess): Promise<void> {
   child.kill('SIGKILL')
   await once(child, 'exit')
 }
 
 test('data and port survive a restart, in a path with spaces', async () => {
   const first = await start()
-  await ask(first.url, 'create table kept (word text)')
-  await ask(first.url, `insert into kept values ('一公里')`)
+  await runQuery(first.url, 'create table kept (word text)')
+  await runQuery(first.url, `insert into kept values ('一公里')`)
   await first.stop()
   await first.stop()
   const second = await start()
-  expect(await ask(second.url, 'select word from kept')).toEqual([{ word: '一公里' }])
+  expect(await runQuery(second.url, 'select word from kept')).toEqual([{ word: '一公里' }])
   expect(second.url).toBe(first.url)
   await second.stop()
 })
 
 test('the database uses UTF-8, code point order and Shanghai time, and needs a password from a private file', async () => {
   const server = await start()
-  const [row] = await ask<Record<string, string>>(
+  const [row] = await runQuery<Record<string, string>>(
     server.url,
     `select current_setting('server_encoding') as encoding, current_setting('timezone') as zone, 'Z' < 'a' as ordered, current_setting('listen_addresses') as address`,
   )
   expect(row).toEqual({ encoding: 'UTF8', zone: 'Asia/Shanghai', ordered: true, address: '127.0.0.1' })
   expect((await stat(join(dataDir, 'postgres.password'))).mode & 0o077).toBe(0)
-  const stranger = new URL(server.url)
-  stranger.password = 'guess'
-  await expect(ask(stranger.href, 'select 1')).rejects.toThrow('password authentication failed')
+  const wrongPasswordUrl = new URL(server.url)
+  wrongPasswordUrl.password = 'guess'
+  await expect(runQuery(wrongPasswordUrl.href, 'select 1')).rejects.toThrow('password authentication failed')
   await server.stop()
 })
 
@@ -77,18 +77,18 @@ test('a folder in use cannot be started again or removed, and its server keeps r
   const server = await start()
   await expect(start()).rejects.toThrow('正被另一个进程')
   await expect(removeDatabase(dataDir)).rejects.toThrow('in use by process')
-  expect(await ask(server.url, 'select 1 as one')).toEqual([{ one: 1 }])
+  expect(await runQuery(server.url, 'select 1 as one')).toEqual([{ one: 1 }])
   await server.stop()
 })
 
 test('PostgreSQL stops when its parent is killed, and committed data survives', async () => {
-  const elsewhere = await startElsewhere()
-  await ask(elsewhere.url, 'create table kept (n integer)')
-  await killed(elsewhere.process)
+  const elsewhere = await startInChildProcess()
+  await runQuery(elsewhere.url, 'create table kept (n integer)')
+  await killAndWait(elsewhere.process)
   await expect
     .poll(
       () =>
-        ask(elsewhere.url, 'select 1').then(
+        runQuery(elsewhere.url, 'select 1').then(
           () => 'up',
           () => 'gone',
         ),
@@ -96,7 +96,7 @@ test('PostgreSQL stops when its parent is killed, and committed data survives', 
     )
     .toBe('gone')
   const next = await start()
-  expect(await ask(next.url, 'select n from kept')).toEqual([])
+  expect(await runQuery(next.url, 'select n from kept')).toEqual([])
   await next.stop()
 })
 
@@ -105,7 +105,7 @@ test('a partly initialised cluster is recreated', async () => {
   const folder = join(dataDir, 'postgres')
   await rename(join(folder, 'cluster'), join(folder, 'cluster.half'))
   const server = await start()
-  expect(await ask(server.url, 'select 1 as one')).toEqual([{ one: 1 }])
+  expect(await runQuery(server.url, 'select 1 as one')).toEqual([{ one: 1 }])
   expect(existsSync(join(folder, 'cluster.half'))).toBe(false)
   await server.stop()
 })
@@ -118,8 +118,8 @@ test('a cluster of another version is rejected with both versions and the remedy
 })
 
 test('installed binaries are preferred to bundled ones if their major version matches', async () => {
-  const real = await findPrograms(unprivileged())
-  const [older, same] = [join(outside, '15'), join(outside, '18')]
+  const real = await findPrograms(findUnprivilegedAccount())
+  const [older, same] = [join(tempRoot, '15'), join(tempRoot, '18')]
   for (const folder of [older, same]) {
     await mkdir(folder)
     for (const program of Object.values(real)) await symlink(program, join(folder, basename(program)))
@@ -130,7 +130,7 @@ test('installed binaries are preferred to bundled ones if their major version ma
   // PostgreSQL starts without our environment, so the version check must run without it too.
   vi.stubEnv('CHOSEN', '18')
   vi.stubEnv('PATH', [older, same, process.env['PATH']].join(delimiter))
-  expect((await findPrograms(unprivileged())).postgres).toBe(join(same, 'postgres'))
+  expect((await findPrograms(findUnprivilegedAccount())).postgres).toBe(join(same, 'postgres'))
   await (await start()).stop()
   // Without a matching installation, the bundled binaries must read the same files.
   vi.stubEnv('PATH', [older, '/usr/bin', '/bin'].join(delimiter))

@@ -9,24 +9,24 @@ import { join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
 import pg from 'pg'
 import { z } from 'zod'
-import { ownerOf, occupied, releaseOwnership, takeOwnership } from './postgres/owner.ts'
+import { ownerOf, folderInUseError, releaseOwnership, takeOwnership } from './postgres/owner.ts'
 import {
   bareEnvironment,
   databaseFolder,
   findPrograms,
-  major,
+  majorVersion,
   makeDatabaseFolder,
-  unprivileged,
+  findUnprivilegedAccount,
   type Account,
   type Programs,
-} from './postgres/place.ts'
-import { onceFilesAreFree, startPostmaster, stopLeftover } from './postgres/postmaster.ts'
+} from './postgres/installation.ts'
+import { retryWhileFilesInUse, startPostmaster, stopLeftover } from './postgres/postmaster.ts'
 
 const user = 'yigongli'
 const database = 'yigongli'
 
 /** `postgres.json` in the data folder: the port used last. */
-const Remembered = z.object({ port: z.number().int().min(1).max(65535) })
+const PortFile = z.object({ port: z.number().int().min(1).max(65535) })
 
 export interface PostgresOptions {
   /** The data folder, created if missing. Only one process may use it at a time. */
@@ -53,7 +53,7 @@ export interface RunningPostgres {
  */
 export async function startPostgres(options: PostgresOptions): Promise<RunningPostgres> {
   const dataDir = resolve(options.dataDir)
-  const account = unprivileged()
+  const account = findUnprivilegedAccount()
   const programs = await findPrograms(account)
   await mkdir(dataDir, { recursive: true })
   await takeOwnership(dataDir)
@@ -64,10 +64,10 @@ export async function startPostgres(options: PostgresOptions): Promise<RunningPo
     await stopLeftover(cluster, programs, account)
     const password = await ensurePassword(dataDir)
     await ensureCluster({ folder, cluster, password, programs, account })
-    const port = options.port ?? (await freePort(await rememberedPort(dataDir)))
+    const port = options.port ?? (await freePort(await lastUsedPort(dataDir)))
     await writeFile(join(dataDir, 'postgres.json'), `${JSON.stringify({ port })}\n`)
     const settings = settingsFor(options, port)
-    const server = await onceFilesAreFree(() =>
+    const server = await retryWhileFilesInUse(() =>
       startPostmaster({ programs, account, cluster, log: join(folder, 'postgres.log'), settings }),
     )
     try {
@@ -106,7 +106,7 @@ export async function useDatabase({
   const stop = () => Promise.resolve()
   if (databaseUrl !== undefined) return { url: databaseUrl, stop }
   const folder = resolve(dataDir)
-  const port = (await ownerOf(folder)) === undefined ? undefined : await rememberedPort(folder)
+  const port = (await ownerOf(folder)) === undefined ? undefined : await lastUsedPort(folder)
   return port === undefined ? startPostgres({ dataDir }) : { url: urlOf(await ensurePassword(folder), port, database), stop }
 }
 
@@ -119,8 +119,8 @@ export async function removeDatabase(folder: string): Promise<boolean> {
   const dataDir = resolve(folder)
   if (!existsSync(dataDir)) return false
   const owner = await ownerOf(dataDir)
-  if (owner !== undefined) throw occupied(dataDir, owner)
-  const account = unprivileged()
+  if (owner !== undefined) throw folderInUseError(dataDir, owner)
+  const account = findUnprivilegedAccount()
   const files = databaseFolder(dataDir, account)
   if (!existsSync(join(dataDir, 'postgres.password')) && !existsSync(files)) {
     throw new Error(`${dataDir} 不像本系统的数据目录，未作改动 / does not look like a data folder of this system; nothing was removed`)
@@ -131,9 +131,9 @@ export async function removeDatabase(folder: string): Promise<boolean> {
   return true
 }
 
-async function rememberedPort(dataDir: string): Promise<number | undefined> {
+async function lastUsedPort(dataDir: string): Promise<number | undefined> {
   try {
-    return Remembered.safeParse(JSON.parse(await readFile(join(dataDir, 'postgres.json'), 'utf8'))).data?.port
+    return PortFile.safeParse(JSON.parse(await readFile(join(dataDir, 'postgres.json'), 'utf8'))).data?.port
   } catch {
     return undefined
   }
@@ -141,34 +141,34 @@ async function rememberedPort(dataDir: string): Promise<number | undefined> {
 
 async function ensurePassword(dataDir: string): Promise<string> {
   const file = join(dataDir, 'postgres.password')
-  const known = (await readFile(file, 'utf8').catch(() => '')).trim()
-  if (known !== '') return known
+  const existing = (await readFile(file, 'utf8').catch(() => '')).trim()
+  if (existing !== '') return existing
   const password = randomBytes(24).toString('base64url')
   await writeFile(file, password, { mode: 0o600 })
   return password
 }
 
 /** Runs initdb in a temporary folder and then renames it, so that a partial cluster is never used. */
-async function ensureCluster(on: {
+async function ensureCluster(options: {
   folder: string
   cluster: string
   password: string
   programs: Programs
   account: Account | undefined
 }): Promise<void> {
-  const { folder, cluster, password, programs, account } = on
+  const { folder, cluster, password, programs, account } = options
   if (existsSync(cluster)) {
     const found = (await readFile(join(cluster, 'PG_VERSION'), 'utf8').catch(() => '')).trim()
-    if (found === major) return
+    if (found === majorVersion) return
     throw new Error(
-      `${cluster} 是 PostgreSQL ${found || '?'} 的数据，本程序带的是 ${major}，请先用旧版导出 / holds data of PostgreSQL ${found || '?'}, but this program uses ${major}; export with the old version first`,
+      `${cluster} 是 PostgreSQL ${found || '?'} 的数据，本程序带的是 ${majorVersion}，请先用旧版导出 / holds data of PostgreSQL ${found || '?'}, but this program uses ${majorVersion}; export with the old version first`,
     )
   }
-  const half = join(folder, 'cluster.half')
-  const secret = join(folder, 'initdb.password')
-  await rm(half, { recursive: true, force: true })
-  await writeFile(secret, `${password}\n`, { mode: 0o600 })
-  if (account !== undefined) await chown(secret, account.uid, account.gid)
+  const tempCluster = join(folder, 'cluster.half')
+  const passwordFile = join(folder, 'initdb.password')
+  await rm(tempCluster, { recursive: true, force: true })
+  await writeFile(passwordFile, `${password}\n`, { mode: 0o600 })
+  if (account !== undefined) await chown(passwordFile, account.uid, account.gid)
   const flags = [
     '--encoding=UTF8',
     '--locale-provider=builtin',
@@ -178,18 +178,18 @@ async function ensureCluster(on: {
     '--no-instructions',
   ]
   try {
-    const child = spawn(programs.initdb, [`--pgdata=${half}`, `--username=${user}`, `--pwfile=${secret}`, ...flags], {
+    const child = spawn(programs.initdb, [`--pgdata=${tempCluster}`, `--username=${user}`, `--pwfile=${passwordFile}`, ...flags], {
       ...account,
       cwd: folder,
       env: bareEnvironment(),
       stdio: ['ignore', 'pipe', 'pipe'],
     })
     const ended = new Promise<number | null>((done, fail) => child.on('error', fail).on('close', done))
-    const [output, complaint, code] = await Promise.all([text(child.stdout), text(child.stderr), ended])
-    if (code !== 0) throw new Error(`initdb: ${complaint}${output}`)
-    await rename(half, cluster)
+    const [output, errorOutput, code] = await Promise.all([text(child.stdout), text(child.stderr), ended])
+    if (code !== 0) throw new Error(`initdb: ${errorOutput}${output}`)
+    await rename(tempCluster, cluster)
   } finally {
-    await rm(secret, { force: true })
+    await rm(passwordFile, { force: true })
   }
 }
 
@@ -235,8 +235,8 @@ function urlOf(password: string, port: number, name: string): string {
   return `postgres://${user}:${password}@127.0.0.1:${port}/${name}`
 }
 
-async function freePort(remembered: number | undefined): Promise<number> {
-  if (remembered !== undefined && (await listenOnce(remembered).catch(() => undefined)) !== undefined) return remembered
+async function freePort(preferred: number | undefined): Promise<number> {
+  if (preferred !== undefined && (await listenOnce(preferred).catch(() => undefined)) !== undefined) return preferred
   return listenOnce(0)
 }
 

@@ -1,11 +1,11 @@
 /** Seeds the demo module by module in one transaction, so that a partial demo is never visible. */
-import { type Context, countAsRead, type App, type Module, openPool, sql, transact, withHooks } from '#platform'
+import { type Context, markEventsRead, type App, type Module, openPool, sql, transact, withHooks } from '#platform'
 
 /**
  * Speeds up this transaction. ANALYZE uses a small sample (autovacuum takes a full one later), and a superuser skips foreign key checks.
  * `demo.test.ts` verifies all foreign keys of the demo.
  */
-async function hurry(ctx: Context): Promise<void> {
+async function speedUpSeeding(ctx: Context): Promise<void> {
   await ctx.query(sql`set local default_statistics_target = 10`)
   const { may } = await ctx.get(sql<{ may: boolean }>`select rolsuper as may from pg_roles where rolname = current_user`)
   if (may) await ctx.query(sql`set local session_replication_role = replica`)
@@ -19,7 +19,7 @@ export async function seedDemo(
   url: string,
   app: App,
   modules: readonly Module[],
-  says: (module: string, seconds: number) => void,
+  onProgress: (module: string, seconds: number) => void,
 ): Promise<boolean> {
   // Connect as the owner, who alone may run ANALYZE. Each module needs statistics for the rows of the previous ones.
   const pool = withHooks(openPool(url, 'owner', 1, 300_000), app.services.hooks)
@@ -28,17 +28,17 @@ export async function seedDemo(
       pool,
       async (ctx) => {
         await ctx.query(sql`select pg_advisory_xact_lock(7164041)`)
-        await hurry(ctx)
+        await speedUpSeeding(ctx)
         const { there } = await ctx.get(sql<{ there: boolean }>`select exists (select from areas.area) as there`)
         if (there) return false
         // The seeds fill the projections directly, so their events must not be processed again.
-        await countAsRead(ctx, app.projections)
+        await markEventsRead(ctx, app.projections)
         for (const module of modules) {
           if (module.seed === undefined) continue
-          const began = performance.now()
+          const startedAt = performance.now()
           await module.seed(ctx, app.services)
           for (const { table } of module.tables) await ctx.query(sql`analyze ${sql.table(table)}`)
-          says(module.name, (performance.now() - began) / 1000)
+          onProgress(module.name, (performance.now() - startedAt) / 1000)
         }
         return true
       },

@@ -12,9 +12,9 @@ import type { Config, App } from '#platform'
 export const webApps = ['mobile', 'console', 'screen', 'verify'] as const
 
 /** API and asset paths. An unknown one returns 404 instead of a page. */
-export const notPages = /^\/(api|assets|health|ready|metrics|open311|open-data|feeds)(\/|$)/
+export const nonPagePaths = /^\/(api|assets|health|ready|metrics|open311|open-data|feeds)(\/|$)/
 
-const policy = (nonce: string) =>
+const contentSecurityPolicy = (nonce: string) =>
   [
     "default-src 'none'",
     "script-src 'self'",
@@ -32,7 +32,7 @@ const policy = (nonce: string) =>
 
 /** `connect-src 'self'` also covers the video WebSocket. Screen sharing is allowed for the same origin by default. */
 export const pageHeaders = (nonce: string): Record<string, string> => ({
-  'content-security-policy': policy(nonce),
+  'content-security-policy': contentSecurityPolicy(nonce),
   'x-content-type-options': 'nosniff',
   'referrer-policy': 'same-origin',
   'permissions-policy': 'geolocation=(), microphone=(self), camera=(self)',
@@ -55,25 +55,25 @@ export async function servePages(http: App['http'], dist: string, zone: Config['
       void reply.header('cache-control', path.includes('/assets/') ? 'public, max-age=31536000, immutable' : 'no-cache')
     },
   })
-  const page = (face: string) => {
-    const html = readFileSync(join(dist, face, 'index.html'), 'utf8')
+  const pageRenderer = (webApp: string) => {
+    const html = readFileSync(join(dist, webApp, 'index.html'), 'utf8')
     return (): { html: string; nonce: string } => {
       const nonce = randomBytes(16).toString('base64')
       return { html: html.replace('__NONCE__', nonce), nonce }
     }
   }
   // The intranet has only the console.
-  const phone = zone === 'intranet' ? undefined : page(webApps[0])
-  const others = new Map<string | undefined, typeof phone>(
-    zone === 'intranet' ? [['console', page('intranet')]] : webApps.slice(1).map((face) => [face, page(face)]),
+  const mobile = zone === 'intranet' ? undefined : pageRenderer(webApps[0])
+  const others = new Map<string | undefined, typeof mobile>(
+    zone === 'intranet' ? [['console', pageRenderer('intranet')]] : webApps.slice(1).map((webApp) => [webApp, pageRenderer(webApp)]),
   )
   http.get('/*', (request, reply) => {
     const path = request.url.split('?')[0] ?? '/'
     // The dot in `/services/life.birth` is part of a service code, not a file extension.
-    if (notPages.test(path) || /^(?!\/services\/).*\.[a-z0-9]{1,12}$/i.test(path)) return reply.callNotFound()
-    const face = others.get(path.split('/')[1]) ?? phone
-    if (face === undefined) return reply.redirect('/console')
-    const { html, nonce } = face()
+    if (nonPagePaths.test(path) || /^(?!\/services\/).*\.[a-z0-9]{1,12}$/i.test(path)) return reply.callNotFound()
+    const webApp = others.get(path.split('/')[1]) ?? mobile
+    if (webApp === undefined) return reply.redirect('/console')
+    const { html, nonce } = webApp()
     return reply.headers(pageHeaders(nonce)).send(html)
   })
 }

@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import type { WitnessEndpoint } from '#platform'
-import { bareEnvironment } from './postgres/place.ts'
+import { bareEnvironment } from './postgres/installation.ts'
 
 const program = fileURLToPath(new URL('../witness/main.ts', import.meta.url))
 const stopMilliseconds = 5000
@@ -22,7 +22,7 @@ export interface StartedWitness {
 /** Starts the witness and restarts it after a crash. It exits when the IPC channel closes, so it never outlives this process. */
 export function startWitness(dataDir: string): StartedWitness {
   let stopping = false
-  let place: WitnessEndpoint | undefined
+  let endpoint: WitnessEndpoint | undefined
   let child = start()
 
   function start(): ChildProcess {
@@ -31,16 +31,16 @@ export function startWitness(dataDir: string): StartedWitness {
       execArgv: ['--max-semi-space-size=1', '--max-old-space-size=64'],
     })
     started.on('message', (message) => {
-      place = message as WitnessEndpoint
+      endpoint = message as WitnessEndpoint
     })
     started.on('error', () => {})
     return started
   }
 
-  async function keep(): Promise<void> {
+  async function supervise(): Promise<void> {
     for (let wait = firstPauseMilliseconds; ; wait = Math.min(2 * wait, longestPauseMilliseconds)) {
       await once(child, 'exit')
-      place = undefined
+      endpoint = undefined
       if (stopping) return
       await pause(wait, undefined, { ref: false })
       if (stopping) return
@@ -48,15 +48,15 @@ export function startWitness(dataDir: string): StartedWitness {
     }
   }
 
-  const kept = keep()
+  const supervision = supervise()
   return {
-    place: () => place,
+    place: () => endpoint,
     ready: Promise.race([once(child, 'message'), once(child, 'exit')]),
     async stop() {
       stopping = true
       if (child.connected) child.disconnect()
       const timer = setTimeout(() => child.kill('SIGKILL'), stopMilliseconds)
-      await kept
+      await supervision
       clearTimeout(timer)
     },
   }

@@ -9,37 +9,37 @@ import { listNotifications, putPush, putSms } from '#contract/portal/notificatio
 import { createTestDatabase, type TestDatabase } from '#test-app'
 import { type App, newKeys, readConfig, sql, transact, writeKeys } from '#platform'
 import { openYigongli } from './open.ts'
-import { handOutPassword } from './cli/password.ts'
+import { issuePassword } from './cli/password.ts'
 import { Person, signInAs } from './test/person.ts'
-import { plantTree, smallTree } from './test/tree.ts'
+import { createTestTree, smallTree } from './test/tree.ts'
 
-let place: TestDatabase
+let database: TestDatabase
 let folder: string
 let settings: Record<string, string>
-let inner: App
+let intranetApp: App
 let officer: Person
 const phone = '19700000001'
 
 beforeAll(async () => {
-  place = await createTestDatabase('intranet')
+  database = await createTestDatabase('intranet')
   folder = await mkdtemp(join(tmpdir(), 'yigongli-zone-'))
-  settings = { DEMO: '0', DATABASE_URL: place.url, DATA_DIR: folder, KEY_FILE: join(folder, 'keys.json'), LOG_LEVEL: 'error' }
+  settings = { DEMO: '0', DATABASE_URL: database.url, DATA_DIR: folder, KEY_FILE: join(folder, 'keys.json'), LOG_LEVEL: 'error' }
   writeKeys(join(folder, 'keys.json'), newKeys())
-  inner = await openYigongli(readConfig({ ...settings, ZONE: 'intranet' }), place.url)
-  const [node] = (await transact(inner.jobsPool, (ctx) => plantTree(ctx, smallTree))).values()
+  intranetApp = await openYigongli(readConfig({ ...settings, ZONE: 'intranet' }), database.url)
+  const [node] = (await transact(intranetApp.jobsPool, (ctx) => createTestTree(ctx, smallTree))).values()
   if (node === undefined) throw new Error('no tree')
-  officer = await signInAs(inner, { role: 'SECURITY_ADMIN', node, phone })
+  officer = await signInAs(intranetApp, { role: 'SECURITY_ADMIN', node, phone })
 })
 afterAll(async () => {
-  await inner.close()
-  await place.close()
+  await intranetApp.close()
+  await database.close()
   await rm(folder, { recursive: true, force: true })
 })
 
 test('rejects sign-in codes, SMS, push and removing the password', async () => {
   const push = { endpoint: 'https://fcm.googleapis.com/fcm/send/a', keys: { p256dh: 'B'.repeat(87), auth: 'a'.repeat(22) } }
   const refusals = [
-    await new Person(inner.app).refusal(requestCode, { body: { phone } }),
+    await new Person(intranetApp.app).refusal(requestCode, { body: { phone } }),
     await officer.refusal(putSms, { body: { on: true } }),
     await officer.refusal(putPush, { body: push }),
     await officer.refusal(removePassword),
@@ -49,19 +49,19 @@ test('rejects sign-in codes, SMS, push and removing the password', async () => {
 })
 
 test('an operator-issued password signs the user in, revokes old sessions and is audited', async () => {
-  const password = (await handOutPassword(inner, phone)).split(' ').at(-1)
+  const password = (await issuePassword(intranetApp, phone)).split(' ').at(-1)
   expect((await officer.refusal(listNotifications, { query: {} })).status).toBe(401)
-  const me = await new Person(inner.app).call(signIn, { body: { phone, password, deviceId: randomUUID() } })
+  const me = await new Person(intranetApp.app).call(signIn, { body: { phone, password, deviceId: randomUUID() } })
   expect(me).toMatchObject({ accountId: officer.accountId, zone: 'intranet' })
-  const told = await transact(inner.jobsPool, (ctx) =>
+  const rows = await transact(intranetApp.jobsPool, (ctx) =>
     ctx.query(sql`
       select from platform.notification n, platform.audit a
       where n.account_id = ${me.accountId} and n.kind = 'identity.password' and a.subject_id = n.account_id and a.operation = 'identity.setPassword'`),
   )
-  expect(told).toHaveLength(1)
-  await expect(handOutPassword(inner, '19700000002')).rejects.toThrow('还没有账号')
+  expect(rows).toHaveLength(1)
+  await expect(issuePassword(intranetApp, '19700000002')).rejects.toThrow('还没有账号')
 })
 
 test('an intranet database cannot be started as an extranet', async () => {
-  await expect(openYigongli(readConfig({ ...settings, SMS_URL: 'http://127.0.0.1:9/' }), place.url)).rejects.toThrow('这是内网的数据库')
+  await expect(openYigongli(readConfig({ ...settings, SMS_URL: 'http://127.0.0.1:9/' }), database.url)).rejects.toThrow('这是内网的数据库')
 })

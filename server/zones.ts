@@ -16,7 +16,7 @@ type Zone = (typeof zones)[number]
 const otherOf = { extranet: 'intranet', intranet: 'extranet' } as const
 
 /** Settings that would give both the same database, keys or address. */
-const ofOne = ['ZONE', 'DATABASE_URL', 'KEY_FILE', 'PUBLIC_URL', 'VIDEO_PORT', 'SMS_URL', 'WITNESS_URL', 'WEB_DIST']
+const perZoneVariables = ['ZONE', 'DATABASE_URL', 'KEY_FILE', 'PUBLIC_URL', 'VIDEO_PORT', 'SMS_URL', 'WITNESS_URL', 'WEB_DIST']
 
 /** Returns each zone's data folder. */
 export const foldersOfZones = ({ DATA_DIR: folder }: NodeJS.ProcessEnv) => ({
@@ -25,12 +25,12 @@ export const foldersOfZones = ({ DATA_DIR: folder }: NodeJS.ProcessEnv) => ({
 })
 
 /** Starts one zone. Resolves when it prints the last line of its startup banner, which begins with Ctrl-C. */
-function start(zone: Zone, port: number, started: ChildProcess[]): Promise<void> {
+function startZone(zone: Zone, port: number, started: ChildProcess[]): Promise<void> {
   const folders = foldersOfZones(process.env)
   // Each zone reads its own inbox folder, to which the other writes.
-  const between = { EXCHANGE_IN: join(folders[zone], 'arriving'), EXCHANGE_OUT: join(folders[otherOf[zone]], 'arriving') }
+  const exchangeFolders = { EXCHANGE_IN: join(folders[zone], 'arriving'), EXCHANGE_OUT: join(folders[otherOf[zone]], 'arriving') }
   const child = spawn(process.execPath, [...process.execArgv, fileURLToPath(new URL('./main.ts', import.meta.url))], {
-    env: { ...process.env, ...between, ZONE: zone, PORT: String(port), DATA_DIR: folders[zone], DEMO: '1' },
+    env: { ...process.env, ...exchangeFolders, ZONE: zone, PORT: String(port), DATA_DIR: folders[zone], DEMO: '1' },
     stdio: ['ignore', 'pipe', 'pipe'],
     // A separate process group, so that it gets only one signal, from here. A second signal would end it without stopping its database.
     detached: process.platform !== 'win32',
@@ -58,21 +58,21 @@ async function pairBoth(): Promise<void> {
 }
 
 async function startBoth(): Promise<void> {
-  const shared = ofOne.filter((name) => process.env[name])
+  const shared = perZoneVariables.filter((name) => process.env[name])
   if (shared.length > 0)
     throw new Error(
       `--zones 是两个网的演示，各用各的设置：请去掉 ${shared.join('、')} / --zones gives each zone its own settings: unset these variables`,
     )
   const { port } = readConfig(process.env)
-  const both: ChildProcess[] = []
-  const asked = Promise.withResolvers<void>()
-  Promise.all([start('extranet', port, both), start('intranet', port + 1, both)])
+  const children: ChildProcess[] = []
+  const stopRequested = Promise.withResolvers<void>()
+  Promise.all([startZone('extranet', port, children), startZone('intranet', port + 1, children)])
     .then(pairBoth)
-    .catch(asked.reject)
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => asked.resolve())
-  const ended = both.map((child) => once(child, 'close'))
-  await Promise.race([asked.promise, ...ended]).finally(() => {
-    for (const child of both) child.kill('SIGTERM')
+    .catch(stopRequested.reject)
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => stopRequested.resolve())
+  const ended = children.map((child) => once(child, 'close'))
+  await Promise.race([stopRequested.promise, ...ended]).finally(() => {
+    for (const child of children) child.kill('SIGTERM')
   })
   process.exitCode = (await Promise.all(ended)).every(([code]) => code === 0) ? 0 : 1
 }

@@ -5,10 +5,10 @@
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { defineConfig, parseSync, type Plugin } from 'vite'
-import { oldest, oldestNames } from './browsers.ts'
+import { minBrowserVersions, minBrowserNames } from './browsers.ts'
 import { tokensCss } from './shared/tokens.ts'
 
-const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
+const resolvePath = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 
 /** `import '…/tokens.css'` becomes the style sheet made from tokens.ts. */
 const tokens: Plugin = {
@@ -35,14 +35,14 @@ const styleNonce: Plugin = {
 }
 
 /** The operation properties that a page needs to make a call. The rest, especially the schemas, is used only by the server. */
-const called = new Set(['id', 'method', 'path', 'offline', 'stream', 'root', 'nameless'])
-const schemas = new Set(['params', 'query', 'body', 'returns'])
+const clientProperties = new Set(['id', 'method', 'path', 'offline', 'stream', 'root', 'nameless'])
+const schemaProperties = new Set(['params', 'query', 'body', 'returns'])
 
 /**
  * Strips the contract for the browser, so that schemas and their validation library are neither downloaded nor constructed. Operations keep
  * only what a call needs, and all declarations are marked pure.
  */
-const promises: Plugin = {
+const stripContract: Plugin = {
   name: 'promises',
   apply: 'build',
   transform: {
@@ -69,8 +69,8 @@ const promises: Plugin = {
             for (const part of declared.properties) {
               // A spread from another operation has already been stripped there.
               if (part.type !== 'Property') continue
-              const named = part.key.type === 'Identifier' ? part.key.name : ''
-              if (!called.has(named)) changes.push([part.start, part.end, '...{}'])
+              const propertyName = part.key.type === 'Identifier' ? part.key.name : ''
+              if (!clientProperties.has(propertyName)) changes.push([part.start, part.end, '...{}'])
             }
           // Also strip schemas from objects that several operations spread.
           if (init.type === 'ObjectExpression')
@@ -78,7 +78,7 @@ const promises: Plugin = {
               if (
                 part.type === 'Property' &&
                 part.key.type === 'Identifier' &&
-                schemas.has(part.key.name) &&
+                schemaProperties.has(part.key.name) &&
                 part.value.type !== 'ObjectExpression'
               )
                 changes.push([part.start, part.end, '...{}'])
@@ -95,15 +95,15 @@ const promises: Plugin = {
  * Inlines a placeholder that stays until the app starts. Users see it on a slow network, and permanently if the browser cannot parse the
  * scripts.
  */
-const opening: Plugin = {
+const loadingPlaceholder: Plugin = {
   name: 'opening',
   transformIndexHtml: (html) =>
     html.replace(
       '<div id="root"></div>',
       `<div id="root"><main class="not-open-yet">
         <h1>一公里</h1>
-        <p>页面还没有打开。网络慢时请再等一等；一直这样，就是这个浏览器太旧了：请更新它，或者换一部手机。需要 ${oldestNames.join('、')} 或更新的版本。</p>
-        <p lang="en">This page has not opened yet. On a slow network, wait a little; if it stays like this, the browser is too old: update it or use another phone. It takes ${oldestNames.join(', ')} or newer.</p>
+        <p>页面还没有打开。网络慢时请再等一等；一直这样，就是这个浏览器太旧了：请更新它，或者换一部手机。需要 ${minBrowserNames.join('、')} 或更新的版本。</p>
+        <p lang="en">This page has not opened yet. On a slow network, wait a little; if it stays like this, the browser is too old: update it or use another phone. It takes ${minBrowserNames.join(', ')} or newer.</p>
         <p><a href="">再试一次 · Try again</a></p>
       </main></div>`,
     ),
@@ -117,29 +117,29 @@ const workers = [
 ] as const
 
 /** Injects each service worker's precache list: its page and every script and style that the page may load. */
-const shell: Plugin = {
+const precacheList: Plugin = {
   name: 'shell',
   // Run last, because other plugins still remove CSS-only chunks.
   enforce: 'post',
   generateBundle(_options, bundle) {
     const chunks = Object.values(bundle).filter((part) => part.type === 'chunk')
     // The console's worker uses the same code as the verification page's.
-    const plain = chunks.find(({ fileName }) => fileName === 'verify-sw.js')?.code ?? ''
+    const sharedWorkerCode = chunks.find(({ fileName }) => fileName === 'verify-sw.js')?.code ?? ''
     for (const { file, page, address, icons } of workers) {
       const worker = chunks.find(({ fileName }) => fileName === file)
       const start = chunks.find(({ isEntry, name }) => isEntry && name === page)
       if (start === undefined) continue
       const reached = new Set<string>()
-      const reach = (fileName: string) => {
+      const visit = (fileName: string) => {
         const chunk = chunks.find((each) => each.fileName === fileName)
         if (chunk === undefined || reached.has(fileName)) return
         reached.add(fileName)
         for (const style of chunk.viteMetadata?.importedCss ?? []) reached.add(style)
-        for (const next of [...chunk.imports, ...chunk.dynamicImports]) reach(next)
+        for (const next of [...chunk.imports, ...chunk.dynamicImports]) visit(next)
       }
-      reach(start.fileName)
+      visit(start.fileName)
       const addresses = [address, ...[...icons, ...[...reached].sort()].map((path) => `/${path}`)]
-      const source = `const SHELL=${JSON.stringify(addresses)};${worker?.code ?? plain}`
+      const source = `const SHELL=${JSON.stringify(addresses)};${worker?.code ?? sharedWorkerCode}`
       if (worker === undefined) this.emitFile({ type: 'asset', fileName: file, source })
       else worker.code = source
     }
@@ -147,7 +147,7 @@ const shell: Plugin = {
 }
 
 /** Matches the contract files, except the large ones that the phone's first page never uses. */
-const ofFirstVisit =
+const firstVisitContract =
   /[\\/]contract[\\/](?![\w-]+[\\/](?:exchange|appraisals|queue|audit|partners|talents|dispatch|agencies|reports|rooms|hybrid|stations|certificates|participations|passes|admission|dues|elections|transfers|assessments|facts|schemes|panels|results|statistics|sessions|national))/
 
 /** Entries with fixed file names, because a browser fetches its service worker by name. */
@@ -157,34 +157,34 @@ const workerNames: Record<string, string> = { sw: 'sw.js', verifySw: 'verify-sw.
 const isIntranet = process.env['ZONE'] === 'intranet'
 
 export default defineConfig({
-  root: here('.'),
+  root: resolvePath('.'),
   base: '/',
-  publicDir: here('public'),
-  plugins: [react(), tokens, styleNonce, opening, promises, shell],
+  publicDir: resolvePath('public'),
+  plugins: [react(), tokens, styleNonce, loadingPlaceholder, stripContract, precacheList],
   build: {
-    outDir: here(isIntranet ? 'intranet/dist' : 'dist'),
+    outDir: resolvePath(isIntranet ? 'intranet/dist' : 'dist'),
     emptyOutDir: true,
-    target: Object.entries(oldest).map(([name, version]) => `${name}${version}`),
+    target: Object.entries(minBrowserVersions).map(([name, version]) => `${name}${version}`),
     manifest: 'manifest.json',
     reportCompressedSize: false,
     chunkSizeWarningLimit: 2000,
     modulePreload: { polyfill: false },
     rolldownOptions: {
       input: isIntranet
-        ? { intranet: here('intranet/index.html') }
+        ? { intranet: resolvePath('intranet/index.html') }
         : {
-            mobile: here('mobile/index.html'),
-            console: here('console/index.html'),
-            screen: here('screen/index.html'),
-            verify: here('verify/index.html'),
-            sw: here('mobile/sw.ts'),
-            verifySw: here('shared/sw.ts'),
+            mobile: resolvePath('mobile/index.html'),
+            console: resolvePath('console/index.html'),
+            screen: resolvePath('screen/index.html'),
+            verify: resolvePath('verify/index.html'),
+            sw: resolvePath('mobile/sw.ts'),
+            verifySw: resolvePath('shared/sw.ts'),
           },
       output: {
         entryFileNames: ({ name }) => workerNames[name] ?? 'assets/[name]-[hash].js',
         // Bundle the small contract files together, which saves a phone 17 requests. Parts that 今天 does not need load with their own
         // pages.
-        codeSplitting: { groups: [{ name: 'contract', test: ofFirstVisit }] },
+        codeSplitting: { groups: [{ name: 'contract', test: firstVisitContract }] },
       },
       // The rules, calendar and pass modules have no side effects, so each page includes only what it uses.
       treeshake: {

@@ -13,10 +13,10 @@
 import { createHash, hash } from 'node:crypto'
 
 export const entryBytes = 64
-const placeBytes = 24
-const hashAt = 32
+const sortKeyBytes = 24
+const hashOffset = 32
 /** Offset of the `isAhead` flag. It uses the top byte of `goesOnAfter`, which no entry number is large enough to need. */
-const aheadAt = 8
+const aheadFlagOffset = 8
 /** Maximum rows per batch. */
 export const mostRows = 8192
 
@@ -47,11 +47,11 @@ export interface Mark {
 
 export function encodeMark(mark: Mark, previous: Buffer, rows: Buffer): Buffer {
   const bytes = Buffer.alloc(entryBytes)
-  bytes.writeBigUInt64BE(BigInt(mark.goesOnAfter), aheadAt)
-  if (mark.isAhead) bytes[aheadAt] = 1
+  bytes.writeBigUInt64BE(BigInt(mark.goesOnAfter), aheadFlagOffset)
+  if (mark.isAhead) bytes[aheadFlagOffset] = 1
   bytes.writeBigUInt64BE(BigInt(mark.completeUntil), 16)
-  bytes.writeBigUInt64BE(BigInt(mark.receivedAt), placeBytes)
-  sealOf([previous, rows, bytes.subarray(0, hashAt)]).copy(bytes, hashAt)
+  bytes.writeBigUInt64BE(BigInt(mark.receivedAt), sortKeyBytes)
+  hashParts([previous, rows, bytes.subarray(0, hashOffset)]).copy(bytes, hashOffset)
   return bytes
 }
 
@@ -69,10 +69,10 @@ export class Entry {
   get mark(): Mark {
     return {
       // Reads the lower six of the seven bytes, which is enough for any journal.
-      goesOnAfter: this.bytes.readUIntBE(aheadAt + 2, 6),
+      goesOnAfter: this.bytes.readUIntBE(aheadFlagOffset + 2, 6),
       completeUntil: this.#number(16),
-      receivedAt: this.#number(placeBytes),
-      isAhead: this.bytes[aheadAt] === 1,
+      receivedAt: this.#number(sortKeyBytes),
+      isAhead: this.bytes[aheadFlagOffset] === 1,
     }
   }
 
@@ -81,21 +81,21 @@ export class Entry {
   }
 
   get id(): string {
-    const hex = this.bytes.toString('hex', 8, placeBytes)
+    const hex = this.bytes.toString('hex', 8, sortKeyBytes)
     return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`
   }
 
   get at(): number {
-    return this.#number(placeBytes)
+    return this.#number(sortKeyBytes)
   }
 
   /** The key that sorts rows in commit order. */
   get place(): Buffer {
-    return this.bytes.subarray(0, placeBytes)
+    return this.bytes.subarray(0, sortKeyBytes)
   }
 
   get hash(): Buffer {
-    return this.bytes.subarray(hashAt)
+    return this.bytes.subarray(hashOffset)
   }
 
   #number(at: number): number {
@@ -103,10 +103,10 @@ export class Entry {
   }
 }
 
-const sealOf = (parts: readonly Buffer[]): Buffer => {
-  const sum = createHash('sha256')
-  for (const part of parts) sum.update(part)
-  return sum.digest()
+const hashParts = (parts: readonly Buffer[]): Buffer => {
+  const hasher = createHash('sha256')
+  for (const part of parts) hasher.update(part)
+  return hasher.digest()
 }
 
 /**
@@ -114,4 +114,4 @@ const sealOf = (parts: readonly Buffer[]): Buffer => {
  * @param previous the preceding mark; empty for the first batch
  */
 export const isSealed = (previous: Buffer, rows: Buffer, mark: Entry): boolean =>
-  sealOf([previous, rows, mark.bytes.subarray(0, hashAt)]).equals(mark.hash)
+  hashParts([previous, rows, mark.bytes.subarray(0, hashOffset)]).equals(mark.hash)

@@ -41,9 +41,9 @@ test('appended rows are read back, and their marks detect changed bytes', async 
   const sealed = (entries: Buffer) => isSealed(Buffer.alloc(0), entries.subarray(0, 3 * 64), new Entry(entries, 3))
   expect(sealed(bytes)).toBe(true)
   expect(isSealed(new Entry(bytes, 3).bytes, bytes.subarray(4 * 64, 6 * 64), new Entry(bytes, 6))).toBe(true)
-  for (const place of [0, 100, 200, 250]) {
+  for (const offset of [0, 100, 200, 250]) {
     const changed = Buffer.from(bytes)
-    changed[place] = (changed[place] ?? 0) ^ 1
+    changed[offset] = (changed[offset] ?? 0) ^ 1
     expect(sealed(changed)).toBe(false)
   }
   await journal.close()
@@ -108,12 +108,12 @@ test('a full disk leaves no partial batch, and appending works once there is spa
   // Limit the file size to 20 blocks, so that a write fails part-way.
   const limited = 'ulimit -f 20; exec "$0" --input-type=module --eval "$1" "$2"'
   const child = spawn('sh', ['-c', limited, process.execPath, program, folder], { stdio: ['ignore', 'pipe', 'inherit'] })
-  let said = ''
+  let output = ''
   child.stdout.on('data', (chunk: Buffer) => {
-    said += chunk.toString()
+    output += chunk.toString()
   })
   await once(child, 'close')
-  const { taken, refused } = JSON.parse(said) as { taken: number; refused: string }
+  const { taken, refused } = JSON.parse(output) as { taken: number; refused: string }
   expect(refused).toMatch(/EFBIG|ENOSPC/)
   expect(taken).toBeGreaterThan(0)
   expect((await readFile(join(folder, 'journal'))).length).toBe(taken * 64)

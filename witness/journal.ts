@@ -49,17 +49,17 @@ export class Journal {
       // Another process may use the same folder, for example during a restart.
       if ((await this.#file.stat()).size !== this.#number * entryBytes) await this.#findEnd()
       if (after !== this.#number) throw new OtherEnd()
-      const sealed = encodeMark(mark, this.#last, rows)
+      const markBytes = encodeMark(mark, this.#last, rows)
       const start = this.#number * entryBytes
       try {
-        await write(this.#file, rows, start)
-        await write(this.#file, sealed, start + rows.length)
+        await writeFully(this.#file, rows, start)
+        await writeFully(this.#file, markBytes, start + rows.length)
         await this.#file.datasync()
       } catch (error) {
         await this.#file.truncate(start)
         throw error
       }
-      this.#last = sealed
+      this.#last = markBytes
       this.#number += rows.length / entryBytes + 1
       return this.end
     })
@@ -67,9 +67,9 @@ export class Journal {
     return appended
   }
 
-  /** Reads up to `most` entries after entry number `after`, in order. */
-  async read(after: number, most: number): Promise<Buffer> {
-    const bytes = Buffer.alloc(Math.max(0, Math.min(most, this.#number - after)) * entryBytes)
+  /** Reads up to `limit` entries after entry number `after`, in order. */
+  async read(after: number, limit: number): Promise<Buffer> {
+    const bytes = Buffer.alloc(Math.max(0, Math.min(limit, this.#number - after)) * entryBytes)
     const { bytesRead } = await this.#file.read(bytes, 0, bytes.length, after * entryBytes)
     return bytes.subarray(0, bytesRead)
   }
@@ -81,13 +81,13 @@ export class Journal {
 
   /** Truncates the file to the last mark with a valid hash. A crash can leave at most one unfinished batch. */
   async #findEnd(): Promise<void> {
-    const whole = Math.floor((await this.#file.stat()).size / entryBytes)
-    const from = Math.max(0, whole - 2 * (mostRows + 1))
-    const tail = Buffer.alloc((whole - from) * entryBytes)
+    const entryCount = Math.floor((await this.#file.stat()).size / entryBytes)
+    const from = Math.max(0, entryCount - 2 * (mostRows + 1))
+    const tail = Buffer.alloc((entryCount - from) * entryBytes)
     await this.#file.read(tail, 0, tail.length, from * entryBytes)
-    const index = lastSealed(tail, from === 0)
+    const index = findLastValidMark(tail, from === 0)
     this.#number = from + index + 1
-    if (whole - this.#number > mostRows + 1) {
+    if (entryCount - this.#number > mostRows + 1) {
       throw new Error(
         '见证簿末端已损坏：请用备份恢复这个文件夹，或把它移走另存，从空文件夹重新开始见证。\n' +
           'The end of the journal is damaged: restore this folder from its backup, or put it away and let the witness begin with an empty one.',
@@ -102,18 +102,18 @@ export class Journal {
  * Returns the index of the last mark with a valid hash, or -1.
  * @param whole true if `entries` starts at the beginning of the journal
  */
-function lastSealed(entries: Buffer, whole: boolean): number {
+function findLastValidMark(entries: Buffer, whole: boolean): number {
   const marks = Array.from({ length: entries.length / entryBytes }, (_, i) => i).filter((i) => new Entry(entries, i).isMark)
   const part = (from: number, to: number) => entries.subarray(from * entryBytes, to * entryBytes)
-  const sealed = marks.findLast((index, n) => {
+  const validMark = marks.findLast((index, n) => {
     const previous = marks[n - 1]
     if (previous === undefined) return whole && isSealed(Buffer.alloc(0), part(0, index), new Entry(entries, index))
     return isSealed(part(previous, previous + 1), part(previous + 1, index), new Entry(entries, index))
   })
-  return sealed ?? -1
+  return validMark ?? -1
 }
 
-async function write(file: FileHandle, bytes: Buffer, start: number): Promise<void> {
+async function writeFully(file: FileHandle, bytes: Buffer, start: number): Promise<void> {
   for (let written = 0; written < bytes.length;) {
     written += (await file.write(bytes, written, bytes.length - written, start + written)).bytesWritten
   }

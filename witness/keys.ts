@@ -3,7 +3,7 @@ import { createPrivateKey, createPublicKey, generateKeyPairSync, hash, type KeyO
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-const textOf = (key: KeyObject): string => key.export({ type: 'spki', format: 'der' }).toString('base64')
+const encodePublicKey = (key: KeyObject): string => key.export({ type: 'spki', format: 'der' }).toString('base64')
 
 /** Verifies a signature. Returns false for a malformed key or signature. */
 export function isSigned(message: Buffer, publicKey: string, signature: string): boolean {
@@ -27,10 +27,10 @@ export interface Signer {
  */
 export function readSigner(folder: string): Signer {
   const path = join(folder, 'key.pem')
-  const pem = read(path) ?? generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString()
-  if (read(path) === undefined) writeFileSync(path, pem, { mode: 0o600, flag: 'wx' })
+  const pem = readFileIfExists(path) ?? generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString()
+  if (readFileIfExists(path) === undefined) writeFileSync(path, pem, { mode: 0o600, flag: 'wx' })
   const key = createPrivateKey(pem)
-  return { publicKey: textOf(createPublicKey(key)), sign: (message) => sign(null, message, key).toString('base64') }
+  return { publicKey: encodePublicKey(createPublicKey(key)), sign: (message) => sign(null, message, key).toString('base64') }
 }
 
 /** Builds the message that the platform signs: the request line and the body's hash. */
@@ -46,14 +46,14 @@ export function isFromPlatform(folder: string, message: Buffer, signatures: Read
   const keys = [...signatures].filter(([key, signature]) => isSigned(message, key, signature)).map(([key]) => key)
   if (keys.length === 0 || keys.length < signatures.size) return false
   const path = join(folder, 'platform.keys')
-  const known = (read(path) ?? '').split('\n').filter((line) => line.trim() !== '')
+  const known = (readFileIfExists(path) ?? '').split('\n').filter((line) => line.trim() !== '')
   if (known.length > 0 && !keys.some((key) => known.includes(key))) return false
   const added = keys.filter((key) => !known.includes(key))
   if (added.length > 0) appendFileSync(path, added.map((key) => `${key}\n`).join(''), { mode: 0o600 })
   return true
 }
 
-function read(path: string): string | undefined {
+function readFileIfExists(path: string): string | undefined {
   try {
     return readFileSync(path, 'utf8')
   } catch (error) {

@@ -5,13 +5,13 @@
  */
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
-import { addLine, explanations } from './lines.ts'
+import { addLine, explanations } from './jsonLines.ts'
 import { openWitness } from './serve.ts'
 
 const { DATA_DIR = '.data', HOST = '127.0.0.1', PORT = '8090' } = process.env
 const folder = join(DATA_DIR, 'witness')
 
-async function explain(rows: string, why: string | undefined): Promise<void> {
+async function recordExplanation(rows: string, why: string | undefined): Promise<void> {
   const [from, to = from] = rows.split('-').map(Number)
   if (from === undefined || to === undefined || !(from >= 1 && to >= from) || (why ?? '').trim() === '') {
     throw new Error('请这样写 / write it like this: --explain 48214-48250 --why "恢复备份 / restored from a backup"')
@@ -20,7 +20,7 @@ async function explain(rows: string, why: string | undefined): Promise<void> {
   console.log(`已记下 / written down: ${from}–${to} ${why}`)
 }
 
-async function keep(): Promise<void> {
+async function runWitness(): Promise<void> {
   const witness = await openWitness({ folder, host: HOST, port: Number(PORT) })
   const stop = () => void witness.close().finally(() => process.exit(0))
   if (process.send !== undefined) {
@@ -40,7 +40,7 @@ async function keep(): Promise<void> {
 
 try {
   const { values } = parseArgs({ options: { explain: { type: 'string' }, why: { type: 'string' } } })
-  await (values.explain === undefined ? keep() : explain(values.explain, values.why))
+  await (values.explain === undefined ? runWitness() : recordExplanation(values.explain, values.why))
 } catch (error) {
   console.error((error as Error).message)
   process.exit(1)

@@ -17,7 +17,7 @@ import { buffer } from 'node:stream/consumers'
 import { Entry, entryBytes, mostRows } from './entry.ts'
 import { Journal, OtherEnd } from './journal.ts'
 import { isFromPlatform, readSigner, toSign } from './keys.ts'
-import { addLine, explanations, lastLines } from './lines.ts'
+import { addLine, explanations, lastLines } from './jsonLines.ts'
 
 export interface WitnessOptions {
   /** The folder for the journal, keys and reports. */
@@ -34,12 +34,12 @@ export interface RunningWitness {
   close(): Promise<void>
 }
 
-const mostReportBytes = 2 ** 20
-const mostKeys = 20
+const maxReportBytes = 2 ** 20
+const maxKeys = 20
 /** Maximum entries per response. */
-const mostRead = 4 * mostRows
+const maxEntriesPerRead = 4 * mostRows
 
-class Refusal extends Error {
+class HttpError extends Error {
   readonly status: number
   constructor(status: number, message: string) {
     super(message)
@@ -56,20 +56,20 @@ export async function openWitness({ folder, host, port }: WitnessOptions): Promi
   const signer = readSigner(folder)
   const reports = join(folder, 'reports.jsonl')
 
-  const endNow = () => ({ number: journal.end.number, hash: journal.end.hash.toString('hex'), at: new Date().toISOString() })
+  const currentEnd = () => ({ number: journal.end.number, hash: journal.end.hash.toString('hex'), at: new Date().toISOString() })
 
-  async function answer(request: IncomingMessage): Promise<Buffer | object> {
+  async function handleRequest(request: IncomingMessage): Promise<Buffer | object> {
     const url = new URL(request.url ?? '/', 'http://witness')
     const number = (name: string): number => {
       const value = Number(url.searchParams.get(name) ?? Number.NaN)
-      if (!Number.isSafeInteger(value) || value < 0) throw new Refusal(400, `${name} is a whole number`)
+      if (!Number.isSafeInteger(value) || value < 0) throw new HttpError(400, `${name} is a whole number`)
       return value
     }
     switch (`${request.method} ${url.pathname}`) {
       case 'GET /end':
-        return endNow()
+        return currentEnd()
       case 'GET /entries':
-        return journal.read(number('after'), mostRead)
+        return journal.read(number('after'), maxEntriesPerRead)
       case 'GET /reports':
         return { explained: await lastLines(join(folder, explanations)), reports: (await lastLines(reports)).toReversed() }
       case 'POST /ahead':
@@ -77,36 +77,36 @@ export async function openWitness({ folder, host, port }: WitnessOptions): Promi
         const after = number('after')
         const isAhead = url.pathname === '/ahead'
         const mark = { goesOnAfter: number('goesOnAfter'), completeUntil: number('completeUntil'), receivedAt: Date.now(), isAhead }
-        const rows = await signedBody(request, mostRows * entryBytes)
-        if (mark.goesOnAfter > after || !areRows(rows)) throw new Refusal(400, 'these are no rows')
+        const rows = await readSignedBody(request, mostRows * entryBytes)
+        if (mark.goesOnAfter > after || !areRows(rows)) throw new HttpError(400, 'these are no rows')
         await journal.append(after, rows, mark)
-        return endNow()
+        return currentEnd()
       }
       case 'POST /reports':
-        await addLine(reports, jsonOf(await signedBody(request, mostReportBytes)))
-        return endNow()
+        await addLine(reports, parseJsonBody(await readSignedBody(request, maxReportBytes)))
+        return currentEnd()
       default:
-        throw new Refusal(404, 'nothing is here')
+        throw new HttpError(404, 'nothing is here')
     }
   }
 
   /** Reads the request body and verifies the platform's signature. */
-  async function signedBody(request: IncomingMessage, most: number): Promise<Buffer> {
-    if (!(Number(request.headers['content-length']) <= most)) throw new Refusal(413, 'too much at once')
+  async function readSignedBody(request: IncomingMessage, maxBytes: number): Promise<Buffer> {
+    if (!(Number(request.headers['content-length']) <= maxBytes)) throw new HttpError(413, 'too much at once')
     const body = await buffer(request)
     const [keys, signatures] = ['platform', 'signature'].map((name) => String(request.headers[name] ?? '').split(' ')) as [
       string[],
       string[],
     ]
-    const signed = new Map(keys.slice(0, mostKeys).map((key, i) => [key, signatures[i] ?? '']))
+    const signed = new Map(keys.slice(0, maxKeys).map((key, i) => [key, signatures[i] ?? '']))
     if (!isFromPlatform(folder, toSign(`${request.method} ${request.url}`, body), signed)) {
-      throw new Refusal(403, 'this platform is not known here: add its key to platform.keys')
+      throw new HttpError(403, 'this platform is not known here: add its key to platform.keys')
     }
     return body
   }
 
   const server = createServer((request, response) => {
-    answer(request).then(
+    handleRequest(request).then(
       (content) => {
         if (Buffer.isBuffer(content)) return response.end(content)
         const body = JSON.stringify(content)
@@ -116,10 +116,10 @@ export async function openWitness({ folder, host, port }: WitnessOptions): Promi
           .end(body)
       },
       (error: unknown) => {
-        const status = error instanceof Refusal ? error.status : error instanceof OtherEnd ? 409 : 500
+        const status = error instanceof HttpError ? error.status : error instanceof OtherEnd ? 409 : 500
         if (status === 500) console.error(error)
         // Close the connection instead of reading the rest of a rejected body.
-        response.writeHead(status, { connection: 'close' }).end(status === 500 ? codeOf(error) : (error as Error).message)
+        response.writeHead(status, { connection: 'close' }).end(status === 500 ? errorCodeOf(error) : (error as Error).message)
       },
     )
   })
@@ -135,16 +135,16 @@ export async function openWitness({ folder, host, port }: WitnessOptions): Promi
   }
 }
 
-function jsonOf(body: Buffer): unknown {
+function parseJsonBody(body: Buffer): unknown {
   try {
     return JSON.parse(body.toString())
   } catch {
-    throw new Refusal(400, 'this is no JSON')
+    throw new HttpError(400, 'this is no JSON')
   }
 }
 
 /** Returns the system error code, such as ENOSPC. The details go only to the log. */
-const codeOf = (error: unknown): string => (error as NodeJS.ErrnoException | null)?.code ?? ''
+const errorCodeOf = (error: unknown): string => (error as NodeJS.ErrnoException | null)?.code ?? ''
 
 /** Checks that the bytes are complete row entries. Only the witness may create marks. */
 const areRows = (bytes: Buffer): boolean =>

@@ -97,7 +97,7 @@ export const SmsOverview = z.object({
 })
 
 const params = idParams('organisationId')
-const fresh = { ...topAdministrators, fresh: true } as const
+const stepUpAccess = { ...topAdministrators, fresh: true } as const
 
 export const getSmsSettings = operation({
   id: 'sms.getSettings',
@@ -115,7 +115,7 @@ export const putSmsSettings = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/sms/settings',
   summary: { zh: '修改短信设置', en: 'Change the SMS settings' },
-  access: fresh,
+  access: stepUpAccess,
   params,
   body: SmsSettingsInput,
   returns: SmsOverview,
@@ -127,7 +127,7 @@ export const removeSmsSettings = operation({
   method: 'DELETE',
   path: '/organisations/:organisationId/sms/settings',
   summary: { zh: '清除短信设置', en: 'Remove the SMS settings' },
-  access: fresh,
+  access: stepUpAccess,
   params,
   returns: Done,
   fails: ['KIND_NOT_APPLICABLE', 'PROOF_NEEDED'],

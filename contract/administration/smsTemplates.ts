@@ -39,7 +39,7 @@ type Variables<Text> = Text extends `${string}{${infer Name}}${infer Rest}` ? Na
 
 /** Replaces each `{name}` for which there is a value. */
 export const fillTemplate = (template: RegisteredTemplate, values: Readonly<Record<string, string>>): string =>
-  smsTexts[template].replaceAll(/\{(\w+)\}/g, (place, name: string) => values[name] ?? place)
+  smsTexts[template].replaceAll(/\{(\w+)\}/g, (placeholder, name: string) => values[name] ?? placeholder)
 
 /**
  * A message for `outgoing.write`.

@@ -22,7 +22,7 @@ const votes = z.int().min(0).max(9999)
 export const BandVotes = z.strictObject({ GOOD: votes, FAIRLY_GOOD: votes, AVERAGE: votes, POOR: votes })
 
 /** The part of a secretary's report that all participants of the meeting can read. */
-const Heard = z.object({
+const PresentedReport = z.object({
   memberId: Id,
   name: z.string(),
   unitName: z.string(),
@@ -32,7 +32,7 @@ const Heard = z.object({
   words: z.string(),
 })
 
-export const SecretaryReport = Heard.extend({
+export const SecretaryReport = PresentedReport.extend({
   /** The reviewer's remark before the meeting (审阅意见). */
   remark: z.string(),
   /** The comment given during the meeting (点评). */
@@ -43,9 +43,9 @@ export const SecretaryReport = Heard.extend({
   version: Version,
 })
 
-const About = z.object({ state: z.enum(appraisalStates), organisationName: z.string(), focus: z.string(), meetsOn: Day })
+const AppraisalSummary = z.object({ state: z.enum(appraisalStates), organisationName: z.string(), focus: z.string(), meetsOn: Day })
 
-export const Appraisal = About.extend({
+export const Appraisal = AppraisalSummary.extend({
   /** Sorted by area. */
   reports: z.array(SecretaryReport),
   /** Units that have no secretary on record. */
@@ -120,20 +120,23 @@ export const moveAppraisal = operation({
   fails: ['WRONG_STATE', 'TOO_FEW_VOTERS', 'TOO_FEW_BALLOTS', 'BALLOTS_FORGED', 'VOTES_DO_NOT_ADD_UP', 'SAME_PERSON', 'BOX_ELSEWHERE'],
 })
 
-const mine = { path: '/me/appraisals/:organisationId/:year', params: z.strictObject({ organisationId: Id, year: Year }) } as const
+const myAppraisalRoute = {
+  path: '/me/appraisals/:organisationId/:year',
+  params: z.strictObject({ organisationId: Id, year: Year }),
+} as const
 
-export const MyAppraisal = About.extend({
+export const MyAppraisal = AppraisalSummary.extend({
   /** For a secretary: their own report. Includes comment, votes and band after the results are sent. */
   report: SecretaryReport.nullable(),
   /** For a voter during the meeting: the secretaries' reports. */
-  heard: z.array(Heard),
+  heard: z.array(PresentedReport),
   ballot: z.enum(['NONE', 'OPEN', 'CAST']),
 })
 
 export const getMyAppraisal = operation({
   id: 'assessments.getMyAppraisal',
   method: 'GET',
-  ...mine,
+  ...myAppraisalRoute,
   summary: { zh: '查询本人参加的述职评议', en: 'Get an appraisal in which I report or vote' },
   access: { self: true },
   returns: MyAppraisal,
@@ -143,7 +146,7 @@ export const getMyAppraisal = operation({
 export const putMyWords = operation({
   id: 'assessments.putMyWords',
   method: 'PUT',
-  ...mine,
+  ...myAppraisalRoute,
   summary: { zh: '提交本人述职报告', en: 'Save my written report for an appraisal' },
   access: { self: true },
   body: z.strictObject({ words: text(1500) }),
@@ -154,10 +157,10 @@ export const putMyWords = operation({
 export const putMyAppraisalToken = operation({
   id: 'assessments.putMyAppraisalToken',
   method: 'PUT',
-  path: `${mine.path}/token`,
+  path: `${myAppraisalRoute.path}/token`,
   summary: { zh: '领取匿名测评凭证（每人一次）', en: 'Get my anonymous appraisal voting token (one per voter)' },
   access: { self: true },
-  params: mine.params,
+  params: myAppraisalRoute.params,
   ...askingForToken,
   fails: ['NOT_FOUND', 'WRONG_STATE', 'TOKEN_TAKEN'],
 })

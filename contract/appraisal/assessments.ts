@@ -37,8 +37,8 @@ export const bands = vocabulary({
   POOR: { zh: '差', en: 'Poor' },
 })
 
-const upToHundred = '分值在 0 到 100 之间，最多两位小数 / between 0 and 100, with two decimals at most'
-export const Points = z.int(upToHundred).min(0, upToHundred).max(10_000, upToHundred)
+const pointsRangeMessage = '分值在 0 到 100 之间，最多两位小数 / between 0 and 100, with two decimals at most'
+export const Points = z.int(pointsRangeMessage).min(0, pointsRangeMessage).max(10_000, pointsRangeMessage)
 export const IndicatorCode = z
   .string()
   .regex(/^[A-Z\d][A-Z\d.-]{0,11}$/, '编号用大写字母、数字、点和短横，如 1.2 / capitals, digits, dots and hyphens, such as 1.2')

@@ -13,8 +13,13 @@ export const factTopics = vocabulary({
   MEMBERS: { zh: '党员管理', en: 'Members' },
 })
 
-const of = (topic: (typeof factTopics)[number]) => (zh: string, en: string) => ({ zh, en, topic })
-const [duty, gathering, organisation, member] = [of('DUTIES'), of('GATHERINGS'), of('ORGANISATIONS'), of('MEMBERS')]
+const factInTopic = (topic: (typeof factTopics)[number]) => (zh: string, en: string) => ({ zh, en, topic })
+const [duty, gathering, organisation, member] = [
+  factInTopic('DUTIES'),
+  factInTopic('GATHERINGS'),
+  factInTopic('ORGANISATIONS'),
+  factInTopic('MEMBERS'),
+]
 
 /** Facts must never include study time, likes or data about an individual. Source: 国办函〔2026〕12号. */
 export const factWords = {

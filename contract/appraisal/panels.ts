@@ -33,11 +33,11 @@ export const conflictGrounds = vocabulary({
   OTHER: { zh: '其他利害关系', en: 'Another interest' },
 })
 
-const between = (least: number, most: number) => {
-  const error = `请填 ${least} 到 ${most} 之间的整数 / a whole number from ${least} to ${most}`
-  return z.int(error).min(least, error).max(most, error)
+const intBetween = (min: number, max: number) => {
+  const error = `请填 ${min} 到 ${max} 之间的整数 / a whole number from ${min} to ${max}`
+  return z.int(error).min(min, error).max(max, error)
 }
-const Clock = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, '请写成 08:30 这样的时刻 / write a time like 08:30')
+const TimeOfDay = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, '请写成 08:30 这样的时刻 / write a time like 08:30')
 const endsLater = { path: ['until'], error: '结束要晚于开始 / it must end after it begins' }
 const Field = z.enum(expertFields)
 
@@ -46,7 +46,7 @@ export const Away = z
   .array(z.strictObject({ from: Moment, until: Moment }).refine(({ from, until }) => Date.parse(from) < Date.parse(until), endsLater))
   .max(20, '最多 20 段时间 / 20 at most')
 
-/** Scheduling constraints. Matches `Frame` in rules/appraisal/sittings.ts. */
+/** Scheduling constraints. Matches `Frame` in rules/appraisal/sessionTimes.ts. */
 export const Frame = z.strictObject({
   days: z
     .array(Day)
@@ -54,21 +54,21 @@ export const Frame = z.strictObject({
     .max(15, '最多 15 天 / 15 days at most')
     .refine((days) => new Set(days).size === days.length, '同一天只选一次 / choose each day once'),
   hours: z
-    .array(z.strictObject({ from: Clock, until: Clock }).refine(({ from, until }) => from < until, endsLater))
+    .array(z.strictObject({ from: TimeOfDay, until: TimeOfDay }).refine(({ from, until }) => from < until, endsLater))
     .min(1)
     .max(3)
     .refine(
       (all) => all.every(({ from }, n) => from >= (all[n - 1]?.until ?? '')),
       '下午要在上午之后 / the parts of a day must not overlap',
     ),
-  reading: between(0, 120),
-  talk: between(15, 240),
-  pause: between(0, 60),
-  rooms: between(1, 20),
+  reading: intBetween(0, 120),
+  talk: intBetween(15, 240),
+  pause: intBetween(0, 60),
+  rooms: intBetween(1, 20),
 })
 
 /** An earlier assessment method, for comparison: for example 11 days of travel with 30 experts. */
-export const Former = z.strictObject({ how: line(30), days: between(1, 90), experts: between(1, 500) })
+export const Former = z.strictObject({ how: line(30), days: intBetween(1, 90), experts: intBetween(1, 500) })
 
 const Conflict = z.object({ unitId: Id, ground: z.enum(conflictGrounds), byName: z.string().nullable() })
 
@@ -84,7 +84,7 @@ export const PoolExpert = z.object({
 })
 
 const Seat = z.object({ accountId: Id, name: z.string(), chairs: z.boolean(), recused: z.boolean() })
-const Place = z.object({ room: z.int(), start: Moment })
+const RoomSlot = z.object({ room: z.int(), start: Moment })
 
 export const PanelUnit = z.object({
   unitId: Id,
@@ -95,13 +95,13 @@ export const PanelUnit = z.object({
   seats: z.array(Seat),
   away: Away,
   /** `planned`: room and time in the current schedule. `announced`: room and time last sent to the participants. */
-  planned: Place.nullable(),
-  announced: Place.nullable(),
+  planned: RoomSlot.nullable(),
+  announced: RoomSlot.nullable(),
   confirmed: z.boolean(),
 })
 
 /** The input of `drawPanels` in rules/appraisal/panels.ts. Experts appear by id only. */
-const DrawAsked = z.object({
+const DrawInput = z.object({
   seed: z.string(),
   experts: z.array(z.object({ id: z.string(), fields: z.array(z.string()), conflicts: z.array(z.string()) })),
   units: z.array(z.object({ id: z.string(), name: z.string() })),
@@ -120,7 +120,7 @@ export const Draw = z.object({
   seedHash: z.string(),
   /** Null until the schedule is announced. */
   published: z
-    .object({ asked: DrawAsked, panels: z.array(z.object({ experts: z.array(z.string()), units: z.array(z.string()) })) })
+    .object({ asked: DrawInput, panels: z.array(z.object({ experts: z.array(z.string()), units: z.array(z.string()) })) })
     .nullable(),
 })
 
@@ -131,7 +131,7 @@ const Replacement = z.object({
   at: Moment,
   /** Empty until a replacement is drawn. */
   seed: z.string(),
-  among: DrawAsked.shape.experts,
+  among: DrawInput.shape.experts,
   field: z.string().nullable(),
   drawnId: Id.nullable(),
 })
@@ -157,7 +157,7 @@ export const Panels = z.object({
 })
 
 const { path, access, params } = assessing
-const of = <Name extends string>(...more: Name[]) =>
+const assessmentParams = <Name extends string>(...more: Name[]) =>
   idParams<Name | 'organisationId' | 'assessmentId'>('organisationId', 'assessmentId', ...more)
 
 export const getPanels = operation({
@@ -201,10 +201,10 @@ export const inviteExperts = operation({
 })
 
 /** An expert who withdraws loses the sessions not yet held, and replacements are drawn. */
-const Answer = z.strictObject({ takesPart: z.boolean().optional(), away: Away.optional() })
+const ExpertReply = z.strictObject({ takesPart: z.boolean().optional(), away: Away.optional() })
 /** Messages that describe the effects of a change. */
-const Followed = z.object({ sentences: z.array(Sentence) })
-const Declared = z.strictObject({ ground: z.enum(conflictGrounds) })
+const ChangeEffects = z.object({ sentences: z.array(Sentence) })
+const ConflictDeclaration = z.strictObject({ ground: z.enum(conflictGrounds) })
 
 export const putExpert = operation({
   id: 'assessments.putExpert',
@@ -212,9 +212,9 @@ export const putExpert = operation({
   path: `${path}/experts/:accountId`,
   summary: { zh: '登记专家的专长、参加意向和无法参加的时段', en: "Record an expert's fields, participation and unavailable times" },
   access,
-  params: of('accountId'),
-  body: Answer.extend({ fields: z.array(Field).max(expertFields.length).optional() }),
-  returns: Followed,
+  params: assessmentParams('accountId'),
+  body: ExpertReply.extend({ fields: z.array(Field).max(expertFields.length).optional() }),
+  returns: ChangeEffects,
   fails: ['WRONG_STATE', 'SAME_PERSON', 'POSTS_SEPARATE'],
 })
 
@@ -227,9 +227,9 @@ export const putConflict = operation({
     en: "Declare an expert's conflict of interest and draw a replacement",
   },
   access,
-  params: of('accountId', 'unitId'),
-  body: Declared,
-  returns: Followed,
+  params: assessmentParams('accountId', 'unitId'),
+  body: ConflictDeclaration,
+  returns: ChangeEffects,
   fails: ['WRONG_STATE', 'SAME_PERSON', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })
 
@@ -241,7 +241,7 @@ export const fillSeats = operation({
   access,
   params,
   body: z.strictObject({}),
-  returns: Followed,
+  returns: ChangeEffects,
   fails: ['WRONG_STATE'],
 })
 
@@ -251,10 +251,10 @@ export const putDraw = operation({
   path: `${path}/draws/:drawId`,
   summary: { zh: '抽签分组（重抽须说明原因）', en: 'Draw the panels; drawing again needs a reason' },
   access,
-  params: of('drawId'),
+  params: assessmentParams('drawId'),
   body: z.strictObject({
-    panels: between(1, 40),
-    size: between(1, 9),
+    panels: intBetween(1, 40),
+    size: intBetween(1, 9),
     /** Each panel has one seat for each of these fields. */
     fields: z.array(Field).max(9).default([]),
     reason: text(200).default(''),
@@ -269,7 +269,7 @@ export const putUnitAway = operation({
   path: `${path}/units/:unitId/away`,
   summary: { zh: '登记单位无法参加的时段', en: "Record a unit's unavailable times" },
   access,
-  params: of('unitId'),
+  params: assessmentParams('unitId'),
   body: z.strictObject({ away: Away }),
   returns: Done,
   fails: ['WRONG_STATE'],
@@ -299,7 +299,7 @@ export const moveSessions = operation({
   params,
   body: z.strictObject({
     moves: z
-      .array(z.strictObject({ unitId: Id, room: between(1, 20), start: Moment }))
+      .array(z.strictObject({ unitId: Id, room: intBetween(1, 20), start: Moment }))
       .min(1)
       .max(20),
   }),
@@ -347,7 +347,7 @@ export const Appointment = z.object({
   experts: z.array(z.object({ name: z.string(), chairs: z.boolean() })),
 })
 
-const Mine = z.object({
+const MyAssessment = z.object({
   assessmentId: Id,
   title: z.string(),
   organisationId: Id,
@@ -360,23 +360,23 @@ const Mine = z.object({
   draws: z.array(Draw),
 })
 
-export const Invitation = Mine.extend({
+export const Invitation = MyAssessment.extend({
   expert: PoolExpert,
   units: z.array(z.object({ unitId: Id, name: z.string() })),
   appointments: z.array(Appointment),
 })
 
-export const UnitAppointment = Mine.extend({ appointment: Appointment, confirmed: z.boolean(), cannot: z.boolean() })
+export const UnitAppointment = MyAssessment.extend({ appointment: Appointment, confirmed: z.boolean(), cannot: z.boolean() })
 
 /** These operations find the caller's post themselves, so a user who opens a notification need not select a post first. */
-const mine = { self: true } as const
+const selfAccess = { self: true } as const
 
 export const listMyAssessing = operation({
   id: 'assessments.listMyAssessing',
   method: 'GET',
   path: '/me/assessing',
   summary: { zh: '查询本人的考核安排', en: "List my assessment invitations and my unit's appointments" },
-  access: mine,
+  access: selfAccess,
   returns: z.object({ invitations: z.array(Invitation), appointments: z.array(UnitAppointment) }),
 })
 
@@ -385,9 +385,9 @@ export const answerAsExpert = operation({
   method: 'PUT',
   path: '/me/assessing/:assessmentId',
   summary: { zh: '答复专家邀请并填写无法参加的时段', en: 'Reply to an expert invitation and give my unavailable times' },
-  access: mine,
+  access: selfAccess,
   params: idParams('assessmentId'),
-  body: Answer,
+  body: ExpertReply,
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
@@ -397,9 +397,9 @@ export const declareMyConflict = operation({
   method: 'PUT',
   path: '/me/assessing/:assessmentId/conflicts/:unitId',
   summary: { zh: '申报本人回避的单位（不可撤回）', en: 'Declare my conflict of interest with a unit (irreversible)' },
-  access: mine,
+  access: selfAccess,
   params: idParams('assessmentId', 'unitId'),
-  body: Declared,
+  body: ConflictDeclaration,
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
@@ -409,7 +409,7 @@ export const answerAppointment = operation({
   method: 'PUT',
   path: '/me/appointments/:sessionId',
   summary: { zh: '答复本单位能否按时参加考核', en: "Confirm or decline the time of my unit's session" },
-  access: mine,
+  access: selfAccess,
   params: idParams('sessionId'),
   /** `start` is the start time that the caller saw. */
   body: z.strictObject({ start: Moment, comes: z.boolean() }),
@@ -424,7 +424,7 @@ export const deskParts = vocabulary({
 })
 
 /** An expected participant: one expert, or the unit as a whole. */
-const Awaited = z.object({
+const ExpectedParticipant = z.object({
   id: Id,
   name: z.string(),
   part: z.enum(deskParts),
@@ -439,7 +439,9 @@ export const Desk = z.object({
   /** Today if it has sessions, otherwise the next day with sessions, otherwise the last one. Null until a schedule is announced. */
   day: Day.nullable(),
   /** The sessions of `day` plus any session in progress, sorted by time. */
-  sessions: z.array(Appointment.omit({ experts: true }).extend({ people: z.array(Awaited), canCall: z.boolean(), hasVideo: z.boolean() })),
+  sessions: z.array(
+    Appointment.omit({ experts: true }).extend({ people: z.array(ExpectedParticipant), canCall: z.boolean(), hasVideo: z.boolean() }),
+  ),
   hours: ExpertHours.nullable(),
 })
 

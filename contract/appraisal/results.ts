@@ -34,7 +34,7 @@ export const mendingStates = vocabulary({
 })
 
 /** One line of feedback, from `explain` in rules/appraisal/feedback.ts. Contains no individual expert's mark. */
-const ToldLine = z.object({
+const FeedbackLine = z.object({
   code: z.string(),
   heading: z.string().nullable(),
   name: z.string(),
@@ -54,7 +54,7 @@ const ToldLine = z.object({
 export const Feedback = z.object({
   /** Version number, starting at 1. */
   number: z.int(),
-  lines: z.array(ToldLine),
+  lines: z.array(FeedbackLine),
   total: z.int(),
   band: z.enum(bands),
   sentence: Sentence,
@@ -106,12 +106,12 @@ export const Result = z.object({
 /** The subject of an appeal: the `about` field of the appeal form. */
 export const Appealed = z.strictObject({ sessionId: Id, number: z.int(), code: IndicatorCode })
 
-const ofUnit = {
+const unitResultRoute = {
   path: '/organisations/:organisationId/results/:sessionId',
   params: idParams('organisationId', 'sessionId'),
   access: assessing.access,
 } as const
-const whichVersion = z.strictObject({ number: z.coerce.number().int().min(1).max(1000).optional() })
+const versionQuery = z.strictObject({ number: z.coerce.number().int().min(1).max(1000).optional() })
 
 export const listResults = operation({
   id: 'assessments.listResults',
@@ -139,7 +139,7 @@ export const listResults = operation({
 export const getResult = operation({
   id: 'assessments.getResult',
   method: 'GET',
-  ...ofUnit,
+  ...unitResultRoute,
   summary: { zh: '查询单位的考核结果和待反馈内容', en: "Get a unit's result and draft feedback" },
   returns: Result.extend({
     /** Null when there is no feedback to send. */
@@ -153,8 +153,8 @@ export const getResult = operation({
 export const listResultRows = operation({
   id: 'assessments.listResultRows',
   method: 'GET',
-  ...ofUnit,
-  path: `${ofUnit.path}/rows`,
+  ...unitResultRoute,
+  path: `${unitResultRoute.path}/rows`,
   summary: { zh: '查询考核结果的明细记录', en: 'List the records behind a figure in a result' },
   query: FactQuery,
   returns: FactRows,
@@ -163,9 +163,9 @@ export const listResultRows = operation({
 export const putFinding = operation({
   id: 'assessments.putFinding',
   method: 'PUT',
-  path: `${ofUnit.path}/findings/:findingId`,
+  path: `${unitResultRoute.path}/findings/:findingId`,
   summary: { zh: '认定没有公式的扣分、加分或一票否决', en: 'Record a deduction, bonus or veto that has no formula' },
-  access: ofUnit.access,
+  access: unitResultRoute.access,
   params: idParams('organisationId', 'sessionId', 'findingId'),
   /** `value` is the points, or 1 for a veto. Zero withdraws an earlier finding. */
   body: z.strictObject({ code: IndicatorCode, value: Points, reason: line(500) }),
@@ -176,8 +176,8 @@ export const putFinding = operation({
 export const tellResult = operation({
   id: 'assessments.tellResult',
   method: 'POST',
-  ...ofUnit,
-  path: `${ofUnit.path}/telling`,
+  ...unitResultRoute,
+  path: `${unitResultRoute.path}/telling`,
   summary: { zh: '向单位反馈考核结果', en: 'Send a unit its result' },
   body: z.strictObject({ seen: Version, strengths: text(6000), help: text(20_000), toMend: z.array(IndicatorCode).max(80) }),
   returns: Done,
@@ -203,10 +203,10 @@ export const tellResults = operation({
 export const getResultPaper = operation({
   id: 'assessments.getResultPaper',
   method: 'GET',
-  ...ofUnit,
-  path: `${ofUnit.path}/paper`,
+  ...unitResultRoute,
+  path: `${unitResultRoute.path}/paper`,
   summary: { zh: '下载考核反馈意见书（PDF）', en: "Download a unit's feedback letter (PDF)" },
-  query: whichVersion,
+  query: versionQuery,
   returns: z.unknown(),
   fails: ['WRONG_STATE', 'BUSY'],
 })
@@ -250,7 +250,7 @@ export const getOwnResultPaper = operation({
   ...assessed,
   path: `${assessed.path}/result/paper`,
   summary: { zh: '下载本组织的反馈意见书（PDF）', en: "Download my organisation's feedback letter (PDF)" },
-  query: whichVersion,
+  query: versionQuery,
   returns: z.unknown(),
   fails: ['WRONG_STATE', 'BUSY'],
 })

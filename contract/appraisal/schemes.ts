@@ -38,7 +38,7 @@ export const SchemeFault = z.object({
 export const BurdenMeter = z.object({ twice: z.int(), fields: z.int(), read: z.int() })
 
 const Edition = z.int().min(1).max(100_000)
-const ofEdition = z.strictObject({ edition: Edition })
+const EditionBody = z.strictObject({ edition: Edition })
 
 export const SchemeComment = z.object({
   id: Id,
@@ -139,15 +139,15 @@ export const getSchemeEdition = operation({
   returns: z.object({ title: z.string(), scheme: Scheme }),
 })
 
-const step = { method: 'POST', ...scheme, body: ofEdition, returns: SchemeWork } as const
-const refused = ['STALE_VERSION', 'SCHEME_LOCKED', 'SCHEME_FAULTY']
+const step = { method: 'POST', ...scheme, body: EditionBody, returns: SchemeWork } as const
+const stepErrors = ['STALE_VERSION', 'SCHEME_LOCKED', 'SCHEME_FAULTY']
 
 export const simulateScheme = operation({
   id: 'assessments.simulateScheme',
   ...step,
   path: `${scheme.path}/simulation`,
   summary: { zh: '按上年度记录试算考核方案', en: "Simulate a scheme version on last year's records" },
-  fails: refused,
+  fails: stepErrors,
 })
 
 export const consultOnScheme = operation({
@@ -155,7 +155,7 @@ export const consultOnScheme = operation({
   ...step,
   path: `${scheme.path}/consultation`,
   summary: { zh: '向被考核单位征求意见', en: 'Ask the units for their comments' },
-  fails: refused,
+  fails: stepErrors,
 })
 
 export const publishScheme = operation({
@@ -163,7 +163,7 @@ export const publishScheme = operation({
   ...step,
   path: `${scheme.path}/publication`,
   summary: { zh: '发布考核方案', en: 'Publish a scheme version' },
-  fails: [...refused, 'WRONG_STATE'],
+  fails: [...stepErrors, 'WRONG_STATE'],
 })
 
 export const listSimulatedRows = operation({

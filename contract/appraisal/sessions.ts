@@ -28,10 +28,10 @@ export const standings = vocabulary({
 
 const byIndicator = <T extends z.ZodType>(value: T) =>
   z.record(IndicatorCode, value).refine((all) => Object.keys(all).length <= 80, '最多 80 项 / 80 indicators at most')
-const Written = z.object({ marks: z.record(z.string(), z.int()), reasons: z.record(z.string(), z.string()) })
+const MarksWithReasons = z.object({ marks: z.record(z.string(), z.int()), reasons: z.record(z.string(), z.string()) })
 
 /** The session fields that the office, the experts and the unit can all read. */
-const Held = z.object({
+const SessionSummary = z.object({
   id: Id,
   title: z.string(),
   unitName: z.string(),
@@ -48,7 +48,7 @@ const Held = z.object({
 export const Sample = z.object({ seed: z.string(), among: z.int(), rows: z.array(FactRow.required()) })
 
 /** A session in progress. The first `readingMinutes` are for reading; `item` is the indicator under discussion. */
-const Live = Held.extend({
+const LiveSession = SessionSummary.extend({
   readingMinutes: z.int(),
   item: z.string().nullable(),
   indicators: z.array(Indicator),
@@ -92,20 +92,20 @@ export const Calibration = z.object({
 /** `calibration` is null until all experts have submitted their marks. */
 const Progress = { panel: z.array(Panellist), steps: z.array(Step), calibration: Calibration.nullable() }
 
-export const SeatedSession = Live.extend({
+export const SeatedSession = LiveSession.extend({
   ...Progress,
   version: Version,
   /** True if the caller controls the session, as chair or after taking the lead. */
   leads: z.boolean(),
   settles: z.boolean(),
   /** The caller's submitted or draft marks. */
-  own: Written,
+  own: MarksWithReasons,
   notes: z.array(z.object({ id: Id, name: z.string(), isOwn: z.boolean(), code: z.string().nullable(), text: z.string(), at: Moment })),
 })
 
-const ofExpert = { access: scoring.access, params: scoring.params }
-const whileOpen = ['NOT_FOUND', 'ASSESSMENT_CLOSED'] as const
-const ofEvidence = [...whileOpen, 'NOT_EVIDENCE'] as const
+const expertRoute = { access: scoring.access, params: scoring.params }
+const sessionErrors = ['NOT_FOUND', 'ASSESSMENT_CLOSED'] as const
+const evidenceErrors = [...sessionErrors, 'NOT_EVIDENCE'] as const
 
 export const listMySessions = operation({
   id: 'assessments.listMySessions',
@@ -114,7 +114,7 @@ export const listMySessions = operation({
   summary: { zh: '查询本人参加的考核会', en: 'List my sessions as an expert, sorted by time' },
   access: scoring.access,
   params: idParams('organisationId'),
-  returns: z.object({ items: z.array(Held.extend({ chairs: z.boolean(), standing: z.enum(standings) })) }),
+  returns: z.object({ items: z.array(SessionSummary.extend({ chairs: z.boolean(), standing: z.enum(standings) })) }),
 })
 
 export const getSeatedSession = operation({
@@ -122,9 +122,9 @@ export const getSeatedSession = operation({
   method: 'GET',
   path: scoring.path,
   summary: { zh: '查询考核会详情（专家）', en: 'Get a session as one of its experts' },
-  ...ofExpert,
+  ...expertRoute,
   returns: SeatedSession,
-  fails: whileOpen,
+  fails: sessionErrors,
 })
 
 export const putSessionStep = operation({
@@ -136,7 +136,7 @@ export const putSessionStep = operation({
   params: idParams('organisationId', 'sessionId', 'stepId'),
   body: z.strictObject({ kind: z.enum(['BEGIN', 'INTERRUPT', 'RESUME', 'END', 'LEAD']), reason: line(200).optional() }),
   returns: Done,
-  fails: [...whileOpen, 'WRONG_STATE', 'TOO_EARLY', 'NOT_LEADING', 'WENT_ON_WITHOUT', 'ID_TAKEN'],
+  fails: [...sessionErrors, 'WRONG_STATE', 'TOO_EARLY', 'NOT_LEADING', 'WENT_ON_WITHOUT', 'ID_TAKEN'],
 })
 
 export const putSessionItem = operation({
@@ -144,10 +144,10 @@ export const putSessionItem = operation({
   method: 'PUT',
   path: `${scoring.path}/item`,
   summary: { zh: '切换考核会的当前议题', en: 'Set the current agenda item for all participants' },
-  ...ofExpert,
+  ...expertRoute,
   body: z.strictObject({ code: IndicatorCode }),
   returns: Done,
-  fails: [...whileOpen, 'WRONG_STATE', 'NOT_LEADING', 'WENT_ON_WITHOUT'],
+  fails: [...sessionErrors, 'WRONG_STATE', 'NOT_LEADING', 'WENT_ON_WITHOUT'],
 })
 
 export const drawSessionSample = operation({
@@ -155,10 +155,10 @@ export const drawSessionSample = operation({
   method: 'PUT',
   path: `${scoring.path}/sample`,
   summary: { zh: '随机抽查会议记录（限一次）', en: 'Draw a random sample of records for live review (once only)' },
-  ...ofExpert,
+  ...expertRoute,
   body: z.strictObject({}),
   returns: Done,
-  fails: [...whileOpen, 'WRONG_STATE', 'NOT_LEADING', 'NOTHING_TO_DRAW', 'WENT_ON_WITHOUT'],
+  fails: [...sessionErrors, 'WRONG_STATE', 'NOT_LEADING', 'NOTHING_TO_DRAW', 'WENT_ON_WITHOUT'],
 })
 
 export const getEvidence = operation({
@@ -166,9 +166,9 @@ export const getEvidence = operation({
   method: 'GET',
   path: `${scoring.path}/evidence`,
   summary: { zh: '查询被考核单位的指标数据', en: "Get the assessed unit's figures by indicator" },
-  ...ofExpert,
+  ...expertRoute,
   returns: UnitStanding,
-  fails: whileOpen,
+  fails: sessionErrors,
 })
 
 export const listEvidenceRows = operation({
@@ -176,10 +176,10 @@ export const listEvidenceRows = operation({
   method: 'GET',
   path: `${scoring.path}/evidence/rows`,
   summary: { zh: '查阅指标明细（被考核单位可见查阅人）', en: 'List the records behind a figure; the unit sees who read them' },
-  ...ofExpert,
+  ...expertRoute,
   query: FactQuery,
   returns: FactRows,
-  fails: ofEvidence,
+  fails: evidenceErrors,
 })
 
 /** `fact` is the fact whose rows include the gathering. Without it, the gathering must be in the sample. */
@@ -204,10 +204,10 @@ export const getEvidenceRecord = operation({
   method: 'GET',
   path: `${scoring.path}/evidence/record`,
   summary: { zh: '查阅会议记录（被考核单位可见查阅人）', en: "Get a gathering's record as evidence; the unit sees who read it" },
-  ...ofExpert,
+  ...expertRoute,
   query: EvidenceQuery,
   returns: EvidenceRecord,
-  fails: ofEvidence,
+  fails: evidenceErrors,
 })
 
 export const getEvidencePicture = operation({
@@ -215,10 +215,10 @@ export const getEvidencePicture = operation({
   method: 'GET',
   path: `${scoring.path}/evidence/picture`,
   summary: { zh: '查阅会议照片（被考核单位可见查阅人）', en: 'Get a picture as evidence; the unit sees who viewed it' },
-  ...ofExpert,
+  ...expertRoute,
   query: EvidenceQuery.extend({ fileId: Id }),
   returns: z.unknown(),
-  fails: ofEvidence,
+  fails: evidenceErrors,
 })
 
 export const putPad = operation({
@@ -226,11 +226,11 @@ export const putPad = operation({
   method: 'PUT',
   path: `${scoring.path}/pad`,
   summary: { zh: '暂存本人评分草稿', en: 'Save my draft marks' },
-  ...ofExpert,
+  ...expertRoute,
   /** Send only the changes, so that two devices do not overwrite each other. Null removes a mark. */
   body: z.strictObject({ marks: byIndicator(Points.nullable()), reasons: byIndicator(text(300)) }),
-  returns: Written,
-  fails: [...whileOpen, 'WRONG_STATE', 'ALREADY_GIVEN', 'WENT_ON_WITHOUT'],
+  returns: MarksWithReasons,
+  fails: [...sessionErrors, 'WRONG_STATE', 'ALREADY_GIVEN', 'WENT_ON_WITHOUT'],
 })
 
 export const giveMarks = operation({
@@ -238,11 +238,11 @@ export const giveMarks = operation({
   method: 'PUT',
   path: `${scoring.path}/marks`,
   summary: { zh: '提交本人评分', en: 'Submit my marks' },
-  ...ofExpert,
+  ...expertRoute,
   offline: true,
   body: z.strictObject({ marks: byIndicator(Points), reasons: byIndicator(text(300)).default({}) }),
   returns: Done,
-  fails: [...whileOpen, 'WRONG_STATE', 'ALREADY_GIVEN', 'REASON_NEEDED', 'WENT_ON_WITHOUT', 'SAME_PERSON'],
+  fails: [...sessionErrors, 'WRONG_STATE', 'ALREADY_GIVEN', 'REASON_NEEDED', 'WENT_ON_WITHOUT', 'SAME_PERSON'],
 })
 
 export const putSessionNote = operation({
@@ -256,7 +256,7 @@ export const putSessionNote = operation({
   /** `at` is the device time, corrected for clock skew when sent as an offline command. Default: now. */
   body: z.strictObject({ code: IndicatorCode.nullable(), text: line(1000), at: Moment.optional() }),
   returns: Done,
-  fails: [...whileOpen, 'ID_TAKEN', 'TOO_MANY_NOTES'],
+  fails: [...sessionErrors, 'ID_TAKEN', 'TOO_MANY_NOTES'],
 })
 
 export const calibrateMark = operation({
@@ -268,7 +268,7 @@ export const calibrateMark = operation({
   params: idParams('organisationId', 'sessionId', 'changeId'),
   body: z.strictObject({ code: IndicatorCode, mark: Points, reason: line(300) }),
   returns: Done,
-  fails: [...whileOpen, 'WRONG_STATE', 'WENT_ON_WITHOUT', 'ID_TAKEN', 'TOO_MANY_CHANGES', 'SAME_PERSON'],
+  fails: [...sessionErrors, 'WRONG_STATE', 'WENT_ON_WITHOUT', 'ID_TAKEN', 'TOO_MANY_CHANGES', 'SAME_PERSON'],
 })
 
 export const settleSession = operation({
@@ -276,11 +276,11 @@ export const settleSession = operation({
   method: 'PUT',
   path: `${scoring.path}/settlement`,
   summary: { zh: '组长确定专家组的评分', en: "Finalise the panel's marks as chair" },
-  ...ofExpert,
+  ...expertRoute,
   /** The session version that the chair saw. */
   body: z.strictObject({ version: Version }),
   returns: Done,
-  fails: [...whileOpen, 'WRONG_STATE', 'NOT_LEADING', 'REASON_NEEDED', 'STALE_VERSION', 'WENT_ON_WITHOUT', 'SAME_PERSON'],
+  fails: [...sessionErrors, 'WRONG_STATE', 'NOT_LEADING', 'REASON_NEEDED', 'STALE_VERSION', 'WENT_ON_WITHOUT', 'SAME_PERSON'],
 })
 
 export const listProgress = operation({
@@ -291,7 +291,7 @@ export const listProgress = operation({
   access: assessing.access,
   params: assessing.params,
   /** Sorted by area. */
-  returns: z.object({ items: z.array(Held.extend(Progress)) }),
+  returns: z.object({ items: z.array(SessionSummary.extend(Progress)) }),
   fails: ['NOT_FOUND'],
 })
 
@@ -317,6 +317,6 @@ export const getOwnSession = operation({
   },
   access: assessed.access,
   params: assessed.params,
-  returns: Live.extend({ openings: z.array(z.object({ id: Id, name: z.string(), what: Sentence, at: Moment })) }),
+  returns: LiveSession.extend({ openings: z.array(z.object({ id: Id, name: z.string(), what: Sentence, at: Moment })) }),
   fails: ['NOT_FOUND'],
 })

@@ -37,13 +37,13 @@ export const getCasePaper = operation({
   fails: ['NOT_FOUND', 'ENDED'],
 })
 
-const aFile = { zh: '下载办件附件', en: 'Download a case attachment' }
+const caseFileSummary = { zh: '下载办件附件', en: 'Download a case attachment' }
 
 export const getMyCaseFile = operation({
   id: 'cases.getMyCaseFile',
   method: 'GET',
   path: '/me/cases/:caseId/files/:fileId',
-  summary: aFile,
+  summary: caseFileSummary,
   access: { self: true },
   params: idParams('caseId', 'fileId'),
   returns: z.unknown(),
@@ -54,7 +54,7 @@ export const getCaseFile = operation({
   id: 'cases.getCaseFile',
   method: 'GET',
   path: '/organisations/:organisationId/cases/:caseId/files/:fileId',
-  summary: aFile,
+  summary: caseFileSummary,
   access: reading,
   params: idParams('organisationId', 'caseId', 'fileId'),
   returns: z.unknown(),

@@ -6,7 +6,7 @@ import { Day, Id, idParams, line, Moment, Month, page, PageQuery, Sentence, Vers
 /** Form values by field name. Their types are in procedures/engine/procedure.ts. */
 const Answers = z.record(z.string().max(60), z.unknown())
 
-const Opening = z.strictObject({
+const OpenCaseInput = z.strictObject({
   procedure: z.string().max(60),
   version: z.int().min(1),
   /** Twelve-digit code of the applicant's township or village. Not needed when an organisation handles the case. */
@@ -25,7 +25,7 @@ const Opening = z.strictObject({
     .optional(),
 })
 
-const Step = z.strictObject({
+const StepInput = z.strictObject({
   step: z.string().max(60),
   answers: Answers.default({}),
   /** The number of entries that the caller saw. Prevents an office from acting on a case that has changed since. */
@@ -108,7 +108,7 @@ export const Case = z.object({
   steps: z.array(z.object({ step: z.string(), words: Sentence, form: z.string().nullable(), quiet: z.boolean(), again: z.boolean() })),
 })
 
-const Row = z.object({
+const CaseRow = z.object({
   id: Id,
   county: z.string(),
   number: z.string(),
@@ -144,7 +144,7 @@ const Row = z.object({
 /** Formats a case number as 532530-2612-0123456, which is easier to read aloud. */
 export const numberInParts = (number: string): string => `${number.slice(0, 6)}-${number.slice(6, 10)}-${number.slice(10)}`
 
-const refusals = ['NOT_FOUND', 'WRONG_STATE', 'SAME_PERSON', 'STALE_VERSION', 'ID_TAKEN']
+const stepErrors = ['NOT_FOUND', 'WRONG_STATE', 'SAME_PERSON', 'STALE_VERSION', 'ID_TAKEN']
 
 export const listMyCases = operation({
   id: 'cases.listMyCases',
@@ -152,7 +152,7 @@ export const listMyCases = operation({
   path: '/me/cases',
   summary: { zh: '查询本人办件列表', en: 'List my cases' },
   access: { self: true },
-  returns: z.object({ items: z.array(Row) }),
+  returns: z.object({ items: z.array(CaseRow) }),
 })
 
 export const openMyCase = operation({
@@ -163,9 +163,9 @@ export const openMyCase = operation({
   access: { self: true },
   offline: true,
   params: idParams('caseId'),
-  body: Opening,
+  body: OpenCaseInput,
   returns: Case,
-  fails: [...refusals, 'NO_OFFICE'],
+  fails: [...stepErrors, 'NO_OFFICE'],
 })
 
 export const getMyCase = operation({
@@ -187,13 +187,13 @@ export const moveMyCase = operation({
   access: { self: true },
   offline: true,
   params: idParams('caseId', 'entryId'),
-  body: Step,
+  body: StepInput,
   returns: Case,
-  fails: refusals,
+  fails: stepErrors,
 })
 
 const CaseNumber = z.string().regex(/^\d{17}$/, '办件编号是 17 位数字 / a case number has 17 digits')
-const numbered = z.strictObject({ number: CaseNumber })
+const caseNumberParams = z.strictObject({ number: CaseNumber })
 
 export const followCase = operation({
   id: 'cases.followCase',
@@ -201,7 +201,7 @@ export const followCase = operation({
   path: '/followed/:number',
   summary: { zh: '凭编号和查询码查询办件进度', en: 'Track a case by case number and receipt code' },
   access: { secret: true },
-  params: numbered,
+  params: caseNumberParams,
   returns: Case,
   fails: ['NOT_FOUND'],
 })
@@ -212,14 +212,14 @@ export const takeFollowedStep = operation({
   path: '/followed/:number/steps/:entryId',
   summary: { zh: '凭编号和查询码补正或撤回', en: 'Supplement or withdraw an application by case number and receipt code' },
   access: { secret: true },
-  params: numbered.extend({ entryId: Id }),
-  body: Step,
+  params: caseNumberParams.extend({ entryId: Id }),
+  body: StepInput,
   returns: Case,
-  fails: refusals,
+  fails: stepErrors,
 })
 
 const below = ['own', 'child'] as const
-const party = {
+const partyRoleAccess = {
   PERSONNEL_OFFICER: ['own', 'child'],
   PERSONNEL_HEAD: ['own', 'child'],
   ORG_DEPARTMENT: below,
@@ -231,12 +231,12 @@ const party = {
 export const acting = {
   may: 'take:case',
   within: 'organisationId',
-  expect: { ...party, CASE_OFFICER: ['own'], AGENCY_HEAD: ['own'] },
+  expect: { ...partyRoleAccess, CASE_OFFICER: ['own'], AGENCY_HEAD: ['own'] },
 } as const
 export const reading = {
   may: 'read:case',
   within: 'organisationId',
-  expect: { ...party, MEMBER: ['own'], CASE_OFFICER: below, AGENCY_HEAD: below },
+  expect: { ...partyRoleAccess, MEMBER: ['own'], CASE_OFFICER: below, AGENCY_HEAD: below },
 } as const
 
 export const listOpenable = operation({
@@ -285,7 +285,7 @@ export const listCases = operation({
     q: line(60).optional(),
   }),
   /** `receivedBy` is the receiving office. A superior opens the case under this id. */
-  returns: page(Row.extend({ receivedBy: Id })),
+  returns: page(CaseRow.extend({ receivedBy: Id })),
 })
 
 export const openCase = operation({
@@ -297,7 +297,7 @@ export const openCase = operation({
   offline: true,
   params: idParams('organisationId', 'caseId'),
   /** `number` and `deviceAt` apply when serving an applicant. They are ignored for an office's own cases. */
-  body: Opening.extend({
+  body: OpenCaseInput.extend({
     /** The number on the receipt, from a lease of this office. */
     number: CaseNumber.optional(),
     /** When the counter took the application. This is the official time of receipt. */
@@ -308,7 +308,7 @@ export const openCase = operation({
    * leads to it.
    */
   returns: Case,
-  fails: [...refusals, 'NO_OFFICE'],
+  fails: [...stepErrors, 'NO_OFFICE'],
 })
 
 export const getCase = operation({
@@ -341,12 +341,12 @@ export const takeStep = operation({
   access: { ...acting, afterEnd: true },
   offline: true,
   params: idParams('organisationId', 'caseId', 'entryId'),
-  body: Step.extend({
+  body: StepInput.extend({
     /** When the step was taken. Used for steps that a counter completed on the spot. */
     deviceAt: Moment.optional(),
   }),
   returns: Case,
-  fails: refusals,
+  fails: stepErrors,
 })
 
 export const takeSteps = operation({

@@ -33,9 +33,9 @@ export const Certificate = z.object({
 })
 
 /** `certificate` is null until the case has issued one. */
-const OfCase = z.object({ certificate: Certificate.nullable() })
+const CaseCertificate = z.object({ certificate: Certificate.nullable() })
 const Reason = z.strictObject({ reason: line(200) })
-const refusals = ['NOT_FOUND', 'WRONG_STATE', 'ENDED', 'ID_TAKEN']
+const changeErrors = ['NOT_FOUND', 'WRONG_STATE', 'ENDED', 'ID_TAKEN']
 
 export const getMyCertificate = operation({
   id: 'certificates.getMyCertificate',
@@ -44,7 +44,7 @@ export const getMyCertificate = operation({
   summary: { zh: '查询本人办件的证照', en: 'Get the certificate of my case' },
   access: { self: true },
   params: idParams('caseId'),
-  returns: OfCase,
+  returns: CaseCertificate,
   fails: ['NOT_FOUND'],
 })
 
@@ -55,7 +55,7 @@ export const getFollowedCertificate = operation({
   summary: { zh: '凭编号和查询码查询证照', en: 'Get a certificate by case number and receipt code' },
   access: { secret: true },
   params: z.strictObject({ number: z.string().regex(/^\d{17}$/, '办件编号是 17 位数字 / a case number has 17 digits') }),
-  returns: OfCase,
+  returns: CaseCertificate,
   fails: ['NOT_FOUND'],
 })
 
@@ -66,7 +66,7 @@ export const getCertificate = operation({
   summary: { zh: '查询办件的证照', en: 'Get the certificate of a case' },
   access: reading,
   params: idParams('organisationId', 'caseId'),
-  returns: OfCase,
+  returns: CaseCertificate,
   fails: ['NOT_FOUND'],
 })
 
@@ -78,8 +78,8 @@ export const reissueMyCertificate = operation({
   access: { self: true },
   params: idParams('caseId', 'actId'),
   body: Reason,
-  returns: OfCase,
-  fails: refusals,
+  returns: CaseCertificate,
+  fails: changeErrors,
 })
 
 export const reissueCertificate = operation({
@@ -93,8 +93,8 @@ export const reissueCertificate = operation({
   access: acting,
   params: idParams('organisationId', 'caseId', 'actId'),
   body: Reason,
-  returns: OfCase,
-  fails: refusals,
+  returns: CaseCertificate,
+  fails: changeErrors,
 })
 
 export const takeBackCertificate = operation({
@@ -110,8 +110,8 @@ export const takeBackCertificate = operation({
   },
   params: idParams('organisationId', 'caseId', 'actId'),
   body: Reason,
-  returns: OfCase,
-  fails: [...refusals, 'SAME_PERSON'],
+  returns: CaseCertificate,
+  fails: [...changeErrors, 'SAME_PERSON'],
 })
 
 /** JWT VC issuer metadata (SD-JWT VC §5) of the issuer `<origin>/certificates`. */

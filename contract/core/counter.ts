@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { operation } from '../operation.ts'
 import { idParams } from '../schemas.ts'
 
-const atCounter = {
+const counterAccess = {
   may: 'handle:case',
   within: 'organisationId',
   expect: { CASE_OFFICER: ['own', 'child'], AGENCY_HEAD: ['own', 'child'] },
@@ -14,7 +14,7 @@ export const putLease = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/leases/:leaseId',
   summary: { zh: '为窗口电脑申领办件编号段', en: 'Lease a range of case numbers for one computer of a counter' },
-  access: atCounter,
+  access: counterAccess,
   params: idParams('organisationId', 'leaseId'),
   body: z.strictObject({ count: z.int().min(1).max(100) }),
   /** `count` numbers starting at `first` belong to this office permanently. They contain the month of the lease, even if used later. */
@@ -30,7 +30,7 @@ export const getCounterKey = operation({
     zh: '获取本单位窗口在站点主机上共用的密钥',
     en: "Get the key with which an office's counters share data on a station node",
   },
-  access: atCounter,
+  access: counterAccess,
   params: idParams('organisationId'),
   /** An AES-256-GCM key in base64, the same for all clerks of the office. A station node never stores it. */
   returns: z.object({ key: z.string() }),

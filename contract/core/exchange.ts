@@ -41,7 +41,7 @@ export const mostBytes = 16 * 1024 * 1024
 
 const Finding = z.object({ code: z.enum(findings), sentence: Sentence })
 const Count = z.object({ words: Sentence, count: z.int() })
-const Which = z.strictObject({ stream: line(60), key: line(200) })
+const ItemKey = z.strictObject({ stream: line(60), key: line(200) })
 
 const Package = z.object({
   id: Id,
@@ -54,11 +54,11 @@ const Package = z.object({
   approvedBy: z.string().nullable(),
 })
 
-const Arrived = z.object({ findings: z.array(Finding) })
+const ImportResult = z.object({ findings: z.array(Finding) })
 
 const expect = { EXCHANGE_OFFICER: ['own'] } as const
-const carry = { may: 'carry:package', within: 'post', expect } as const
-const approve = { may: 'approve:package', within: 'post', expect } as const
+const carrierAccess = { may: 'carry:package', within: 'post', expect } as const
+const approverAccess = { may: 'approve:package', within: 'post', expect } as const
 const params = idParams('packageId')
 
 export const getExchange = operation({
@@ -66,7 +66,7 @@ export const getExchange = operation({
   method: 'GET',
   path: '/exchange',
   summary: { zh: '查询内外网交换状态', en: 'Get the status of the data exchange' },
-  access: carry,
+  access: carrierAccess,
   returns: z.object({
     zone: z.enum(zones),
     /** This zone's public keys as one line of text, and their fingerprint. */
@@ -103,7 +103,7 @@ export const offerCard = operation({
   method: 'PUT',
   path: '/exchange/card',
   summary: { zh: '录入对方的公钥名片', en: "Enter the other zone's public key card" },
-  access: carry,
+  access: carrierAccess,
   body: z.strictObject({ card: line(20_000) }),
   returns: Done,
   fails: ['NOT_AT_TOP', 'NOT_A_CARD'],
@@ -114,7 +114,7 @@ export const confirmCard = operation({
   method: 'POST',
   path: '/exchange/card/confirmation',
   summary: { zh: '由另一人核对指纹，完成配对', en: 'Confirm the fingerprint as the second person, and pair the zones' },
-  access: { ...approve, fresh: true },
+  access: { ...approverAccess, fresh: true },
   body: z.strictObject({ fingerprint: line(60) }),
   returns: Done,
   fails: ['NOT_AT_TOP', 'SAME_PERSON', 'WRONG_FINGERPRINT'],
@@ -125,7 +125,7 @@ export const makePackage = operation({
   method: 'PUT',
   path: '/exchange/packages/:packageId',
   summary: { zh: '将待交换内容生成交换包', en: 'Create a package from the pending items' },
-  access: carry,
+  access: carrierAccess,
   params,
   body: z.strictObject({}),
   returns: z.object({ more: z.boolean() }),
@@ -137,7 +137,7 @@ export const getSummary = operation({
   method: 'GET',
   path: '/exchange/packages/:packageId',
   summary: { zh: '查询交换包的内容清单', en: 'Get the contents of a package' },
-  access: carry,
+  access: carrierAccess,
   params,
   returns: z.object({
     digest: z.string(),
@@ -145,7 +145,7 @@ export const getSummary = operation({
      * From the intranet: every item with all its fields. To the intranet: the first few items of each kind. No items after the content is
      * purged. `line` is null for a deletion.
      */
-    parts: z.array(Count.extend({ items: z.array(Which.extend({ line: z.string().nullable(), whole: z.string().nullable() })) })),
+    parts: z.array(Count.extend({ items: z.array(ItemKey.extend({ line: z.string().nullable(), whole: z.string().nullable() })) })),
   }),
   fails: ['NOT_AT_TOP', 'NOT_FOUND'],
 })
@@ -155,7 +155,7 @@ export const approvePackage = operation({
   method: 'POST',
   path: '/exchange/packages/:packageId/approval',
   summary: { zh: '批准交换包（制作人除外）', en: 'Approve a package that another officer created' },
-  access: approve,
+  access: approverAccess,
   params,
   body: z.strictObject({ digest: text(64) }),
   returns: Done,
@@ -167,10 +167,10 @@ export const unpackPackage = operation({
   method: 'POST',
   path: '/exchange/packages/:packageId/unpacking',
   summary: { zh: '退回未批准的交换包及其后续包', en: 'Reject an unapproved package and all later ones' },
-  access: approve,
+  access: approverAccess,
   params,
   /** Items in `keptBack` are withheld until they are sent again or requeued. The other items return to the queue. */
-  body: z.strictObject({ keptBack: z.array(Which).max(200) }),
+  body: z.strictObject({ keptBack: z.array(ItemKey).max(200) }),
   returns: Done,
   fails: ['NOT_AT_TOP', 'WRONG_STATE'],
 })
@@ -180,8 +180,8 @@ export const putBack = operation({
   method: 'POST',
   path: '/exchange/waiting',
   summary: { zh: '将暂扣内容恢复为待交换', en: 'Return a withheld item to the queue' },
-  access: carry,
-  body: Which,
+  access: carrierAccess,
+  body: ItemKey,
   returns: Done,
   fails: ['NOT_AT_TOP'],
 })
@@ -191,7 +191,7 @@ export const getPackageFile = operation({
   method: 'GET',
   path: '/exchange/packages/:packageId/file',
   summary: { zh: '下载已批准的交换包', en: 'Download an approved package' },
-  access: carry,
+  access: carrierAccess,
   params,
   returns: z.unknown(),
   fails: ['NOT_AT_TOP', 'NOT_FOUND', 'NOT_APPROVED', 'NOT_RELEASED'],
@@ -202,7 +202,7 @@ export const getReceiptFile = operation({
   method: 'GET',
   path: '/exchange/receipt',
   summary: { zh: '下载回执', en: 'Download a receipt' },
-  access: carry,
+  access: carrierAccess,
   returns: z.unknown(),
   fails: ['NOT_AT_TOP', 'NOT_PAIRED'],
 })
@@ -212,10 +212,10 @@ export const importFile = operation({
   method: 'POST',
   path: '/exchange/arrivals',
   summary: { zh: '导入交换包或回执并返回校验结果', en: 'Import a package or receipt and report any problems' },
-  access: carry,
+  access: carrierAccess,
   bodyType: 'bytes',
   bodyLimit: mostBytes,
-  returns: Arrived,
+  returns: ImportResult,
   fails: ['NOT_AT_TOP', 'NOT_PAIRED', 'TOO_LARGE'],
 })
 
@@ -224,9 +224,9 @@ export const typeCode = operation({
   method: 'POST',
   path: '/exchange/codes',
   summary: { zh: '手工输入八位回执码', en: 'Enter an eight-character receipt code' },
-  access: carry,
+  access: carrierAccess,
   body: z.strictObject({ code: line(20) }),
-  returns: Arrived,
+  returns: ImportResult,
   fails: ['NOT_AT_TOP', 'WRONG_CODE'],
 })
 
@@ -235,7 +235,7 @@ export const retryRefused = operation({
   method: 'POST',
   path: '/exchange/retries',
   summary: { zh: '重试入库失败的内容', en: 'Retry the items that failed to import' },
-  access: carry,
+  access: carrierAccess,
   body: z.strictObject({}),
   returns: Done,
   fails: ['NOT_AT_TOP'],

@@ -9,7 +9,7 @@ import { AreaCode, Day, Id, idParams, line, page, PageQuery, Sentence } from '..
 const Answers = z.record(z.string(), z.unknown())
 const County = z.string().regex(/^\d{6}$/, '需要 6 位县级区划代码 / must be a six-digit county code')
 
-const ShownRow = z.object({
+const PublishedCaseRow = z.object({
   id: Id,
   procedure: z.string(),
   version: z.int(),
@@ -48,7 +48,7 @@ export const listShown = operation({
     /** Only responses to this published case. */
     about: Id.optional(),
   }),
-  returns: page(ShownRow),
+  returns: page(PublishedCaseRow),
 })
 
 export const getShown = operation({
@@ -58,7 +58,7 @@ export const getShown = operation({
   summary: { zh: '查询公开内容详情', en: 'Get a published case' },
   access: { public: true },
   params: idParams('caseId'),
-  returns: ShownRow.extend({
+  returns: PublishedCaseRow.extend({
     /** The full text of a notice released by the intranet. Such a notice has no procedure definition or forms. */
     text: z.string().optional(),
     /** The values of each form, without the offices' internal fields. */

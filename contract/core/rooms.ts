@@ -74,11 +74,11 @@ const room = '/rooms/:roomId'
 const seat = '/seats/:seatId'
 const roomParams = idParams('roomId')
 const seatParams = idParams('seatId')
-const bySelf = { self: true } as const
-const byKey = { secret: true } as const
-const inRoom = ['NOT_FOUND', 'ROOM_ENDED', 'REMOVED'] as const
-const counted = [...inRoom, 'TOO_MANY_ATTEMPTS'] as const
-const ofHost = [...counted, 'NOT_HOST'] as const
+const selfAccess = { self: true } as const
+const seatKeyAccess = { secret: true } as const
+const roomErrors = ['NOT_FOUND', 'ROOM_ENDED', 'REMOVED'] as const
+const rateLimitedErrors = [...roomErrors, 'TOO_MANY_ATTEMPTS'] as const
+const hostErrors = [...rateLimitedErrors, 'NOT_HOST'] as const
 
 export const putCall = operation({
   id: 'rooms.putCall',
@@ -88,7 +88,7 @@ export const putCall = operation({
     zh: '视频呼叫党组织、机构、站点或其值班人员',
     en: 'Start a video call to an organisation, agency, station or its staff on duty',
   },
-  access: bySelf,
+  access: selfAccess,
   params: idParams('callId'),
   /** `shiftId` is an entry of the duty roster. If set, only the staff on that shift are called. */
   body: z.strictObject({ organisationId: Id, shiftId: Id.optional() }),
@@ -101,7 +101,7 @@ export const followRings = operation({
   method: 'GET',
   path: '/me/rings',
   summary: { zh: '订阅本人的视频来电', en: 'Stream my incoming calls' },
-  access: bySelf,
+  access: selfAccess,
   stream: true,
   returns: z.object({ items: z.array(Ring) }),
 })
@@ -111,7 +111,7 @@ export const declineRing = operation({
   method: 'DELETE',
   path: '/me/rings/:roomId',
   summary: { zh: '拒接视频来电', en: 'Decline a call' },
-  access: bySelf,
+  access: selfAccess,
   params: roomParams,
   returns: Done,
 })
@@ -121,11 +121,11 @@ export const enterRoom = operation({
   method: 'PUT',
   path: `${room}/seat`,
   summary: { zh: '进入或旁看视频会议室', en: 'Join or watch a video room' },
-  access: bySelf,
+  access: selfAccess,
   params: roomParams,
   body: z.strictObject({ watches: z.boolean().default(false) }),
   returns: Seat,
-  fails: inRoom,
+  fails: roomErrors,
 })
 
 export const getInvitation = operation({
@@ -133,7 +133,7 @@ export const getInvitation = operation({
   method: 'GET',
   path: '/invitations/:invitationId',
   summary: { zh: '查询视频会议邀请', en: 'Get a video room invitation' },
-  access: byKey,
+  access: seatKeyAccess,
   params: idParams('invitationId'),
   returns: z.object({ title: z.string(), byName: z.string() }),
   fails: ['NOT_FOUND', 'ROOM_ENDED', 'INVITATION_OVER'],
@@ -144,11 +144,11 @@ export const enterAsGuest = operation({
   method: 'PUT',
   path: '/invitations/:invitationId/guests/:guestId',
   summary: { zh: '凭邀请链接免登录进入会议室', en: 'Join a video room by invitation, without an account' },
-  access: byKey,
+  access: seatKeyAccess,
   params: idParams('invitationId', 'guestId'),
   body: z.strictObject({ name: line(30) }),
   returns: Seat,
-  fails: [...inRoom, 'INVITATION_OVER'],
+  fails: [...roomErrors, 'INVITATION_OVER'],
 })
 
 export const getRoom = operation({
@@ -156,7 +156,7 @@ export const getRoom = operation({
   method: 'GET',
   path: seat,
   summary: { zh: '查询会议室当前状态', en: 'Get the current state of a video room' },
-  access: byKey,
+  access: seatKeyAccess,
   params: seatParams,
   returns: RoomView,
   fails: ['NOT_FOUND'],
@@ -167,10 +167,10 @@ export const getGrant = operation({
   method: 'GET',
   path: `${seat}/grant`,
   summary: { zh: '获取音视频连接凭证', en: 'Get a token for the audio and video connection' },
-  access: byKey,
+  access: seatKeyAccess,
   params: seatParams,
   returns: z.object({ grant: z.string() }),
-  fails: counted,
+  fails: rateLimitedErrors,
 })
 
 export const putConsent = operation({
@@ -178,11 +178,11 @@ export const putConsent = operation({
   method: 'PUT',
   path: `${seat}/consent`,
   summary: { zh: '同意、拒绝或撤回同意录像', en: 'Give, refuse or withdraw consent to recording' },
-  access: byKey,
+  access: seatKeyAccess,
   params: seatParams,
   body: z.strictObject({ consents: z.boolean() }),
   returns: Done,
-  fails: [...counted, 'NOT_RECORDING', 'NOT_FOR_THIS_PART'],
+  fails: [...rateLimitedErrors, 'NOT_RECORDING', 'NOT_FOR_THIS_PART'],
 })
 
 export const putMessage = operation({
@@ -190,11 +190,11 @@ export const putMessage = operation({
   method: 'PUT',
   path: `${seat}/messages/:messageId`,
   summary: { zh: '发送会议室文字消息', en: 'Send a chat message to a video room' },
-  access: byKey,
+  access: seatKeyAccess,
   params: idParams('seatId', 'messageId'),
   body: z.strictObject({ text: line(500) }),
   returns: Done,
-  fails: counted,
+  fails: rateLimitedErrors,
 })
 
 export const putPicture = operation({
@@ -202,14 +202,14 @@ export const putPicture = operation({
   method: 'PUT',
   path: `${seat}/pictures/:pictureId`,
   summary: { zh: '共享材料或截取画面留证', en: 'Share a page or save a camera snapshot as evidence' },
-  access: byKey,
+  access: seatKeyAccess,
   params: idParams('seatId', 'pictureId'),
   /** `of` is the seat whose camera took the snapshot. Omit it for a document. */
   query: z.strictObject({ of: Id.optional() }),
   bodyType: 'bytes',
   bodyLimit: 8 * 1024 * 1024,
   returns: Done,
-  fails: [...inRoom, 'NOT_FOR_THIS_PART', 'NO_CONSENT', 'FILE_NOT_READABLE', 'FILE_TYPE_REFUSED', 'TOO_MANY_ATTEMPTS'],
+  fails: [...roomErrors, 'NOT_FOR_THIS_PART', 'NO_CONSENT', 'FILE_NOT_READABLE', 'FILE_TYPE_REFUSED', 'TOO_MANY_ATTEMPTS'],
 })
 
 export const getShown = operation({
@@ -217,10 +217,10 @@ export const getShown = operation({
   method: 'GET',
   path: `${seat}/pictures/:pictureId`,
   summary: { zh: '获取正在共享的材料', en: 'Get the shared page' },
-  access: byKey,
+  access: seatKeyAccess,
   params: idParams('seatId', 'pictureId'),
   returns: z.unknown(),
-  fails: inRoom,
+  fails: roomErrors,
 })
 
 export const putShownAway = operation({
@@ -228,10 +228,10 @@ export const putShownAway = operation({
   method: 'DELETE',
   path: `${seat}/pictures/:pictureId`,
   summary: { zh: '停止共享材料', en: 'Stop sharing a page' },
-  access: byKey,
+  access: seatKeyAccess,
   params: idParams('seatId', 'pictureId'),
   returns: Done,
-  fails: ofHost,
+  fails: hostErrors,
 })
 
 export const putRecording = operation({
@@ -239,11 +239,11 @@ export const putRecording = operation({
   method: 'PUT',
   path: `${seat}/recording`,
   summary: { zh: '开始或停止录像（仅录制已同意的人员）', en: 'Start or stop recording the participants who consent' },
-  access: byKey,
+  access: seatKeyAccess,
   params: seatParams,
   body: z.strictObject({ on: z.boolean() }),
   returns: Done,
-  fails: ofHost,
+  fails: hostErrors,
 })
 
 export const putInvitation = operation({
@@ -251,11 +251,11 @@ export const putInvitation = operation({
   method: 'PUT',
   path: `${seat}/invitations/:invitationId`,
   summary: { zh: '生成邀请链接', en: 'Create an invitation link' },
-  access: byKey,
+  access: seatKeyAccess,
   params: idParams('seatId', 'invitationId'),
   body: z.strictObject({ hours: z.int().min(1).max(48).default(4) }),
   returns: z.object({ url: z.string(), until: Moment }),
-  fails: ofHost,
+  fails: hostErrors,
 })
 
 export const revokeInvitation = operation({
@@ -263,10 +263,10 @@ export const revokeInvitation = operation({
   method: 'DELETE',
   path: `${seat}/invitations/:invitationId`,
   summary: { zh: '作废邀请链接', en: 'Revoke an invitation link' },
-  access: byKey,
+  access: seatKeyAccess,
   params: idParams('seatId', 'invitationId'),
   returns: Done,
-  fails: ofHost,
+  fails: hostErrors,
 })
 
 export const putRemoval = operation({
@@ -274,11 +274,11 @@ export const putRemoval = operation({
   method: 'PUT',
   path: `${seat}/removals/:otherId`,
   summary: { zh: '移出参会人员或允许其重新进入', en: 'Remove or readmit a participant' },
-  access: byKey,
+  access: seatKeyAccess,
   params: idParams('seatId', 'otherId'),
   body: z.strictObject({ removed: z.boolean() }),
   returns: Done,
-  fails: [...ofHost, 'NOT_FOR_THIS_PART'],
+  fails: [...hostErrors, 'NOT_FOR_THIS_PART'],
 })
 
 export const endRoom = operation({
@@ -286,7 +286,7 @@ export const endRoom = operation({
   method: 'DELETE',
   path: `${seat}/room`,
   summary: { zh: '结束视频会议', en: 'Close a video room for all participants' },
-  access: byKey,
+  access: seatKeyAccess,
   params: seatParams,
   returns: Done,
   fails: ['NOT_FOUND', 'REMOVED', 'NOT_HOST'],
@@ -297,7 +297,7 @@ export const getRoomRecord = operation({
   method: 'GET',
   path: `${room}/record`,
   summary: { zh: '查询会议室的录像和照片', en: "List a video room's recordings and pictures" },
-  access: bySelf,
+  access: selfAccess,
   params: roomParams,
   returns: RoomRecord,
   fails: ['NOT_FOUND'],
@@ -308,7 +308,7 @@ export const getRoomFile = operation({
   method: 'GET',
   path: `${room}/record/:fileId`,
   summary: { zh: '查看会议室录像或照片（留痕）', en: 'View a recording or picture (audited)' },
-  access: bySelf,
+  access: selfAccess,
   params: idParams('roomId', 'fileId'),
   returns: z.unknown(),
   fails: ['NOT_FOUND'],

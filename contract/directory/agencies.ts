@@ -50,7 +50,7 @@ export const Agency = z.object({
   matters: z.array(z.enum(matters)),
 })
 
-const WithOthers = Agency.extend({
+const AgencyDetail = Agency.extend({
   departments: z.array(Agency),
   /** For a township's service centre: its village stations. */
   stations: z.array(Agency),
@@ -75,7 +75,7 @@ export const getAgency = operation({
   summary: { zh: '查询办事机构及其下属部门', en: 'Get an agency and the departments in its area' },
   access: { public: true },
   params: idParams('agencyId'),
-  returns: WithOthers,
+  returns: AgencyDetail,
   fails: ['NOT_FOUND'],
 })
 
@@ -90,7 +90,7 @@ export const putCharge = operation({
   params: idParams('agencyId').extend({ matter: z.enum(matters) }),
   /** `answeredBy` must be an agency in the same area. */
   body: z.strictObject({ answeredBy: Id }),
-  returns: WithOthers,
+  returns: AgencyDetail,
   fails: ['KIND_NOT_APPLICABLE'],
 })
 

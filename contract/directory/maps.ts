@@ -12,7 +12,7 @@ export const mostFileBytes = 4_000_000
 
 const Spot = z.tuple([z.number(), z.number()]).readonly()
 const Outline = z.array(Spot).readonly()
-const ofArea = z.strictObject({ code: z.string().regex(/^\d{12}$/, '区划代码是 12 位数字 / an area code has twelve digits') })
+const areaParams = z.strictObject({ code: z.string().regex(/^\d{12}$/, '区划代码是 12 位数字 / an area code has twelve digits') })
 const Index = z.coerce.number().int().min(0)
 
 export const getMap = operation({
@@ -21,7 +21,7 @@ export const getMap = operation({
   path: '/maps/:code',
   summary: { zh: '查询区划内的网格、场所和官方边界', en: "Get an area's grids, sites and official boundaries" },
   access: { public: true },
-  params: ofArea,
+  params: areaParams,
   returns: z.object({
     grids: z.array(z.object({ id: Id, name: z.string(), outline: Outline })),
     /** Register entries that have coordinates. */
@@ -40,13 +40,13 @@ export const getTile = operation({
   path: '/maps/:code/tile',
   summary: { zh: '获取天地图瓦片（服务器代理）', en: 'Get a Tianditu tile through the server' },
   access: { public: true },
-  params: ofArea,
+  params: areaParams,
   query: z.strictObject({ layer: z.enum(['ground', 'names']), z: Index.min(tileZooms.least).max(tileZooms.most), x: Index, y: Index }),
   returns: z.unknown(),
   fails: ['NOT_FOUND'],
 })
 
-const heads = { may: 'change:agency', within: 'agencyId', expect: { AGENCY_HEAD: ['own', 'child'] } } as const
+const agencyHeadAccess = { may: 'change:agency', within: 'agencyId', expect: { AGENCY_HEAD: ['own', 'child'] } } as const
 
 export const putBase = operation({
   id: 'maps.putBase',
@@ -56,7 +56,7 @@ export const putBase = operation({
     zh: '载入本地官方边界或天地图并登记审图号',
     en: 'Load official boundaries or Tianditu for this area, with the approval number',
   },
-  access: heads,
+  access: agencyHeadAccess,
   bodyLimit: 2 * mostFileBytes,
   params: idParams('agencyId'),
   body: z.strictObject({
@@ -80,7 +80,7 @@ export const removeBase = operation({
   method: 'DELETE',
   path: '/agencies/:agencyId/base-map',
   summary: { zh: '移除本地底图', en: 'Remove a base map of this area' },
-  access: heads,
+  access: agencyHeadAccess,
   params: idParams('agencyId'),
   query: z.strictObject({ kind: z.enum(baseKinds) }),
   returns: Done,

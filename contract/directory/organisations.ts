@@ -258,14 +258,14 @@ export const Preview = z.object({
   takesTwo: z.boolean(),
 })
 
-const changers = { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'] } as const
+const editorRoles = { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'] } as const
 
 export const previewChange = operation({
   id: 'organisations.previewChange',
   method: 'POST',
   path: '/organisations/:organisationId/change-previews',
   summary: { zh: '预览组织调整的影响', en: 'Preview the effects of an organisation change' },
-  access: { may: 'change:organisation', within: 'organisationId', afterEnd: true, expect: changers },
+  access: { may: 'change:organisation', within: 'organisationId', afterEnd: true, expect: editorRoles },
   params: idParams('organisationId'),
   body: ChangeDocument,
   returns: Preview,
@@ -290,7 +290,7 @@ export const putChange = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/changes/:changeId',
   summary: { zh: '按文件调整党组织（成立、更名、隶属、合并、拆分、撤销、例外、班子）', en: 'Change an organisation by document' },
-  access: { may: 'change:organisation', within: 'organisationId', afterEnd: true, expect: changers },
+  access: { may: 'change:organisation', within: 'organisationId', afterEnd: true, expect: editorRoles },
   params: idParams('organisationId', 'changeId'),
   body: ChangeDocument,
   returns: ChangeRecord,
@@ -313,7 +313,7 @@ export const putBasics = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/basics',
   summary: { zh: '更正党组织的行政区划、所属领域和成立日期', en: 'Correct the area, sector and founding date of an organisation' },
-  access: { may: 'change:organisation', within: 'organisationId', expect: changers },
+  access: { may: 'change:organisation', within: 'organisationId', expect: editorRoles },
   params: idParams('organisationId'),
   /** Fields that are not sent stay as they are. */
   body: z.strictObject({

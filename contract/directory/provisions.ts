@@ -55,7 +55,7 @@ export const listProvisions = operation({
   returns: z.object({ items: z.array(Provision) }),
 })
 
-const RuleHere = Rule.extend({
+const LocalRule = Rule.extend({
   configurable: z.boolean(),
   /** The values that apply without an override. */
   general: Params,
@@ -74,7 +74,7 @@ export const listRules = operation({
   summary: { zh: '查询本地适用的全部规则', en: 'List all rules with their local values' },
   access: { may: 'read:organisation', within: 'organisationId', expect: readers },
   params: idParams('organisationId'),
-  returns: z.object({ items: z.array(RuleHere) }),
+  returns: z.object({ items: z.array(LocalRule) }),
 })
 
 export const putProvision = operation({

@@ -42,7 +42,7 @@ export const listRegisters = operation({
 })
 
 const below = ['own', 'child'] as const
-const keepers = {
+const editorRoles = {
   ORG_DEPARTMENT: below,
   COMMITTEE_ADMIN: below,
   BRANCH_SECRETARY: below,
@@ -53,11 +53,11 @@ const keepers = {
 export const registerReading = {
   may: 'read:register',
   within: 'organisationId',
-  expect: { ...keepers, MEMBER: ['own'] },
+  expect: { ...editorRoles, MEMBER: ['own'] },
   afterEnd: true,
 } as const
-const keeping = { may: 'keep:register', within: 'organisationId', expect: keepers } as const
-const at = idParams('organisationId').extend({ register: Code })
+const editAccess = { may: 'keep:register', within: 'organisationId', expect: editorRoles } as const
+const registerParams = idParams('organisationId').extend({ register: Code })
 
 export const listEntries = operation({
   id: 'registers.listEntries',
@@ -65,7 +65,7 @@ export const listEntries = operation({
   path: '/organisations/:organisationId/registers/:register',
   summary: { zh: '查询本单位及下级的名册条目', en: 'List the register entries of an organisation and its subordinates' },
   access: registerReading,
-  params: at,
+  params: registerParams,
   query: PageQuery.extend({
     /** Searches the entry's text and its owner's name. */
     q: line(60).optional(),
@@ -109,7 +109,7 @@ export const getEntry = operation({
   path: '/organisations/:organisationId/registers/:register/:entryId',
   summary: { zh: '查询名册条目及变更记录', en: 'Get a register entry with its history' },
   access: registerReading,
-  params: at.extend({ entryId: Id }),
+  params: registerParams.extend({ entryId: Id }),
   returns: Entry.extend({
     /** Complete versions, newest first. */
     changes: z.array(EntryBody.extend({ version: Version, on: Day, byName: z.string() })),
@@ -122,8 +122,8 @@ export const putEntry = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/registers/:register/:entryId',
   summary: { zh: '登记或更正名册条目', en: 'Create or correct a register entry' },
-  access: keeping,
-  params: at.extend({ entryId: Id }),
+  access: editAccess,
+  params: registerParams.extend({ entryId: Id }),
   /** `version` is the one last read. Omit it for a new entry. */
   body: EntryBody.extend({ version: Version.optional() }),
   returns: Entry,
@@ -144,10 +144,10 @@ export const putEntries = operation({
     zh: '按表格批量登记名册条目（可试运行）',
     en: 'Import register entries from a spreadsheet, with an optional dry run',
   },
-  access: keeping,
+  access: editAccess,
   // Large enough for a full batch of exhibits with their descriptions.
   bodyLimit: 4 * 1024 * 1024,
-  params: at.extend({ batchId: Id }),
+  params: registerParams.extend({ batchId: Id }),
   body: z.strictObject({
     /** Dry run: nothing is stored. */
     trial: z.boolean(),
@@ -183,8 +183,8 @@ export const listBatches = operation({
   method: 'GET',
   path: '/organisations/:organisationId/registers/:register/batches',
   summary: { zh: '查询最近的名册导入批次', en: 'List recent register imports' },
-  access: keeping,
-  params: at,
+  access: editAccess,
+  params: registerParams,
   returns: z.object({ items: z.array(z.object({ id: Id, on: Day, byName: z.string(), rows: z.int() })) }),
   fails: ['NOT_FOUND'],
 })
@@ -194,8 +194,8 @@ export const undoEntries = operation({
   method: 'DELETE',
   path: '/organisations/:organisationId/registers/:register/batches/:batchId',
   summary: { zh: '撤销名册导入（保留此后修改的条目）', en: 'Undo a register import, keeping entries changed since' },
-  access: keeping,
-  params: at.extend({ batchId: Id }),
+  access: editAccess,
+  params: registerParams.extend({ batchId: Id }),
   returns: z.object({ undone: z.int(), kept: z.int() }),
   fails: ['NOT_FOUND'],
 })

@@ -6,11 +6,11 @@ import { Field } from '../core/procedures.ts'
 import { AreaCode, Day, Done, Id, idParams, line, Moment, page, PageQuery, Version } from '../schemas.ts'
 
 const own = ['own'] as const
-const both = { PERSONNEL_OFFICER: own, PERSONNEL_HEAD: own }
+const personnelRoles = { PERSONNEL_OFFICER: own, PERSONNEL_HEAD: own }
 
 /** Only the committee that manages a person can access their file. Its superiors cannot read it. */
-export const reading = { may: 'read:personnel', within: 'organisationId', expect: both } as const
-export const keeping = { may: 'keep:personnel', within: 'organisationId', expect: both } as const
+export const reading = { may: 'read:personnel', within: 'organisationId', expect: personnelRoles } as const
+export const keeping = { may: 'keep:personnel', within: 'organisationId', expect: personnelRoles } as const
 export const deciding = { may: 'decide:personnel', within: 'organisationId', expect: { PERSONNEL_HEAD: own } } as const
 
 const office = '/organisations/:organisationId'
@@ -36,7 +36,7 @@ export const CadreFact = z.object({
 
 export const Cadre = z.object({ id: Id, name: z.string(), sex: z.enum(sexes), memberId: Id.nullable(), version: Version })
 
-const Opening = z.object({
+const SealedAccess = z.object({
   id: Id,
   cadreId: Id,
   name: z.string(),
@@ -92,12 +92,12 @@ export const getCadre = operation({
   fails: ['OWN_FILE'],
 })
 
-const ofFact = { path: `${ofCadre.path}/facts/:factId`, params: idParams('organisationId', 'cadreId', 'factId') }
+const factRoute = { path: `${ofCadre.path}/facts/:factId`, params: idParams('organisationId', 'cadreId', 'factId') }
 
 export const putFact = operation({
   id: 'cadres.putFact',
   method: 'PUT',
-  ...ofFact,
+  ...factRoute,
   summary: { zh: '登记或更正干部信息', en: 'Record or correct a fact in a cadre file' },
   access: keeping,
   body: z.strictObject({
@@ -117,7 +117,7 @@ export const putFact = operation({
 export const strikeFact = operation({
   id: 'cadres.strikeFact',
   method: 'DELETE',
-  ...ofFact,
+  ...factRoute,
   summary: { zh: '作废有误的干部信息（原文留存）', en: 'Strike out an incorrect fact, keeping its text' },
   access: keeping,
   returns: Done,
@@ -215,7 +215,7 @@ export const listOpenings = operation({
   access: deciding,
   params: idParams('organisationId'),
   query: PageQuery,
-  returns: page(Opening),
+  returns: page(SealedAccess),
 })
 
 export const listFileLooks = operation({

@@ -115,9 +115,9 @@ export const putPortrait = operation({
   fails: ['OWN_FILE', 'FILE_NOT_READABLE', 'TOO_LARGE'],
 })
 
-const Stated = z.union([Day, Month], '写成 1975-03-12；只记到月的写成 1975-03 / write 1975-03-12, or 1975-03 for a month')
+const DayOrMonth = z.union([Day, Month], '写成 1975-03-12；只记到月的写成 1975-03 / write 1975-03-12, or 1975-03 for a month')
 
-const paper = {
+const documentFields = {
   class: z.enum(paperClasses),
   title: line(100),
   formedOn: Day,
@@ -128,10 +128,10 @@ const paper = {
   /** The fact that it proves. */
   factId: Id.nullable(),
   /** The start dates of the three ages as this document states them. */
-  states: z.partialRecord(z.enum(ages), Stated),
+  states: z.partialRecord(z.enum(ages), DayOrMonth),
 }
 
-export const Paper = z.object({ id: Id, ...paper, scanned: z.int(), firstUnscanned: z.int().nullable(), version: Version })
+export const Paper = z.object({ id: Id, ...documentFields, scanned: z.int(), firstUnscanned: z.int().nullable(), version: Version })
 
 export const getArchive = operation({
   id: 'cadres.getArchive',
@@ -174,15 +174,15 @@ export const getArchiveCatalogue = operation({
   fails: ['OWN_FILE', 'NOT_FOR_PURPOSE'],
 })
 
-const ofPaper = { path: `${ofCadre.path}/papers/:paperId`, params: idParams('organisationId', 'cadreId', 'paperId') }
+const documentRoute = { path: `${ofCadre.path}/papers/:paperId`, params: idParams('organisationId', 'cadreId', 'paperId') }
 
 export const putPaper = operation({
   id: 'cadres.putPaper',
   method: 'PUT',
-  ...ofPaper,
+  ...documentRoute,
   summary: { zh: '登记或更正档案目录中的材料', en: 'Add or correct a document in the archive catalogue' },
   access: keeping,
-  body: z.strictObject({ ...paper, version: Version.optional() }),
+  body: z.strictObject({ ...documentFields, version: Version.optional() }),
   returns: Done,
   fails: ['OWN_FILE', 'ID_TAKEN', 'STALE_VERSION', 'DECIDED'],
 })
@@ -190,7 +190,7 @@ export const putPaper = operation({
 export const strikePaper = operation({
   id: 'cadres.strikePaper',
   method: 'DELETE',
-  ...ofPaper,
+  ...documentRoute,
   summary: { zh: '从档案目录撤出材料（记录和扫描件留存）', en: 'Remove a document from the catalogue, keeping its record and scans' },
   access: deciding,
   returns: Done,
@@ -202,10 +202,10 @@ const PageNumber = z.coerce.number().int().min(1).max(5000)
 export const putScan = operation({
   id: 'cadres.putScan',
   method: 'PUT',
-  path: `${ofPaper.path}/scan`,
+  path: `${documentRoute.path}/scan`,
   summary: { zh: '上传材料的一页扫描件', en: 'Upload a scanned page of a document' },
   access: keeping,
-  params: ofPaper.params,
+  params: documentRoute.params,
   query: z.strictObject({ page: PageNumber }),
   ...picture,
   returns: Done,
@@ -215,10 +215,10 @@ export const putScan = operation({
 export const getScan = operation({
   id: 'cadres.getScan',
   method: 'GET',
-  path: `${ofPaper.path}/scan`,
+  path: `${documentRoute.path}/scan`,
   summary: { zh: '查阅材料的一页扫描件', en: 'Read a scanned page of a document' },
   access: reading,
-  params: ofPaper.params,
+  params: documentRoute.params,
   query: ForPurpose.extend({ page: PageNumber }),
   returns: z.unknown(),
   fails: ['OWN_FILE', 'NOT_FOR_PURPOSE', 'NOT_SCANNED'],

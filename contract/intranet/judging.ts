@@ -23,22 +23,33 @@ export const reviewerVerdicts = vocabulary({
   ASIDE: { zh: '回避', en: 'Stands aside' },
 })
 
-const office = { may: 'keep:personnel', within: 'organisationId', expect: { PERSONNEL_OFFICER: ['own'], PERSONNEL_HEAD: ['own'] } } as const
-const reviewer = { may: 'score:assessment', within: 'organisationId', expect: { EXPERT: ['own'] } } as const
-const atOffice = idParams('organisationId')
-const ofOne = idParams('organisationId', 'applicationId')
+const officeAccess = {
+  may: 'keep:personnel',
+  within: 'organisationId',
+  expect: { PERSONNEL_OFFICER: ['own'], PERSONNEL_HEAD: ['own'] },
+} as const
+const reviewerAccess = { may: 'score:assessment', within: 'organisationId', expect: { EXPERT: ['own'] } } as const
+const officeParams = idParams('organisationId')
+const applicationParams = idParams('organisationId', 'applicationId')
 
-const Row = z.object({ id: Id, number: z.string(), name: z.string(), track: Sentence, state: z.enum(judgingStates), dueOn: Day.nullable() })
+const ApplicationRow = z.object({
+  id: Id,
+  number: z.string(),
+  name: z.string(),
+  track: Sentence,
+  state: z.enum(judgingStates),
+  dueOn: Day.nullable(),
+})
 
 export const listJudged = operation({
   id: 'judging.listJudged',
   method: 'GET',
   path: '/organisations/:organisationId/judging',
   summary: { zh: '查询送审的人才申报列表', en: 'List talent applications' },
-  access: office,
-  params: atOffice,
+  access: officeAccess,
+  params: officeParams,
   query: PageQuery.extend({ which: z.enum(['open', 'ended']).default('open') }),
-  returns: page(Row),
+  returns: page(ApplicationRow),
 })
 
 export const getJudged = operation({
@@ -46,9 +57,9 @@ export const getJudged = operation({
   method: 'GET',
   path: '/organisations/:organisationId/judging/:applicationId',
   summary: { zh: '查询人才申报及其评审情况', en: 'Get a talent application with its review' },
-  access: office,
-  params: ofOne,
-  returns: Row.extend({
+  access: officeAccess,
+  params: applicationParams,
+  returns: ApplicationRow.extend({
     unit: z.string(),
     line: z.string(),
     signers: z.string(),
@@ -82,8 +93,8 @@ export const putReviewers = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/judging/:applicationId/reviewers',
   summary: { zh: '将隐名申报分派给评审专家', en: 'Assign an anonymised application to reviewers' },
-  access: office,
-  params: ofOne,
+  access: officeAccess,
+  params: applicationParams,
   /** `reviewers` lists those whose verdict is awaited. Reviewers who have already answered stay assigned. */
   body: z.strictObject({ text: line(4000), reviewers: z.array(Id).max(15) }),
   returns: Done,
@@ -96,23 +107,23 @@ export const decideJudged = operation({
   path: '/organisations/:organisationId/judging/:applicationId/decision',
   summary: { zh: '审定评审结果', en: 'Decide on an application' },
   access: { may: 'decide:personnel', within: 'organisationId', expect: { PERSONNEL_HEAD: ['own'] } },
-  params: ofOne,
+  params: applicationParams,
   body: z.strictObject({ chosen: z.boolean() }),
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE', 'SAME_PERSON'],
 })
 
-const Declared = z.strictObject({ unit: line(100).min(2, '请写单位全称 / give the whole name of your unit'), ties: text(1000) })
+const TiesDeclaration = z.strictObject({ unit: line(100).min(2, '请写单位全称 / give the whole name of your unit'), ties: text(1000) })
 
 export const listMyReviews = operation({
   id: 'judging.listMyReviews',
   method: 'GET',
   path: '/organisations/:organisationId/reviewing',
   summary: { zh: '查询分派给本人评审的申报', en: 'List the applications assigned to me for review' },
-  access: reviewer,
-  params: atOffice,
+  access: reviewerAccess,
+  params: officeParams,
   returns: z.object({
-    declared: Declared.nullable(),
+    declared: TiesDeclaration.nullable(),
     /** Undecided applications, without name, unit or number. */
     items: z.array(
       z.object({
@@ -132,9 +143,9 @@ export const declareTies = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/reviewer',
   summary: { zh: '申明本人单位和回避关系', en: 'Declare my unit and conflicts of interest' },
-  access: reviewer,
-  params: atOffice,
-  body: Declared,
+  access: reviewerAccess,
+  params: officeParams,
+  body: TiesDeclaration,
   returns: Done,
 })
 
@@ -143,7 +154,7 @@ export const putVerdict = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/reviewing/:seatId',
   summary: { zh: '提交人才评审意见或申请回避', en: 'Submit my verdict or recuse myself' },
-  access: reviewer,
+  access: reviewerAccess,
   params: idParams('organisationId', 'seatId'),
   body: z.strictObject({ verdict: z.enum(reviewerVerdicts), opinion: text(2000) }),
   returns: Done,

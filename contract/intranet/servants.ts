@@ -7,7 +7,7 @@ import { operation } from '../operation.ts'
 import { Day, Id, idParams, Sentence } from '../schemas.ts'
 
 const office = '/organisations/:organisationId'
-const ofOffice = idParams('organisationId')
+const officeParams = idParams('organisationId')
 const Verdict = z.object({ met: z.boolean(), sentence: Sentence })
 const OpenCase = z.object({ id: Id, procedure: z.string() })
 
@@ -39,7 +39,7 @@ export const listServants = operation({
   path: `${office}/servants`,
   summary: { zh: '查询公务员名册及单位职级职数', en: "List civil servants by name, with a unit's grade quota" },
   access: reading,
-  params: ofOffice,
+  params: officeParams,
   query: z.strictObject({ unitId: Id.optional() }),
   returns: z.object({
     /** Excludes the caller and their relatives, who still count towards the quota. */
@@ -97,11 +97,11 @@ export const getYearlySheet = operation({
   fails: ['OWN_FILE'],
 })
 
-const figures = { method: 'GET', access: reading, params: ofOffice, query: z.strictObject({ on: Day }) } as const
+const statisticsRoute = { method: 'GET', access: reading, params: officeParams, query: z.strictObject({ on: Day }) } as const
 
 export const getServantFigures = operation({
   id: 'servants.getServantFigures',
-  ...figures,
+  ...statisticsRoute,
   path: `${office}/servant-figures`,
   summary: { zh: '查询指定日期的公务员统计', en: 'Get civil servant statistics for a date' },
   returns: z.object({
@@ -113,7 +113,7 @@ export const getServantFigures = operation({
 
 export const getServantFiguresBook = operation({
   id: 'servants.getServantFiguresBook',
-  ...figures,
+  ...statisticsRoute,
   path: `${office}/servant-figures/book`,
   summary: { zh: '导出公务员统计（Excel）', en: 'Export civil servant statistics (Excel)' },
   returns: z.unknown(),

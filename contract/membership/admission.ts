@@ -29,16 +29,16 @@ export const motions = vocabulary({
 })
 
 /** A date with the calculation that produced it. */
-const Reckoned = z.object({ day: Day, sentence: Sentence })
+const CalculatedDay = z.object({ day: Day, sentence: Sentence })
 
-const Next = z.object({
+const NextStep = z.object({
   /** Step number, 1 to 25. */
   number: z.int(),
   words: Sentence,
   /** The organisation that takes the step. */
   by: z.string(),
-  earliest: Reckoned.nullable(),
-  latest: Reckoned.nullable(),
+  earliest: CalculatedDay.nullable(),
+  latest: CalculatedDay.nullable(),
   /** During a year of observation: when that year ends. */
   ahead: Sentence.nullable(),
   late: z.boolean(),
@@ -55,7 +55,7 @@ export const AdmissionRow = z.object({
   state: z.string(),
   stateWords: Sentence,
   /** Null once the admission has ended. */
-  next: Next.nullable(),
+  next: NextStep.nullable(),
   /** Documents that are due but missing. */
   missing: z.array(Sentence),
 })
@@ -118,7 +118,7 @@ export const Admission = AdmissionRow.extend({
 })
 
 const below = ['own', 'child'] as const
-const reading = {
+const readAccess = {
   may: 'read:member',
   within: 'organisationId',
   afterEnd: true,
@@ -131,19 +131,19 @@ const reading = {
     RECORDER: below,
   },
 } as const
-const ofSuperiors = {
+const superiorAccess = {
   may: 'change:organisation',
   within: 'organisationId',
   expect: { ORG_DEPARTMENT: below, COMMITTEE_ADMIN: below },
 } as const
-const one = '/organisations/:organisationId/admissions/:admissionId'
+const admissionPath = '/organisations/:organisationId/admissions/:admissionId'
 
 export const listAdmissions = operation({
   id: 'admission.listAdmissions',
   method: 'GET',
   path: '/organisations/:organisationId/admissions',
   summary: { zh: '查询发展党员列表', en: 'List admissions' },
-  access: reading,
+  access: readAccess,
   params: idParams('organisationId'),
   query: z.strictObject({ ended: z.enum(['yes']).optional() }),
   returns: z.object({
@@ -165,9 +165,9 @@ export const listAdmissions = operation({
 export const getAdmission = operation({
   id: 'admission.getAdmission',
   method: 'GET',
-  path: one,
+  path: admissionPath,
   summary: { zh: '查询入党进程详情', en: "Get one person's admission progress" },
-  access: reading,
+  access: readAccess,
   params: idParams('organisationId', 'admissionId'),
   returns: Admission,
   fails: ['NOT_FOUND'],
@@ -176,9 +176,9 @@ export const getAdmission = operation({
 export const getAdmissionFile = operation({
   id: 'admission.getAdmissionFile',
   method: 'GET',
-  path: `${one}/file`,
+  path: `${admissionPath}/file`,
   summary: { zh: '下载全套或单份发展党员材料（PDF）', en: 'Download an admission file or one of its documents (PDF)' },
-  access: reading,
+  access: readAccess,
   params: idParams('organisationId', 'admissionId'),
   query: z.strictObject({ paper: z.string().max(20).optional() }),
   returns: z.unknown(),
@@ -188,7 +188,7 @@ export const getAdmissionFile = operation({
 export const joinAdmission = operation({
   id: 'admission.joinAdmission',
   method: 'PUT',
-  path: one,
+  path: admissionPath,
   summary: { zh: '从当前阶段接续办理发展党员', en: "Continue an existing candidate's admission from their current stage" },
   access: { may: 'write:member', within: 'organisationId', expect: { COMMITTEE_ADMIN: below, BRANCH_SECRETARY: below } },
   params: idParams('organisationId', 'admissionId'),
@@ -219,7 +219,7 @@ export const joinAdmission = operation({
 export const putOnAgenda = operation({
   id: 'admission.putOnAgenda',
   method: 'PUT',
-  path: `${one}/gatherings/:gatheringId`,
+  path: `${admissionPath}/gatherings/:gatheringId`,
   summary: { zh: '将发展党员事项列入会议议程（一人一项）', en: "Add an admission motion to a meeting's agenda (one item per person)" },
   access: {
     may: 'write:gathering',
@@ -240,7 +240,7 @@ export const putBooks = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/admission-books',
   summary: { zh: '登记入党志愿书入库或退回', en: 'Add application books to the stock, or return unissued ones' },
-  access: ofSuperiors,
+  access: superiorAccess,
   params: idParams('organisationId'),
   body: z.strictObject({ first: BookNumber, last: BookNumber, kept: z.boolean().default(true) }),
   returns: z.object({ count: z.int() }),
@@ -252,7 +252,7 @@ export const putQuota = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/admission-quota',
   summary: { zh: '向下级下达年度发展党员计划', en: "Set a subordinate's yearly admission quota" },
-  access: ofSuperiors,
+  access: superiorAccess,
   params: idParams('organisationId'),
   body: z.strictObject({ year: z.int().min(2000).max(2199), planned: z.int().min(0).max(1_000_000) }),
   returns: z.object({ planned: z.int() }),

@@ -92,7 +92,7 @@ export const DuesAccount = z.object({
   entries: z.array(DuesEntry),
 })
 
-const Figures = z.object({
+const YearTotals = z.object({
   opening: z.int(),
   /** `kinds`: totals by kind of entry. `uses`: spending by purpose. */
   kinds: z.record(z.enum(entryKinds), z.int()),
@@ -101,7 +101,7 @@ const Figures = z.object({
   closing: z.int(),
 })
 
-export const DuesPublication = Figures.extend({
+export const DuesPublication = YearTotals.extend({
   /** True if collected and remitted totals are hidden, because so few members pay by income that the totals could reveal it. */
   withheld: z.boolean(),
   organisationName: z.string(),
@@ -237,20 +237,20 @@ export const payForTest = operation({
 })
 
 const own = ['own'] as const
-const keeping = {
+const ledgerAccess = {
   may: 'keep:dues',
   within: 'organisationId',
   expect: { ORG_DEPARTMENT: own, COMMITTEE_ADMIN: own, BRANCH_SECRETARY: own, RECORDER: own },
 } as const
-const book = '/organisations/:organisationId/dues' as const
-const ofClerk = ['NOT_THE_CLERK', 'KIND_NOT_APPLICABLE'] as const
+const ledgerPath = '/organisations/:organisationId/dues' as const
+const clerkErrors = ['NOT_THE_CLERK', 'KIND_NOT_APPLICABLE'] as const
 
 export const getBook = operation({
   id: 'dues.getBook',
   method: 'GET',
-  path: book,
+  path: ledgerPath,
   summary: { zh: '查询本组织的党费账', en: "Get an organisation's dues ledger" },
-  access: keeping,
+  access: ledgerAccess,
   params: idParams('organisationId'),
   returns: DuesBook,
   fails: ['KIND_NOT_APPLICABLE'],
@@ -259,36 +259,36 @@ export const getBook = operation({
 export const putClerks = operation({
   id: 'dues.putClerks',
   method: 'PUT',
-  path: `${book}/clerks`,
+  path: `${ledgerPath}/clerks`,
   summary: { zh: '设置支部党费管理人员和每月收缴日', en: "Set a branch's fee clerks and collection day" },
-  access: keeping,
+  access: ledgerAccess,
   params: idParams('organisationId'),
   body: z.strictObject({
     day: z.int().min(1, '填 1 到 28 / 1 to 28').max(28, '填 1 到 28 / 1 to 28'),
     clerks: z.array(Id).min(1, '请选一个人 / choose somebody').max(2, '最多两个人 / two at most'),
   }),
   returns: Done,
-  fails: ofClerk,
+  fails: clerkErrors,
 })
 
 export const putBankAccount = operation({
   id: 'dues.putBankAccount',
   method: 'PUT',
-  path: `${book}/account`,
+  path: `${ledgerPath}/account`,
   summary: { zh: '登记党委的党费专户', en: "Set a committee's bank account for dues" },
-  access: { ...keeping, fresh: true },
+  access: { ...ledgerAccess, fresh: true },
   params: idParams('organisationId'),
   body: BankAccount,
   returns: Done,
-  fails: ofClerk,
+  fails: clerkErrors,
 })
 
 export const putAssessments = operation({
   id: 'dues.putAssessments',
   method: 'PUT',
-  path: `${book}/assessments/:batchId`,
+  path: `${ledgerPath}/assessments/:batchId`,
   summary: { zh: '核定党费（单人或批量）', en: 'Assess the dues of one or more members' },
-  access: keeping,
+  access: ledgerAccess,
   params: idParams('organisationId', 'batchId'),
   body: z.strictObject({
     items: z
@@ -304,15 +304,15 @@ export const putAssessments = operation({
     anew: z.literal(true).optional(),
   }),
   returns: Done,
-  fails: [...ofClerk, 'NOT_ON_ROSTER', 'REASON_NEEDED', 'DATES_DISAGREE', 'TOO_FAR_AHEAD', 'ID_TAKEN'],
+  fails: [...clerkErrors, 'NOT_ON_ROSTER', 'REASON_NEEDED', 'DATES_DISAGREE', 'TOO_FAR_AHEAD', 'ID_TAKEN'],
 })
 
 export const putCollection = operation({
   id: 'dues.putCollection',
   method: 'PUT',
-  path: `${book}/collections/:batchId`,
+  path: `${ledgerPath}/collections/:batchId`,
   summary: { zh: '登记党费收缴（每人一笔）', en: 'Record collected dues, one entry per member' },
-  access: keeping,
+  access: ledgerAccess,
   params: idParams('organisationId', 'batchId'),
   body: z.strictObject({
     /** `fen` is the amount that the clerk saw and collected. */
@@ -340,18 +340,18 @@ export const putCollection = operation({
     /** Members who were skipped because the payment is already recorded or the amount has changed. */
     passedOver: z.array(z.object({ memberId: Id, why: Sentence })),
   }),
-  fails: [...ofClerk, 'NOT_ON_ROSTER', 'PAID_LATE', 'TOO_FAR_AHEAD', 'ADVANCED', 'DATES_DISAGREE', 'ID_TAKEN'],
+  fails: [...clerkErrors, 'NOT_ON_ROSTER', 'PAID_LATE', 'TOO_FAR_AHEAD', 'ADVANCED', 'DATES_DISAGREE', 'ID_TAKEN'],
 })
 
 export const putEntry = operation({
   id: 'dues.putEntry',
   method: 'PUT',
-  path: `${book}/entries/:entryId`,
+  path: `${ledgerPath}/entries/:entryId`,
   summary: {
     zh: '登记或冲销党费收支',
     en: 'Record or reverse a dues ledger entry',
   },
-  access: keeping,
+  access: ledgerAccess,
   params: idParams('organisationId', 'entryId'),
   body: z.discriminatedUnion('kind', [
     z.strictObject({ kind: z.literal('VOLUNTARY'), memberId: Id, fen: Amount }),
@@ -366,74 +366,74 @@ export const putEntry = operation({
     z.strictObject({ kind: z.literal('REVERSAL'), entryId: Id, note: Reason }),
   ]),
   returns: DuesEntry,
-  fails: [...ofClerk, 'NOT_FOUND', 'NOT_ON_ROSTER', 'NOT_THE_AMOUNT', 'REASON_NEEDED', 'WRONG_STATE', 'SAME_PERSON', 'ID_TAKEN'],
+  fails: [...clerkErrors, 'NOT_FOUND', 'NOT_ON_ROSTER', 'NOT_THE_AMOUNT', 'REASON_NEEDED', 'WRONG_STATE', 'SAME_PERSON', 'ID_TAKEN'],
 })
 
 export const getAccount = operation({
   id: 'dues.getAccount',
   method: 'GET',
-  path: `${book}/members/:memberId`,
+  path: `${ledgerPath}/members/:memberId`,
   summary: { zh: '查询党员的党费明细', en: "Get a member's dues" },
-  access: keeping,
+  access: ledgerAccess,
   params: idParams('organisationId', 'memberId'),
   returns: DuesAccount,
-  fails: [...ofClerk, 'NOT_FOUND'],
+  fails: [...clerkErrors, 'NOT_FOUND'],
 })
 
 export const getReceipt = operation({
   id: 'dues.getReceipt',
   method: 'GET',
-  path: `${book}/entries/:entryId/receipt`,
+  path: `${ledgerPath}/entries/:entryId/receipt`,
   summary: { zh: '下载党费收据或凭单（PDF）', en: "Download an entry's receipt or voucher (PDF)" },
-  access: keeping,
+  access: ledgerAccess,
   params: idParams('organisationId', 'entryId'),
   returns: z.unknown(),
-  fails: [...ofClerk, 'NOT_FOUND'],
+  fails: [...clerkErrors, 'NOT_FOUND'],
 })
 
 export const getBankFile = operation({
   id: 'dues.getBankFile',
   method: 'GET',
-  path: `${book}/entries/:entryId/bank-file`,
+  path: `${ledgerPath}/entries/:entryId/bank-file`,
   summary: { zh: '下载党费上缴的银行转账文件（CSV）', en: 'Download the bank transfer file for a remittance (CSV)' },
-  access: keeping,
+  access: ledgerAccess,
   params: idParams('organisationId', 'entryId'),
   returns: z.unknown(),
-  fails: [...ofClerk, 'NOT_FOUND', 'NOTHING_ON_RECORD', 'WRONG_STATE'],
+  fails: [...clerkErrors, 'NOT_FOUND', 'NOTHING_ON_RECORD', 'WRONG_STATE'],
 })
 
-const ofYear = z.strictObject({ organisationId: Id, year: Year })
+const yearParams = z.strictObject({ organisationId: Id, year: Year })
 
 export const getLedger = operation({
   id: 'dues.getLedger',
   method: 'GET',
-  path: `${book}/years/:year/ledger`,
+  path: `${ledgerPath}/years/:year/ledger`,
   summary: { zh: '导出年度党费台账（Excel）', en: "Export a year's dues ledger (Excel)" },
-  access: keeping,
-  params: ofYear,
+  access: ledgerAccess,
+  params: yearParams,
   returns: z.unknown(),
-  fails: ofClerk,
+  fails: clerkErrors,
 })
 
 export const publishYear = operation({
   id: 'dues.publishYear',
   method: 'PUT',
-  path: `${book}/years/:year/publication`,
+  path: `${ledgerPath}/years/:year/publication`,
   summary: { zh: '向党员公布年度党费收支', en: "Publish a year's dues income and spending to the members" },
-  access: keeping,
-  params: ofYear,
+  access: ledgerAccess,
+  params: yearParams,
   body: z.strictObject({}),
   returns: DuesPublication,
-  fails: [...ofClerk, 'NOTHING_ON_RECORD'],
+  fails: [...clerkErrors, 'NOTHING_ON_RECORD'],
 })
 
 export const getPublicationPaper = operation({
   id: 'dues.getPublicationPaper',
   method: 'GET',
-  path: `${book}/years/:year/publication`,
+  path: `${ledgerPath}/years/:year/publication`,
   summary: { zh: '下载党费收支公布张贴件（PDF）', en: "Download a year's published dues figures for the notice board (PDF)" },
-  access: keeping,
-  params: ofYear,
+  access: ledgerAccess,
+  params: yearParams,
   returns: z.unknown(),
   fails: ['NOTHING_ON_RECORD'],
 })

@@ -32,13 +32,13 @@ export const dropOutReasons = vocabulary({
 })
 
 const Office = z.enum(electedOffices)
-const Few = z.array(Id).max(40)
-const Heads = z.int().min(0).max(9999)
-const Lists = z.strictObject({ MEMBER: Few, SECRETARY: Few, DEPUTY: Few })
+const MemberIds = z.array(Id).max(40)
+const Count = z.int().min(0).max(9999)
+const CandidateLists = z.strictObject({ MEMBER: MemberIds, SECRETARY: MemberIds, DEPUTY: MemberIds })
 
 /** The form field `slate`. */
 export const Nomination = z.strictObject({
-  candidates: Lists,
+  candidates: CandidateLists,
   exclusions: z.array(z.strictObject({ memberId: Id, reason: z.enum(exclusionReasons) })).max(500),
 })
 /** The form field `consent`: the date of the superior's approval and the exclusions it approved. */
@@ -46,14 +46,20 @@ export const Consent = z.strictObject({ on: Day, excluded: z.array(Id).max(500) 
 /**
  * The form field `sitting`. `absent` is used only if no gathering is recorded for that day. `agree` counts the votes for the exclusions.
  */
-export const HeadCount = z.strictObject({ on: Day, absent: z.array(Id).max(2000), agree: Heads, scrutineers: Few, counters: Few })
+export const HeadCount = z.strictObject({
+  on: Day,
+  absent: z.array(Id).max(2000),
+  agree: Count,
+  scrutineers: MemberIds,
+  counters: MemberIds,
+})
 /** The form field `tally`. */
 export const Tally = z
   .strictObject({
-    handedOut: Heads,
-    returned: Heads,
-    invalid: Heads,
-    votes: z.array(z.strictObject({ memberId: Id, agree: Heads, abstain: Heads })).max(100),
+    handedOut: Count,
+    returned: Count,
+    invalid: Count,
+    votes: z.array(z.strictObject({ memberId: Id, agree: Count, abstain: Count })).max(100),
   })
   .meta({ id: 'ElectionTally' })
 /** The form field `leaving`. */
@@ -61,9 +67,15 @@ export const Leaving = z.strictObject({ memberId: Id, reason: z.enum(dropOutReas
 /** The form field `duties` (委员分工). A member without an entry is an ordinary 委员. */
 export const Duties = z.array(z.strictObject({ memberId: Id, role: z.enum(['组织委员', '宣传委员', '纪检委员']) })).max(21)
 
-const Body = z.enum(['MEETING', 'COMMITTEE'])
-const Round = z.object({ office: Office, seats: z.int(), candidates: z.array(Id), body: Body, why: z.enum(['FIRST', 'TIE', 'OPEN']) })
-const Sitting = z.object({ body: Body, on: Day, eligible: z.int(), present: z.int() })
+const ElectingBody = z.enum(['MEETING', 'COMMITTEE'])
+const Round = z.object({
+  office: Office,
+  seats: z.int(),
+  candidates: z.array(Id),
+  body: ElectingBody,
+  why: z.enum(['FIRST', 'TIE', 'OPEN']),
+})
+const Sitting = z.object({ body: ElectingBody, on: Day, eligible: z.int(), present: z.int() })
 
 export const ElectionOutlook = z.object({
   county: z.string(),
@@ -91,7 +103,7 @@ export const Election = z.object({
   consented: z.array(Id),
   course: z.object({
     plan: z.object({ members: z.int(), secretary: z.boolean(), deputy: z.boolean(), staying: z.array(Id), leader: Id.nullable() }),
-    slate: Lists.nullable(),
+    slate: CandidateLists.nullable(),
     elected: z.array(z.object({ office: Office, memberId: Id, on: Day })),
     open: z.object({ MEMBER: z.int(), SECRETARY: z.int(), DEPUTY: z.int() }),
     committee: z.array(Id).nullable(),

@@ -39,11 +39,11 @@ export const mostNationalRows = { compared: 5000, written: 200 }
 const Row = z.strictObject({ line: z.int().min(1), cells: z.string().max(5000) })
 
 /** `items` lists the fields for which the spreadsheet has a column. */
-const sheetOf = (most: number) =>
-  z.strictObject({ items: z.array(z.enum(nationalItems)).max(nationalItems.length), rows: z.array(Row).min(1).max(most) })
+const spreadsheetSchema = (maxRows: number) =>
+  z.strictObject({ items: z.array(z.enum(nationalItems)).max(nationalItems.length), rows: z.array(Row).min(1).max(maxRows) })
 
 const params = idParams('organisationId')
-const national = '/organisations/:organisationId/national-roster'
+const nationalRosterPath = '/organisations/:organisationId/national-roster'
 
 /** Returns a workbook with masked identity and mobile numbers. */
 export const getRosterBook = operation({
@@ -78,7 +78,7 @@ export const putRosterSheet = operation({
   access: putMember.access,
   params,
   /** `trial` is a dry run: nothing is stored. */
-  body: sheetOf(mostNationalRows.written).extend({ trial: z.boolean() }),
+  body: spreadsheetSchema(mostNationalRows.written).extend({ trial: z.boolean() }),
   returns: z.object({
     /** One result per row; each row is stored atomically. `kept`: the row differs only in fields that a spreadsheet cannot change. */
     verdicts: z.array(z.object({ verdict: z.enum(['added', 'changed', 'same', 'kept', 'wrong']), why: Sentence.nullable() })),
@@ -89,12 +89,12 @@ export const putRosterSheet = operation({
 export const putNationalRoster = operation({
   id: 'statistics.putNationalRoster',
   method: 'PUT',
-  path: national,
+  path: nationalRosterPath,
   summary: { zh: '上传全国系统名册用于核对（覆盖上一份）', en: 'Upload the national roster for comparison, replacing the previous one' },
   access: putMember.access,
   bodyLimit: 4 * 1024 * 1024,
   params,
-  body: sheetOf(mostNationalRows.compared),
+  body: spreadsheetSchema(mostNationalRows.compared),
   returns: Done,
   fails: ['TOO_MANY_RECORDS'],
 })
@@ -103,7 +103,7 @@ export const putNationalRoster = operation({
 export const readNationalRoster = operation({
   id: 'imports.readNationalRoster',
   method: 'POST',
-  path: `${national}/file`,
+  path: `${nationalRosterPath}/file`,
   summary: { zh: '读取全国系统名册文件（.xlsx、.xls 或 CSV）', en: 'Read a file of the national roster (.xlsx, .xls or CSV)' },
   access: putMember.access,
   bodyType: 'bytes',
@@ -121,7 +121,7 @@ export const readNationalRoster = operation({
 export const dropNationalRoster = operation({
   id: 'statistics.dropNationalRoster',
   method: 'DELETE',
-  path: national,
+  path: nationalRosterPath,
   summary: { zh: '删除上传的全国系统名册', en: 'Delete the uploaded national roster' },
   access: putMember.access,
   params,
@@ -137,7 +137,7 @@ export const differenceKinds = vocabulary({
 export const listDifferences = operation({
   id: 'statistics.listDifferences',
   method: 'GET',
-  path: `${national}/differences`,
+  path: `${nationalRosterPath}/differences`,
   summary: { zh: '查询现有名册与全国系统名册的差异', en: 'List the differences between the current and the national roster' },
   access: listMembers.access,
   params,
@@ -170,7 +170,7 @@ export const listDifferences = operation({
 export const takeItem = operation({
   id: 'statistics.takeItem',
   method: 'PUT',
-  path: `${national}/members/:memberId`,
+  path: `${nationalRosterPath}/members/:memberId`,
   summary: { zh: '按全国系统名册更正单项信息', en: 'Copy one field from the national roster' },
   access: putMember.access,
   params: idParams('organisationId', 'memberId'),

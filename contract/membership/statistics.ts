@@ -7,12 +7,12 @@ import { operation } from '../operation.ts'
 import { Day, Id, idParams, Moment, page, PageQuery, Sentence } from '../schemas.ts'
 
 const Year = z.coerce.number().int().min(1990, '年份应在 1990 到 2199 之间 / between 1990 and 2199').max(2199)
-const ofYear = idParams('organisationId').extend({ year: Year })
+const yearParams = idParams('organisationId').extend({ year: Year })
 const path = '/organisations/:organisationId/statistics/:year'
 
 const below = ['own', 'child'] as const
 const committees = { ORG_DEPARTMENT: below, COMMITTEE_ADMIN: below }
-const reading = {
+const readAccess = {
   may: 'read:overview',
   within: 'organisationId',
   afterEnd: true,
@@ -55,8 +55,8 @@ export const getStatistics = operation({
   method: 'GET',
   path,
   summary: { zh: '查询年度党内统计', en: "Get a year's statistics" },
-  access: reading,
-  params: ofYear,
+  access: readAccess,
+  params: yearParams,
   returns: Statistics,
   fails: ['DATES_DISAGREE', 'BUSY'],
 })
@@ -66,8 +66,8 @@ export const countStatistics = operation({
   method: 'PUT',
   path: `${path}/count`,
   summary: { zh: '逐县汇总大型党组织的统计数据', en: 'Count a large organisation, county by county' },
-  access: reading,
-  params: ofYear,
+  access: readAccess,
+  params: yearParams,
   body: z.strictObject({}),
   returns: Statistics,
   fails: ['DATES_DISAGREE'],
@@ -82,7 +82,7 @@ export const lockStatistics = operation({
     en: "Lock a year's statistics for an organisation and its subordinates (irreversible)",
   },
   access: { may: 'change:organisation', within: 'organisationId', afterEnd: true, expect: committees },
-  params: ofYear,
+  params: yearParams,
   body: z.strictObject({}),
   returns: Statistics,
   fails: ['DATES_DISAGREE'],
@@ -93,8 +93,8 @@ export const listCounted = operation({
   method: 'GET',
   path: `${path}/names`,
   summary: { zh: '查询统计数字对应的名单', en: 'List the names behind a figure' },
-  access: { ...reading, may: 'read:member', expect: { ...reading.expect, PERSONNEL_OFFICER: below, PERSONNEL_HEAD: below } },
-  params: ofYear,
+  access: { ...readAccess, may: 'read:member', expect: { ...readAccess.expect, PERSONNEL_OFFICER: below, PERSONNEL_HEAD: below } },
+  params: yearParams,
   query: PageQuery.extend({ cell: z.string().max(60).default('members') }),
   returns: page(
     z.object({
@@ -118,8 +118,8 @@ export const getStatisticsPaper = operation({
   method: 'GET',
   path: `${path}/paper`,
   summary: { zh: '下载党内统计年报（PDF 或 Excel）', en: "Download a year's statistics (PDF or Excel)" },
-  access: reading,
-  params: ofYear,
+  access: readAccess,
+  params: yearParams,
   query: z.strictObject({ form: z.enum(['PDF', 'EXCEL']).default('PDF') }),
   returns: z.unknown(),
   fails: ['DATES_DISAGREE', 'WRONG_STATE', 'BUSY'],

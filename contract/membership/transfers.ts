@@ -12,7 +12,7 @@ export const transferFiles = vocabulary({
   RECEIPT: { zh: '下载给对方的签名回执', en: 'Download the signed receipt' },
 })
 
-const ofCommittees = {
+const committeeAccess = {
   may: 'change:organisation',
   within: 'organisationId',
   expect: { ORG_DEPARTMENT: ['own', 'child'], COMMITTEE_ADMIN: ['own', 'child'] },
@@ -23,7 +23,7 @@ export const listTransfers = operation({
   method: 'GET',
   path: '/organisations/:organisationId/transfers',
   summary: { zh: '查询在途的组织关系转接（滞留的在前）', en: 'List pending transfers, stuck ones first' },
-  access: ofCommittees,
+  access: committeeAccess,
   params: idParams('organisationId'),
   returns: z.object({
     /** The first 200. */
@@ -85,7 +85,7 @@ export const getTransferFile = operation({
   method: 'GET',
   path: '/organisations/:organisationId/transfers/:caseId/file',
   summary: { zh: '下载发往外省的介绍信或回执（签名文件）', en: 'Download the signed letter or receipt for another province' },
-  access: ofCommittees,
+  access: committeeAccess,
   params: idParams('organisationId', 'caseId'),
   returns: z.unknown(),
   fails: ['NOT_FOUND', 'WRONG_STATE'],
@@ -97,7 +97,7 @@ export const importTransferFile = operation({
   method: 'POST',
   path: '/organisations/:organisationId/transfer-files',
   summary: { zh: '导入外省的介绍信或回执（签名文件）', en: 'Import a signed letter or receipt from another province' },
-  access: ofCommittees,
+  access: committeeAccess,
   params: idParams('organisationId'),
   body: z.strictObject({ file: z.string().min(1).max(20_000) }),
   returns: z.object({ caseId: Id }),

@@ -11,7 +11,7 @@ import { Id } from '../schemas.ts'
 export const aboutReview = ({ organisationId, year }: { organisationId: string; year: string }): string => `${organisationId} ${year}`
 
 const bytes32 = z.string().regex(/^[A-Za-z0-9_-]{43}$/, '需要 32 字节的 base64url / must be 32 bytes as base64url')
-const box = '/ballots/:organisationId/:year' as const
+const ballotBoxPath = '/ballots/:organisationId/:year' as const
 /** Returns the ballot box name for an appraisal of secretaries (民主测评). A review's box is named by its year alone. */
 export const boxOfAppraisal = (year: number | string): string => `${year}-appraisal`
 const BoxName = z.string().regex(/^(19|20|21)\d{2}(-appraisal)?$/, '需要四位年份，如 2026 / a year of four digits')
@@ -32,7 +32,7 @@ export const BallotRows = z.array(z.strictObject({ memberId: Id, grade: z.enum([
 export const getBox = operation({
   id: 'reviews.getBox',
   method: 'GET',
-  path: box,
+  path: ballotBoxPath,
   summary: { zh: '查询票箱编号和凭证公钥（所有人相同）', en: "Get a ballot box's id and public keys, which are the same for all voters" },
   access: { public: true },
   params: boxParams,
@@ -60,7 +60,7 @@ export const putMyToken = operation({
 export const putBallot = operation({
   id: 'reviews.putBallot',
   method: 'PUT',
-  path: box,
+  path: ballotBoxPath,
   summary: {
     zh: '凭凭证匿名投票（仅累计票数，不保存单张选票）',
     en: 'Cast an anonymous ballot; only totals are stored',

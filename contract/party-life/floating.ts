@@ -1,6 +1,6 @@
 /** Floating members (流动党员): departure, arrival at a host, assignment, moves and return. Member, home and host share one record. */
 import { z } from 'zod'
-import { floatActions, floatStates, lookingFor } from '#rules'
+import { floatActions, floatStates, tracingMethods } from '#rules'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Id, idParams, Moment, page, PageQuery, Sentence, text, Version } from '../schemas.ts'
@@ -128,7 +128,7 @@ export const Registration = RegistrationRow.extend({
   /** The advice at departure: a letter, a transfer or a pass, and a (temporary) branch if several members went together. */
   advice: z.array(z.object({ ruleId: z.string(), sentence: Sentence })),
   /** If the member cannot be reached: the search methods not yet tried. */
-  toTry: z.array(z.object({ kind: z.enum(lookingFor.map(({ kind }) => kind)), sentence: Sentence })),
+  toTry: z.array(z.object({ kind: z.enum(tracingMethods.map(({ kind }) => kind)), sentence: Sentence })),
   version: Version,
 })
 
@@ -202,7 +202,7 @@ export const StepInput = z.strictObject({
   destination: Destination.nullable().default(null),
   /** For CONTACT: a search method, or `TALK`. Only the date and kind are stored, no content. */
   how: z
-    .enum([...lookingFor.map(({ kind }) => kind), 'TALK'])
+    .enum([...tracingMethods.map(({ kind }) => kind), 'TALK'])
     .nullable()
     .default(null),
   /** Evidence, a reason, the number of the letter, or the report. */
@@ -222,7 +222,7 @@ export const takeStep = operation({
     may: 'write:floating',
     within: 'organisationId',
     side: 'EITHER',
-    // Applies to steps that members cannot take for themselves (`isAnothers` in rules/party-life/floatSteps.ts).
+    // Applies to steps that members cannot take for themselves (`requiresOtherPerson` in rules/party-life/floatSteps.ts).
     notSameAs: { zh: '本人或登记外出的人', en: 'The member, or whoever registered the absence,' },
     afterEnd: true,
     expect: floatingWriters,

@@ -1,5 +1,5 @@
 /** Enums and labels for gatherings: kinds, states, leave reasons and voting methods. */
-import { type GatheringKind, gatheringKinds, kindOf } from '#rules'
+import { type GatheringKind, gatheringKinds, findGatheringKind } from '#rules'
 import { vocabulary } from '../vocabulary.ts'
 
 export const segmentKinds = vocabulary(gatheringKinds)
@@ -8,7 +8,7 @@ export const segmentKinds = vocabulary(gatheringKinds)
  * branches.
  */
 export const kindsHeldAt = ({ aboveBranches }: { aboveBranches: boolean }): readonly GatheringKind[] =>
-  segmentKinds.filter((kind) => kindOf(kind)?.heldBy.includes(aboveBranches ? 'COMMITTEE' : 'BRANCH'))
+  segmentKinds.filter((kind) => findGatheringKind(kind)?.heldBy.includes(aboveBranches ? 'COMMITTEE' : 'BRANCH'))
 export const gatheringStates = vocabulary({
   PLANNED: { zh: '已安排', en: 'Planned' },
   NOTIFIED: { zh: '已通知', en: 'Notified' },

@@ -367,8 +367,8 @@ export const MyGathering = GatheringRow.extend({ my: AttendanceRow.nullable() })
  * Checks whether a gathering counts among those that a member had to attend. It does not if the member was exempt or takes part elsewhere,
  * unless they attended anyway.
  */
-export const isAsked = (my: Pick<z.output<typeof AttendanceRow>, 'expected' | 'state'> | null): boolean =>
-  my?.expected === true && my.state !== 'EXCUSED_LONG_TERM'
+export const isAsked = (attendance: Pick<z.output<typeof AttendanceRow>, 'expected' | 'state'> | null): boolean =>
+  attendance?.expected === true && attendance.state !== 'EXCUSED_LONG_TERM'
 
 /**
  * A participation at a host (流入地) whose gatherings the member cannot read, because it is in another province or the member has left it.

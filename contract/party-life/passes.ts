@@ -93,7 +93,7 @@ export const TrustedKey = z.object({
   passes: z.int(),
 })
 
-const Trusted = z.object({ items: z.array(TrustedKey) })
+const TrustedKeyList = z.object({ items: z.array(TrustedKey) })
 const certifiers = { ORG_DEPARTMENT: ['own', 'child'] } as const
 
 /** At province level, the list also contains the root and partner keys. */
@@ -104,7 +104,7 @@ export const listTrustedKeys = operation({
   summary: { zh: '查询信任名单（省级含根密钥和互认省份）', en: 'List the trusted keys of issuers and provinces' },
   access: { may: 'read:floating', within: 'organisationId', expect: floatingReaders },
   params: idParams('organisationId'),
-  returns: Trusted,
+  returns: TrustedKeyList,
 })
 
 /**
@@ -124,7 +124,7 @@ export const putPartner = operation({
     key: EcKey,
     since: Day,
   }),
-  returns: Trusted,
+  returns: TrustedKeyList,
   fails: ['KIND_NOT_APPLICABLE', 'ID_TAKEN', 'KEY_MALFORMED'],
 })
 
@@ -136,7 +136,7 @@ export const rotateIssuerKey = operation({
   summary: { zh: '启用或轮换发证密钥（省级认证）', en: 'Create or rotate the key that signs passes' },
   access: { may: 'certify:issuer', within: 'organisationId', fresh: true, expect: certifiers },
   params: idParams('organisationId', 'keyId'),
-  returns: Trusted,
+  returns: TrustedKeyList,
   fails: ['ID_TAKEN', 'KIND_NOT_APPLICABLE'],
 })
 
@@ -153,7 +153,7 @@ export const withdrawKey = operation({
   access: { may: 'certify:issuer', within: 'organisationId', fresh: true, afterEnd: true, expect: certifiers },
   params: idParams('organisationId'),
   body: z.strictObject({ purpose: TrustedKey.shape.purpose.default('ISSUER'), kid: z.string().max(64), since: Moment, reason: line(200) }),
-  returns: Trusted,
+  returns: TrustedKeyList,
   fails: ['NOT_FOUND', 'DATES_DISAGREE', 'WRONG_STATE'],
 })
 

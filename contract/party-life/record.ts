@@ -86,7 +86,7 @@ export const checkRecord = operation({
   fails: ['NOT_FOUND', 'WRONG_STATE'],
 })
 
-const confirming = {
+const confirmAccess = {
   may: 'confirm:gathering',
   within: 'organisationId',
   notSameAs: { zh: '写过记录、替别人点过名或没有到会的人', en: 'Whoever wrote the record, marked others on the roll or was not there' },
@@ -103,7 +103,7 @@ export const confirmGathering = operation({
   method: 'PUT',
   path: `${gatheringPath}/confirmation`,
   summary: { zh: '确认会议记录（限未参与修改的人员）', en: 'Confirm a record that I did not edit' },
-  access: confirming,
+  access: confirmAccess,
   params: gatheringParams,
   body: z.strictObject({ version: Version }),
   returns: Gathering,
@@ -116,7 +116,7 @@ export const giveRecordBack = operation({
   method: 'PUT',
   path: `${gatheringPath}/record-back`,
   summary: { zh: '退回会议记录并说明原因', en: 'Return a record for correction, with a reason' },
-  access: confirming,
+  access: confirmAccess,
   params: gatheringParams,
   body: z.strictObject({ reason: line(200), version: Version }),
   returns: Gathering,

@@ -40,14 +40,14 @@ const votes = z.int().min(0).max(9999)
 /** How many votes for each grade. */
 export const Tally = z.strictObject({ EXCELLENT: votes, QUALIFIED: votes, BASICALLY_QUALIFIED: votes, UNQUALIFIED: votes })
 
-const Prepared = z.object({
+const PreparationStep = z.object({
   step: z.enum(preparations),
   doneOn: Day.nullable(),
   note: z.string(),
 })
 
 /** A reviewed member as the review's organisers see them. Contains no texts; those are opened one member at a time. */
-const Reviewed = z.object({
+const ReviewedMember = z.object({
   memberId: Id,
   name: z.string(),
   probationary: z.boolean(),
@@ -73,8 +73,8 @@ export const Review = z.object({
   state: z.enum(reviewStates),
   /** The organisational-life meeting at which the review takes place, if recorded. */
   gathering: z.object({ id: Id, title: z.string(), heldOn: Day.nullable(), kinds: z.array(z.enum(segmentKinds)) }).nullable(),
-  preparation: z.array(Prepared),
-  people: z.array(Reviewed),
+  preparation: z.array(PreparationStep),
+  people: z.array(ReviewedMember),
   /** Number of members who took a token to vote by phone. */
   tokens: z.int(),
   /** Number of ballots cast or counted; the voters are never known. Null while another server holds the ballot box. */
@@ -121,7 +121,7 @@ export const Letter = z.object({
 })
 
 /** One member's decrypted review documents. */
-const Papers = z.object({
+const MemberReviewDocuments = z.object({
   memberId: Id,
   name: z.string(),
   assessment: z.string(),
@@ -142,15 +142,15 @@ const secretaries = { BRANCH_SECRETARY: ['own', 'child'] } as const
 /** Members cannot grade themselves. Another officer of the branch, or the superior, writes the secretary's grade and opinion. */
 const themselves = { zh: '本人', en: 'The member themselves' } as const
 
-const within = '/organisations/:organisationId' as const
-const reviewPath = `${within}/reviews/:year` as const
+const organisationPath = '/organisations/:organisationId' as const
+const reviewPath = `${organisationPath}/reviews/:year` as const
 const reviewParams = z.strictObject({ organisationId: Id, year: Year })
 const personParams = z.strictObject({ organisationId: Id, year: Year, memberId: Id })
 
 export const listReviews = operation({
   id: 'reviews.listReviews',
   method: 'GET',
-  path: `${within}/reviews`,
+  path: `${organisationPath}/reviews`,
   summary: { zh: '查询党支部历年的民主评议', en: "List a branch's democratic reviews by year" },
   access: { may: 'read:review', within: 'organisationId', expect: reviewReaders },
   params: idParams('organisationId'),
@@ -295,11 +295,11 @@ export const openPapers = operation({
   },
   access: { may: 'decide:review', within: 'organisationId', purpose: true, afterEnd: true, expect: secretaries },
   params: personParams,
-  returns: Papers,
+  returns: MemberReviewDocuments,
   fails: ['NOT_FOUND', 'PURPOSE_NEEDED'],
 })
 
-const myYear = z.strictObject({ year: Year })
+const yearParams = z.strictObject({ year: Year })
 
 export const putMyAssessment = operation({
   id: 'reviews.putMyAssessment',
@@ -307,7 +307,7 @@ export const putMyAssessment = operation({
   path: '/me/reviews/:year/assessment',
   summary: { zh: '提交个人自评', en: 'Save my self-assessment' },
   access: { self: true },
-  params: myYear,
+  params: yearParams,
   body: z.strictObject({ text: text(8000), ownGrade: Grade.nullable().default(null) }),
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE'],
@@ -319,7 +319,7 @@ export const getMyLetter = operation({
   path: '/me/reviews/:year/letter',
   summary: { zh: '查询本人的反馈意见书', en: 'Get my feedback letter' },
   access: { self: true },
-  params: myYear,
+  params: yearParams,
   returns: Letter,
   fails: ['NOT_FOUND'],
 })

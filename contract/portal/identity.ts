@@ -49,14 +49,14 @@ export const DeviceName = text(120).default('')
 const CodeSent = z.object({ sent: z.literal(true), validSeconds: z.int(), demoCode: z.string().optional() })
 
 /** Credentials: either a one-time code or a password. */
-const secret = {
+const credentialFields = {
   code: z
     .string()
     .regex(/^(\d{6}|\d{10})$/, '验证码是 6 位或 10 位数字 / the code has six or ten digits')
     .optional(),
   password: z.string().min(1).max(200).optional(),
 }
-const Secret = z.strictObject(secret).refine((given) => (given.code === undefined) !== (given.password === undefined), {
+const Credentials = z.strictObject(credentialFields).refine((input) => (input.code === undefined) !== (input.password === undefined), {
   path: ['code'],
   message: '请填写验证码或密码其中一项。 / give either the code or the password',
 })
@@ -80,7 +80,7 @@ export const signIn = operation({
   access: { public: true },
   body: z.strictObject({
     phone: Phone,
-    ...secret,
+    ...credentialFields,
     /** The last four characters of the identity number, when WHICH_MEMBER asks for them. */
     idEnd: z
       .string()
@@ -160,7 +160,7 @@ export const prove = operation({
   path: '/me/proof',
   summary: { zh: '重新验证身份（十分钟内可办理重要事项）', en: 'Re-authenticate to allow sensitive operations for ten minutes' },
   access: { self: true },
-  body: Secret,
+  body: Credentials,
   returns: Done,
   fails: ['SIGN_IN_REFUSED', 'TOO_MANY_ATTEMPTS', 'BUSY'],
 })
@@ -207,7 +207,7 @@ export const changePhone = operation({
   path: '/me/phone',
   summary: { zh: '更换登录手机号', en: 'Change my sign-in phone number' },
   access: { self: true, fresh: true },
-  body: z.strictObject({ phone: Phone, code: secret.code.unwrap() }),
+  body: z.strictObject({ phone: Phone, code: credentialFields.code.unwrap() }),
   returns: Done,
   fails: ['PROOF_NEEDED', 'SIGN_IN_REFUSED', 'PHONE_TAKEN', 'TOO_MANY_ATTEMPTS'],
 })

@@ -37,7 +37,7 @@ export interface Measure {
   unit: Words
   /** The measure's definition, in one sentence. */
   means: Words
-  lists: (asked: Asked) => Records
+  lists: (selection: Asked) => Records
 }
 
 /**
@@ -46,11 +46,11 @@ export interface Measure {
  */
 const opening =
   <O extends Operation>(operation: O) =>
-  (query: (asked: Asked) => QueryIn<O>, adds?: string) =>
-  (asked: Asked): Records => ({
+  (query: (selection: Asked) => QueryIn<O>, adds?: string) =>
+  (selection: Asked): Records => ({
     operation,
-    params: { organisationId: asked.organisationId },
-    query: query(asked) ?? {},
+    params: { organisationId: selection.organisationId },
+    query: query(selection) ?? {},
     ...(adds !== undefined && { adds }),
   })
 
@@ -60,9 +60,9 @@ const members = opening(listMembers)
 
 type Kind = (typeof segmentKinds)[number]
 
-const items = { zh: '项', en: 'duties' }
-const held = { zh: '场', en: 'held' }
-const people = { zh: '人次', en: 'people' }
+const dutyUnit = { zh: '项', en: 'duties' }
+const gatheringUnit = { zh: '场', en: 'held' }
+const personUnit = { zh: '人次', en: 'people' }
 
 const ofKinds = (): Record<`held.${Kind}`, Measure> =>
   Object.fromEntries(
@@ -71,7 +71,7 @@ const ofKinds = (): Record<`held.${Kind}`, Measure> =>
       {
         span: 'month',
         words: segmentKinds.words[kind],
-        unit: held,
+        unit: gatheringUnit,
         means: {
           zh: '本月召开、已经由另一人确认并且有效的场次。一场里合开几种，各计一次。',
           en: 'Held in the month, confirmed by a second person and valid. A gathering that holds several kinds counts once for each.',
@@ -120,7 +120,7 @@ export const measures = declare({
   gatherings: {
     span: 'month',
     words: { zh: '会议和活动', en: 'Gatherings' },
-    unit: held,
+    unit: gatheringUnit,
     means: {
       zh: '本月召开、已经由另一人确认的会议和活动。一场主题党日里合开党员大会，算一场。',
       en: 'Held in the month and confirmed by a second person. A theme day that includes a general meeting is one gathering.',
@@ -130,14 +130,14 @@ export const measures = declare({
   expected: {
     span: 'month',
     words: { zh: '应到', en: 'Expected' },
-    unit: people,
+    unit: personUnit,
     means: { zh: '本月已确认的会议和活动的应到人次。', en: 'People expected at the confirmed gatherings of the month.' },
     lists: gatherings(({ month }) => ({ heldIn: month, state: 'ON_RECORD' }), 'expected'),
   },
   present: {
     span: 'month',
     words: { zh: '实到', en: 'Present' },
-    unit: people,
+    unit: personUnit,
     means: {
       zh: '本月已确认的会议和活动的实到人次，现场和线上都算。',
       en: 'People present at the confirmed gatherings of the month, on site and online.',
@@ -147,7 +147,7 @@ export const measures = declare({
   dutiesMet: {
     span: 'month',
     words: { zh: '已完成', en: 'Met' },
-    unit: items,
+    unit: dutyUnit,
     means: {
       zh: '期限在本月结束、已经完成的应办事项，补录的也算。没有期限的不计。',
       en: 'Duties whose period ends in the month and that are met, also by late entry. Standing ones are not counted.',
@@ -157,7 +157,7 @@ export const measures = declare({
   dutiesDue: {
     span: 'month',
     words: { zh: '待办', en: 'To do' },
-    unit: items,
+    unit: dutyUnit,
     means: {
       zh: '期限在本月结束、还没有完成也没有逾期的应办事项。没有期限的不计。',
       en: 'Duties whose period ends in the month and that are neither met nor missed yet. Standing ones are not counted.',
@@ -167,7 +167,7 @@ export const measures = declare({
   dutiesMissed: {
     span: 'month',
     words: { zh: '逾期', en: 'Missed' },
-    unit: items,
+    unit: dutyUnit,
     means: {
       zh: '期限在本月结束、到期没有完成的应办事项。没有期限的不计。',
       en: 'Duties whose period ended in the month without their being met. Standing ones are not counted.',
@@ -198,7 +198,7 @@ export type MeasureName = keyof typeof measures
 export const measureNames = namesOf(measures)
 
 /** A measure whose name is also the `view` parameter of its drill-down list. */
-type Viewed = Pick<Measure, 'words' | 'means'>
+type ViewMeasure = Pick<Measure, 'words' | 'means'>
 
 /** Measures for every procedure. `listCases` lists the cases behind them. */
 export const caseMeasures = {
@@ -224,7 +224,7 @@ export const caseMeasures = {
     words: { zh: '本月办结', en: 'Closed this month' },
     means: { zh: '本月办结的办件，不予办理和撤回的也算。', en: 'Cases that ended in the month, also those refused or withdrawn.' },
   },
-} satisfies Record<string, Viewed>
+} satisfies Record<string, ViewMeasure>
 
 /** Measures of residents' reports. `listReports` lists the reports behind them. */
 export const reportMeasures = {
@@ -253,7 +253,7 @@ export const reportMeasures = {
       en: 'Reports of the month about something that was fixed at the same place not long before.',
     },
   },
-} satisfies Record<string, Viewed>
+} satisfies Record<string, ViewMeasure>
 
 export type CaseMeasure = keyof typeof caseMeasures
 export type ReportMeasure = keyof typeof reportMeasures

@@ -42,18 +42,22 @@ export function merge(base: Fields | undefined, mine: Fields, theirs: Fields): M
   return merged
 }
 
-const moment = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/
+const timestampPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)$/
 
 /** Times less than a minute apart are not a conflict: users enter minutes, and clock correction shifts them by seconds. */
 const withinAMinute = (a: unknown, b: unknown): boolean =>
-  typeof a === 'string' && typeof b === 'string' && moment.test(a) && moment.test(b) && Math.abs(Date.parse(a) - Date.parse(b)) < 60_000
+  typeof a === 'string' &&
+  typeof b === 'string' &&
+  timestampPattern.test(a) &&
+  timestampPattern.test(b) &&
+  Math.abs(Date.parse(a) - Date.parse(b)) < 60_000
 
 /** Compares two values deeply. Timestamps are equal across time zones, and undefined equals null. */
 export function same(a: unknown, b: unknown): boolean {
   const [one, other] = [a ?? null, b ?? null]
   if (Object.is(one, other)) return true
   if (typeof one === 'string' && typeof other === 'string') {
-    return moment.test(one) && moment.test(other) && Date.parse(one) === Date.parse(other)
+    return timestampPattern.test(one) && timestampPattern.test(other) && Date.parse(one) === Date.parse(other)
   }
   if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return false
   if (Array.isArray(one) !== Array.isArray(other)) return false
@@ -66,7 +70,7 @@ export type Mark = z.input<typeof AttendanceInput>
 export type Seen = Pick<Mark, 'memberId' | 'state'>
 
 /** Precedence of attendance states in a merge; the higher number wins. */
-const strength: Record<(typeof attendanceStates)[number], number> = {
+const attendancePrecedence: Record<(typeof attendanceStates)[number], number> = {
   PRESENT_ONSITE: 5,
   PRESENT_ONLINE: 4,
   LEAVE: 3,
@@ -87,13 +91,18 @@ export function mergeMarks(
   theirs: readonly Seen[],
 ): { hold: Mark[]; stay: string[] } {
   const before = new Map(base?.map(({ memberId, state }) => [memberId, state]))
-  const now = new Map(theirs.map(({ memberId, state }) => [memberId, state]))
+  const storedStates = new Map(theirs.map(({ memberId, state }) => [memberId, state]))
   const hold: Mark[] = []
   const stay: string[] = []
   for (const mark of mine) {
-    const said = now.get(mark.memberId)
+    const storedState = storedStates.get(mark.memberId)
     // Pass on a member who is not on the roster, so that the operation reports the error.
-    if (said === undefined || said === before.get(mark.memberId) || said === mark.state || strength[mark.state] > strength[said])
+    if (
+      storedState === undefined ||
+      storedState === before.get(mark.memberId) ||
+      storedState === mark.state ||
+      attendancePrecedence[mark.state] > attendancePrecedence[storedState]
+    )
       hold.push(mark)
     else stay.push(mark.memberId)
   }

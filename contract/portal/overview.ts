@@ -66,9 +66,9 @@ const CaseFigures = z.record(z.enum(caseMeasureNames), z.int())
 /** Null marks a suppressed figure: a small count for a township or village, or a count from which a small one could be derived. */
 const ReportFigures = z.record(z.enum(reportMeasureNames), z.int().nullable())
 
-const Named = z.object({ code: z.string(), words: Sentence, figures: CaseFigures })
+const LabelledFigures = z.object({ code: z.string(), words: Sentence, figures: CaseFigures })
 /** One row of figures, with the procedures that it sums. Its code is the `system` parameter of `listCases`. */
-export const SystemFigures = Named.extend({ kinds: z.array(Named) })
+export const SystemFigures = LabelledFigures.extend({ kinds: z.array(LabelledFigures) })
 
 export const countCases = operation({
   id: 'overview.countCases',
@@ -102,7 +102,7 @@ export const countCases = operation({
  * If the organisation or office leads an area, the figures cover the area: party organisations, government offices and residents' reports.
  * Otherwise they cover its own subtree, and `area` and `reports` are null.
  */
-const OfPlace = z.object({
+const AreaFigures = z.object({
   organisationId: Id,
   shortName: z.string(),
   area: z.object({ code: z.string(), name: z.string() }).nullable(),
@@ -110,18 +110,18 @@ const OfPlace = z.object({
 })
 
 /** Figures by system code. Systems without a count are omitted. */
-const BySystem = z.record(z.string(), CaseFigures)
+const FiguresBySystem = z.record(z.string(), CaseFigures)
 
-export const Governance = OfPlace.extend({
+export const Governance = AreaFigures.extend({
   month: Month,
   trail: Overview.shape.trail,
   systems: z.array(SystemFigures),
   /** The part within the caller's own subtree, which `listCases` can list. */
-  own: BySystem,
+  own: FiguresBySystem,
   /** True if the caller may list the counted reports. */
   opensReports: z.boolean(),
   /** Sorted by area, never ranked by figures. */
-  below: z.array(OfPlace.extend({ systems: BySystem })),
+  below: z.array(AreaFigures.extend({ systems: FiguresBySystem })),
   asOf: Overview.shape.asOf,
 })
 

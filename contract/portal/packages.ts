@@ -12,7 +12,7 @@ const Coordinate = z.string().regex(/^[\w-]{43}$/, '需要 43 个字符的 base6
 /** A public key on P-256 (RFC 7517). */
 export const EcKey = z.strictObject({ kty: z.literal('EC'), crv: z.literal('P-256'), x: Coordinate, y: Coordinate })
 /** A public key with its thumbprint (RFC 7638) as `kid`. */
-const NamedKey = z.object({ ...EcKey.shape, kid: z.string() })
+const KeyWithId = z.object({ ...EcKey.shape, kid: z.string() })
 
 /** Distinct JWS `typ` values, so that a package, a file and a receipt cannot be confused. */
 export const packageType = 'yigongli-package+jws'
@@ -48,7 +48,7 @@ export const getPackageKeys = operation({
   summary: { zh: '获取交接包用的平台公钥', en: "Get the platform's public keys for offline packages" },
   access: { self: true },
   /** `seal` is the encryption key. A receipt is valid if any key in `receipts` signed it. */
-  returns: z.object({ seal: NamedKey, receipts: z.array(NamedKey) }),
+  returns: z.object({ seal: KeyWithId, receipts: z.array(KeyWithId) }),
 })
 
 /** The private key cannot be exported from the device. The registration lasts as long as the session. */
@@ -63,7 +63,7 @@ export const putDeviceKey = operation({
   fails: ['KEY_MALFORMED'],
 })
 
-const Sealed = z.string().regex(/^[\w-]+(\.[\w-]*){4}$/, '这不是本平台的交接包 / this is not a package of this platform')
+const CompactJwe = z.string().regex(/^[\w-]+(\.[\w-]*){4}$/, '这不是本平台的交接包 / this is not a package of this platform')
 
 export const Delivered = z.object({
   packageId: Id,
@@ -81,7 +81,7 @@ export const Delivered = z.object({
  * `keptAt` is when a station node stored the package. A package stored before its key's session ended is still applied. The value is
  * trusted only in the author's own session, since the author could repeat the commands by hand.
  */
-const Kept = z.strictObject({ keptAt: Moment.optional() })
+const StoredAtQuery = z.strictObject({ keptAt: Moment.optional() })
 
 /**
  * Any user can deliver a package. Its commands run as their author; the carrier learns only how many there were and how many were rejected.
@@ -93,8 +93,8 @@ export const putPackage = operation({
   summary: { zh: '送达交接包', en: 'Deliver an offline package' },
   access: { self: true },
   params: idParams('packageId'),
-  query: Kept,
-  body: z.strictObject({ sealed: Sealed.max(700_000, '包裹太大，请分成几个 / too large; make several packages') }),
+  query: StoredAtQuery,
+  body: z.strictObject({ sealed: CompactJwe.max(700_000, '包裹太大，请分成几个 / too large; make several packages') }),
   returns: Delivered,
   fails: ['PACKAGE_FOR_ANOTHER', 'PACKAGE_DAMAGED', 'PACKAGE_KEY_UNKNOWN', 'PACKAGE_SESSION_ENDED', 'PACKAGE_CONTENT', 'ID_TAKEN'],
 })
@@ -115,7 +115,7 @@ export const putPackedFile = operation({
   summary: { zh: '送达交接包引用的文件', en: 'Deliver a file that a package refers to' },
   access: { self: true },
   params: idParams('fileId'),
-  query: Kept,
+  query: StoredAtQuery,
   bodyType: 'bytes',
   bodyLimit: mostSealedBytes,
   returns: Done,

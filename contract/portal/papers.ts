@@ -36,7 +36,7 @@ export const getPaper = operation({
 })
 
 /** Default: the current year. */
-const ofYear = z.strictObject({ year: Year.optional() })
+const yearQuery = z.strictObject({ year: Year.optional() })
 
 export const getGatheringLedger = operation({
   id: 'papers.getGatheringLedger',
@@ -45,7 +45,7 @@ export const getGatheringLedger = operation({
   summary: { zh: '导出年度会议和活动台账（Excel）', en: "Export a year's gathering ledger (Excel)" },
   access: { may: 'read:gathering', within: 'organisationId', expect: gatheringReaders },
   params: idParams('organisationId'),
-  query: ofYear,
+  query: yearQuery,
   returns: z.unknown(),
   fails: ['TOO_MANY_RECORDS', 'BUSY'],
 })
@@ -58,7 +58,7 @@ export const getDutyLedger = operation({
   access: { may: 'read:duty', within: 'organisationId', expect: dutyReaders },
   params: idParams('organisationId'),
   /** `own`: each duty of this organisation; `below`: one row for each organisation below it. */
-  query: ofYear.extend({ reach: z.enum(['own', 'below']).default('own') }),
+  query: yearQuery.extend({ reach: z.enum(['own', 'below']).default('own') }),
   returns: z.unknown(),
   fails: ['TOO_MANY_RECORDS', 'BUSY'],
 })

@@ -58,7 +58,7 @@ export const putOffice = operation({
   fails: ['NOT_FOUND', 'KIND_NOT_APPLICABLE', 'PHONE_NEEDED', 'POSTS_SEPARATE', 'AGREEMENT_NEEDED'],
 })
 
-const lookAfter = {
+const managePostsAccess = {
   may: 'end:post',
   within: 'organisationId',
   expect: {
@@ -74,7 +74,7 @@ export const listPosts = operation({
   method: 'GET',
   path: '/organisations/:organisationId/posts',
   summary: { zh: '查询党组织的现任岗位', en: "List an organisation's current posts" },
-  access: lookAfter,
+  access: managePostsAccess,
   params: idParams('organisationId'),
   query: PageQuery,
   returns: page(HeldPost).extend({
@@ -92,7 +92,7 @@ export const endPost = operation({
   method: 'DELETE',
   path: '/organisations/:organisationId/posts/:postId',
   summary: { zh: '结束岗位，立即生效', en: 'End a post immediately' },
-  access: { ...lookAfter, fresh: true, afterEnd: true },
+  access: { ...managePostsAccess, fresh: true, afterEnd: true },
   params: idParams('organisationId', 'postId'),
   returns: Done,
   fails: ['NOT_FOUND', 'ASK_SUPERIOR'],

@@ -152,8 +152,8 @@ export const getShelf = operation({
 
 /** Builds the cache key of a request from its operation and parameters, regardless of their order. */
 export function keyOf({ operation: id, params = {}, query = {} }: { operation: string; params?: Fields; query?: Fields }): string {
-  const said = Object.entries({ ...query, ...params }).filter(([, value]) => value !== undefined && value !== null && value !== '')
-  return [id, ...said.toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([name, value]) => `${name}=${String(value)}`)].join(' ')
+  const parameters = Object.entries({ ...query, ...params }).filter(([, value]) => value !== undefined && value !== null && value !== '')
+  return [id, ...parameters.toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([name, value]) => `${name}=${String(value)}`)].join(' ')
 }
 
 /** Hashes a cache key to 53 bits, written in base 36. */
@@ -169,49 +169,59 @@ export function shortKey(key: string): string {
   return (4294967296 * (2097151 & low) + (high >>> 0)).toString(36)
 }
 
-type Whole = z.output<typeof Gathering>
+type GatheringDetail = z.output<typeof Gathering>
 
-interface Document {
+interface MergeableDocument {
   /** The path parameter that identifies the record. */
   named: string
   /** The operation that reads the stored record. It takes the same path parameters. */
   read: Operation
   /** Extracts the fields that the operation writes: its body without `version`. */
-  content: (whole: Whole) => Record<string, unknown>
+  content: (gathering: GatheringDetail) => Record<string, unknown>
 }
 
 /** Requires every field of a body, so that a new field cannot be forgotten here. */
-type Content<Body extends z.ZodType, Not extends PropertyKey> = Record<Exclude<keyof z.output<Body>, Not>, unknown>
+type BodyFields<Body extends z.ZodType, Not extends PropertyKey> = Record<Exclude<keyof z.output<Body>, Not>, unknown>
 
-type Planned = Content<typeof GatheringInput, 'version'>
-type Recorded = Content<typeof RecordInput, 'version' | 'sign'>
-type Sent = Content<typeof ResolutionInput, never>
+type PlanFields = BodyFields<typeof GatheringInput, 'version'>
+type RecordFields = BodyFields<typeof RecordInput, 'version' | 'sign'>
+type ResolutionFields = BodyFields<typeof ResolutionInput, never>
 
 /** Extracts a gathering's plan in the shape of the request body. */
-export function planned({ title, segments, groupId, mode, place, plannedStart, plannedEnd, hostId, agenda, guests }: Whole) {
-  return { title, segments, groupId, mode, place, plannedStart, plannedEnd, hostId, agenda, guests } satisfies Planned
+export function planned({ title, segments, groupId, mode, place, plannedStart, plannedEnd, hostId, agenda, guests }: GatheringDetail) {
+  return { title, segments, groupId, mode, place, plannedStart, plannedEnd, hostId, agenda, guests } satisfies PlanFields
 }
 
 /** Extracts a resolution's input fields, without the computed verdict. */
-function sent({ itemId, title, kind, ballot, agree, against, abstain, writtenOpinions, papers }: Whole['resolutions'][number]): Sent {
+function toResolutionInput({
+  itemId,
+  title,
+  kind,
+  ballot,
+  agree,
+  against,
+  abstain,
+  writtenOpinions,
+  papers,
+}: GatheringDetail['resolutions'][number]): ResolutionFields {
   return { itemId, title, kind, ballot, agree, against, abstain, writtenOpinions, papers }
 }
 
 /** Extracts a gathering's record in the shape of the request body. */
-export function recorded(whole: Whole) {
-  const { actualStart, actualEnd, hostId, agenda, speeches, minutes, lateReason } = whole
-  const fileIds = whole.files.map(({ fileId }) => fileId)
-  const resolutions = whole.resolutions.map(sent)
-  return { actualStart, actualEnd, hostId, agenda, speeches, minutes, resolutions, fileIds, lateReason } satisfies Recorded
+export function recorded(gathering: GatheringDetail) {
+  const { actualStart, actualEnd, hostId, agenda, speeches, minutes, lateReason } = gathering
+  const fileIds = gathering.files.map(({ fileId }) => fileId)
+  const resolutions = gathering.resolutions.map(toResolutionInput)
+  return { actualStart, actualEnd, hostId, agenda, speeches, minutes, resolutions, fileIds, lateReason } satisfies RecordFields
 }
 
 /** The operations whose concurrent edits are merged field by field (merge.ts). */
-export const documents: Readonly<Record<string, Document>> = {
+export const documents: Readonly<Record<string, MergeableDocument>> = {
   [putGathering.id]: { named: 'gatheringId', read: getGathering, content: planned },
   [putRecord.id]: { named: 'gatheringId', read: getGathering, content: recorded },
 }
 
-const names: Readonly<Record<string, z.output<typeof Sentence>>> = {
+const fieldLabels: Readonly<Record<string, z.output<typeof Sentence>>> = {
   title: { zh: '名称', en: 'title' },
   segments: { zh: '活动种类', en: 'kinds' },
   groupId: { zh: '党小组', en: 'group' },
@@ -233,6 +243,6 @@ const names: Readonly<Record<string, z.output<typeof Sentence>>> = {
 }
 
 /** Returns a field's display label. */
-export const nameOfField = (field: string): z.output<typeof Sentence> => names[field] ?? { zh: field, en: field }
+export const nameOfField = (field: string): z.output<typeof Sentence> => fieldLabels[field] ?? { zh: field, en: field }
 
 export const apiTag = { name: 'sync', description: '离线办理与同步 / Offline sync' }

@@ -11,13 +11,17 @@ import { Day, idParams, line, Sentence, text } from '../schemas.ts'
 export const mostItems = 100
 export const mostItemRows = 2500
 
-const Part = z.enum(['item', 'conditions', 'situations', 'papers', 'questions'])
+const WorksheetName = z.enum(['item', 'conditions', 'situations', 'papers', 'questions'])
 
 /** One worksheet row. `line` is the Excel row number; `cells` is keyed by column (procedures/services/itemElements.ts). */
-const Row = z.strictObject({ part: Part, line: z.int().min(0).max(1_048_576), cells: z.record(z.string().max(40), z.string().max(4000)) })
+const Row = z.strictObject({
+  part: WorksheetName,
+  line: z.int().min(0).max(1_048_576),
+  cells: z.record(z.string().max(40), z.string().max(4000)),
+})
 const Rows = z.array(Row).min(1).max(mostItemRows)
 
-const Verdict = z.object({
+const ItemResult = z.object({
   code: z.string(),
   name: z.string(),
   /** Row number of the item's first row. */
@@ -26,7 +30,7 @@ const Verdict = z.object({
   /** Differences from the latest version; for a new item, all its content. */
   difference: z.array(Sentence),
   /** `column` is the column heading; empty if the fault concerns the whole row. */
-  faults: z.array(z.object({ part: Part, line: z.int(), column: z.string(), says: Sentence })),
+  faults: z.array(z.object({ part: WorksheetName, line: z.int(), column: z.string(), says: Sentence })),
 })
 
 const Limit = z.strictObject({ n: z.int().min(1).max(366), unit: z.enum(['workingDays', 'days']) })
@@ -93,20 +97,20 @@ export const getCatalogueBook = operation({
   fails: ['BUSY'],
 })
 
-const heads = { may: 'change:agency', within: 'agencyId', expect: { AGENCY_HEAD: ['own', 'child'] } } as const
+const agencyHeadAccess = { may: 'change:agency', within: 'agencyId', expect: { AGENCY_HEAD: ['own', 'child'] } } as const
 
 export const readAmendmentFile = operation({
   id: 'imports.readAmendmentFile',
   method: 'POST',
   path: '/agencies/:agencyId/amendment-files',
   summary: { zh: '读取事项目录工作簿（不保存）', en: 'Read the rows of a catalogue workbook; nothing is stored' },
-  access: heads,
+  access: agencyHeadAccess,
   params: idParams('agencyId'),
   bodyType: 'bytes',
   bodyLimit: 10_000_000,
   /** `lacks`: sheets and columns that are missing. */
   returns: z.object({
-    rows: z.array(z.object({ part: Part, line: z.int(), cells: z.record(z.string(), z.string()) })),
+    rows: z.array(z.object({ part: WorksheetName, line: z.int(), cells: z.record(z.string(), z.string()) })),
     lacks: z.array(z.string()),
   }),
   fails: ['TOO_LARGE'],
@@ -117,11 +121,11 @@ export const tryAmendment = operation({
   method: 'POST',
   path: '/agencies/:agencyId/amendment-trials',
   summary: { zh: '试导入事项并逐项返回校验结果', en: 'Preview a catalogue amendment, with a result for each item' },
-  access: heads,
+  access: agencyHeadAccess,
   params: idParams('agencyId'),
   body: z.strictObject({ rows: Rows }),
   bodyLimit: 4_000_000,
-  returns: z.object({ verdicts: z.array(Verdict) }),
+  returns: z.object({ verdicts: z.array(ItemResult) }),
   fails: ['KIND_NOT_APPLICABLE'],
 })
 
@@ -133,7 +137,7 @@ export const putAmendment = operation({
     zh: '自指定日期起新增、修改、暂停或取消事项（双人办理）',
     en: 'Add, change, suspend or cancel items from a date (two-person approval)',
   },
-  access: heads,
+  access: agencyHeadAccess,
   params: idParams('agencyId', 'amendmentId'),
   /** Atomic: one invalid item rejects the whole amendment. `source` is the authorising document. */
   body: z.strictObject({ from: Day, source: line(120), rows: Rows }),

@@ -64,7 +64,7 @@ export const ReportRow = z.object({
   repeats: z.int(),
 })
 
-const one = idParams('organisationId', 'caseId')
+const reportParams = idParams('organisationId', 'caseId')
 
 export const listReports = operation({
   id: 'reports.listReports',
@@ -91,7 +91,7 @@ export const getReport = operation({
   path: '/organisations/:organisationId/reports/:caseId',
   summary: { zh: '查询随手拍详情', en: 'Get a report' },
   access: acting,
-  params: one,
+  params: reportParams,
   returns: z.object({
     row: ReportRow,
     story: ReportStory,
@@ -112,7 +112,7 @@ export const publishReport = operation({
   path: '/organisations/:organisationId/reports/:caseId/public',
   summary: { zh: '公开或撤下随手拍的文字和照片', en: "Publish or unpublish a report's text and photos" },
   access: acting,
-  params: one,
+  params: reportParams,
   body: z.strictObject({ summary: text(200), photoIds: z.array(Id).max(20) }),
   returns: Done,
   fails: ['NOT_FOUND', 'WRONG_STATE'],
@@ -124,7 +124,7 @@ export const unsealReporter = operation({
   path: '/organisations/:organisationId/reports/:caseId/reporter',
   summary: { zh: '查看反映人信息（双人办理，反映人可见）', en: 'Reveal the reporter (two-person approval, visible to the reporter)' },
   access: { ...acting, purpose: true },
-  params: one,
+  params: reportParams,
   returns: z.object({ name: z.string(), phone: z.string() }),
   fails: ['NOT_FOUND', 'WRONG_STATE', 'PURPOSE_NEEDED', 'PROOF_NEEDED', 'AGREEMENT_NEEDED'],
 })
@@ -157,7 +157,7 @@ export const countReports = operation({
   }),
 })
 
-const Book = z.strictObject({
+const RoutingRules = z.strictObject({
   routes: z.array(z.strictObject({ area: AreaCode.or(z.literal('')), category: text(10), ownership: text(20), unit: line(20) })).max(500),
   terms: z
     .array(
@@ -183,7 +183,7 @@ export const getBook = operation({
   params: idParams('organisationId'),
   /** Newest first. Version 0 is the catalogue's default. */
   returns: z.object({
-    versions: z.array(z.object({ version: Version, on: Day.nullable(), byName: z.string(), book: Book })),
+    versions: z.array(z.object({ version: Version, on: Day.nullable(), byName: z.string(), book: RoutingRules })),
     mayPublish: z.boolean(),
   }),
 })
@@ -195,7 +195,7 @@ export const putBook = operation({
   summary: { zh: '按历史随手拍试算或发布派单规则', en: 'Test routing rules on past reports, or publish them' },
   access: acting,
   params: idParams('organisationId'),
-  body: z.strictObject({ book: Book, version: Version, trial: z.boolean() }),
+  body: z.strictObject({ book: RoutingRules, version: Version, trial: z.boolean() }),
   /** Replays the latest fixed reports: how many the old and the new rules route to the unit that fixed them, and where the rules differ. */
   returns: z.object({
     tried: z.int(),

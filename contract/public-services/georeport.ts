@@ -13,18 +13,18 @@ export const Open311Errors = z.array(z.object({ code: z.int(), description: z.st
 const strings = <K extends string>(...names: K[]) =>
   z.object(Object.fromEntries(names.map((name) => [name, z.string()])) as Record<K, z.ZodString>)
 /** Clients send unknown values as empty strings. */
-const maybe = <T extends z.ZodType>(schema: T) => z.union([schema, z.literal('')]).optional()
+const optionalOrEmpty = <T extends z.ZodType>(schema: T) => z.union([schema, z.literal('')]).optional()
 
 const params = z.strictObject({ format: z.enum(['json', 'xml']) })
 const query = z.object({ jurisdiction_id: text(100).optional() })
 /** Normalises a client's timestamp: a date only, no seconds, `+0800`, or a `+` decoded as a space. The default zone is Asia/Shanghai. */
-function wholeMoment(sent: string): string {
-  const [, day, time = '00:00', seconds = ':00', zone = '+08:00'] = /^([\d-]{10})(?:T(\d\d:\d\d)(:[\d.]+)?(.+)?)?$/.exec(sent) ?? []
-  return day === undefined ? sent : `${day}T${time}${seconds}${zone.replace(' ', '+').replace(/(\d\d)(\d\d)$/, '$1:$2')}`
+function normaliseTimestamp(input: string): string {
+  const [, day, time = '00:00', seconds = ':00', zone = '+08:00'] = /^([\d-]{10})(?:T(\d\d:\d\d)(:[\d.]+)?(.+)?)?$/.exec(input) ?? []
+  return day === undefined ? input : `${day}T${time}${seconds}${zone.replace(' ', '+').replace(/(\d\d)(\d\d)$/, '$1:$2')}`
 }
-const moment = maybe(text(40).transform(wholeMoment).pipe(Moment))
-const dated = query.extend({ start_date: moment, end_date: moment })
-const reads = {
+const moment = optionalOrEmpty(text(40).transform(normaliseTimestamp).pipe(Moment))
+const dateRangeQuery = query.extend({ start_date: moment, end_date: moment })
+const getRoute = {
   method: 'GET',
   root: true,
   anySite: true,
@@ -35,9 +35,9 @@ const reads = {
   fails: ['NOT_FOUND'],
 } as const
 /** The specification uses a form body and its schema uses query parameters, so each field is accepted in both. */
-const posts = <T extends z.ZodType>(fields: T) =>
-  ({ ...reads, method: 'POST', query: fields, body: fields, bodyType: 'form', fails: ['KEY_REFUSED', 'NOT_FOUND'] }) as const
-const said = query
+const postRoute = <T extends z.ZodType>(fields: T) =>
+  ({ ...getRoute, method: 'POST', query: fields, body: fields, bodyType: 'form', fails: ['KEY_REFUSED', 'NOT_FOUND'] }) as const
+const submissionFields = query
   .extend({ api_key: text(100), description: text(4000), first_name: text(30), last_name: text(30), phone: text(30), email: text(200) })
   .partial()
 const Degrees = z.string().regex(/^-?\d{1,3}(\.\d{1,30})?$/, '经纬度是小数 / degrees as a decimal number')
@@ -54,7 +54,7 @@ export const getDiscovery = operation({
   id: 'partners.getDiscovery',
   path: '/open311/v2/discovery.:format',
   summary: { zh: 'Open311：查询接口说明', en: 'Open311: get the service discovery document' },
-  ...reads,
+  ...getRoute,
   returns: strings('changeset', 'contact', 'key_service').extend({
     endpoints: z.array(strings('specification', 'url', 'changeset', 'type').extend({ formats: z.array(z.string()) })),
   }),
@@ -64,7 +64,7 @@ export const listServices = operation({
   id: 'partners.listServices',
   path: '/open311/v2/services.:format',
   summary: { zh: 'Open311：查询问题类别', en: 'Open311: list services' },
-  ...reads,
+  ...getRoute,
   returns: z.array(strings('service_code', 'service_name', 'description', 'type', 'keywords', 'group').extend({ metadata: z.boolean() })),
 })
 
@@ -79,20 +79,20 @@ export const getService = operation({
   id: 'partners.getService',
   path: '/open311/v2/services/:code.:format',
   summary: { zh: 'Open311：查询类别的填报字段', en: 'Open311: get a service definition' },
-  ...reads,
+  ...getRoute,
   params: params.extend({ code: z.string() }),
   returns: strings('service_code').extend({ attributes: z.array(Attribute) }),
 })
 
-const Filed = said.extend({
+const ServiceRequestInput = submissionFields.extend({
   service_code: text(100).optional(),
-  lat: maybe(Degrees),
-  long: maybe(Degrees),
+  lat: optionalOrEmpty(Degrees),
+  long: optionalOrEmpty(Degrees),
   address_string: text(200).optional(),
-  address_id: maybe(AreaCode),
-  'attribute[township]': maybe(AreaCode),
+  address_id: optionalOrEmpty(AreaCode),
+  'attribute[township]': optionalOrEmpty(AreaCode),
   /** The sender's own id, used as an idempotency key. */
-  'attribute[external_id]': maybe(OrderNumber),
+  'attribute[external_id]': optionalOrEmpty(OrderNumber),
   /** Attributes in the schema's format: `township=532301102000`. */
   attribute: z.union([text(200), z.array(text(200)).max(20)]).optional(),
 })
@@ -101,7 +101,7 @@ export const postRequest = operation({
   id: 'partners.postRequest',
   path: '/open311/v2/requests.:format',
   summary: { zh: 'Open311：提交问题（需要 api_key）', en: 'Open311: file a service request (needs api_key)' },
-  ...posts(Filed),
+  ...postRoute(ServiceRequestInput),
   returns: z.array(strings('service_request_id', 'token', 'service_notice')),
 })
 
@@ -109,7 +109,7 @@ export const getToken = operation({
   id: 'partners.getToken',
   path: '/open311/v2/tokens/:token.:format',
   summary: { zh: 'Open311：凭 token 查询当前编号', en: 'Open311: get the current request id for a token' },
-  ...reads,
+  ...getRoute,
   params: params.extend({ token: z.string() }),
   returns: z.object({ service_request_id: z.string().optional(), token: z.string() }),
 })
@@ -118,8 +118,8 @@ export const listRequests = operation({
   id: 'partners.listRequests',
   path: '/open311/v2/requests.:format',
   summary: { zh: 'Open311：查询公开的问题', en: 'Open311: list service requests' },
-  ...reads,
-  query: dated.extend({
+  ...getRoute,
+  query: dateRangeQuery.extend({
     /** Paging is a common extension of the standard. */
     page: z.coerce.number().int().min(1).max(1000).default(1),
     page_size: z.coerce.number().int().min(1).max(1000).default(1000),
@@ -134,7 +134,7 @@ export const getRequest = operation({
   id: 'partners.getRequest',
   path: '/open311/v2/request/:number.:format',
   summary: { zh: 'Open311：查询问题详情', en: 'Open311: get a request as an object (schema format)' },
-  ...reads,
+  ...getRoute,
   params: params.extend({ number: z.string() }),
   returns: Open311Request,
 })
@@ -143,7 +143,7 @@ export const getRequestAsList = operation({
   id: 'partners.getRequestAsList',
   path: '/open311/v2/requests/:number.:format',
   summary: { zh: 'Open311：查询问题详情（列表形式）', en: 'Open311: get a request as a list (specification format)' },
-  ...reads,
+  ...getRoute,
   params: params.extend({ number: z.string() }),
   returns: z.array(Open311Request),
 })
@@ -152,8 +152,8 @@ export const listUpdates = operation({
   id: 'partners.listUpdates',
   path: '/open311/v2/servicerequestupdates.:format',
   summary: { zh: 'Open311：查询本系统所提问题的进展（需要 api_key）', en: 'Open311: list updates to the requests filed with this api_key' },
-  ...reads,
-  query: dated.extend({ api_key: text(100).optional() }),
+  ...getRoute,
+  query: dateRangeQuery.extend({ api_key: text(100).optional() }),
   returns: z.array(strings('update_id', 'service_request_id', 'status', 'updated_datetime', 'description')),
   fails: ['KEY_REFUSED', 'NOT_FOUND'],
 })
@@ -162,6 +162,8 @@ export const postUpdate = operation({
   id: 'partners.postUpdate',
   path: '/open311/v2/servicerequestupdates.:format',
   summary: { zh: 'Open311：反馈问题是否解决（需要 api_key）', en: "Open311: submit the reporter's feedback (needs api_key)" },
-  ...posts(said.extend({ service_request_id: text(100), update_id: text(100), status: z.enum(['OPEN', 'FIXED']) }).partial()),
+  ...postRoute(
+    submissionFields.extend({ service_request_id: text(100), update_id: text(100), status: z.enum(['OPEN', 'FIXED']) }).partial(),
+  ),
   returns: z.array(strings('update_id')),
 })

@@ -31,19 +31,19 @@ export const deliveryFailures = vocabulary({
   NOT_ALLOWED: { zh: '地址未获运维允许', en: 'The operator does not allow the address' },
 })
 
-const heads = { may: 'change:agency', within: 'agencyId', expect: { AGENCY_HEAD: ['own', 'child'] } } as const
-const ofPartner = idParams('agencyId', 'partnerId')
-const registered = { name: line(40), kind: z.enum(partnerKinds), webhook: text(300) }
+const agencyHeadAccess = { may: 'change:agency', within: 'agencyId', expect: { AGENCY_HEAD: ['own', 'child'] } } as const
+const partnerParams = idParams('agencyId', 'partnerId')
+const partnerFields = { name: line(40), kind: z.enum(partnerKinds), webhook: text(300) }
 
 export const listPartners = operation({
   id: 'partners.listPartners',
   method: 'GET',
   path: '/agencies/:agencyId/partners',
   summary: { zh: '查询本单位的对接系统', en: "List an agency's partner systems" },
-  access: heads,
+  access: agencyHeadAccess,
   params: idParams('agencyId'),
   returns: z.object({
-    items: z.array(z.object({ id: Id, ...registered, revoked: z.boolean(), waiting: z.int(), dead: z.int(), version: Version })),
+    items: z.array(z.object({ id: Id, ...partnerFields, revoked: z.boolean(), waiting: z.int(), dead: z.int(), version: Version })),
   }),
 })
 
@@ -52,9 +52,9 @@ export const putPartner = operation({
   method: 'PUT',
   path: '/agencies/:agencyId/partners/:partnerId',
   summary: { zh: '登记或修改对接系统，换发密钥', en: 'Register or update a partner system, or renew its keys' },
-  access: { ...heads, fresh: true },
-  params: ofPartner,
-  body: z.strictObject({ ...registered, renew: z.boolean().default(false), version: Version.optional() }),
+  access: { ...agencyHeadAccess, fresh: true },
+  params: partnerParams,
+  body: z.strictObject({ ...partnerFields, renew: z.boolean().default(false), version: Version.optional() }),
   /** Keys are returned only once, by the call that generates them. */
   returns: z.object({ keys: z.object({ key: z.string(), signingSecret: z.string() }).nullable() }),
   fails: ['ID_TAKEN', 'STALE_VERSION'],
@@ -65,8 +65,8 @@ export const revokePartner = operation({
   method: 'DELETE',
   path: '/agencies/:agencyId/partners/:partnerId/key',
   summary: { zh: '停用对接密钥并停止推送', en: "Revoke a partner's key and stop its webhooks" },
-  access: heads,
-  params: ofPartner,
+  access: agencyHeadAccess,
+  params: partnerParams,
   returns: Done,
 })
 
@@ -75,8 +75,8 @@ export const listDeliveries = operation({
   method: 'GET',
   path: '/agencies/:agencyId/partners/:partnerId/deliveries',
   summary: { zh: '查询推送记录', en: 'List webhook deliveries and dead letters' },
-  access: heads,
-  params: ofPartner,
+  access: agencyHeadAccess,
+  params: partnerParams,
   query: PageQuery.extend({ state: z.enum(deliveryStates).optional() }),
   returns: page(
     z.object({
@@ -97,8 +97,8 @@ export const replayDeliveries = operation({
   method: 'POST',
   path: '/agencies/:agencyId/partners/:partnerId/replays',
   summary: { zh: '重新推送单条或全部未送达消息', en: 'Replay one webhook delivery or all undelivered ones' },
-  access: heads,
-  params: ofPartner,
+  access: agencyHeadAccess,
+  params: partnerParams,
   body: z.strictObject({ deliveryId: Id.optional() }),
   returns: z.object({ count: z.int() }),
 })
@@ -106,7 +106,7 @@ export const replayDeliveries = operation({
 const byKey = { access: { secret: true }, fails: ['KEY_REFUSED', 'NOT_FOUND'] } as const
 const stepByKey = { ...byKey, returns: Done, fails: [...byKey.fails, 'WRONG_STATE', 'ID_TAKEN', 'FILE_MISSING'] }
 export const OrderNumber = z.string().regex(/^[\w-]{1,64}$/, '工单号最多 64 位字母、数字或短横 / up to 64 letters, digits and hyphens')
-const ofOrder = z.strictObject({ orderNumber: OrderNumber })
+const orderParams = z.strictObject({ orderNumber: OrderNumber })
 /** Files uploaded earlier with `reports.putReportFile`. */
 const fileIds = z.array(Id).max(mostPhotos).default([])
 
@@ -116,7 +116,7 @@ export const putOrder = operation({
   path: '/partner/orders/:orderNumber',
   summary: { zh: '转入12345工单（同一工单号仅受理一次）', en: 'Submit a hotline order (idempotent by order number)' },
   ...byKey,
-  params: ofOrder,
+  params: orderParams,
   body: z.strictObject({
     what: line(4000),
     category: line(10).optional(),
@@ -136,7 +136,7 @@ export const getOrder = operation({
   path: '/partner/orders/:orderNumber',
   summary: { zh: '查询工单进度', en: "Get an order's status" },
   ...byKey,
-  params: ofOrder,
+  params: orderParams,
   /** `report` is null after withdrawal, and for a complaint about a person. */
   returns: z.object({
     number: z.string(),
@@ -152,7 +152,7 @@ export const answerOrder = operation({
   path: '/partner/orders/:orderNumber/steps/:entryId',
   summary: { zh: '回传来电人的回访意见', en: "Submit the hotline caller's feedback" },
   ...stepByKey,
-  params: ofOrder.extend({ entryId: Id }),
+  params: orderParams.extend({ entryId: Id }),
   body: z.strictObject({
     step: z.enum(['confirm', 'reopen', 'dispute', 'object']),
     verdict: z.enum(['GOOD', 'FAIR', 'BAD']).optional(),
@@ -283,13 +283,13 @@ export const moveGivenCase = operation({
   }),
 })
 
-const openFile = { method: 'GET', root: true, anySite: true, access: { public: true } } as const
+const openDataRoute = { method: 'GET', root: true, anySite: true, access: { public: true } } as const
 
 export const getOpenData = operation({
   id: 'partners.getOpenData',
   path: '/open-data/reports/:county/:month.:ending',
   summary: { zh: '按县和月份下载随手拍开放数据', en: "Download a county's reports for a month as open data" },
-  ...openFile,
+  ...openDataRoute,
   returns: z.unknown(),
   params: z.strictObject({ county: County, month: Month, ending: z.enum(['csv', 'geojson']) }),
   fails: ['NOT_FOUND'],
@@ -299,7 +299,7 @@ export const getOpenDictionary = operation({
   id: 'partners.getOpenDictionary',
   path: '/open-data/reports/dictionary.csv',
   summary: { zh: '下载开放数据的字段说明', en: 'Download the open data dictionary' },
-  ...openFile,
+  ...openDataRoute,
   returns: z.unknown(),
 })
 
@@ -307,7 +307,7 @@ export const getReportFeed = operation({
   id: 'partners.getReportFeed',
   path: '/feeds/reports/:code.rss',
   summary: { zh: '订阅指定地区的随手拍（RSS）', en: "Get an area's reports as an RSS feed" },
-  ...openFile,
+  ...openDataRoute,
   returns: z.unknown(),
   params: z.strictObject({ code: AreaCode }),
   fails: ['NOT_FOUND'],

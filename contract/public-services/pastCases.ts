@@ -10,7 +10,7 @@ import { Day, Id, idParams, line, Sentence } from '../schemas.ts'
 export const mostPastRows = 500
 
 /** Only the head of an office, who is responsible for its files. */
-const keeping = { may: 'erase:case', within: 'organisationId', expect: { AGENCY_HEAD: ['own'] } } as const
+const agencyHeadAccess = { may: 'erase:case', within: 'organisationId', expect: { AGENCY_HEAD: ['own'] } } as const
 
 export const putPastCases = operation({
   id: 'services.putPastCases',
@@ -20,7 +20,7 @@ export const putPastCases = operation({
     zh: '从表格导入历史办件（可试运行）',
     en: 'Import past cases from a spreadsheet, with an optional dry run',
   },
-  access: keeping,
+  access: agencyHeadAccess,
   bodyLimit: 4 * 1024 * 1024,
   params: idParams('organisationId', 'batchId'),
   body: z.strictObject({
@@ -51,7 +51,7 @@ export const listPastSheets = operation({
   method: 'GET',
   path: '/organisations/:organisationId/past-sheets',
   summary: { zh: '查询历史办件的导入记录', en: 'List the imports of past cases' },
-  access: keeping,
+  access: agencyHeadAccess,
   params: idParams('organisationId'),
   /** The latest 200, newest first. */
   returns: z.object({ items: z.array(z.object({ id: Id, name: z.string(), on: Day, byName: z.string(), cases: z.int() })) }),
@@ -62,7 +62,7 @@ export const undoPastSheet = operation({
   method: 'DELETE',
   path: '/organisations/:organisationId/past-sheets/:batchId',
   summary: { zh: '撤销历史办件导入', en: 'Undo an import of past cases' },
-  access: keeping,
+  access: agencyHeadAccess,
   params: idParams('organisationId', 'batchId'),
   /** Each call deletes one batch of cases. Repeat until `left` is 0. */
   returns: z.object({ left: z.int() }),

@@ -45,7 +45,7 @@ export const Rating = z.object({
   order: z.object({ office: z.string(), stateWords: Sentence, due: Day.nullable(), answer: z.string().nullable() }).nullable(),
 })
 
-const Given = z.strictObject({
+const RatingInput = z.strictObject({
   level: z.enum(ratingLevels),
   reasons: z.array(z.enum(ratingReasons)).max(ratingReasons.length).default([]),
   /** This and the following fields apply only to a bad review; staff would not read them otherwise. */
@@ -76,7 +76,7 @@ export const putRating = operation({
   summary: { zh: '凭短信链接提交评价', en: 'Rate a case by SMS link' },
   access: { secret: true },
   params: idParams('caseId'),
-  body: Given,
+  body: RatingInput,
   returns: Rating,
   fails,
 })
@@ -99,7 +99,7 @@ export const putMyRating = operation({
   summary: { zh: '评价本人办件', en: 'Rate my case' },
   access: { self: true },
   params: idParams('caseId'),
-  body: Given,
+  body: RatingInput,
   returns: Rating,
   fails,
 })

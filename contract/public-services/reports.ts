@@ -41,7 +41,7 @@ const Photos = z
   .array(Id)
   .max(mostPhotos + 1, `最多 ${mostPhotos} 张照片和一段录音 / at most ${mostPhotos} photos and a voice note`)
   .default([])
-const Attached = z.object({ fileId: Id, name: z.string(), mediaType: z.string() })
+const Attachment = z.object({ fileId: Id, name: z.string(), mediaType: z.string() })
 
 /** The public view, without any person or house. Text and photos appear only after the dispatch centre has reviewed them. */
 export const PublicReport = z.object({
@@ -66,14 +66,14 @@ export const PublicReport = z.object({
   others: z.int(),
 })
 
-const Step = z.object({
+const TimelineStep = z.object({
   id: Id,
   /** Residents who joined the report see only the date. */
   at: Moment.or(Day),
   words: Sentence,
   by: Sentence,
   note: Sentence,
-  files: z.array(Attached),
+  files: z.array(Attachment),
 })
 
 /** A report's content and its timeline (`line`), oldest first. */
@@ -81,15 +81,15 @@ export const ReportStory = z.object({
   what: z.string(),
   address: z.string(),
   called: z.string(),
-  before: z.array(Attached),
+  before: z.array(Attachment),
   /** Photos of the latest fix. */
-  after: z.array(Attached),
+  after: z.array(Attachment),
   /** The current handler and the deadline with its calculation; null once the report is closed. */
   now: Sentence.nullable(),
   late: z.boolean(),
-  line: z.array(Step),
+  line: z.array(TimelineStep),
   /** The latest step that has a note. */
-  said: Step.nullable(),
+  said: TimelineStep.nullable(),
 })
 
 export const FollowedReport = ReportStory.extend({

@@ -52,7 +52,7 @@ export const listItems = operation({
   returns: page(ItemRow).extend({ total: z.int() }),
 })
 
-const Paper = z.object({
+const RequiredDocument = z.object({
   key: z.string(),
   name: Sentence,
   /** The law that requires the document. */
@@ -81,7 +81,7 @@ export const getItem = operation({
     conditions: z.array(z.object({ says: Sentence, basis: z.string() })),
     /** The situations that determine the required documents, keyed as in the form field `situations`. */
     situations: z.record(z.string(), Sentence),
-    papers: z.array(Paper),
+    papers: z.array(RequiredDocument),
     /** In 分; empty: free of charge. */
     fees: z.array(z.object({ name: Sentence, fen: z.int(), basis: z.string(), rates: z.string().optional() })),
     statutory: Sentence,

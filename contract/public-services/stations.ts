@@ -75,7 +75,7 @@ export const getCalls = operation({
   returns: z.object({ called: Called, waiting: z.array(TicketNumber), missed: z.array(TicketNumber) }),
 })
 
-const atCounter = {
+const counterAccess = {
   may: 'handle:case',
   within: 'organisationId',
   expect: { CASE_OFFICER: ['own', 'child'], AGENCY_HEAD: ['own', 'child'] },
@@ -131,7 +131,7 @@ export const getQueue = operation({
   method: 'GET',
   path: '/organisations/:organisationId/queue',
   summary: { zh: '查询窗口当日排队情况', en: "Get today's queue at a counter" },
-  access: atCounter,
+  access: counterAccess,
   params: idParams('organisationId'),
   returns: Queue,
 })
@@ -145,7 +145,7 @@ export const putQueue = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/queue',
   summary: { zh: '上传离线期间的排队数据', en: 'Upload a queue that continued offline' },
-  access: atCounter,
+  access: counterAccess,
   params: idParams('organisationId'),
   body: QueueDay,
   returns: Queue,
@@ -156,7 +156,7 @@ export const putTicket = operation({
   method: 'PUT',
   path: '/organisations/:organisationId/tickets/:ticketId',
   summary: { zh: '排队取号', en: 'Take a number' },
-  access: atCounter,
+  access: counterAccess,
   params: idParams('organisationId', 'ticketId'),
   body: z.strictObject({ lane: z.enum(lanes) }),
   returns: z.object({ number: TicketNumber, ahead: z.int() }),
@@ -168,7 +168,7 @@ export const callTicket = operation({
   method: 'POST',
   path: '/organisations/:organisationId/calls',
   summary: { zh: '叫号、重呼、过号或恢复排队', en: 'Call, recall, skip or restore a ticket' },
-  access: atCounter,
+  access: counterAccess,
   params: idParams('organisationId'),
   body: z.strictObject({
     act: z.enum(callActs),

@@ -3,12 +3,12 @@
  * (吹哨).
  */
 import { procedure } from '../engine/procedure.ts'
-import { community, reason, withUnits } from './community.ts'
+import { communityField, reasonForm, coBuildingGroup } from './community.ts'
 
 export const coBuilding = procedure({
   code: 'co-building',
   version: 1,
-  ...withUnits,
+  ...coBuildingGroup,
   words: { zh: '单位报到', en: 'Co-building units' },
   about: {
     zh: '单位到社区报到，写明一起做什么、做到哪天。社区同意后就是共建单位；能出的人手、场地写在“共建资源”里。',
@@ -26,7 +26,7 @@ export const coBuilding = procedure({
         type: 'text',
         listed: true,
       },
-      community,
+      community: communityField,
       terms: { words: { zh: '双方各做什么？', en: 'What will each side do?' }, short: { zh: '协议内容', en: 'Terms' }, type: 'text' },
       until: {
         words: { zh: '协议到哪天？', en: 'Until when?' },
@@ -36,7 +36,7 @@ export const coBuilding = procedure({
         listed: true,
       },
     },
-    reason,
+    reason: reasonForm,
   },
   opens: { by: 'unit', form: 'agreement', state: 'REPORTED' },
   states: {

@@ -1,10 +1,10 @@
 /** Console groups, fields and forms shared by the community procedures. */
 import type { Field, Form } from '../engine/procedure.ts'
 
-export const withUnits = { area: 'governance', group: { zh: '吹哨和共建', en: 'Whistle and co-building' } } as const
-export const withResidents = { area: 'governance', group: { zh: '议事和志愿服务', en: 'Topics and volunteers' }, local: true } as const
+export const coBuildingGroup = { area: 'governance', group: { zh: '吹哨和共建', en: 'Whistle and co-building' } } as const
+export const residentGroup = { area: 'governance', group: { zh: '议事和志愿服务', en: 'Topics and volunteers' }, local: true } as const
 
-export const community = {
+export const communityField = {
   words: { zh: '哪个社区或村？', en: 'Which community or village?' },
   short: { zh: '社区', en: 'Community' },
   type: 'entry',
@@ -13,7 +13,7 @@ export const community = {
 } as const satisfies Field
 
 /** Needs and resources use the same categories, so that they can be matched. */
-export const kindsOfHelp = {
+export const helpCategories = {
   REPAIR: { zh: '维修施工', en: 'Repairs' },
   CLEANING: { zh: '环境卫生', en: 'Cleaning' },
   CARE: { zh: '照顾老小', en: 'Care for old and young' },
@@ -22,26 +22,26 @@ export const kindsOfHelp = {
   SPACE: { zh: '场地车位', en: 'Rooms and parking' },
   GOODS: { zh: '资金物资', en: 'Money and goods' },
 }
-export const timesOfHelp = {
+export const helpTimeSlots = {
   WORKDAY: { zh: '工作日白天', en: 'Working days' },
   EVENING: { zh: '晚上', en: 'Evenings' },
   WEEKEND: { zh: '周末', en: 'Weekends' },
 }
 
-export const reason = {
+export const reasonForm = {
   reason: { words: { zh: '为什么？', en: 'Why?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' },
 } as const satisfies Form
 
-export const plan = {
+export const planForm = {
   plan: { words: { zh: '打算怎么办？谁来办？', en: 'What will be done, and by whom?' }, short: { zh: '方案', en: 'Plan' }, type: 'text' },
   dueOn: { words: { zh: '哪天办完？', en: 'Done by when?' }, short: { zh: '计划办完', en: 'By' }, type: 'day', lies: 'ahead' },
 } as const satisfies Form
 
-export const result = {
+export const resultForm = {
   result: { words: { zh: '做了什么？', en: 'What was done?' }, short: { zh: '结果', en: 'Result' }, type: 'text' },
 } as const satisfies Form
 
-export const verdict = {
+export const verdictForm = {
   solved: {
     words: { zh: '事情解决了吗？', en: 'Is it solved?' },
     short: { zh: '评价', en: 'Verdict' },

@@ -3,14 +3,14 @@
  * and comment before the project closes.
  */
 import { procedure } from '../engine/procedure.ts'
-import { kindsOfHelp, plan, reason, result, timesOfHelp, verdict, withUnits } from './community.ts'
+import { helpCategories, planForm, reasonForm, resultForm, helpTimeSlots, verdictForm, coBuildingGroup } from './community.ts'
 
 const shown = 'everybody'
 
 export const project = procedure({
   code: 'project',
   version: 1,
-  ...withUnits,
+  ...coBuildingGroup,
   words: { zh: '共建项目', en: 'Needs and projects' },
   about: {
     zh: '社区写下居民的需求，从共建资源里找合适的，单位认领后就是项目。花了多少钱、多少工都公开，听过居民意见才算完。',
@@ -32,7 +32,7 @@ export const project = procedure({
         words: { zh: '属于哪一类？', en: 'Of which kind?' },
         short: { zh: '类别', en: 'Kind' },
         type: 'one of',
-        options: kindsOfHelp,
+        options: helpCategories,
       },
       day: {
         words: { zh: '哪天要用？', en: 'For which day?' },
@@ -42,7 +42,7 @@ export const project = procedure({
         within: 'DAY-RANGE.longest',
         listed: true,
       },
-      time: { words: { zh: '什么时段？', en: 'At what time?' }, short: { zh: '时段', en: 'Time' }, type: 'one of', options: timesOfHelp },
+      time: { words: { zh: '什么时段？', en: 'At what time?' }, short: { zh: '时段', en: 'Time' }, type: 'one of', options: helpTimeSlots },
     },
     match: {
       resource: {
@@ -54,11 +54,11 @@ export const project = procedure({
       },
     },
     plan: {
-      ...plan,
+      ...planForm,
       budget: { words: { zh: '预计花多少元？', en: 'How many yuan will it cost?' }, short: { zh: '预算', en: 'Budget' }, type: 'money' },
     },
     result: {
-      ...result,
+      ...resultForm,
       spent: {
         words: { zh: '一共花了多少元？', en: 'How many yuan were spent in all?' },
         short: { zh: '花费', en: 'Spent' },
@@ -72,8 +72,8 @@ export const project = procedure({
         fractions: true,
       },
     },
-    verdict,
-    reason,
+    verdict: verdictForm,
+    reason: reasonForm,
   },
   inner: ['reason'],
   opens: { by: 'community', form: 'need', state: 'NEEDED' },

@@ -3,14 +3,14 @@
  * Residents can see each stage.
  */
 import { procedure } from '../engine/procedure.ts'
-import { plan, reason, result, verdict, withResidents } from './community.ts'
+import { planForm, reasonForm, resultForm, verdictForm, residentGroup } from './community.ts'
 
 const shown = 'everybody'
 
 export const topic = procedure({
   code: 'topic',
   version: 1,
-  ...withResidents,
+  ...residentGroup,
   words: { zh: '社区议事', en: 'Neighbourhood topic' },
   about: {
     zh: '反复出现的问题，社区请大家一起商量，定方案，办完再回头看。每一步居民都看得到，也都能说话。',
@@ -35,10 +35,10 @@ export const topic = procedure({
         type: 'text',
       },
     },
-    plan,
-    result,
-    verdict,
-    reason,
+    plan: planForm,
+    result: resultForm,
+    verdict: verdictForm,
+    reason: reasonForm,
   },
   opens: { by: 'community', form: 'topic', state: 'DISCUSSING' },
   states: {

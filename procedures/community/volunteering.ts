@@ -3,15 +3,15 @@
  * 19.
  */
 import { procedure } from '../engine/procedure.ts'
-import { community, kindsOfHelp, reason, timesOfHelp, withResidents } from './community.ts'
+import { communityField, helpCategories, reasonForm, helpTimeSlots, residentGroup } from './community.ts'
 
 const sides = { member: { named: 'member' }, community: { may: 'take:case', whose: 'community' }, machine: 'machine' } as const
-const voluntary = { version: 1, ...withResidents, basis: 'VOL-FREE', voluntary: true, sides, whole: [] } as const
+const voluntaryDefaults = { version: 1, ...residentGroup, basis: 'VOL-FREE', voluntary: true, sides, whole: [] } as const
 const member = { words: { zh: '党员', en: 'Member' }, type: 'member' } as const
 
 export const neighbour = procedure({
   code: 'neighbour',
-  ...voluntary,
+  ...voluntaryDefaults,
   once: 'at a time',
   words: { zh: '党员到社区报到', en: 'Report where you live' },
   about: {
@@ -21,19 +21,19 @@ export const neighbour = procedure({
   forms: {
     offer: {
       member,
-      community,
+      community: communityField,
       kinds: {
         words: { zh: '愿意帮什么忙？', en: 'What would you help with?' },
         short: { zh: '能帮的', en: 'Helps with' },
         type: 'some of',
-        options: kindsOfHelp,
+        options: helpCategories,
         listed: true,
       },
       times: {
         words: { zh: '什么时候有空？', en: 'When are you free?' },
         short: { zh: '有空', en: 'Free' },
         type: 'some of',
-        options: timesOfHelp,
+        options: helpTimeSlots,
         listed: true,
       },
       contact: { words: { zh: '社区怎么联系您？', en: 'How are you reached?' }, short: { zh: '联系方式', en: 'Contact' }, type: 'text' },
@@ -55,7 +55,7 @@ export const neighbour = procedure({
 
 export const volunteerHours = procedure({
   code: 'volunteer-hours',
-  ...voluntary,
+  ...voluntaryDefaults,
   words: { zh: '志愿服务记录', en: 'Volunteer hours' },
   about: {
     zh: '想记就记，社区确认后免费出证明。记录归本人：确认以后只列在本人手机上，哪个组织都不汇总。',
@@ -64,7 +64,7 @@ export const volunteerHours = procedure({
   forms: {
     service: {
       member,
-      community,
+      community: communityField,
       what: { words: { zh: '做了什么？', en: 'What did you do?' }, short: { zh: '服务内容', en: 'Service' }, type: 'text', listed: true },
       day: { words: { zh: '哪一天？', en: 'On which day?' }, short: { zh: '日期', en: 'Day' }, type: 'day', lies: 'back', listed: true },
       hours: {
@@ -75,7 +75,7 @@ export const volunteerHours = procedure({
         fractions: true,
       },
     },
-    reason,
+    reason: reasonForm,
   },
   opens: { by: 'member', form: 'service', state: 'WRITTEN' },
   states: {

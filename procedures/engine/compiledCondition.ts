@@ -1,9 +1,9 @@
 /** An expression tree compiled from CEL text by conditions.ts. The phone and the server both evaluate it without the CEL library. */
 export type CompiledCondition = readonly [op: string, ...args: unknown[]]
 
-type Names = Readonly<Record<string, unknown>>
+type Variables = Readonly<Record<string, unknown>>
 
-const two: Readonly<Record<string, (a: never, b: never) => unknown>> = {
+const binaryOperators: Readonly<Record<string, (a: never, b: never) => unknown>> = {
   '==': (a: unknown, b: unknown) => a === b,
   '!=': (a: unknown, b: unknown) => a !== b,
   '<': (a: number, b: number) => a < b,
@@ -23,40 +23,41 @@ const two: Readonly<Record<string, (a: never, b: never) => unknown>> = {
  * Evaluates an expression tree. A comparison with a missing answer gives undefined, which does not count as true.
  * @throws Error on an operation that `conditions.ts` does not produce
  */
-export function run(node: CompiledCondition, names: Names): unknown {
+export function evaluateExpression(node: CompiledCondition, variables: Variables): unknown {
   const [op, a, b, c] = node as readonly [string, CompiledCondition, CompiledCondition, CompiledCondition]
-  const of = (part: CompiledCondition) => run(part, names)
-  const known = two[op]
-  if (known !== undefined) {
-    const [one, other] = [of(a), of(b)]
-    return one === undefined || other === undefined ? undefined : known(one as never, other as never)
+  const evaluate = (part: CompiledCondition) => evaluateExpression(part, variables)
+  const operator = binaryOperators[op]
+  if (operator !== undefined) {
+    const [left, right] = [evaluate(a), evaluate(b)]
+    return left === undefined || right === undefined ? undefined : operator(left as never, right as never)
   }
   switch (op) {
     case 'value':
       return a
     case 'id':
-      return names[a as unknown as string]
+      return variables[a as unknown as string]
     case '.':
-      return (of(a) as Names | undefined)?.[b as unknown as string] ?? undefined
+      return (evaluate(a) as Variables | undefined)?.[b as unknown as string] ?? undefined
     case 'list':
-      return (node.slice(1) as CompiledCondition[]).map(of)
+      return (node.slice(1) as CompiledCondition[]).map(evaluate)
     case '&&':
-      return of(a) === true && of(b) === true
+      return evaluate(a) === true && evaluate(b) === true
     case '||':
-      return of(a) === true || of(b) === true
+      return evaluate(a) === true || evaluate(b) === true
     case '!_': {
-      const said = of(a)
-      return said === undefined ? undefined : said !== true
+      const operand = evaluate(a)
+      return operand === undefined ? undefined : operand !== true
     }
     case '-_':
-      return -(of(a) as number)
+      return -(evaluate(a) as number)
     case '?:':
-      return of(a) === true ? of(b) : of(c)
+      return evaluate(a) === true ? evaluate(b) : evaluate(c)
     case 'size':
-      return (of(a) as { length: number } | undefined)?.length
+      return (evaluate(a) as { length: number } | undefined)?.length
     default:
       throw new Error(`no such operation: ${op}`)
   }
 }
 
-export const holds = (condition: CompiledCondition, answers: Names): boolean => run(condition, { answers }) === true
+export const isConditionTrue = (condition: CompiledCondition, answers: Variables): boolean =>
+  evaluateExpression(condition, { answers }) === true

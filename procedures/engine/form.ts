@@ -1,13 +1,13 @@
 /** Form logic: which fields are visible, and validation with one message per error. Shared by the phone, console, PDFs and server. */
 import { checkIdentityNumber, isDay, type LocalizedText } from '#rules'
-import { type CompiledCondition, holds, run } from './compiledCondition.ts'
-import { encloses, isOutline, metresBetween, isSpot, mostCorners } from './ground.ts'
-import { consistsOf, isPerson } from './person.ts'
+import { type CompiledCondition, isConditionTrue, evaluateExpression } from './compiledCondition.ts'
+import { isSimplePolygon, isOutline, metresBetween, isSpot, maxOutlineCorners } from './geometry.ts'
+import { hasExactStringKeys, isPerson } from './person.ts'
 import { type Attached, type Chosen, type Field, type Form, type Member, type Person, type Procedure, say } from './procedure.ts'
 
 export type Answers = Readonly<Record<string, unknown>>
 
-const longest = { answer: 2000, article: 20_000 }
+const maxLengths = { answer: 2000, article: 20_000 }
 
 /** Calculates the age in full years on a day, from the birth date in the identity number. Source: GB 11643-1999. */
 export function ageOn(identityNumber: string, day: string): number {
@@ -16,45 +16,45 @@ export function ageOn(identityNumber: string, day: string): number {
 }
 
 /** Checks whether the system supplies the field's value, so that the user is not asked. */
-export const isKnown = ({ ageOf, reckoned, brought }: Pick<Field<unknown>, 'ageOf' | 'reckoned' | 'brought'>): boolean =>
+export const isDerivedField = ({ ageOf, reckoned, brought }: Pick<Field<unknown>, 'ageOf' | 'reckoned' | 'brought'>): boolean =>
   (ageOf ?? reckoned ?? brought) !== undefined
 
 /** Returns the fields to ask, given the answers so far. The answer to a hidden field is ignored in the conditions of later fields. */
-export function asked(form: Form<CompiledCondition>, answers: Answers): [key: string, field: Field<CompiledCondition>][] {
-  const known: Record<string, unknown> = { ...answers }
+export function getVisibleFields(form: Form<CompiledCondition>, answers: Answers): [key: string, field: Field<CompiledCondition>][] {
+  const effectiveAnswers: Record<string, unknown> = { ...answers }
   return Object.entries(form).filter(([key, field]) => {
-    if (isKnown(field)) return false
-    const isAsked = field.when === undefined || holds(field.when, known)
-    if (!isAsked) delete known[key]
+    if (isDerivedField(field)) return false
+    const isAsked = field.when === undefined || isConditionTrue(field.when, effectiveAnswers)
+    if (!isAsked) delete effectiveAnswers[key]
     return isAsked
   })
 }
 
-export const isChosen = (value: unknown): value is Chosen => consistsOf(value, 'entryId', 'name', 'organisationId')
+export const isChosen = (value: unknown): value is Chosen => hasExactStringKeys(value, 'entryId', 'name', 'organisationId')
 /** Checks for a bilingual text. A module may supply one for a `brought` text field. */
-export const isSentence = (value: unknown): value is LocalizedText => consistsOf(value, 'zh', 'en')
-export const isMember = (value: unknown): value is Member => consistsOf(value, 'memberId', 'name')
+export const isLocalizedText = (value: unknown): value is LocalizedText => hasExactStringKeys(value, 'zh', 'en')
+export const isMember = (value: unknown): value is Member => hasExactStringKeys(value, 'memberId', 'name')
 
 /** Returns the answers that refer to a member. */
-export const membersIn = (answers: Answers): [field: string, member: Member][] =>
+export const getMemberAnswers = (answers: Answers): [field: string, member: Member][] =>
   Object.entries(answers).flatMap(([field, value]): [string, Member][] => (isMember(value) ? [[field, value]] : []))
 
-const longestFileName = 200
+const maxFileNameLength = 200
 const isAttached = (value: unknown): value is Attached =>
-  consistsOf(value, 'fileId', 'name', 'mediaType') && (value as Attached).name.length <= longestFileName
+  hasExactStringKeys(value, 'fileId', 'name', 'mediaType') && (value as Attached).name.length <= maxFileNameLength
 /** Maximum number of files in one answer. */
-export const mostOf = { files: 9, pages: 100 }
+export const attachmentLimits = { files: 9, pages: 100 }
 
 /** Returns all files attached to the answers. */
-export const filesIn = (answers: Answers): Attached[] =>
+export const getAttachedFiles = (answers: Answers): Attached[] =>
   Object.values(answers).flatMap((value) => (Array.isArray(value) ? (value as unknown[]).filter(isAttached) : []))
 
 /** Returns the answers that refer to an existing record. */
-export const chosenIn = (answers: Answers): [field: string, chosen: Chosen][] =>
+export const getChosenRecords = (answers: Answers): [field: string, chosen: Chosen][] =>
   Object.entries(answers).flatMap(([field, value]): [string, Chosen][] => (isChosen(value) ? [[field, value]] : []))
 
 /** Returns a case's title: the answer to the first `listed` text field of the opening form, or else the procedure's name. */
-export function calledIn(
+export function getCaseTitle(
   { forms, opens, words }: Pick<Procedure<CompiledCondition>, 'forms' | 'opens' | 'words'>,
   answers: Answers,
 ): string {
@@ -63,28 +63,30 @@ export function calledIn(
 }
 
 /** Merges form submissions, given oldest first, into the latest answer per field. A resubmitted form replaces all its earlier answers. */
-export function latestOf(said: readonly { form: Form<unknown>; answers: Answers }[]): Answers {
-  let known: Answers = {}
-  for (const { form, answers } of said)
-    known = { ...Object.fromEntries(Object.entries(known).filter(([key]) => !Object.hasOwn(form, key))), ...answers }
-  return known
+export function mergeSubmissions(submissions: readonly { form: Form<unknown>; answers: Answers }[]): Answers {
+  let merged: Answers = {}
+  for (const { form, answers } of submissions)
+    merged = { ...Object.fromEntries(Object.entries(merged).filter(([key]) => !Object.hasOwn(form, key))), ...answers }
+  return merged
 }
 
 /** Returns only the non-empty answers to visible fields. */
-export const given = (form: Form<CompiledCondition>, answers: Answers): Record<string, unknown> =>
-  Object.fromEntries(asked(form, answers).flatMap(([key]): [string, unknown][] => (isEmpty(answers[key]) ? [] : [[key, answers[key]]])))
+export const pickVisibleAnswers = (form: Form<CompiledCondition>, answers: Answers): Record<string, unknown> =>
+  Object.fromEntries(
+    getVisibleFields(form, answers).flatMap(([key]): [string, unknown][] => (isEmpty(answers[key]) ? [] : [[key, answers[key]]])),
+  )
 
 /**
  * Returns the answers to visible fields plus derived values.
  * @param day submission date, YYYY-MM-DD
  * @param brought values supplied by the platform
  */
-export function filled(form: Form<CompiledCondition>, answers: Answers, day: string, brought: Answers = {}): Answers {
-  const all = { ...given(form, answers), ...brought }
+export function withDerivedAnswers(form: Form<CompiledCondition>, answers: Answers, day: string, brought: Answers = {}): Answers {
+  const all = { ...pickVisibleAnswers(form, answers), ...brought }
   for (const [key, { ageOf, reckoned }] of Object.entries(form)) {
     const person = ageOf === undefined ? undefined : all[ageOf]
     if (isPerson(person)) all[key] = ageOn(person.identityNumber, day)
-    const number = reckoned === undefined ? undefined : run(reckoned, { answers: all })
+    const number = reckoned === undefined ? undefined : evaluateExpression(reckoned, { answers: all })
     if (typeof number === 'number' && Number.isFinite(number)) all[key] = Math.round(number * 10) / 10
   }
   return all
@@ -97,7 +99,7 @@ export const isEmpty = (value: unknown): boolean =>
   (Array.isArray(value) && value.length === 0)
 
 /** Context of a submission. Without `today`, dates are not checked for being in the past or future. */
-interface Answering {
+interface ValidationContext {
   /** YYYY-MM-DD. */
   today?: string | undefined
   /** True for office staff. They may record a request afterwards, so `notBefore` does not apply to them. */
@@ -105,15 +107,24 @@ interface Answering {
 }
 
 /** Validates one answer. Returns the error message, or undefined if it is valid. */
-export function amissIn(key: string, field: Field<CompiledCondition>, answers: Answers, by: Answering = {}): LocalizedText | undefined {
+export function validateAnswer(
+  key: string,
+  field: Field<CompiledCondition>,
+  answers: Answers,
+  context: ValidationContext = {},
+): LocalizedText | undefined {
   const { words, optional, must } = field
   const value = answers[key]
   if (isEmpty(value)) return optional === true ? undefined : say(`请回答：${words.zh}`, `Please answer: ${words.en}`)
-  const fault = misshapen(field, value) ?? untimely(field, value as string, by)
-  return fault ?? (must !== undefined && run(must.hold, { answers }) === false ? must.says : undefined)
+  const fault = validateFormat(field, value) ?? validateDateTiming(field, value as string, context)
+  return fault ?? (must !== undefined && evaluateExpression(must.hold, { answers }) === false ? must.says : undefined)
 }
 
-function untimely({ words, short = words, notBefore, lies }: Field<CompiledCondition>, day: string, { today, byOffice }: Answering) {
+function validateDateTiming(
+  { words, short = words, notBefore, lies }: Field<CompiledCondition>,
+  day: string,
+  { today, byOffice }: ValidationContext,
+) {
   if (today === undefined) return undefined
   if ((lies === 'ahead' || (notBefore === 'today' && byOffice !== true)) && day < today)
     return say(`“${short.zh}”已经过去，请选今天或以后的日子`, `“${short.en}” has passed: choose today or a later day`)
@@ -123,15 +134,15 @@ function untimely({ words, short = words, notBefore, lies }: Field<CompiledCondi
 }
 
 /** Returns the maximum length of a text field, in characters. */
-export const longestOf = ({ long }: { long?: true | undefined }): number => longest[long === true ? 'article' : 'answer']
+export const getMaxTextLength = ({ long }: { long?: true | undefined }): number => maxLengths[long === true ? 'article' : 'answer']
 
-function misshapen(field: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
+function validateFormat(field: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
   const { words, type, long, telephone, options = {} } = field
-  if (type === 'person') return isPerson(value) ? personAmiss(value) : say('请填写姓名和身份证号', 'Give name and identity number')
+  if (type === 'person') return isPerson(value) ? validatePerson(value) : say('请填写姓名和身份证号', 'Give name and identity number')
   if (type === 'files') {
-    const mostFiles = mostOf[field.pages === true ? 'pages' : 'files']
-    const right = Array.isArray(value) && value.length <= mostFiles && value.every(isAttached)
-    return right ? undefined : say(`最多${mostFiles}个文件，请重新上传`, `At most ${mostFiles} files; send them again`)
+    const maxFiles = attachmentLimits[field.pages === true ? 'pages' : 'files']
+    const isValid = Array.isArray(value) && value.length <= maxFiles && value.every(isAttached)
+    return isValid ? undefined : say(`最多${maxFiles}个文件，请重新上传`, `At most ${maxFiles} files; send them again`)
   }
   if (type === 'spot')
     return isSpot(value)
@@ -140,16 +151,16 @@ function misshapen(field: Field<CompiledCondition>, value: unknown): LocalizedTe
           '请在地图上点一个位置，或先经度后纬度填写，如 101.52, 25.05',
           'Choose a place on the map, or give degrees east and north, such as 101.52, 25.05',
         )
-  if (type === 'outline') return outlineAmiss(value)
+  if (type === 'outline') return validateOutline(value)
   if (type === 'own') return undefined
   if (type === 'entry') return isChosen(value) ? undefined : say('请从列出的里面选', 'Choose from the list')
   if (type === 'member') return isMember(value) ? undefined : say('请从名单中选择', 'Choose from the list')
-  if (type === 'number' || type === 'money') return numberAmiss(field, value)
+  if (type === 'number' || type === 'money') return validateNumber(field, value)
   if (type === 'yes/no') return typeof value === 'boolean' ? undefined : say('请选“是”或“否”', 'Choose yes or no')
   if (type === 'some of' || type === 'one of') {
     const chosen = type === 'one of' ? [value] : Array.isArray(value) ? (value as unknown[]) : [undefined]
-    const known = chosen.every((one) => typeof one === 'string' && Object.hasOwn(options, one))
-    return known ? undefined : say('请从列出的选项里选', 'Choose from the list')
+    const isValid = chosen.every((one) => typeof one === 'string' && Object.hasOwn(options, one))
+    return isValid ? undefined : say('请从列出的选项里选', 'Choose from the list')
   }
   if (typeof value !== 'string') return say(`请填写“${words.zh}”`, `Fill in “${words.en}”`)
   if (type === 'day')
@@ -158,40 +169,40 @@ function misshapen(field: Field<CompiledCondition>, value: unknown): LocalizedTe
   if (type === 'account') return /^\d{12,19}$/.test(value) ? undefined : say('账号是12至19位数字', 'An account number has 12 to 19 digits')
   if (telephone === true && !/^\d[\d-]{1,18}\d$/.test(value.trim()))
     return say('电话只写数字和短横，3 到 20 位，如 0873-5221234', 'A telephone has 3 to 20 digits and hyphens, such as 0873-5221234')
-  const most = longestOf({ long })
-  return value.length <= most ? undefined : say(`最多${most}个字`, `At most ${most} characters`)
+  const max = getMaxTextLength({ long })
+  return value.length <= max ? undefined : say(`最多${max}个字`, `At most ${max} characters`)
 }
 
-const widestMetres = 50_000
+const maxOutlineMetres = 50_000
 /** Ten billion yuan, in 分. */
-const mostMoney = 1e12
+const maxMoney = 1e12
 
-function numberAmiss({ words, type, between, fractions }: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
+function validateNumber({ words, type, between, fractions }: Field<CompiledCondition>, value: unknown): LocalizedText | undefined {
   const isNumber = typeof value === 'number' && Number.isFinite(value) && value >= 0
   if (!isNumber || (type === 'money' && !Number.isInteger(value))) return say(`“${words.zh}”应当是数字`, `“${words.en}” must be a number`)
-  if (type === 'money' && value > mostMoney) return say('金额太大了，请核对', 'The amount is too large; check it')
+  if (type === 'money' && value > maxMoney) return say('金额太大了，请核对', 'The amount is too large; check it')
   if (between === undefined) return undefined
-  const [least, most] = between
-  if (value >= least && value <= most && (fractions === true || Number.isInteger(value))) return undefined
+  const [min, max] = between
+  if (value >= min && value <= max && (fractions === true || Number.isInteger(value))) return undefined
   return fractions === true
-    ? say(`请写${least}到${most}之间的数`, `Give a number from ${least} to ${most}`)
-    : say(`请写${least}到${most}之间的整数`, `Give a whole number from ${least} to ${most}`)
+    ? say(`请写${min}到${max}之间的数`, `Give a number from ${min} to ${max}`)
+    : say(`请写${min}到${max}之间的整数`, `Give a whole number from ${min} to ${max}`)
 }
 
-function outlineAmiss(value: unknown): LocalizedText | undefined {
+function validateOutline(value: unknown): LocalizedText | undefined {
   if (!isOutline(value))
     return say(
-      `边界要有3到${mostCorners}个点，每个点先经度后纬度`,
-      `A boundary has 3 to ${mostCorners} corners, each in degrees east and north`,
+      `边界要有3到${maxOutlineCorners}个点，每个点先经度后纬度`,
+      `A boundary has 3 to ${maxOutlineCorners} corners, each in degrees east and north`,
     )
-  if (value.some((corner) => metresBetween(corner, value[0] ?? corner) > widestMetres))
+  if (value.some((corner) => metresBetween(corner, value[0] ?? corner) > maxOutlineMetres))
     return say('边界太大了，一个网格不超过50公里', 'It is too large: a grid is 50 kilometres across at most')
-  return encloses(value)
+  return isSimplePolygon(value)
     ? undefined
     : say('边界要围成一片，不能交叉，请沿着边依次点', 'A boundary encloses ground and does not cross itself; give its corners in order')
 }
 
-function personAmiss({ name, identityNumber, phone }: Person): LocalizedText | undefined {
+function validatePerson({ name, identityNumber, phone }: Person): LocalizedText | undefined {
   if (name.trim() === '' || name.length > 60) return say('请填写姓名', 'Give the name')
   const verdict = checkIdentityNumber(identityNumber)
   if (!verdict.ok) return verdict.reason
@@ -207,7 +218,7 @@ function personAmiss({ name, identityNumber, phone }: Person): LocalizedText | u
 export function findViolation(
   form: Form<CompiledCondition>,
   answers: Answers,
-  by: Answering = {},
+  context: ValidationContext = {},
   before: Answers = {},
 ): { key: string; sentence: LocalizedText } | undefined {
   const earlier = Object.fromEntries(Object.entries(before).filter(([key]) => !Object.hasOwn(form, key)))
@@ -215,11 +226,11 @@ export function findViolation(
   if (unknown !== undefined) return { key: unknown, sentence: say(`表里没有“${unknown}”这一项`, `The form does not ask for “${unknown}”`) }
   // Check types first, because conditions assume well-formed answers.
   for (const [key, field] of Object.entries(form)) {
-    const sentence = isEmpty(answers[key]) ? undefined : misshapen(field, answers[key])
+    const sentence = isEmpty(answers[key]) ? undefined : validateFormat(field, answers[key])
     if (sentence !== undefined) return { key, sentence }
   }
-  for (const [key, field] of asked(form, answers)) {
-    const sentence = amissIn(key, field, { ...earlier, ...answers }, by)
+  for (const [key, field] of getVisibleFields(form, answers)) {
+    const sentence = validateAnswer(key, field, { ...earlier, ...answers }, context)
     if (sentence !== undefined) return { key, sentence }
   }
   return undefined

@@ -1,6 +1,6 @@
 /** Reads the polygons of a GeoJSON file (RFC 7946). Points and lines are left out. */
 import type { LocalizedText } from '#rules'
-import { isSpot, type Outline, rounded } from './ground.ts'
+import { isSpot, type Outline, roundSpot } from './geometry.ts'
 
 export interface Boundary {
   name: string
@@ -10,44 +10,44 @@ export interface Boundary {
   rings: Outline[]
 }
 
-const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : [])
-const partsOf = (value: unknown) => (value ?? {}) as Record<string, unknown>
+const asArray = (value: unknown): unknown[] => (Array.isArray(value) ? value : [])
+const asRecord = (value: unknown) => (value ?? {}) as Record<string, unknown>
 
 /** Returns the first of these properties that is a string or number. Also tries the upper-case names. */
-function property(properties: unknown, names: string[]): string {
-  const values = names.flatMap((name) => [partsOf(properties)[name], partsOf(properties)[name.toUpperCase()]])
+function readProperty(properties: unknown, names: string[]): string {
+  const values = names.flatMap((name) => [asRecord(properties)[name], asRecord(properties)[name.toUpperCase()]])
   return String(values.find((value) => typeof value === 'string' || typeof value === 'number') ?? '')
 }
 
 /** Parses a ring, dropping altitudes and a last point that repeats the first. Returns an empty list if a point is invalid. */
-function ringOf(ring: unknown): Outline {
-  const corners = listOf(ring).map((corner): unknown => listOf(corner).slice(0, 2))
+function parseRing(ring: unknown): Outline {
+  const corners = asArray(ring).map((corner): unknown => asArray(corner).slice(0, 2))
   if (!corners.every(isSpot)) return []
-  return (String(corners[0]) === String(corners.at(-1)) ? corners.slice(0, -1) : corners).map(rounded)
+  return (String(corners[0]) === String(corners.at(-1)) ? corners.slice(0, -1) : corners).map(roundSpot)
 }
 
-function boundaryOf(feature: unknown): Boundary {
-  const { geometry = feature, properties } = partsOf(feature)
-  const { type, coordinates } = partsOf(geometry)
-  const rings = type === 'Polygon' ? listOf(coordinates) : type === 'MultiPolygon' ? listOf(coordinates).flat() : []
-  const code = property(properties, ['code', 'adcode', 'xzqdm', 'pac'])
+function parseFeature(feature: unknown): Boundary {
+  const { geometry = feature, properties } = asRecord(feature)
+  const { type, coordinates } = asRecord(geometry)
+  const rings = type === 'Polygon' ? asArray(coordinates) : type === 'MultiPolygon' ? asArray(coordinates).flat() : []
+  const code = readProperty(properties, ['code', 'adcode', 'xzqdm', 'pac'])
   return {
-    name: property(properties, ['name', 'xzqmc']).slice(0, 60).replaceAll(/\p{C}/gu, ''),
+    name: readProperty(properties, ['name', 'xzqmc']).slice(0, 60).replaceAll(/\p{C}/gu, ''),
     code: /^\d{6,12}$/.test(code) ? code.padEnd(12, '0') : null,
-    rings: rings.map(ringOf),
+    rings: rings.map(parseRing),
   }
 }
 
 /** @returns at least one boundary, or an error message */
-export function boundariesIn(text: string): Boundary[] | LocalizedText {
+export function parseGeoJsonBoundaries(text: string): Boundary[] | LocalizedText {
   let file: unknown
   try {
     file = JSON.parse(text)
   } catch {
     return { zh: '这不是 GeoJSON 文件，请重新选择。', en: 'This is not a GeoJSON file; choose another.' }
   }
-  const boundaries = listOf(partsOf(file)['features'] ?? [file])
-    .map(boundaryOf)
+  const boundaries = asArray(asRecord(file)['features'] ?? [file])
+    .map(parseFeature)
     .filter(({ rings }) => rings.length > 0)
   if (boundaries.length === 0)
     return { zh: '文件里没有面（Polygon），请按面导出。', en: 'The file holds no polygon; export it as polygons.' }

@@ -32,7 +32,7 @@ export const kindOf = (code: string): string => code.split('.')[0] ?? code
  * - `text`, `one of`, `account` (bank account number), `day` (YYYY-MM-DD), `year` (YYYY): a string
  * - `number`: a number; `money`: integer 分; `yes/no`: a boolean; `some of`: a list of strings
  * - `person`: a `Person`; `member`: a `Member`; `entry`: a `Chosen`; `files`: a list of `Attached`
- * - `spot`, `outline`: map coordinates (ground.ts)
+ * - `spot`, `outline`: map coordinates (geometry.ts)
  * - `own`: custom data, such as a vote tally. The owning module validates it in its step hooks and shows it on its own page.
  *   Members who appear in it as a list of `Member` may not decide the case.
  */

@@ -2,9 +2,9 @@
 import type { LocalizedText } from '#rules'
 
 /** Converts to lower case and removes spaces and the apostrophes that an input method puts between syllables. */
-const plain = (text: string) => text.replaceAll(/[\s'’]/g, '').toLowerCase()
+const normalize = (text: string) => text.replaceAll(/[\s'’]/g, '').toLowerCase()
 
-export interface Findable {
+export interface SearchKeys {
   names: readonly string[]
   about: string
 }
@@ -13,22 +13,22 @@ export interface Findable {
  * Builds the search keys of one item. Cache the result when there are thousands of items.
  * @param spelt the name in pinyin and as initials, separated by spaces
  */
-export const findable = (name: LocalizedText, about?: LocalizedText, spelt = ''): Findable => ({
-  names: [name.zh, name.en, ...spelt.split(' ')].map(plain),
-  about: plain(`${name.zh}|${name.en}|${about?.zh ?? ''}|${about?.en ?? ''}`),
+export const buildSearchKeys = (name: LocalizedText, about?: LocalizedText, spelt = ''): SearchKeys => ({
+  names: [name.zh, name.en, ...spelt.split(' ')].map(normalize),
+  about: normalize(`${name.zh}|${name.en}|${about?.zh ?? ''}|${about?.en ?? ''}`),
 })
 
 /**
  * Returns matches ranked by: name starts with the query, name contains every word, description contains every word. Ties keep their order.
  */
-export function findAmong<One>(all: readonly One[], typed: string, by: (one: One) => Findable): One[] {
-  const [whole, words] = [plain(typed), typed.split(/\s+/).map(plain)]
-  const [begin, hold, say]: [One[], One[], One[]] = [[], [], []]
-  for (const one of all) {
-    const { names, about } = by(one)
-    if (names.some((name) => name.startsWith(whole))) begin.push(one)
-    else if (words.every((word) => names.some((name) => name.includes(word)))) hold.push(one)
-    else if (words.every((word) => about.includes(word))) say.push(one)
+export function searchByKeys<T>(items: readonly T[], query: string, getKeys: (item: T) => SearchKeys): T[] {
+  const [normalizedQuery, words] = [normalize(query), query.split(/\s+/).map(normalize)]
+  const [prefixMatches, nameMatches, descriptionMatches]: [T[], T[], T[]] = [[], [], []]
+  for (const item of items) {
+    const { names, about } = getKeys(item)
+    if (names.some((name) => name.startsWith(normalizedQuery))) prefixMatches.push(item)
+    else if (words.every((word) => names.some((name) => name.includes(word)))) nameMatches.push(item)
+    else if (words.every((word) => about.includes(word))) descriptionMatches.push(item)
   }
-  return [...begin, ...hold, ...say]
+  return [...prefixMatches, ...nameMatches, ...descriptionMatches]
 }

@@ -6,8 +6,8 @@
 import { reach } from '../learning/threeReviews.ts'
 import { procedure } from '../engine/procedure.ts'
 
-const money = { type: 'money', when: 'answers.kind == "MONEY"' } as const
-const shown = {
+const moneyField = { type: 'money', when: 'answers.kind == "MONEY"' } as const
+const publishedStateSettings = {
   until: 'until',
   least: 'VILLAGE-OPEN.shown',
   within: 'OPEN-TIMES.longest',
@@ -41,11 +41,15 @@ export const disclosure = procedure({
         },
       },
       text: { words: { zh: '具体内容', en: 'What it says' }, short: { zh: '内容', en: 'Text' }, type: 'text', long: true },
-      income: { words: { zh: '这一期收入多少钱（元）？', en: 'How much came in (yuan)?' }, short: { zh: '收入', en: 'Income' }, ...money },
+      income: {
+        words: { zh: '这一期收入多少钱（元）？', en: 'How much came in (yuan)?' },
+        short: { zh: '收入', en: 'Income' },
+        ...moneyField,
+      },
       spent: {
         words: { zh: '这一期支出多少钱（元）？', en: 'How much was spent (yuan)?' },
         short: { zh: '支出', en: 'Spending' },
-        ...money,
+        ...moneyField,
       },
       files: {
         words: { zh: '附上清单或照片', en: 'Lists or photos' },
@@ -105,8 +109,8 @@ export const disclosure = procedure({
     RETURNED: { words: { zh: '待修改', en: 'To be corrected' }, within: 'OPEN-TIMES.check' },
     // A legally required disclosure must be corrected and republished. One person alone cannot remove it.
     TAKEN_BACK: { words: { zh: '收回改正中', en: 'Taken back to be corrected' }, within: 'OPEN-TIMES.check' },
-    SHOWN: { words: { zh: '公开中', en: 'Open to all' }, shown: 'everybody', ...shown },
-    SHOWN_BELOW: { words: { zh: '党内公开中', en: 'Open to members' }, shown: 'below', ...shown },
+    SHOWN: { words: { zh: '公开中', en: 'Open to all' }, shown: 'everybody', ...publishedStateSettings },
+    SHOWN_BELOW: { words: { zh: '党内公开中', en: 'Open to members' }, shown: 'below', ...publishedStateSettings },
     ENDED: { words: { zh: '公开期满', en: 'Its time is over' }, end: 'done' },
     DROPPED: { words: { zh: '不公开了', en: 'Not shown any more' }, end: 'withdrawn' },
   },

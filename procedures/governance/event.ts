@@ -4,26 +4,26 @@
  * above. Source: 突发事件应对法 17, 60, 72, 92.
  */
 import { type Field, type Form, procedure } from '../engine/procedure.ts'
-import { onDuty } from './duty.ts'
+import { dutyGroup } from './duty.ts'
 
-const station = { type: 'entry', among: { register: 'stations' } } as const
-const another = { words: { zh: '还有吗？', en: 'Anybody else?' }, ...station, optional: true } as const
+const stationField = { type: 'entry', among: { register: 'stations' } } as const
+const optionalUnitField = { words: { zh: '还有吗？', en: 'Anybody else?' }, ...stationField, optional: true } as const
 
 /** The dispatched units; the first one leads. Each gets a task, but the platform does not phone them. */
-const called = {
+const dispatchForm = {
   unit: {
     words: { zh: '派哪个单位牵头？先打电话叫人，再记在这里', en: 'Who goes, and leads? Call them by telephone first, then write it down' },
     short: { zh: '牵头单位', en: 'Leads' },
-    ...station,
+    ...stationField,
     listed: true,
   },
   second: {
     words: { zh: '还要哪个单位去？', en: 'Who else goes?' },
     short: { zh: '配合单位', en: 'Also goes' },
-    ...station,
+    ...stationField,
     optional: true,
   },
-  third: { ...another, short: { zh: '配合单位', en: 'Also goes' } },
+  third: { ...optionalUnitField, short: { zh: '配合单位', en: 'Also goes' } },
   others: {
     words: {
       zh: '还叫了哪些不在名单里的？如派出所、消防、卫生院',
@@ -37,16 +37,16 @@ const called = {
 } as const satisfies Form
 
 /** Units dispatched later. */
-const more = {
+const reinforcementForm = {
   fourth: {
     words: { zh: '再派哪个单位？先打电话叫人，再记在这里', en: 'Who else goes? Call them by telephone first, then write it down' },
     short: { zh: '增派单位', en: 'Called later' },
-    ...station,
+    ...stationField,
   },
-  fifth: { ...another, short: { zh: '增派单位', en: 'Called later' } },
+  fifth: { ...optionalUnitField, short: { zh: '增派单位', en: 'Called later' } },
 } as const satisfies Form
 
-const units = ['unit', 'second', 'third', 'fourth', 'fifth'] as const
+const unitSides = ['unit', 'second', 'third', 'fourth', 'fifth'] as const
 
 /** Source: 突发事件应对法 3, 71. */
 const levels = {
@@ -64,28 +64,32 @@ const level = {
   options: levels,
 } as const satisfies Field
 
-const whom = { type: 'entry', among: { answered: units } } as const
+const dispatchedUnitField = { type: 'entry', among: { answered: unitSides } } as const
 
 const [isRoutine, isGrave] = ['answers.level == "ROUTINE"', 'answers.level in ["III", "II", "I"]']
 const commanders = ['town', 'county', 'prefecture', 'province'] as const
 /** The township commands only routine incidents. */
-const commanding = { from: ['CALLED', 'ON_SITE'], by: commanders, whenBy: { town: isRoutine }, anytime: true } as const
-const toCheck = [{ when: isRoutine, to: 'TOWN_CHECKS' }, { to: 'COUNTY_CHECKS' }] as const
-const toCall = [{ when: isRoutine, to: 'TOWN' }, { to: 'COUNTY' }] as const
-const running = ['TOWN', 'COUNTY', 'PREFECTURE', 'PROVINCE', 'CALLED', 'ON_SITE', 'TOWN_CHECKS', 'COUNTY_CHECKS'] as const
-const followed = { followedBy: [...commanders, 'head'] } as const
-const outcome = { paper: { zh: '处置报告', en: 'Report on the response' }, record: true } as const
+const commanderStep = { from: ['CALLED', 'ON_SITE'], by: commanders, whenBy: { town: isRoutine }, anytime: true } as const
+const confirmationTargets = [{ when: isRoutine, to: 'TOWN_CHECKS' }, { to: 'COUNTY_CHECKS' }] as const
+const dispatchTargets = [{ when: isRoutine, to: 'TOWN' }, { to: 'COUNTY' }] as const
+const activeStates = ['TOWN', 'COUNTY', 'PREFECTURE', 'PROVINCE', 'CALLED', 'ON_SITE', 'TOWN_CHECKS', 'COUNTY_CHECKS'] as const
+const followedByCommanders = { followedBy: [...commanders, 'head'] } as const
+const responseReport = { paper: { zh: '处置报告', en: 'Report on the response' }, record: true } as const
 
-const nobodyGoes = { words: { zh: '不用派人', en: 'Nobody need go' }, to: 'DISMISSED', form: 'dismissal', anytime: true } as const
-const upwards = { form: 'worse', anytime: true, most: 3 } as const
-const command = { words: { zh: '接手指挥', en: 'Take command' }, to: 'CALLED', again: true, form: 'respond' } as const
+const dismissStep = { words: { zh: '不用派人', en: 'Nobody need go' }, to: 'DISMISSED', form: 'dismissal', anytime: true } as const
+const escalationStep = { form: 'worse', anytime: true, most: 3 } as const
+const takeCommandStep = { words: { zh: '接手指挥', en: 'Take command' }, to: 'CALLED', again: true, form: 'respond' } as const
 /** A commander who has escalated may dispatch units without waiting for the reply. */
-const meanwhile = { ...command, words: { zh: '不等上级，先派人', en: 'Call who goes without waiting' }, anytime: true } as const
+const dispatchWithoutWaitingStep = {
+  ...takeCommandStep,
+  words: { zh: '不等上级，先派人', en: 'Call who goes without waiting' },
+  anytime: true,
+} as const
 
 export const event = procedure({
   code: 'event',
   version: 1,
-  ...onDuty,
+  ...dutyGroup,
   words: { zh: '指挥调度', en: 'Command and dispatch' },
   about: {
     zh: '灾害、事故和急事，从接报、派人到处置完，一条线记到底。这里只作记录，不会自动叫人：有人受伤被困的，先打110、119、120；派人也先打电话。',
@@ -163,8 +167,8 @@ export const event = procedure({
         options: { ...routine, ...levels },
       },
     },
-    call: called,
-    more,
+    call: dispatchForm,
+    more: reinforcementForm,
     worse: {
       level,
       need: { words: { zh: '需要上级做什么？', en: 'What are those above to do?' }, short: { zh: '需要上级', en: 'Needed' }, type: 'text' },
@@ -183,9 +187,9 @@ export const event = procedure({
         type: 'text',
         when: 'answers.level != "ROUTINE"',
       },
-      ...called,
+      ...dispatchForm,
       unit: {
-        ...called.unit,
+        ...dispatchForm.unit,
         words: {
           zh: '派哪个单位牵头？已经在现场的单位也要写进来。先打电话叫人，再记在这里',
           en: 'Who goes, and leads? Name those already there too. Call them by telephone first, then write it down',
@@ -211,12 +215,16 @@ export const event = procedure({
       whom: {
         words: { zh: '哪个单位到了？都到了就不选', en: 'Which unit is there? Choose none if all are' },
         short: { zh: '已到场', en: 'On site' },
-        ...whom,
+        ...dispatchedUnitField,
         optional: true,
       },
     },
     finished: {
-      whom: { words: { zh: '哪个单位处置完了？', en: 'Which unit has finished?' }, short: { zh: '已处置完', en: 'Finished' }, ...whom },
+      whom: {
+        words: { zh: '哪个单位处置完了？', en: 'Which unit has finished?' },
+        short: { zh: '已处置完', en: 'Finished' },
+        ...dispatchedUnitField,
+      },
       result: {
         words: { zh: '他们报告做了什么？', en: 'What do they say they did?' },
         short: { zh: '处置结果', en: 'Result' },
@@ -227,7 +235,7 @@ export const event = procedure({
       whom: {
         words: { zh: '不再等哪个单位？', en: 'Which unit is waited for no more?' },
         short: { zh: '不再等', en: 'Released' },
-        ...whom,
+        ...dispatchedUnitField,
       },
       reason: { words: { zh: '为什么？', en: 'Why?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' },
     },
@@ -289,16 +297,28 @@ export const event = procedure({
   opens: { by: ['town', 'county'], form: 'report', state: 'RECEIVED' },
   states: {
     RECEIVED: { words: { zh: '已接报', en: 'Received' }, otherwise: 'sort' },
-    TOWN: { words: { zh: '待乡镇派人', en: 'The township is to call who goes' }, within: 'EVENT-TIMES.call', ...followed },
-    COUNTY: { words: { zh: '待县里定级派人', en: 'The county is to judge it and call who goes' }, within: 'EVENT-TIMES.call', ...followed },
-    PREFECTURE: { words: { zh: '待州市接手指挥', en: 'The prefecture is to take command' }, within: 'EVENT-TIMES.call', ...followed },
-    PROVINCE: { words: { zh: '待省里接手指挥', en: 'The province is to take command' }, within: 'EVENT-TIMES.call', ...followed },
-    CALLED: { words: { zh: '待到场', en: 'Called, not there yet' }, within: 'EVENT-TIMES.arrive', ...followed },
-    ON_SITE: { words: { zh: '现场处置中', en: 'On site' }, within: 'EVENT-TIMES.settle', ...followed },
-    TOWN_CHECKS: { words: { zh: '待乡镇确认', en: 'The township is to confirm' }, within: 'EVENT-TIMES.check', ...followed },
-    COUNTY_CHECKS: { words: { zh: '待县里确认', en: 'The county is to confirm' }, within: 'EVENT-TIMES.check', ...followed },
-    REVIEW: { words: { zh: '待复盘', en: 'To be looked back on' }, ...outcome, within: 'EVENT-TIMES.lookBack' },
-    CLOSED: { words: { zh: '已处置完', en: 'Over' }, ...outcome, end: 'done' },
+    TOWN: { words: { zh: '待乡镇派人', en: 'The township is to call who goes' }, within: 'EVENT-TIMES.call', ...followedByCommanders },
+    COUNTY: {
+      words: { zh: '待县里定级派人', en: 'The county is to judge it and call who goes' },
+      within: 'EVENT-TIMES.call',
+      ...followedByCommanders,
+    },
+    PREFECTURE: {
+      words: { zh: '待州市接手指挥', en: 'The prefecture is to take command' },
+      within: 'EVENT-TIMES.call',
+      ...followedByCommanders,
+    },
+    PROVINCE: {
+      words: { zh: '待省里接手指挥', en: 'The province is to take command' },
+      within: 'EVENT-TIMES.call',
+      ...followedByCommanders,
+    },
+    CALLED: { words: { zh: '待到场', en: 'Called, not there yet' }, within: 'EVENT-TIMES.arrive', ...followedByCommanders },
+    ON_SITE: { words: { zh: '现场处置中', en: 'On site' }, within: 'EVENT-TIMES.settle', ...followedByCommanders },
+    TOWN_CHECKS: { words: { zh: '待乡镇确认', en: 'The township is to confirm' }, within: 'EVENT-TIMES.check', ...followedByCommanders },
+    COUNTY_CHECKS: { words: { zh: '待县里确认', en: 'The county is to confirm' }, within: 'EVENT-TIMES.check', ...followedByCommanders },
+    REVIEW: { words: { zh: '待复盘', en: 'To be looked back on' }, ...responseReport, within: 'EVENT-TIMES.lookBack' },
+    CLOSED: { words: { zh: '已处置完', en: 'Over' }, ...responseReport, end: 'done' },
     REVIEWED: {
       words: { zh: '已复盘', en: 'Looked back on' },
       paper: { zh: '处置和复盘报告', en: 'Report on the response and its lessons' },
@@ -312,7 +332,7 @@ export const event = procedure({
       words: { zh: '按轻重分派', en: 'Sorted by how grave it is' },
       from: 'RECEIVED',
       by: 'machine',
-      to: toCall,
+      to: dispatchTargets,
     },
     call: { words: { zh: '派人', en: 'Call who goes' }, from: 'TOWN', by: 'town', to: 'CALLED', form: 'call' },
     respond: {
@@ -338,25 +358,25 @@ export const event = procedure({
       from: ['COUNTY', 'CALLED', 'ON_SITE'],
       by: 'county',
       to: 'PREFECTURE',
-      ...upwards,
+      ...escalationStep,
     },
     toProvince: {
       words: { zh: '请省里指挥', en: 'Ask the province to take command' },
       from: ['PREFECTURE', 'CALLED', 'ON_SITE'],
       by: 'prefecture',
       to: 'PROVINCE',
-      ...upwards,
+      ...escalationStep,
     },
-    prefectureCommands: { from: 'PREFECTURE', by: 'prefecture', ...command },
-    provinceCommands: { from: 'PROVINCE', by: 'province', ...command },
-    takeBack: { from: ['PREFECTURE', 'PROVINCE'], by: 'county', ...meanwhile },
-    prefectureTakesBack: { from: 'PROVINCE', by: 'prefecture', ...meanwhile },
-    dismiss: { from: 'TOWN', by: 'town', ...nobodyGoes },
+    prefectureCommands: { from: 'PREFECTURE', by: 'prefecture', ...takeCommandStep },
+    provinceCommands: { from: 'PROVINCE', by: 'province', ...takeCommandStep },
+    takeBack: { from: ['PREFECTURE', 'PROVINCE'], by: 'county', ...dispatchWithoutWaitingStep },
+    prefectureTakesBack: { from: 'PROVINCE', by: 'prefecture', ...dispatchWithoutWaitingStep },
+    dismiss: { from: 'TOWN', by: 'town', ...dismissStep },
     // The township cannot dismiss an incident that waits for the county. From level III, only the county's head can.
-    dismissAbove: { from: 'COUNTY', by: ['county', 'head'], whenBy: { county: `!(${isGrave})` }, ...nobodyGoes },
+    dismissAbove: { from: 'COUNTY', by: ['county', 'head'], whenBy: { county: `!(${isGrave})` }, ...dismissStep },
     reportUp: {
       words: { zh: '已向上级报告', en: 'Reported to the next level' },
-      from: running,
+      from: activeStates,
       by: 'reporter',
       to: 'same',
       form: 'sent',
@@ -365,14 +385,14 @@ export const event = procedure({
     },
     instruct: {
       words: { zh: '阅知、批示', en: 'Take note, and instruct' },
-      from: running,
+      from: activeStates,
       by: 'head',
       to: 'same',
       form: 'instruction',
       when: isGrave,
       owed: { words: { zh: '待县领导阅批', en: 'The head of the county is to take note' }, within: 'EVENT-REPORT.instruct' },
     },
-    arrive: { words: { zh: '已到场', en: 'On site' }, from: 'CALLED', by: units, each: true, to: 'ON_SITE' },
+    arrive: { words: { zh: '已到场', en: 'On site' }, from: 'CALLED', by: unitSides, each: true, to: 'ON_SITE' },
     arriveNoted: {
       words: { zh: '代记到场', en: 'Note that a unit is on site' },
       from: 'CALLED',
@@ -384,26 +404,26 @@ export const event = procedure({
     },
     finishNoted: {
       words: { zh: '代记处置完', en: 'Note that a unit has finished' },
-      ...commanding,
+      ...commanderStep,
       for: 'whom',
-      to: toCheck,
+      to: confirmationTargets,
       form: 'finished',
     },
     release: {
       words: { zh: '不再等某个单位', en: 'Release a unit' },
-      ...commanding,
+      ...commanderStep,
       for: 'whom',
       leaves: true,
-      to: toCall,
+      to: dispatchTargets,
       form: 'released',
       most: 9,
     },
-    more: { words: { zh: '再派人', en: 'Call others too' }, ...commanding, to: 'same', form: 'more', most: 1 },
+    more: { words: { zh: '再派人', en: 'Call others too' }, ...commanderStep, to: 'same', form: 'more', most: 1 },
     decline: {
       words: { zh: '去不了', en: 'Cannot go' },
       from: ['CALLED', 'ON_SITE'],
-      by: units,
-      to: toCall,
+      by: unitSides,
+      to: dispatchTargets,
       form: 'reason',
       anytime: true,
       leaves: true,
@@ -412,7 +432,7 @@ export const event = procedure({
     tell: {
       words: { zh: '续报', en: 'Tell how things stand' },
       from: ['TOWN', 'COUNTY', 'PREFECTURE', 'PROVINCE', 'CALLED', 'ON_SITE'],
-      by: [...commanders, 'head', ...units],
+      by: [...commanders, 'head', ...unitSides],
       to: 'same',
       form: 'news',
       anytime: true,
@@ -420,9 +440,9 @@ export const event = procedure({
     finish: {
       words: { zh: '处置完了', en: 'Done' },
       from: 'ON_SITE',
-      by: units,
+      by: unitSides,
       each: true,
-      to: toCheck,
+      to: confirmationTargets,
       form: 'result',
     },
     close: { words: { zh: '确认，可以撤离', en: 'Confirm: they may leave' }, from: 'TOWN_CHECKS', by: 'town', to: 'CLOSED' },

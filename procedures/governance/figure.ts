@@ -4,14 +4,14 @@
  */
 import { procedure } from '../engine/procedure.ts'
 
-const doubted = ['有人对{place}的一个数字提出校核：{figure}。', '提出的人认为应该是：{should}。']
-const corrected = {
+const disputeParagraphs = ['有人对{place}的一个数字提出校核：{figure}。', '提出的人认为应该是：{should}。']
+const correctionDocument = {
   paper: { zh: '数据更正单', en: 'Notice of a corrected figure' },
-  reads: [...doubted, '经核对，记录有误，已经更正：{correction}。', '数字按更正后的记录自动重算，不用另报。'],
+  reads: [...disputeParagraphs, '经核对，记录有误，已经更正：{correction}。', '数字按更正后的记录自动重算，不用另报。'],
 } as const
-const explained = {
+const explanationDocument = {
   paper: { zh: '数据核对说明', en: 'Explanation of a figure' },
-  reads: [...doubted, '经核对，数字没有错：{explanation}。'],
+  reads: [...disputeParagraphs, '经核对，数字没有错：{explanation}。'],
 } as const
 
 export const figure = procedure({
@@ -77,7 +77,7 @@ export const figure = procedure({
       words: { zh: '数字没错，有说明', en: 'Explained: it is right' },
       within: 'DATA-CORRECT.answer',
       otherwise: 'rest',
-      ...explained,
+      ...explanationDocument,
     },
     ORDERED: { words: { zh: '待原单位改', en: 'To be put right at its source' }, within: 'DATA-CORRECT.answer' },
     INSISTED: { words: { zh: '待上级核对', en: 'For the next level to check' }, within: 'DATA-CORRECT.answer' },
@@ -85,10 +85,10 @@ export const figure = procedure({
       words: { zh: '记录已改，数字跟着变', en: 'Put right: the number follows' },
       within: 'DATA-CORRECT.answer',
       otherwise: 'settle',
-      ...corrected,
+      ...correctionDocument,
     },
-    SETTLED: { words: { zh: '已经改对', en: 'It is right now' }, end: 'done', ...corrected },
-    RIGHT: { words: { zh: '数字没错', en: 'The figure is right' }, end: 'refused', ...explained },
+    SETTLED: { words: { zh: '已经改对', en: 'It is right now' }, end: 'done', ...correctionDocument },
+    RIGHT: { words: { zh: '数字没错', en: 'The figure is right' }, end: 'refused', ...explanationDocument },
     WITHDRAWN: { words: { zh: '已撤回', en: 'Withdrawn' }, end: 'withdrawn' },
   },
   steps: {

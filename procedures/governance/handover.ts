@@ -1,11 +1,11 @@
 /** Shift handover (交接班). The outgoing officer records events and unfinished work, and the incoming officer confirms. */
 import { procedure } from '../engine/procedure.ts'
-import { onDuty } from './duty.ts'
+import { dutyGroup } from './duty.ts'
 
 export const handover = procedure({
   code: 'handover',
   version: 1,
-  ...onDuty,
+  ...dutyGroup,
   words: { zh: '交接班', en: 'Hand over a shift' },
   about: {
     zh: '下班前写清楚值班时有什么事、哪些没办完。接班的人点了“接班”，才算交清。',

@@ -6,7 +6,7 @@ import { procedure } from '../engine/procedure.ts'
 
 const when = 'size(answers.rest) > 0'
 
-const onRecord = {
+const existingDataOptions = {
   MEMBERS: { zh: '党员人数、名单（看“党员”）', en: 'Members (under Members)' },
   ORGANISATIONS: { zh: '党组织和班子（看“概况”）', en: 'Organisations and their committees (under Overview)' },
   GATHERINGS: { zh: '开了哪些会、到了多少人（看“会议和活动”）', en: 'Meetings and attendance (under Gatherings)' },
@@ -36,7 +36,7 @@ export const infoRequest = procedure({
         short: { zh: '不用报，自己查', en: 'On record' },
         type: 'some of',
         optional: true,
-        options: onRecord,
+        options: existingDataOptions,
       },
       rest: {
         words: { zh: '除了这些，还要下级报什么？没有就不填', en: 'What else is to be reported? Leave it empty if nothing is' },
@@ -144,7 +144,7 @@ export const infoRequest = procedure({
         },
       },
       items: { words: { zh: '对上的是', en: 'What matches' }, type: 'text', brought: true },
-      found: { words: { zh: '在哪里看', en: 'Where it stands' }, type: 'some of', brought: true, options: onRecord },
+      found: { words: { zh: '在哪里看', en: 'Where it stands' }, type: 'some of', brought: true, options: existingDataOptions },
     },
     reason: { reason: { words: { zh: '为什么？', en: 'Why?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' } },
   },

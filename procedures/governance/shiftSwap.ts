@@ -3,12 +3,12 @@
  * shift, which updates the roster.
  */
 import { procedure } from '../engine/procedure.ts'
-import { onDuty } from './duty.ts'
+import { dutyGroup } from './duty.ts'
 
 export const shiftSwap = procedure({
   code: 'shift-swap',
   version: 1,
-  ...onDuty,
+  ...dutyGroup,
   words: { zh: '换班', en: 'Ask somebody to take a shift' },
   about: {
     zh: '值不了的班，请同事替。负责人同意以后，谁点了“我来值”就是谁的班，值班表自动改。',

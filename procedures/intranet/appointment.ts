@@ -4,12 +4,22 @@
  */
 import { procedure, say } from '../engine/procedure.ts'
 
-const heads = { type: 'number', between: [0, 99] } as const
-const brought = { type: 'text', brought: true, optional: true } as const
-const beforeOffice = ['MOTION', 'RECOMMENDED', 'INSPECTED', 'DECIDED', 'PUBLIC', 'SHOWN', 'OBJECTED', 'NOTICED', 'READY'] as const
-const daysOutside = {
+const headcountField = { type: 'number', between: [0, 99] } as const
+const suppliedTextField = { type: 'text', brought: true, optional: true } as const
+const statesBeforeAppointment = [
+  'MOTION',
+  'RECOMMENDED',
+  'INSPECTED',
+  'DECIDED',
+  'PUBLIC',
+  'SHOWN',
+  'OBJECTED',
+  'NOTICED',
+  'READY',
+] as const
+const publicNoticeFields = {
   publicUntil: { words: say('公示到', 'Public until'), type: 'day', brought: true, optional: true },
-  stood: { words: say('公示情况', 'The notice'), ...brought },
+  stood: { words: say('公示情况', 'The notice'), ...suppliedTextField },
 } as const
 
 export const cadreAppointment = procedure({
@@ -58,9 +68,9 @@ export const cadreAppointment = procedure({
         type: 'text',
         optional: true,
       },
-      leaves: { words: say('拟免职务', 'Office that ends'), ...brought },
+      leaves: { words: say('拟免职务', 'Office that ends'), ...suppliedTextField },
       promotes: { words: say('是否提拔', 'A promotion'), type: 'yes/no', brought: true },
-      checked: { words: say('核对结果', 'What was checked'), ...brought },
+      checked: { words: say('核对结果', 'What was checked'), ...suppliedTextField },
     },
     recommendation: {
       recommendedOn: { words: say('哪天推荐的？', 'On which day?'), short: say('推荐日期', 'Recommended on'), type: 'day', lies: 'back' },
@@ -78,7 +88,7 @@ export const cadreAppointment = procedure({
         between: [0, 5000],
         must: { hold: 'answers.recommending <= answers.asked', says: say('不能多于参加的人数', 'No more than took part') },
       },
-      holds: { words: say('有效期', 'How long it holds'), ...brought },
+      holds: { words: say('有效期', 'How long it holds'), ...suppliedTextField },
     },
     inspection: {
       inspectedOn: {
@@ -106,7 +116,7 @@ export const cadreAppointment = procedure({
         type: 'text',
         long: true,
       },
-      aside: { words: say('讨论时应当回避', 'Stand aside at the discussion'), ...brought },
+      aside: { words: say('讨论时应当回避', 'Stand aside at the discussion'), ...suppliedTextField },
     },
     decision: {
       decidedOn: {
@@ -124,14 +134,14 @@ export const cadreAppointment = procedure({
       standAside: {
         words: say('其中几人是本人或其亲属，已经回避？', 'How many stood aside, as the candidate or kin?'),
         short: say('回避', 'Stood aside'),
-        ...heads,
+        ...headcountField,
       },
-      agree: { words: say('同意几票？', 'How many agree?'), short: say('同意', 'Agree'), ...heads },
-      disagree: { words: say('不同意几票？', 'How many disagree?'), short: say('不同意', 'Disagree'), ...heads },
+      agree: { words: say('同意几票？', 'How many agree?'), short: say('同意', 'Agree'), ...headcountField },
+      disagree: { words: say('不同意几票？', 'How many disagree?'), short: say('不同意', 'Disagree'), ...headcountField },
       defer: {
         words: say('缓议几票？', 'How many want to wait?'),
         short: say('缓议', 'Wait'),
-        ...heads,
+        ...headcountField,
         must: {
           hold: 'answers.agree + answers.disagree + answers.defer + answers.standAside <= answers.members',
           says: say(
@@ -146,7 +156,7 @@ export const cadreAppointment = procedure({
         brought: true,
         options: { PASSED: say('通过', 'Passed'), DEFERRED: say('暂缓', 'Put off'), REJECTED: say('没有通过', 'Not passed') },
       },
-      count: { words: say('计票', 'The count'), ...brought },
+      count: { words: say('计票', 'The count'), ...suppliedTextField },
     },
     notice: {
       contact: {
@@ -154,9 +164,9 @@ export const cadreAppointment = procedure({
         short: say('受理方式', 'Objections to'),
         type: 'text',
       },
-      notice: { words: say('公示内容（只有这段文字发到外网）', 'The notice (this text alone goes outside)'), ...brought },
+      notice: { words: say('公示内容（只有这段文字发到外网）', 'The notice (this text alone goes outside)'), ...suppliedTextField },
     },
-    shown: daysOutside,
+    shown: publicNoticeFields,
     objection: {
       objection: {
         words: say('反映了什么？不写反映人', 'What is objected? Do not say by whom'),
@@ -166,7 +176,7 @@ export const cadreAppointment = procedure({
     },
     answer: {
       answer: { words: say('逐条核查的结果是什么？', 'What was found on each?'), short: say('核查结果', 'Found'), type: 'text' },
-      ...daysOutside,
+      ...publicNoticeFields,
     },
     office: {
       document: {
@@ -182,8 +192,8 @@ export const cadreAppointment = procedure({
       },
       since: { words: say('任职日期', 'In office since'), type: 'day', brought: true },
       trialUntil: { words: say('试用期至', 'Probation until'), type: 'day', brought: true, optional: true },
-      leaves: { words: say('免去职务', 'Office that ended'), ...brought },
-      stood: { words: say('公示情况', 'The notice'), ...brought },
+      leaves: { words: say('免去职务', 'Office that ended'), ...suppliedTextField },
+      stood: { words: say('公示情况', 'The notice'), ...suppliedTextField },
     },
     trial: {
       assessed: {
@@ -347,8 +357,14 @@ export const cadreAppointment = procedure({
     trialOver: { words: say('试用期满', 'Probation is over'), from: 'ON_TRIAL', by: 'machine', to: 'TRIAL_OVER' },
     confirm: { words: say('胜任，正式任职', 'Confirm'), from: 'TRIAL_OVER', by: 'head', to: 'CONFIRMED', form: 'trial' },
     dismiss: { words: say('不胜任，免去职务', 'Do not confirm'), from: 'TRIAL_OVER', by: 'head', to: 'NOT_CONFIRMED', form: 'trial' },
-    lapse: { words: say('职位撤销', 'The position was abolished'), from: beforeOffice, by: 'machine', to: 'LAPSED', anytime: true },
-    withdraw: { words: say('撤回', 'Withdraw'), from: beforeOffice, by: 'head', to: 'WITHDRAWN', form: 'reason', anytime: true },
+    lapse: {
+      words: say('职位撤销', 'The position was abolished'),
+      from: statesBeforeAppointment,
+      by: 'machine',
+      to: 'LAPSED',
+      anytime: true,
+    },
+    withdraw: { words: say('撤回', 'Withdraw'), from: statesBeforeAppointment, by: 'head', to: 'WITHDRAWN', form: 'reason', anytime: true },
   },
   whole: [],
 })

@@ -2,9 +2,13 @@
 import type { Procedure } from '../engine/procedure.ts'
 import { cadreAppointment } from './appointment.ts'
 import { cadreTravel } from './travel.ts'
-import { ofServants } from './servants.ts'
+import { civilServantProcedures } from './servants.ts'
 
 export { factForms } from './facts.ts'
-export { ofServants }
+export { civilServantProcedures }
 
-export const innerProcedures: readonly Procedure[] = [cadreAppointment, cadreTravel, ...ofServants]
+export const intranetProcedures: readonly Procedure[] = [cadreAppointment, cadreTravel, ...civilServantProcedures]
+export * from './deprecated.ts'
+
+/** @deprecated Use `intranetProcedures`. */
+export { intranetProcedures as innerProcedures }

@@ -32,10 +32,16 @@ const avoids = {
   type: 'text',
   optional: true,
 } as const
-const brought = (zh: string, en: string): Field => ({ words: say(zh, en), type: 'text', long: true, brought: true, optional: true })
+const suppliedTextField = (zh: string, en: string): Field => ({
+  words: say(zh, en),
+  type: 'text',
+  long: true,
+  brought: true,
+  optional: true,
+})
 const apart = { words: say('回避', 'Kept apart'), type: 'own', brought: true, optional: true } as const
-const checked = brought('平台核对', 'What was checked')
-const confirm = (key: string, zh: string, en: string, short: Field['words']): Field => ({
+const checked = suppliedTextField('平台核对', 'What was checked')
+const confirmationField = (key: string, zh: string, en: string, short: Field['words']): Field => ({
   words: say(zh, en),
   short,
   type: 'yes/no',
@@ -47,18 +53,18 @@ const forms = {
   reason: { reason: { words: say('为什么？', 'Why?'), short: say('原因', 'Reason'), type: 'text' } },
 } as const
 const ASKED = { words: say('待负责人审批', 'To be decided by the head'), within: 'CS-TIMES.decide' } as const
-const ends = {
+const endStates = {
   REFUSED: { words: say('不予批准', 'Not approved'), end: 'refused' },
   WITHDRAWN: { words: say('已撤回', 'Withdrawn'), end: 'withdrawn' },
 } as const
-const approved = (zh: string, en: string, ...reads: string[]) =>
+const approvedState = (zh: string, en: string, ...reads: string[]) =>
   ({ words: say('已批准', 'Approved'), paper: say(zh, en), reads: ['{paper}', ...reads, '审批人：{@approve}'], end: 'done' }) as const
 const steps = {
   approve: { words: say('批准', 'Approve'), from: 'ASKED', by: 'head', to: 'APPROVED', form: 'decision', notWhoDid: ['open'] },
   refuse: { words: say('不批准', 'Refuse'), from: 'ASKED', by: 'head', to: 'REFUSED', form: 'reason', notWhoDid: ['open'] },
   withdraw: { words: say('撤回', 'Withdraw'), from: 'ASKED', by: 'office', to: 'WITHDRAWN', form: 'reason', anytime: true },
 } as const
-const alike = {
+const procedureDefaults = {
   version: 1,
   page: '/console/decisions',
   sides,
@@ -70,7 +76,7 @@ const alike = {
 } as const
 
 const registration = procedure({
-  ...alike,
+  ...procedureDefaults,
   code: 'servant-registration',
   words: say('公务员登记', 'Registration as a civil servant'),
   about: say(
@@ -103,13 +109,13 @@ const registration = procedure({
   },
   states: {
     ASKED,
-    APPROVED: approved('公务员登记通知', 'Notice of registration', '{person}同志自{on}起以“{way}”方式进入{unit}。', '职级：{grade}。'),
-    ...ends,
+    APPROVED: approvedState('公务员登记通知', 'Notice of registration', '{person}同志自{on}起以“{way}”方式进入{unit}。', '职级：{grade}。'),
+    ...endStates,
   },
 })
 
 const probation = procedure({
-  ...alike,
+  ...procedureDefaults,
   code: 'servant-probation',
   words: say('试用期满任职定级', 'End of a recruit’s probation'),
   about: say(
@@ -136,13 +142,13 @@ const probation = procedure({
   },
   states: {
     ASKED,
-    APPROVED: approved('试用期满通知', 'Notice at the end of probation', '{person}同志试用期满，考核{result}。', '职级：{grade}。'),
-    ...ends,
+    APPROVED: approvedState('试用期满通知', 'Notice at the end of probation', '{person}同志试用期满，考核{result}。', '职级：{grade}。'),
+    ...endStates,
   },
 })
 
 const promotion = procedure({
-  ...alike,
+  ...procedureDefaults,
   code: 'grade-promotion',
   words: say('晋升职级', 'Promotion in grade'),
   about: say(
@@ -156,7 +162,7 @@ const promotion = procedure({
     ask: {
       person,
       grounds: { ...grounds, words: say('民主推荐或测评、考察的情况怎样？', 'What did the recommendation and the inspection find?') },
-      clear: confirm(
+      clear: confirmationField(
         'clear',
         '确认不在诫勉、组织处理、党纪处分的影响期内，也没有正在接受审查调查？',
         'Are they free of admonition, party discipline and investigation?',
@@ -179,8 +185,8 @@ const promotion = procedure({
       reads: ['经研究，{person}同志拟晋升{to}，现予公示。', '如有不同意见，请在{postedUntil}以前（含当天）向{@}反映。'],
     },
     ASKED,
-    APPROVED: approved('晋升职级通知', 'Notice of promotion', '经研究决定，{person}同志晋升{to}，任职时间从批准之日起算。'),
-    ...ends,
+    APPROVED: approvedState('晋升职级通知', 'Notice of promotion', '经研究决定，{person}同志晋升{to}，任职时间从批准之日起算。'),
+    ...endStates,
   },
   steps: {
     ...steps,
@@ -191,7 +197,7 @@ const promotion = procedure({
 })
 
 const change = procedure({
-  ...alike,
+  ...procedureDefaults,
   code: 'servant-change',
   words: say('转任、调出、退休', 'Exchange, leaving, retirement'),
   about: say(
@@ -227,13 +233,13 @@ const change = procedure({
   },
   states: {
     ASKED,
-    APPROVED: approved('公务员变动通知', 'Notice of a change', '经研究决定，{person}同志自{on}起{what}。', '转任单位：{unit}。'),
-    ...ends,
+    APPROVED: approvedState('公务员变动通知', 'Notice of a change', '经研究决定，{person}同志自{on}起{what}。', '转任单位：{unit}。'),
+    ...endStates,
   },
 })
 
 const resignation = procedure({
-  ...alike,
+  ...procedureDefaults,
   code: 'servant-resignation',
   words: say('辞去公职', 'Resignation'),
   about: say(
@@ -256,7 +262,7 @@ const resignation = procedure({
     },
     reason: forms.reason,
     decision: {
-      free: confirm(
+      free: confirmationField(
         'free',
         '确认已满最低服务年限，不在涉密职位或脱密期，没有须本人处理完的重要公务，没有正在接受审计、审查调查？',
         'Have they served the least years, and are they free of secrets, unfinished business, audit and investigation?',
@@ -267,13 +273,13 @@ const resignation = procedure({
   },
   states: {
     ASKED: { ...ASKED, within: 'CS-RESIGN.decide', varies: { by: 'who', times: { LEADER: 'CS-RESIGN.longest' } } },
-    APPROVED: approved('同意辞去公职的批复', 'Consent to a resignation', '同意{person}同志辞去公职，所任职务、职级自批准之日起免除。'),
-    ...ends,
+    APPROVED: approvedState('同意辞去公职的批复', 'Consent to a resignation', '同意{person}同志辞去公职，所任职务、职级自批准之日起免除。'),
+    ...endStates,
   },
 })
 
 const yearly = procedure({
-  ...alike,
+  ...procedureDefaults,
   code: 'yearly-assessment',
   words: say('年度考核', 'Yearly assessment'),
   about: say(
@@ -289,8 +295,8 @@ const yearly = procedure({
       outcomes: { words: say('各人的等次', 'The outcome of each'), type: 'own' },
       approval: { words: say('提高优秀比例的批准文号', 'The approval of a higher share'), type: 'text', optional: true },
       checked,
-      sheet: brought('考核结果', 'Outcomes'),
-      follows: brought('不称职的后果', 'What follows for the unfit'),
+      sheet: suppliedTextField('考核结果', 'Outcomes'),
+      follows: suppliedTextField('不称职的后果', 'What follows for the unfit'),
       apart,
     },
     reason: forms.reason,
@@ -303,7 +309,7 @@ const yearly = procedure({
       reads: ['{unit}{year}年度考核结果如下。', '{sheet}。', '{checked}。', '批准文号：{approval}。', '确认人：{@approve}'],
       end: 'done',
     },
-    ...ends,
+    ...endStates,
   },
   steps: {
     ...steps,
@@ -311,4 +317,4 @@ const yearly = procedure({
   },
 })
 
-export const ofServants = [registration, probation, promotion, change, resignation, yearly]
+export const civilServantProcedures = [registration, probation, promotion, change, resignation, yearly]

@@ -2,7 +2,7 @@
 import { procedure } from '../engine/procedure.ts'
 import * as reviewed from './threeReviews.ts'
 
-const shown = {
+const publishedStateSettings = {
   until: 'until',
   within: 'PUBLISH-REVIEW.shown',
   otherwise: 'end',
@@ -86,8 +86,8 @@ export const article = procedure({
   opens: { by: 'staff', form: 'article', state: 'FIRST' },
   states: {
     ...reviewed.states,
-    SHOWN: { words: { zh: '已发布', en: 'Published' }, shown: 'everybody', ...shown },
-    SHOWN_BELOW: { words: { zh: '已发给党员', en: 'Published to members' }, shown: 'below', ...shown },
+    SHOWN: { words: { zh: '已发布', en: 'Published' }, shown: 'everybody', ...publishedStateSettings },
+    SHOWN_BELOW: { words: { zh: '已发给党员', en: 'Published to members' }, shown: 'below', ...publishedStateSettings },
   },
   steps: {
     ...reviewed.steps(

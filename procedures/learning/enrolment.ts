@@ -1,6 +1,6 @@
 /**
  * Class enrolment (培训报名). A branch enrols a member; the organiser assigns places and records attendance. The hours are added to the
- * member's study ledger automatically (server/modules/party-life/study/trained.ts).
+ * member's study ledger automatically (server/modules/party-life/study/training.ts).
  */
 import { procedure } from '../engine/procedure.ts'
 

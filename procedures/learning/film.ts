@@ -6,7 +6,7 @@ import { languages } from '../engine/languages.ts'
 import { type Form, procedure } from '../engine/procedure.ts'
 import * as reviewed from './threeReviews.ts'
 
-const shown = {
+const publishedStateSettings = {
   until: 'ends',
   otherwise: 'end',
   paper: { zh: '播出单', en: 'Release slip' },
@@ -21,7 +21,7 @@ const shown = {
 const notWhoDid = ['open', 'deliver', 'correct', 'final'] as const
 
 /** Also used to renew the licence. */
-const licence = {
+const licenceFields = {
   licence: {
     words: {
       zh: '授权书编号是多少？自己拍的写“自有”',
@@ -104,7 +104,7 @@ export const film = procedure({
     },
     rights: {
       owner: { words: { zh: '版权是谁的？', en: 'Who owns the rights?' }, short: { zh: '版权', en: 'Rights' }, type: 'text' },
-      ...licence,
+      ...licenceFields,
       agreed: {
         words: {
           zh: '配乐、图片和出镜的人，都同意使用吗？',
@@ -118,7 +118,7 @@ export const film = procedure({
         },
       },
     },
-    renewal: licence,
+    renewal: licenceFields,
     ...reviewed.forms,
   },
   inner: ['plan', 'rights', 'renewal', ...reviewed.inner],
@@ -128,8 +128,8 @@ export const film = procedure({
     REFUSED: { words: { zh: '选题未通过', en: 'Topic refused' }, end: 'refused' },
     MAKING: { words: { zh: '采编中', en: 'Being made' }, until: 'readyOn' },
     RIGHTS: { words: { zh: '待核授权', en: 'Rights to be checked' }, within: 'PUBLISH-REVIEW.check' },
-    SHOWN: { words: { zh: '播放中', en: 'Released' }, shown: 'everybody', ...shown },
-    SHOWN_BELOW: { words: { zh: '党员播放中', en: 'Released to members' }, shown: 'below', ...shown },
+    SHOWN: { words: { zh: '播放中', en: 'Released' }, shown: 'everybody', ...publishedStateSettings },
+    SHOWN_BELOW: { words: { zh: '党员播放中', en: 'Released to members' }, shown: 'below', ...publishedStateSettings },
     ...reviewed.states,
     // Re-editing a film takes longer than correcting an article.
     RETURNED: { ...reviewed.states.RETURNED, within: 'PUBLISH-REVIEW.remake' },

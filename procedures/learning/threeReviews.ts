@@ -67,7 +67,7 @@ export const states = {
 
 export const hasPassed = 'answers.verdict == "PASS"'
 
-const review = <const From extends string, const Not extends string, const To extends readonly { when: string; to: string }[]>(
+const reviewStep = <const From extends string, const Not extends string, const To extends readonly { when: string; to: string }[]>(
   words: LocalizedText,
   from: From,
   notWhoDid: readonly Not[],
@@ -85,7 +85,7 @@ export const steps = <const Author extends string, const To extends readonly { w
 ) =>
   ({
     first: {
-      ...review(
+      ...reviewStep(
         { zh: '初审初校', en: 'First review and proofreading' },
         'FIRST',
         [...authors, 'second', 'final'],
@@ -94,7 +94,7 @@ export const steps = <const Author extends string, const To extends readonly { w
       by: 'staff',
     },
     second: {
-      ...review(
+      ...reviewStep(
         { zh: '复审复校', en: 'Second review and proofreading' },
         'SECOND',
         [...authors, 'first', 'final'],
@@ -103,7 +103,7 @@ export const steps = <const Author extends string, const To extends readonly { w
       by: 'staff',
     },
     final: {
-      ...review({ zh: '终审终校', en: 'Final review and proofreading' }, 'FINAL', [...authors, 'first', 'second'], passed),
+      ...reviewStep({ zh: '终审终校', en: 'Final review and proofreading' }, 'FINAL', [...authors, 'first', 'second'], passed),
       by: 'head',
     },
     lapse: { words: { zh: '过期没有改', en: 'Not corrected in time' }, from: 'RETURNED', by: 'machine', to: 'DROPPED' },

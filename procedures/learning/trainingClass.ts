@@ -42,7 +42,7 @@ export const trainingClass = procedure({
         words: { zh: '全程参加，记多少学时？', en: 'How many hours of study is it for those who attend all of it?' },
         short: { zh: '学时', en: 'Hours' },
         type: 'number',
-        // The server also limits the hours by the number of days (server/modules/core/cases/classes.ts).
+        // The server also limits the hours by the number of days (server/modules/core/cases/trainingClasses.ts).
         between: [0.5, 3000],
         fractions: true,
         listed: true,

@@ -31,9 +31,9 @@ const meet = {
 } as const
 const reason = { words: { zh: '为什么？', en: 'Why?' }, short: { zh: '原因', en: 'Reason' }, type: 'text' } as const
 
-const visited = (visitor: Side, told: Pick<Procedure, 'code' | 'words' | 'about' | 'readers'>): Procedure =>
+const defineVisitProcedure = (visitor: Side, details: Pick<Procedure, 'code' | 'words' | 'about' | 'readers'>): Procedure =>
   procedure({
-    ...told,
+    ...details,
     version: 1,
     area: 'education',
     basis: 'VISIT',
@@ -166,7 +166,7 @@ const visited = (visitor: Side, told: Pick<Procedure, 'code' | 'words' | 'about'
     whole: [],
   })
 
-export const visit = visited('applicant', {
+export const visit = defineVisitProcedure('applicant', {
   code: 'visit',
   words: { zh: '预约参观展厅', en: 'Visit an exhibition' },
   about: {
@@ -175,7 +175,7 @@ export const visit = visited('applicant', {
   },
 })
 
-export const branchVisit = visited(
+export const branchVisit = defineVisitProcedure(
   { may: 'take:case' },
   {
     code: 'branch-visit',

@@ -2,29 +2,29 @@
 import { educations, ethnicities } from '#contract/codes'
 import { type Field, type Form, say } from '../engine/procedure.ts'
 
-const day = (zh: string, en: string): Field => ({ words: say(zh, en), type: 'day', lies: 'back' })
-const text = (zh: string, en: string): Field => ({ words: say(zh, en), type: 'text' })
-const member = (zh: string, en: string): Field => ({ words: say(zh, en), type: 'member' })
+const pastDateField = (zh: string, en: string): Field => ({ words: say(zh, en), type: 'day', lies: 'back' })
+const textField = (zh: string, en: string): Field => ({ words: say(zh, en), type: 'text' })
+const memberField = (zh: string, en: string): Field => ({ words: say(zh, en), type: 'member' })
 const optional = (field: Field): Field => ({ ...field, optional: true })
-const known = (type: Field['type'], zh: string, en: string): Field => ({ words: say(zh, en), type, brought: true })
+const suppliedField = (type: Field['type'], zh: string, en: string): Field => ({ words: say(zh, en), type, brought: true })
 
-const dueOn = known('day', '下一步的期限', 'The next step is due')
-const opinion = optional(text('补充意见', 'Anything to add'))
-const postedOn = optional(day('哪天贴出公示？', 'When did the public notice go up?'))
-const bookNumber = text('《入党志愿书》编号', 'Number of the application book')
-const settledOn = day('党委哪天审批的？', 'When did the committee decide?')
-const findings = text('这半年表现怎样，还有什么不足？', 'How did this half year go, and what is lacking?')
+const dueOn = suppliedField('day', '下一步的期限', 'The next step is due')
+const opinion = optional(textField('补充意见', 'Anything to add'))
+const postedOn = optional(pastDateField('哪天贴出公示？', 'When did the public notice go up?'))
+const bookNumber = textField('《入党志愿书》编号', 'Number of the application book')
+const settledOn = pastDateField('党委哪天审批的？', 'When did the committee decide?')
+const findings = textField('这半年表现怎样，还有什么不足？', 'How did this half year go, and what is lacking?')
 
 /** Copied from the confirmed meeting record. */
-const meeting = {
-  gathering: known('text', '会议', 'Meeting'),
-  resolved: known('text', '决议', 'Resolution'),
-  counted: known('text', '表决情况', 'Votes'),
-  countedEn: known('text', '表决情况（英文）', 'Votes, in English'),
+const meetingFields = {
+  gathering: suppliedField('text', '会议', 'Meeting'),
+  resolved: suppliedField('text', '决议', 'Resolution'),
+  counted: suppliedField('text', '表决情况', 'Votes'),
+  countedEn: suppliedField('text', '表决情况（英文）', 'Votes, in English'),
 }
 
 /** The documents in an admission file, in archive order. */
-const papers = {
+const documentOptions = {
   application: say('入党申请书', 'Application'),
   talk: say('同入党申请人谈话记录', 'Record of the talk'),
   recommendation: say('入党积极分子推荐表', 'Recommendation'),
@@ -49,30 +49,30 @@ const papers = {
 export const admissionForms = {
   application: {
     person: { words: say('谁申请入党？', 'Who applies?'), type: 'person' },
-    appliedOn: day('哪天收到入党申请书？', 'When was the application received?'),
+    appliedOn: pastDateField('哪天收到入党申请书？', 'When was the application received?'),
     ethnicity: { words: say('民族', 'Ethnicity'), type: 'one of', options: ethnicities.words },
     education: { words: say('学历', 'Education'), type: 'one of', options: educations.words },
-    work: optional(text('工作单位和职务，或者职业', 'Work')),
-    candidate: known('member', '申请人', 'Applicant'),
-    formerUntil: known('day', '曾有党籍，至', 'Once a member, until'),
+    work: optional(textField('工作单位和职务，或者职业', 'Work')),
+    candidate: suppliedField('member', '申请人', 'Applicant'),
+    formerUntil: suppliedField('day', '曾有党籍，至', 'Once a member, until'),
     dueOn,
   },
   joined: {
-    joinedAs: known('text', '接续时的人员类别', 'Stage on joining'),
-    activistOn: known('day', '确定为积极分子', 'Activist since'),
-    targetOn: known('day', '列为发展对象', 'Development target since'),
-    admittedOn: known('day', '支部大会通过', 'Admitted on'),
-    extendedUntil: known('day', '预备期延长到', 'Probation extended until'),
-    examined: known('number', '已考察次数', 'Examinations so far'),
-    observed: known('number', '预备期已考察次数', 'Examinations on probation so far'),
+    joinedAs: suppliedField('text', '接续时的人员类别', 'Stage on joining'),
+    activistOn: suppliedField('day', '确定为积极分子', 'Activist since'),
+    targetOn: suppliedField('day', '列为发展对象', 'Development target since'),
+    admittedOn: suppliedField('day', '支部大会通过', 'Admitted on'),
+    extendedUntil: suppliedField('day', '预备期延长到', 'Probation extended until'),
+    examined: suppliedField('number', '已考察次数', 'Examinations so far'),
+    observed: suppliedField('number', '预备期已考察次数', 'Examinations on probation so far'),
   },
   talk: {
-    talkedOn: day('哪天谈的话？', 'When was the talk?'),
-    talker: text('谁去谈的？', 'Who talked with them?'),
-    gist: text('谈话要点：基本情况、入党动机', 'What was said: who they are, why they want to join'),
+    talkedOn: pastDateField('哪天谈的话？', 'When was the talk?'),
+    talker: textField('谁去谈的？', 'Who talked with them?'),
+    gist: textField('谈话要点：基本情况、入党动机', 'What was said: who they are, why they want to join'),
   },
   choice: {
-    activistOn: day('支委会（或支部大会）哪天确定的？', 'When did the branch decide?'),
+    activistOn: pastDateField('支委会（或支部大会）哪天确定的？', 'When did the branch decide?'),
     recommendedBy: {
       words: say('怎么推荐的？', 'Recommended by whom?'),
       type: 'some of',
@@ -80,20 +80,27 @@ export const admissionForms = {
     },
     opinion,
   },
-  filing: { filedOn: day('党委哪天备案的？', 'When did the committee file it?'), opinion },
-  mentors: { mentor: member('培养联系人', 'Mentor'), secondMentor: optional(member('第二名培养联系人', 'Second mentor')) },
-  examination: { examinedOn: day('哪天考察的？', 'When was the examination?'), findings, examined: known('number', '第几次', 'Number') },
-  proposal: {
-    proposedOn: day('支委会（或支部大会）哪天讨论同意的？', 'When did the branch agree?'),
-    heard: text('党小组、培养联系人、党员和群众的意见', 'What the group, the mentors, members and others said'),
+  filing: { filedOn: pastDateField('党委哪天备案的？', 'When did the committee file it?'), opinion },
+  mentors: { mentor: memberField('培养联系人', 'Mentor'), secondMentor: optional(memberField('第二名培养联系人', 'Second mentor')) },
+  examination: {
+    examinedOn: pastDateField('哪天考察的？', 'When was the examination?'),
+    findings,
+    examined: suppliedField('number', '第几次', 'Number'),
   },
-  confirmation: { targetOn: day('党委哪天同意备案的？', 'When did the committee agree?'), opinion },
-  introducers: { introducer: member('第一介绍人', 'First introducer'), secondIntroducer: member('第二介绍人', 'Second introducer') },
+  proposal: {
+    proposedOn: pastDateField('支委会（或支部大会）哪天讨论同意的？', 'When did the branch agree?'),
+    heard: textField('党小组、培养联系人、党员和群众的意见', 'What the group, the mentors, members and others said'),
+  },
+  confirmation: { targetOn: pastDateField('党委哪天同意备案的？', 'When did the committee agree?'), opinion },
+  introducers: {
+    introducer: memberField('第一介绍人', 'First introducer'),
+    secondIntroducer: memberField('第二介绍人', 'Second introducer'),
+  },
   // Vetting (政审) findings about the applicant and their relatives stay on paper: the extranet must not store them.
   vetting: {
-    vettedOn: day('政治审查哪天作出合格结论？', 'When was the vetting concluded?'),
+    vettedOn: pastDateField('政治审查哪天作出合格结论？', 'When was the vetting concluded?'),
     vettedBy: {
-      ...text('哪个党组织审查的？（审查内容不要写在这里）', 'Which organisation did it? (Write nothing of what it found)'),
+      ...textField('哪个党组织审查的？（审查内容不要写在这里）', 'Which organisation did it? (Write nothing of what it found)'),
       must: {
         hold: 'size(answers.vettedBy) <= 30',
         says: say('只写党组织的名称，30个字以内；审查内容不进平台', 'Only the name of the organisation, in 30 characters'),
@@ -101,41 +108,50 @@ export const admissionForms = {
     },
   },
   training: {
-    trainedOn: day('培训哪天结业？', 'When did the course end?'),
+    trainedOn: pastDateField('培训哪天结业？', 'When did the course end?'),
     days: { words: say('培训几天？', 'How many days?'), type: 'number', between: [0, 90] },
     hours: { words: say('多少学时？', 'How many hours?'), type: 'number', between: [0, 720] },
   },
-  review: { ...meeting, reviewedOn: known('day', '审查日期', 'Reviewed on') },
-  preview: { previewedOn: day('党委哪天预审的？', 'When was the preliminary review?'), bookNumber, opinion },
-  book: { filledOn: day('《入党志愿书》哪天填好的？', 'When was the book filled in?'), postedOn },
-  spoilt: { reason: text('为什么作废？', 'Why is it void?') },
+  review: { ...meetingFields, reviewedOn: suppliedField('day', '审查日期', 'Reviewed on') },
+  preview: { previewedOn: pastDateField('党委哪天预审的？', 'When was the preliminary review?'), bookNumber, opinion },
+  book: { filledOn: pastDateField('《入党志愿书》哪天填好的？', 'When was the book filled in?'), postedOn },
+  spoilt: { reason: textField('为什么作废？', 'Why is it void?') },
   newBook: { bookNumber },
-  admission: { ...meeting, admittedOn: known('day', '支部大会通过', 'Admitted on'), dueOn },
+  admission: { ...meetingFields, admittedOn: suppliedField('day', '支部大会通过', 'Admitted on'), dueOn },
   interview: {
-    interviewedOn: day('哪天谈的话？', 'When was the interview?'),
-    interviewer: text('哪位党委委员或组织员去谈的？', 'Which member of the committee or organiser held it?'),
-    impression: text('谈话情况和对能否入党的意见', 'How it went, and whether they should be admitted'),
+    interviewedOn: pastDateField('哪天谈的话？', 'When was the interview?'),
+    interviewer: textField('哪位党委委员或组织员去谈的？', 'Which member of the committee or organiser held it?'),
+    impression: textField('谈话情况和对能否入党的意见', 'How it went, and whether they should be admitted'),
   },
   approval: {
-    approvedOn: day('党委会哪天审批的？', 'When did the committee decide?'),
-    delay: optional(text('超过期限的，是什么特殊情况？', 'If it is late, for which special reason?')),
+    approvedOn: pastDateField('党委会哪天审批的？', 'When did the committee decide?'),
+    delay: optional(textField('超过期限的，是什么特殊情况？', 'If it is late, for which special reason?')),
   },
-  returned: { returnedOn: day('党委哪天决定的？', 'When did the committee decide?'), reason: text('为什么？', 'Why?') },
-  report: { reportedOn: day('哪天报上一级党委组织部门备案的？', 'When was it filed with the department above?') },
-  placing: { group: optional(text('编入哪个党小组？', 'Into which group?')) },
-  oath: { swornOn: day('哪天宣誓的？', 'When was the oath taken?'), leader: text('谁领誓？', 'Who led it?') },
-  observation: { observedOn: day('哪天考察的？', 'When was the examination?'), findings, observed: known('number', '第几次', 'Number') },
-  request: { requestedOn: day('哪天收到转正申请书？', 'When was the request received?'), postedOn, dueOn },
-  decision: { ...meeting, decidedOn: known('day', '支部大会决议', 'Resolved on'), motion: known('text', '决议事项', 'Motion'), dueOn },
+  returned: { returnedOn: pastDateField('党委哪天决定的？', 'When did the committee decide?'), reason: textField('为什么？', 'Why?') },
+  report: { reportedOn: pastDateField('哪天报上一级党委组织部门备案的？', 'When was it filed with the department above?') },
+  placing: { group: optional(textField('编入哪个党小组？', 'Into which group?')) },
+  oath: { swornOn: pastDateField('哪天宣誓的？', 'When was the oath taken?'), leader: textField('谁领誓？', 'Who led it?') },
+  observation: {
+    observedOn: pastDateField('哪天考察的？', 'When was the examination?'),
+    findings,
+    observed: suppliedField('number', '第几次', 'Number'),
+  },
+  request: { requestedOn: pastDateField('哪天收到转正申请书？', 'When was the request received?'), postedOn, dueOn },
+  decision: {
+    ...meetingFields,
+    decidedOn: suppliedField('day', '支部大会决议', 'Resolved on'),
+    motion: suppliedField('text', '决议事项', 'Motion'),
+    dueOn,
+  },
   settlement: { settledOn, opinion },
   extension: {
     settledOn,
-    months: known('number', '支部大会决议延长的月数', 'Months, as the meeting resolved'),
+    months: suppliedField('number', '支部大会决议延长的月数', 'Months, as the meeting resolved'),
     opinion,
-    extendedUntil: known('day', '预备期延长到', 'Probation extended until'),
+    extendedUntil: suppliedField('day', '预备期延长到', 'Probation extended until'),
   },
   archive: {
-    archivedOn: day('哪天归档的？', 'When was it filed?'),
+    archivedOn: pastDateField('哪天归档的？', 'When was it filed?'),
     keptIn: {
       words: say('存在哪里？', 'Where is it kept?'),
       type: 'one of',
@@ -169,13 +185,13 @@ export const admissionForms = {
         requestedOn: say('收到转正申请书', 'Request to become a full member'),
       },
     },
-    day: day('应该是哪天？', 'Which day is right?'),
-    reason: text('为什么更正？', 'Why is it corrected?'),
-    was: known('day', '原来登记的', 'It was written down as'),
+    day: pastDateField('应该是哪天？', 'Which day is right?'),
+    reason: textField('为什么更正？', 'Why is it corrected?'),
+    was: suppliedField('day', '原来登记的', 'It was written down as'),
   },
-  held: { held: { words: say('哪些材料有纸质原件？', 'Which papers are there on paper?'), type: 'some of', options: papers } },
+  held: { held: { words: say('哪些材料有纸质原件？', 'Which papers are there on paper?'), type: 'some of', options: documentOptions } },
   leaving: {
-    leftOn: day('哪天起不再培养？', 'From which day?'),
+    leftOn: pastDateField('哪天起不再培养？', 'From which day?'),
     why: {
       words: say('为什么？', 'Why?'),
       type: 'one of',
@@ -187,5 +203,5 @@ export const admissionForms = {
       },
     },
   },
-  moved: { formerBranch: known('text', '原党支部', 'Former branch') },
+  moved: { formerBranch: suppliedField('text', '原党支部', 'Former branch') },
 } satisfies Record<string, Form>

@@ -5,7 +5,8 @@
 import { procedure, say } from '../engine/procedure.ts'
 
 /** Builds a field whose value the assessments module supplies. */
-export const known = <const T extends string>(type: T, zh: string, en: string) => ({ words: say(zh, en), type, brought: true }) as const
+export const suppliedField = <const T extends string>(type: T, zh: string, en: string) =>
+  ({ words: say(zh, en), type, brought: true }) as const
 
 const reason = {
   words: say('为什么？被考核单位会看到。', 'Why? The unit reads it.'),
@@ -27,13 +28,13 @@ export const assessmentAppeal = procedure({
   forms: {
     ask: {
       about: { words: say('哪一项？', 'Which line?'), type: 'own' },
-      office: known('entry', '考核单位', 'Assessed by'),
-      unit: { ...known('text', '申诉单位', 'Unit'), listed: true },
-      indicator: { ...known('text', '指标', 'Indicator'), listed: true },
-      told: { ...known('text', '反馈的结果', 'As it was told'), listed: true },
-      isVeto: known('yes/no', '是一票否决', 'It is a veto'),
+      office: suppliedField('entry', '考核单位', 'Assessed by'),
+      unit: { ...suppliedField('text', '申诉单位', 'Unit'), listed: true },
+      indicator: { ...suppliedField('text', '指标', 'Indicator'), listed: true },
+      told: { ...suppliedField('text', '反馈的结果', 'As it was told'), listed: true },
+      isVeto: suppliedField('yes/no', '是一票否决', 'It is a veto'),
       grounds: { words: say('哪里不对？', 'What is wrong with it?'), short: say('申诉理由', 'Grounds'), type: 'text' },
-      apart: known('own', '回避的人', 'Kept apart'),
+      apart: suppliedField('own', '回避的人', 'Kept apart'),
     },
     correction: {
       corrected: {

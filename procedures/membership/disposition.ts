@@ -4,20 +4,20 @@
  */
 import { procedure, say } from '../engine/procedure.ts'
 
-const soon = { within: 'MEM-TIMES.answer' } as const
-const announced = { within: 'MEM-DISPOSAL-TIMES.announce' } as const
-const ends = { PERSUADE: say('劝其退党', 'Asked to resign'), REMOVE: say('除名', 'Removal') }
+const replyLimit = { within: 'MEM-TIMES.answer' } as const
+const announcementLimit = { within: 'MEM-DISPOSAL-TIMES.announce' } as const
+const terminationOptions = { PERSUADE: say('劝其退党', 'Asked to resign'), REMOVE: say('除名', 'Removal') }
 const measure = {
   words: say('拟作什么处置？', 'What is proposed?'),
   short: say('处置方式', 'Measure'),
   type: 'one of',
   listed: true,
 } as const
-const text = (zh: string, en: string, short = say(zh, en)) => ({ words: say(zh, en), short, type: 'text' }) as const
-const grounds = text('调查核实的事实是什么？', 'What was found, and verified?', say('事实', 'Facts'))
+const textField = (zh: string, en: string, short = say(zh, en)) => ({ words: say(zh, en), short, type: 'text' }) as const
+const grounds = textField('调查核实的事实是什么？', 'What was found, and verified?', say('事实', 'Facts'))
 const isVoted = { words: say('已经表决', 'Was voted on'), type: 'yes/no', brought: true } as const
-const toAnnounce = [{ when: "answers.measure == 'PERSUADE'", to: 'TO_PERSUADE' }, { to: 'TO_REMOVE' }] as const
-const apart = { notWhoDid: ['open', 'voted', 'notMended'] } as const
+const announcementTargets = [{ when: "answers.measure == 'PERSUADE'", to: 'TO_PERSUADE' }, { to: 'TO_REMOVE' }] as const
+const separationOfDuties = { notWhoDid: ['open', 'voted', 'notMended'] } as const
 
 export const disposition = procedure({
   code: 'disposition',
@@ -40,12 +40,12 @@ export const disposition = procedure({
     ask: {
       member: { words: say('哪位党员？', 'Which member?'), short: say('姓名', 'Name'), type: 'member', listed: true },
       grounds,
-      measure: { ...measure, options: { MEND: say('限期改正', 'A time to mend'), ...ends } },
+      measure: { ...measure, options: { MEND: say('限期改正', 'A time to mend'), ...terminationOptions } },
       isVoted,
     },
     view: {
       view: {
-        ...text(
+        ...textField(
           '对这些事实和拟作的处置，本人有什么说明或申辩？',
           'What does the member say to these facts and the proposal?',
           say('本人意见', 'The member says'),
@@ -53,15 +53,15 @@ export const disposition = procedure({
         why: say('作决定前必须听取本人的说明和申辩。', 'Nothing is decided before the member was heard.'),
       },
     },
-    meeting: { vote: { ...text('支部大会表决', 'Vote of the branch'), brought: true }, isVoted },
-    end: { sum: { ...text('申诉期限', 'Time to appeal'), brought: true } },
-    removal: { measure: { ...measure, options: ends, brought: true } },
+    meeting: { vote: { ...textField('支部大会表决', 'Vote of the branch'), brought: true }, isVoted },
+    end: { sum: { ...textField('申诉期限', 'Time to appeal'), brought: true } },
+    removal: { measure: { ...measure, options: terminationOptions, brought: true } },
     time: { mendBy: { words: say('限期改正到哪天？', 'Until when?'), short: say('改正期限', 'Time to mend'), type: 'day', lies: 'ahead' } },
-    again: { grounds, measure: { ...measure, options: ends } },
-    reason: { reason: text('为什么？', 'Why?', say('原因', 'Reason')) },
+    again: { grounds, measure: { ...measure, options: terminationOptions } },
+    reason: { reason: textField('为什么？', 'Why?', say('原因', 'Reason')) },
     appeal: {
       appeal: {
-        ...text('哪里不服，为什么？', 'What is disputed, and why?', say('申诉理由', 'Grounds of appeal')),
+        ...textField('哪里不服，为什么？', 'What is disputed, and why?', say('申诉理由', 'Grounds of appeal')),
         why: say('受理的党组织按此复议。', 'The decision is looked at again on these grounds.'),
       },
     },
@@ -69,14 +69,14 @@ export const disposition = procedure({
   opens: { by: 'branch', form: 'ask', state: 'HEARING' },
   states: {
     HEARING: { words: say('待本人说明', 'The member is heard'), within: 'MEM-TIMES.answer', otherwise: 'silence' },
-    LOOKING: { words: say('待党委预审', 'To be looked at by the committee'), ...soon },
+    LOOKING: { words: say('待党委预审', 'To be looked at by the committee'), ...replyLimit },
     MEETING: { words: say('待支部大会表决', 'To be voted on by the branch'), within: 'MEM-TIMES.meet' },
-    ASKED: { words: say('待党委审批', 'To be approved by the committee'), ...soon },
-    ABOVE: { words: say('待组织部门批准', 'To be approved by the department'), ...soon },
-    TO_MEND: { words: say('待宣布限期改正', 'A time to mend is to be announced'), ...announced },
-    TO_PERSUADE: { words: say('待劝其退党', 'To be asked to resign'), ...announced },
-    TO_REMOVE: { words: say('待宣布除名', 'The removal is to be announced'), ...announced },
-    DOUBTED: { words: say('支部建议不再处置，待组织部门决定', 'The branch would drop it; the department decides'), ...soon },
+    ASKED: { words: say('待党委审批', 'To be approved by the committee'), ...replyLimit },
+    ABOVE: { words: say('待组织部门批准', 'To be approved by the department'), ...replyLimit },
+    TO_MEND: { words: say('待宣布限期改正', 'A time to mend is to be announced'), ...announcementLimit },
+    TO_PERSUADE: { words: say('待劝其退党', 'To be asked to resign'), ...announcementLimit },
+    TO_REMOVE: { words: say('待宣布除名', 'The removal is to be announced'), ...announcementLimit },
+    DOUBTED: { words: say('支部建议不再处置，待组织部门决定', 'The branch would drop it; the department decides'), ...replyLimit },
     MENDING: {
       words: say('限期改正中', 'Mending'),
       until: 'mendBy',
@@ -104,9 +104,15 @@ export const disposition = procedure({
     DROPPED: { words: say('不予处置', 'No measure'), end: 'refused' },
   },
   steps: {
-    answer: { words: say('说明或申辩', 'Answer'), from: 'HEARING', by: 'member', to: 'LOOKING', form: 'view', ...apart },
+    answer: { words: say('说明或申辩', 'Answer'), from: 'HEARING', by: 'member', to: 'LOOKING', form: 'view', ...separationOfDuties },
     silence: { words: say('到期未说明', 'No answer in time'), from: 'HEARING', by: 'machine', to: 'LOOKING' },
-    allow: { words: say('同意提交大会', 'It may go to the meeting'), from: 'LOOKING', by: 'committee', to: 'MEETING', ...apart },
+    allow: {
+      words: say('同意提交大会', 'It may go to the meeting'),
+      from: 'LOOKING',
+      by: 'committee',
+      to: 'MEETING',
+      ...separationOfDuties,
+    },
     voted: {
       words: say('大会已通过，报党委', 'Passed: send it to the committee'),
       from: 'MEETING',
@@ -119,23 +125,30 @@ export const disposition = procedure({
       from: 'ASKED',
       by: 'committee',
       to: [{ when: "answers.measure == 'MEND'", to: 'TO_MEND' }, { to: 'ABOVE' }],
-      ...apart,
+      ...separationOfDuties,
     },
     confirm: {
       words: say('批准', 'Approve'),
       from: 'ABOVE',
       by: 'department',
-      to: toAnnounce,
-      notWhoDid: [...apart.notWhoDid, 'approve'],
+      to: announcementTargets,
+      notWhoDid: [...separationOfDuties.notWhoDid, 'approve'],
     },
-    drop: { words: say('不予处置', 'No measure'), from: ['LOOKING', 'ASKED'], by: 'committee', to: 'DROPPED', form: 'reason', ...apart },
+    drop: {
+      words: say('不予处置', 'No measure'),
+      from: ['LOOKING', 'ASKED'],
+      by: 'committee',
+      to: 'DROPPED',
+      form: 'reason',
+      ...separationOfDuties,
+    },
     deny: {
       words: say('不予处置', 'No measure'),
       from: ['ABOVE', 'DOUBTED'],
       by: 'department',
       to: 'DROPPED',
       form: 'reason',
-      notWhoDid: [...apart.notWhoDid, 'approve', 'doubt'],
+      notWhoDid: [...separationOfDuties.notWhoDid, 'approve', 'doubt'],
     },
     doubt: {
       words: say('建议不再处置', 'Propose to drop it'),
@@ -151,9 +164,9 @@ export const disposition = procedure({
       words: say('仍按原决定办', 'The decision stands'),
       from: 'DOUBTED',
       by: 'department',
-      to: toAnnounce,
+      to: announcementTargets,
       form: 'reason',
-      notWhoDid: [...apart.notWhoDid, 'approve', 'doubt'],
+      notWhoDid: [...separationOfDuties.notWhoDid, 'approve', 'doubt'],
     },
     giveTime: {
       words: say('宣布限期改正', 'Announce the time to mend'),
@@ -195,7 +208,7 @@ export const disposition = procedure({
       to: 'APPEALED',
       form: 'appeal',
       anytime: true,
-      notWhoDid: [...apart.notWhoDid, 'resigned', 'removed'],
+      notWhoDid: [...separationOfDuties.notWhoDid, 'resigned', 'removed'],
     },
     stands: { words: say('申诉期满', 'No appeal in time'), from: 'ENDED', by: 'machine', to: 'FINAL' },
     uphold: {
@@ -204,7 +217,7 @@ export const disposition = procedure({
       by: 'department',
       to: 'FINAL',
       form: 'reason',
-      notWhoDid: [...apart.notWhoDid, 'confirm'],
+      notWhoDid: [...separationOfDuties.notWhoDid, 'confirm'],
     },
     overturn: {
       words: say('撤销处置', 'Overturn it'),
@@ -212,7 +225,7 @@ export const disposition = procedure({
       by: 'department',
       to: 'OVERTURNED',
       form: 'reason',
-      notWhoDid: [...apart.notWhoDid, 'confirm'],
+      notWhoDid: [...separationOfDuties.notWhoDid, 'confirm'],
     },
     withdraw: {
       words: say('不再处置', 'Drop it'),

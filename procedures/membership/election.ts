@@ -4,12 +4,12 @@
  */
 import { procedure, say } from '../engine/procedure.ts'
 
-const own = { words: say('内容', 'What was said'), type: 'own' } as const
+const customField = { words: say('内容', 'What was said'), type: 'own' } as const
 
 /** Fields that the elections module supplies with each step. */
-const course = {
-  noted: { ...own, brought: true },
-  named: { ...own, brought: true },
+const progressFields = {
+  noted: { ...customField, brought: true },
+  named: { ...customField, brought: true },
   next: {
     words: say('下一步', 'Next'),
     type: 'one of',
@@ -26,17 +26,17 @@ const course = {
   mayStrike: { words: say('可以更正计票', 'The count may be corrected'), type: 'yes/no', brought: true },
   mayReduce: { words: say('可以减少名额', 'Seats may stay empty'), type: 'yes/no', brought: true },
 } as const
-const { next: _next, ...atFirst } = course
+const { next: _next, ...initialProgressFields } = progressFields
 
-const toVote = [
+const votingTargets = [
   { when: 'answers.next == "MEETING"', to: 'MEETING' },
   { when: 'answers.next == "SESSION"', to: 'SESSION' },
   { when: 'answers.next == "VOTE"', to: 'VOTING' },
 ] as const
-const onwards = [...toVote, { when: 'answers.next == "NOMINATE"', to: 'NOMINATING' }, { to: 'ELECTED' }] as const
+const nextTargets = [...votingTargets, { when: 'answers.next == "NOMINATE"', to: 'NOMINATING' }, { to: 'ELECTED' }] as const
 
-const atBranch = ['NOMINATING', 'MEETING', 'SESSION', 'VOTING', 'ELECTED'] as const
-const running = ['ASKED', 'NOMINATED', 'REPORTED', ...atBranch] as const
+const branchStates = ['NOMINATING', 'MEETING', 'SESSION', 'VOTING', 'ELECTED'] as const
+const activeStates = ['ASKED', 'NOMINATED', 'REPORTED', ...branchStates] as const
 /** A person who took one of these steps for the organisation cannot approve or refuse for its superior. */
 const notWhoDid = ['open', 'nominate', 'renominate', 'meet', 'meetAgain', 'count', 'strike', 'reduce', 'decline', 'report'] as const
 const isElection = 'answers.what == "TERM" || answers.what == "BY_ELECTION"'
@@ -48,7 +48,7 @@ const documentNo = {
   optional: true,
 } as const
 /** The phone number is already stored, but is asked again: a post is granted only to a number that two people have entered. */
-const heard = { type: 'text', telephone: true, optional: true } as const
+const confirmedPhoneField = { type: 'text', telephone: true, optional: true } as const
 
 export const election = procedure({
   code: 'election',
@@ -105,21 +105,24 @@ export const election = procedure({
       },
       until: { words: say('延到哪天？', 'Until when?'), short: say('延期到', 'Until'), type: 'day', when: 'answers.what == "EXTENSION"' },
       reason: { ...why, optional: true },
-      ...atFirst,
+      ...initialProgressFields,
     },
     paper: { documentNo },
     reply: {
       documentNo,
-      secretaryPhone: { words: say('书记本人说的手机号', 'The telephone that the secretary told you'), ...heard },
-      recorderPhone: { words: say('组织委员本人说的手机号', 'The telephone that the member for organisation told you'), ...heard },
+      secretaryPhone: { words: say('书记本人说的手机号', 'The telephone that the secretary told you'), ...confirmedPhoneField },
+      recorderPhone: {
+        words: say('组织委员本人说的手机号', 'The telephone that the member for organisation told you'),
+        ...confirmedPhoneField,
+      },
     },
     reason: { why },
-    slate: { slate: own, noted: course.noted, named: course.named },
-    consent: { consent: own, ...course },
-    sitting: { sitting: own, ...course },
-    tally: { tally: own, ...course },
-    leaving: { leaving: own, ...course },
-    undoing: { why, ...course },
+    slate: { slate: customField, noted: progressFields.noted, named: progressFields.named },
+    consent: { consent: customField, ...progressFields },
+    sitting: { sitting: customField, ...progressFields },
+    tally: { tally: customField, ...progressFields },
+    leaving: { leaving: customField, ...progressFields },
+    undoing: { why, ...progressFields },
     fewer: {
       agree: {
         words: say('大会上几人同意减少名额？', 'How many of the meeting agree to fewer seats?'),
@@ -127,9 +130,9 @@ export const election = procedure({
         type: 'number',
         between: [0, 9999],
       },
-      ...course,
+      ...progressFields,
     },
-    duties: { duties: { ...own, optional: true } },
+    duties: { duties: { ...customField, optional: true } },
     signed: { signed: { words: say('监票人签字的计票单', 'The counting sheets as the tellers signed them'), type: 'files' } },
   },
   opens: { by: 'branch', form: 'request', state: 'ASKED', words: say('报请示', 'Request sent') },
@@ -165,7 +168,7 @@ export const election = procedure({
       by: 'superior',
       form: 'consent',
       notWhoDid,
-      to: onwards,
+      to: nextTargets,
       most: 20,
     },
     sendBack: {
@@ -178,7 +181,7 @@ export const election = procedure({
       most: 20,
     },
     meet: { words: say('清点人数', 'Count heads'), from: ['MEETING', 'SESSION'], by: 'branch', form: 'sitting', to: 'VOTING' },
-    count: { words: say('填计票单', 'Fill in the counting sheet'), from: 'VOTING', by: 'branch', form: 'tally', to: onwards, most: 60 },
+    count: { words: say('填计票单', 'Fill in the counting sheet'), from: 'VOTING', by: 'branch', form: 'tally', to: nextTargets, most: 60 },
     report: { words: say('报告选举结果', 'Report the result'), from: 'ELECTED', by: 'branch', form: 'duties', to: 'REPORTED' },
     reply: { words: say('批复同意', 'Approve the result'), from: 'REPORTED', by: 'superior', form: 'reply', notWhoDid, to: 'SEATED' },
     query: {
@@ -205,7 +208,7 @@ export const election = procedure({
       by: 'branch',
       form: 'fewer',
       when: 'answers.mayReduce',
-      to: onwards,
+      to: nextTargets,
       anytime: true,
       most: 3,
     },
@@ -229,20 +232,20 @@ export const election = procedure({
     },
     strike: {
       words: say('上一张计票单填错了', 'The last sheet was entered wrongly'),
-      from: atBranch,
+      from: branchStates,
       by: 'branch',
       form: 'undoing',
       when: 'answers.mayStrike',
-      to: onwards,
+      to: nextTargets,
       anytime: true,
       most: 20,
     },
     decline: {
       words: say('有人退出', 'Somebody drops out'),
-      from: [...atBranch, 'REPORTED'],
+      from: [...branchStates, 'REPORTED'],
       by: 'branch',
       form: 'leaving',
-      to: onwards,
+      to: nextTargets,
       anytime: true,
       most: 20,
     },
@@ -266,14 +269,14 @@ export const election = procedure({
     },
     stop: {
       words: say('终止这次选举', 'Stop this election'),
-      from: ['NOMINATED', 'REPORTED', ...atBranch],
+      from: ['NOMINATED', 'REPORTED', ...branchStates],
       by: 'superior',
       form: 'reason',
       judges: true,
       to: 'STOPPED',
       anytime: true,
     },
-    lapse: { words: say('党组织撤并', 'The organisation has ended'), from: running, by: 'machine', to: 'LAPSED', anytime: true },
+    lapse: { words: say('党组织撤并', 'The organisation has ended'), from: activeStates, by: 'machine', to: 'LAPSED', anytime: true },
   },
   whole: [],
 })

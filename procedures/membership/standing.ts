@@ -5,11 +5,11 @@
 import { procedure, say } from '../engine/procedure.ts'
 
 /** Changes that the branch records without approval. */
-const found = "['LOST_CONTACT', 'FOUND', 'ABROAD', 'BACK']"
+const factualChanges = "['LOST_CONTACT', 'FOUND', 'ABROAD', 'BACK']"
 /** Changes that need a vote at the general meeting. Source: 党章 Art.9. */
-const voted = "['RESIGNED', 'REMOVED_LOST', 'REMOVED_IDLE']"
+const votedChanges = "['RESIGNED', 'REMOVED_LOST', 'REMOVED_IDLE']"
 /** Disciplinary decisions. The platform stores the decision number, but never the reason. */
-const fromOutside = "['RIGHTS_REST', 'OTHER_END']"
+const disciplinaryChanges = "['RIGHTS_REST', 'OTHER_END']"
 
 export const standing = procedure({
   code: 'standing',
@@ -54,7 +54,7 @@ export const standing = procedure({
         type: 'day',
         lies: 'back',
         listed: true,
-        when: `answers.what in ${found} || answers.what in ${fromOutside} || answers.what == 'DIED'`,
+        when: `answers.what in ${factualChanges} || answers.what in ${disciplinaryChanges} || answers.what == 'DIED'`,
       },
       idleSince: {
         words: say(
@@ -77,13 +77,13 @@ export const standing = procedure({
         words: say('决定的文号是什么？不要写原因', 'What is the number of the decision? Give no reasons'),
         short: say('文号', 'Decision'),
         type: 'text',
-        when: `answers.what in ${fromOutside}`,
+        when: `answers.what in ${disciplinaryChanges}`,
       },
       grounds: {
         words: say('情况是怎样的，怎么核实的？', 'What are the facts, and how were they verified?'),
         short: say('情况', 'Facts'),
         type: 'text',
-        when: `!(answers.what in ${fromOutside})`,
+        when: `!(answers.what in ${disciplinaryChanges})`,
       },
       sum: { words: say('期限计算', 'How the time is reckoned'), type: 'text', brought: true, optional: true },
     },
@@ -119,7 +119,11 @@ export const standing = procedure({
       words: say('按规定分办', 'Passed on by the rules'),
       from: 'WRITTEN',
       by: 'machine',
-      to: [{ when: `answers.what in ${found}`, to: 'NOTED' }, { when: `answers.what in ${voted}`, to: 'MEETING' }, { to: 'ASKED' }],
+      to: [
+        { when: `answers.what in ${factualChanges}`, to: 'NOTED' },
+        { when: `answers.what in ${votedChanges}`, to: 'MEETING' },
+        { to: 'ASKED' },
+      ],
     },
     voted: {
       words: say('大会已通过，报党委', 'Passed: send it to the committee'),

@@ -6,7 +6,8 @@ import { ethnicities, otherProvinces } from '#contract/codes'
 import { type Field, procedure, say } from '../engine/procedure.ts'
 
 /** Builds a field whose value the transfers module supplies. */
-export const known = (zh: string, en: string, type: Field['type'] = 'text') => ({ words: say(zh, en), type, brought: true }) as const
+export const suppliedField = (zh: string, en: string, type: Field['type'] = 'text') =>
+  ({ words: say(zh, en), type, brought: true }) as const
 
 export const committee = {
   words: say(
@@ -59,13 +60,13 @@ const destination = {
   },
 } as const
 
-const duesUntil = known('党费交至', 'Dues paid until', 'day')
-const issued = ['SENT', 'PLACING', 'ACCEPTED', 'AWAY'] as const
-const letter = say('党员组织关系介绍信', 'Letter of introduction')
+const duesUntil = suppliedField('党费交至', 'Dues paid until', 'day')
+const letterIssuedStates = ['SENT', 'PLACING', 'ACCEPTED', 'AWAY'] as const
+const letterTitle = say('党员组织关系介绍信', 'Letter of introduction')
 const followedBy = ['branch', 'sender']
 
 /** Steps that change the receiving branch before the member arrives. Also used for transfers from other provinces. */
-export const placing = {
+export const branchReassignmentSteps = {
   handBack: {
     words: say('不应编在本支部', 'Not for this branch'),
     from: 'ACCEPTED',
@@ -136,8 +137,8 @@ export const transfer = procedure({
         },
       },
       duesUntil,
-      duesKnown: known('党费有记录', 'Dues are on record', 'yes/no'),
-      byBranch: known('支部提出', 'The branch asks', 'yes/no'),
+      duesKnown: suppliedField('党费有记录', 'Dues are on record', 'yes/no'),
+      byBranch: suppliedField('支部提出', 'The branch asks', 'yes/no'),
     },
     dues: {
       paid: {
@@ -157,26 +158,26 @@ export const transfer = procedure({
       duesUntil,
     },
     letter: {
-      letterNo: { ...known('介绍信编号', 'Number of the letter'), listed: true },
-      issuer: known('转出党委', 'Sending committee'),
-      issuerContact: known('转出党委联系方式', 'How to reach it'),
-      fromBranch: known('转出支部', 'Sending branch'),
-      gender: { ...known('性别', 'Gender', 'one of'), options: genderOptions },
-      age: { ...known('年龄', 'Age', 'number'), between: [0, 150] },
-      ethnicity: { ...known('民族', 'Ethnicity', 'one of'), options: ethnicities.words },
-      stage: { ...known('人员类别', 'Stage', 'one of'), options: stageOptions },
-      identity: known('身份证号（报到时核对）', 'Identity number (compare on arrival)'),
+      letterNo: { ...suppliedField('介绍信编号', 'Number of the letter'), listed: true },
+      issuer: suppliedField('转出党委', 'Sending committee'),
+      issuerContact: suppliedField('转出党委联系方式', 'How to reach it'),
+      fromBranch: suppliedField('转出支部', 'Sending branch'),
+      gender: { ...suppliedField('性别', 'Gender', 'one of'), options: genderOptions },
+      age: { ...suppliedField('年龄', 'Age', 'number'), between: [0, 150] },
+      ethnicity: { ...suppliedField('民族', 'Ethnicity', 'one of'), options: ethnicities.words },
+      stage: { ...suppliedField('人员类别', 'Stage', 'one of'), options: stageOptions },
+      identity: suppliedField('身份证号（报到时核对）', 'Identity number (compare on arrival)'),
       duesUntil,
       review: {
-        ...known('今年的民主评议', 'This year’s review', 'one of'),
+        ...suppliedField('今年的民主评议', 'This year’s review', 'one of'),
         options: {
           DONE: say('已在转出前参加', 'Done before the transfer'),
           OPEN: say('还没有参加，报到后在接收支部参加', 'Not yet: at the receiving branch, after arriving'),
         },
       },
-      gradeYear: known('最近一次评议的年度', 'Year of the last review', 'year'),
+      gradeYear: suppliedField('最近一次评议的年度', 'Year of the last review', 'year'),
       grade: {
-        ...known('评定等次', 'Grade', 'one of'),
+        ...suppliedField('评定等次', 'Grade', 'one of'),
         options: {
           EXCELLENT: say('优秀', 'Excellent'),
           QUALIFIED: say('合格', 'Qualified'),
@@ -184,12 +185,12 @@ export const transfer = procedure({
           UNQUALIFIED: say('不合格', 'Not qualified'),
         },
       },
-      days: { ...known('有效天数', 'Days of validity', 'number'), between: [1, 365] },
-      validUntil: known('有效期至', 'Valid until', 'day'),
-      reckoning: known('怎么算的', 'How it was counted'),
+      days: { ...suppliedField('有效天数', 'Days of validity', 'number'), between: [1, 365] },
+      validUntil: suppliedField('有效期至', 'Valid until', 'day'),
+      reckoning: suppliedField('怎么算的', 'How it was counted'),
     },
     place: { newBranch },
-    merged: { newBranch: known('接收支部', 'Receiving branch', 'entry') },
+    merged: { newBranch: suppliedField('接收支部', 'Receiving branch', 'entry') },
     reason,
     destination,
     again: {
@@ -213,7 +214,7 @@ export const transfer = procedure({
     },
     lapse: {
       lapsed: {
-        ...known('原因', 'Reason', 'one of'),
+        ...suppliedField('原因', 'Reason', 'one of'),
         options: {
           STANDING: say('党籍情况有变化', 'The membership has changed'),
           MOVED: say('党员已不在转出党委', 'The member has left the sending committee'),
@@ -231,7 +232,7 @@ export const transfer = procedure({
       words: say('等接收党委接收', 'The receiving committee answers'),
       within: 'TRF-TIMES.accept',
       until: 'validUntil',
-      paper: letter,
+      paper: letterTitle,
       followedBy,
     },
     PLACING: {
@@ -246,7 +247,7 @@ export const transfer = procedure({
       remind: 'TRF-TIMES.daysBefore',
       followedBy,
     },
-    AWAY: { words: say('介绍信已开出，等回执', 'The letter is out; its receipt is awaited'), until: 'validUntil', paper: letter },
+    AWAY: { words: say('介绍信已开出，等回执', 'The letter is out; its receipt is awaited'), until: 'validUntil', paper: letterTitle },
     RETURNED: { words: say('对方没有接收，已退回', 'Sent back by the receiver'), within: 'TRF-TIMES.answer', followedBy: ['branch'] },
     EXPIRED: { words: say('介绍信已过期', 'The letter has expired'), within: 'TRF-TIMES.answer', followedBy: ['branch'] },
     ARRIVED: {
@@ -325,7 +326,7 @@ export const transfer = procedure({
       most: 9,
     },
     arrive: { words: say('人已报到', 'They have arrived'), from: 'ACCEPTED', by: 'home', to: 'ARRIVED' },
-    ...placing,
+    ...branchReassignmentSteps,
     receipt: {
       words: say('登记回执', 'Enter the receipt'),
       from: 'AWAY',
@@ -334,7 +335,7 @@ export const transfer = procedure({
       form: 'receipt',
       notWhoDid: ['redirect'],
     },
-    expire: { words: say('过了有效期', 'Expired'), from: issued, by: 'machine', to: 'EXPIRED', anytime: true },
+    expire: { words: say('过了有效期', 'Expired'), from: letterIssuedStates, by: 'machine', to: 'EXPIRED', anytime: true },
     reissue: {
       words: say('重开介绍信', 'Issue a new letter'),
       from: 'EXPIRED',
@@ -376,7 +377,7 @@ export const transfer = procedure({
     withdraw: { words: say('不转了', 'Withdraw'), from: ['AT_BRANCH', 'APPROVING'], by: 'member', to: 'WITHDRAWN', anytime: true },
     cancel: {
       words: say('收回介绍信，不转了', 'Take the letter back'),
-      from: [...issued, 'RETURNED', 'EXPIRED'],
+      from: [...letterIssuedStates, 'RETURNED', 'EXPIRED'],
       by: 'sender',
       to: 'WITHDRAWN',
       form: 'reason',
@@ -385,7 +386,7 @@ export const transfer = procedure({
     },
     lapse: {
       words: say('终止', 'Lapsed'),
-      from: ['AT_BRANCH', 'APPROVING', ...issued, 'RETURNED', 'EXPIRED'],
+      from: ['AT_BRANCH', 'APPROVING', ...letterIssuedStates, 'RETURNED', 'EXPIRED'],
       by: 'machine',
       to: 'LAPSED',
       form: 'lapse',

@@ -4,7 +4,7 @@
  */
 import { educations, ethnicities } from '#contract/codes'
 import { procedure, say } from '../engine/procedure.ts'
-import { genderOptions, known, newBranch, placing, reason, stageOptions } from './transfer.ts'
+import { genderOptions, suppliedField, newBranch, branchReassignmentSteps, reason, stageOptions } from './transfer.ts'
 
 export const transferIn = procedure({
   code: 'transfer-in',
@@ -67,15 +67,15 @@ export const transferIn = procedure({
         short: say('党费交至', 'Dues paid until'),
         type: 'day',
       },
-      gender: { ...known('性别', 'Gender', 'one of'), options: genderOptions },
-      bornOn: known('出生日期', 'Born on', 'day'),
-      validUntil: known('有效期至', 'Valid until', 'day'),
-      signedBy: known('文件签名已核验', 'The file was signed by'),
+      gender: { ...suppliedField('性别', 'Gender', 'one of'), options: genderOptions },
+      bornOn: suppliedField('出生日期', 'Born on', 'day'),
+      validUntil: suppliedField('有效期至', 'Valid until', 'day'),
+      signedBy: suppliedField('文件签名已核验', 'The file was signed by'),
     },
     place: { newBranch },
-    merged: { newBranch: known('接收支部', 'Receiving branch', 'entry') },
+    merged: { newBranch: suppliedField('接收支部', 'Receiving branch', 'entry') },
     reason,
-    arrival: { receiptBy: known('回执最迟寄出', 'The receipt goes back by', 'day') },
+    arrival: { receiptBy: suppliedField('回执最迟寄出', 'The receipt goes back by', 'day') },
   },
   opens: { by: 'receiver', form: 'letter', state: 'PLACING', words: say('登记介绍信', 'Letter entered') },
   states: {
@@ -122,7 +122,7 @@ export const transferIn = procedure({
       form: 'arrival',
       notWhoDid: ['open', 'accept'],
     },
-    ...placing,
+    ...branchReassignmentSteps,
     expire: { words: say('过了有效期', 'Expired'), from: ['PLACING', 'ACCEPTED'], by: 'machine', to: 'EXPIRED', anytime: true },
     reply: { words: say('回执已寄出', 'The receipt was sent'), from: 'ARRIVED', by: 'receiver', to: 'DONE' },
   },

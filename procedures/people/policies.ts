@@ -2,12 +2,12 @@
  * Services that the holder of a talent card may claim, and their conditions. Every policy here is an EXAMPLE: no official document
  * on the services or eligibility was available. An office replaces them with its own, each with its `source`.
  */
-import { addMonths, dated, type LocalizedText } from '#rules'
+import { addMonths, formatDayWithYear, type LocalizedText } from '#rules'
 import { say, type TimeRule } from '../engine/procedure.ts'
 import type { Track } from './tracks.ts'
 
 /** The card holder's data for eligibility checks. It all comes from existing records. */
-export interface Holder {
+export interface TalentCardHolder {
   track: Track
   /** Current age in full years. */
   age: number
@@ -29,86 +29,93 @@ interface Policy {
   source: LocalizedText | null
 }
 
-const [quick, slow] = ['TALENT-SERVICE.answer', 'TALENT-SERVICE.decide'] as const
+const [shortLimit, longLimit] = ['TALENT-SERVICE.answer', 'TALENT-SERVICE.decide'] as const
 
 export const policies: Readonly<Record<string, Policy>> = {
   HEALTH: {
     words: say('就医和体检', 'Doctors and a check-up'),
     gives: say('帮您预约门诊和每年一次体检。', 'Appointments are made for you, and a check-up each year.'),
     needs: {},
-    within: quick,
+    within: shortLimit,
     source: null,
   },
   RESIDENCE: {
     words: say('落户', 'Registering your household'),
     gives: say('替您和家人办落户手续。', 'It is done for you and your family.'),
     needs: {},
-    within: quick,
+    within: shortLimit,
     source: null,
   },
   SCHOOL: {
     words: say('子女入学', 'A school for your child'),
     gives: say('协调就近入读公办学校。', 'A place is found at a public school nearby.'),
     needs: {},
-    within: slow,
+    within: longLimit,
     source: null,
   },
   HOUSING: {
     words: say('人才公寓', 'A flat'),
     gives: say('安排租住人才公寓。', 'A flat is found for you to rent.'),
     needs: { months: 24 },
-    within: slow,
+    within: longLimit,
     source: null,
   },
   SPOUSE: {
     words: say('配偶就业', 'Work for your spouse'),
     gives: say('按原来的工作推荐单位。', 'They are recommended for work like that they had.'),
     needs: { level: 2 },
-    within: slow,
+    within: longLimit,
     source: null,
   },
   ASSISTANT: {
     words: say('科研助理', 'A research assistant'),
     gives: say('协调单位配一名助理。', 'Your unit is asked to give you an assistant.'),
     needs: { level: 1 },
-    within: slow,
+    within: longLimit,
     source: null,
   },
   MENTOR: {
     words: say('结对导师', 'A mentor'),
     gives: say('请一位同行专家带您。', 'An expert of your field is asked to guide you.'),
     needs: { underAge: 40 },
-    within: slow,
+    within: longLimit,
     source: null,
   },
 }
 
 /** Checks whether a holder is eligible on a date. `why` lists all conditions if eligible, and otherwise the unmet ones. */
-export function matchPolicy({ needs }: Policy, { track, age, since }: Holder, on: string): { holds: boolean; why: LocalizedText } {
-  const found: [holds: boolean, says: LocalizedText][] = []
+export function matchPolicy(
+  { needs }: Policy,
+  { track, age, since }: TalentCardHolder,
+  on: string,
+): { holds: boolean; why: LocalizedText } {
+  const checks: [holds: boolean, says: LocalizedText][] = []
   if (needs.level !== undefined) {
     const [zh, en] = [
       `第${needs.level}层次${needs.level === 1 ? '' : '及以上'}`,
       `level ${needs.level}${needs.level === 1 ? '' : ' or higher'}`,
     ]
-    const own = track.level === null ? say('不分层次', 'has no level') : say(`是第${track.level}层次`, `is of level ${track.level}`)
-    found.push([
+    const trackLevel = track.level === null ? say('不分层次', 'has no level') : say(`是第${track.level}层次`, `is of level ${track.level}`)
+    checks.push([
       (track.level ?? Infinity) <= needs.level,
-      say(`限${zh}，${track.words.zh}${own.zh}。`, `For ${en}; “${track.words.en}” ${own.en}.`),
+      say(`限${zh}，${track.words.zh}${trackLevel.zh}。`, `For ${en}; “${track.words.en}” ${trackLevel.en}.`),
     ])
   }
   if (needs.underAge !== undefined)
-    found.push([
+    checks.push([
       age < needs.underAge,
       say(`限${needs.underAge}周岁以下，您${age}周岁。`, `For those under ${needs.underAge}; you are ${age}.`),
     ])
   if (needs.months !== undefined) {
     const last = addMonths(since, needs.months)
-    const { zh, en } = dated(last)
-    found.push([on <= last, say(`限领卡后${needs.months}个月内，到${zh}为止。`, `Within ${needs.months} months of the card, until ${en}.`)])
+    const { zh, en } = formatDayWithYear(last)
+    checks.push([
+      on <= last,
+      say(`限领卡后${needs.months}个月内，到${zh}为止。`, `Within ${needs.months} months of the card, until ${en}.`),
+    ])
   }
-  if (found.length === 0) return { holds: true, why: say('持卡人都可以享受。', 'For everybody who holds the card.') }
-  const holds = found.every(([each]) => each)
-  const told = found.flatMap(([each, says]) => (each === holds ? [says] : []))
-  return { holds, why: say(told.map(({ zh }) => zh).join(''), told.map(({ en }) => en).join(' ')) }
+  if (checks.length === 0) return { holds: true, why: say('持卡人都可以享受。', 'For everybody who holds the card.') }
+  const holds = checks.every(([each]) => each)
+  const reasons = checks.flatMap(([each, message]) => (each === holds ? [message] : []))
+  return { holds, why: say(reasons.map(({ zh }) => zh).join(''), reasons.map(({ en }) => en).join(' ')) }
 }

@@ -3,9 +3,9 @@
  * follow-up until the support ends. The expert review and its opinions stay on the intranet.
  */
 import { nationalDefault } from '#rules'
-import { timeOf } from '../engine/clock.ts'
+import { resolveTimeLimit } from '../engine/clock.ts'
 import { procedure } from '../engine/procedure.ts'
-import { tracksHere } from './tracks.ts'
+import { trackOptions } from './tracks.ts'
 
 export const talent = procedure({
   code: 'talent',
@@ -58,7 +58,7 @@ export const talent = procedure({
         short: { zh: '专项', en: 'Programme' },
         type: 'one of',
         listed: true,
-        options: tracksHere,
+        options: trackOptions,
         why: { zh: '同时报几个，当年的申报全部取消。', en: 'Whoever applies for several loses all of them that year.' },
       },
       line: {
@@ -221,7 +221,7 @@ export const talent = procedure({
     AWARDED: {
       words: { zh: '已入选，支持中', en: 'Supported' },
       paper: { zh: '人才服务卡', en: 'Talent card' },
-      certificate: { validMonths: timeOf('TALENT-TERM.full', nationalDefault).n },
+      certificate: { validMonths: resolveTimeLimit('TALENT-TERM.full', nationalDefault).n },
       within: 'TALENT-TIMES.yearly',
       otherwise: 'askFirst',
     },

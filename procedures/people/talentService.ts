@@ -5,7 +5,7 @@
 import { procedure, say } from '../engine/procedure.ts'
 import { policies } from './policies.ts'
 
-const all = Object.entries(policies)
+const policyEntries = Object.entries(policies)
 
 export const talentService = procedure({
   code: 'talent-service',
@@ -25,7 +25,7 @@ export const talentService = procedure({
         words: say('要哪项服务？', 'Which service?'),
         short: say('服务', 'Service'),
         type: 'one of',
-        options: Object.fromEntries(all.map(([code, { words }]) => [code, words])),
+        options: Object.fromEntries(policyEntries.map(([code, { words }]) => [code, words])),
         listed: true,
         why: say('每项服务有自己的条件和时限。', 'Each has its own conditions and its own time.'),
       },
@@ -57,7 +57,7 @@ export const talentService = procedure({
     IN_HAND: {
       words: say('联系人办理中', 'With your contact'),
       within: 'TALENT-SERVICE.decide',
-      varies: { by: 'service', times: Object.fromEntries(all.map(([code, { within }]) => [code, within])) },
+      varies: { by: 'service', times: Object.fromEntries(policyEntries.map(([code, { within }]) => [code, within])) },
     },
     DONE: { words: say('已办好', 'Done'), end: 'done' },
     REFUSED: { words: say('办不了', 'Not possible'), end: 'refused' },

@@ -29,6 +29,6 @@ export const tracks: Readonly<Record<string, Track>> = {
 }
 
 /** Field options for the tracks that accept applications on this platform. All have the full support period. */
-export const tracksHere: Readonly<Record<string, LocalizedText>> = Object.fromEntries(
+export const trackOptions: Readonly<Record<string, LocalizedText>> = Object.fromEntries(
   Object.entries(tracks).flatMap(([code, { words, elsewhere }]) => (elsewhere === true ? [] : [[code, words]])),
 )

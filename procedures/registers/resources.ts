@@ -1,4 +1,4 @@
-import { kindsOfHelp, timesOfHelp } from '../community/community.ts'
+import { helpCategories, helpTimeSlots } from '../community/community.ts'
 import { register } from '../engine/register.ts'
 
 export const resources = register({
@@ -11,7 +11,7 @@ export const resources = register({
   offered: true,
   fields: {
     name: { words: { zh: '能出什么？', en: 'What do you offer?' }, short: { zh: '名称', en: 'Name' }, type: 'text', listed: true },
-    kind: { words: { zh: '类别', en: 'Kind' }, type: 'one of', options: kindsOfHelp, listed: true },
-    times: { words: { zh: '可用时段', en: 'Available' }, type: 'some of', options: timesOfHelp, listed: true },
+    kind: { words: { zh: '类别', en: 'Kind' }, type: 'one of', options: helpCategories, listed: true },
+    times: { words: { zh: '可用时段', en: 'Available' }, type: 'some of', options: helpTimeSlots, listed: true },
   },
 })

@@ -6,7 +6,7 @@
 import type { LocalizedText } from '#rules'
 
 /** The units that can handle a report: a county department (by matter), the township, or the village or community. */
-export const units = {
+export const handlingUnits = {
   URBAN: { zh: '城市管理局', en: 'Urban management' },
   HOUSING: { zh: '住房和城乡建设局', en: 'Housing and building' },
   TRANSPORT: { zh: '交通运输局', en: 'Transport' },
@@ -20,7 +20,7 @@ export const units = {
   TOWNSHIP: { zh: '乡镇（街道）', en: 'The township' },
   VILLAGE: { zh: '村（社区）', en: 'The village or community' },
 }
-export type Unit = keyof typeof units
+export type HandlingUnit = keyof typeof handlingUnits
 
 /** Ownership (权属) of the land where the problem is. */
 export const ownerships = {
@@ -39,7 +39,7 @@ export const timeUnits = {
 }
 
 /** Category groups, keyed by the first three characters of a category code. */
-export const groups: Readonly<Record<string, LocalizedText>> = {
+export const categoryGroups: Readonly<Record<string, LocalizedText>> = {
   E01: { zh: '市容环境', en: 'Clean surroundings' },
   E02: { zh: '宣传广告', en: 'Signs and bills' },
   E03: { zh: '施工管理', en: 'Building sites' },
@@ -55,7 +55,7 @@ export const groups: Readonly<Record<string, LocalizedText>> = {
 export interface Category {
   code: string
   words: LocalizedText
-  unit: Unit
+  unit: HandlingUnit
   time: number
   timeIn: keyof typeof timeUnits
   /** The conditions for opening (立案条件) and closing (结案条件) a report. */
@@ -65,7 +65,7 @@ export interface Category {
   signs: readonly string[]
 }
 
-const table = `
+const categoryTable = `
 E0101 | 私搭乱建 | Illegal structure | URBAN 15 workingDays | 未经批准搭建 | 拆除或依法处理 | 违建 违章建筑 乱建 私搭 加盖 搭棚 彩钢 structure
 E0102 | 暴露垃圾 | Dumped rubbish | URBAN 4 workingHours | 生活垃圾没有入桶 | 清除干净 | 垃圾 乱倒 乱扔 臭 苍蝇 rubbish garbage trash
 E0103 | 积存渣土 | Rubble left lying | URBAN 3 workingDays | 渣土、大件废物成堆 | 清运完毕 | 渣土 建筑垃圾 装修垃圾 砖头 旧家具 床垫 rubble
@@ -94,18 +94,18 @@ C0401 | 树木、座椅、健身器材 | Tree, bench or playground | URBAN 3 wor
 E0699 | 其他、说不清 | Something else | TOWNSHIP 5 workingDays | 属于公共事务 | 办完并答复 | 说不清
 `
 
-export const categories: readonly Category[] = table
+export const categories: readonly Category[] = categoryTable
   .trim()
   .split('\n')
   .map((line) => {
-    const [code = '', zh = '', en = '', usual = '', opens = '', closes = '', signs = ''] = line.split(' | ')
-    const [unit, time, timeIn] = usual.split(' ') as [Unit, string, Category['timeIn']]
+    const [code = '', zh = '', en = '', defaults = '', opens = '', closes = '', signs = ''] = line.split(' | ')
+    const [unit, time, timeIn] = defaults.split(' ') as [HandlingUnit, string, Category['timeIn']]
     return { code, words: { zh, en }, unit, time: Number(time), timeIn, opens, closes, signs: signs.split(' ') }
   })
 
 /** The fallback category. It cannot be disabled. */
-export const other = 'E0699'
+export const fallbackCategoryCode = 'E0699'
 /** A pseudo-category for complaints about a person, which use a separate procedure (complaint.ts). */
-export const aboutPerson = 'PERSON'
+export const personComplaintCode = 'PERSON'
 
-export const categoryOf = (code: string): Category => categories.find((each) => each.code === code) ?? categoryOf(other)
+export const categoryOf = (code: string): Category => categories.find((each) => each.code === code) ?? categoryOf(fallbackCategoryCode)

@@ -3,7 +3,7 @@
  * Source: 信访工作条例 30.
  */
 import { procedure } from '../engine/procedure.ts'
-import { told } from './report.ts'
+import { reporterFields } from './report.ts'
 
 export const complaint = procedure({
   code: 'complaint',
@@ -20,7 +20,7 @@ export const complaint = procedure({
   sides: { office: { may: 'take:case', whose: 'office' }, above: { may: 'take:case', whose: 'above' }, reporter: 'applicant' },
   forms: {
     complaint: {
-      ...told,
+      ...reporterFields,
       village: { words: { zh: '村（社区）', en: 'Village or community' }, type: 'text', brought: true },
       office: { words: { zh: '受理机关', en: 'Received by' }, type: 'entry', brought: true },
       above: { words: { zh: '逾期督办', en: 'Hears of delay' }, type: 'entry', brought: true },

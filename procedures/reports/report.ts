@@ -4,26 +4,26 @@
  * 北京市接诉即办工作条例 12, 14, 17, 23.
  */
 import { type Form, procedure, say } from '../engine/procedure.ts'
-import { categories, ownerships, timeUnits, units } from './catalogue.ts'
+import { categories, ownerships, timeUnits, handlingUnits } from './catalogue.ts'
 
 const options = Object.fromEntries(categories.map(({ code, words }) => [code, words]))
-const toFind = say('办理的人好找到它。', 'So that whoever comes finds it.')
+const locationPurpose = say('办理的人好找到它。', 'So that whoever comes finds it.')
 
 /** The fields that the reporter fills in, shared by reports and complaints about a person. */
-export const told = {
-  what: { words: say('怎么回事', 'What is wrong'), type: 'text', optional: true, why: toFind },
-  photos: { words: say('照片和录音', 'Photos and voice'), type: 'files', optional: true, why: toFind },
-  address: { words: say('具体位置', 'Where exactly'), type: 'text', optional: true, why: toFind },
+export const reporterFields = {
+  what: { words: say('怎么回事', 'What is wrong'), type: 'text', optional: true, why: locationPurpose },
+  photos: { words: say('照片和录音', 'Photos and voice'), type: 'files', optional: true, why: locationPurpose },
+  address: { words: say('具体位置', 'Where exactly'), type: 'text', optional: true, why: locationPurpose },
   called: { words: say('化名', 'Pseudonym'), type: 'text', optional: true, why: say('答复时好称呼您。', 'To address you by.') },
 } as const satisfies Form
 
-const to = { words: say('交给谁办？', 'Who sees to it?'), type: 'one of', options: units } as const
+const to = { words: say('交给谁办？', 'Who sees to it?'), type: 'one of', options: handlingUnits } as const
 const final = { words: say('不能再退回', 'Cannot be returned'), type: 'yes/no', brought: true } as const
 
 const mentions = { words: say('提到了工作人员', 'It speaks of an official'), type: 'yes/no', brought: true } as const
 
 /** The assigned unit and time limit, from the county's routing rules at the time of assignment. */
-const given = {
+const assignmentFields = {
   unit: { words: say('承办单位', 'Unit'), type: 'entry', brought: true },
   time: { words: say('时限', 'Time'), type: 'number', brought: true },
   timeIn: { words: say('时限单位', 'Unit of time'), type: 'one of', options: timeUnits, brought: true },
@@ -31,7 +31,7 @@ const given = {
 } as const satisfies Form
 
 /** Builds a form with one note. The reporter and all residents who follow the report can read it. */
-const note = (zh: string, en: string) =>
+const noteForm = (zh: string, en: string) =>
   ({
     note: {
       words: say(`${zh}反映人和关注的居民都看得到，别写人名`, `${en} Residents who follow it read this: no names`),
@@ -40,7 +40,7 @@ const note = (zh: string, en: string) =>
     },
   }) as const
 
-const working = ['ASSIGNED', 'POSTPONED'] as const
+const inProgressStates = ['ASSIGNED', 'POSTPONED'] as const
 
 export const report = procedure({
   code: 'report',
@@ -69,7 +69,7 @@ export const report = procedure({
         listed: true,
         why: say('好交给该管的单位。', 'To find who answers for it.'),
       },
-      ...told,
+      ...reporterFields,
       village: { words: say('村（社区）', 'Village or community'), type: 'text', brought: true, listed: true },
       mentions,
     },
@@ -78,30 +78,30 @@ export const report = procedure({
       category: { words: say('是哪一类？', 'What is it?'), type: 'one of', options },
       ownership: { words: say('在谁的地方？', 'On whose ground?'), type: 'one of', options: ownerships },
       to: { ...to, words: say('交给谁办？不选就按派单规则', 'Who sees to it? By the rules if left empty'), optional: true },
-      ...given,
+      ...assignmentFields,
     },
     notOurs: {
-      ...note('为什么不归本单位管？', 'Why is it not yours?'),
+      ...noteForm('为什么不归本单位管？', 'Why is it not yours?'),
       to: { ...to, words: say('该由谁办？', 'Whose is it?') },
       contested: { words: say('对方已退回过', 'They have returned it before'), type: 'yes/no', brought: true },
     },
-    given,
+    given: assignmentFields,
     joint: { committee: { words: say('牵头定责', 'Decides'), type: 'entry', brought: true } },
-    assign: { to, ...note('会商的结论是什么？', 'What was agreed?'), ...given },
-    news: note('现在怎么样了？', 'How do things stand?'),
-    reason: note('为什么？', 'Why?'),
+    assign: { to, ...noteForm('会商的结论是什么？', 'What was agreed?'), ...assignmentFields },
+    news: noteForm('现在怎么样了？', 'How do things stand?'),
+    reason: noteForm('为什么？', 'Why?'),
     later: {
-      ...note('为什么现在办不了？', 'Why not now?'),
+      ...noteForm('为什么现在办不了？', 'Why not now?'),
       until: { words: say('哪天能办好？', 'By which day?'), type: 'day', notBefore: 'today' },
     },
     fix: {
-      ...note('做了什么？', 'What was done?'),
+      ...noteForm('做了什么？', 'What was done?'),
       after: { words: say('在同一位置拍的照片', 'A photo at the same place'), type: 'files', optional: true },
       final,
     },
     elsewhere: {
       owner: { words: say('该找谁？写明单位和电话', 'Whose is it? Name and telephone'), type: 'text' },
-      ...note('为什么？', 'Why?'),
+      ...noteForm('为什么？', 'Why?'),
     },
     duplicate: { original: { words: say('和哪一件重复？填编号', 'The number of the same report'), type: 'text' } },
     relocate: {
@@ -125,10 +125,10 @@ export const report = procedure({
       note: { words: say('原因', 'Why'), type: 'text', optional: true, why: say('好改进。', 'To do better.') },
     },
     again: {
-      note: { words: say('哪里不对？', 'What is still wrong?'), type: 'text', why: toFind },
-      after: told.photos,
+      note: { words: say('哪里不对？', 'What is still wrong?'), type: 'text', why: locationPurpose },
+      after: reporterFields.photos,
       // Set from the case token when the sender's own report was merged into this one.
-      other: { words: say('并入的另一件', 'The report that was joined to it'), type: 'text', optional: true, why: toFind },
+      other: { words: say('并入的另一件', 'The report that was joined to it'), type: 'text', optional: true, why: locationPurpose },
     },
     drawn: {
       drawn: { words: say('抽中复查', 'Drawn for a check'), type: 'yes/no', brought: true },
@@ -219,7 +219,7 @@ export const report = procedure({
     },
     leave: { words: say('异议期满', 'The time to object is over'), from: 'REFERRED', by: 'machine', to: 'ELSEWHERE' },
     stand: { words: say('异议期满', 'The time to object is over'), from: 'REJECTED', by: 'machine', to: 'INVALID' },
-    fix: { words: say('办好了', 'Done'), from: working, by: 'unit', to: 'FIXED', form: 'fix' },
+    fix: { words: say('办好了', 'Done'), from: inProgressStates, by: 'unit', to: 'FIXED', form: 'fix' },
     notOurs: {
       words: say('不归我们管', 'Not ours'),
       from: 'ASSIGNED',
@@ -244,14 +244,14 @@ export const report = procedure({
     assign: { words: say('定责派单', 'Decide whose it is'), from: 'JOINT', by: 'committee', to: 'ASSIGNED', form: 'assign' },
     tell: {
       words: say('告知进展', 'Tell how it stands'),
-      from: working,
+      from: inProgressStates,
       by: 'unit',
       to: 'same',
       form: 'news',
       anytime: true,
       most: 20,
     },
-    relay: { words: say('告知进展', 'Tell how it stands'), from: working, by: 'machine', to: 'same', form: 'news', anytime: true },
+    relay: { words: say('告知进展', 'Tell how it stands'), from: inProgressStates, by: 'machine', to: 'same', form: 'news', anytime: true },
     postpone: {
       words: say('暂时办不了', 'Not possible now'),
       from: 'ASSIGNED',
@@ -271,7 +271,15 @@ export const report = procedure({
       anytime: true,
       most: 1,
     },
-    recall: { words: say('收回重派', 'Take it back'), from: working, by: 'centre', to: 'NEW', form: 'reason', anytime: true, most: 3 },
+    recall: {
+      words: say('收回重派', 'Take it back'),
+      from: inProgressStates,
+      by: 'centre',
+      to: 'NEW',
+      form: 'reason',
+      anytime: true,
+      most: 3,
+    },
     confirm: { words: say('确认解决了', 'Confirmed as solved'), from: 'FIXED', by: 'reporter', to: 'CLOSING', form: 'verdict' },
     reopen: {
       words: say('没解决，重新计时', 'Not solved: the clock begins again'),
@@ -307,7 +315,7 @@ export const report = procedure({
     rework: { words: say('不合格，返工', 'Checked: do it again'), from: 'CHECK', by: 'centre', to: 'ASSIGNED', form: 'reason', most: 9 },
     withdraw: {
       words: say('撤回', 'Withdrawn'),
-      from: ['NEW', ...working, 'JOINT', 'REJECTED', 'REFERRED'],
+      from: ['NEW', ...inProgressStates, 'JOINT', 'REJECTED', 'REFERRED'],
       by: 'reporter',
       to: 'WITHDRAWN',
       anytime: true,

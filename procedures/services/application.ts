@@ -2,17 +2,17 @@
 import type { LocalizedText } from '#rules'
 import { type Field, type Form, say, type State, type Step } from '../engine/procedure.ts'
 import { questions as usual } from './catalogue/questions.ts'
-import { deliveries, type Item, type Paper } from './item.ts'
+import { deliveries, type Item, type RequiredDocument } from './item.ts'
 
 /** Formats a legal basis as a citation: 《社会救助暂行办法》第十一条. Titles of laws are not translated. */
-export function cited(basis: string): LocalizedText {
+export function formatLegalBasis(basis: string): LocalizedText {
   const title = basis.replace(/^(.+?)( (第.+))?$/, '《$1》$3')
   return say(title, title)
 }
 
-const choices = (papers: readonly Paper[]) => Object.fromEntries(papers.map(({ key, name }) => [key, name]))
+const documentOptions = (papers: readonly RequiredDocument[]) => Object.fromEntries(papers.map(({ key, name }) => [key, name]))
 
-const who: Form = {
+const applicantFields: Form = {
   applicant: {
     words: say('给谁办？', 'Who is it for?'),
     short: say('申请人', 'Applicant'),
@@ -41,11 +41,11 @@ const who: Form = {
  * services after a death need the number.
  * @param items the items that the form applies for; a life event has several
  */
-export function orInfant(questions: Form, items: readonly Item[]): Form {
+export function withInfantFields(questions: Form, items: readonly Item[]): Form {
   const { deceased } = questions
   const certifies = items.find(({ result }) => result?.key === 'death-certificate')
   if (deceased === undefined || certifies === undefined) return questions
-  const instead: Form = {
+  const infantFields: Form = {
     infant: {
       words: say('去世的是还没上户口的孩子吗？', 'Is it a child who was not in the household register yet?'),
       short: say('没上户口的孩子', 'Child without a number'),
@@ -68,14 +68,16 @@ export function orInfant(questions: Form, items: readonly Item[]): Form {
     childName: { ...usual.childName, when: 'answers.infant' },
     childBorn: { ...usual.childBorn, when: 'answers.infant' },
   }
-  return Object.fromEntries(Object.entries(questions).flatMap((asked) => (asked[0] === 'deceased' ? Object.entries(instead) : [asked])))
+  return Object.fromEntries(
+    Object.entries(questions).flatMap((entry) => (entry[0] === 'deceased' ? Object.entries(infantFields) : [entry])),
+  )
 }
 
-interface Asked {
+interface ApplicationFormOptions {
   questions: Form
   situations: Item['situations']
   /** The documents that the applicant must provide. */
-  papers: readonly Paper[]
+  papers: readonly RequiredDocument[]
   deliveries: Item['deliveries']
 }
 
@@ -83,17 +85,17 @@ interface Asked {
  * Builds the application form. Omits fields that do not apply, such as scans if no documents are needed, or the delivery method if there is
  * only one.
  */
-export function applicationForm({ questions, situations = {}, papers, deliveries: ways }: Asked): Form {
+export function applicationForm({ questions, situations = {}, papers, deliveries: ways }: ApplicationFormOptions): Form {
   const originals = papers.filter(({ original }) => original)
   const names = (language: 'zh' | 'en') => {
-    const named = ({ name, when = '' }: Paper) => {
+    const named = ({ name, when = '' }: RequiredDocument) => {
       const only = situations[when]?.[language]
       return only === undefined ? name[language] : language === 'zh' ? `${name.zh}（${only}的才交）` : `${name.en} (only if: ${only})`
     }
     return papers.map(named).join(language === 'zh' ? '；' : '; ')
   }
   const fields: Record<string, Field | false> = {
-    ...who,
+    ...applicantFields,
     unproven: {
       words: say('身份核验', 'Identity'),
       type: 'one of',
@@ -126,7 +128,7 @@ export function applicationForm({ questions, situations = {}, papers, deliveries
       words: say('结果怎么给您？', 'How do you want the result?'),
       short: say('送达方式', 'Delivery'),
       type: 'one of',
-      options: Object.fromEntries(ways.map((way) => [way, deliveries.words[way]])),
+      options: Object.fromEntries(ways.map((method) => [method, deliveries.words[method]])),
       why: say('电子的和纸质的效力相同。', 'An electronic one is as good as paper.'),
     },
     address: ways.includes('POST') && {
@@ -140,7 +142,7 @@ export function applicationForm({ questions, situations = {}, papers, deliveries
       words: say('收下了哪些原件？', 'Which originals were left here?'),
       short: say('收取的原件', 'Originals left'),
       type: 'some of',
-      options: choices(originals),
+      options: documentOptions(originals),
       optional: true,
       atCounter: true,
       why: say('写在回执上，办完退还。', 'They stand on the receipt, and are given back.'),
@@ -158,12 +160,12 @@ export function applicationForm({ questions, situations = {}, papers, deliveries
 }
 
 /** Builds the fields for 容缺: the documents that the applicant promises to provide later, and their deadline. */
-export const promiseToBring = (papers: readonly Paper[]): Form => ({
+export const deferredDocumentFields = (papers: readonly RequiredDocument[]): Form => ({
   lacking: {
     words: say('哪些材料先不交，承诺按期补交？', 'Which papers do you promise to bring later?'),
     short: say('承诺补交', 'Promised papers'),
     type: 'some of',
-    options: choices(papers),
+    options: documentOptions(papers),
     optional: true,
     why: say('先受理、先审查；到期不补交，视为撤回。', 'It is accepted and examined meanwhile, and withdrawn if they do not come in time.'),
   },
@@ -175,7 +177,7 @@ export const reasonForm: Form = {
 }
 
 /** The forms, states and steps of the intake stage, before the application is examined. Source: 行政许可法 32. */
-export const reception = {
+export const intake = {
   forms: {
     missing: {
       what: {

@@ -3,25 +3,55 @@
  * `#procedures/definitions`.
  */
 export { categories } from './catalogue/categories.ts'
-export { deliveries, holderOf, type Item, itemLevels, itemStatuses, itemTypes, type Paper, procedureCodeOf, specialLinks } from './item.ts'
-export { daysOf, type Life, papersOf, type Part } from './life.ts'
-export { faultAt, pastCodeOf, pastColumns, type PastFault, pastIn, type PastRow, plainFormer, repeatedIn } from './pastCase.ts'
-export { cited } from './application.ts'
-export { additionOf, differenceOf } from './itemDifference.ts'
-export { codeElement, entriesOf, factsOf, inOneLine, limitInWords, nameOf, partNames, parts, saidOf } from './itemElements.ts'
 export {
-  byItem,
-  columnsOf,
-  type Fault,
-  faultInWords,
-  itemIn,
+  deliveries,
+  getDocumentHolderName,
+  type Item,
+  itemLevels,
+  itemStatuses,
+  itemTypes,
+  type RequiredDocument,
+  procedureCodeOf,
+  specialLinks,
+} from './item.ts'
+export { calculateLifeEventDays, type LifeEvent, mergeRequiredDocuments, type LifeEventPart } from './lifeEvent.ts'
+export {
+  pastCaseError,
+  pastProcedureCodeOf,
+  pastCaseColumns,
+  type PastCaseError,
+  parsePastCaseRow,
+  type PastCaseRow,
+  normalizeFormerNumber,
+  findDuplicateFormerNumbers,
+} from './pastCase.ts'
+export { formatLegalBasis } from './application.ts'
+export { describeNewItem, describeItemChanges } from './itemDifference.ts'
+export {
+  codeElement,
+  getSectionEntries,
+  describeItemEntry,
+  toSingleLine,
+  formatItemLimit,
+  getItemEntryName,
+  itemSectionNames,
+  itemSections,
+  formatItemElement,
+} from './itemElements.ts'
+export {
+  groupRowsByItem,
+  getItemSheetColumns,
+  type WorkbookError,
+  formatWorkbookError,
+  parseItemRows,
   type ItemRow,
-  itemsInParts,
-  placeOf,
-  rowsIn,
-  rowsOf,
-  rowsOfPart,
-  whatMayStand,
-} from './itemSheet.ts'
-export { applyChanges, type ItemChanges, summaryOf } from './itemSummary.ts'
-export { mendingSteps } from './mending.ts'
+  splitItemsIntoBatches,
+  locateItemField,
+  parseItemSheets,
+  itemToRows,
+  itemSectionToRows,
+  describeAllowedValues,
+} from './itemWorkbook.ts'
+export { applyItemChanges, type ItemChanges, toItemSummary } from './itemSummary.ts'
+export { typoCorrectionSteps } from './typoCorrection.ts'
+export * from './deprecated.ts'

@@ -56,7 +56,7 @@ export const deliveries = vocabulary({
 
 export type Matter = (typeof matters)[number]
 
-const holders: Partial<Record<Matter, LocalizedText>> = {
+const holderNames: Partial<Record<Matter, LocalizedText>> = {
   CIVIL_AFFAIRS: { zh: '民政部门', en: 'The civil affairs office' },
   DISABILITY: { zh: '残联', en: 'The federation of disabled people' },
   LABOUR: { zh: '人社部门', en: 'The labour office' },
@@ -72,15 +72,15 @@ const holders: Partial<Record<Matter, LocalizedText>> = {
 }
 
 /** Returns the name that the service guide uses for the department that has a document. */
-export const holderOf = (matter: Matter): LocalizedText => holders[matter] ?? { zh: '主管部门', en: 'The department' }
+export const getDocumentHolderName = (matter: Matter): LocalizedText => holderNames[matter] ?? { zh: '主管部门', en: 'The department' }
 
-export interface Limit {
+export interface ItemTimeLimit {
   n: number
   unit: 'workingDays' | 'days'
 }
 
 /** A required document (申请材料). A key identifies the same document in all items. */
-export interface Paper {
+export interface RequiredDocument {
   key: string
   name: LocalizedText
   /** The law that requires it, in the format of `Item.basis`. */
@@ -129,12 +129,12 @@ export interface Item {
   conditions: readonly { says: LocalizedText; basis: string }[]
   /** Situations (情形): up to five yes/no statements about the applicant that decide which documents are required. */
   situations?: Readonly<Record<string, LocalizedText>>
-  papers: readonly Paper[]
+  papers: readonly RequiredDocument[]
   questions?: Readonly<Record<string, Question>>
   /** Statutory time limit (法定时限), counted from acceptance. */
-  statutory: Limit
+  statutory: ItemTimeLimit
   /** Promised time limit (承诺时限), never longer than the statutory one. Absent for an instant item (即办件). */
-  promised?: Limit
+  promised?: ItemTimeLimit
   links?: readonly (typeof specialLinks)[number][]
   /** 告知承诺: an applicant who declares that the conditions are met is approved immediately and checked afterwards. */
   byPromise?: true
@@ -157,7 +157,7 @@ export interface Item {
 }
 
 /** A built-in item's definition, which becomes its first version. */
-export type Written = Omit<Item, 'version' | 'from' | 'status' | 'example'>
+export type ItemDefinition = Omit<Item, 'version' | 'from' | 'status' | 'example'>
 
 /** Returns an item's procedure code, such as `service.birth-registration`. */
 export const procedureCodeOf = (itemCode: string): string => `service.${itemCode}`

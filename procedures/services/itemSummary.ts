@@ -1,14 +1,14 @@
 /** Converts between a full service item and its one-row summary in a 政务服务事项清单. */
 import type { LocalizedText } from '#rules'
 import type { categories } from './catalogue/categories.ts'
-import type { Item, Limit, Matter, Paper } from './item.ts'
+import type { Item, ItemTimeLimit, Matter, RequiredDocument } from './item.ts'
 
 /** Mirrors `ItemSummary` in contract/public-services/catalogue.ts, which this package may not import. */
 interface ItemSummary extends Record<'name' | 'status' | 'basicCode' | 'about' | 'type' | 'category' | 'level', string> {
   matter: Matter
-  statutory: Limit
+  statutory: ItemTimeLimit
   /** Null for an instant item. */
-  promised: Limit | null
+  promised: ItemTimeLimit | null
   conditions: string[]
   papers: string[]
   feeFen: number
@@ -23,7 +23,7 @@ export type ItemChanges = { [Key in keyof ItemSummary]?: ItemSummary[Key] | unde
 const localListBasis = '本级政务服务事项清单'
 
 /** The general time limit for licences. Source: 行政许可法 42. */
-const usualLimit: Limit = { n: 20, unit: 'workingDays' }
+const defaultLimit: ItemTimeLimit = { n: 20, unit: 'workingDays' }
 
 const categoriesByMatter: Partial<Record<Matter, (typeof categories)[number]>> = {
   CIVIL_AFFAIRS: 'HARDSHIP',
@@ -47,7 +47,7 @@ const categoriesByMatter: Partial<Record<Matter, (typeof categories)[number]>> =
   ENVIRONMENT: 'ENVIRONMENT',
 }
 
-export const summaryOf = (item: Item): ItemSummary => ({
+export const toItemSummary = (item: Item): ItemSummary => ({
   name: item.name.zh,
   status: item.status,
   basicCode: item.basicCode ?? '',
@@ -66,20 +66,20 @@ export const summaryOf = (item: Item): ItemSummary => ({
 })
 
 /** Keeps the English translation of unchanged text. New text is used for both languages. */
-const toSentence = (zh: string, before?: LocalizedText): LocalizedText => (before?.zh === zh ? before : { zh, en: zh })
+const toLocalizedText = (zh: string, before?: LocalizedText): LocalizedText => (before?.zh === zh ? before : { zh, en: zh })
 
-const usualAbout = (name: string): string => `申请办理${name}。`
+const defaultDescription = (name: string): string => `申请办理${name}。`
 
-const inDays = ({ n, unit }: Limit): number => (unit === 'days' ? n : (n * 7) / 5)
+const inDays = ({ n, unit }: ItemTimeLimit): number => (unit === 'days' ? n : (n * 7) / 5)
 
 /**
  * Merges the time limits. The promised limit must not exceed the statutory one: an unchanged promised limit is shortened to fit, but a
  * stored statutory limit is never extended.
  */
-function mergeLimits(before: Item | undefined, changes: ItemChanges): { statutory: Limit; promised: Limit | null } {
-  const statutory = changes.statutory ?? before?.statutory ?? usualLimit
-  const kept = before === undefined ? statutory : (before.promised ?? null)
-  const promised = changes.promised === undefined ? kept : changes.promised
+function mergeLimits(before: Item | undefined, changes: ItemChanges): { statutory: ItemTimeLimit; promised: ItemTimeLimit | null } {
+  const statutory = changes.statutory ?? before?.statutory ?? defaultLimit
+  const previousPromised = before === undefined ? statutory : (before.promised ?? null)
+  const promised = changes.promised === undefined ? previousPromised : changes.promised
   if (promised === null || inDays(promised) <= inDays(statutory)) return { statutory, promised }
   if (changes.promised === undefined) return { statutory, promised: statutory }
   return { statutory: changes.statutory ?? before?.statutory ?? promised, promised }
@@ -91,23 +91,23 @@ function mergeLimits(before: Item | undefined, changes: ItemChanges): { statutor
  * @param before undefined for a new item, which gets defaults
  * @param paperFor returns the key and holder of a newly added document
  */
-export function applyChanges(
+export function applyItemChanges(
   code: string,
   before: Item | undefined,
   changes: ItemChanges,
-  paperFor: (name: string) => Pick<Paper, 'key' | 'heldBy'>,
+  paperFor: (name: string) => Pick<RequiredDocument, 'key' | 'heldBy'>,
 ): Item {
   const { basicCode: oldCode, promised: _promised, fee, links, byPromise, situations = {}, ...rest }: Partial<Item> = before ?? {}
   const given = changes.basis ?? before?.basis ?? []
   const basis = given.length === 0 ? [localListBasis] : given
   const cite = (law = '') => (basis.some((title) => title.split(' ')[0] === law.split(' ')[0]) ? law : (basis[0] ?? ''))
-  const papers = (changes.papers ?? before?.papers.map(({ name }) => name.zh) ?? []).map((name): Paper => {
-    const known = before?.papers.find((paper) => paper.name.zh === name)
-    return { ...(known ?? { ...paperFor(name), name: toSentence(name) }), basis: cite(known?.basis) }
+  const papers = (changes.papers ?? before?.papers.map(({ name }) => name.zh) ?? []).map((name): RequiredDocument => {
+    const existing = before?.papers.find((paper) => paper.name.zh === name)
+    return { ...(existing ?? { ...paperFor(name), name: toLocalizedText(name) }), basis: cite(existing?.basis) }
   })
   const conditions = (changes.conditions ?? before?.conditions.map(({ says }) => says.zh) ?? []).map((text) => {
-    const known = before?.conditions.find(({ says }) => says.zh === text)
-    return { says: toSentence(text, known?.says), basis: cite(known?.basis) }
+    const existing = before?.conditions.find(({ says }) => says.zh === text)
+    return { says: toLocalizedText(text, existing?.says), basis: cite(existing?.basis) }
   })
   const usedSituations = Object.entries(situations).filter(([key]) => papers.some(({ when }) => when === key))
   const { statutory, promised } = mergeLimits(before, changes)
@@ -123,8 +123,11 @@ export function applyChanges(
     trips: { before: 0, now: 0 },
     ...rest,
     code,
-    name: toSentence(changes.name, before?.name),
-    about: toSentence(about && about !== usualAbout(before?.name.zh ?? '') ? about : usualAbout(changes.name), before?.about),
+    name: toLocalizedText(changes.name, before?.name),
+    about: toLocalizedText(
+      about && about !== defaultDescription(before?.name.zh ?? '') ? about : defaultDescription(changes.name),
+      before?.about,
+    ),
     status: (changes.status ?? before?.status ?? 'IN_USE') as Item['status'],
     type: (changes.type ?? before?.type ?? 'PUBLIC_SERVICE') as Item['type'],
     level: (changes.level ?? before?.level ?? 'COUNTY') as Item['level'],

@@ -6,8 +6,8 @@ import { matters } from '#contract/directory/agencies'
 import { procedure, say } from '../engine/procedure.ts'
 import { reasonForm } from './application.ts'
 
-const notApplied = new Set(['ANY', 'DISCIPLINE'])
-const inForce = { from: 'IN_FORCE', to: 'same', anytime: true } as const
+const excludedMatters = new Set(['ANY', 'DISCIPLINE'])
+const whileInForce = { from: 'IN_FORCE', to: 'same', anytime: true } as const
 
 export const mandate = procedure({
   code: 'mandate',
@@ -31,7 +31,7 @@ export const mandate = procedure({
         words: say('哪些方面的事？', 'In which matters?'),
         short: say('委托范围', 'Scope'),
         type: 'some of',
-        options: Object.fromEntries(Object.entries(matters.words).filter(([matter]) => !notApplied.has(matter))),
+        options: Object.fromEntries(Object.entries(matters.words).filter(([matter]) => !excludedMatters.has(matter))),
         why: say('范围以外的事，代办员不能替您办。', 'The agent does nothing outside them.'),
       },
       until: {
@@ -83,10 +83,10 @@ export const mandate = procedure({
   steps: {
     agree: { words: say('接受委托', 'Take it on'), from: 'ASKED', by: 'agent', to: 'IN_FORCE', form: 'consent' },
     decline: { words: say('不能代办', 'Decline'), from: 'ASKED', by: 'agent', to: 'DECLINED', form: 'reason' },
-    visit: { words: say('上门', 'A visit'), by: 'agent', ...inForce, form: 'note' },
-    takeOriginals: { words: say('收取原件', 'Originals taken'), by: 'agent', ...inForce, form: 'papers' },
-    returnOriginals: { words: say('退还原件', 'Originals given back'), by: 'agent', ...inForce, form: 'papers' },
-    used: { words: say('代办了一件事', 'Acted for you'), by: 'machine', ...inForce, form: 'used' },
+    visit: { words: say('上门', 'A visit'), by: 'agent', ...whileInForce, form: 'note' },
+    takeOriginals: { words: say('收取原件', 'Originals taken'), by: 'agent', ...whileInForce, form: 'papers' },
+    returnOriginals: { words: say('退还原件', 'Originals given back'), by: 'agent', ...whileInForce, form: 'papers' },
+    used: { words: say('代办了一件事', 'Acted for you'), by: 'machine', ...whileInForce, form: 'used' },
     revoke: { words: say('取消委托', 'End it'), from: ['ASKED', 'IN_FORCE'], by: 'citizen', to: 'ENDING', anytime: true },
     expire: { words: say('委托到期', 'It has run out'), from: 'IN_FORCE', by: 'machine', to: 'ENDING' },
     settle: {

@@ -3,16 +3,16 @@
  * they produce no tasks, statistics, documents, ratings or saved trips. See ADR 0032.
  */
 import { checkIdentityNumber, type LocalizedText } from '#rules'
-import { type Answers, amissIn } from '../engine/form.ts'
+import { type Answers, validateAnswer } from '../engine/form.ts'
 import { type Form, type Procedure, say } from '../engine/procedure.ts'
-import { headOf, narrow, type SheetRow, textIn } from '../engine/sheet.ts'
+import { getColumnHeader, toHalfWidth, type SheetRow, cellToText } from '../engine/spreadsheet.ts'
 import type { Item } from './item.ts'
 
 /** The keys are also the names of the end states. */
 const results = { DONE: say('办结', 'Done'), REFUSED: say('不予批准', 'Refused'), WITHDRAWN: say('撤回', 'Withdrawn') }
 
 /** The columns of the import spreadsheet. */
-export const pastColumns = {
+export const pastCaseColumns = {
   former: { words: say('原办件编号', 'Former number'), type: 'text' },
   item: { words: say('事项', 'Item'), type: 'text' },
   name: { words: say('申请人', 'Applicant'), type: 'text' },
@@ -23,76 +23,83 @@ export const pastColumns = {
   place: { words: say('所在村或乡镇', 'Village or township'), type: 'text' },
 } as const satisfies Form<never>
 
-export type PastRow = Record<keyof typeof pastColumns, string>
+export type PastCaseRow = Record<keyof typeof pastCaseColumns, string>
 
 /** A validation error in a row. `column` is the column header. */
-export interface PastFault {
+export interface PastCaseError {
   column: string
   says: LocalizedText
 }
 
-export const faultAt = (key: keyof PastRow, zh: string, en: string): PastFault => ({ column: headOf(pastColumns[key]), says: say(zh, en) })
+export const pastCaseError = (key: keyof PastCaseRow, zh: string, en: string): PastCaseError => ({
+  column: getColumnHeader(pastCaseColumns[key]),
+  says: say(zh, en),
+})
 
 /** Normalises a former case number for storage and search: half-width, upper case, without spaces. */
-export const plainFormer = (typed: string): string => narrow(typed).toUpperCase()
+export const normalizeFormerNumber = (input: string): string => toHalfWidth(input).toUpperCase()
 
 /** Equals the maximum length of a search query. */
-const longest = 60
+const maxCellLength = 60
 
 /** Matches values damaged by Excel, such as 5.3253E+17, #N/A and #REF!. */
-const damaged = /^(\d\.\d+E\+\d+|#N\/A|#[A-Z/0]+[!?])$/
+const damagedCellPattern = /^(\d\.\d+E\+\d+|#N\/A|#[A-Z/0]+[!?])$/
 
 /**
  * Parses a row and runs the checks that need no database.
  * @param today YYYY-MM-DD
  */
-export function pastIn(answers: Answers, today: string): { row: PastRow; faults: PastFault[] } {
-  const keys = Object.keys(pastColumns) as (keyof PastRow)[]
-  const said = Object.fromEntries(
+export function parsePastCaseRow(answers: Answers, today: string): { row: PastCaseRow; faults: PastCaseError[] } {
+  const keys = Object.keys(pastCaseColumns) as (keyof PastCaseRow)[]
+  const cells = Object.fromEntries(
     keys.map((key) => [
       key,
-      typeof answers[key] === 'string' ? answers[key].trim() : typeof answers[key] === 'number' ? textIn(answers[key]) : '',
+      typeof answers[key] === 'string' ? answers[key].trim() : typeof answers[key] === 'number' ? cellToText(answers[key]) : '',
     ]),
-  ) as PastRow
-  const row = { ...said, former: plainFormer(said.former), identityNumber: narrow(said.identityNumber).toUpperCase() }
-  const amiss = (key: keyof PastRow): LocalizedText | undefined => {
+  ) as PastCaseRow
+  const row = { ...cells, former: normalizeFormerNumber(cells.former), identityNumber: toHalfWidth(cells.identityNumber).toUpperCase() }
+  const validateCell = (key: keyof PastCaseRow): LocalizedText | undefined => {
     const text = row[key]
     if (text === '') return key === 'identityNumber' ? undefined : say('空着，请填上', 'It is empty; fill it in')
-    if (damaged.test(text))
+    if (damagedCellPattern.test(text))
       return say(
         '这一格被 Excel 改坏了：把这一列设为“文本”，再从原件填入',
         'Excel has damaged this cell: make the column text, and fill it in from the source',
       )
-    if (key !== 'item' && text.length > longest) return say(`最多${longest}个字`, `At most ${longest} characters`)
+    if (key !== 'item' && text.length > maxCellLength) return say(`最多${maxCellLength}个字`, `At most ${maxCellLength} characters`)
     if (key === 'result' && !Object.hasOwn(results, text)) return say('请写办结、不予批准或撤回', 'Write Done, Refused or Withdrawn')
     const verdict = key === 'identityNumber' ? checkIdentityNumber(text) : undefined
-    return verdict?.ok === false ? verdict.reason : amissIn(key, pastColumns[key], row, { today })
+    return verdict?.ok === false ? verdict.reason : validateAnswer(key, pastCaseColumns[key], row, { today })
   }
-  const faults = keys.flatMap((key) => [amiss(key) ?? []].flat().map(({ zh, en }) => faultAt(key, zh, en)))
-  if (row.closedOn < row.receivedOn && (amiss('receivedOn') ?? amiss('closedOn')) === undefined)
-    faults.push(faultAt('closedOn', '早于收件日期，请核对这两个日期', 'It is before the day it was received; check both'))
+  const faults = keys.flatMap((key) => [validateCell(key) ?? []].flat().map(({ zh, en }) => pastCaseError(key, zh, en)))
+  if (row.closedOn < row.receivedOn && (validateCell('receivedOn') ?? validateCell('closedOn')) === undefined)
+    faults.push(pastCaseError('closedOn', '早于收件日期，请核对这两个日期', 'It is before the day it was received; check both'))
   return { row, faults }
 }
 
 /** Returns a list of errors for each row. A row has an error if an earlier row has the same former number. */
-export function repeatedIn(rows: readonly Pick<SheetRow, 'line' | 'answers'>[]): PastFault[][] {
+export function findDuplicateFormerNumbers(rows: readonly Pick<SheetRow, 'line' | 'answers'>[]): PastCaseError[][] {
   const first = new Map<string, number>()
   return rows.map(({ line, answers: { former } }) => {
-    const number = typeof former === 'string' ? plainFormer(former) : ''
+    const number = typeof former === 'string' ? normalizeFormerNumber(former) : ''
     const before = first.get(number)
     if (before === undefined && number !== '') first.set(number, line)
     if (before === undefined) return []
     return [
-      faultAt('former', `与第${before}行相同；是同一件就删掉这行`, `Row ${before} has it too; if it is the same case, delete this row`),
+      pastCaseError(
+        'former',
+        `与第${before}行相同；是同一件就删掉这行`,
+        `Row ${before} has it too; if it is the same case, delete this row`,
+      ),
     ]
   })
 }
 
 /** Returns the procedure code for an item's past cases, such as `past.old-age-allowance`. */
-export const pastCodeOf = (itemCode: string): string => `past.${itemCode}`
+export const pastProcedureCodeOf = (itemCode: string): string => `past.${itemCode}`
 
-export const procedureOfPast = ({ code, version, name }: Pick<Item, 'code' | 'version' | 'name'>): Procedure => ({
-  code: pastCodeOf(code),
+export const buildPastCaseProcedure = ({ code, version, name }: Pick<Item, 'code' | 'version' | 'name'>): Procedure => ({
+  code: pastProcedureCodeOf(code),
   version,
   words: name,
   about: say('平台启用前办结的件，从表格导入，只供查找。', 'Closed before the platform, and brought in from a sheet to be found.'),
@@ -101,11 +108,11 @@ export const procedureOfPast = ({ code, version, name }: Pick<Item, 'code' | 've
   sides: { office: { may: 'handle:case', whose: 'sheet' } },
   forms: {
     received: {
-      former: { ...pastColumns.former, listed: true },
-      applicant: { words: pastColumns.name.words, type: 'person' },
-      place: pastColumns.place,
+      former: { ...pastCaseColumns.former, listed: true },
+      applicant: { words: pastCaseColumns.name.words, type: 'person' },
+      place: pastCaseColumns.place,
     },
-    closed: { result: pastColumns.result },
+    closed: { result: pastCaseColumns.result },
     brought: { sheet: { words: say('导入自表格', 'Brought in from'), type: 'entry', brought: true } },
   },
   opens: { by: 'office', form: 'received', state: 'RECEIVED', words: say('收件（据表格）', 'Received, as the sheet says') },

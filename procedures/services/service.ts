@@ -1,11 +1,11 @@
 /** The procedure of a service item: a shared lifecycle with the item's own form, offices and time limits. Source: 行政许可法 32–45. */
 import { type Form, type Procedure, say, type State, type Step } from '../engine/procedure.ts'
-import { applicationForm, cited, orInfant, promiseToBring, reception } from './application.ts'
+import { applicationForm, formatLegalBasis, withInfantFields, deferredDocumentFields, intake } from './application.ts'
 import { type Item, procedureCodeOf, specialLinks } from './item.ts'
-import { mendingOf, mendingStep } from './mending.ts'
+import { buildTypoCorrectionForm, buildTypoCorrectionStep } from './typoCorrection.ts'
 
 /** The forms, states and steps that one feature of an item adds to its procedure. */
-interface Addition {
+interface ProcedureFragment {
   forms?: Record<string, Form>
   states?: Record<string, State>
   steps?: Record<string, Step>
@@ -37,26 +37,26 @@ const examination: Form = {
   },
   view,
 }
-const refused: State = { words: say('不予批准', 'Refused'), paper: say('不予批准决定书', 'Decision of refusal'), end: 'refused' }
+const refusedState: State = { words: say('不予批准', 'Refused'), paper: say('不予批准决定书', 'Decision of refusal'), end: 'refused' }
 
 /** Returns the document or certificate to issue on approval. */
-const resultOf = ({ result }: Item): Pick<State, 'paper' | 'certificate'> =>
+const resultDocument = ({ result }: Item): Pick<State, 'paper' | 'certificate'> =>
   result === undefined
     ? { paper: say('准予决定书', 'Decision to grant') }
     : { paper: result.name, certificate: result.validMonths === undefined ? {} : { validMonths: result.validMonths } }
 
-function formOf(item: Item): Form {
+function buildItemForm(item: Item): Form {
   const { questions = {}, situations, promised, byPromise } = item
   const papers = item.papers.filter(({ heldBy }) => heldBy === undefined)
   const later = promised === undefined ? [] : papers.filter((paper) => paper.later)
   return {
     ...applicationForm({
-      questions: orInfant(questions, [item]),
+      questions: withInfantFields(questions, [item]),
       situations,
       papers,
       deliveries: promised === undefined ? [] : item.deliveries,
     }),
-    ...(later.length > 0 && promiseToBring(later)),
+    ...(later.length > 0 && deferredDocumentFields(later)),
     ...(byPromise && {
       promise: {
         words: say(
@@ -76,11 +76,11 @@ function formOf(item: Item): Form {
 }
 
 /** Instant item (即办件): the deciding office receives the application and decides immediately. Source: 行政许可法 34. */
-const onTheSpot = (item: Item): Addition => ({
+const instantFragment = (item: Item): ProcedureFragment => ({
   states: {
     RECEIVED: { words: say('待当场办理', 'To be done on the spot'), within: 'SVC-COUNTER.window' },
-    ISSUED: { words: say('已办结', 'Done'), ...resultOf(item), end: 'done' },
-    REFUSED: refused,
+    ISSUED: { words: say('已办结', 'Done'), ...resultDocument(item), end: 'done' },
+    REFUSED: refusedState,
   },
   steps: {
     issue: { words: say('当场办结', 'Do it now'), from: 'RECEIVED', by: 'window', to: 'ISSUED' },
@@ -88,21 +88,21 @@ const onTheSpot = (item: Item): Addition => ({
   },
 })
 
-const acceptance = say('受理通知书', 'Notice of acceptance')
+const acceptanceNotice = say('受理通知书', 'Notice of acceptance')
 
 /**
  * Item with a promised limit (承诺件): the counter accepts it, the department examines it, and the department's head decides. The head must
  * not have opened or examined the case.
  */
-function inThreeHands(item: Item, form: Form): Addition {
+function standardReviewFragment(item: Item, form: Form): ProcedureFragment {
   const accepted = [...('lacking' in form ? [{ when: 'size(answers.lacking) > 0', to: 'DEFICIENT' }] : []), { to: 'ACCEPTED' }]
   const notWhoDid = ['open', 'examine', ...('lacking' in form ? ['examineAhead'] : [])]
-  const ways = item.deliveries.map((way, n) => ({
-    ...(n < item.deliveries.length - 1 && { when: `answers.delivery == "${way}"` }),
-    to: way === 'ELECTRONIC' ? 'ISSUED' : way === 'STATION' ? 'AT_STATION' : 'GRANTED',
+  const deliveryTargets = item.deliveries.map((method, n) => ({
+    ...(n < item.deliveries.length - 1 && { when: `answers.delivery == "${method}"` }),
+    to: method === 'ELECTRONIC' ? 'ISSUED' : method === 'STATION' ? 'AT_STATION' : 'GRANTED',
   }))
-  const rules = item.type === 'RULING'
-  const decided = rules ? { words: say('作出裁决', 'Rule'), form: 'ruling' } : item.pays ? { form: 'amount' } : { bulk: true as const }
+  const isRuling = item.type === 'RULING'
+  const decided = isRuling ? { words: say('作出裁决', 'Rule'), form: 'ruling' } : item.pays ? { form: 'amount' } : { bulk: true as const }
   return {
     forms: {
       examination,
@@ -115,15 +115,15 @@ function inThreeHands(item: Item, form: Form): Addition {
         despite: { words: say('已核对的办件', 'Cases compared'), type: 'text', brought: true },
       },
       again: { doubt: { words: say('要再查什么？', 'What is to be looked at again?'), type: 'text' } },
-      ...(rules ? { ruling: { ...ruling, ...(item.pays && amount) } } : item.pays && { amount }),
+      ...(isRuling ? { ruling: { ...ruling, ...(item.pays && amount) } } : item.pays && { amount }),
     },
     states: {
       RECEIVED: { words: say('待受理', 'Received'), within: 'SVC-CASE.accept', otherwise: 'silence' },
-      ACCEPTED: { words: say('已受理，审查中', 'Accepted, being examined'), paper: acceptance, rest: true },
+      ACCEPTED: { words: say('已受理，审查中', 'Accepted, being examined'), paper: acceptanceNotice, rest: true },
       // A case that returns to examination enters this state, so that it is not accepted a second time.
       EXAMINING: { words: say('继续审查', 'Being examined further'), rest: true },
       DECIDING: { words: say('待决定', 'To be decided'), rest: true },
-      REFUSED: refused,
+      REFUSED: refusedState,
     },
     steps: {
       accept: {
@@ -160,7 +160,15 @@ function inThreeHands(item: Item, form: Form): Addition {
         form: 'examination',
         judges: true,
       },
-      grant: { words: say('批准', 'Grant'), from: 'DECIDING', by: 'head', to: ways, when: 'answers.fits', notWhoDid, ...decided },
+      grant: {
+        words: say('批准', 'Grant'),
+        from: 'DECIDING',
+        by: 'head',
+        to: deliveryTargets,
+        when: 'answers.fits',
+        notWhoDid,
+        ...decided,
+      },
       refuse: { words: say('不予批准', 'Refuse'), from: 'DECIDING', by: 'head', to: 'REFUSED', form: 'reason', notWhoDid },
       distinguish: {
         words: say('说明为什么仍可批准', 'Say why it can still be granted'),
@@ -199,9 +207,13 @@ function inThreeHands(item: Item, form: Form): Addition {
 }
 
 /** Delivery (送达). It does not count towards the time limit for the decision. Source: 行政许可法 44. */
-function delivery(item: Item): Addition {
-  const has = (way: Item['deliveries'][number]) => item.deliveries.includes(way)
-  const waiting = { ...resultOf(item), stops: say('已经决定，等送达', 'decided, to be delivered'), within: 'SVC-CASE.deliver' } as const
+function deliveryFragment(item: Item): ProcedureFragment {
+  const has = (method: Item['deliveries'][number]) => item.deliveries.includes(method)
+  const waiting = {
+    ...resultDocument(item),
+    stops: say('已经决定，等送达', 'decided, to be delivered'),
+    within: 'SVC-CASE.deliver',
+  } as const
   const atWindow = has('WINDOW') || has('POST')
   const handing = { words: say('交给本人', 'Hand it over'), to: 'DELIVERED', form: 'handed' }
   const unclaimed = { words: say('无人领取，留存待取', 'Nobody came: keep it'), to: 'KEPT', form: 'reason', anytime: true } as const
@@ -221,7 +233,7 @@ function delivery(item: Item): Addition {
     },
     states: {
       ...(has('ELECTRONIC') && {
-        ISSUED: { words: say('已办结，电子送达', 'Done, delivered electronically'), ...resultOf(item), end: 'done' },
+        ISSUED: { words: say('已办结，电子送达', 'Done, delivered electronically'), ...resultDocument(item), end: 'done' },
       }),
       ...(atWindow && { GRANTED: { words: say('已批准，待送达', 'Granted, to be delivered'), ...waiting } }),
       ...(has('STATION') && { AT_STATION: { words: say('已批准，到村服务站领取', 'Granted, waits at the village station'), ...waiting } }),
@@ -245,7 +257,7 @@ function delivery(item: Item): Addition {
 }
 
 /** Special stages (特殊环节). The applicant gets a written notice, and the clock pauses. Source: 行政许可法 45. */
-const special = (links: NonNullable<Item['links']>): Addition => ({
+const specialStageFragment = (links: NonNullable<Item['links']>): ProcedureFragment => ({
   forms: {
     link: {
       link: {
@@ -290,7 +302,7 @@ const special = (links: NonNullable<Item['links']>): Addition => ({
  * Acceptance with missing documents (容缺受理). The department can start examining, but no decision is made until the promised documents
  * arrive. Source: rule SVC-RONGQUE.
  */
-const deficient: Addition = {
+const deferredDocumentsFragment: ProcedureFragment = {
   forms: {
     supplied: {
       supplied: {
@@ -344,11 +356,11 @@ const deficient: Addition = {
 }
 
 /** Approval on the applicant's declaration (告知承诺), verified afterwards. Source: rule SVC-PROMISE. */
-const byWord = (item: Item): Addition => ({
+const declarationFragment = (item: Item): ProcedureFragment => ({
   states: {
     CHECKING: {
       words: say('已凭承诺批准，待核查', 'Granted on your promise, to be checked'),
-      ...resultOf(item),
+      ...resultDocument(item),
       within: 'SVC-COUNTER.verify',
     },
     DOUBTED: { words: say('核查不符，待决定', 'Found untrue, to be decided'), within: 'SVC-COUNTER.decide' },
@@ -384,40 +396,41 @@ const byWord = (item: Item): Addition => ({
  * Ends an open case when its certificate is revoked, which cancels delivery and verification.
  * @param from the open states in which a certificate exists
  */
-const takenBack = (from: readonly string[]): Addition => ({
+const revocationFragment = (from: readonly string[]): ProcedureFragment => ({
   states: { TAKEN_BACK: { words: say('证照已撤销', 'The certificate was taken back'), end: 'refused' } },
   steps: { takeBack: { words: say('撤销证照', 'Certificate taken back'), from, by: 'machine', to: 'TAKEN_BACK', anytime: true } },
 })
 
-function together(additions: readonly Addition[]): Required<Addition> {
-  const all = <Part>(of: (addition: Addition) => Record<string, Part> | undefined) =>
-    Object.fromEntries(additions.flatMap((addition) => Object.entries(of(addition) ?? {})))
+function mergeFragments(fragments: readonly ProcedureFragment[]): Required<ProcedureFragment> {
+  const all = <Part>(of: (fragment: ProcedureFragment) => Record<string, Part> | undefined) =>
+    Object.fromEntries(fragments.flatMap((fragment) => Object.entries(of(fragment) ?? {})))
   return { forms: all(({ forms }) => forms), states: all(({ states }) => states), steps: all(({ steps }) => steps) }
 }
 
-const undecided = ['RECEIVED', 'CORRECTING', 'DEFICIENT', 'AWAITING', 'ACCEPTED', 'LINK', 'EXAMINING', 'DECIDING']
+const undecidedStates = ['RECEIVED', 'CORRECTING', 'DEFICIENT', 'AWAITING', 'ACCEPTED', 'LINK', 'EXAMINING', 'DECIDING']
 
 /**
  * Builds the procedure for a service item.
  * @param item must pass `lintItem`
  */
-export function procedureOf(item: Item): Procedure {
+export function buildServiceProcedure(item: Item): Procedure {
   const { matter, level, promised, statutory, links = [] } = item
-  const apply = formOf(item)
+  const apply = buildItemForm(item)
   const isInstant = promised === undefined
-  const handled = together([
-    ...(isInstant ? [onTheSpot(item)] : [inThreeHands(item, apply), delivery(item)]),
-    ...(links.length > 0 ? [special(links)] : []),
-    ...('lacking' in apply ? [deficient] : []),
-    ...(item.byPromise ? [byWord(item)] : []),
-    { forms: reception.forms, states: reception.states },
+  const handled = mergeFragments([
+    ...(isInstant ? [instantFragment(item)] : [standardReviewFragment(item, apply), deliveryFragment(item)]),
+    ...(links.length > 0 ? [specialStageFragment(links)] : []),
+    ...('lacking' in apply ? [deferredDocumentsFragment] : []),
+    ...(item.byPromise ? [declarationFragment(item)] : []),
+    { forms: intake.forms, states: intake.states },
   ])
-  const among = (names: readonly string[]) => names.filter((name) => name in handled.states)
-  const certified = item.result === undefined ? [] : among(['GRANTED', 'AT_STATION', 'CHECKING', 'DOUBTED'])
-  const { forms, states, steps } = together([handled, ...(certified.length > 0 ? [takenBack(certified)] : [])])
+  const existingStates = (names: readonly string[]) => names.filter((name) => name in handled.states)
+  const certified = item.result === undefined ? [] : existingStates(['GRANTED', 'AT_STATION', 'CHECKING', 'DOUBTED'])
+  const { forms, states, steps } = mergeFragments([handled, ...(certified.length > 0 ? [revocationFragment(certified)] : [])])
   const offices = isInstant ? ['window'] : ['window', 'department']
-  const issued = item.result === undefined ? [] : among(['ISSUED', 'GRANTED', 'AT_STATION', 'DELIVERED', 'KEPT', 'CHECKING', 'CONFIRMED'])
-  const since = isInstant ? 'RECEIVED' : among(['ACCEPTED', 'DEFICIENT'])
+  const issued =
+    item.result === undefined ? [] : existingStates(['ISSUED', 'GRANTED', 'AT_STATION', 'DELIVERED', 'KEPT', 'CHECKING', 'CONFIRMED'])
+  const since = isInstant ? 'RECEIVED' : existingStates(['ACCEPTED', 'DEFICIENT'])
   // Cite the service guide, because the law that establishes an item rarely states its time limits.
   const guide = say('本事项的办事指南', 'the guide of this item')
   return {
@@ -427,7 +440,7 @@ export function procedureOf(item: Item): Procedure {
     about: item.about,
     basis: 'SVC-CASE',
     trips: item.trips,
-    source: cited(item.basis[0] ?? ''),
+    source: formatLegalBasis(item.basis[0] ?? ''),
     sides: {
       citizen: 'applicant',
       machine: 'machine',
@@ -435,15 +448,15 @@ export function procedureOf(item: Item): Procedure {
       ...(!isInstant && { department: { matter, level }, head: { matter, level, head: true } }),
       ...('AT_STATION' in states && { station: { matter: 'ANY', level: 'VILLAGE', ifAny: true } }),
     },
-    forms: { apply, ...forms, mending: mendingOf(apply) },
+    forms: { apply, ...forms, mending: buildTypoCorrectionForm(apply) },
     inner: ['examination', 'again', 'despite'],
     opens: { by: 'citizen', form: 'apply', state: 'RECEIVED' },
     states,
     steps: {
       ...steps,
-      ...reception.steps(among(undecided), offices),
-      mend: mendingStep(among(undecided), offices),
-      ...(issued.length > 0 && { mendIssued: mendingStep(issued, [isInstant ? 'window' : 'head']) }),
+      ...intake.steps(existingStates(undecidedStates), offices),
+      mend: buildTypoCorrectionStep(existingStates(undecidedStates), offices),
+      ...(issued.length > 0 && { mendIssued: buildTypoCorrectionStep(issued, [isInstant ? 'window' : 'head']) }),
     },
     whole: [
       {

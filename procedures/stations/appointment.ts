@@ -5,13 +5,13 @@
  */
 import { procedure } from '../engine/procedure.ts'
 
-const booked = {
+const bookedStateSettings = {
   until: 'day',
   otherwise: 'pass',
   paper: { zh: '办事预约单', en: 'Appointment' },
   reads: ['{who}：', '已约好{day}{half}到{station}办事。', '到了告诉窗口“有预约”，会先叫您。去不了的请取消，把名额留给别人。'],
 } as const
-const awaited = ['MORNING', 'AFTERNOON'] as const
+const bookedStates = ['MORNING', 'AFTERNOON'] as const
 
 export const appointment = procedure({
   code: 'appointment',
@@ -83,8 +83,8 @@ export const appointment = procedure({
   opens: { by: 'resident', form: 'ask', state: 'ASKED' },
   states: {
     ASKED: { words: { zh: '正在预约', en: 'Being booked' }, otherwise: 'book' },
-    MORNING: { words: { zh: '已约好上午', en: 'Booked for the morning' }, ...booked },
-    AFTERNOON: { words: { zh: '已约好下午', en: 'Booked for the afternoon' }, ...booked },
+    MORNING: { words: { zh: '已约好上午', en: 'Booked for the morning' }, ...bookedStateSettings },
+    AFTERNOON: { words: { zh: '已约好下午', en: 'Booked for the afternoon' }, ...bookedStateSettings },
     PASSED: { words: { zh: '日期已过', en: 'The day has passed' }, within: 'APPOINTMENT.record', otherwise: 'lapse' },
     CAME: { words: { zh: '已到窗口', en: 'Came' }, end: 'done' },
     NOT_COME: { words: { zh: '没有去', en: 'Did not come' }, end: 'withdrawn' },
@@ -98,18 +98,18 @@ export const appointment = procedure({
       by: 'machine',
       to: [{ when: 'answers.half == "MORNING"', to: 'MORNING' }, { to: 'AFTERNOON' }],
     },
-    came: { words: { zh: '人到了', en: 'They have come' }, from: [...awaited, 'PASSED'], by: 'station', to: 'CAME' },
-    pass: { words: { zh: '预约日期已过', en: 'The day has passed' }, from: awaited, by: 'machine', to: 'PASSED' },
+    came: { words: { zh: '人到了', en: 'They have come' }, from: [...bookedStates, 'PASSED'], by: 'station', to: 'CAME' },
+    pass: { words: { zh: '预约日期已过', en: 'The day has passed' }, from: bookedStates, by: 'machine', to: 'PASSED' },
     lapse: { words: { zh: '没有去', en: 'Did not come' }, from: 'PASSED', by: 'machine', to: 'NOT_COME' },
     callOff: {
       words: { zh: '那天办不了', en: 'Call it off' },
-      from: awaited,
+      from: bookedStates,
       by: 'station',
       to: 'CALLED_OFF',
       form: 'reason',
       anytime: true,
     },
-    withdraw: { words: { zh: '取消预约', en: 'Cancel' }, from: awaited, by: 'resident', to: 'WITHDRAWN', anytime: true },
+    withdraw: { words: { zh: '取消预约', en: 'Cancel' }, from: bookedStates, by: 'resident', to: 'WITHDRAWN', anytime: true },
   },
   whole: [],
 })

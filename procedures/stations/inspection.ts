@@ -5,8 +5,8 @@
 import { procedure } from '../engine/procedure.ts'
 
 const photos = { words: { zh: '照片', en: 'Photos' }, type: 'files', optional: true } as const
-const record = { paper: { zh: '站点检查记录', en: 'Record of the inspection' }, record: true } as const
-const upwards = { by: 'inspector', to: 'REPORTED', form: 'left' } as const
+const inspectionRecord = { paper: { zh: '站点检查记录', en: 'Record of the inspection' }, record: true } as const
+const escalationStep = { by: 'inspector', to: 'REPORTED', form: 'left' } as const
 
 export const inspection = procedure({
   code: 'inspection',
@@ -80,8 +80,8 @@ export const inspection = procedure({
     TO_VERIFY: { words: { zh: '待确认', en: 'To be confirmed' }, within: 'STATION-INSPECTION.verify' },
     REPORTED: { words: { zh: '没有改好，待上级处理', en: 'Not put right: with the superior' }, within: 'STATION-INSPECTION.correct' },
     IN_ORDER: { words: { zh: '没有问题', en: 'In order' }, end: 'done' },
-    FIXED: { words: { zh: '已改好', en: 'Put right' }, ...record, end: 'done' },
-    NOT_FIXED: { words: { zh: '没有改好，上级已处理', en: 'Not put right; settled by the superior' }, ...record, end: 'refused' },
+    FIXED: { words: { zh: '已改好', en: 'Put right' }, ...inspectionRecord, end: 'done' },
+    NOT_FIXED: { words: { zh: '没有改好，上级已处理', en: 'Not put right; settled by the superior' }, ...inspectionRecord, end: 'refused' },
   },
   steps: {
     tell: {
@@ -100,11 +100,11 @@ export const inspection = procedure({
       form: 'left',
       most: 3,
     },
-    report: { words: { zh: '改不好，报上级', en: 'It will not be: tell the superior' }, from: 'TO_VERIFY', ...upwards },
+    report: { words: { zh: '改不好，报上级', en: 'It will not be: tell the superior' }, from: 'TO_VERIFY', ...escalationStep },
     reportSilence: {
       words: { zh: '逾期没改，报上级', en: 'Nothing was done in time: tell the superior' },
       from: 'TO_FIX',
-      ...upwards,
+      ...escalationStep,
       anytime: true,
       notBefore: { after: 'tell', time: 'STATION-INSPECTION.correct' },
     },

@@ -1,19 +1,19 @@
 /** Calibration 合议: finds a panel's outlier marks, which need a reason, and changes between submissions. Source: ASSESS-PANEL. */
 import type { RuleContext } from '../rule.ts'
-import { type Marks, standsOut } from './scoring.ts'
+import { type Marks, isOutlierMark } from './scoring.ts'
 
 /** One expert's marks and reasons in one submission. */
-export interface Given {
+export interface ScoreSubmission {
   marks: Marks
   reasons: Readonly<Record<string, string>>
 }
 
 /** Returns, for each expert, the indicator codes where their mark is far from the other experts' marks. */
-export const standingOut = (panel: readonly Given[], when: RuleContext): string[][] =>
+export const findOutlierMarks = (panel: readonly ScoreSubmission[], when: RuleContext): string[][] =>
   panel.map((own) =>
     Object.entries(own.marks)
       .filter(([code, mark]) =>
-        standsOut(
+        isOutlierMark(
           mark,
           panel.filter((other) => other !== own).flatMap(({ marks }) => marks[code] ?? []),
           when,
@@ -23,7 +23,10 @@ export const standingOut = (panel: readonly Given[], when: RuleContext): string[
   )
 
 /** Lists the indicators whose mark or reason differs between two submissions. */
-export const whatChanged = (before: Given, after: Given): { code: string; from: number; to: number; reason: string }[] =>
+export const listMarkChanges = (
+  before: ScoreSubmission,
+  after: ScoreSubmission,
+): { code: string; from: number; to: number; reason: string }[] =>
   Object.entries(after.marks)
     .map(([code, to]) => ({ code, from: before.marks[code] ?? to, to, reason: after.reasons[code] ?? '' }))
     .filter(({ code, from, to, reason }) => from !== to || reason !== (before.reasons[code] ?? ''))

@@ -1,33 +1,43 @@
 /** Feedback 反馈 to an assessed unit: results by indicator, strengths, items to rectify, and changes since the previous feedback. */
 import type { LocalizedText, RuleContext } from '../rule.ts'
-import { type Band, fullMarks, formatPoints, type Marks, type Measured, panelMean, reckon, type Scale, type Weighed } from './scoring.ts'
+import {
+  type Band,
+  fullMarks,
+  formatPoints,
+  type Marks,
+  type MeasuredValues,
+  panelMean,
+  calculateScore,
+  type ScoringScale,
+  type WeightedIndicator,
+} from './scoring.ts'
 
-interface Named extends Weighed {
+interface NamedIndicator extends WeightedIndicator {
   name: string
   parent: string | null
   formula?: string | undefined
   rubric?: readonly { from: number; words: string }[] | undefined
 }
 
-interface Scheme extends Scale {
-  indicators: readonly Named[]
+interface Scheme extends ScoringScale {
+  indicators: readonly NamedIndicator[]
 }
 
 /** A manually set value for an indicator. It replaces the value from the records or the panel. */
-export interface Finding {
+export interface IndicatorOverride {
   code: string
-  /** Same units as `Measured`; a share for a `RUBRIC`. */
+  /** Same units as `MeasuredValues`; a share for a `RUBRIC`. */
   value: number
   reason: string
   byAppeal: boolean
 }
 
-export interface ToldLine {
+export interface IndicatorFeedback {
   code: string
   /** Name of the parent indicator. */
   heading: string | null
   name: string
-  kind: Weighed['kind']
+  kind: WeightedIndicator['kind']
   weight: number
   points: number | null
   sentence: LocalizedText
@@ -45,23 +55,29 @@ export interface ToldLine {
   toMend: boolean
 }
 
-const isShare = (kind: Weighed['kind']) => kind === 'RECORDS' || kind === 'RUBRIC'
+const isShare = (kind: WeightedIndicator['kind']) => kind === 'RECORDS' || kind === 'RUBRIC'
 
 /** Returns whether a value is a full share or, for other kinds of indicator, zero. Null if the indicator does not apply. */
-export const isMet = (kind: Weighed['kind'], found: number | null): boolean | null =>
+export const isIndicatorMet = (kind: WeightedIndicator['kind'], found: number | null): boolean | null =>
   found === null ? null : isShare(kind) ? found >= fullMarks : found <= 0
 
 /** Returns the value at which an indicator gives `points`, or deducts them. */
-export const valueFor = ({ kind, weight }: Pick<Weighed, 'kind' | 'weight'>, points: number): number =>
+export const valueForPoints = ({ kind, weight }: Pick<WeightedIndicator, 'kind' | 'weight'>, points: number): number =>
   isShare(kind) ? Math.round((points * fullMarks) / weight) : points
 
 /** Describes only the mean. Listing the marks would reveal each expert's mark when all agree. */
-function ofPanel({ weight }: Named, marks: readonly number[], mean: number, points: number, isTrimmed: boolean): LocalizedText {
-  const signs = `${formatPoints(weight)}×${formatPoints(mean)}%＝${formatPoints(points)}`
+function describePanelScore(
+  { weight }: NamedIndicator,
+  marks: readonly number[],
+  mean: number,
+  points: number,
+  isTrimmed: boolean,
+): LocalizedText {
+  const calculation = `${formatPoints(weight)}×${formatPoints(mean)}%＝${formatPoints(points)}`
   const [zh, en] = isTrimmed ? ['去掉最高分和最低分，', ', without the highest and the lowest,'] : ['', '']
   return {
-    zh: `${marks.length}位专家，${zh}平均${formatPoints(mean)}分；${signs}`,
-    en: `The mean of ${marks.length} experts${en} is ${formatPoints(mean)}; ${signs}`,
+    zh: `${marks.length}位专家，${zh}平均${formatPoints(mean)}分；${calculation}`,
+    en: `The mean of ${marks.length} experts${en} is ${formatPoints(mean)}; ${calculation}`,
   }
 }
 
@@ -71,17 +87,23 @@ function ofPanel({ weight }: Named, marks: readonly number[], mean: number, poin
  * @param findings oldest first; the last one for an indicator applies
  * @returns null if too few experts have scored or no indicator applies
  */
-export function explain(scheme: Scheme, measured: Measured, findings: readonly Finding[], scores: readonly Marks[], when: RuleContext) {
+export function buildFeedback(
+  scheme: Scheme,
+  measured: MeasuredValues,
+  findings: readonly IndicatorOverride[],
+  scores: readonly Marks[],
+  when: RuleContext,
+) {
   const found = new Map(findings.map((finding) => [finding.code, finding]))
   const indicators = scheme.indicators.map((each) =>
     each.kind === 'RUBRIC' && found.has(each.code) ? { ...each, kind: 'RECORDS' as const } : each,
   )
   const values = { ...measured, ...Object.fromEntries(findings.map(({ code, value }) => [code, value])) }
-  const { lines: reckoned, total, band, vetoes, isWhole, sentence } = reckon({ ...scheme, indicators }, values, scores, when)
+  const { lines: scoredLines, total, band, vetoes, isWhole, sentence } = calculateScore({ ...scheme, indicators }, values, scores, when)
   if (!isWhole || total === null || band === null) return null
-  const lines = scheme.indicators.flatMap((indicator): ToldLine[] => {
+  const lines = scheme.indicators.flatMap((indicator): IndicatorFeedback[] => {
     const { code, parent, name, kind, weight, formula, rubric = [] } = indicator
-    const [line, finding] = [reckoned.find((each) => each.code === code), found.get(code)]
+    const [line, finding] = [scoredLines.find((each) => each.code === code), found.get(code)]
     if (line === undefined) return []
     const { points } = line
     const marks = kind === 'RUBRIC' && finding === undefined ? scores.flatMap((each) => each[code] ?? []) : []
@@ -97,7 +119,7 @@ export function explain(scheme: Scheme, measured: Measured, findings: readonly F
         kind,
         weight,
         points,
-        sentence: panel === undefined ? line.sentence : ofPanel(indicator, marks, mark, points ?? 0, panel.isTrimmed),
+        sentence: panel === undefined ? line.sentence : describePanelScore(indicator, marks, mark, points ?? 0, panel.isTrimmed),
         reached: steps.findLast(({ from }) => from <= mark)?.words ?? null,
         next: steps.find(({ from }) => from > mark)?.words ?? null,
         reason: finding?.reason ?? null,
@@ -112,21 +134,21 @@ export function explain(scheme: Scheme, measured: Measured, findings: readonly F
 }
 
 /** Drafts the strengths and advice for the office to edit. Chinese only, because the printed feedback is Chinese. */
-export function proposedWords(lines: readonly ToldLine[]): { strengths: string; help: string } {
+export function draftFeedbackText(lines: readonly IndicatorFeedback[]): { strengths: string; help: string } {
   const good = lines.filter(({ kind, points, isShort, toMend }) => (points ?? 0) > 0 && (kind === 'RECORDS' ? !isShort : !toMend))
-  const named = (some: readonly ToldLine[]) => some.map(({ name }) => name).join('、')
-  const adviceFor = ({ next, fromRecords }: ToldLine) =>
+  const named = (some: readonly IndicatorFeedback[]) => some.map(({ name }) => name).join('、')
+  const adviceFor = ({ next, fromRecords }: IndicatorFeedback) =>
     fromRecords ? '差在哪几条记录，平台上看得到；今后按期办、及时记' : next === null ? '查清原因，改正到位' : `争取做到“${next}”`
-  const alike = Map.groupBy(
+  const byAdvice = Map.groupBy(
     lines.filter(({ toMend }) => toMend),
     adviceFor,
   )
-  const help = [...alike].map(([advice, some]) => `${named(some)}：${advice}。`).join('\n')
+  const help = [...byAdvice].map(([advice, some]) => `${named(some)}：${advice}。`).join('\n')
   return { strengths: good.length === 0 ? '' : `${named(good)}做得好。`, help }
 }
 
-interface Version {
-  lines: readonly ToldLine[]
+interface ResultVersion {
+  lines: readonly IndicatorFeedback[]
   total: number
   band: Band
 }
@@ -135,17 +157,21 @@ interface Version {
  * Describes each difference between two versions of a result.
  * @param bandWords the label of each band
  */
-export function differences(before: Version, now: Version, bandWords: Readonly<Record<Band, LocalizedText>>): LocalizedText[] {
-  const shown = ({ kind, points, isShort }: ToldLine): LocalizedText => {
+export function describeResultChanges(
+  before: ResultVersion,
+  now: ResultVersion,
+  bandWords: Readonly<Record<Band, LocalizedText>>,
+): LocalizedText[] {
+  const formatLine = ({ kind, points, isShort }: IndicatorFeedback): LocalizedText => {
     if (kind === 'VETO') return isShort ? { zh: '一票否决', en: 'the veto holds' } : { zh: '不否决', en: 'no veto' }
     return points === null ? { zh: '不适用', en: 'does not apply' } : { zh: `${formatPoints(points)}分`, en: formatPoints(points) }
   }
-  const totalOf = ({ total }: Version) => ({ zh: `${formatPoints(total)}分`, en: formatPoints(total) })
+  const totalOf = ({ total }: ResultVersion) => ({ zh: `${formatPoints(total)}分`, en: formatPoints(total) })
   const pairs: [what: LocalizedText, was: LocalizedText, is: LocalizedText][] = [
     ...now.lines.map((line, n): [LocalizedText, LocalizedText, LocalizedText] => [
       { zh: line.name, en: line.name },
-      shown(before.lines[n] ?? line),
-      shown(line),
+      formatLine(before.lines[n] ?? line),
+      formatLine(line),
     ]),
     [{ zh: '总分', en: 'The total' }, totalOf(before), totalOf(now)],
     [{ zh: '等次', en: 'The band' }, bandWords[before.band], bandWords[now.band]],

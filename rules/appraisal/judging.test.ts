@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { blinded, conflictOf, nameLeftIn } from './judging.ts'
+import { redactApplicant, findReviewerConflict, findUnredactedName } from './judging.ts'
 
 const applicant = {
   name: '李春华',
@@ -9,21 +9,23 @@ const applicant = {
 }
 
 test('redacts known names, and detects them even with inserted spaces', () => {
-  expect(blinded('李春华在县人民医院跟王立群学了三年', applicant)).toBe('某某在某某跟某某学了三年')
-  expect(nameLeftIn('李 春\u200b华的论文', applicant)).toBe('李春华')
-  expect(nameLeftIn('某某的论文', applicant)).toBeUndefined()
+  expect(redactApplicant('李春华在县人民医院跟王立群学了三年', applicant)).toBe('某某在某某跟某某学了三年')
+  expect(findUnredactedName('李 春\u200b华的论文', applicant)).toBe('李春华')
+  expect(findUnredactedName('某某的论文', applicant)).toBeUndefined()
 })
 
 test('redacts short forms of the name, but does not treat them as a conflict of interest', () => {
-  expect(blinded('“春华疗法”是李医生首创的，李时珍没有写过', applicant)).toBe('“某某疗法”是某某首创的，李时珍没有写过')
-  expect(nameLeftIn('春 华工作室', applicant)).toBe('春华')
-  expect(blinded('古丽努尔的学生', { ...applicant, name: '古丽努尔·买买提' })).toBe('某某的学生')
-  expect(conflictOf({ name: '周明', unit: '春华中学', ties: '' }, applicant)).toBeUndefined()
+  expect(redactApplicant('“春华疗法”是李医生首创的，李时珍没有写过', applicant)).toBe('“某某疗法”是某某首创的，李时珍没有写过')
+  expect(findUnredactedName('春 华工作室', applicant)).toBe('春华')
+  expect(redactApplicant('古丽努尔的学生', { ...applicant, name: '古丽努尔·买买提' })).toBe('某某的学生')
+  expect(findReviewerConflict({ name: '周明', unit: '春华中学', ties: '' }, applicant)).toBeUndefined()
 })
 
 test('redacts phone numbers and e-mail addresses, but no other numbers', () => {
-  expect(blinded('电话138 1234 5678，0873-5221234，li@x.edu.cn；经费1500000元', applicant)).toBe('电话某某，某某，某某；经费1500000元')
-  expect(nameLeftIn('请拨１３８１２３４５６７８', applicant)).toBe('13812345678')
+  expect(redactApplicant('电话138 1234 5678，0873-5221234，li@x.edu.cn；经费1500000元', applicant)).toBe(
+    '电话某某，某某，某某；经费1500000元',
+  )
+  expect(findUnredactedName('请拨１３８１２３４５６７８', applicant)).toBe('13812345678')
 })
 
 test.each([
@@ -34,5 +36,5 @@ test.each([
   ['李春华', '云南大学', '', '与申报人同名'],
   ['周明', '云南省第一人民医院', '大理大学、李', undefined],
 ])('reviewer %s of %s with declared ties “%s” has the conflict: %s', (name, unit, ties, why) => {
-  expect(conflictOf({ name, unit, ties }, applicant)?.zh).toBe(why)
+  expect(findReviewerConflict({ name, unit, ties }, applicant)?.zh).toBe(why)
 })

@@ -20,21 +20,21 @@ export interface Reviewer {
   ties: string
 }
 
-const plain = (text: string) =>
+const normalizeText = (text: string) =>
   text
     .normalize('NFKC')
     .replaceAll(/[\s\p{Cf}·•.]/gu, '')
     .toLowerCase()
 
-const namesIn = (text: string) => text.split(/[,，、;；。:：()（）\n]+/).filter((name) => plain(name).length > 1)
+const splitNames = (text: string) => text.split(/[,，、;；。:：()（）\n]+/).filter((name) => normalizeText(name).length > 1)
 
 /** Lists the recorded names, longest first. Also extracts the unit from `line`: 县人民医院 from 县人民医院儿科主任. */
 function namesOf({ name, unit, line, signers }: Applicant): string[] {
-  const pieces = namesIn(line)
+  const pieces = splitNames(line)
   const units = pieces.flatMap((piece) => /^.{2,}?(?:大学|学院|医院|研究院|研究所|中学|小学|学校|公司|集团|中心)/.exec(piece)?.[0] ?? [])
-  return [name, unit, ...pieces, ...units, ...namesIn(signers)]
+  return [name, unit, ...pieces, ...units, ...splitNames(signers)]
     .map((each) => each.trim())
-    .filter((each) => plain(each).length > 1)
+    .filter((each) => normalizeText(each).length > 1)
     .toSorted((a, b) => b.length - a.length)
 }
 
@@ -45,34 +45,36 @@ const titles = ['医生', '医师', '大夫', '老师', '教授', '博士', '主
  * three letters, which would match any text. A given name that is also a word (建设) is still redacted, and the office must rephrase.
  */
 function shortNamesOf({ name }: Applicant): string[] {
-  const whole = plain(name)
+  const fullName = normalizeText(name)
   const parts = name.split(/[\s·•.]+/).filter((part) => part.length > (/\p{Script=Han}/u.test(part) ? 1 : 3))
-  if (!/^\p{Script=Han}{2,4}$/u.test(whole)) return parts
-  const surname = whole.slice(0, whole.length === 4 ? 2 : 1)
-  return [...parts, whole.slice(-2), ...titles.map((title) => surname + title)]
+  if (!/^\p{Script=Han}{2,4}$/u.test(fullName)) return parts
+  const surname = fullName.slice(0, fullName.length === 4 ? 2 : 1)
+  return [...parts, fullName.slice(-2), ...titles.map((title) => surname + title)]
 }
 
 const allNamesOf = (applicant: Applicant) => [...namesOf(applicant), ...shortNamesOf(applicant)]
 
 /** Matches a phone number, an identity number or an e-mail address. */
-const contacts = /(?<![\d.])(?:\d{17}[\dX]|1[3-9]\d[ -]?\d{4}[ -]?\d{4}|0\d{2,3}-\d{7,8})(?!\d)|[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+/gi
+const contactPattern = /(?<![\d.])(?:\d{17}[\dX]|1[3-9]\d[ -]?\d{4}[ -]?\d{4}|0\d{2,3}-\d{7,8})(?!\d)|[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+/gi
 
 /** Replaces recorded names and contact details with 某某. Staff must remove other identifying details by hand. */
-export const blinded = (text: string, applicant: Applicant): string =>
-  allNamesOf(applicant).reduce((rest, name) => rest.replaceAll(name, '某某'), text.replaceAll(contacts, '某某'))
+export const redactApplicant = (text: string, applicant: Applicant): string =>
+  allNamesOf(applicant).reduce((rest, name) => rest.replaceAll(name, '某某'), text.replaceAll(contactPattern, '某某'))
 
 /** Finds a recorded name (ignoring spaces) or a contact detail that remains in a text. */
-export const nameLeftIn = (text: string, applicant: Applicant): string | undefined =>
-  allNamesOf(applicant).find((name) => plain(text).includes(plain(name))) ?? text.normalize('NFKC').match(contacts)?.[0]
+export const findUnredactedName = (text: string, applicant: Applicant): string | undefined =>
+  allNamesOf(applicant).find((name) => normalizeText(text).includes(normalizeText(name))) ??
+  text.normalize('NFKC').match(contactPattern)?.[0]
 
 /** Returns the reviewer's conflict of interest with the applicant, if the records show one. */
-export function conflictOf(reviewer: Reviewer, applicant: Applicant): LocalizedText | undefined {
-  const isMeant = (said: string) =>
-    plain(`${applicant.name}|${applicant.unit}|${applicant.line}`).includes(plain(said)) ||
-    namesOf({ ...applicant, signers: '' }).some((name) => plain(said).includes(plain(name)))
-  if (plain(reviewer.name) === plain(applicant.name)) return { zh: '与申报人同名', en: 'has the name of the applicant' }
-  if (isMeant(reviewer.unit)) return { zh: '与申报人同一单位', en: 'is of the applicant’s institute' }
-  if (plain(applicant.signers).includes(plain(reviewer.name))) return { zh: '是署名推荐人', en: 'has signed for the applicant' }
-  if (namesIn(reviewer.ties).some(isMeant)) return { zh: '本人申明过要回避', en: 'has declared a tie' }
+export function findReviewerConflict(reviewer: Reviewer, applicant: Applicant): LocalizedText | undefined {
+  const matchesApplicant = (text: string) =>
+    normalizeText(`${applicant.name}|${applicant.unit}|${applicant.line}`).includes(normalizeText(text)) ||
+    namesOf({ ...applicant, signers: '' }).some((name) => normalizeText(text).includes(normalizeText(name)))
+  if (normalizeText(reviewer.name) === normalizeText(applicant.name)) return { zh: '与申报人同名', en: 'has the name of the applicant' }
+  if (matchesApplicant(reviewer.unit)) return { zh: '与申报人同一单位', en: 'is of the applicant’s institute' }
+  if (normalizeText(applicant.signers).includes(normalizeText(reviewer.name)))
+    return { zh: '是署名推荐人', en: 'has signed for the applicant' }
+  if (splitNames(reviewer.ties).some(matchesApplicant)) return { zh: '本人申明过要回避', en: 'has declared a tie' }
   return undefined
 }

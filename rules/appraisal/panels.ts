@@ -15,7 +15,7 @@ export interface Expert {
 }
 
 /** The order of experts and of units does not matter. */
-export interface DrawAsked {
+export interface DrawInput {
   seed: string
   experts: readonly Expert[]
   units: readonly { id: string; name: string }[]
@@ -41,23 +41,23 @@ export type DrawObstacle =
   /** The search reached its limit. Another seed may succeed. */
   | { what: 'GAVE_UP' }
 
-export type Drawn = { panels: Panel[] } | { obstacle: DrawObstacle; sentence: LocalizedText }
+export type DrawResult = { panels: Panel[] } | { obstacle: DrawObstacle; sentence: LocalizedText }
 
 /** The search gives up after this many unit assignments. Changing the limit can change the result of a published seed. */
-const tries = 2000
+const maxAttempts = 2000
 
 /** The expert in each seat, as one flat list over all panels. */
-type Seated = (Expert | undefined)[]
+type Seating = (Expert | undefined)[]
 
-const byId = <T extends { id: string }>(list: readonly T[]) => list.toSorted((a, b) => (a.id < b.id ? -1 : 1))
-const knows = (expert: Expert, field: string | null) => field === null || expert.fields.includes(field)
-const isFree = (expert: Expert, units: readonly string[]) => !expert.conflicts.some((unit) => units.includes(unit))
+const sortById = <T extends { id: string }>(list: readonly T[]) => list.toSorted((a, b) => (a.id < b.id ? -1 : 1))
+const knowsField = (expert: Expert, field: string | null) => field === null || expert.fields.includes(field)
+const hasNoConflict = (expert: Expert, units: readonly string[]) => !expert.conflicts.some((unit) => units.includes(unit))
 
 /**
  * Fills the empty seats, moving seated experts where needed (augmenting paths).
  * @returns undefined on success; otherwise a set of seats that has one candidate too few
  */
-function fill(seated: Seated, experts: readonly Expert[], fits: (expert: Expert, seat: number) => boolean): number[] | undefined {
+function fillSeats(seated: Seating, experts: readonly Expert[], fits: (expert: Expert, seat: number) => boolean): number[] | undefined {
   const take = (seat: number, seen: Set<number>): boolean => {
     seen.add(seat)
     const found =
@@ -74,70 +74,75 @@ function fill(seated: Seated, experts: readonly Expert[], fits: (expert: Expert,
 }
 
 /** Returns the shortage of experts for this number of panels, if there is one. */
-function shortage(experts: readonly Expert[], seats: DrawAsked['seats'], panels: number) {
+function findShortage(experts: readonly Expert[], seats: DrawInput['seats'], panels: number) {
   if (experts.length < seats.length * panels) return { fields: [], needed: seats.length * panels, have: experts.length }
-  const asked = Array.from({ length: panels }, () => seats.filter((field) => field !== null)).flat()
-  const stuck = fill(
-    asked.map(() => undefined),
+  const requiredFields = Array.from({ length: panels }, () => seats.filter((field) => field !== null)).flat()
+  const stuck = fillSeats(
+    requiredFields.map(() => undefined),
     experts,
-    (expert, seat) => knows(expert, asked[seat] ?? null),
+    (expert, seat) => knowsField(expert, requiredFields[seat] ?? null),
   )
   if (stuck === undefined) return undefined
-  const fields = [...new Set(asked.filter((_, seat) => stuck.includes(seat)))].toSorted()
-  const have = experts.filter((expert) => fields.some((field) => knows(expert, field))).length
-  return { fields, needed: asked.filter((field) => fields.includes(field)).length, have }
+  const fields = [...new Set(requiredFields.filter((_, seat) => stuck.includes(seat)))].toSorted()
+  const have = experts.filter((expert) => fields.some((field) => knowsField(expert, field))).length
+  return { fields, needed: requiredFields.filter((field) => fields.includes(field)).length, have }
 }
 
-function search({ panels, seats }: DrawAsked, experts: readonly Expert[], units: readonly string[]): Panel[] | DrawObstacle {
-  const given = Array.from({ length: panels }, (): string[] => [])
+function searchPanels({ panels, seats }: DrawInput, experts: readonly Expert[], units: readonly string[]): Panel[] | DrawObstacle {
+  const unitsByPanel = Array.from({ length: panels }, (): string[] => [])
   const [least, larger] = [Math.floor(units.length / panels), units.length % panels]
   const fits = (expert: Expert, seat: number) =>
-    knows(expert, seats[seat % seats.length] ?? null) && isFree(expert, given[Math.floor(seat / seats.length)] ?? [])
-  let left = tries
-  const give = (next: number, before: Seated): Seated | undefined => {
+    knowsField(expert, seats[seat % seats.length] ?? null) && hasNoConflict(expert, unitsByPanel[Math.floor(seat / seats.length)] ?? [])
+  let attemptsLeft = maxAttempts
+  const assignUnit = (next: number, before: Seating): Seating | undefined => {
     const seated = before.map((expert, seat) => (expert !== undefined && fits(expert, seat) ? expert : undefined))
-    if (fill(seated, experts, fits) !== undefined) return undefined
+    if (fillSeats(seated, experts, fits) !== undefined) return undefined
     const unit = units[next]
     if (unit === undefined) return seated
-    const most = given.filter(({ length }) => length > least).length < larger ? least + 1 : least
+    const most = unitsByPanel.filter(({ length }) => length > least).length < larger ? least + 1 : least
     // Empty panels are interchangeable, so try only the first.
-    const open = given.filter((own, at) => own.length < most && (own.length > 0 || given[at - 1]?.length !== 0))
-    for (const own of open.toSorted((a, b) => a.length - b.length)) {
-      left -= 1
-      if (left < 0) return undefined
-      own.push(unit)
-      const found = give(next + 1, seated)
+    const open = unitsByPanel.filter(
+      (panelUnits, at) => panelUnits.length < most && (panelUnits.length > 0 || unitsByPanel[at - 1]?.length !== 0),
+    )
+    for (const panelUnits of open.toSorted((a, b) => a.length - b.length)) {
+      attemptsLeft -= 1
+      if (attemptsLeft < 0) return undefined
+      panelUnits.push(unit)
+      const found = assignUnit(next + 1, seated)
       if (found !== undefined) return found
-      own.pop()
+      panelUnits.pop()
     }
     return undefined
   }
-  const found = give(0, Array.from({ length: panels * seats.length }))
-  if (found === undefined) return { what: left < 0 ? 'GAVE_UP' : 'CONFLICTS' }
+  const found = assignUnit(0, Array.from({ length: panels * seats.length }))
+  if (found === undefined) return { what: attemptsLeft < 0 ? 'GAVE_UP' : 'CONFLICTS' }
   const ids = found.map((expert) => expert?.id ?? '')
-  return given.map((own, at) => ({ experts: ids.slice(at * seats.length, (at + 1) * seats.length), units: own.toSorted() }))
+  return unitsByPanel.map((panelUnits, at) => ({
+    experts: ids.slice(at * seats.length, (at + 1) * seats.length),
+    units: panelUnits.toSorted(),
+  }))
 }
 
-function draw(asked: DrawAsked): Panel[] | DrawObstacle {
-  const { panels, seats } = asked
-  if (asked.units.length < panels) return { what: 'UNITS' }
-  const dice = new SeededRandom(asked.seed)
-  const units = dice.shuffled(byId(asked.units)).map(({ id }) => id)
-  const experts = dice
-    .shuffled(byId(asked.experts))
-    .filter((expert) => units.filter((unit) => isFree(expert, [unit])).length >= Math.floor(units.length / panels))
-  const lacking = shortage(experts, seats, panels)
+function draw(input: DrawInput): Panel[] | DrawObstacle {
+  const { panels, seats } = input
+  if (input.units.length < panels) return { what: 'UNITS' }
+  const random = new SeededRandom(input.seed)
+  const units = random.shuffled(sortById(input.units)).map(({ id }) => id)
+  const experts = random
+    .shuffled(sortById(input.experts))
+    .filter((expert) => units.filter((unit) => hasNoConflict(expert, [unit])).length >= Math.floor(units.length / panels))
+  const lacking = findShortage(experts, seats, panels)
   if (lacking !== undefined) return { what: 'EXPERTS', ...lacking }
-  const freeOf = (unit: string) => asked.experts.filter((expert) => isFree(expert, [unit]))
+  const freeOf = (unit: string) => input.experts.filter((expert) => hasNoConflict(expert, [unit]))
   for (const unitId of units.toSorted()) {
-    const short = shortage(freeOf(unitId), seats, 1)
+    const short = findShortage(freeOf(unitId), seats, 1)
     if (short !== undefined) return { what: 'UNIT', unitId, ...short }
   }
   // Assign the units with the fewest eligible experts first, so that dead ends appear early.
   const choice = new Map(units.map((unit) => [unit, freeOf(unit).length]))
   const tight = (unit: string) => Math.min(choice.get(unit) ?? 0, Math.ceil(experts.length * 0.75))
-  return search(
-    asked,
+  return searchPanels(
+    input,
     experts,
     units.toSorted((a, b) => tight(a) - tight(b)),
   )
@@ -148,15 +153,15 @@ function draw(asked: DrawAsked): Panel[] | DrawObstacle {
  * unit of their panel.
  * @param fieldWords the label of each field
  */
-export function drawPanels(asked: DrawAsked, fieldWords: Readonly<Record<string, LocalizedText>> = {}): Drawn {
-  const found = draw(asked)
-  return Array.isArray(found) ? { panels: found } : { obstacle: found, sentence: inWords(found, asked, fieldWords) }
+export function drawPanels(input: DrawInput, fieldWords: Readonly<Record<string, LocalizedText>> = {}): DrawResult {
+  const found = draw(input)
+  return Array.isArray(found) ? { panels: found } : { obstacle: found, sentence: describeObstacle(found, input, fieldWords) }
 }
 
-function inWords(
+function describeObstacle(
   obstacle: DrawObstacle,
-  { panels, units, experts }: DrawAsked,
-  words: Readonly<Record<string, LocalizedText>>,
+  { panels, units, experts }: DrawInput,
+  fieldLabels: Readonly<Record<string, LocalizedText>>,
 ): LocalizedText {
   if (obstacle.what === 'UNITS')
     return {
@@ -170,11 +175,11 @@ function inWords(
     }
   if (obstacle.what === 'GAVE_UP')
     return {
-      zh: `试了${tries}次还没有找到分法，但不能断定没有。请再抽一次，或者再邀请几位专家。`,
-      en: `${tries} tries found no way, which does not prove that there is none. Draw again, or invite a few more experts.`,
+      zh: `试了${maxAttempts}次还没有找到分法，但不能断定没有。请再抽一次，或者再邀请几位专家。`,
+      en: `${maxAttempts} tries found no way, which does not prove that there is none. Draw again, or invite a few more experts.`,
     }
   const { fields, needed, have } = obstacle
-  const named = (language: 'zh' | 'en') => fields.map((field) => words[field]?.[language] ?? field)
+  const named = (language: 'zh' | 'en') => fields.map((field) => fieldLabels[field]?.[language] ?? field)
   const who =
     fields.length === 0
       ? { zh: '专家', en: 'experts' }
@@ -187,7 +192,7 @@ function inWords(
       en: `${name} needs ${needed} ${who.en}, and only ${have} have no conflict with it. ${more.en} who have none.`,
     }
   }
-  const barred = experts.filter((expert) => fields.length === 0 || fields.some((field) => knows(expert, field))).length - have
+  const barred = experts.filter((expert) => fields.length === 0 || fields.some((field) => knowsField(expert, field))).length - have
   const aside = barred === 0 ? undefined : { zh: `（另有${barred}位要回避的单位太多）`, en: ` (${barred} others have too many conflicts)` }
   return {
     zh: `${panels}个组共要${needed}位${who.zh}，现有${have}位${aside?.zh ?? ''}。${more.zh}，或者降低要求。`,
@@ -197,6 +202,6 @@ function inWords(
 
 /** Draws a replacement among the experts without a conflict with the unit. Prefers experts who know the seat's field. */
 export function drawReplacement(seed: string, experts: readonly Expert[], unitId: string, field: string | null): string | undefined {
-  const able = new SeededRandom(seed).shuffled(byId(experts)).filter((expert) => isFree(expert, [unitId]))
-  return (able.find((expert) => knows(expert, field)) ?? able[0])?.id
+  const able = new SeededRandom(seed).shuffled(sortById(experts)).filter((expert) => hasNoConflict(expert, [unitId]))
+  return (able.find((expert) => knowsField(expert, field)) ?? able[0])?.id
 }

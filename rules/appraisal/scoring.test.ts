@@ -7,32 +7,42 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { nationalDefault } from '../rule.ts'
-import { type Band, bandNames, type Marks, type Measured, panelMean, reckon, type Scale, standsOut, type Weighed } from './scoring.ts'
+import {
+  type Band,
+  bandNames,
+  type Marks,
+  type MeasuredValues,
+  panelMean,
+  calculateScore,
+  type ScoringScale,
+  isOutlierMark,
+  type WeightedIndicator,
+} from './scoring.ts'
 
 const when = { ...nationalDefault, on: '2026-12-31' }
 
 type Fraction = readonly [above: bigint, below: bigint]
-const of = (hundredths: number): Fraction => [BigInt(hundredths), 100n]
-const [nought, hundred] = [of(0), of(10_000)]
+const fromHundredths = (hundredths: number): Fraction => [BigInt(hundredths), 100n]
+const [zero, hundred] = [fromHundredths(0), fromHundredths(10_000)]
 const plus = ([a, b]: Fraction, [c, d]: Fraction): Fraction => [a * d + c * b, b * d]
 const minus = (x: Fraction, [c, d]: Fraction): Fraction => plus(x, [-c, d])
 const times = ([a, b]: Fraction, [c, d]: Fraction): Fraction => [a * c, b * d]
-const over = (x: Fraction, [c, d]: Fraction): Fraction => times(x, [d, c])
+const divide = (x: Fraction, [c, d]: Fraction): Fraction => times(x, [d, c])
 const isLess = (x: Fraction, y: Fraction) => minus(x, y)[0] < 0n
-const least = (x: Fraction, y: Fraction) => (isLess(y, x) ? y : x)
-const most = (x: Fraction, y: Fraction) => (isLess(x, y) ? y : x)
-const total = (all: readonly Fraction[]) => all.reduce(plus, nought)
+const minOf = (x: Fraction, y: Fraction) => (isLess(y, x) ? y : x)
+const maxOf = (x: Fraction, y: Fraction) => (isLess(x, y) ? y : x)
+const total = (all: readonly Fraction[]) => all.reduce(plus, zero)
 /** Rounds half up to two decimals, using the remainder. */
 const rounded = ([a, b]: Fraction): Fraction => [(a * 100n) / b + (((a * 100n) % b) * 2n >= b ? 1n : 0n), 100n]
 const inHundredths = ([a, b]: Fraction) => Number((a * 100n) / b)
 
 function exactMean(marks: readonly Fraction[]): Fraction {
-  if (marks.length < 5) return rounded(over(total(marks), [BigInt(marks.length), 1n]))
-  return rounded(over(minus(total(marks), plus(marks.reduce(least), marks.reduce(most))), [BigInt(marks.length - 2), 1n]))
+  if (marks.length < 5) return rounded(divide(total(marks), [BigInt(marks.length), 1n]))
+  return rounded(divide(minus(total(marks), plus(marks.reduce(minOf), marks.reduce(maxOf))), [BigInt(marks.length - 2), 1n]))
 }
 
-function exactly({ indicators, bands, caps }: Scale, measured: Measured, scores: readonly Marks[]) {
-  const sums = { weight: nought, earned: nought, DEDUCTION: nought, BONUS: nought }
+function referenceScore({ indicators, bands, caps }: ScoringScale, measured: MeasuredValues, scores: readonly Marks[]) {
+  const sums = { weight: zero, earned: zero, DEDUCTION: zero, BONUS: zero }
   const lines: Record<string, number | null> = {}
   const barred = new Set<Band>()
   let isWhole = true
@@ -43,23 +53,30 @@ function exactly({ indicators, bands, caps }: Scale, measured: Measured, scores:
       lines[code] = 0
       if (found === 1) for (const band of bandNames.slice(0, bandNames.indexOf(atMost))) barred.add(band)
     } else if (kind === 'DEDUCTION' || kind === 'BONUS') {
-      const given = most(nought, least(of(found ?? 0), of(weight)))
+      const given = maxOf(zero, minOf(fromHundredths(found ?? 0), fromHundredths(weight)))
       sums[kind] = plus(sums[kind], given)
-      lines[code] = inHundredths(kind === 'BONUS' ? given : minus(nought, given))
+      lines[code] = inHundredths(kind === 'BONUS' ? given : minus(zero, given))
     } else {
-      const marks = scores.length < 3 ? [] : scores.flatMap(({ [code]: mark }) => (mark === undefined ? [] : [of(mark)]))
+      const marks = scores.length < 3 ? [] : scores.flatMap(({ [code]: mark }) => (mark === undefined ? [] : [fromHundredths(mark)]))
       if (kind === 'RUBRIC' && marks.length < 3) isWhole = false
-      const ofRecords = found === null ? null : most(nought, least(of(found), hundred))
+      const ofRecords = found === null ? null : maxOf(zero, minOf(fromHundredths(found), hundred))
       const share = kind === 'RECORDS' ? ofRecords : marks.length === 0 ? null : exactMean(marks)
-      const earned = share && rounded(over(times(of(weight), share), hundred))
+      const earned = share && rounded(divide(times(fromHundredths(weight), share), hundred))
       lines[code] = earned && inHundredths(earned)
-      if (earned !== null) Object.assign(sums, { weight: plus(sums.weight, of(weight)), earned: plus(sums.earned, earned) })
+      if (earned !== null) Object.assign(sums, { weight: plus(sums.weight, fromHundredths(weight)), earned: plus(sums.earned, earned) })
     }
   }
   if (sums.weight[0] === 0n) return { lines, total: null, band: null, isWhole: false }
-  const base = rounded(times(over(sums.earned, sums.weight), hundred))
-  const all = most(nought, least(hundred, plus(minus(base, least(sums.DEDUCTION, of(caps.deductions))), least(sums.BONUS, of(caps.bonus)))))
-  const band = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).find((each) => !barred.has(each) && !isLess(all, of(bands[each]))) ?? 'POOR'
+  const base = rounded(times(divide(sums.earned, sums.weight), hundred))
+  const all = maxOf(
+    zero,
+    minOf(
+      hundred,
+      plus(minus(base, minOf(sums.DEDUCTION, fromHundredths(caps.deductions))), minOf(sums.BONUS, fromHundredths(caps.bonus))),
+    ),
+  )
+  const band =
+    (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).find((each) => !barred.has(each) && !isLess(all, fromHundredths(bands[each]))) ?? 'POOR'
   return { lines, total: inHundredths(all), band, isWhole }
 }
 
@@ -70,9 +87,9 @@ const upTo = (max: number) =>
     fc.integer({ min: 0, max: max / 50 }).map((n) => n * 50),
     fc.constantFrom(0, 1, max - 1, max),
   )
-const kinds = fc.constantFrom<Weighed['kind']>('GROUP', 'RECORDS', 'RECORDS', 'RUBRIC', 'RUBRIC', 'DEDUCTION', 'BONUS', 'VETO')
+const kinds = fc.constantFrom<WeightedIndicator['kind']>('GROUP', 'RECORDS', 'RECORDS', 'RUBRIC', 'RUBRIC', 'DEDUCTION', 'BONUS', 'VETO')
 /** Includes out-of-range values that a formula should never return. */
-const foundOf = (kind: Weighed['kind']) =>
+const measuredValueFor = (kind: WeightedIndicator['kind']) =>
   kind === 'VETO' ? fc.constantFrom(0, 1) : fc.oneof({ weight: 9, arbitrary: upTo(10_000) }, fc.constantFrom(-1, 10_001))
 /** An indicator, its optional measured value, and marks of up to nine experts, some of them missing. */
 const row = kinds.chain((kind) =>
@@ -80,7 +97,7 @@ const row = kinds.chain((kind) =>
     kind: fc.constant(kind),
     weight: upTo(5000),
     atMost: fc.constantFrom(undefined, ...bandNames),
-    found: fc.option(foundOf(kind), { freq: 6 }),
+    found: fc.option(measuredValueFor(kind), { freq: 6 }),
     marks: fc.array(fc.option(upTo(10_000), { freq: 20 }), { minLength: 9, maxLength: 9 }),
   }),
 )
@@ -97,86 +114,88 @@ const units = fc
     const scores = Array.from({ length: experts }, (_, expert): Marks =>
       Object.fromEntries(rows.flatMap(({ marks: { [expert]: mark } }, n) => (typeof mark === 'number' ? [[`K${n}`, mark]] : []))),
     )
-    const measured: Measured = Object.fromEntries(rows.map(({ found }, n) => [`K${n}`, found]))
+    const measured: MeasuredValues = Object.fromEntries(rows.map(({ found }, n) => [`K${n}`, found]))
     return { scale: { indicators, bands: { GOOD, FAIRLY_GOOD, AVERAGE }, caps }, measured, scores }
   })
-const often = { numRuns: 300 }
-const placeOf = (band: Band | null) => bandNames.indexOf(band ?? 'POOR')
+const runOptions = { numRuns: 300 }
+const bandRank = (band: Band | null) => bandNames.indexOf(band ?? 'POOR')
 
 describe('for any scheme, records and panel', () => {
   test('lines, total and band match the exact reference implementation', () => {
-    const holds = fc.property(units, ({ scale, measured, scores }) => {
-      const { lines, total: all, band, isWhole } = reckon(scale, measured, scores, when)
+    const property = fc.property(units, ({ scale, measured, scores }) => {
+      const { lines, total: all, band, isWhole } = calculateScore(scale, measured, scores, when)
       const byCode = Object.fromEntries(lines.map(({ code, points }) => [code, points]))
-      expect({ lines: byCode, total: all, band, isWhole }).toEqual(exactly(scale, measured, scores))
+      expect({ lines: byCode, total: all, band, isWhole }).toEqual(referenceScore(scale, measured, scores))
     })
-    fc.assert(holds, { numRuns: 2000 })
+    fc.assert(property, { numRuns: 2000 })
   })
 
   test('the order of the experts changes neither the result nor its explanation', () => {
     const shuffled = units.chain((unit) => fc.tuple(fc.constant(unit), fc.shuffledSubarray(unit.scores, { minLength: unit.scores.length })))
-    const holds = fc.property(shuffled, ([{ scale, measured, scores }, others]) => {
-      expect(reckon(scale, measured, others, when)).toEqual(reckon(scale, measured, scores, when))
+    const property = fc.property(shuffled, ([{ scale, measured, scores }, others]) => {
+      expect(calculateScore(scale, measured, others, when)).toEqual(calculateScore(scale, measured, scores, when))
     })
-    fc.assert(holds, often)
+    fc.assert(property, runOptions)
   })
 
   test('an indicator that does not apply has no effect on the result', () => {
-    const holds = fc.property(units, upTo(5000), ({ scale, measured, scores }, weight) => {
+    const property = fc.property(units, upTo(5000), ({ scale, measured, scores }, weight) => {
       const indicators = [...scale.indicators, { code: 'X', kind: 'RECORDS' as const, weight }]
-      const { lines: _lines, ...others } = reckon(scale, measured, scores, when)
-      expect(reckon({ ...scale, indicators }, { ...measured, X: null }, scores, when)).toMatchObject(others)
+      const { lines: _lines, ...others } = calculateScore(scale, measured, scores, when)
+      expect(calculateScore({ ...scale, indicators }, { ...measured, X: null }, scores, when)).toMatchObject(others)
     })
-    fc.assert(holds, often)
+    fc.assert(property, runOptions)
   })
 
   test('a veto caps the band without changing the points', () => {
-    const holds = fc.property(units, fc.constantFrom(...bandNames), ({ scale, measured, scores }, atMost) => {
+    const property = fc.property(units, fc.constantFrom(...bandNames), ({ scale, measured, scores }, atMost) => {
       const indicators = [...scale.indicators, { code: 'X', kind: 'VETO' as const, weight: 0, atMost }]
       const [without, vetoed] = [
-        reckon(scale, measured, scores, when),
-        reckon({ ...scale, indicators }, { ...measured, X: 1 }, scores, when),
+        calculateScore(scale, measured, scores, when),
+        calculateScore({ ...scale, indicators }, { ...measured, X: 1 }, scores, when),
       ]
-      expect([vetoed.total, placeOf(vetoed.band)]).toEqual([without.total, Math.max(placeOf(without.band), placeOf(atMost))])
+      expect([vetoed.total, bandRank(vetoed.band)]).toEqual([without.total, Math.max(bandRank(without.band), bandRank(atMost))])
     })
-    fc.assert(holds, often)
+    fc.assert(property, runOptions)
   })
 
   test('a band starts exactly at its threshold', () => {
-    const holds = fc.property(units, ({ scale, measured, scores }) => {
-      const { total: all, vetoes } = reckon(scale, measured, scores, when)
-      const from = (GOOD: number) => reckon({ ...scale, bands: { GOOD, FAIRLY_GOOD: 0, AVERAGE: 0 } }, measured, scores, when).band
+    const property = fc.property(units, ({ scale, measured, scores }) => {
+      const { total: all, vetoes } = calculateScore(scale, measured, scores, when)
+      const from = (GOOD: number) => calculateScore({ ...scale, bands: { GOOD, FAIRLY_GOOD: 0, AVERAGE: 0 } }, measured, scores, when).band
       fc.pre(all !== null && vetoes.length === 0)
       expect([from(all ?? 0), from((all ?? 0) + 1)]).toEqual(['GOOD', 'FAIRLY_GOOD'])
     })
-    fc.assert(holds, often)
+    fc.assert(property, runOptions)
   })
 
   test('a higher mark never lowers the total', () => {
-    const holds = fc.property(units, upTo(10_000), ({ scale, measured, scores }, more) => {
+    const property = fc.property(units, upTo(10_000), ({ scale, measured, scores }, more) => {
       const raise = (marks: Marks) => Object.fromEntries(Object.entries(marks).map(([code, mark]) => [code, Math.min(mark + more, 10_000)]))
       const higher = scores.map((marks, n) => (n === 0 ? raise(marks) : marks))
-      expect(reckon(scale, measured, higher, when).total ?? 0).toBeGreaterThanOrEqual(reckon(scale, measured, scores, when).total ?? 0)
+      expect(calculateScore(scale, measured, higher, when).total ?? 0).toBeGreaterThanOrEqual(
+        calculateScore(scale, measured, scores, when).total ?? 0,
+      )
     })
-    fc.assert(holds, often)
+    fc.assert(property, runOptions)
   })
 
   test('with five or more marks, one expert cannot move the mean outside the range of the others', () => {
-    const holds = fc.property(fc.array(upTo(10_000), { minLength: 4, maxLength: 8 }), upTo(10_000), (others, mark) => {
+    const property = fc.property(fc.array(upTo(10_000), { minLength: 4, maxLength: 8 }), upTo(10_000), (others, mark) => {
       const { mean } = panelMean([mark, ...others], when)
       expect(Math.min(...others) <= mean && mean <= Math.max(...others)).toBe(true)
     })
-    fc.assert(holds, often)
+    fc.assert(property, runOptions)
   })
 
   test('a mark is an outlier when it is at least 10 points and more than two standard deviations from the others', () => {
-    const holds = fc.property(fc.array(upTo(10_000), { minLength: 2, maxLength: 8 }), upTo(10_000), (others, mark) => {
-      const mean = over(total(others.map(of)), [BigInt(others.length), 1n])
-      const squared = (each: number) => times(minus(of(each), mean), minus(of(each), mean))
-      const variance = over(total(others.map(squared)), [BigInt(others.length - 1), 1n])
-      expect(standsOut(mark, others, when)).toBe(!isLess(squared(mark), hundred) && isLess(times([4n, 1n], variance), squared(mark)))
+    const property = fc.property(fc.array(upTo(10_000), { minLength: 2, maxLength: 8 }), upTo(10_000), (others, mark) => {
+      const mean = divide(total(others.map(fromHundredths)), [BigInt(others.length), 1n])
+      const squared = (each: number) => times(minus(fromHundredths(each), mean), minus(fromHundredths(each), mean))
+      const variance = divide(total(others.map(squared)), [BigInt(others.length - 1), 1n])
+      expect(isOutlierMark(mark, others, when)).toBe(!isLess(squared(mark), hundred) && isLess(times([4n, 1n], variance), squared(mark)))
     })
-    fc.assert(holds, often)
+    fc.assert(property, runOptions)
   })
 })
 
@@ -191,7 +210,7 @@ describe('worked examples', () => {
     expect(panelMean(marks, when).mean).toBe(mean)
   })
 
-  const scale: Scale = {
+  const scale: ScoringScale = {
     indicators: [
       { code: 'A', kind: 'RECORDS', weight: 2500 },
       { code: 'B', kind: 'RECORDS', weight: 1500 },
@@ -207,11 +226,11 @@ describe('worked examples', () => {
   const panel = [8000, 8500, 9100].map((C) => ({ C }))
 
   test('rounds each line (22.92 + 15 + 51.2) to a total of 89.12, which is below GOOD', () => {
-    expect(reckon(scale, { A: 9166, B: 10_000 }, panel, when)).toMatchObject({ total: 8912, band: 'FAIRLY_GOOD', isWhole: true })
+    expect(calculateScore(scale, { A: 9166, B: 10_000 }, panel, when)).toMatchObject({ total: 8912, band: 'FAIRLY_GOOD', isWhole: true })
   })
 
   test('rescales for an inapplicable indicator, caps deductions and bonus, and explains each step', () => {
-    const { total: all, band, sentence } = reckon(scale, { A: 9166, B: null, D: 600, E: 300, F: 300, G: 1 }, panel, when)
+    const { total: all, band, sentence } = calculateScore(scale, { A: 9166, B: null, D: 600, E: 300, F: 300, G: 1 }, panel, when)
     expect([all, band, sentence.zh]).toEqual([
       8420,
       'AVERAGE',
@@ -220,6 +239,6 @@ describe('worked examples', () => {
   })
 
   test('the result is incomplete with only two experts', () => {
-    expect(reckon(scale, { A: 10_000, B: 5000 }, panel.slice(1), when)).toMatchObject({ total: 8125, isWhole: false })
+    expect(calculateScore(scale, { A: 10_000, B: 5000 }, panel.slice(1), when)).toMatchObject({ total: 8125, isWhole: false })
   })
 })

@@ -2,12 +2,12 @@
  * Checks an organisation's size, leadership and term on a given day. Findings are warnings or duties and never block an action. Approved
  * exceptions are marked.
  */
-import { said as withSource } from '../cite.ts'
-import { remindOn } from '../deadlines.ts'
-import { count, type LocalizedText, type RuleContext } from '../rule.ts'
+import { withCitation as withSource } from '../cite.ts'
+import { electionReminderDay } from '../deadlines.ts'
+import { ruleInteger, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** The fields of an organisation that the checks need. */
-export interface Measured {
+export interface CheckedOrganisation {
   county: string
   kind: string
   units: readonly unknown[]
@@ -35,17 +35,18 @@ export interface DatedFinding extends OrganisationFinding {
   by?: string
 }
 
-const branches = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
-const elected = [...branches, 'GENERAL_BRANCH', 'GRASSROOTS_COMMITTEE']
+const branchKinds = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
+const electedKinds = [...branchKinds, 'GENERAL_BRANCH', 'GRASSROOTS_COMMITTEE']
 /** Roles that show a committee exists. A branch without a committee has only a secretary and perhaps a deputy. */
 export const committeeRoles: readonly string[] = ['组织委员', '宣传委员', '纪检委员', '委员']
 
 /** Returns whether a 支部委员会 is in office. */
-const hasCommittee = (term: Measured['term']): boolean => term !== null && term.seats.some(({ role }) => committeeRoles.includes(role))
+const hasCommittee = (term: CheckedOrganisation['term']): boolean =>
+  term !== null && term.seats.some(({ role }) => committeeRoles.includes(role))
 
 /** Lists an organisation's findings. `exceptions` are the exceptions in force on that day. */
 export function organisationFindings(
-  organisation: Measured,
+  organisation: CheckedOrganisation,
   counts: Headcount,
   exceptions: readonly { ruleId: string }[],
   today: string,
@@ -60,18 +61,18 @@ export function organisationFindings(
 
 /** Like `organisationFindings`, with the dates needed to turn findings into duties. */
 export function datedFindings(
-  organisation: Measured,
+  organisation: CheckedOrganisation,
   counts: Headcount,
   exceptions: readonly { ruleId: string }[],
   today: string,
 ): DatedFinding[] {
   const when = { on: today, at: organisation.county }
   const all = [
-    ...size(organisation, counts, when),
-    ...units(organisation, when),
-    ...committee(organisation, counts, when),
-    ...secretary(organisation, counts, when),
-    ...termOfOffice(organisation, today),
+    ...checkSize(organisation, counts, when),
+    ...checkCoveredUnits(organisation, when),
+    ...checkCommittee(organisation, counts, when),
+    ...checkSecretary(organisation, counts, when),
+    ...checkTerm(organisation, today),
   ]
   return all.map(({ said, ...found }) => {
     const excepted = exceptions.some(({ ruleId }) => ruleId === found.ruleId)
@@ -81,7 +82,7 @@ export function datedFindings(
   })
 }
 
-interface Found {
+interface UncitedFinding {
   ruleId: string
   severity: 'WARN' | 'DUTY'
   said: LocalizedText
@@ -89,87 +90,93 @@ interface Found {
   by?: string
 }
 
-/** Returns whether a member-count threshold applies to this kind of organisation. Keep in step with `size` and `committee`. */
-export const isSized = (kind: string): boolean => [...branches, 'GENERAL_BRANCH', 'GRASSROOTS_COMMITTEE'].includes(kind)
+/** Returns whether a member-count threshold applies to this kind of organisation. Keep in step with `checkSize` and `checkCommittee`. */
+export const hasSizeThreshold = (kind: string): boolean => [...branchKinds, 'GENERAL_BRANCH', 'GRASSROOTS_COMMITTEE'].includes(kind)
 
-function size({ kind }: Measured, { full, all }: Headcount, when: RuleContext): Found[] {
-  const found: Found[] = []
-  if (branches.includes(kind)) {
-    const least = count('ORG-BRANCH-MIN', 'min', when)
-    if (full < least) {
-      const zh = `有正式党员${full}人，少于${least}人，还差${least - full}人：应与邻近单位成立联合党支部或调整设置`
+function checkSize({ kind }: CheckedOrganisation, { full, all }: Headcount, when: RuleContext): UncitedFinding[] {
+  const found: UncitedFinding[] = []
+  if (branchKinds.includes(kind)) {
+    const min = ruleInteger('ORG-BRANCH-MIN', 'min', when)
+    if (full < min) {
+      const zh = `有正式党员${full}人，少于${min}人，还差${min - full}人：应与邻近单位成立联合党支部或调整设置`
       found.push({
         ruleId: 'ORG-BRANCH-MIN',
         severity: 'DUTY',
-        said: { zh, en: `${full} full members, ${least - full} fewer than the ${least} of a branch: join or regroup it` },
+        said: { zh, en: `${full} full members, ${min - full} fewer than the ${min} of a branch: join or regroup it` },
       })
     }
-    const most = count('ORG-BRANCH-MAX', 'max', when)
-    if (all > most) {
-      const zh = `有党员${all}人，超过一般不超过的${most}人：可以拆分支部或报上级批准`
+    const max = ruleInteger('ORG-BRANCH-MAX', 'max', when)
+    if (all > max) {
+      const zh = `有党员${all}人，超过一般不超过的${max}人：可以拆分支部或报上级批准`
       found.push({
         ruleId: 'ORG-BRANCH-MAX',
         severity: 'DUTY',
-        said: { zh, en: `${all} members, generally at most ${most}: split it, or ask for approval` },
+        said: { zh, en: `${all} members, generally at most ${max}: split it, or ask for approval` },
       })
     }
   }
   if (kind === 'GENERAL_BRANCH') {
-    const [least, most] = [count('ORG-GENERAL-BRANCH', 'min', when), count('ORG-GENERAL-BRANCH', 'max', when)]
-    if (all < least || all > most) {
-      const zh = `有党员${all}人，党总支一般为${least}至${most}人：请考虑调整设置或报上级批准`
+    const [min, max] = [ruleInteger('ORG-GENERAL-BRANCH', 'min', when), ruleInteger('ORG-GENERAL-BRANCH', 'max', when)]
+    if (all < min || all > max) {
+      const zh = `有党员${all}人，党总支一般为${min}至${max}人：请考虑调整设置或报上级批准`
       found.push({
         ruleId: 'ORG-GENERAL-BRANCH',
         severity: 'WARN',
-        said: { zh, en: `${all} members; a general branch has ${least} to ${most}` },
+        said: { zh, en: `${all} members; a general branch has ${min} to ${max}` },
       })
     }
   }
   if (kind === 'GRASSROOTS_COMMITTEE') {
-    const least = count('ORG-COMMITTEE-100', 'min', when)
-    if (all < least) {
-      const zh = `有党员${all}人，设基层党委一般要${least}人：请核对，因工作需要设立的应有上级批准`
+    const min = ruleInteger('ORG-COMMITTEE-100', 'min', when)
+    if (all < min) {
+      const zh = `有党员${all}人，设基层党委一般要${min}人：请核对，因工作需要设立的应有上级批准`
       found.push({
         ruleId: 'ORG-COMMITTEE-100',
         severity: 'WARN',
-        said: { zh, en: `${all} members; a committee generally has ${least}, unless approved` },
+        said: { zh, en: `${all} members; a committee generally has ${min}, unless approved` },
       })
     }
   }
   return found
 }
 
-function units({ kind, units: covered }: Measured, when: RuleContext): Found[] {
-  const most = count('ORG-JOINT-UNITS', 'maxUnits', when)
-  if (kind !== 'JOINT_BRANCH' || covered.length <= most) return []
-  const zh = `覆盖${covered.length}个单位，一般不超过${most}个：请考虑分设`
+function checkCoveredUnits({ kind, units: covered }: CheckedOrganisation, when: RuleContext): UncitedFinding[] {
+  const max = ruleInteger('ORG-JOINT-UNITS', 'maxUnits', when)
+  if (kind !== 'JOINT_BRANCH' || covered.length <= max) return []
+  const zh = `覆盖${covered.length}个单位，一般不超过${max}个：请考虑分设`
   return [
     {
       ruleId: 'ORG-JOINT-UNITS',
       severity: 'DUTY',
-      said: { zh, en: `It covers ${covered.length} units, generally at most ${most}: consider dividing it` },
+      said: { zh, en: `It covers ${covered.length} units, generally at most ${max}: consider dividing it` },
     },
   ]
 }
 
-function committee({ kind, term: current }: Measured, { full }: Headcount, when: RuleContext): Found[] {
-  const least = count('ORG-COMMITTEE-MIN', 'min', when)
-  if (!branches.includes(kind) || full < least || hasCommittee(current)) return []
-  const zh = `有正式党员${full}人，达到${least}人，还没有支部委员会：应当选举产生支部委员会`
+function checkCommittee({ kind, term: current }: CheckedOrganisation, { full }: Headcount, when: RuleContext): UncitedFinding[] {
+  const min = ruleInteger('ORG-COMMITTEE-MIN', 'min', when)
+  if (!branchKinds.includes(kind) || full < min || hasCommittee(current)) return []
+  const zh = `有正式党员${full}人，达到${min}人，还没有支部委员会：应当选举产生支部委员会`
   return [
     {
       ruleId: 'ORG-COMMITTEE-MIN',
       severity: 'DUTY',
-      said: { zh, en: `${full} full members, ${least} or more, and no committee yet: elect one` },
+      said: { zh, en: `${full} full members, ${min} or more, and no committee yet: elect one` },
     },
   ]
 }
 
 /** Returns whether a branch has enough members to elect a secretary but has none. Source: ORG-NO-COMMITTEE. */
-export const lacksSecretary = ({ kind, term: current }: Pick<Measured, 'kind' | 'term'>, { full }: Headcount, when: RuleContext): boolean =>
-  branches.includes(kind) && full >= count('ORG-BRANCH-MIN', 'min', when) && current?.seats.some(({ role }) => role === '书记') !== true
+export const lacksSecretary = (
+  { kind, term: current }: Pick<CheckedOrganisation, 'kind' | 'term'>,
+  { full }: Headcount,
+  when: RuleContext,
+): boolean =>
+  branchKinds.includes(kind) &&
+  full >= ruleInteger('ORG-BRANCH-MIN', 'min', when) &&
+  current?.seats.some(({ role }) => role === '书记') !== true
 
-function secretary(organisation: Measured, counts: Headcount, when: RuleContext): Found[] {
+function checkSecretary(organisation: CheckedOrganisation, counts: Headcount, when: RuleContext): UncitedFinding[] {
   if (!lacksSecretary(organisation, counts, when)) return []
   return [
     {
@@ -180,10 +187,10 @@ function secretary(organisation: Measured, counts: Headcount, when: RuleContext)
   ]
 }
 
-function termOfOffice({ county, kind, term: current }: Measured, today: string): Found[] {
-  if (!elected.includes(kind) || current === null) return []
+function checkTerm({ county, kind, term: current }: CheckedOrganisation, today: string): UncitedFinding[] {
+  if (!electedKinds.includes(kind) || current === null) return []
   const end = current.extendedTo ?? current.nominalEndOn
-  const from = remindOn(end, { on: today, at: county }).day
+  const from = electionReminderDay(end, { on: today, at: county }).day
   if (today < from) return []
   const said =
     today > end

@@ -1,12 +1,12 @@
 /** Tests which members attend meetings and count in the denominator of a vote. */
 import { describe, expect, test } from 'vitest'
-import { rightsOf, type Standing } from './rights.ts'
+import { rightsOf, type MembershipFacts } from './rights.ts'
 
 const asOf = '2026-03-31'
-const full: Standing = { stage: 'FULL', membership: 'NORMAL', rightsSuspendedUntil: null, asOf }
+const full: MembershipFacts = { stage: 'FULL', membership: 'NORMAL', rightsSuspendedUntil: null, asOf }
 
 describe('attendance and voting rights of', () => {
-  test.each<{ who: string; standing: Standing; where: 'HOME' | 'HOST'; attends: boolean; counts: boolean; because: string }>([
+  test.each<{ who: string; standing: MembershipFacts; where: 'HOME' | 'HOST'; attends: boolean; counts: boolean; because: string }>([
     { who: 'a full member', standing: full, where: 'HOME', attends: true, counts: true, because: '正式党员' },
     {
       who: 'a member on probation',

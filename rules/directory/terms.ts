@@ -7,7 +7,7 @@ import type { Span } from '../periods.ts'
  * Returns the periods in which a committee was in office, based on each term's seats. An expired committee stays in office until the next
  * term starts. If the earliest recorded term is not term 1, a committee is assumed to have existed before it.
  */
-export function committeesOf(
+export function committeePeriods(
   terms: readonly { seq?: number; startOn: string; seats: readonly { role: string; from: string; until: string | null }[] }[],
 ): Span[] {
   const inOrder = [...terms].sort((a, b) => (a.startOn < b.startOn ? -1 : 1))
@@ -17,11 +17,11 @@ export function committeesOf(
     const next = inOrder[i + 1]
     const last = next === undefined ? null : addDays(next.startOn, -1)
     const from = i === 0 && seq > 1 ? '0001-01-01' : members.reduce((first, seat) => (seat.from < first ? seat.from : first), forever)
-    const until = members.reduce<string | null>((latest, seat) => later(latest, seat.until), '')
+    const until = members.reduce<string | null>((latest, seat) => laterEnd(latest, seat.until), '')
     const ends = until === null || (last !== null && last < until) ? last : until
     return [{ from, until: ends }]
   })
 }
 
 /** Returns the later end date. Null means open-ended. */
-const later = (a: string | null, b: string | null) => (a === null || b === null ? null : a > b ? a : b)
+const laterEnd = (a: string | null, b: string | null) => (a === null || b === null ? null : a > b ? a : b)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { reckonAge } from './threeAges.ts'
+import { verifyAge } from './threeAges.ts'
 
 const league = { title: '入团志愿书', formedOn: '1990-05-04', says: '1975-03-12' }
 const later = { title: '干部履历表', formedOn: '1999-01-10', says: '1977-03-12' }
@@ -34,5 +34,5 @@ test.each([
   ['a document without a recorded date is a conflict', null, [league], false, { years: null, state: 'CONFLICT', proposed: '1975-03-12' }],
   ['a ruling resolves the conflict', '1975-03-12', [league, later], true, { state: 'DECIDED', proposed: null }],
 ])('%s', (_, recorded, statements, isDecided, expected) => {
-  expect(reckonAge(recorded, statements, isDecided, today)).toMatchObject(expected)
+  expect(verifyAge(recorded, statements, isDecided, today)).toMatchObject(expected)
 })

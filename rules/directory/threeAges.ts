@@ -3,13 +3,13 @@ import type { LocalizedText } from '../rule.ts'
 import { yearsOld } from '../membership/transfer.ts'
 
 /** An archive document and the date that it states. `says` is a full date or only a month. */
-export interface Statement {
+export interface DateEvidence {
   title: string
   formedOn: string
   says: string
 }
 
-export interface Reckoned {
+export interface AgeVerification {
   /** Completed years; null if no date is recorded. */
   years: number | null
   /**
@@ -23,8 +23,8 @@ export interface Reckoned {
 }
 
 /** A month matches every date within it. */
-const agree = (a: string, b: string) => a.startsWith(b) || b.startsWith(a)
-const allAgree = (days: readonly string[]) => days.every((a) => days.every((b) => agree(a, b)))
+const datesMatch = (a: string, b: string) => a.startsWith(b) || b.startsWith(a)
+const allDatesMatch = (days: readonly string[]) => days.every((a) => days.every((b) => datesMatch(a, b)))
 
 /**
  * Calculates one of the three ages and checks it against the documents. If they differ, proposes the earliest document's date
@@ -32,37 +32,42 @@ const allAgree = (days: readonly string[]) => days.every((a) => days.every((b) =
  * @param recorded the recorded date
  * @param isDecided the head has ruled on this record and these documents
  */
-export function reckonAge(recorded: string | null, statements: readonly Statement[], isDecided: boolean, today: string): Reckoned {
+export function verifyAge(
+  recorded: string | null,
+  statements: readonly DateEvidence[],
+  isDecided: boolean,
+  today: string,
+): AgeVerification {
   const years = recorded === null ? null : Math.max(0, yearsOld(recorded, today))
   const counted =
     recorded === null
       ? { zh: '还没有登记。', en: 'Nothing is on record. ' }
       : { zh: `从 ${recorded} 算到 ${today}，满 ${years} 年。`, en: `From ${recorded} to ${today}: ${years} whole years. ` }
-  const said = (state: Reckoned['state'], zh: string, en: string, proposed: string | null = null): Reckoned => ({
+  const buildResult = (state: AgeVerification['state'], zh: string, en: string, proposed: string | null = null): AgeVerification => ({
     years,
     state,
     proposed,
     sum: { zh: counted.zh + zh, en: counted.en + en },
   })
   const [first] = statements.toSorted((a, b) => a.formedOn.localeCompare(b.formedOn) || b.says.length - a.says.length)
-  if (first === undefined) return said('UNPROVED', '档案里还没有材料记载这个时间。', 'No paper of the archive states it yet.')
-  if (recorded !== null && allAgree([recorded, ...statements.map(({ says }) => says)]))
-    return said(
+  if (first === undefined) return buildResult('UNPROVED', '档案里还没有材料记载这个时间。', 'No paper of the archive states it yet.')
+  if (recorded !== null && allDatesMatch([recorded, ...statements.map(({ says }) => says)]))
+    return buildResult(
       'PROVED',
       `${statements.length} 份材料的记载与登记一致。`,
       `The papers that state it (${statements.length}) agree with the record.`,
     )
-  if (isDecided) return said('DECIDED', '材料记载不一致，已经组织认定。', 'The papers differ, and the head has decided.')
-  if (!allAgree(statements.filter(({ formedOn }) => formedOn === first.formedOn).map(({ says }) => says)))
-    return said(
+  if (isDecided) return buildResult('DECIDED', '材料记载不一致，已经组织认定。', 'The papers differ, and the head has decided.')
+  if (!allDatesMatch(statements.filter(({ formedOn }) => formedOn === first.formedOn).map(({ says }) => says)))
+    return buildResult(
       'CONFLICT',
       `最早的几份材料都形成于 ${first.formedOn}，记载却不同，须查证后认定。`,
       `The earliest papers, all of ${first.formedOn}, differ; it must be looked into.`,
     )
-  return said(
+  return buildResult(
     'CONFLICT',
     `记载不一致。最早形成的材料是《${first.title}》（${first.formedOn}），记为 ${first.says}，建议以它为准。`,
     `The statements differ. The earliest paper, “${first.title}” of ${first.formedOn}, says ${first.says}; that is proposed.`,
-    recorded !== null && agree(recorded, first.says) ? recorded : first.says,
+    recorded !== null && datesMatch(recorded, first.says) ? recorded : first.says,
   )
 }

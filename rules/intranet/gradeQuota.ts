@@ -58,11 +58,11 @@ const shares: Record<Tier, readonly Share[]> = {
 }
 
 /** Applies a rule's percentage to a total and rounds down. Uses integers, because 0.29 × 100 is below 29 in floating point. */
-export function shareOf(whole: number, ruleId: string, name: string, when: RuleContext): { most: number; sum: LocalizedText } {
+export function applyRuleShare(total: number, ruleId: string, name: string, when: RuleContext): { most: number; sum: LocalizedText } {
   const parts = Math.round(Number(rule(ruleId, when).params[name]) * 10_000)
-  const exact = (whole * parts) / 10_000
+  const exact = (total * parts) / 10_000
   const most = Math.floor(exact)
-  const [zh, en] = [`${whole}×${parts / 100}%＝${exact}`, `${whole} × ${parts / 100} % = ${exact}`]
+  const [zh, en] = [`${total}×${parts / 100}%＝${exact}`, `${total} × ${parts / 100} % = ${exact}`]
   return { most, sum: most === exact ? { zh, en } : { zh: `${zh}，取${most}`, en: `${en}, so ${most}` } }
 }
 
@@ -71,11 +71,11 @@ export function shareOf(whole: number, ruleId: string, name: string, when: RuleC
  * @param positions 综合管理类职位数
  * @param held one grade per graded person in the unit
  */
-export function quotaOf(tier: Tier, positions: number, held: readonly Grade[], when: RuleContext): QuotaLine[] {
+export function calculateGradeQuotas(tier: Tier, positions: number, held: readonly Grade[], when: RuleContext): QuotaLine[] {
   const lines: QuotaLine[] = []
   for (const [group, ruleId, name, ofLast] of shares[tier]) {
     const [zh, en, ...grades]: readonly [string, string, ...Grade[]] = groups[group]
-    const share = shareOf(ofLast ? (lines.at(-1)?.most ?? 0) : positions, ruleId, name, when)
+    const share = applyRuleShare(ofLast ? (lines.at(-1)?.most ?? 0) : positions, ruleId, name, when)
     lines.push({ words: { zh, en }, grades, held: held.filter((grade) => grades.includes(grade)).length, ruleId, ...share })
   }
   return lines
@@ -85,7 +85,7 @@ export function quotaOf(tier: Tier, positions: number, held: readonly Grade[], w
  * Checks whether the quotas allow one more person in grade `to`. Skips quotas in which the person already counts.
  * @param now the current grade, if any
  */
-export function roomFor(lines: readonly QuotaLine[], now: Grade | null, to: Grade): { met: boolean; sentence: LocalizedText } {
+export function checkGradeVacancy(lines: readonly QuotaLine[], now: Grade | null, to: Grade): { met: boolean; sentence: LocalizedText } {
   const touched = lines.filter(({ grades }) => grades.includes(to))
   if (touched.length === 0 && !/^(CLERK|PRINCIPAL)/.test(to))
     return {
@@ -96,9 +96,9 @@ export function roomFor(lines: readonly QuotaLine[], now: Grade | null, to: Grad
   if (entered.length === 0) return { met: true, sentence: { zh: '不另占职数', en: 'It takes no further place of the quota' } }
   const full = entered.filter(({ held, most }) => held >= most)
   const met = full.length === 0
-  const shown = met ? entered : full
-  const zh = shown.map(({ words, sum, held }) => `${words.zh.replace('其中', '')}职数${sum.zh}，已有${held}人`).join('；')
-  const en = shown.map(({ words, sum, held }) => `${words.en}: ${sum.en}; ${held} held`).join('. ')
+  const reported = met ? entered : full
+  const zh = reported.map(({ words, sum, held }) => `${words.zh.replace('其中', '')}职数${sum.zh}，已有${held}人`).join('；')
+  const en = reported.map(({ words, sum, held }) => `${words.en}: ${sum.en}; ${held} held`).join('. ')
   return {
     met,
     sentence: met ? { zh: `${zh}，有空缺`, en: `${en}: there is room` } : { zh: `${zh}，没有空缺`, en: `${en}: there is no room` },

@@ -1,34 +1,51 @@
 /** These vectors are separate from vectors.test.ts, which is bundled for a browser, because they must stay out of the extranet. */
 import { expect, test } from 'vitest'
-import { excellentCap, type Grade, prospectOf, quotaOf, recruitUntil, retirementOf, roomFor, sanctionUntil } from './grades.ts'
-import { askedOn, caps, careerOf, promotions, quotas, retirements, rooms } from './grades.vectors.ts'
+import {
+  excellentCap,
+  type Grade,
+  calculatePromotionEligibility,
+  calculateGradeQuotas,
+  recruitProbationEnd,
+  retirementOf,
+  checkGradeVacancy,
+  sanctionUntil,
+} from './grades.ts'
+import {
+  evaluatedOn,
+  excellentCapVectors,
+  parseCareer,
+  promotionVectors,
+  quotaVectors,
+  retirementVectors,
+  vacancyVectors,
+} from './grades.vectors.ts'
 
-const when = { on: askedOn, at: '532530' }
+const when = { on: evaluatedOn, at: '532530' }
 
-test.each(promotions.map((vector) => [vector] as const))(
+test.each(promotionVectors.map((vector) => [vector] as const))(
   'next grade and earliest promotion date for %j',
   ([held, years, to, from, heldUntil]) => {
-    expect(prospectOf(careerOf(held, years, heldUntil), askedOn)).toMatchObject({ to, from })
+    expect(calculatePromotionEligibility(parseCareer(held, years, heldUntil), evaluatedOn)).toMatchObject({ to, from })
   },
 )
 
-test.each(quotas)('grade quotas of a %s unit with %i positions', (tier, positions, most) => {
-  expect(quotaOf(tier, positions, [], when).map((line) => line.most)).toEqual(most)
+test.each(quotaVectors)('grade quotas of a %s unit with %i positions', (tier, positions, most) => {
+  expect(calculateGradeQuotas(tier, positions, [], when).map((line) => line.most)).toEqual(most)
 })
 
-test.each(rooms)('with holders %j, a move from %s to %s fits the quota: %s', (held, now, to, met) => {
+test.each(vacancyVectors)('with holders %j, a move from %s to %s fits the quota: %s', (held, now, to, met) => {
   const all = Object.entries(held).flatMap(([grade, n]) => Array.from({ length: n }, () => grade as Grade))
-  expect(roomFor(quotaOf('COUNTY', 10, all, when), now, to).met).toBe(met)
+  expect(checkGradeVacancy(calculateGradeQuotas('COUNTY', 10, all, when), now, to).met).toBe(met)
 })
 
-test.each(caps)('of %i assessed, at most %i are excellent, or %i with approval', (assessed, ...most) => {
+test.each(excellentCapVectors)('of %i assessed, at most %i are excellent, or %i with approval', (assessed, ...most) => {
   expect([false, true].map((approved) => excellentCap(assessed, approved, when).most)).toEqual(most)
 })
 
-test.each(retirements)('born on %s, a %s retires in %s', (bornOn, who, month) => expect(retirementOf(bornOn, who).month).toBe(month))
+test.each(retirementVectors)('born on %s, a %s retires in %s', (bornOn, who, month) => expect(retirementOf(bornOn, who).month).toBe(month))
 
 test('probation and sanctions end the day before the same date of the final month', () => {
-  expect(recruitUntil('2026-08-01', when.at)).toBe('2027-07-31')
+  expect(recruitProbationEnd('2026-08-01', when.at)).toBe('2027-07-31')
   expect((['警告', '记过', '记大过', '降级撤职'] as const).map((name) => sanctionUntil(name, '2026-03-01'))).toEqual([
     '2026-08-31',
     '2027-02-28',
@@ -38,12 +55,14 @@ test('probation and sanctions end the day before the same date of the final mont
 })
 
 test('each result explains its calculation', () => {
-  expect(prospectOf(careerOf('CLERK_1 2022-03-10', 'ENCCC', '2024-10-31'), askedOn).lines.map(({ zh }) => zh)).toEqual([
+  expect(
+    calculatePromotionEligibility(parseCareer('CLERK_1 2022-03-10', 'ENCCC', '2024-10-31'), evaluatedOn).lines.map(({ zh }) => zh),
+  ).toEqual([
     '2022年3月10日起任一级科员或相当层次职务，晋升四级主任科员须满2年。《公务员职务与职级并行规定》第十八条',
     '2022年度优秀，缩短6个月',
     '2023年度不定等次，这一年不计算',
     '到2024年9月10日满年限',
     '处分期，到2024年10月31日为止不得晋升',
   ])
-  expect(quotaOf('COUNTY', 47, [], when)[1]?.sum.zh).toBe('47×10%＝4.7，取4')
+  expect(calculateGradeQuotas('COUNTY', 47, [], when)[1]?.sum.zh).toBe('47×10%＝4.7，取4')
 })

@@ -3,22 +3,22 @@
  * no right to promotion. Entry point `#rules/grades`, for the intranet only.
  */
 import '../intranet.ts'
-import { said } from '../cite.ts'
+import { withCitation } from '../cite.ts'
 import { addDays, addMonths } from '../dates.ts'
-import { dated } from '../deadlines.ts'
+import { formatDayWithYear } from '../deadlines.ts'
 import { type Grade, grades } from './gradeNames.ts'
-import { count, nationalDefault, type LocalizedText } from '../rule.ts'
+import { ruleInteger, nationalDefault, type LocalizedText } from '../rule.ts'
 
 export { type Grade, grades }
-export { quotaOf, roomFor, type Tier } from './gradeQuota.ts'
-export { excellentCap, recruitUntil, retirementOf, sanctionUntil, unfitMeans } from './service.ts'
+export { calculateGradeQuotas, checkGradeVacancy, type Tier } from './gradeQuota.ts'
+export { excellentCap, recruitProbationEnd, retirementOf, sanctionUntil, describeUnfitConsequence } from './service.ts'
 
 export type Outcome = 'EXCELLENT' | 'COMPETENT' | 'BASIC' | 'UNFIT' | 'UNDETERMINED'
 
-const ladder = Object.keys(grades) as Grade[]
+const gradeOrder = Object.keys(grades) as Grade[]
 
 /** The lowest grade equivalent to each leadership level. Source: 职务与职级并行规定 Art.18. */
-const ofLevel: Readonly<Record<string, Grade>> = {
+const gradeByLevel: Readonly<Record<string, Grade>> = {
   BUREAU_CHIEF: 'INSPECTOR_1',
   BUREAU_DEPUTY: 'INSPECTOR_2',
   COUNTY_CHIEF: 'RESEARCHER_2',
@@ -45,9 +45,9 @@ export interface Prospect {
   lines: LocalizedText[]
 }
 
-/** Returns the highest current grade (as an index in `ladder`) and the earliest start date of it or an equivalent office. */
-function standingOf({ held }: Career): { place: number; since: string } | undefined {
-  const places = held.map(({ what, since }) => ({ place: ladder.indexOf(ofLevel[what] ?? (what as Grade)), since }))
+/** Returns the highest current grade (as an index in `gradeOrder`) and the earliest start date of it or an equivalent office. */
+function findHighestGrade({ held }: Career): { place: number; since: string } | undefined {
+  const places = held.map(({ what, since }) => ({ place: gradeOrder.indexOf(gradeByLevel[what] ?? (what as Grade)), since }))
   return places.filter(({ place }) => place >= 0).toSorted((a, b) => a.place - b.place || a.since.localeCompare(b.since))[0]
 }
 
@@ -61,59 +61,59 @@ const later = (a: string, b: string) => (a > b ? a : b)
  * - 优秀 shortens the period only after its year has ended.
  */
 function countYears(since: string, years: number, outcomes: Career['outcomes']) {
-  const shorter = count('CS-GRADE-COUNT', 'months', nationalDefault)
+  const reductionMonths = ruleInteger('CS-GRADE-COUNT', 'months', nationalDefault)
   const first = Number(since.slice(0, 4))
   const lines: LocalizedText[] = []
   const missing: number[] = []
   let [start, months, notBefore] = [since, years * 12, since]
-  const full = () => later(addMonths(start, months), notBefore)
-  for (let year = first; newYear(year) < full(); year++) {
+  const completedOn = () => later(addMonths(start, months), notBefore)
+  for (let year = first; newYear(year) < completedOn(); year++) {
     const outcome = outcomes[year]
-    const counts = (year > first || since <= `${year}-07-01`) && newYear(year + 1) <= full()
+    const counts = (year > first || since <= `${year}-07-01`) && newYear(year + 1) <= completedOn()
     if (outcome === 'BASIC' || outcome === 'UNDETERMINED') {
       if (year === first) start = newYear(year + 1)
       else months += 12
       const [zh, en] = outcome === 'BASIC' ? ['基本称职', 'basically competent'] : ['不定等次', 'no outcome']
       lines.push({ zh: `${year}年度${zh}，这一年不计算`, en: `${year}: ${en}, so the year does not count` })
     } else if (counts && outcome === 'EXCELLENT') {
-      months -= shorter
+      months -= reductionMonths
       notBefore = newYear(year + 1)
-      lines.push({ zh: `${year}年度优秀，缩短${shorter}个月`, en: `${year}: excellent, ${shorter} months less` })
+      lines.push({ zh: `${year}年度优秀，缩短${reductionMonths}个月`, en: `${year}: excellent, ${reductionMonths} months less` })
     } else if (counts && outcome === undefined) missing.push(year)
   }
-  return { day: full(), lines, missing }
+  return { day: completedOn(), lines, missing }
 }
 
 /** Returns the next grade and the earliest promotion date. Years that have not ended by `today` are assumed to be 称职. */
-export function prospectOf(career: Career, today: string): Prospect {
-  const standing = standingOf(career)
+export function calculatePromotionEligibility(career: Career, today: string): Prospect {
+  const standing = findHighestGrade(career)
   if (standing === undefined) return { to: null, from: null, lines: [{ zh: '还没有确定职级', en: 'No grade is on record yet' }] }
   const { place, since } = standing
-  const [now = 'CLERK_2', to] = [ladder[place], ladder[place - 1]]
+  const [now = 'CLERK_2', to] = [gradeOrder[place], gradeOrder[place - 1]]
   if (to === undefined) return { to: null, from: null, lines: [{ zh: '已是最高职级', en: 'This is the highest grade' }] }
 
-  const years = count('CS-RANK-YEARS', grades[to].zh, nationalDefault)
+  const years = ruleInteger('CS-RANK-YEARS', grades[to].zh, nationalDefault)
   const counted = countYears(since, years, career.outcomes)
   const lines = [
-    said('CS-RANK-YEARS', nationalDefault, {
-      zh: `${dated(since).zh}起任${grades[now].zh}或相当层次职务，晋升${grades[to].zh}须满${years}年`,
-      en: `${grades[now].en}, or an office that stands for it, since ${dated(since).en}; the next grade takes ${years} years`,
+    withCitation('CS-RANK-YEARS', nationalDefault, {
+      zh: `${formatDayWithYear(since).zh}起任${grades[now].zh}或相当层次职务，晋升${grades[to].zh}须满${years}年`,
+      en: `${grades[now].en}, or an office that stands for it, since ${formatDayWithYear(since).en}; the next grade takes ${years} years`,
     }).sentence,
     ...counted.lines,
-    { zh: `到${dated(counted.day).zh}满年限`, en: `The years are full on ${dated(counted.day).en}` },
+    { zh: `到${formatDayWithYear(counted.day).zh}满年限`, en: `The years are full on ${formatDayWithYear(counted.day).en}` },
   ]
   const yearsOf = (outcome: Outcome) => Object.entries(career.outcomes).flatMap(([year, is]) => (is === outcome ? [Number(year)] : []))
-  const stopped = (zh: string, en: string) => ({ to, from: null, lines: [...lines, { zh, en }] })
+  const blocked = (zh: string, en: string) => ({ to, from: null, lines: [...lines, { zh, en }] })
 
   const unfit = yearsOf('UNFIT').find((year) => since < newYear(year + 1))
   if (unfit !== undefined)
-    return stopped(
+    return blocked(
       `${unfit}年度不称职，应先降低一个层次，年限重新计算`,
       `${unfit}: unfit. They go down one grade, and the years begin anew`,
     )
   const missing = counted.missing.filter((year) => newYear(year + 1) <= today)
   if (missing.length > 0)
-    return stopped(`缺${missing.join('、')}年度考核结果，补齐后才能晋升`, `The assessment of ${missing.join(', ')} must be on record first`)
+    return blocked(`缺${missing.join('、')}年度考核结果，补齐后才能晋升`, `The assessment of ${missing.join(', ')} must be on record first`)
 
   const afterBasic = yearsOf('BASIC').map((year) => ({
     words: { zh: `${year}年度基本称职的下一年`, en: `The year after “basically competent” in ${year}` },
@@ -121,6 +121,20 @@ export function prospectOf(career: Career, today: string): Prospect {
   }))
   const holds = [...career.holds, ...afterBasic].filter(({ until }) => until >= counted.day)
   for (const { words, until } of holds)
-    lines.push({ zh: `${words.zh}，到${dated(until).zh}为止不得晋升`, en: `${words.en}: no promotion up to ${dated(until).en}` })
+    lines.push({
+      zh: `${words.zh}，到${formatDayWithYear(until).zh}为止不得晋升`,
+      en: `${words.en}: no promotion up to ${formatDayWithYear(until).en}`,
+    })
   return { to, from: holds.reduce((day, { until }) => later(day, addDays(until, 1)), counted.day), lines }
 }
+/** @deprecated Use `calculateGradeQuotas`. */
+export { calculateGradeQuotas as quotaOf } from './gradeQuota.ts'
+/** @deprecated Use `checkGradeVacancy`. */
+export { checkGradeVacancy as roomFor } from './gradeQuota.ts'
+
+/** @deprecated Use `calculatePromotionEligibility`. */
+export { calculatePromotionEligibility as prospectOf }
+/** @deprecated Use `recruitProbationEnd`. */
+export { recruitProbationEnd as recruitUntil } from './service.ts'
+/** @deprecated Use `describeUnfitConsequence`. */
+export { describeUnfitConsequence as unfitMeans } from './service.ts'

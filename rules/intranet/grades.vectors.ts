@@ -10,16 +10,22 @@ const letters: Record<string, Outcome> = { E: 'EXCELLENT', C: 'COMPETENT', B: 'B
  * @param held comma-separated entries such as `CLERK_1 2024-03-10`
  * @param years one result letter per year from 2022, or `-` for none
  */
-export const careerOf = (held: string, years: string, heldUntil?: string): Career => ({
+export const parseCareer = (held: string, years: string, heldUntil?: string): Career => ({
   held: held.split(', ').map((each) => ({ what: each.slice(0, -11), since: each.slice(-10) })),
   outcomes: Object.fromEntries(years.split('').flatMap((letter, n) => (letters[letter] ? [[2022 + n, letters[letter]]] : []))),
   holds: heldUntil === undefined ? [] : [{ words: { zh: '处分期', en: 'A sanction' }, until: heldUntil }],
 })
 
 /** The current date for all vectors. */
-export const askedOn = '2027-03-01'
+export const evaluatedOn = '2027-03-01'
 
-export const promotions: readonly (readonly [held: string, years: string, to: Grade | null, from: string | null, heldUntil?: string])[] = [
+export const promotionVectors: readonly (readonly [
+  held: string,
+  years: string,
+  to: Grade | null,
+  from: string | null,
+  heldUntil?: string,
+])[] = [
   // Each grade, and each office that is equivalent to a grade.
   ['CLERK_2 2022-03-10', 'CCCCC', 'CLERK_1', '2024-03-10'],
   ['CLERK_1 2022-03-10', 'CCCCC', 'PRINCIPAL_4', '2024-03-10'],
@@ -77,7 +83,7 @@ export const promotions: readonly (readonly [held: string, years: string, to: Gr
 ]
 
 /** The cap of each line, from the top. With 100 positions, the caps equal the percentages. */
-export const quotas: readonly (readonly [Tier, positions: number, most: number[]])[] = [
+export const quotaVectors: readonly (readonly [Tier, positions: number, most: number[]])[] = [
   ['COUNTY', 100, [2, 10, 4, 60, 30]],
   ['PREFECTURE', 100, [20, 8, 4, 60, 30]],
   ['PROVINCE', 100, [5, 1, 45]],
@@ -95,7 +101,7 @@ export const quotas: readonly (readonly [Tier, positions: number, most: number[]
 ]
 
 /** A county unit with ten positions allows 1 researcher of grade three or four, and 6 principal clerks, 3 of them in the top two grades. */
-export const rooms: readonly (readonly [held: Partial<Record<Grade, number>>, now: Grade | null, to: Grade, met: boolean])[] = [
+export const vacancyVectors: readonly (readonly [held: Partial<Record<Grade, number>>, now: Grade | null, to: Grade, met: boolean])[] = [
   [{ PRINCIPAL_4: 5 }, 'CLERK_1', 'PRINCIPAL_4', true],
   [{ PRINCIPAL_4: 6 }, 'CLERK_1', 'PRINCIPAL_4', false],
   [{ PRINCIPAL_4: 7 }, 'PRINCIPAL_4', 'PRINCIPAL_3', true],
@@ -108,7 +114,7 @@ export const rooms: readonly (readonly [held: Partial<Record<Grade, number>>, no
   [{ CLERK_1: 9 }, 'CLERK_2', 'CLERK_1', true],
 ]
 
-export const caps: readonly (readonly [assessed: number, usually: number, approved: number])[] = [
+export const excellentCapVectors: readonly (readonly [assessed: number, usually: number, approved: number])[] = [
   [100, 20, 25],
   [3, 0, 0],
   [4, 0, 1],
@@ -118,7 +124,7 @@ export const caps: readonly (readonly [assessed: number, usually: number, approv
   [50, 10, 12],
 ]
 
-export const retirements: readonly (readonly [bornOn: string, who: 'MAN' | 'WOMAN' | 'SENIOR_WOMAN', month: string])[] = [
+export const retirementVectors: readonly (readonly [bornOn: string, who: 'MAN' | 'WOMAN' | 'SENIOR_WOMAN', month: string])[] = [
   ['1964-12-31', 'MAN', '2024-12'],
   ['1965-01-01', 'MAN', '2025-02'],
   ['1965-04-30', 'MAN', '2025-05'],

@@ -1,8 +1,8 @@
 /** Checks proposed personnel moves against the appointment rules. A chain of moves is checked by its final state. */
-import { said } from '../cite.ts'
-import { addDays, addYears, daysFrom } from '../dates.ts'
-import { dated } from '../deadlines.ts'
-import { count, type LocalizedText, type RuleContext } from '../rule.ts'
+import { withCitation } from '../cite.ts'
+import { addDays, addYears, countDaysInclusive } from '../dates.ts'
+import { formatDayWithYear } from '../deadlines.ts'
+import { ruleInteger, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** The legally relevant facts of a position. */
 export interface Seat {
@@ -47,7 +47,7 @@ export interface Move {
 }
 
 /** Severity and rule of each finding. `BARS` forbids the move, `ASKS` needs an approval or a reason, and `NOTE` only informs. */
-const kinds = {
+const findingKinds = {
   ABOLISHED: ['BARS', 'CADRE-PLACES'],
   HELD: ['BARS', 'CADRE-PLACES'],
   FULL: ['BARS', 'CADRE-PLACES'],
@@ -63,26 +63,27 @@ const kinds = {
   EARLY: ['NOTE', 'CADRE-TENURE'],
 } as const
 
-export interface Finding {
-  kind: keyof typeof kinds
+export interface MoveFinding {
+  kind: keyof typeof findingKinds
   weight: 'BARS' | 'ASKS' | 'NOTE'
   holderId: string
   sentence: LocalizedText
 }
 
 type Seats = ReadonlyMap<string, Seat>
-type Found = [kind: Finding['kind'], zh: string, en: string]
+type UncitedFinding = [kind: MoveFinding['kind'], zh: string, en: string]
 
-const finding = (holderId: string, [kind, zh, en]: Found, when: RuleContext): Finding => ({
+const toFinding = (holderId: string, [kind, zh, en]: UncitedFinding, when: RuleContext): MoveFinding => ({
   kind,
-  weight: kinds[kind][0],
+  weight: findingKinds[kind][0],
   holderId,
-  sentence: said(kinds[kind][1], when, { zh, en }).sentence,
+  sentence: withCitation(findingKinds[kind][1], when, { zh, en }).sentence,
 })
 
-const running = ({ offices }: Holder, on: string) => offices.filter(({ from, until }) => from <= on && (until === null || on <= until))
+const currentOffices = ({ offices }: Holder, on: string) =>
+  offices.filter(({ from, until }) => from <= on && (until === null || on <= until))
 const seatsHeld = (holder: Holder, seats: Seats, on: string): Seat[] =>
-  running(holder, on).flatMap(({ seatId }) => seats.get(seatId ?? '') ?? [])
+  currentOffices(holder, on).flatMap(({ seatId }) => seats.get(seatId ?? '') ?? [])
 const areKin = (a: Holder, b: Holder): boolean => a.id !== b.id && (a.kin.includes(b.id) || b.kin.includes(a.id))
 
 /** Returns the seat that represents a leadership team 班子: the chief for a deputy of the same tier, otherwise the seat itself. */
@@ -95,7 +96,7 @@ function teamOf(seat: Seat | undefined, seats: Seats): Seat | undefined {
  * Returns why relatives must not hold these two seats, if they must not. All chiefs and deputies of a tier are direct superiors of the next
  * tier, and a leadership team counts as one leader. Source: 公务员法 Art.74, as interpreted by 公务员回避规定.
  */
-function clashOf(a: Seat, b: Seat, seats: Seats): Found | undefined {
+function findSeatConflict(a: Seat, b: Seat, seats: Seats): UncitedFinding | undefined {
   const leaderOf = (seat: Seat | undefined) => teamOf(seats.get(seat?.reportsTo ?? ''), seats)
   const isAbove = (high: Seat, low: Seat) => low.reportsTo === high.id || leaderOf(teamOf(low, seats)) === teamOf(high, seats)
   if (isAbove(a, b) || isAbove(b, a)) return ['ABOVE', '有直接上下级领导关系', 'one directly leads the other']
@@ -111,32 +112,32 @@ function clashOf(a: Seat, b: Seat, seats: Seats): Found | undefined {
   return undefined
 }
 
-function avoidance(one: Holder, seat: Seat, other: Holder, theirs: readonly Seat[], seats: Seats): Found[] {
-  return theirs.flatMap((there): Found[] => {
-    const [kind, zh, en] = clashOf(seat, there, seats) ?? []
+function checkKinAvoidance(one: Holder, seat: Seat, other: Holder, otherSeats: readonly Seat[], seats: Seats): UncitedFinding[] {
+  return otherSeats.flatMap((otherSeat): UncitedFinding[] => {
+    const [kind, zh, en] = findSeatConflict(seat, otherSeat, seats) ?? []
     if (kind === undefined) return []
     return [
       [
         kind,
-        `${one.name}（${seat.name}）与${other.name}（${there.name}）是亲属，${zh}，应当回避`,
-        `${one.name} (${seat.name}) and ${other.name} (${there.name}) are kin, and ${en}`,
+        `${one.name}（${seat.name}）与${other.name}（${otherSeat.name}）是亲属，${zh}，应当回避`,
+        `${one.name} (${seat.name}) and ${other.name} (${otherSeat.name}) are kin, and ${en}`,
       ],
     ]
   })
 }
 
-function promotion(holder: Holder, to: Seat, when: RuleContext): Found[] {
+function checkPromotion(holder: Holder, to: Seat, when: RuleContext): UncitedFinding[] {
   const { name, offices, sanctionUntil = '', trialUntil = '' } = holder
-  const rung = Math.max(0, ...running(holder, when.on).map((office) => office.rung))
+  const rung = Math.max(0, ...currentOffices(holder, when.on).map((office) => office.rung))
   if (to.rung <= rung) return []
-  const found: Found[] = []
+  const found: UncitedFinding[] = []
   if (when.on <= sanctionUntil)
     found.push(['SANCTION', `${name}还在处分期间，不得晋升`, `${name} is under a sanction, and is not promoted`])
   if (when.on <= trialUntil)
     found.push([
       'ON_TRIAL',
-      `${name}的试用期到${dated(trialUntil).zh}，期间不得提拔`,
-      `${name} is on probation until ${dated(trialUntil).en}, and is not promoted`,
+      `${name}的试用期到${formatDayWithYear(trialUntil).zh}，期间不得提拔`,
+      `${name} is on probation until ${formatDayWithYear(trialUntil).en}, and is not promoted`,
     ])
   if (to.rung > rung + 1)
     return [
@@ -147,7 +148,7 @@ function promotion(holder: Holder, to: Seat, when: RuleContext): Found[] {
         `${name} would skip a level, which needs approval from above beforehand`,
       ],
     ]
-  const years = count('CADRE-YEARS', to.rung % 2 === 0 ? '副职提任正职' : '下级提任上级副职', when)
+  const years = ruleInteger('CADRE-YEARS', to.rung % 2 === 0 ? '副职提任正职' : '下级提任上级副职', when)
   const [since] = offices.flatMap((office) => (office.rung >= rung ? [office.from] : [])).toSorted()
   if (since === undefined)
     return [
@@ -160,25 +161,26 @@ function promotion(holder: Holder, to: Seat, when: RuleContext): Found[] {
     ]
   const first = addYears(since, years)
   if (when.on >= first) return found
-  const days = daysFrom(when.on, first)
+  const days = countDaysInclusive(when.on, first)
   return [
     ...found,
     [
       'YEARS',
-      `${name}自${dated(since).zh}起任现层次，到${dated(first).zh}才满${years}年；此前提拔是破格，须事先报上级批准`,
-      `${name} is at this level since ${dated(since).en}: ${years} years are full on ${dated(first).en}, in ${days} days; before that it needs approval from above`,
+      `${name}自${formatDayWithYear(since).zh}起任现层次，到${formatDayWithYear(first).zh}才满${years}年；此前提拔是破格，须事先报上级批准`,
+      `${name} is at this level since ${formatDayWithYear(since).en}: ${years} years are full on ${formatDayWithYear(first).en}, in ${days} days; before that it needs approval from above`,
     ],
   ]
 }
 
-function terms(holder: Holder, to: Seat | undefined, leaves: readonly Seat[], when: RuleContext): Found[] {
+function checkTenure(holder: Holder, to: Seat | undefined, leaves: readonly Seat[], when: RuleContext): UncitedFinding[] {
   const { name, offices } = holder
-  const [most, least] = [count('CADRE-TENURE', 'maxYears', when), count('CADRE-TENURE', '计为一个任期', when)]
+  const [most, least] = [ruleInteger('CADRE-TENURE', 'maxYears', when), ruleInteger('CADRE-TENURE', '计为一个任期', when)]
   const hasServed = offices.some(
     ({ seatId, from, until }) => seatId === to?.id && until !== null && addYears(from, most) <= addDays(until, 1),
   )
   const early = leaves.filter(
-    ({ id, leads }) => leads && running(holder, when.on).some(({ seatId, from }) => seatId === id && when.on < addYears(from, least)),
+    ({ id, leads }) =>
+      leads && currentOffices(holder, when.on).some(({ seatId, from }) => seatId === id && when.on < addYears(from, least)),
   )
   return [
     ...(hasServed && to?.leads === true
@@ -187,10 +189,10 @@ function terms(holder: Holder, to: Seat | undefined, leaves: readonly Seat[], wh
             'SERVED',
             `${name}已连续任${to.name}满${most}年，不再任同一职务`,
             `${name} has been ${to.name} for ${most} years running, and does not hold it again`,
-          ] satisfies Found,
+          ] satisfies UncitedFinding,
         ]
       : []),
-    ...early.map((seat): Found => [
+    ...early.map((seat): UncitedFinding => [
       'EARLY',
       `${name}任${seat.name}不满${least}年，任期内应当保持稳定`,
       `${name} has been ${seat.name} for less than ${least} years; a term should be served out`,
@@ -202,7 +204,7 @@ function terms(holder: Holder, to: Seat | undefined, leaves: readonly Seat[], wh
  * Lists the findings for these moves, in order. Existing violations that the moves do not affect are left out.
  * @param moves at most one per holder
  */
-export function findingsOf(all: readonly Seat[], holders: readonly Holder[], moves: readonly Move[], when: RuleContext): Finding[] {
+export function checkMoves(all: readonly Seat[], holders: readonly Holder[], moves: readonly Move[], when: RuleContext): MoveFinding[] {
   const seats = new Map(all.map((seat) => [seat.id, seat]))
   const after = new Map(
     holders.map((holder) => {
@@ -214,30 +216,30 @@ export function findingsOf(all: readonly Seat[], holders: readonly Holder[], mov
   return moves.flatMap(({ holderId, seatId, keeps }, n) => {
     const holder = holders.find(({ id }) => id === holderId)
     if (holder === undefined) return []
-    const [to, held] = [seats.get(seatId ?? ''), seatsHeld(holder, seats, when.on)]
-    const say = (found: readonly Found[]) => found.map((one) => finding(holderId, one, when))
-    const ofTerms = terms(holder, to, keeps === true ? [] : held, when)
-    if (to === undefined) return say(ofTerms)
-    if (to.abolished) return say([['ABOLISHED', `${to.name}已经撤销，不能任命`, `${to.name} has been abolished`]])
-    if (held.includes(to)) return say([['HELD', `${holder.name}已经是${to.name}`, `${holder.name} is ${to.name} already`]])
-    const filled = [...after.values()].filter((theirs) => theirs.includes(to)).length
-    const found: Found[] = []
+    const [to, currentSeats] = [seats.get(seatId ?? ''), seatsHeld(holder, seats, when.on)]
+    const toFindings = (found: readonly UncitedFinding[]) => found.map((one) => toFinding(holderId, one, when))
+    const tenureFindings = checkTenure(holder, to, keeps === true ? [] : currentSeats, when)
+    if (to === undefined) return toFindings(tenureFindings)
+    if (to.abolished) return toFindings([['ABOLISHED', `${to.name}已经撤销，不能任命`, `${to.name} has been abolished`]])
+    if (currentSeats.includes(to)) return toFindings([['HELD', `${holder.name}已经是${to.name}`, `${holder.name} is ${to.name} already`]])
+    const filled = [...after.values()].filter((otherSeats) => otherSeats.includes(to)).length
+    const found: UncitedFinding[] = []
     if (filled > to.places)
       found.push([
         'FULL',
         `${to.name}职数${to.places}名，调整后有${filled}人，超出${filled - to.places}人`,
         `${to.name} has ${to.places} places and would have ${filled} holders, ${filled - to.places} too many`,
       ])
-    for (const [other, theirs] of after) {
+    for (const [other, otherSeats] of after) {
       // If both relatives move, report their conflict only once.
-      const told = moves.slice(0, n).find((move) => move.holderId === other.id)?.seatId
+      const reportedSeatId = moves.slice(0, n).find((move) => move.holderId === other.id)?.seatId
       if (areKin(holder, other))
         found.push(
-          ...avoidance(
+          ...checkKinAvoidance(
             holder,
             to,
             other,
-            theirs.filter(({ id }) => id !== told),
+            otherSeats.filter(({ id }) => id !== reportedSeatId),
             seats,
           ),
         )
@@ -248,20 +250,20 @@ export function findingsOf(all: readonly Seat[], holders: readonly Holder[], mov
         `${holder.name}的籍贯或出生地是${to.region}；在这里成长的不得任${to.name}，法律另有规定的除外`,
         `${holder.name} comes from ${to.region}; whoever grew up there is not ${to.name}, unless a law says otherwise`,
       ])
-    return say([...found, ...promotion(holder, to, when), ...ofTerms])
+    return toFindings([...found, ...checkPromotion(holder, to, when), ...tenureFindings])
   })
 }
 
 /** Lists relatives whose current positions conflict, for example after a marriage. Each pair is checked once. */
-export function kinInLine(all: readonly Seat[], holders: readonly Holder[], when: RuleContext): Finding[] {
+export function findKinConflicts(all: readonly Seat[], holders: readonly Holder[], when: RuleContext): MoveFinding[] {
   const seats = new Map(all.map((seat) => [seat.id, seat]))
   return holders.flatMap((one, n) =>
     holders
       .slice(n + 1)
       .filter((other) => areKin(one, other))
       .flatMap((other) =>
-        seatsHeld(one, seats, when.on).flatMap((seat) => avoidance(one, seat, other, seatsHeld(other, seats, when.on), seats)),
+        seatsHeld(one, seats, when.on).flatMap((seat) => checkKinAvoidance(one, seat, other, seatsHeld(other, seats, when.on), seats)),
       )
-      .map((found) => finding(one.id, found, when)),
+      .map((found) => toFinding(one.id, found, when)),
   )
 }

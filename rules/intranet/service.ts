@@ -1,27 +1,27 @@
 /** Civil-service rules for probation, annual assessment, sanctions and retirement. */
-import { said } from '../cite.ts'
+import { withCitation } from '../cite.ts'
 import { addDays, addMonths, addYears } from '../dates.ts'
-import { shareOf } from './gradeQuota.ts'
-import { count, nationalDefault, type LocalizedText, type RuleContext } from '../rule.ts'
+import { applyRuleShare } from './gradeQuota.ts'
+import { ruleInteger, nationalDefault, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** Returns the last day of probation for a recruit who started work on `since`. */
-export const recruitUntil = (since: string, at: string): string =>
-  addDays(addYears(since, count('CS-RECRUIT', 'probationYears', { on: since, at })), -1)
+export const recruitProbationEnd = (since: string, at: string): string =>
+  addDays(addYears(since, ruleInteger('CS-RECRUIT', 'probationYears', { on: since, at })), -1)
 
 /**
  * Returns the last day of a sanction imposed on `since`.
  * @param name the parameter name in CS-SANCTION
  */
 export const sanctionUntil = (name: '警告' | '记过' | '记大过' | '降级撤职', since: string): string =>
-  addDays(addMonths(since, count('CS-SANCTION', name, nationalDefault)), -1)
+  addDays(addMonths(since, ruleInteger('CS-SANCTION', name, nationalDefault)), -1)
 
 /**
  * Returns how many of the assessed staff may be rated 优秀.
  * @param approved the higher share was approved
  */
 export function excellentCap(assessed: number, approved: boolean, when: RuleContext): { most: number; sentence: LocalizedText } {
-  const { most, sum } = shareOf(assessed, 'CS-EXCELLENT', approved ? 'approvedMax' : 'max', when)
-  const { sentence } = said('CS-EXCELLENT', when, {
+  const { most, sum } = applyRuleShare(assessed, 'CS-EXCELLENT', approved ? 'approvedMax' : 'max', when)
+  const { sentence } = withCitation('CS-EXCELLENT', when, {
     zh: `参加考核${assessed}人，${approved ? '经批准' : ''}优秀最多${most}人（${sum.zh}）`,
     en: `Of ${assessed} assessed at most ${most} are excellent${approved ? ', as approved' : ''} (${sum.en})`,
   })
@@ -32,8 +32,8 @@ export function excellentCap(assessed: number, approved: boolean, when: RuleCont
  * Describes the consequence of a 不称职 rating.
  * @param again the previous year was also 不称职
  */
-export const unfitMeans = (again: boolean): LocalizedText =>
-  said(
+export const describeUnfitConsequence = (again: boolean): LocalizedText =>
+  withCitation(
     'CS-UNFIT',
     nationalDefault,
     again
@@ -44,7 +44,7 @@ export const unfitMeans = (again: boolean): LocalizedText =>
         },
   ).sentence
 
-const monthsOf = (day: string) => Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7)) - 1
+const monthIndex = (day: string) => Number(day.slice(0, 4)) * 12 + Number(day.slice(5, 7)) - 1
 
 /**
  * Returns the month (YYYY-MM) of the statutory retirement age. Voluntary early or late retirement is not covered.
@@ -52,15 +52,15 @@ const monthsOf = (day: string) => Number(day.slice(0, 4)) * 12 + Number(day.slic
  */
 export function retirementOf(bornOn: string, who: 'MAN' | 'WOMAN' | 'SENIOR_WOMAN'): { month: string; sentence: LocalizedText } {
   const id = who === 'SENIOR_WOMAN' ? 'CS-RETIRE-SENIOR' : 'CS-RETIRE'
-  const number = (name: string) => count(id, name, nationalDefault)
+  const number = (name: string) => ruleInteger(id, name, nationalDefault)
   const age = number({ MAN: '男', WOMAN: '女', SENIOR_WOMAN: 'years' }[who])
   const before = addYears(bornOn, age)
-  const passed = who === 'SENIOR_WOMAN' ? -1 : monthsOf(before) - number('起始年') * 12
+  const passed = who === 'SENIOR_WOMAN' ? -1 : monthIndex(before) - number('起始年') * 12
   const delay = passed < 0 ? 0 : Math.min(number('最多延迟月数'), Math.floor(passed / number('每几个月延迟一个月')) + 1)
   const month = addMonths(before, delay).slice(0, 7)
-  const inChinese = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7))}月`
-  const { sentence } = said(id, nationalDefault, {
-    zh: `${inChinese(before)}满${age}周岁，${delay === 0 ? '当月' : `延迟${delay}个月，${inChinese(month)}`}到退休年龄`,
+  const formatChineseMonth = (day: string) => `${day.slice(0, 4)}年${Number(day.slice(5, 7))}月`
+  const { sentence } = withCitation(id, nationalDefault, {
+    zh: `${formatChineseMonth(before)}满${age}周岁，${delay === 0 ? '当月' : `延迟${delay}个月，${formatChineseMonth(month)}`}到退休年龄`,
     en: `${age} in ${before.slice(0, 7)}${delay === 0 ? '' : `, and ${delay} months later by the gradual delay`}: retires in ${month}`,
   })
   return { month, sentence }

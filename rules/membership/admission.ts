@@ -1,22 +1,22 @@
 /** Admission 发展党员: deadlines (see also deadlines.ts) and parsing of resolution titles. Source: 发展党员工作细则 (2014). */
 import { addWorkingDays } from '../calendar.ts'
-import { inChinese, said } from '../cite.ts'
+import { toChineseNumeral, withCitation } from '../cite.ts'
 import { addDays, addMonths, addYears } from '../dates.ts'
-import { dated, type Deadline, deadline, probationEnds } from '../deadlines.ts'
-import { count, rule, type CitedVerdict, type RuleContext } from '../rule.ts'
+import { formatDayWithYear, type Deadline, deadline, probationEnds } from '../deadlines.ts'
+import { ruleInteger, rule, type CitedVerdict, type RuleContext } from '../rule.ts'
 
 /** Returns the first day on which a person is old enough to apply. */
-export function adultFrom(bornOn: string, when: RuleContext): Deadline {
-  const years = count('DEV-01', 'minAge', when)
+export function earliestApplicationDay(bornOn: string, when: RuleContext): Deadline {
+  const years = ruleInteger('DEV-01', 'minAge', when)
   const day = addYears(bornOn, years)
   return deadline('DEV-01', when, day, {
-    zh: `${dated(bornOn).zh}出生，${dated(day).zh}年满${years}岁，从这天起可以申请入党`,
-    en: `Born on ${dated(bornOn).en}: ${years} years old on ${dated(day).en}, and may apply from that day`,
+    zh: `${formatDayWithYear(bornOn).zh}出生，${formatDayWithYear(day).zh}年满${years}岁，从这天起可以申请入党`,
+    en: `Born on ${formatDayWithYear(bornOn).en}: ${years} years old on ${formatDayWithYear(day).en}, and may apply from that day`,
   })
 }
 
 /** Returns when to remind the branch of a waiting applicant. No national rule requires a wait, so this date blocks nothing. */
-export function considerFrom(appliedOn: string, at: string): string {
+export function applicantReminderDay(appliedOn: string, at: string): string {
   const [months = 0] = rule('DEV-03', { on: appliedOn, at }).params['localWaitMonths'] as number[]
   return addMonths(appliedOn, months)
 }
@@ -24,41 +24,41 @@ export function considerFrom(appliedOn: string, at: string): string {
 /** Returns the date of the `n`th half-yearly examination. Each is counted from `since`, so a short February does not shift later ones. */
 export function examinationOn(since: string, n: number, at: string): Deadline {
   const when = { on: since, at }
-  const months = count('DEV-06', 'reviewMonths', when)
+  const months = ruleInteger('DEV-06', 'reviewMonths', when)
   const day = addMonths(since, months * n)
   return deadline('DEV-06', when, day, {
-    zh: `从${dated(since).zh}起每${months}个月考察一次，第${n}次在${dated(day).zh}`,
-    en: `An examination every ${months} months from ${dated(since).en}: number ${n} on ${dated(day).en}`,
+    zh: `从${formatDayWithYear(since).zh}起每${months}个月考察一次，第${n}次在${formatDayWithYear(day).zh}`,
+    en: `An examination every ${months} months from ${formatDayWithYear(since).en}: number ${n} on ${formatDayWithYear(day).en}`,
   })
 }
 
 /** Counts the examinations due by `day`. */
-export function examinationsBy(since: string, day: string, at: string): number {
+export function countExaminationsDue(since: string, day: string, at: string): number {
   let n = 0
   while (examinationOn(since, n + 1, at).day <= day) n += 1
   return n
 }
 
 /** Checks the length of the training course. Reaching either the days or the hours is enough. */
-export function isTrained(days: number, hours: number, when: RuleContext): CitedVerdict & { met: boolean } {
-  const [leastDays, leastHours] = [count('DEV-11', 'minDays', when), count('DEV-11', 'orHours', when)]
+export function checkTrainingLength(days: number, hours: number, when: RuleContext): CitedVerdict & { met: boolean } {
+  const [leastDays, leastHours] = [ruleInteger('DEV-11', 'minDays', when), ruleInteger('DEV-11', 'orHours', when)]
   const met = days >= leastDays || hours >= leastHours
   const sentence = {
     zh: `集中培训${days}天、${hours}学时，${met ? '达到' : '不到'}${leastDays}天或${leastHours}学时`,
     en: `A course of ${days} days and ${hours} hours ${met ? 'reaches' : 'falls short of'} ${leastDays} days or ${leastHours} hours`,
   }
-  return { met, ...said('DEV-11', when, sentence) }
+  return { met, ...withCitation('DEV-11', when, sentence) }
 }
 
 /** Returns the earliest meeting date after a public notice, and the notice's last day (`until`). The day of posting does not count. */
 export function meetingAfterNotice(postedOn: string, at: string): Deadline & { until: string } {
   const when = { on: postedOn, at }
-  const days = count('DEV-PUBLICITY', 'workingDays', when)
+  const days = ruleInteger('DEV-PUBLICITY', 'workingDays', when)
   const until = addWorkingDays(postedOn, days, at)
   const day = addDays(until, 1)
   const sentence = {
-    zh: `${dated(postedOn).zh}贴出公示，${days}个工作日到${dated(until).zh}，最早${dated(day).zh}开支部大会`,
-    en: `The notice went up on ${dated(postedOn).en} for ${days} working days, until ${dated(until).en}: the meeting from ${dated(day).en}`,
+    zh: `${formatDayWithYear(postedOn).zh}贴出公示，${days}个工作日到${formatDayWithYear(until).zh}，最早${formatDayWithYear(day).zh}开支部大会`,
+    en: `The notice went up on ${formatDayWithYear(postedOn).en} for ${days} working days, until ${formatDayWithYear(until).en}: the meeting from ${formatDayWithYear(day).en}`,
   }
   return { ...deadline('DEV-PUBLICITY', when, day, sentence), until }
 }
@@ -67,35 +67,35 @@ export function meetingAfterNotice(postedOn: string, at: string): Deadline & { u
  * Returns the committee's deadline for approving an admission. A special reason extends it to `atTheLatest`; after that the branch must
  * repeat the admission.
  */
-export function approvalBy(admittedOn: string, at: string): Deadline & { atTheLatest: string } {
+export function admissionApprovalDeadline(admittedOn: string, at: string): Deadline & { atTheLatest: string } {
   const when = { on: admittedOn, at }
-  const [months, special] = [count('DEV-17', 'months', when), count('DEV-17', 'specialMonths', when)]
+  const [months, special] = [ruleInteger('DEV-17', 'months', when), ruleInteger('DEV-17', 'specialMonths', when)]
   const [day, atTheLatest] = [addMonths(admittedOn, months), addMonths(admittedOn, special)]
   const sentence = {
-    zh: `${dated(admittedOn).zh}支部大会通过，党委${months}个月内审批，最迟${dated(day).zh}；遇特殊情况不超过${special}个月，到${dated(atTheLatest).zh}，再晚要重新履行入党手续`,
-    en: `Passed on ${dated(admittedOn).en}: the committee decides within ${months} months, by ${dated(day).en}; for a special reason within ${special}, by ${dated(atTheLatest).en}, after which the admission is done again`,
+    zh: `${formatDayWithYear(admittedOn).zh}支部大会通过，党委${months}个月内审批，最迟${formatDayWithYear(day).zh}；遇特殊情况不超过${special}个月，到${formatDayWithYear(atTheLatest).zh}，再晚要重新履行入党手续`,
+    en: `Passed on ${formatDayWithYear(admittedOn).en}: the committee decides within ${months} months, by ${formatDayWithYear(day).en}; for a special reason within ${special}, by ${formatDayWithYear(atTheLatest).en}, after which the admission is done again`,
   }
   return { ...deadline('DEV-17', when, day, sentence), atTheLatest }
 }
 
 /** Returns the committee's deadline for approving the branch's resolution at the end of probation. */
-export function settlementBy(decidedOn: string, at: string): Deadline {
+export function probationApprovalDeadline(decidedOn: string, at: string): Deadline {
   const when = { on: decidedOn, at }
-  const months = count('DEV-24', 'months', when)
+  const months = ruleInteger('DEV-24', 'months', when)
   const day = addMonths(decidedOn, months)
   return deadline('DEV-24', when, day, {
-    zh: `${dated(decidedOn).zh}支部大会作出决议，党委${months}个月内审批，最迟${dated(day).zh}`,
-    en: `Resolved on ${dated(decidedOn).en}: the committee decides within ${months} months, by ${dated(day).en}`,
+    zh: `${formatDayWithYear(decidedOn).zh}支部大会作出决议，党委${months}个月内审批，最迟${formatDayWithYear(day).zh}`,
+    en: `Resolved on ${formatDayWithYear(decidedOn).en}: the committee decides within ${months} months, by ${formatDayWithYear(day).en}`,
   })
 }
 
 /** Returns the last day of a probation extended by `months`. Use `probationExtendedUntil` to check the allowed range. */
-export function extendedTo(admittedOn: string, months: number, at: string): Deadline {
+export function extendedProbationEnd(admittedOn: string, months: number, at: string): Deadline {
   const ends = probationEnds(admittedOn, at).day
   const day = addMonths(ends, months)
   return deadline('DEV-23', { on: admittedOn, at }, day, {
-    zh: `预备期原到${dated(ends).zh}，延长${months}个月，到${dated(day).zh}止，不能再延长`,
-    en: `Probation was to end on ${dated(ends).en} and is extended by ${months} months, until ${dated(day).en}; it is not extended again`,
+    zh: `预备期原到${formatDayWithYear(ends).zh}，延长${months}个月，到${formatDayWithYear(day).zh}止，不能再延长`,
+    en: `Probation was to end on ${formatDayWithYear(ends).en} and is extended by ${months} months, until ${formatDayWithYear(day).en}; it is not extended again`,
   })
 }
 
@@ -106,7 +106,7 @@ export type Motion = 'REVIEW' | 'ADMIT' | 'FULL' | 'EXTEND' | 'CANCEL'
  * Formats a motion as an agenda item.
  * @param months length of an extension
  */
-export const motionInWords = (motion: Motion, name: string, months = 0): string =>
+export const formatMotion = (motion: Motion, name: string, months = 0): string =>
   ({
     REVIEW: `发展对象${name}审查合格，报党委预审`,
     ADMIT: `接收${name}为预备党员`,
@@ -115,7 +115,7 @@ export const motionInWords = (motion: Motion, name: string, months = 0): string 
     CANCEL: `取消${name}的预备党员资格`,
   })[motion]
 
-const motions: readonly (readonly [Motion, RegExp])[] = [
+const motionPatterns: readonly (readonly [Motion, RegExp])[] = [
   ['CANCEL', /取消.*预备党员资格/],
   ['EXTEND', /延长.*预备期|预备期.*延长/],
   ['FULL', /转正|转为(中共)?正式党员/],
@@ -124,15 +124,15 @@ const motions: readonly (readonly [Motion, RegExp])[] = [
 ]
 
 /** Returns whether a resolution title is negative, revoking or conditional. */
-export const isAgainst = (title: string): boolean =>
+export const isNegativeMotion = (title: string): boolean =>
   /不予|不同意|不再|不作|不宜|不除名|不退党|免予|暂缓|暂不|撤销|撤回|驳回|否决|否则/.test(title)
 
 /** Detects the motion in a resolution title. Undefined for unrelated titles and for negative ones, where passing means the opposite. */
-export const motionIn = (title: string): Motion | undefined =>
-  isAgainst(title) || /不按期|不能|不合格/.test(title) ? undefined : motions.find(([, words]) => words.test(title))?.[0]
+export const parseMotion = (title: string): Motion | undefined =>
+  isNegativeMotion(title) || /不按期|不能|不合格/.test(title) ? undefined : motionPatterns.find(([, pattern]) => pattern.test(title))?.[0]
 
 /** Returns the names that occur in a title. Longer names match first, so 王伟东 does not also count as 王伟 when both are listed. */
-export function namedIn(title: string, names: readonly string[]): string[] {
+export function findNamesInTitle(title: string, names: readonly string[]): string[] {
   let rest = title
   return [...new Set(names)]
     .sort((a, b) => b.length - a.length)
@@ -144,9 +144,9 @@ export function namedIn(title: string, names: readonly string[]): string[] {
 }
 
 /** Parses the number of months from the title of a probation extension. */
-export function monthsIn(title: string): number | undefined {
-  const [words, n = '', unit, half] = [...title.matchAll(/半年|((?<!\d)\d{1,2}|[一二三四五六七八九十]+)(个月|年)(半)?/g)].at(-1) ?? []
-  if (words === '半年') return 6
-  const number = Array.from({ length: 100 }, (_, each) => each).find((each) => n === `${each}` || n === inChinese(each))
+export function parseExtensionMonths(title: string): number | undefined {
+  const [matched, n = '', unit, half] = [...title.matchAll(/半年|((?<!\d)\d{1,2}|[一二三四五六七八九十]+)(个月|年)(半)?/g)].at(-1) ?? []
+  if (matched === '半年') return 6
+  const number = Array.from({ length: 100 }, (_, each) => each).find((each) => n === `${each}` || n === toChineseNumeral(each))
   return number === undefined || unit === '个月' ? number : number * 12 + (half === undefined ? 0 : 6)
 }

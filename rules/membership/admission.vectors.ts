@@ -2,24 +2,24 @@
  * Test vectors for 发展党员, derived from the 细则. Periods are calendar months and years, clamped to the end of a shorter month (民法典
  * 202). vectors.test.ts runs them in Node and in a browser; the admission module's test runs them through the API and the PDFs.
  */
-import { adultFrom, approvalBy } from './admission.ts'
-import { probationEnds, probationExtendedUntil, talkBy, targetFrom } from '../deadlines.ts'
-import { judgeVote } from '../party-life/quorumVote.ts'
+import { earliestApplicationDay, admissionApprovalDeadline } from './admission.ts'
+import { probationEnds, probationExtendedUntil, applicantTalkDeadline, earliestTargetDay } from '../deadlines.ts'
+import { evaluateVote } from '../party-life/quorumVote.ts'
 
 const at = '532530'
 
-const reckon = {
-  adult: (born: string) => adultFrom(born, { on: '2026-03-10', at }).day,
-  talk: (applied: string) => talkBy(applied, at).day,
-  target: (activist: string) => targetFrom(activist, at).day,
-  approval: (admitted: string) => approvalBy(admitted, at).day,
-  special: (admitted: string) => approvalBy(admitted, at).atTheLatest,
+const calculators = {
+  adult: (born: string) => earliestApplicationDay(born, { on: '2026-03-10', at }).day,
+  talk: (applied: string) => applicantTalkDeadline(applied, at).day,
+  target: (activist: string) => earliestTargetDay(activist, at).day,
+  approval: (admitted: string) => admissionApprovalDeadline(admitted, at).day,
+  special: (admitted: string) => admissionApprovalDeadline(admitted, at).atTheLatest,
   probation: (admitted: string) => probationEnds(admitted, at).day,
   shortest: (admitted: string) => probationExtendedUntil(admitted, at).earliest,
   longest: (admitted: string) => probationExtendedUntil(admitted, at).latest,
 }
 
-export const admissionDays: readonly (readonly [what: keyof typeof reckon, from: string, day: string])[] = [
+export const admissionDays: readonly (readonly [what: keyof typeof calculators, from: string, day: string])[] = [
   // Birth date + 18 years.
   ['adult', '2006-05-20', '2024-05-20'],
   ['adult', '2004-02-29', '2022-02-28'], // 2022 has no 29 February
@@ -64,7 +64,7 @@ export const admissionDays: readonly (readonly [what: keyof typeof reckon, from:
   ['longest', '2023-11-30', '2025-11-30'],
 ]
 
-export const admissionDay = (what: keyof typeof reckon, from: string): string => reckon[what](from)
+export const admissionDay = (what: keyof typeof calculators, from: string): string => calculators[what](from)
 
 /** Six members have a vote, so four must attend and four must agree. */
 export const admissionVotes: readonly (readonly [present: number, agree: number, written: number, passed: boolean])[] = [
@@ -78,7 +78,7 @@ export const admissionVotes: readonly (readonly [present: number, agree: number,
 ]
 
 export const admissionVote = (present: number, agree: number, writtenOpinions: number): boolean =>
-  judgeVote(
+  evaluateVote(
     { kind: 'ADMISSION', ballot: 'SECRET_PAPER', agree, against: present - agree, abstain: 0, writtenOpinions, papers: null },
     { expected: 6, eligible: 6, present, presentVoting: present, presentVotingOnsite: present },
     { on: '2026-03-10', at, who: 'MEMBERS' },

@@ -2,9 +2,9 @@
  * Dues 党费: the monthly amount, unpaid months, and how a payment is allocated. Money is in integer 分; a month is `YYYY-MM`.
  * Source: 关于中国共产党党费收缴、使用和管理的规定 (2008).
  */
-import { said } from '../cite.ts'
+import { withCitation } from '../cite.ts'
 import { addMonths } from '../dates.ts'
-import { count, rule, type CitedVerdict, type LocalizedText, type RuleContext } from '../rule.ts'
+import { ruleInteger, rule, type CitedVerdict, type LocalizedText, type RuleContext } from '../rule.ts'
 
 interface Category extends LocalizedText {
   ruleId: string
@@ -46,46 +46,46 @@ export type DuesCategory = keyof typeof categories
 export const duesCategories: Readonly<Record<DuesCategory, Category>> = categories
 
 /** Formats 分 as 元: 300001 → 3000.01. */
-export const inYuan = (fen: number): string =>
+export const formatFenAsYuan = (fen: number): string =>
   `${fen < 0 ? '-' : ''}${Math.trunc(Math.abs(fen) / 100)}.${String(Math.abs(fen) % 100).padStart(2, '0')}`
 
 /** Parses an amount typed in 元 into 分. Returns undefined for invalid input, including a third decimal, which is never rounded. */
-export function fenOf(typed: string): number | undefined {
-  const plain = typed.normalize('NFKC').replace('。', '.').trim()
-  const [, yuan, part = ''] = /^(\d{1,9})(?:\.(\d{0,2}))?元?$/.exec(plain) ?? []
+export function parseYuanToFen(typed: string): number | undefined {
+  const normalized = typed.normalize('NFKC').replace('。', '.').trim()
+  const [, yuan, part = ''] = /^(\d{1,9})(?:\.(\d{0,2}))?元?$/.exec(normalized) ?? []
   return yuan === undefined ? undefined : Number(yuan) * 100 + Number(part.padEnd(2, '0'))
 }
 
 /** Formats 分 in the financial numerals used on receipts: 壹仟零伍元贰角整. Valid below 10^12 元. Source: 支付结算办法, annex 1. */
-export function inCapitals(fen: number): string {
+export function formatFinancialNumerals(fen: number): string {
   const digit = (n: number) => '零壹贰叁肆伍陆柒捌玖'.charAt(n)
   const [yuan, jiao, cents] = [Math.trunc(fen / 100), Math.trunc(fen / 10) % 10, fen % 10]
-  const whole = Array.from(String(yuan), Number)
+  const yuanText = Array.from(String(yuan), Number)
     .map((n, i, { length }) => {
-      const place = length - 1 - i
-      const endsGroup = place % 4 === 0 && Math.trunc(yuan / 10 ** place) % 10_000 > 0
-      const group = endsGroup ? (['', '万', '亿'][place / 4] ?? '') : ''
-      return n === 0 ? group || '零' : `${digit(n)}${['', '拾', '佰', '仟'][place % 4]}${group}`
+      const position = length - 1 - i
+      const endsGroup = position % 4 === 0 && Math.trunc(yuan / 10 ** position) % 10_000 > 0
+      const group = endsGroup ? (['', '万', '亿'][position / 4] ?? '') : ''
+      return n === 0 ? group || '零' : `${digit(n)}${['', '拾', '佰', '仟'][position % 4]}${group}`
     })
     .join('')
     .replaceAll(/零+(?=[万亿]|$)/g, '')
     .replaceAll(/零+/g, '零')
   if (fen === 0) return '零元整'
   const tenths = jiao > 0 ? `${digit(jiao)}角` : yuan > 0 && cents > 0 ? '零' : ''
-  return `${yuan > 0 ? `${whole}元` : ''}${tenths}${cents > 0 ? `${digit(cents)}分` : '整'}`
+  return `${yuan > 0 ? `${yuanText}元` : ''}${tenths}${cents > 0 ? `${digit(cents)}分` : '整'}`
 }
 
 /** Adds `n` months to a month; `n` may be negative. */
 export const monthAfter = (month: string, n = 1): string => addMonths(`${month}-01`, n).slice(0, 7)
 
-const english = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
+const englishMonths = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 
 /** Formats a month or a range: 2026年3月, 2026年3月至5月. */
-export function monthsInWords(first: string, last = first): LocalizedText {
+export function formatMonthRange(first: string, last = first): LocalizedText {
   const [year, month] = [first.slice(0, 4), Number(first.slice(5))]
-  const one = { zh: `${year}年${month}月`, en: `${english[month - 1]} ${year}` }
+  const one = { zh: `${year}年${month}月`, en: `${englishMonths[month - 1]} ${year}` }
   if (first === last) return one
-  const end = monthsInWords(last)
+  const end = formatMonthRange(last)
   return { zh: `${one.zh}至${last.startsWith(year) ? end.zh.slice(5) : end.zh}`, en: `${one.en} to ${end.en}` }
 }
 
@@ -95,20 +95,20 @@ export function fixedDues(when: RuleContext): { least: number; most: number; wit
   return { least: Math.round(farmer[0] * 100), most: Math.round(farmer[1] * 100), withoutIncome: Math.round(others * 100) }
 }
 
-export interface Declared {
+export interface DuesDeclaration {
   category: DuesCategory
   /** The income base. For a farmer it is the agreed dues amount; for members without income it is null. */
   fen: number | null
 }
 
 /** Returns a validation message if the declared amount is invalid for its category. */
-export function declaredAmiss({ category, fen }: Declared, when: RuleContext): LocalizedText | undefined {
+export function validateDuesDeclaration({ category, fen }: DuesDeclaration, when: RuleContext): LocalizedText | undefined {
   const { base } = duesCategories[category]
   const { least, most } = fixedDues(when)
   if (category === 'FARMER' && (fen === null || fen < least || fen > most))
     return {
-      zh: `农民党员每月交${inYuan(least)}元至${inYuan(most)}元，请填这之间的数。`,
-      en: `A farmer pays ${inYuan(least)} to ${inYuan(most)} yuan a month; enter an amount between them.`,
+      zh: `农民党员每月交${formatFenAsYuan(least)}元至${formatFenAsYuan(most)}元，请填这之间的数。`,
+      en: `A farmer pays ${formatFenAsYuan(least)} to ${formatFenAsYuan(most)} yuan a month; enter an amount between them.`,
     }
   if (base === undefined || (fen !== null && fen > 0)) return undefined
   return {
@@ -124,40 +124,40 @@ export interface MonthlyDues extends CitedVerdict {
 }
 
 /** Calculates one month's dues. The bracket's rate applies to the whole base, unlike a marginal tax rate. */
-export function monthlyDues({ category, fen }: Declared, when: RuleContext): MonthlyDues {
-  const { ruleId, base, ...who } = duesCategories[category]
+export function monthlyDues({ category, fen }: DuesDeclaration, when: RuleContext): MonthlyDues {
+  const { ruleId, base, ...label } = duesCategories[category]
   if (base === undefined) {
     const { least, most, withoutIncome } = fixedDues(when)
     const monthly = category === 'FARMER' ? (fen ?? least) : withoutIncome
     const sentence =
       category === 'FARMER'
         ? {
-            zh: `农民党员每月交${inYuan(least)}元至${inYuan(most)}元，核定为每月${inYuan(monthly)}元`,
-            en: `A farmer pays ${inYuan(least)} to ${inYuan(most)} yuan a month; it is set at ${inYuan(monthly)} yuan`,
+            zh: `农民党员每月交${formatFenAsYuan(least)}元至${formatFenAsYuan(most)}元，核定为每月${formatFenAsYuan(monthly)}元`,
+            en: `A farmer pays ${formatFenAsYuan(least)} to ${formatFenAsYuan(most)} yuan a month; it is set at ${formatFenAsYuan(monthly)} yuan`,
           }
-        : { zh: `${who.zh}党员每月交${inYuan(monthly)}元`, en: `${who.en}: ${inYuan(monthly)} yuan a month` }
-    return { monthly, percent: null, ...said(ruleId, when, sentence) }
+        : { zh: `${label.zh}党员每月交${formatFenAsYuan(monthly)}元`, en: `${label.en}: ${formatFenAsYuan(monthly)} yuan a month` }
+    return { monthly, percent: null, ...withCitation(ruleId, when, sentence) }
   }
   const income = fen ?? 0
   const brackets = rule(base.rates, when).params.brackets as readonly { le?: number; pct: number }[]
-  const place = brackets.findIndex(({ le }) => le === undefined || income <= le * 100)
-  const [above, upTo, percent = 0] = [brackets[place - 1]?.le, brackets[place]?.le, brackets[place]?.pct]
+  const bracketIndex = brackets.findIndex(({ le }) => le === undefined || income <= le * 100)
+  const [above, upTo, percent = 0] = [brackets[bracketIndex - 1]?.le, brackets[bracketIndex]?.le, brackets[bracketIndex]?.pct]
   // Calculate in ten-thousandths of a 分 to stay in integers.
   const exact = income * Math.round(percent * 100)
-  const unit = count('FEE-ROUNDING', 'fen', when)
+  const unit = ruleInteger('FEE-ROUNDING', 'fen', when)
   const monthly = Math.floor((exact + unit * 5000) / (unit * 10_000)) * unit
-  const is = monthly * 10_000 === exact ? '=' : '≈'
+  const sign = monthly * 10_000 === exact ? '=' : '≈'
   const bracket = {
     zh: [...(above === undefined ? [] : [`超过${above}元`]), ...(upTo === undefined ? [] : [`不超过${upTo}元`])].join('、'),
     en: [...(above === undefined ? [] : [`above ${above}`]), ...(upTo === undefined ? [] : [`not above ${upTo}`])].join(' and '),
   }
-  const sum = `${inYuan(income)} × ${percent}% ${is} ${inYuan(monthly)}`
+  const sum = `${formatFenAsYuan(income)} × ${percent}% ${sign} ${formatFenAsYuan(monthly)}`
   return {
     monthly,
     percent,
-    ...said(ruleId, when, {
-      zh: `${base.zh}${inYuan(income)}元，${bracket.zh}，全额按${percent}%计算：${sum}元${is === '=' ? '' : '（四舍五入）'}`,
-      en: `${base.en} ${inYuan(income)} yuan, ${bracket.en}, so ${percent}% of all of it: ${sum} yuan`,
+    ...withCitation(ruleId, when, {
+      zh: `${base.zh}${formatFenAsYuan(income)}元，${bracket.zh}，全额按${percent}%计算：${sum}元${sign === '=' ? '' : '（四舍五入）'}`,
+      en: `${base.en} ${formatFenAsYuan(income)} yuan, ${bracket.en}, so ${percent}% of all of it: ${sum} yuan`,
     }),
   }
 }
@@ -197,11 +197,11 @@ export function duesMonths({ assessed, relieved, joinedOn, stays, paid }: DuesFa
   const months: DuesMonth[] = []
   for (let month = known[0] ?? through; month <= (known.at(-1) ?? through); month = monthAfter(month)) {
     const now = month
-    const set = now >= joinedOn.slice(0, 7) && isAtHome(now) ? assessed.findLast(({ from }) => from <= now) : undefined
+    const assessment = now >= joinedOn.slice(0, 7) && isAtHome(now) ? assessed.findLast(({ from }) => from <= now) : undefined
     const relief = relieved.findLast(({ from, until }) => from <= now && now <= until)
     const sum = sums.get(now) ?? 0
-    if (sum !== 0 || (set !== undefined && now <= through))
-      months.push({ month, due: Math.min(set?.monthly ?? 0, relief?.monthly ?? Infinity), paid: sum })
+    if (sum !== 0 || (assessment !== undefined && now <= through))
+      months.push({ month, due: Math.min(assessment?.monthly ?? 0, relief?.monthly ?? Infinity), paid: sum })
   }
   return months
 }
@@ -213,9 +213,9 @@ export function paidThrough(months: readonly DuesMonth[], thisMonth: string): st
 }
 
 /** Returns the last month that may be paid today. Members may pay a quarter at once. */
-export const lastMonthAhead = (when: RuleContext): string => monthAfter(when.on.slice(0, 7), count('FEE-TIMES', 'atOnce', when) - 1)
+export const lastPayableMonth = (when: RuleContext): string => monthAfter(when.on.slice(0, 7), ruleInteger('FEE-TIMES', 'atOnce', when) - 1)
 
-export interface ToPay {
+export interface PaymentDue {
   fen: number
   /** The allocation by month. A negative amount uses that month's overpayment as credit. */
   parts: MonthPart[]
@@ -227,29 +227,29 @@ export interface ToPay {
 const sumOf = (parts: readonly MonthPart[]) => parts.reduce((sum, { fen }) => sum + fen, 0)
 
 /** Calculates the payment that settles all months up to `until`. No month can be skipped, and overpayments are credited first. */
-export function toPay(months: readonly DuesMonth[], until: string, when: RuleContext): ToPay {
+export function calculatePaymentDue(months: readonly DuesMonth[], until: string, when: RuleContext): PaymentDue {
   const open = months.filter(({ month, due, paid }) => month <= until && paid < due)
   const owed = open.map(({ month, due, paid }) => ({ month, fen: due - paid }))
-  const setOff: MonthPart[] = []
+  const credits: MonthPart[] = []
   for (const { month, due, paid } of months) {
-    const fen = Math.min(paid - due, sumOf(owed) + sumOf(setOff))
-    if (fen > 0) setOff.push({ month, fen: -fen })
+    const fen = Math.min(paid - due, sumOf(owed) + sumOf(credits))
+    if (fen > 0) credits.push({ month, fen: -fen })
   }
-  const fen = sumOf(owed) + sumOf(setOff)
-  const spans = runsOf(open).map(({ first, last, n, each, isRest }) => {
-    const [span, sum] = [monthsInWords(first, last), n === 1 ? inYuan(each) : `${inYuan(each)} × ${n}`]
+  const fen = sumOf(owed) + sumOf(credits)
+  const spans = groupEqualMonths(open).map(({ first, last, n, each, isRest }) => {
+    const [span, sum] = [formatMonthRange(first, last), n === 1 ? formatFenAsYuan(each) : `${formatFenAsYuan(each)} × ${n}`]
     return { zh: `${span.zh}${isRest ? '补差额' : ''} ${sum}`, en: `${span.en}${isRest ? ', the difference,' : ''} ${sum}` }
   })
-  const less = setOff.length === 0 ? '' : inYuan(-sumOf(setOff))
+  const less = credits.length === 0 ? '' : formatFenAsYuan(-sumOf(credits))
   const sentence = {
-    zh: `${spans.map(({ zh }) => zh).join('，')}${less && `，抵扣此前多交的 ${less}`}，合计${inYuan(fen)}元`,
-    en: `${spans.map(({ en }) => en).join('; ')}${less && `; less ${less} paid too much before`}; in all ${inYuan(fen)} yuan`,
+    zh: `${spans.map(({ zh }) => zh).join('，')}${less && `，抵扣此前多交的 ${less}`}，合计${formatFenAsYuan(fen)}元`,
+    en: `${spans.map(({ en }) => en).join('; ')}${less && `; less ${less} paid too much before`}; in all ${formatFenAsYuan(fen)} yuan`,
   }
-  return { fen, parts: [...owed, ...setOff], sentence, late: lateAmong(open, when) }
+  return { fen, parts: [...owed, ...credits], sentence, late: checkLatePayment(open, when) }
 }
 
 /** Groups consecutive months with the same outstanding amount. */
-function runsOf(open: readonly DuesMonth[]) {
+function groupEqualMonths(open: readonly DuesMonth[]) {
   const runs: { first: string; last: string; n: number; each: number; isRest: boolean }[] = []
   for (const { month, due, paid } of open) {
     const [run, each, isRest] = [runs.at(-1), due - paid, paid > 0]
@@ -260,12 +260,12 @@ function runsOf(open: readonly DuesMonth[]) {
 }
 
 /** Only fully unpaid months can be late. A difference caused by reassessment is not the member's delay. */
-function lateAmong(open: readonly DuesMonth[], when: RuleContext): LocalizedText | null {
-  const most = count('FEE-BACKPAY', 'months', when)
+function checkLatePayment(open: readonly DuesMonth[], when: RuleContext): LocalizedText | null {
+  const most = ruleInteger('FEE-BACKPAY', 'months', when)
   const oldest = open.find(({ paid }) => paid === 0)?.month
   if (oldest === undefined || monthAfter(oldest, most) >= when.on.slice(0, 7)) return null
-  const [month, last] = [monthsInWords(oldest), monthsInWords(monthAfter(oldest, most))]
-  return said('FEE-BACKPAY', when, {
+  const [month, last] = [formatMonthRange(oldest), formatMonthRange(monthAfter(oldest, most))]
+  return withCitation('FEE-BACKPAY', when, {
     zh: `补交一般不超过${most}个月：${month.zh}的党费最迟应在${last.zh}交`,
     en: `Dues are paid no more than ${most} months late as a rule: those of ${month.en} by ${last.en}`,
   }).sentence
@@ -273,13 +273,13 @@ function lateAmong(open: readonly DuesMonth[], when: RuleContext): LocalizedText
 
 /** Routes a voluntary extra payment 自愿多交. At or above the limit, the whole amount goes to the Central Committee. */
 export function voluntaryDues(fen: number, when: RuleContext): CitedVerdict & { toCentre: boolean } {
-  const limit = count('FEE-LARGE', 'yuan', when)
+  const limit = ruleInteger('FEE-LARGE', 'yuan', when)
   const toCentre = fen >= limit * 100
   return {
     toCentre,
-    ...said('FEE-LARGE', when, {
-      zh: `自愿一次多交${inYuan(fen)}元，${toCentre ? `达到${limit}元，全部上缴中央` : `不足${limit}元，随当月党费上缴`}`,
-      en: `${inYuan(fen)} yuan given at once: ${toCentre ? `${limit} or more, so all of it goes to the centre` : `less than ${limit}, so it goes up with the month's dues`}`,
+    ...withCitation('FEE-LARGE', when, {
+      zh: `自愿一次多交${formatFenAsYuan(fen)}元，${toCentre ? `达到${limit}元，全部上缴中央` : `不足${limit}元，随当月党费上缴`}`,
+      en: `${formatFenAsYuan(fen)} yuan given at once: ${toCentre ? `${limit} or more, so all of it goes to the centre` : `less than ${limit}, so it goes up with the month's dues`}`,
     }),
   }
 }

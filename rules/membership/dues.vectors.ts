@@ -1,9 +1,19 @@
 /** Test vectors for 党费, derived from the regulation. Amounts are in 元, as users type them. */
-import { type DuesCategory, duesMonths, fenOf, inCapitals, inYuan, monthlyDues, paidThrough, toPay, voluntaryDues } from './dues.ts'
+import {
+  type DuesCategory,
+  duesMonths,
+  parseYuanToFen,
+  formatFinancialNumerals,
+  formatFenAsYuan,
+  monthlyDues,
+  paidThrough,
+  calculatePaymentDue,
+  voluntaryDues,
+} from './dues.ts'
 
 const at = '532530'
 const when = { on: '2026-03-10', at }
-const fen = (yuan: string) => fenOf(yuan) ?? 0
+const fen = (yuan: string) => parseYuanToFen(yuan) ?? 0
 
 /** Category, declared amount, monthly dues, and the dues as written on a receipt. */
 export const monthlyVectors: [category: DuesCategory, declared: string, monthly: string, capitals: string][] = [
@@ -34,9 +44,9 @@ export const monthlyVectors: [category: DuesCategory, declared: string, monthly:
   ['ASSISTED', '', '0.20', '贰角整'],
 ]
 
-export function monthlyOf(category: DuesCategory, declared: string): string[] {
-  const { monthly } = monthlyDues({ category, fen: fenOf(declared) ?? null }, when)
-  return [inYuan(monthly), inCapitals(monthly)]
+export function runMonthlyVector(category: DuesCategory, declared: string): string[] {
+  const { monthly } = monthlyDues({ category, fen: parseYuanToFen(declared) ?? null }, when)
+  return [formatFenAsYuan(monthly), formatFinancialNumerals(monthly)]
 }
 
 /** One step in a salaried member's history: a wage assessed from a month on, or a payment up to a month. */
@@ -98,17 +108,17 @@ export const payingVectors: [name: string, vector: PayingVector][] = [
   ],
 ]
 
-export function payingOf({ steps, until, joinedOn = '2005-07-01' }: PayingVector): PayingVector['is'] {
+export function runPayingVector({ steps, until, joinedOn = '2005-07-01' }: PayingVector): PayingVector['is'] {
   const today = { on: payingOn, at }
   const assessed: { from: string; monthly: number }[] = []
   const paid: { month: string; fen: number }[] = []
   const months = () => duesMonths({ assessed, paid, joinedOn, relieved: [], stays: [] }, '2026-08')
   for (const [month, wage] of steps) {
-    if (wage === undefined) paid.push(...toPay(months(), month, today).parts)
+    if (wage === undefined) paid.push(...calculatePaymentDue(months(), month, today).parts)
     else assessed.push({ from: month, monthly: monthlyDues({ category: 'SALARY', fen: fen(wage) }, today).monthly })
   }
-  const asked = toPay(months(), until, today)
-  return [paidThrough(months(), '2026-06'), inYuan(asked.fen), asked.late !== null]
+  const payment = calculatePaymentDue(months(), until, today)
+  return [paidThrough(months(), '2026-06'), formatFenAsYuan(payment.fen), payment.late !== null]
 }
 
 /** A voluntary payment, whether it goes to the Central Committee, and the amount as written on a receipt. */
@@ -120,4 +130,7 @@ export const voluntaryVectors: [given: string, toCentre: boolean, capitals: stri
   ['100500.50', true, '壹拾万零伍佰元伍角整'],
 ]
 
-export const voluntaryOf = (given: string): (boolean | string)[] => [voluntaryDues(fen(given), when).toCentre, inCapitals(fen(given))]
+export const runVoluntaryVector = (amount: string): (boolean | string)[] => [
+  voluntaryDues(fen(amount), when).toCentre,
+  formatFinancialNumerals(fen(amount)),
+]

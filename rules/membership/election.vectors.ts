@@ -2,14 +2,14 @@
  * Test vectors for elections, derived from 《中国共产党基层组织选举工作条例》. Candidates are numbered from 0, followed by write-in
  * candidates.
  */
-import { judgeCount, judgeSitting, type Round, type Tally } from './electionCount.ts'
-import { electionTiming, extensionOf } from './electionDays.ts'
-import { byStrokes } from './strokes.ts'
+import { evaluateCount, evaluateSitting, type Round, type Tally } from './electionCount.ts'
+import { electionTiming, checkTermExtension } from './electionDays.ts'
+import { compareByStrokes } from './strokes.ts'
 
 const when = { on: '2026-03-10', at: '532530' }
 
 /** Quorums: four fifths for an election and half for a meeting. Passing a motion or holding an admission meeting needs more than half. */
-export const quorums: [withVote: number, elect: number, meet: number, pass: number][] = [
+export const quorumVectors: [withVote: number, elect: number, meet: number, pass: number][] = [
   [3, 3, 2, 2],
   [5, 4, 3, 3],
   [7, 6, 4, 4],
@@ -20,7 +20,7 @@ export const quorums: [withVote: number, elect: number, meet: number, pass: numb
 ]
 
 /** Candidates exceed seats by one fifth, rounded up. Source: 基层组织选举工作条例. */
-export const surpluses: [seats: number, candidates: number][] = [
+export const candidateVectors: [seats: number, candidates: number][] = [
   [3, 4],
   [5, 6],
   [7, 9],
@@ -45,7 +45,7 @@ export interface CountVector {
 
 const won = (elected: number[], tied: number[] = []) => ({ elected, tied })
 
-export const counts: CountVector[] = [
+export const countVectors: CountVector[] = [
   // 11 expected: 6 × 2 = 12 > 11.
   {
     name: 'three of four',
@@ -233,44 +233,50 @@ export function tallyOf(
   }
 }
 
-const numbered = (length: number) => Array.from({ length }, (_, n) => `${n}`)
+const numberedIds = (length: number) => Array.from({ length }, (_, n) => `${n}`)
 
-export function countGives(vector: CountVector): CountVector['gives'] {
+export function runCountVector(vector: CountVector): CountVector['gives'] {
   const { heads, seats, agree, runoff } = vector
-  const round: Round = { office: 'MEMBER', seats, candidates: numbered(agree.length), body: 'MEETING', why: runoff ? 'TIE' : 'FIRST' }
-  const { isVoid, amiss, elected, tied } = judgeCount(round, { eligible: heads[0], present: heads[1] }, tallyOf(vector, numbered(20)), when)
+  const round: Round = { office: 'MEMBER', seats, candidates: numberedIds(agree.length), body: 'MEETING', why: runoff ? 'TIE' : 'FIRST' }
+  const { isVoid, amiss, elected, tied } = evaluateCount(
+    round,
+    { eligible: heads[0], present: heads[1] },
+    tallyOf(vector, numberedIds(20)),
+    when,
+  )
   const inOrder = (ids: string[]) => ids.map(Number).sort((a, b) => a - b)
   return isVoid ? 'void' : (amiss?.field ?? won(inOrder(elected), inOrder(tied)))
 }
 
 /** The first electors in the list are present. The superior consents to excluding the last ones. */
-export const sittings: [electors: number, present: number, consented: number, agree: number, expected: number, mayElect: boolean][] = [
-  // 9 × 5 = 45 ≥ 44; 8 × 5 = 40 < 44.
-  [11, 9, 0, 0, 11, true],
-  [11, 8, 0, 0, 11, false],
-  // 32 × 5 = 160 = 40 × 4.
-  [40, 32, 0, 0, 40, true],
-  [40, 31, 0, 0, 40, false],
-  // 6 votes (> 11 ÷ 2) exclude one elector; 8 × 5 = 40 ≥ 10 × 4.
-  [11, 8, 1, 6, 10, true],
-  // 5 votes are too few to exclude the elector.
-  [11, 8, 1, 5, 11, false],
-  // Two of the three excludable electors are present, so 11 − 1 are expected.
-  [11, 10, 3, 10, 10, true],
-  // Two of a committee of three: 10 < 12.
-  [3, 2, 0, 0, 3, false],
-]
+export const sittingVectors: [electors: number, present: number, consented: number, agree: number, expected: number, mayElect: boolean][] =
+  [
+    // 9 × 5 = 45 ≥ 44; 8 × 5 = 40 < 44.
+    [11, 9, 0, 0, 11, true],
+    [11, 8, 0, 0, 11, false],
+    // 32 × 5 = 160 = 40 × 4.
+    [40, 32, 0, 0, 40, true],
+    [40, 31, 0, 0, 40, false],
+    // 6 votes (> 11 ÷ 2) exclude one elector; 8 × 5 = 40 ≥ 10 × 4.
+    [11, 8, 1, 6, 10, true],
+    // 5 votes are too few to exclude the elector.
+    [11, 8, 1, 5, 11, false],
+    // Two of the three excludable electors are present, so 11 − 1 are expected.
+    [11, 10, 3, 10, 10, true],
+    // Two of a committee of three: 10 < 12.
+    [3, 2, 0, 0, 3, false],
+  ]
 
-export function sittingGives([electors, present, consented, agree]: (typeof sittings)[number]): [number, boolean] {
-  const ids = numbered(electors)
-  const { eligible, met } = judgeSitting(
+export function runSittingVector([electors, present, consented, agree]: (typeof sittingVectors)[number]): [number, boolean] {
+  const ids = numberedIds(electors)
+  const { eligible, met } = evaluateSitting(
     { electors: ids, present: ids.slice(0, present), consented: ids.slice(electors - consented), agree },
     when,
   )
   return [eligible, met]
 }
 
-export const days: [endsOn: string, asked: 'election' | 'extension', day: string, gives: string][] = [
+export const electionDayVectors: [endsOn: string, asked: 'election' | 'extension', day: string, gives: string][] = [
   // A year before is 2028-05-20, six months before 2028-11-20.
   ['2029-05-20', 'election', '2028-05-19', 'TOO_EARLY'],
   ['2029-05-20', 'election', '2028-05-20', 'EARLY'],
@@ -283,13 +289,13 @@ export const days: [endsOn: string, asked: 'election' | 'extension', day: string
   ['2028-02-29', 'extension', '2029-03-01', 'refused'],
 ]
 
-export function dayGives([nominalEndOn, asked, day]: (typeof days)[number]): string {
+export function runElectionDayVector([nominalEndOn, kind, day]: (typeof electionDayVectors)[number]): string {
   const term = { nominalEndOn, extendedTo: null }
-  return asked === 'election' ? electionTiming(term, day, when).is : extensionOf(term, day, when).met ? 'granted' : 'refused'
+  return kind === 'election' ? electionTiming(term, day, when).is : checkTermExtension(term, day, when).met ? 'granted' : 'refused'
 }
 
 /** Names in ballot order. */
-export const orders: string[][] = [
+export const nameOrderVectors: string[][] = [
   // 2, 3, 4, 7, 11 and 12 strokes; by pinyin 李 would be second.
   ['丁一', '马明', '王伟', '李阿普', '盘文亮', '普阿诺'],
   // Four strokes each, beginning 横, 撇, 点, 折.
@@ -300,4 +306,5 @@ export const orders: string[][] = [
   ['白露', '白小梅', '白云芬'],
 ]
 
-export const orderGives = (names: readonly string[]): string[] => names.map((_, n) => names[names.length - 1 - n] ?? '').sort(byStrokes)
+export const runNameOrderVector = (names: readonly string[]): string[] =>
+  names.map((_, n) => names[names.length - 1 - n] ?? '').sort(compareByStrokes)

@@ -1,8 +1,8 @@
 /** Election arithmetic: quorum, ballot validation and winners. The entry form, the server and the PDFs all use these functions. */
-import { fractionOf, inSigns, leastOf } from '../arithmetic.ts'
-import { said } from '../cite.ts'
-import { type Attendance, electionQuorum, electionWinner, resolution } from '../party-life/quorum.ts'
-import { count, rule, type LocalizedText, type RuleContext } from '../rule.ts'
+import { parseThreshold, formatComparison, minimumFor } from '../thresholds.ts'
+import { withCitation } from '../cite.ts'
+import { type Attendance, electionQuorum, electionWinner, evaluateResolution } from '../party-life/quorum.ts'
+import { ruleInteger, rule, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** One round of voting: the office, the number of seats, the candidates, the voting body and the reason for the round. */
 export interface Round {
@@ -14,7 +14,7 @@ export interface Round {
   why: 'FIRST' | 'TIE' | 'OPEN'
 }
 
-interface Room {
+interface SittingAttendance {
   /** Members with voting rights on that day. */
   electors: readonly string[]
   present: readonly string[]
@@ -28,34 +28,34 @@ interface Room {
  * Calculates the expected voters 应到会 and checks the four-fifths quorum. Excluding a member needs the superior's consent and a vote of
  * the meeting. A member who is present is never excluded.
  */
-export function judgeSitting(
-  room: Room,
+export function evaluateSitting(
+  sitting: SittingAttendance,
   when: RuleContext,
 ): Attendance & { met: boolean; away: string[]; excluded: string[]; sums: LocalizedText[] } {
-  const present = room.electors.filter((id) => room.present.includes(id)).length
-  const away = room.consented.filter((id) => room.electors.includes(id) && !room.present.includes(id))
-  const all = room.electors.length
-  const vote = resolution({ eligible: all, agree: Math.min(room.agree, present) }, when)
+  const present = sitting.electors.filter((id) => sitting.present.includes(id)).length
+  const away = sitting.consented.filter((id) => sitting.electors.includes(id) && !sitting.present.includes(id))
+  const all = sitting.electors.length
+  const vote = evaluateResolution({ eligible: all, agree: Math.min(sitting.agree, present) }, when)
   const excluded = vote.met ? away : []
   const eligible = all - excluded.length
   const { met, sentence } = electionQuorum({ eligible, present }, when)
-  const asked = {
-    zh: `上级同意${away.length}人不计入应到会；大会表决赞成${room.agree}人，须有${vote.need}人`,
-    en: `The superior consents to leaving out ${away.length}; ${room.agree} of the meeting agree, ${vote.need} are needed`,
+  const proposal = {
+    zh: `上级同意${away.length}人不计入应到会；大会表决赞成${sitting.agree}人，须有${vote.need}人`,
+    en: `The superior consents to leaving out ${away.length}; ${sitting.agree} of the meeting agree, ${vote.need} are needed`,
   }
   const leftOut = vote.met
     ? {
-        zh: `${asked.zh}，通过：应到会${all}－${away.length}＝${eligible}人`,
-        en: `${asked.en}: passed, ${all} − ${away.length} = ${eligible} are expected`,
+        zh: `${proposal.zh}，通过：应到会${all}－${away.length}＝${eligible}人`,
+        en: `${proposal.en}: passed, ${all} − ${away.length} = ${eligible} are expected`,
       }
-    : { zh: `${asked.zh}，没有通过：应到会仍是${all}人`, en: `${asked.en}: not passed, ${all} are still expected` }
+    : { zh: `${proposal.zh}，没有通过：应到会仍是${all}人`, en: `${proposal.en}: not passed, ${all} are still expected` }
   return {
     eligible,
     present,
     met,
     away,
     excluded,
-    sums: [...(away.length === 0 ? [] : [said('ELEC-EXCLUSION', when, leftOut).sentence]), sentence],
+    sums: [...(away.length === 0 ? [] : [withCitation('ELEC-EXCLUSION', when, leftOut).sentence]), sentence],
   }
 }
 
@@ -63,18 +63,22 @@ export function judgeSitting(
  * Validates the scrutineers 监票人 and counters 计票人. Returns the error message, if any.
  * @param able members who are present and are not candidates
  */
-export function tellersAmiss(
+export function validateTellers(
   { scrutineers, counters }: { scrutineers: readonly string[]; counters: readonly string[] },
   able: readonly string[],
   when: RuleContext,
 ): LocalizedText | undefined {
-  const least = count('ELEC-TELLERS', 'min', when)
+  const least = ruleInteger('ELEC-TELLERS', 'min', when)
   const all = [...scrutineers, ...counters]
-  const say = (zh: string, en: string) => said('ELEC-TELLERS', when, { zh, en }).sentence
+  const citedMessage = (zh: string, en: string) => withCitation('ELEC-TELLERS', when, { zh, en }).sentence
   if (all.some((id) => !able.includes(id)))
-    return say('监票人、计票人要从到会的、不是候选人的党员中推选，请换一位', 'Tellers are present and no candidates; choose somebody else')
-  if (new Set(all).size < all.length) return say('一个人不能既监票又计票，请换一位', 'Nobody both watches and counts; choose somebody else')
-  return scrutineers.length < least ? say(`请选至少${least}名监票人`, `Choose at least ${least} scrutineer`) : undefined
+    return citedMessage(
+      '监票人、计票人要从到会的、不是候选人的党员中推选，请换一位',
+      'Tellers are present and no candidates; choose somebody else',
+    )
+  if (new Set(all).size < all.length)
+    return citedMessage('一个人不能既监票又计票，请换一位', 'Nobody both watches and counts; choose somebody else')
+  return scrutineers.length < least ? citedMessage(`请选至少${least}名监票人`, `Choose at least ${least} scrutineer`) : undefined
 }
 
 /** The tellers' count. A person in `votes` who is not on the ballot is a write-in candidate (另选他人). */
@@ -85,7 +89,7 @@ export interface Tally {
   votes: { memberId: string; agree: number; abstain: number }[]
 }
 
-interface Line {
+interface CandidateResult {
   memberId: string
   agree: number
   against: number
@@ -95,48 +99,50 @@ interface Line {
   why: LocalizedText
 }
 
-export interface Counted {
+export interface CountResult {
   /** A validation error; the other properties are then empty. `field` is a property of the tally or a member id. */
   amiss?: { field: string; sentence: LocalizedText }
   /** More ballots were returned than were issued, or than there were voters. */
   isVoid: boolean
   /** Sorted by votes, highest first. */
-  lines: Line[]
+  lines: CandidateResult[]
   elected: string[]
   tied: string[]
   /** Explanations of each calculation, ending with the outcome. */
   sums: LocalizedText[]
 }
 
-const nothing = { isVoid: false, lines: [], elected: [], tied: [], sums: [] }
+const emptyResult = { isVoid: false, lines: [], elected: [], tied: [], sums: [] }
 const sumOf = (numbers: readonly number[]) => numbers.reduce((sum, n) => sum + n, 0)
 
 /** Validates a round's tally and determines the elected and tied candidates. */
-export function judgeCount(round: Round, heads: Attendance, tally: Tally, when: RuleContext): Counted {
+export function evaluateCount(round: Round, attendance: Attendance, tally: Tally, when: RuleContext): CountResult {
   const { handedOut, returned, invalid, votes } = tally
-  if (returned > Math.min(handedOut, heads.present)) {
+  if (returned > Math.min(handedOut, attendance.present)) {
     const [zh, en] =
-      returned > handedOut ? [`发出的${handedOut}张`, `${handedOut} handed out`] : [`投票的${heads.present}人`, `${heads.present} voters`]
+      returned > handedOut
+        ? [`发出的${handedOut}张`, `${handedOut} handed out`]
+        : [`投票的${attendance.present}人`, `${attendance.present} voters`]
     const sentence = {
       zh: `收回${returned}张，多于${zh}：这次投票无效，应当重新投票`,
       en: `${returned} ballots came back, more than the ${en}: the vote is void and is taken again`,
     }
-    return { ...nothing, isVoid: true, sums: [said('ELEC-BALLOT-VALID', when, sentence).sentence] }
+    return { ...emptyResult, isVoid: true, sums: [withCitation('ELEC-BALLOT-VALID', when, sentence).sentence] }
   }
-  const amiss = tallyAmiss(round, heads, tally)
-  if (amiss !== undefined) return { ...nothing, amiss }
+  const amiss = validateTally(round, attendance, tally)
+  if (amiss !== undefined) return { ...emptyResult, amiss }
   const valid = returned - invalid
-  const { need } = electionWinner({ ...heads, agree: 0 }, when)
+  const { need } = electionWinner({ ...attendance, agree: 0 }, when)
   // Run-off candidates already had a majority in an earlier round (ELEC-TIE).
   const passed = votes.filter(({ agree }) => round.why === 'TIE' || agree >= need)
   const ahead = (agree: number) => passed.filter((other) => other.agree > agree).length
   const level = (agree: number) => passed.filter((other) => other.agree === agree).length
   const lines = [...votes]
     .sort((a, b) => b.agree - a.agree)
-    .map((vote): Line => {
+    .map((vote): CandidateResult => {
       const { memberId, agree, abstain } = vote
       const writtenIn = !round.candidates.includes(memberId)
-      const line = (result: Line['result'], zh: string, en: string): Line => ({
+      const line = (result: CandidateResult['result'], zh: string, en: string): CandidateResult => ({
         ...vote,
         against: writtenIn ? 0 : valid - agree - abstain,
         writtenIn,
@@ -152,7 +158,7 @@ export function judgeCount(round: Round, heads: Attendance, tally: Tally, when: 
   const [elected = [], tied = []] = ['ELECTED', 'TIED'].map((is) =>
     lines.flatMap(({ memberId, result }) => (result === is ? [memberId] : [])),
   )
-  const papers = said('ELEC-BALLOT-VALID', when, {
+  const papers = withCitation('ELEC-BALLOT-VALID', when, {
     zh: `发出${handedOut}张，收回${returned}张（${returned}≤${handedOut}），投票有效；有效票${returned}－${invalid}＝${valid}张`,
     en: `${handedOut} handed out, ${returned} returned (${returned} ≤ ${handedOut}): the vote is valid; ${returned} − ${invalid} = ${valid} ballots count`,
   })
@@ -161,41 +167,44 @@ export function judgeCount(round: Round, heads: Attendance, tally: Tally, when: 
     lines,
     elected,
     tied,
-    sums: [papers.sentence, toWin(round, heads, when), outcome(round, elected.length, tied.length, when)],
+    sums: [papers.sentence, describeVotesToWin(round, attendance, when), describeOutcome(round, elected.length, tied.length, when)],
   }
 }
 
 /** Describes the votes needed to win this round. */
-export function toWin({ why }: Pick<Round, 'why'>, heads: Attendance, when: RuleContext): LocalizedText {
-  if (why === 'TIE') return said('ELEC-TIE', when, { zh: '再次投票，得赞成票多的当选', en: 'In a run-off the most votes win' }).sentence
+export function describeVotesToWin({ why }: Pick<Round, 'why'>, attendance: Attendance, when: RuleContext): LocalizedText {
+  if (why === 'TIE')
+    return withCitation('ELEC-TIE', when, { zh: '再次投票，得赞成票多的当选', en: 'In a run-off the most votes win' }).sentence
   const byPresent = rule('ELEC-WINNER', when).params['winnerBase'] === 'PRESENT'
-  const [base, zh, en] = byPresent ? [heads.present, '实到会', 'present'] : [heads.eligible, '应到会', 'expected']
-  const { need } = electionWinner({ ...heads, agree: 0 }, when)
-  const sum = inSigns(need, base, fractionOf('ELEC-WINNER', 'test', when))
-  return said('ELEC-WINNER', when, {
+  const [base, zh, en] = byPresent ? [attendance.present, '实到会', 'present'] : [attendance.eligible, '应到会', 'expected']
+  const { need } = electionWinner({ ...attendance, agree: 0 }, when)
+  const sum = formatComparison(need, base, parseThreshold('ELEC-WINNER', 'test', when))
+  return withCitation('ELEC-WINNER', when, {
     zh: `赞成票须超过${zh}${base}人的半数，至少${need}票（${sum}）`,
     en: `More than half of the ${base} ${en} must agree: ${need} votes (${sum})`,
   }).sentence
 }
 
-function outcome({ seats }: Round, elected: number, tied: number, when: RuleContext): LocalizedText {
+function describeOutcome({ seats }: Round, elected: number, tied: number, when: RuleContext): LocalizedText {
   const [zh, en, open] = [`应选${seats}人，当选${elected}人`, `${elected} elected for ${seats} seats`, seats - elected]
   if (open === 0) return { zh: `${zh}。`, en: `${en}.` }
   return tied > 0
-    ? said('ELEC-TIE', when, {
+    ? withCitation('ELEC-TIE', when, {
         zh: `${zh}；${tied}人票数相等，就这${tied}人再次投票，选${open}人`,
         en: `${en}; ${tied} are tied, and another vote among them fills ${open}`,
       }).sentence
-    : said('ELEC-FEWER', when, { zh: `${zh}，还缺${open}人：不足的名额另行选举`, en: `${en}: another election fills the other ${open}` })
-        .sentence
+    : withCitation('ELEC-FEWER', when, {
+        zh: `${zh}，还缺${open}人：不足的名额另行选举`,
+        en: `${en}: another election fills the other ${open}`,
+      }).sentence
 }
 
 /** Finds a count that is arithmetically impossible. */
-function tallyAmiss(
+function validateTally(
   { seats, candidates, why }: Round,
   { present }: Attendance,
   { handedOut, returned, invalid, votes }: Tally,
-): Counted['amiss'] {
+): CountResult['amiss'] {
   const at = (field: string, zh: string, en: string) => ({ field, sentence: { zh, en } })
   const valid = returned - invalid
   if (handedOut > present)
@@ -213,8 +222,8 @@ function tallyAmiss(
   const ids = votes.map(({ memberId }) => memberId)
   if (new Set(ids).size < ids.length || candidates.some((id) => !ids.includes(id)))
     return at('votes', '请给每位候选人填一次赞成票数，没有的填0。', 'Give the votes of each candidate once; 0 where there are none.')
-  const written = votes.filter(({ memberId }) => !candidates.includes(memberId))
-  if (why === 'TIE' && written.length > 0)
+  const writeIns = votes.filter(({ memberId }) => !candidates.includes(memberId))
+  if (why === 'TIE' && writeIns.length > 0)
     return at('votes', '再次投票只在票数相等的人中选，不能另选他人。', 'A run-off is among those who are tied; nobody is written in.')
   const over = votes.find(({ agree, abstain }) => agree + abstain > valid)
   if (over !== undefined)
@@ -230,8 +239,8 @@ function tallyAmiss(
       `赞成票合计${total}票，多于${valid}张×${seats}人＝${valid * seats}票：多选的票是无效票，请重新清点。`,
       `${total} votes in all, more than ${valid} ballots × ${seats} seats = ${valid * seats}: a ballot with too many is invalid. Count again.`,
     )
-  const others = sumOf(written.map(({ agree }) => agree))
-  const against = sumOf(votes.filter((vote) => !written.includes(vote)).map(({ agree, abstain }) => valid - agree - abstain))
+  const others = sumOf(writeIns.map(({ agree }) => agree))
+  const against = sumOf(votes.filter((vote) => !writeIns.includes(vote)).map(({ agree, abstain }) => valid - agree - abstain))
   return others > against
     ? at(
         'votes',
@@ -247,21 +256,25 @@ function tallyAmiss(
  */
 export function isNearlyFull(size: number, open: number, when: RuleContext): boolean {
   const { seats } = rule('ORG-COMMITTEE-MIN', when).params as { seats: { min: number } }
-  return open > 0 && open <= count('ELEC-FEWER', 'max', when) && size >= seats.min
+  return open > 0 && open <= ruleInteger('ELEC-FEWER', 'max', when) && size >= seats.min
 }
 
 /** Evaluates the meeting's vote on leaving the remaining seats vacant. */
-export function judgeFewer({ eligible, present }: Attendance, agree: number, when: RuleContext): { met: boolean; sentence: LocalizedText } {
+export function evaluateSeatReduction(
+  { eligible, present }: Attendance,
+  agree: number,
+  when: RuleContext,
+): { met: boolean; sentence: LocalizedText } {
   if (agree > present)
     return {
       met: false,
       sentence: { zh: `同意的${agree}人多于到会的${present}人，请核对。`, en: `${agree} agree of ${present} present; count again.` },
     }
-  const fraction = fractionOf('ELEC-FEWER', 'test', when)
-  const need = leastOf(eligible, fraction)
+  const fraction = parseThreshold('ELEC-FEWER', 'test', when)
+  const need = minimumFor(eligible, fraction)
   const met = agree >= need
-  const sum = inSigns(agree, eligible, fraction)
-  const { sentence } = said('ELEC-FEWER', when, {
+  const sum = formatComparison(agree, eligible, fraction)
+  const { sentence } = withCitation('ELEC-FEWER', when, {
     zh: `应到会${eligible}人，同意减少名额的${agree}人，须有${need}人（${sum}）：${met ? '不再另行选举' : '没有通过，不足的名额另行选举'}`,
     en: `${agree} of ${eligible} agree to fewer seats, ${need} are needed (${sum}): ${met ? 'no other election is held' : 'not passed, another election is held'}`,
   })

@@ -1,10 +1,10 @@
 /** Rules for election dates, term extensions and committee size. */
-import { said } from '../cite.ts'
+import { withCitation } from '../cite.ts'
 import { addYears } from '../dates.ts'
-import { dated, remindOn } from '../deadlines.ts'
-import { count, rule, type CitedVerdict, type RuleContext } from '../rule.ts'
+import { formatDayWithYear, electionReminderDay } from '../deadlines.ts'
+import { ruleInteger, rule, type CitedVerdict, type RuleContext } from '../rule.ts'
 
-interface Ending {
+interface TermEnd {
   nominalEndOn: string
   extendedTo: string | null
 }
@@ -14,39 +14,39 @@ interface Timing extends CitedVerdict {
 }
 
 /** Classifies an election date. It is on time from the reminder date to the end of the term. A late election is still allowed. */
-export function electionTiming({ nominalEndOn, extendedTo }: Ending, day: string, when: RuleContext): Timing {
-  const years = count('ORG-TERM-EXTEND', 'maxYears', when)
-  const [earliest, usual, last] = [addYears(nominalEndOn, -years), remindOn(nominalEndOn, when).day, extendedTo ?? nominalEndOn]
-  const [end, on, first] = [dated(last), dated(day), dated(earliest)]
-  const say = (is: Timing['is'], zh: string, en: string): Timing => ({
+export function electionTiming({ nominalEndOn, extendedTo }: TermEnd, day: string, when: RuleContext): Timing {
+  const years = ruleInteger('ORG-TERM-EXTEND', 'maxYears', when)
+  const [earliest, usual, last] = [addYears(nominalEndOn, -years), electionReminderDay(nominalEndOn, when).day, extendedTo ?? nominalEndOn]
+  const [end, on, first] = [formatDayWithYear(last), formatDayWithYear(day), formatDayWithYear(earliest)]
+  const buildTiming = (is: Timing['is'], zh: string, en: string): Timing => ({
     is,
-    ...said('ORG-TERM-EXTEND', when, { zh: `本届任期到${end.zh}，${zh}`, en: `The term ends on ${end.en}; ${en}` }),
+    ...withCitation('ORG-TERM-EXTEND', when, { zh: `本届任期到${end.zh}，${zh}`, en: `The term ends on ${end.en}; ${en}` }),
   })
   if (day < earliest)
-    return say(
+    return buildTiming(
       'TOO_EARLY',
       `提前换届不超过${years}年，最早${first.zh}选举；班子缺人的，请办补选`,
       `an election is at most ${years} year early, from ${first.en}. Fill empty seats by a by-election`,
     )
   if (day < usual)
-    return say(
+    return buildTiming(
       'EARLY',
       `${on.zh}选举是提前换届，要写明原因、报上级批准`,
       `an election on ${on.en} is early: give the reason, and the superior approves it`,
     )
-  if (day <= last) return say('ON_TIME', `${on.zh}选举是按期换届`, `an election on ${on.en} is on time`)
-  return say('LATE', `${on.zh}选举已过届满之日，请尽早举行`, `an election on ${on.en} is after that: hold it as soon as you can`)
+  if (day <= last) return buildTiming('ON_TIME', `${on.zh}选举是按期换届`, `an election on ${on.en} is on time`)
+  return buildTiming('LATE', `${on.zh}选举已过届满之日，请尽早举行`, `an election on ${on.en} is after that: hold it as soon as you can`)
 }
 
 /** Checks a term extension. The limit counts from the original end date, however many extensions are granted. */
-export function extensionOf(
-  { nominalEndOn, extendedTo }: Ending,
+export function checkTermExtension(
+  { nominalEndOn, extendedTo }: TermEnd,
   until: string,
   when: RuleContext,
 ): { met: boolean; latest: string } & CitedVerdict {
-  const years = count('ORG-TERM-EXTEND', 'maxYears', when)
+  const years = ruleInteger('ORG-TERM-EXTEND', 'maxYears', when)
   const latest = addYears(nominalEndOn, years)
-  const [end, now, last] = [dated(nominalEndOn), dated(extendedTo ?? nominalEndOn), dated(latest)]
+  const [end, now, last] = [formatDayWithYear(nominalEndOn), formatDayWithYear(extendedTo ?? nominalEndOn), formatDayWithYear(latest)]
   const isLonger = until > (extendedTo ?? nominalEndOn)
   const sentence = isLonger
     ? {
@@ -54,11 +54,11 @@ export function extensionOf(
         en: `The term was to end on ${end.en}; it is extended by ${years} year at most, until ${last.en}`,
       }
     : { zh: `本届任期现在就到${now.zh}，请选这以后的日子`, en: `The term lasts until ${now.en} as it is; choose a later day` }
-  return { met: isLonger && until <= latest, latest, ...said('ORG-TERM-EXTEND', when, sentence) }
+  return { met: isLonger && until <= latest, latest, ...withCitation('ORG-TERM-EXTEND', when, sentence) }
 }
 
 /** Recommends the size of a branch committee, or no committee below the threshold. The superior may approve another size. */
-export function committeeAdvice(full: number, when: RuleContext): { usual: number; fewest: number; hardMax: number } & CitedVerdict {
+export function recommendCommitteeSize(full: number, when: RuleContext): { usual: number; fewest: number; hardMax: number } & CitedVerdict {
   const { min, seats } = rule('ORG-COMMITTEE-MIN', when).params as { min: number; seats: { min: number; max: number; hardMax: number } }
   const sentence =
     full < min
@@ -70,5 +70,10 @@ export function committeeAdvice(full: number, when: RuleContext): { usual: numbe
           zh: `正式党员${full}人，达到${min}人：设委员会，委员${seats.min}至${seats.max}人，不超过${seats.hardMax}人`,
           en: `${full} full members, ${min} or more: a committee of ${seats.min} to ${seats.max}, never more than ${seats.hardMax}`,
         }
-  return { usual: full < min ? 0 : seats.min, fewest: seats.min, hardMax: seats.hardMax, ...said('ORG-COMMITTEE-MIN', when, sentence) }
+  return {
+    usual: full < min ? 0 : seats.min,
+    fewest: seats.min,
+    hardMax: seats.hardMax,
+    ...withCitation('ORG-COMMITTEE-MIN', when, sentence),
+  }
 }

@@ -2,8 +2,8 @@
  * Waiting periods before a membership is suspended or ended, and deadlines of a disposition 组织处置. For lost contact see deadlines.ts.
  */
 import { addMonths, addYears } from '../dates.ts'
-import { dated, type Deadline, deadline } from '../deadlines.ts'
-import { count, rule } from '../rule.ts'
+import { formatDayWithYear, type Deadline, deadline } from '../deadlines.ts'
+import { ruleInteger, rule } from '../rule.ts'
 
 /**
  * Returns the day from which a member who studies abroad and has not returned is normally suspended.
@@ -11,11 +11,11 @@ import { count, rule } from '../rule.ts'
  */
 export function abroadSuspensionFrom(leftOn: string, at: string): Deadline {
   const when = { on: leftOn, at }
-  const years = count('MEM-ABROAD', 'years', when)
+  const years = ruleInteger('MEM-ABROAD', 'years', when)
   const day = addYears(leftOn, years)
   return deadline('MEM-ABROAD', when, day, {
-    zh: `${dated(leftOn).zh}出国（境）学习，满${years}年未归的，从${dated(day).zh}起可以停止党籍`,
-    en: `Abroad since ${dated(leftOn).en}: not back after ${years} years, membership may be stopped from ${dated(day).en}`,
+    zh: `${formatDayWithYear(leftOn).zh}出国（境）学习，满${years}年未归的，从${formatDayWithYear(day).zh}起可以停止党籍`,
+    en: `Abroad since ${formatDayWithYear(leftOn).en}: not back after ${years} years, membership may be stopped from ${formatDayWithYear(day).en}`,
   })
 }
 
@@ -25,33 +25,33 @@ export function abroadSuspensionFrom(leftOn: string, at: string): Deadline {
  */
 export function droppedOutFrom(since: string, at: string): Deadline {
   const when = { on: since, at }
-  const months = count('MEM-SELF-LEAVE', 'months', when)
+  const months = ruleInteger('MEM-SELF-LEAVE', 'months', when)
   const day = addMonths(since, months)
   return deadline('MEM-SELF-LEAVE', when, day, {
-    zh: `自${dated(since).zh}起连续${months}个月的，从${dated(day).zh}起可以认定为自行脱党`,
-    en: `Since ${dated(since).en}: after ${months} months without a break, they count as having dropped out from ${dated(day).en}`,
+    zh: `自${formatDayWithYear(since).zh}起连续${months}个月的，从${formatDayWithYear(day).zh}起可以认定为自行脱党`,
+    en: `Since ${formatDayWithYear(since).en}: after ${months} months without a break, they count as having dropped out from ${formatDayWithYear(day).en}`,
   })
 }
 
-const monthsTo = (name: 'mend' | 'appeal', on: string, at: string): number =>
+const dispositionMonths = (name: 'mend' | 'appeal', on: string, at: string): number =>
   (rule('MEM-DISPOSAL-TIMES', { on, at }).params[name] as { months: number }).months
 
 /** Returns the last day of a correction period 限期改正. */
-export function mendedBy(announcedOn: string, at: string): Deadline {
-  const months = monthsTo('mend', announcedOn, at)
+export function correctionDeadline(announcedOn: string, at: string): Deadline {
+  const months = dispositionMonths('mend', announcedOn, at)
   const day = addMonths(announcedOn, months)
   return deadline('MEM-DISPOSAL-TIMES', { on: announcedOn, at }, day, {
-    zh: `${dated(announcedOn).zh}宣布，限期改正不超过${months}个月，最迟到${dated(day).zh}`,
-    en: `Announced on ${dated(announcedOn).en}: at most ${months} months to mend, until ${dated(day).en}`,
+    zh: `${formatDayWithYear(announcedOn).zh}宣布，限期改正不超过${months}个月，最迟到${formatDayWithYear(day).zh}`,
+    en: `Announced on ${formatDayWithYear(announcedOn).en}: at most ${months} months to mend, until ${formatDayWithYear(day).en}`,
   })
 }
 
 /** Returns the last day to appeal against a disposition. */
-export function appealBy(announcedOn: string, at: string): Deadline {
-  const months = monthsTo('appeal', announcedOn, at)
+export function dispositionAppealDeadline(announcedOn: string, at: string): Deadline {
+  const months = dispositionMonths('appeal', announcedOn, at)
   const day = addMonths(announcedOn, months)
   return deadline('MEM-DISPOSAL-TIMES', { on: announcedOn, at }, day, {
-    zh: `${dated(announcedOn).zh}宣布，不服的可以在${months}个月内、${dated(day).zh}以前申诉`,
-    en: `Announced on ${dated(announcedOn).en}: an appeal is open for ${months} months, until ${dated(day).en}`,
+    zh: `${formatDayWithYear(announcedOn).zh}宣布，不服的可以在${months}个月内、${formatDayWithYear(day).zh}以前申诉`,
+    en: `Announced on ${formatDayWithYear(announcedOn).en}: an appeal is open for ${months} months, until ${formatDayWithYear(day).en}`,
   })
 }

@@ -2,12 +2,12 @@
  * Test vectors for suspension and removal, derived from 党员教育管理工作条例 Art.24 and 党章 Art.9. Dates clamp to the end of a shorter
  * month.
  */
-import { removalFrom, suspensionFrom } from '../deadlines.ts'
+import { earliestRemovalDay, earliestSuspensionDay } from '../deadlines.ts'
 import { abroadSuspensionFrom, droppedOutFrom } from './standing.ts'
 
 const firstDays = {
-  SUSPENDED_LOST: suspensionFrom,
-  REMOVED_LOST: removalFrom,
+  SUSPENDED_LOST: earliestSuspensionDay,
+  REMOVED_LOST: earliestRemovalDay,
   SUSPENDED_STUDY: abroadSuspensionFrom,
   REMOVED_IDLE: droppedOutFrom,
 }
@@ -32,4 +32,4 @@ export const standingVectors: readonly (readonly [what: keyof typeof firstDays, 
   ['REMOVED_IDLE', '2026-07-01', '2027-01-01'],
 ]
 
-export const firstDayOf = (what: keyof typeof firstDays, since: string, at: string): string => firstDays[what](since, at).day
+export const earliestDecisionDay = (what: keyof typeof firstDays, since: string, at: string): string => firstDays[what](since, at).day

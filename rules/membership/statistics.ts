@@ -1,6 +1,6 @@
 /** Annual statistics 党内统计: the reference date, age bands, and the explanation of the change from the previous year. */
 import { addMonths } from '../dates.ts'
-import { count, type LocalizedText } from '../rule.ts'
+import { ruleInteger, type LocalizedText } from '../rule.ts'
 
 const ruleId = 'MEM-STATISTICS'
 
@@ -8,7 +8,8 @@ const ruleId = 'MEM-STATISTICS'
 export const yearEnd = (year: number): string => `${year}-12-31`
 
 /** Returns the last day for locking a year's statistics. */
-export const lockBy = (year: number, at: string): string => addMonths(yearEnd(year), count(ruleId, 'months', { on: yearEnd(year), at }))
+export const statisticsLockDeadline = (year: number, at: string): string =>
+  addMonths(yearEnd(year), ruleInteger(ruleId, 'months', { on: yearEnd(year), at }))
 
 export interface AgeBand {
   /** The band's lowest age, in completed years. */
@@ -18,8 +19,8 @@ export interface AgeBand {
 
 /** Returns a year's age bands, youngest first. */
 export function ageBands(year: number, at: string): [AgeBand, ...AgeBand[]] {
-  const stated = (name: string) => count(ruleId, name, { on: yearEnd(year), at })
-  const [min, max, years] = [stated('min'), stated('max'), stated('years')]
+  const parameter = (name: string) => ruleInteger(ruleId, name, { on: yearEnd(year), at })
+  const [min, max, years] = [parameter('min'), parameter('max'), parameter('years')]
   const between = Array.from({ length: (max - min) / years }, (_, n) => {
     const [from, to] = [min + n * years + 1, min + (n + 1) * years]
     return { from, words: { zh: `${from}至${to}岁`, en: `${from} to ${to}` } }
@@ -48,16 +49,20 @@ interface Reason {
  * Describes the year's change in membership. The totals are counted independently of the reasons, so any unexplained difference is reported
  * too.
  */
-export function explainYear(beginning: number, reasons: readonly Reason[], end: number): { unexplained: number; sentence: LocalizedText } {
+export function explainMembershipChange(
+  beginning: number,
+  reasons: readonly Reason[],
+  end: number,
+): { unexplained: number; sentence: LocalizedText } {
   const difference = end - beginning
   const unexplained = difference - reasons.reduce((sum, reason) => sum + reason.count, 0)
   const rest =
     unexplained > 0
       ? { zh: '原因不明的增加', en: 'more without a reason on record' }
       : { zh: '原因不明的减少', en: 'fewer without a reason on record' }
-  const said = [...reasons, { words: rest, count: unexplained }].filter((reason) => reason.count !== 0)
-  const zh = said.map((reason) => `${reason.words.zh}${Math.abs(reason.count)}人`).join('，')
-  const en = said.map((reason) => `${Math.abs(reason.count)} ${reason.words.en.toLowerCase()}`).join(', ')
+  const nonZeroReasons = [...reasons, { words: rest, count: unexplained }].filter((reason) => reason.count !== 0)
+  const zh = nonZeroReasons.map((reason) => `${reason.words.zh}${Math.abs(reason.count)}人`).join('，')
+  const en = nonZeroReasons.map((reason) => `${Math.abs(reason.count)} ${reason.words.en.toLowerCase()}`).join(', ')
   const head = difference === 0 ? '与上年末相同' : `比上年末${difference > 0 ? '增加' : '减少'}${Math.abs(difference)}人`
   const signed = difference === 0 ? '±0' : `${difference > 0 ? '+' : '−'}${Math.abs(difference)}`
   return {

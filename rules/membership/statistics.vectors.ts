@@ -1,5 +1,5 @@
 /** Test vectors for the annual statistics. */
-import { ageBandOf, explainYear } from './statistics.ts'
+import { ageBandOf, explainMembershipChange } from './statistics.ts'
 
 const at = '532530'
 
@@ -17,7 +17,7 @@ export const ageVectors = [
   { bornOn: '1921-07-23', year: 2025, band: '61岁及以上' }, // 104
 ] as const
 
-export const bandOf = ({ bornOn, year }: (typeof ageVectors)[number]): string => ageBandOf(bornOn, year, at).words.zh
+export const runAgeVector = ({ bornOn, year }: (typeof ageVectors)[number]): string => ageBandOf(bornOn, year, at).words.zh
 
 interface YearVector {
   beginning: number
@@ -43,8 +43,8 @@ export const yearVectors: readonly YearVector[] = [
   { beginning: 2, changes: { 发展入党: 1 }, end: 2, says: '党员2人，与上年末相同：发展入党1人，原因不明的减少1人。' },
 ]
 
-export const yearInWords = ({ beginning, changes, end }: YearVector): string =>
-  explainYear(
+export const runYearVector = ({ beginning, changes, end }: YearVector): string =>
+  explainMembershipChange(
     beginning,
     Object.entries(changes).map(([kind, count]) => ({ words: { zh: kind, en: kind }, count })),
     end,

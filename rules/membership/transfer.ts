@@ -1,10 +1,10 @@
 /** Letters of introduction 组织关系介绍信: validity period and receipt deadline. Source: TRF-VALIDITY, TRF-TIMES. */
 import { addWorkingDays } from '../calendar.ts'
 import { addDays, addMonths } from '../dates.ts'
-import { dated, type Deadline, deadline } from '../deadlines.ts'
-import { count, rule, type LocalizedText, type RuleContext } from '../rule.ts'
+import { formatDayWithYear, type Deadline, deadline } from '../deadlines.ts'
+import { ruleInteger, rule, type LocalizedText, type RuleContext } from '../rule.ts'
 
-export interface Journey {
+export interface LetterInput {
   issuedOn: string
   /** County code of the sending branch. */
   from: string
@@ -15,29 +15,29 @@ export interface Journey {
 }
 
 /** Moves a deadline that falls on a day off to the next working day. Source: 民法典 203. */
-const atWork = (day: string, county: string): string => addWorkingDays(addDays(day, -1), 1, county)
+const rollToWorkingDay = (day: string, county: string): string => addWorkingDays(addDays(day, -1), 1, county)
 
-const longestLetter = (when: RuleContext): number => count('TRF-VALIDITY', 'maxDays', when)
+const maxValidityDays = (when: RuleContext): number => ruleInteger('TRF-VALIDITY', 'maxDays', when)
 
-function usualDays({ from, to }: Journey, when: RuleContext): [days: number, why: LocalizedText] {
+function defaultValidity({ from, to }: LetterInput, when: RuleContext): [days: number, why: LocalizedText] {
   const { inCity, outCity } = rule('TRF-VALIDITY', when).params['localDefaults'] as Record<'inCity' | 'outCity', number>
-  if (to === null) return [longestLetter(when), { zh: '转往省外或军队', en: 'to another province or the army' }]
+  if (to === null) return [maxValidityDays(when), { zh: '转往省外或军队', en: 'to another province or the army' }]
   return to.slice(0, 4) === from.slice(0, 4)
     ? [inCity, { zh: '本州（市）内转接', en: 'inside the prefecture' }]
     : [outCity, { zh: '跨州（市）转接', en: 'to another prefecture' }]
 }
 
 /** Returns the last day on which a letter is valid. The day of issue does not count (民法典 201). */
-export function letterValidity(journey: Journey): Deadline & { days: number } {
-  const { issuedOn, from, wanted } = journey
+export function letterValidity(letter: LetterInput): Deadline & { days: number } {
+  const { issuedOn, from, wanted } = letter
   const when = { on: issuedOn, at: from }
   const [days, why] =
     wanted === undefined
-      ? usualDays(journey, when)
-      : [Math.min(wanted, longestLetter(when)), { zh: `按党委所定，最长${longestLetter(when)}天`, en: 'as the committee has set it' }]
+      ? defaultValidity(letter, when)
+      : [Math.min(wanted, maxValidityDays(when)), { zh: `按党委所定，最长${maxValidityDays(when)}天`, en: 'as the committee has set it' }]
   const counted = addDays(issuedOn, days)
-  const day = atWork(counted, from)
-  const [first, end, last] = [dated(issuedOn), dated(counted), dated(day)]
+  const day = rollToWorkingDay(counted, from)
+  const [first, end, last] = [formatDayWithYear(issuedOn), formatDayWithYear(counted), formatDayWithYear(day)]
   return {
     days,
     ...deadline('TRF-VALIDITY', when, day, {
@@ -51,13 +51,13 @@ export function letterValidity(journey: Journey): Deadline & { days: number } {
  * Returns the last day for the receiving committee to send back the receipt.
  * @param at county code
  */
-export function receiptBy(arrivedOn: string, at: string): Deadline {
+export function transferReceiptDeadline(arrivedOn: string, at: string): Deadline {
   const when = { on: arrivedOn, at }
   const { months } = rule('TRF-TIMES', when).params['reply'] as { months: number }
-  const day = atWork(addMonths(arrivedOn, months), at)
+  const day = rollToWorkingDay(addMonths(arrivedOn, months), at)
   return deadline('TRF-TIMES', when, day, {
-    zh: `${dated(arrivedOn).zh}报到，${months}个月内寄回回执，最迟${dated(day).zh}`,
-    en: `Arrived on ${dated(arrivedOn).en}: the receipt goes back within ${months} month, by ${dated(day).en}`,
+    zh: `${formatDayWithYear(arrivedOn).zh}报到，${months}个月内寄回回执，最迟${formatDayWithYear(day).zh}`,
+    en: `Arrived on ${formatDayWithYear(arrivedOn).en}: the receipt goes back within ${months} month, by ${formatDayWithYear(day).en}`,
   })
 }
 

@@ -2,7 +2,7 @@
  * Test vectors for letters of introduction, derived from TRF-VALIDITY, 民法典 201 and 203, and the State Council's 2026 holidays. All
  * letters are from 金平县 (532530). 532501 is in the same prefecture, 530602 in another, and null means another province.
  */
-import { letterValidity, receiptBy, yearsOld } from './transfer.ts'
+import { letterValidity, transferReceiptDeadline, yearsOld } from './transfer.ts'
 
 export interface LetterVector {
   issuedOn: string
@@ -46,7 +46,7 @@ export const letterVectors: readonly LetterVector[] = [
   { issuedOn: '2026-09-10', to: '532501', bornOn: '1980-09-30', gives: { days: 10, until: '2026-09-20', age: 45 } },
 ]
 
-export function letterOf({ issuedOn, to, wanted, bornOn }: LetterVector): LetterVector['gives'] {
+export function runLetterVector({ issuedOn, to, wanted, bornOn }: LetterVector): LetterVector['gives'] {
   const { days, day } = letterValidity({ issuedOn, from: letterCounty, to, wanted })
   return { days, until: day, age: yearsOld(bornOn, issuedOn) }
 }
@@ -59,4 +59,4 @@ export const receiptVectors: readonly { arrivedOn: string; gives: string }[] = [
   { arrivedOn: '2026-04-01', gives: '2026-05-06' },
 ]
 
-export const receiptOf = ({ arrivedOn }: { arrivedOn: string }): string => receiptBy(arrivedOn, letterCounty).day
+export const runReceiptVector = ({ arrivedOn }: { arrivedOn: string }): string => transferReceiptDeadline(arrivedOn, letterCounty).day

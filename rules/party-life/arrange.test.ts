@@ -4,18 +4,18 @@
  */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { arrange, type Asked, betterDay } from './arrange.ts'
-import { lectureBy, lecturerIn } from './arrangeWords.ts'
-import { clashesOf } from './arrangeClash.ts'
-import { type DayCost, fewestDays, type Want } from './arrangeDays.ts'
-import type { AskedDuty, KnownGathering } from './arrangeNeeds.ts'
+import { arrangeGatherings, type PlanningInput, findBetterDay } from './arrange.ts'
+import { formatLectureItem, parseLecturer } from './arrangeMessages.ts'
+import { findDayClashes } from './arrangeClash.ts'
+import { type DayCost, fewestDays, type DayRequirement } from './arrangeDays.ts'
+import type { PlannableDuty, KnownGathering } from './arrangeNeeds.ts'
 import { calendarOf } from '../calendar.ts'
 import { addDays } from '../dates.ts'
 import type { GatheringKind } from './gatheringKinds.ts'
 import { activityOf } from './duties.ts'
-import { periodOf, type Per } from '../periods.ts'
+import { periodOf, type PeriodUnit } from '../periods.ts'
 
-const ruleOf: Record<string, { ruleId: string; per: Per }> = {
+const ruleByKind: Record<string, { ruleId: string; per: PeriodUnit }> = {
   THEME_DAY: { ruleId: 'MEET-THEME', per: 'MONTH' },
   GENERAL_MEETING: { ruleId: 'MEET-GENERAL', per: 'QUARTER' },
   COMMITTEE_MEETING: { ruleId: 'MEET-COMMITTEE', per: 'MONTH' },
@@ -24,8 +24,8 @@ const ruleOf: Record<string, { ruleId: string; per: Per }> = {
   DEMOCRATIC_REVIEW: { ruleId: 'LIFE-REVIEW', per: 'YEAR' },
 }
 
-function duty(kind: GatheringKind, day: string, required = 1): AskedDuty {
-  const { ruleId, per } = ruleOf[kind] ?? { ruleId: '', per: 'MONTH' }
+function duty(kind: GatheringKind, day: string, required = 1): PlannableDuty {
+  const { ruleId, per } = ruleByKind[kind] ?? { ruleId: '', per: 'MONTH' }
   const { id, start, end } = periodOf(per, day)
   return { ruleId, kind, period: id, periodStart: start, periodEnd: end, state: 'UPCOMING', required, done: 0 }
 }
@@ -42,7 +42,7 @@ const planned = (id: string, plannedStart: string, kinds: GatheringKind[], more:
 })
 
 /** Default input: 25 November to the end of 2026, with fixed days on 28 November and 5 December. */
-function asked(more: Partial<Asked> = {}): Asked {
+function planningInput(more: Partial<PlanningInput> = {}): PlanningInput {
   const today = more.today ?? '2026-11-25'
   return {
     today,
@@ -72,7 +72,7 @@ const fourthQuarter = [
 ]
 
 describe('planning the end of a year', () => {
-  const arranged = arrange(asked({ duties: fourthQuarter }))
+  const arranged = arrangeGatherings(planningInput({ duties: fourthQuarter }))
 
   test('seven open duties fit into two evenings, with the committee meeting just before the branch', () => {
     expect(arranged.gatherings.map(({ day, start, minutes, kinds }) => ({ day, start, minutes, kinds }))).toEqual([
@@ -103,23 +103,28 @@ describe('planning the end of a year', () => {
     const gatherings = arranged.gatherings.map(({ day, start, kinds, groupId }, n) =>
       planned(String(n), `${day}T${start}:00+08:00`, kinds, { groupId }),
     )
-    expect(arrange(asked({ duties: fourthQuarter, gatherings }))).toEqual({ gatherings: [], additions: [], unmet: [], served: 0 })
+    expect(arrangeGatherings(planningInput({ duties: fourthQuarter, gatherings }))).toEqual({
+      gatherings: [],
+      additions: [],
+      unmet: [],
+      served: 0,
+    })
   })
 })
 
 test('adds a duty to a planned, unannounced gathering instead of creating another', () => {
   const gatherings = [planned('党日', '2026-12-11T19:30:00+08:00', ['THEME_DAY'])]
-  const { gatherings: made, additions } = arrange(asked({ duties: fourthQuarter.slice(1, 3), gatherings }))
-  expect(made).toEqual([])
+  const { gatherings: created, additions } = arrangeGatherings(planningInput({ duties: fourthQuarter.slice(1, 3), gatherings }))
+  expect(created).toEqual([])
   expect(additions).toMatchObject([{ gatheringId: '党日', kinds: ['GENERAL_MEETING'], day: '2026-12-11' }])
   expect(additions[0]?.why.zh).toContain('加到12月11日已安排的“活动党日”里，不用另开一次')
 })
 
 test('an announced gathering counts towards duties but is not changed', () => {
   const gatherings = [planned('党日', '2026-12-11T19:30:00+08:00', ['THEME_DAY'], { state: 'NOTIFIED' })]
-  const { gatherings: made, additions } = arrange(asked({ duties: fourthQuarter.slice(1, 3), gatherings }))
+  const { gatherings: created, additions } = arrangeGatherings(planningInput({ duties: fourthQuarter.slice(1, 3), gatherings }))
   expect(additions).toEqual([])
-  expect(made.map(({ kinds }) => kinds)).toEqual([['GENERAL_MEETING']])
+  expect(created.map(({ kinds }) => kinds)).toEqual([['GENERAL_MEETING']])
 })
 
 test("each group gets its own meeting on the evening of the branch's gathering", () => {
@@ -128,7 +133,7 @@ test("each group gets its own meeting on the evening of the branch's gathering",
     { id: 'b', name: '第二党小组' },
   ]
   const duties = [duty('THEME_DAY', '2026-12-01'), duty('GROUP_MEETING', '2026-12-01', 2)]
-  const { gatherings } = arrange(asked({ duties, groups }))
+  const { gatherings } = arrangeGatherings(planningInput({ duties, groups }))
   expect(gatherings.map(({ day, start, groupId }) => ({ day, start, groupId }))).toEqual([
     { day: '2026-12-05', start: '19:30', groupId: null },
     { day: '2026-12-05', start: '20:30', groupId: 'a' },
@@ -138,7 +143,7 @@ test("each group gets its own meeting on the evening of the branch's gathering",
 
 test('on the last day of a month, proposes that day and reports the duties that no longer fit', () => {
   const duties = [duty('THEME_DAY', '2026-11-01'), duty('COMMITTEE_MEETING', '2026-11-01', 3)]
-  const { gatherings, unmet, served } = arrange(asked({ today: '2026-11-30', duties }))
+  const { gatherings, unmet, served } = arrangeGatherings(planningInput({ today: '2026-11-30', duties }))
   expect(gatherings.map(({ day }) => day)).toEqual(['2026-11-30', '2026-11-30'])
   expect(gatherings[1]?.clashes[0]?.sentence.zh).toBe('离今天太近，来不及提前通知')
   expect(unmet).toMatchObject([{ kind: 'COMMITTEE_MEETING' }])
@@ -152,9 +157,11 @@ test('avoids a fixed day that is a holiday, and suggests a better day for a gath
   const habits = [
     { people: 'ALL' as const, days: ['2026-10-03'], start: '19:30', minutes: 90, mode: 'ONSITE' as const, place: '', fixed: true },
   ]
-  const [proposed] = arrange(asked({ today, until: '2026-10-31', calendar, habits, duties: [duty('THEME_DAY', '2026-10-01')] })).gatherings
+  const [proposed] = arrangeGatherings(
+    planningInput({ today, until: '2026-10-31', calendar, habits, duties: [duty('THEME_DAY', '2026-10-01')] }),
+  ).gatherings
   expect(proposed?.day).toBe('2026-10-08')
-  const around = {
+  const context = {
     today,
     county: '532530',
     calendar: new Map(calendar.map((each) => [each.day, each])),
@@ -163,9 +170,11 @@ test('avoids a fixed day that is a holiday, and suggests a better day for a gath
     marketWish: 'NONE' as const,
   }
   const sitting = { people: 'ALL' as const, day: '2026-10-03', start: '19:30', minutes: 90 }
-  expect(clashesOf(sitting, around).map(({ sentence }) => sentence.zh)).toEqual(['这天是国庆节放假（国务院办公厅年度节假日安排通知）'])
-  expect(betterDay(sitting, { from: '2026-10-01', until: '2026-10-31' }, around)).toBe('2026-10-09')
-  expect(betterDay({ ...sitting, day: '2026-10-09' }, { from: '2026-10-01', until: '2026-10-31' }, around)).toBeUndefined()
+  expect(findDayClashes(sitting, context).map(({ sentence }) => sentence.zh)).toEqual([
+    '这天是国庆节放假（国务院办公厅年度节假日安排通知）',
+  ])
+  expect(findBetterDay(sitting, { from: '2026-10-01', until: '2026-10-31' }, context)).toBe('2026-10-09')
+  expect(findBetterDay({ ...sitting, day: '2026-10-09' }, { from: '2026-10-01', until: '2026-10-31' }, context)).toBeUndefined()
 })
 
 test("prefers or avoids market days according to the branch's setting", () => {
@@ -174,8 +183,8 @@ test("prefers or avoids market days according to the branch's setting", () => {
   const habits = [
     { people: 'ALL' as const, days: ['2026-12-07'], start: '19:30', minutes: 90, mode: 'ONSITE' as const, place: '', fixed: true },
   ]
-  expect(arrange(asked({ duties, calendar, habits, marketWish: 'SEEK' })).gatherings[0]?.day).toBe('2026-12-07')
-  expect(arrange(asked({ duties, calendar, habits, marketWish: 'AVOID' })).gatherings[0]?.day).not.toBe('2026-12-07')
+  expect(arrangeGatherings(planningInput({ duties, calendar, habits, marketWish: 'SEEK' })).gatherings[0]?.day).toBe('2026-12-07')
+  expect(arrangeGatherings(planningInput({ duties, calendar, habits, marketWish: 'AVOID' })).gatherings[0]?.day).not.toBe('2026-12-07')
 })
 
 describe('the fewest days', () => {
@@ -186,7 +195,7 @@ describe('the fewest days', () => {
   /** Nested date ranges, made by repeated halving. */
   const want = fc
     .record({ level: fc.integer({ min: 0, max: 3 }), place: fc.integer({ min: 0, max: 7 }), times: fc.integer({ min: 1, max: 3 }) })
-    .map(({ level, place, times }): Want => {
+    .map(({ level, place, times }): DayRequirement => {
       const [from = 0, until = 13] =
         [
           [0, 13],
@@ -197,7 +206,7 @@ describe('the fewest days', () => {
       return { from: addDays(first, from), until: addDays(first, until), times }
     })
 
-  const serves = (chosen: readonly DayCost[], wants: readonly Want[], all: readonly DayCost[]) =>
+  const serves = (chosen: readonly DayCost[], wants: readonly DayRequirement[], all: readonly DayCost[]) =>
     wants.every(({ from, until, times }) => {
       const within = (some: readonly DayCost[]) => some.filter(({ day }) => day >= from && day <= until).length
       return within(chosen) >= Math.min(times, within(all))
@@ -229,8 +238,8 @@ describe('the fewest days', () => {
 })
 
 describe('for any duties and planned gatherings', () => {
-  const kinds = Object.keys(ruleOf) as GatheringKind[]
-  const base = asked({ today: '2026-10-01' })
+  const kinds = Object.keys(ruleByKind) as GatheringKind[]
+  const base = planningInput({ today: '2026-10-01' })
   const some = fc.record({
     today: fc.integer({ min: 0, max: 91 }).map((n) => addDays('2026-10-01', n)),
     duties: fc.uniqueArray(
@@ -258,8 +267,8 @@ describe('for any duties and planned gatherings', () => {
             groupId: of.includes('GROUP_MEETING') ? 'a' : null,
           }),
         )
-        const question = { ...base, today, duties, groups, gatherings: known, habits: [] }
-        const { gatherings, additions, unmet } = arrange(question)
+        const input = { ...base, today, duties, groups, gatherings: known, habits: [] }
+        const { gatherings, additions, unmet } = arrangeGatherings(input)
         const after = [
           ...known.map((each) => {
             const added = additions.filter(({ gatheringId }) => gatheringId === each.id).flatMap((addition) => addition.kinds)
@@ -269,10 +278,10 @@ describe('for any duties and planned gatherings', () => {
         ]
         for (const { kinds: of } of after) expect(new Set(of).size).toBe(of.length)
         expect(unmet).toEqual([])
-        expect(arrange({ ...question, gatherings: after })).toEqual({ gatherings: [], additions: [], unmet: [], served: 0 })
+        expect(arrangeGatherings({ ...input, gatherings: after })).toEqual({ gatherings: [], additions: [], unmet: [], served: 0 })
         for (const left of gatherings) {
           const without = after.filter(({ id }) => id !== `new${gatherings.indexOf(left)}`)
-          expect(arrange({ ...question, gatherings: without }).served).toBeGreaterThan(0)
+          expect(arrangeGatherings({ ...input, gatherings: without }).served).toBeGreaterThan(0)
         }
       }),
       { numRuns: 60 },
@@ -281,7 +290,7 @@ describe('for any duties and planned gatherings', () => {
 })
 
 test('every meeting rule has an activity label', () => {
-  for (const { ruleId } of Object.values(ruleOf)) expect(activityOf(ruleId).zh).not.toBe('')
+  for (const { ruleId } of Object.values(ruleByKind)) expect(activityOf(ruleId).zh).not.toBe('')
 })
 
 test.each([
@@ -290,6 +299,6 @@ test.each([
   ['Lecture: 普志华', '普志华'],
   ['党课之后清理水渠', undefined],
 ])('parses the lecturer from the agenda item %s', (title, name) => {
-  expect(lecturerIn(title)).toBe(name)
-  if (name !== undefined) expect([lectureBy(name).zh, lectureBy(name).en]).toContain(title)
+  expect(parseLecturer(title)).toBe(name)
+  if (name !== undefined) expect([formatLectureItem(name).zh, formatLectureItem(name).en]).toContain(title)
 })

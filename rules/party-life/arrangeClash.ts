@@ -1,8 +1,8 @@
 /** Finds reasons to avoid a date: holidays, make-up working days, market days, other gatherings of the same people, and short notice. */
-import { dayIn, isAlive, type KnownGathering, type People, peopleOf } from './arrangeNeeds.ts'
+import { dayOfTimestamp, isStillExpected, type KnownGathering, type Audience, gatheringAudience } from './arrangeNeeds.ts'
 import type { CalendarDay } from '../calendar.ts'
-import { addDays, daysFrom } from '../dates.ts'
-import { count, nationalDefault, rule, type LocalizedText } from '../rule.ts'
+import { addDays, countDaysInclusive } from '../dates.ts'
+import { ruleInteger, nationalDefault, rule, type LocalizedText } from '../rule.ts'
 
 export interface Clash {
   what: 'HOLIDAY' | 'LOCAL_HOLIDAY' | 'MAKE_UP' | 'SAME_PEOPLE' | 'NO_NOTICE' | 'MARKET'
@@ -12,11 +12,11 @@ export interface Clash {
 }
 
 /** Whether the branch prefers market days, avoids them or has no preference. */
-export type MarketWish = 'SEEK' | 'AVOID' | 'NONE'
+export type MarketPreference = 'SEEK' | 'AVOID' | 'NONE'
 
 /** The audience, date and time of a gathering. */
-export interface Sitting {
-  people: People
+export interface MeetingSlot {
+  people: Audience
   day: string
   /** `19:30`, Asia/Shanghai. */
   start: string
@@ -24,17 +24,17 @@ export interface Sitting {
 }
 
 /** The data needed to check a date for clashes. */
-export interface Surroundings {
+export interface PlanningContext {
   today: string
   county: string
   calendar: ReadonlyMap<string, CalendarDay>
   gatherings: readonly KnownGathering[]
   /** Proposed but not yet accepted. */
-  proposed: readonly (Sitting & { title: LocalizedText })[]
-  marketWish: MarketWish
+  proposed: readonly (MeetingSlot & { title: LocalizedText })[]
+  marketWish: MarketPreference
 }
 
-const cost = (name: string): number => {
+const penaltyFor = (name: string): number => {
   const { costs } = rule('PLAN-DAY', nationalDefault).params
   const value: unknown = typeof costs === 'object' && costs !== null ? Reflect.get(costs, name) : undefined
   if (typeof value !== 'number') throw new Error(`rules.json: PLAN-DAY states no cost ${name}`)
@@ -45,66 +45,66 @@ const cost = (name: string): number => {
  * Lists a time slot's clashes, worst first.
  * @param except id of the gathering being moved, so that it does not clash with itself
  */
-export function clashesOf(sitting: Sitting, around: Surroundings, except?: string): Clash[] {
-  const found = [...ofDay(sitting.day, around), ...ofPeople(sitting, around, except)]
+export function findDayClashes(slot: MeetingSlot, context: PlanningContext, except?: string): Clash[] {
+  const found = [...calendarClashes(slot.day, context), ...audienceClashes(slot, context, except)]
   return found.toSorted((a, b) => b.cost - a.cost)
 }
 
-function ofDay(day: string, { today, calendar, marketWish }: Surroundings): Clash[] {
+function calendarClashes(day: string, { today, calendar, marketWish }: PlanningContext): Clash[] {
   const found: Clash[] = []
-  const about = calendar.get(day)
-  for (const { name, source, reach, provisional } of about?.holidays ?? []) {
+  const calendarDay = calendar.get(day)
+  for (const { name, source, reach, provisional } of calendarDay?.holidays ?? []) {
     const local = reach === 'LOCAL'
     const unsure = provisional ? { zh: '，具体日期以当年通知为准', en: '; see the notice of the year' } : { zh: '', en: '' }
     found.push({
       what: local ? 'LOCAL_HOLIDAY' : 'HOLIDAY',
-      cost: cost(local ? 'localHoliday' : 'holiday'),
+      cost: penaltyFor(local ? 'localHoliday' : 'holiday'),
       sentence: { zh: `这天是${name.zh}放假（${source.zh}）${unsure.zh}`, en: `${name.en} is a holiday (${source.en})${unsure.en}` },
     })
   }
-  if (about?.work === 'MAKE_UP') {
-    found.push({ what: 'MAKE_UP', cost: cost('makeUp'), sentence: { zh: '这个周末调休上班', en: 'A weekend on which people work' } })
+  if (calendarDay?.work === 'MAKE_UP') {
+    found.push({ what: 'MAKE_UP', cost: penaltyFor('makeUp'), sentence: { zh: '这个周末调休上班', en: 'A weekend on which people work' } })
   }
-  const enough = addDays(today, count('PLAN-DAY', 'noticeDays', nationalDefault))
+  const enough = addDays(today, ruleInteger('PLAN-DAY', 'noticeDays', nationalDefault))
   if (day < enough) {
     found.push({
       what: 'NO_NOTICE',
-      cost: cost('noNotice') * daysFrom(day, enough),
+      cost: penaltyFor('noNotice') * countDaysInclusive(day, enough),
       sentence: { zh: '离今天太近，来不及提前通知', en: 'Too close to tell everybody in time' },
     })
   }
-  if (about !== undefined && marketWish === 'AVOID' && about.market) {
-    found.push({ what: 'MARKET', cost: cost('market'), sentence: { zh: '这天是街天', en: 'A market day' } })
+  if (calendarDay !== undefined && marketWish === 'AVOID' && calendarDay.market) {
+    found.push({ what: 'MARKET', cost: penaltyFor('market'), sentence: { zh: '这天是街天', en: 'A market day' } })
   }
-  if (about !== undefined && marketWish === 'SEEK' && !about.market) {
-    found.push({ what: 'MARKET', cost: cost('market'), sentence: { zh: '这天不是街天', en: 'Not a market day' } })
+  if (calendarDay !== undefined && marketWish === 'SEEK' && !calendarDay.market) {
+    found.push({ what: 'MARKET', cost: penaltyFor('market'), sentence: { zh: '这天不是街天', en: 'Not a market day' } })
   }
   return found
 }
 
-function ofPeople(sitting: Sitting, { today, gatherings, proposed }: Surroundings, except: string | undefined): Clash[] {
+function audienceClashes(slot: MeetingSlot, { today, gatherings, proposed }: PlanningContext, except: string | undefined): Clash[] {
   const others = [
     ...gatherings.flatMap((gathering) =>
-      gathering.id !== except && isAlive(gathering, today)
-        ? [{ ...sittingOf(gathering), title: { zh: gathering.title, en: gathering.title } }]
+      gathering.id !== except && isStillExpected(gathering, today)
+        ? [{ ...meetingSlotOf(gathering), title: { zh: gathering.title, en: gathering.title } }]
         : [],
     ),
     ...proposed,
   ]
   return others
-    .filter((other) => isSamePeople(sitting.people, other.people) && meets(sitting, other))
+    .filter((other) => mayShareMembers(slot.people, other.people) && slotsClash(slot, other))
     .map(({ title }) => ({
       what: 'SAME_PEOPLE' as const,
-      cost: cost('samePeople'),
+      cost: penaltyFor('samePeople'),
       sentence: { zh: `同一批人这天还有“${title.zh}”`, en: `The same people have “${title.en}” that day` },
     }))
 }
 
 /** Any two audiences can share members, except two different groups. */
-const isSamePeople = (a: People, b: People) => a === b || !(a.startsWith('GROUP') && b.startsWith('GROUP'))
+const mayShareMembers = (a: Audience, b: Audience) => a === b || !(a.startsWith('GROUP') && b.startsWith('GROUP'))
 
 /** Gatherings of the same audience clash on the same day, because they could be merged. Others clash only if their times overlap. */
-function meets(a: Sitting, b: Sitting): boolean {
+function slotsClash(a: MeetingSlot, b: MeetingSlot): boolean {
   if (a.day !== b.day) return false
   if (a.people === b.people) return true
   const [from, other] = [minutesOf(a.start), minutesOf(b.start)]
@@ -112,13 +112,13 @@ function meets(a: Sitting, b: Sitting): boolean {
 }
 
 /** Returns the default duration for a number of segments. Source: PLAN-DAY. */
-export const minutesFor = (kinds: number): number => kinds * count('PLAN-DAY', 'minutesEach', nationalDefault)
+export const minutesFor = (kinds: number): number => kinds * ruleInteger('PLAN-DAY', 'minutesEach', nationalDefault)
 
-export function sittingOf(gathering: KnownGathering): Sitting {
+export function meetingSlotOf(gathering: KnownGathering): MeetingSlot {
   const { plannedStart, plannedEnd, kinds } = gathering
   const minutes = plannedEnd === null ? minutesFor(kinds.length) : Math.round((Date.parse(plannedEnd) - Date.parse(plannedStart)) / 60_000)
   const start = new Date(Date.parse(plannedStart) + 8 * 3_600_000).toISOString().slice(11, 16)
-  return { people: peopleOf(gathering), day: dayIn(plannedStart), start, minutes }
+  return { people: gatheringAudience(gathering), day: dayOfTimestamp(plannedStart), start, minutes }
 }
 
 const minutesOf = (time: string) => Number(time.slice(0, 2)) * 60 + Number(time.slice(3))
@@ -130,8 +130,8 @@ export function timeAfter(time: string, minutes: number): string {
 }
 
 /** Returns the cost of a day's distance from the nearest usual day. */
-export function costAway(day: string, usual: readonly string[]): number {
+export function distanceCost(day: string, usual: readonly string[]): number {
   if (usual.length === 0) return 0
-  const nearest = Math.min(...usual.map((each) => (each < day ? daysFrom(each, day) : daysFrom(day, each)) - 1))
-  return nearest * cost('awayFromUsual')
+  const nearest = Math.min(...usual.map((each) => (each < day ? countDaysInclusive(each, day) : countDaysInclusive(day, each)) - 1))
+  return nearest * penaltyFor('awayFromUsual')
 }

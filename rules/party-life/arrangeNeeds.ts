@@ -1,12 +1,12 @@
 /** Lists the meetings still to plan: open duties that no planned gathering covers, plus the branch's customary meetings. */
 import { dayOf } from '../dates.ts'
-import { type GatheringKind, kindOf } from './gatheringKinds.ts'
+import { type GatheringKind, findGatheringKind } from './gatheringKinds.ts'
 import { periodOf } from '../periods.ts'
-import { isAhead, isGoing } from './phases.ts'
+import { isGatheringUpcoming, isGatheringUnderway } from './phases.ts'
 import { nationalDefault, rule, type RuleContext } from '../rule.ts'
 
 /** The fields of a duty that planning needs. */
-export interface AskedDuty {
+export interface PlannableDuty {
   ruleId: string
   /** Null if the duty is not met by a gathering. */
   kind: GatheringKind | null
@@ -33,7 +33,7 @@ export interface KnownGathering {
 }
 
 /** A meeting that no duty requires, but that the branch holds by habit or held last year. */
-export interface Wish {
+export interface CustomaryMeeting {
   kind: GatheringKind
   groupId: string | null
   from: string
@@ -41,11 +41,11 @@ export interface Wish {
 }
 
 /** The audience: the whole branch, its committee, or one group. The group id is empty if unknown. */
-export type People = 'ALL' | 'COMMITTEE' | `GROUP:${string}`
+export type Audience = 'ALL' | 'COMMITTEE' | `GROUP:${string}`
 
-export interface Need {
+export interface MeetingNeed {
   kind: GatheringKind
-  people: People
+  people: Audience
   from: string
   until: string
   times: number
@@ -56,76 +56,86 @@ export interface Need {
 const strings = (value: unknown): string[] => (Array.isArray(value) ? value.filter((each) => typeof each === 'string') : [])
 
 /** Returns the audience for a kind of gathering. */
-export function peopleAt(kind: string, groupId: string | null): People {
-  const people = kindOf(kind)?.people
+export function audienceFor(kind: string, groupId: string | null): Audience {
+  const people = findGatheringKind(kind)?.people
   return people === 'COMMITTEE' ? people : people === 'GROUP' ? `GROUP:${groupId ?? ''}` : 'ALL'
 }
 
-export const peopleOf = ({ kinds, groupId }: Pick<KnownGathering, 'kinds' | 'groupId'>): People => peopleAt(kinds[0] ?? '', groupId)
+export const gatheringAudience = ({ kinds, groupId }: Pick<KnownGathering, 'kinds' | 'groupId'>): Audience =>
+  audienceFor(kinds[0] ?? '', groupId)
 
 /** Returns the kind that is usually held together with this one. */
-export function partnerOf(kind: string): string | undefined {
+export function pairedKindOf(kind: string): string | undefined {
   const { pairs } = rule('PLAN-TOGETHER', nationalDefault).params
   const pair = (Array.isArray(pairs) ? pairs : []).map(strings).find((each) => each.includes(kind))
   return pair?.find((each) => each !== kind)
 }
 
 /** Returns whether a gathering is still expected to count. A gathering whose date has passed without starting is not. */
-export const isAlive = ({ state, plannedStart }: KnownGathering, today: string): boolean =>
-  isGoing(state) || (isAhead(state) && dayIn(plannedStart) >= today)
+export const isStillExpected = ({ state, plannedStart }: KnownGathering, today: string): boolean =>
+  isGatheringUnderway(state) || (isGatheringUpcoming(state) && dayOfTimestamp(plannedStart) >= today)
 
-export const dayIn = (moment: string): string => dayOf(new Date(moment))
+export const dayOfTimestamp = (moment: string): string => dayOf(new Date(moment))
 
-interface Asked {
+interface NeedsInput {
   today: string
   county: string
   until: string
-  duties: readonly AskedDuty[]
+  duties: readonly PlannableDuty[]
   gatherings: readonly KnownGathering[]
   groups: readonly { id: string }[]
-  wishes: readonly Wish[]
+  wishes: readonly CustomaryMeeting[]
 }
 
 /** Lists the needs whose period ends by `until`, with duties first. */
-export function needsOf({ today, county, until, duties, gatherings, groups, wishes }: Asked): Need[] {
-  const alive = gatherings.filter((gathering) => isAlive(gathering, today))
-  const owed = duties.flatMap((duty) => (isOpen(duty, today, until) ? needsOfDuty(duty, alive, groups, { on: today, at: county }) : []))
-  const held = gatherings.filter(({ state }) => state !== 'CANCELLED')
-  const wished = wishes.flatMap((wish): Need[] => {
-    const [from, people] = [wish.from < today ? today : wish.from, peopleAt(wish.kind, wish.groupId)]
+export function listMeetingNeeds({ today, county, until, duties, gatherings, groups, wishes }: NeedsInput): MeetingNeed[] {
+  const expected = gatherings.filter((gathering) => isStillExpected(gathering, today))
+  const dutyNeeds = duties.flatMap((duty) =>
+    isOpen(duty, today, until) ? needsOfDuty(duty, expected, groups, { on: today, at: county }) : [],
+  )
+  const notCancelled = gatherings.filter(({ state }) => state !== 'CANCELLED')
+  const customaryNeeds = wishes.flatMap((custom): MeetingNeed[] => {
+    const [from, people] = [custom.from < today ? today : custom.from, audienceFor(custom.kind, custom.groupId)]
     const same = ({ kinds, groupId, plannedStart }: KnownGathering) =>
-      kinds.includes(wish.kind) &&
-      peopleAt(wish.kind, groupId) === people &&
-      dayIn(plannedStart) >= wish.from &&
-      dayIn(plannedStart) <= wish.until
-    const owing = (need: Need) => need.kind === wish.kind && need.people === people && need.from <= wish.until && need.until >= wish.from
-    if (wish.until < today || wish.until > until || held.some(same) || owed.some(owing)) return []
-    return [{ kind: wish.kind, people, from, until: wish.until, times: 1, duty: null }]
+      kinds.includes(custom.kind) &&
+      audienceFor(custom.kind, groupId) === people &&
+      dayOfTimestamp(plannedStart) >= custom.from &&
+      dayOfTimestamp(plannedStart) <= custom.until
+    const isCoveredBy = (need: MeetingNeed) =>
+      need.kind === custom.kind && need.people === people && need.from <= custom.until && need.until >= custom.from
+    if (custom.until < today || custom.until > until || notCancelled.some(same) || dutyNeeds.some(isCoveredBy)) return []
+    return [{ kind: custom.kind, people, from, until: custom.until, times: 1, duty: null }]
   })
-  return [...owed, ...wished]
+  return [...dutyNeeds, ...customaryNeeds]
 }
 
-const isOpen = ({ kind, state, periodEnd, required, done }: AskedDuty, today: string, until: string) =>
+const isOpen = ({ kind, state, periodEnd, required, done }: PlannableDuty, today: string, until: string) =>
   kind !== null && (state === 'UPCOMING' || state === 'DUE_SOON') && periodEnd >= today && periodEnd <= until && required > done
 
-function needsOfDuty(duty: AskedDuty, alive: readonly KnownGathering[], groups: readonly { id: string }[], when: RuleContext): Need[] {
+function needsOfDuty(
+  duty: PlannableDuty,
+  expected: readonly KnownGathering[],
+  groups: readonly { id: string }[],
+  when: RuleContext,
+): MeetingNeed[] {
   const { kind, ruleId, period, periodStart, periodEnd, required, done } = duty
   if (kind === null) return []
   const first = usualStart(duty, when)
   const base = { kind, from: first < when.on ? when.on : first, until: periodEnd, duty: { ruleId, period } }
-  const planned = alive.filter(
-    ({ kinds, plannedStart }) => kinds.includes(kind) && dayIn(plannedStart) >= periodStart && dayIn(plannedStart) <= periodEnd,
+  const planned = expected.filter(
+    ({ kinds, plannedStart }) =>
+      kinds.includes(kind) && dayOfTimestamp(plannedStart) >= periodStart && dayOfTimestamp(plannedStart) <= periodEnd,
   )
   const missing = required - done - planned.length
   if (missing <= 0) return []
-  if (kindOf(kind)?.people !== 'GROUP') return [{ ...base, people: peopleAt(kind, null), times: missing }]
+  if (findGatheringKind(kind)?.people !== 'GROUP') return [{ ...base, people: audienceFor(kind, null), times: missing }]
   // Each group has its own duty. Skip groups with a planned meeting, and take as many others as are missing.
   const open = groups.filter(({ id }) => !planned.some(({ groupId }) => groupId === id)).slice(0, missing)
-  return open.map(({ id }) => ({ ...base, people: peopleAt(kind, id), times: 1 }))
+  return open.map(({ id }) => ({ ...base, people: audienceFor(kind, id), times: 1 }))
 }
 
 /** Some annual meetings normally take place in one quarter (`quarter` in rules.json). Plan them from its start, unless it has ended. */
-function usualStart({ ruleId, periodStart, periodEnd }: AskedDuty, when: RuleContext): string {
+function usualStart({ ruleId, periodStart, periodEnd }: PlannableDuty, when: RuleContext): string {
   const { quarter } = rule(ruleId, when).params
   if (typeof quarter !== 'number') return periodStart
   const month = String(quarter * 3).padStart(2, '0')

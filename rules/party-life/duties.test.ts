@@ -2,10 +2,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { addDays } from '../dates.ts'
-import { type Circumstances, dutiesOf, lookAgainOn, type OnRecord, type OwedDuty } from './duties.ts'
-import { committeesOf } from '../directory/terms.ts'
+import { type DutyContext, calculateDuties, nextRecalculationDay, type RecordedSegment, type CalculatedDuty } from './duties.ts'
+import { committeePeriods } from '../directory/terms.ts'
 
-const branch: Circumstances = {
+const branch: DutyContext = {
   county: '532530',
   kind: 'BRANCH',
   units: [],
@@ -24,17 +24,18 @@ const branch: Circumstances = {
   recordsFrom: '2010-07-01',
 }
 
-let gatherings = 0
-const held = (kind: string, heldOn: string, more: Partial<OnRecord> = {}): OnRecord => {
-  gatherings += 1
-  return { gatheringId: `g${gatherings}`, groupId: null, kind, heldOn, valid: true, lateEntry: false, ...more }
+let gatheringCount = 0
+const recordedSegment = (kind: string, heldOn: string, more: Partial<RecordedSegment> = {}): RecordedSegment => {
+  gatheringCount += 1
+  return { gatheringId: `g${gatheringCount}`, groupId: null, kind, heldOn, valid: true, lateEntry: false, ...more }
 }
 
-const find = (duties: OwedDuty[], ruleId: string, period: string) => duties.find((d) => d.ruleId === ruleId && d.period === period)
+const findDuty = (duties: CalculatedDuty[], ruleId: string, period: string) =>
+  duties.find((d) => d.ruleId === ruleId && d.period === period)
 
 /** Returns the duty for one rule and period. */
-function duty(ruleId: string, period: string, today: string, record: OnRecord[] = [], organisation = branch): OwedDuty {
-  const found = find(dutiesOf(organisation, record, today), ruleId, period)
+function getDuty(ruleId: string, period: string, today: string, record: RecordedSegment[] = [], organisation = branch): CalculatedDuty {
+  const found = findDuty(calculateDuties(organisation, record, today), ruleId, period)
   if (found === undefined) throw new Error(`no duty ${ruleId} ${period}`)
   return found
 }
@@ -48,7 +49,7 @@ describe('a quarter without a general meeting', () => {
     { today: '2026-04-07', state: 'DUE_SOON', zh: '少1次；已经开过的请在2026-04-07前记录' },
     { today: '2026-04-08', state: 'MISSED', zh: '少1次' },
   ])('is $state on $today', ({ today, state, zh }) => {
-    expect(duty('MEET-GENERAL', '2026-Q1', today)).toMatchObject({
+    expect(getDuty('MEET-GENERAL', '2026-Q1', today)).toMatchObject({
       state,
       required: 1,
       done: 0,
@@ -61,26 +62,27 @@ describe('a quarter without a general meeting', () => {
 
 test('periods before a branch started keeping records are never missed, but can be met or still open', () => {
   const begun = { ...branch, recordsFrom: '2026-02-10' }
-  const judged = (period: string, today = '2026-04-08', record: OnRecord[] = []) => duty('MEET-THEME', period, today, record, begun)
+  const judged = (period: string, today = '2026-04-08', record: RecordedSegment[] = []) =>
+    getDuty('MEET-THEME', period, today, record, begun)
   expect(judged('2026-01')).toMatchObject({
     state: 'NOT_APPLICABLE',
     required: 0,
     sentence: { zh: expect.stringContaining('还没有开始在这里记录') },
   })
-  expect(judged('2026-01', '2026-04-08', [held('THEME_DAY', '2026-01-05', { lateEntry: true })]).state).toBe('MET_LATE_ENTRY')
+  expect(judged('2026-01', '2026-04-08', [recordedSegment('THEME_DAY', '2026-01-05', { lateEntry: true })]).state).toBe('MET_LATE_ENTRY')
   expect(judged('2026-02', '2026-02-25').state).toBe('DUE_SOON')
   expect(judged('2026-03', '2026-04-08').state).toBe('MISSED')
 })
 
 test("a monthly duty is DUE_SOON from ten days before the month's end", () => {
-  expect(duty('MEET-THEME', '2026-03', '2026-03-20').state).toBe('UPCOMING')
-  expect(duty('MEET-THEME', '2026-03', '2026-03-21').state).toBe('DUE_SOON')
+  expect(getDuty('MEET-THEME', '2026-03', '2026-03-20').state).toBe('UPCOMING')
+  expect(getDuty('MEET-THEME', '2026-03', '2026-03-21').state).toBe('DUE_SOON')
 })
 
 describe('a recorded meeting', () => {
   test('meets the duty and is linked from it', () => {
-    const meeting = held('GENERAL_MEETING', '2026-03-31')
-    expect(duty('MEET-GENERAL', '2026-Q1', '2026-04-08', [meeting])).toMatchObject({
+    const meeting = recordedSegment('GENERAL_MEETING', '2026-03-31')
+    expect(getDuty('MEET-GENERAL', '2026-Q1', '2026-04-08', [meeting])).toMatchObject({
       state: 'MET',
       done: 1,
       gatheringIds: [meeting.gatheringId],
@@ -89,8 +91,8 @@ describe('a recorded meeting', () => {
   })
 
   test("does not count after the period's end or without a quorum, which the message mentions", () => {
-    const record = [held('GENERAL_MEETING', '2026-04-01'), held('GENERAL_MEETING', '2026-03-02', { valid: false })]
-    expect(duty('MEET-GENERAL', '2026-Q1', '2026-04-08', record)).toMatchObject({
+    const record = [recordedSegment('GENERAL_MEETING', '2026-04-01'), recordedSegment('GENERAL_MEETING', '2026-03-02', { valid: false })]
+    expect(getDuty('MEET-GENERAL', '2026-Q1', '2026-04-08', record)).toMatchObject({
       state: 'MISSED',
       done: 0,
       sentence: {
@@ -100,18 +102,18 @@ describe('a recorded meeting', () => {
   })
 
   test('entered late gives MET_LATE_ENTRY, unless another was entered in time', () => {
-    const late = held('THEME_DAY', '2026-03-05', { lateEntry: true })
-    expect(duty('MEET-THEME', '2026-03', '2026-04-08', [late])).toMatchObject({
+    const late = recordedSegment('THEME_DAY', '2026-03-05', { lateEntry: true })
+    expect(getDuty('MEET-THEME', '2026-03', '2026-04-08', [late])).toMatchObject({
       state: 'MET_LATE_ENTRY',
       done: 1,
       sentence: { zh: '2026年3月应开展主题党日1次，已有1次（补录1次），已完成。《中国共产党支部工作条例（试行）》第十六条' },
     })
-    expect(duty('MEET-THEME', '2026-03', '2026-04-08', [late, held('THEME_DAY', '2026-03-20')]).state).toBe('MET')
+    expect(getDuty('MEET-THEME', '2026-03', '2026-04-08', [late, recordedSegment('THEME_DAY', '2026-03-20')]).state).toBe('MET')
   })
 
   test('with low attendance meets a duty that has no quorum, with a note', () => {
-    const few = held('THEME_DAY', '2026-03-05', { few: true })
-    expect(duty('MEET-THEME', '2026-03', '2026-04-08', [few])).toMatchObject({
+    const few = recordedSegment('THEME_DAY', '2026-03-05', { few: true })
+    expect(getDuty('MEET-THEME', '2026-03', '2026-04-08', [few])).toMatchObject({
       state: 'MET',
       sentence: { zh: expect.stringContaining('其中1次到会不足一半（规定没有最低人数）') as string },
     })
@@ -119,15 +121,15 @@ describe('a recorded meeting', () => {
 
   test("with several segments counts towards each segment's duty", () => {
     const id = 'one gathering'
-    const record = ['THEME_DAY', 'GENERAL_MEETING'].map((kind) => held(kind, '2026-03-05', { gatheringId: id }))
-    expect(duty('MEET-THEME', '2026-03', '2026-03-06', record).gatheringIds).toEqual([id])
-    expect(duty('MEET-GENERAL', '2026-Q1', '2026-03-06', record).gatheringIds).toEqual([id])
+    const record = ['THEME_DAY', 'GENERAL_MEETING'].map((kind) => recordedSegment(kind, '2026-03-05', { gatheringId: id }))
+    expect(getDuty('MEET-THEME', '2026-03', '2026-03-06', record).gatheringIds).toEqual([id])
+    expect(getDuty('MEET-GENERAL', '2026-Q1', '2026-03-06', record).gatheringIds).toEqual([id])
   })
 })
 
 describe('applicability', () => {
   test('a branch without a committee gets one NOT_APPLICABLE row instead of monthly duties', () => {
-    const duties = dutiesOf({ ...branch, committees: [] }, [], '2026-03-15').filter((d) => d.ruleId === 'MEET-COMMITTEE')
+    const duties = calculateDuties({ ...branch, committees: [] }, [], '2026-03-15').filter((d) => d.ruleId === 'MEET-COMMITTEE')
     expect(duties).toHaveLength(1)
     expect(duties[0]).toMatchObject({
       period: '-',
@@ -139,9 +141,9 @@ describe('applicability', () => {
 
   test('a committee must meet in a month only if it was in office for at least half of it', () => {
     const since = (from: string) => ({ ...branch, committees: [{ from, until: null }] })
-    expect(duty('MEET-COMMITTEE', '2026-02', '2026-03-15', [], since('2026-02-16')).state).toBe('NOT_APPLICABLE')
-    expect(duty('MEET-COMMITTEE', '2026-03', '2026-03-15', [], since('2026-02-16')).state).toBe('UPCOMING')
-    expect(duty('MEET-COMMITTEE', '2026-02', '2026-03-15', [], since('2026-02-15')).state).toBe('MISSED')
+    expect(getDuty('MEET-COMMITTEE', '2026-02', '2026-03-15', [], since('2026-02-16')).state).toBe('NOT_APPLICABLE')
+    expect(getDuty('MEET-COMMITTEE', '2026-03', '2026-03-15', [], since('2026-02-16')).state).toBe('UPCOMING')
+    expect(getDuty('MEET-COMMITTEE', '2026-02', '2026-03-15', [], since('2026-02-15')).state).toBe('MISSED')
   })
 
   test("each group must meet, and one group's second meeting does not count for another", () => {
@@ -149,53 +151,56 @@ describe('applicability', () => {
       { from: '2020-01-01', until: null },
       { from: '2020-01-01', until: null },
     ]
-    const record = ['a', 'a'].map((groupId) => held('GROUP_MEETING', '2026-03-05', { groupId }))
+    const record = ['a', 'a'].map((groupId) => recordedSegment('GROUP_MEETING', '2026-03-05', { groupId }))
     const inGroups = { ...branch, groups }
-    expect(duty('MEET-GROUP', '2026-03', '2026-03-25', record, inGroups)).toMatchObject({ state: 'DUE_SOON', required: 2, done: 1 })
-    const both = [...record, held('GROUP_MEETING', '2026-03-06', { groupId: 'b' })]
-    expect(duty('MEET-GROUP', '2026-03', '2026-03-25', both, inGroups)).toMatchObject({ state: 'MET', required: 2, done: 2 })
-    expect(duty('MEET-GROUP', '-', '2026-03-25').state).toBe('NOT_APPLICABLE')
+    expect(getDuty('MEET-GROUP', '2026-03', '2026-03-25', record, inGroups)).toMatchObject({ state: 'DUE_SOON', required: 2, done: 1 })
+    const both = [...record, recordedSegment('GROUP_MEETING', '2026-03-06', { groupId: 'b' })]
+    expect(getDuty('MEET-GROUP', '2026-03', '2026-03-25', both, inGroups)).toMatchObject({ state: 'MET', required: 2, done: 2 })
+    expect(getDuty('MEET-GROUP', '-', '2026-03-25').state).toBe('NOT_APPLICABLE')
   })
 
   test('a new branch has duties in a period only if it was founded in the first half', () => {
     const since = (establishedOn: string) => ({ ...branch, establishedOn, committees: [] })
-    expect(duty('MEET-THEME', '2026-03', '2026-03-25', [], since('2026-03-17'))).toMatchObject({
+    expect(getDuty('MEET-THEME', '2026-03', '2026-03-25', [], since('2026-03-17'))).toMatchObject({
       state: 'NOT_APPLICABLE',
       sentence: { zh: '2026年3月党支部存在的时间不足一半，不要求开展主题党日。《中国共产党支部工作条例（试行）》第十六条' },
     })
-    expect(duty('MEET-THEME', '2026-03', '2026-03-25', [], since('2026-03-16')).state).toBe('DUE_SOON')
-    expect(duty('MEET-GENERAL', '2026-Q1', '2026-03-25', [], since('2026-03-16')).state).toBe('NOT_APPLICABLE')
-    expect(find(dutiesOf(since('2026-03-16'), [], '2026-03-25'), 'MEET-THEME', '2026-02')).toBeUndefined()
+    expect(getDuty('MEET-THEME', '2026-03', '2026-03-25', [], since('2026-03-16')).state).toBe('DUE_SOON')
+    expect(getDuty('MEET-GENERAL', '2026-Q1', '2026-03-25', [], since('2026-03-16')).state).toBe('NOT_APPLICABLE')
+    expect(findDuty(calculateDuties(since('2026-03-16'), [], '2026-03-25'), 'MEET-THEME', '2026-02')).toBeUndefined()
   })
 
   test('a dissolved branch keeps its past duties and gets no new ones', () => {
     const ended = { ...branch, dissolvedOn: '2026-02-01' }
-    const duties = dutiesOf(ended, [], '2026-03-25')
-    expect(find(duties, 'MEET-THEME', '2026-01')?.state).toBe('MISSED')
-    expect(find(duties, 'MEET-THEME', '2026-02')).toBeUndefined()
+    const duties = calculateDuties(ended, [], '2026-03-25')
+    expect(findDuty(duties, 'MEET-THEME', '2026-01')?.state).toBe('MISSED')
+    expect(findDuty(duties, 'MEET-THEME', '2026-02')).toBeUndefined()
     expect(duties.filter((d) => d.period === '-' && d.state !== 'NOT_APPLICABLE')).toEqual([])
   })
 
   // A merger cancels the branch's planned meetings, so they must not count as missed.
   test('duties still open when a branch is dissolved become NOT_APPLICABLE', () => {
     const ended = { ...branch, dissolvedOn: '2026-03-20' }
-    expect(duty('MEET-THEME', '2026-03', '2026-04-25', [], ended)).toMatchObject({ state: 'NOT_APPLICABLE', required: 0 })
-    expect(duty('MEET-THEME', '2026-03', '2026-04-25', [held('THEME_DAY', '2026-03-05')], ended)).toMatchObject({ state: 'MET', done: 1 })
-    expect(duty('MEET-THEME', '2026-02', '2026-04-25', [], ended).state).toBe('MISSED')
+    expect(getDuty('MEET-THEME', '2026-03', '2026-04-25', [], ended)).toMatchObject({ state: 'NOT_APPLICABLE', required: 0 })
+    expect(getDuty('MEET-THEME', '2026-03', '2026-04-25', [recordedSegment('THEME_DAY', '2026-03-05')], ended)).toMatchObject({
+      state: 'MET',
+      done: 1,
+    })
+    expect(getDuty('MEET-THEME', '2026-02', '2026-04-25', [], ended).state).toBe('MISSED')
   })
 
   test('committees above branch level have no meeting duties', () => {
-    expect(dutiesOf({ ...branch, kind: 'GRASSROOTS_COMMITTEE' }, [], '2026-03-25')).toEqual([])
+    expect(calculateDuties({ ...branch, kind: 'GRASSROOTS_COMMITTEE' }, [], '2026-03-25')).toEqual([])
   })
 
   test('a temporary branch has meeting duties but no election or size duties', () => {
-    const duties = dutiesOf({ ...branch, kind: 'TEMP_BRANCH', counts: { full: 60, all: 60 }, term: null }, [], '2026-03-25')
-    expect(find(duties, 'MEET-GENERAL', '2026-Q1')?.state).toBe('DUE_SOON')
+    const duties = calculateDuties({ ...branch, kind: 'TEMP_BRANCH', counts: { full: 60, all: 60 }, term: null }, [], '2026-03-25')
+    expect(findDuty(duties, 'MEET-GENERAL', '2026-Q1')?.state).toBe('DUE_SOON')
     expect(duties.some(({ ruleId }) => ruleId.startsWith('ORG-'))).toBe(false)
   })
 
   test('lectures are counted but not required, because the national rule gives no number', () => {
-    expect(duty('MEET-LECTURE', '2026', '2026-03-25', [held('PARTY_LECTURE', '2026-02-01')])).toMatchObject({
+    expect(getDuty('MEET-LECTURE', '2026', '2026-03-25', [recordedSegment('PARTY_LECTURE', '2026-02-01')])).toMatchObject({
       state: 'NOT_APPLICABLE',
       required: 0,
       done: 1,
@@ -206,35 +211,35 @@ describe('applicability', () => {
 
 describe('annual duties', () => {
   test('the organisational life meeting is due from November and cites no unverified article', () => {
-    expect(duty('LIFE-ORG-MEETING', '2026', '2026-10-31').state).toBe('UPCOMING')
-    expect(duty('LIFE-ORG-MEETING', '2026', '2026-11-01')).toMatchObject({
+    expect(getDuty('LIFE-ORG-MEETING', '2026', '2026-10-31').state).toBe('UPCOMING')
+    expect(getDuty('LIFE-ORG-MEETING', '2026', '2026-11-01')).toMatchObject({
       state: 'DUE_SOON',
       sentence: { zh: '2026年应召开组织生活会1次，已有0次，还差1次，请在2026-12-31前完成。《中国共产党支部工作条例（试行）》' },
     })
-    expect(duty('LIFE-REVIEW', '2025', '2026-01-08').state).toBe('MISSED')
+    expect(getDuty('LIFE-REVIEW', '2025', '2026-01-08').state).toBe('MISSED')
   })
 })
 
 describe('an approved exception', () => {
   test('exempts only the periods it covers, and a meeting held anyway gives MET', () => {
     const excepted = { ...branch, exceptions: [{ ruleId: 'MEET-THEME', from: '2026-01-10', until: '2026-02-10' }] }
-    expect(duty('MEET-THEME', '2026-02', '2026-03-25', [], excepted)).toMatchObject({
+    expect(getDuty('MEET-THEME', '2026-02', '2026-03-25', [], excepted)).toMatchObject({
       state: 'EXEMPT',
       sentence: { zh: expect.stringContaining('上级已批准例外') as string },
     })
-    expect(duty('MEET-THEME', '2026-03', '2026-03-25', [], excepted).state).toBe('DUE_SOON')
-    expect(duty('MEET-THEME', '2026-02', '2026-03-25', [held('THEME_DAY', '2026-02-05')], excepted).state).toBe('MET')
+    expect(getDuty('MEET-THEME', '2026-03', '2026-03-25', [], excepted).state).toBe('DUE_SOON')
+    expect(getDuty('MEET-THEME', '2026-02', '2026-03-25', [recordedSegment('THEME_DAY', '2026-02-05')], excepted).state).toBe('MET')
   })
 })
 
 describe('duties without a period', () => {
-  const standing = (organisation: Circumstances, today = '2026-03-25') =>
-    dutiesOf(organisation, [], today).filter((d) => d.period === '-' && d.state !== 'NOT_APPLICABLE')
+  const structuralDuties = (organisation: DutyContext, today = '2026-03-25') =>
+    calculateDuties(organisation, [], today).filter((d) => d.period === '-' && d.state !== 'NOT_APPLICABLE')
 
   test('a branch with seven full members must elect a committee', () => {
     const seats = [{ role: '书记' }]
     const without = { ...branch, term: branch.term && { ...branch.term, seats }, committees: [], counts: { full: 7, all: 7 } }
-    expect(standing(without)).toMatchObject([
+    expect(structuralDuties(without)).toMatchObject([
       {
         ruleId: 'ORG-COMMITTEE-MIN',
         state: 'DUE_SOON',
@@ -242,19 +247,19 @@ describe('duties without a period', () => {
       },
     ])
     // Probationary members do not count towards the seven.
-    expect(standing({ ...without, counts: { full: 6, all: 9 } })).toEqual([])
+    expect(structuralDuties({ ...without, counts: { full: 6, all: 9 } })).toEqual([])
   })
 
   // This covers both a new branch and a branch whose secretary has left.
   test('a branch without a secretary must get one', () => {
     const without = { ...branch, term: null, committees: [], counts: { full: 4, all: 4 } }
-    expect(standing(without)).toMatchObject([
+    expect(structuralDuties(without)).toMatchObject([
       { ruleId: 'ORG-NO-COMMITTEE', state: 'DUE_SOON', sentence: { zh: expect.stringContaining('现在没有书记') as string } },
     ])
   })
 
   test('fewer than three full members or more than fifty members creates a duty, unless an exception is approved', () => {
-    expect(standing({ ...branch, counts: { full: 2, all: 4 } })).toMatchObject([
+    expect(structuralDuties({ ...branch, counts: { full: 2, all: 4 } })).toMatchObject([
       {
         ruleId: 'ORG-BRANCH-MIN',
         sentence: {
@@ -263,24 +268,26 @@ describe('duties without a period', () => {
       },
     ])
     const large = { ...branch, counts: { full: 40, all: 51 } }
-    expect(standing(large)).toMatchObject([{ ruleId: 'ORG-BRANCH-MAX', state: 'DUE_SOON' }])
+    expect(structuralDuties(large)).toMatchObject([{ ruleId: 'ORG-BRANCH-MAX', state: 'DUE_SOON' }])
     const agreed = { ...large, exceptions: [{ ruleId: 'ORG-BRANCH-MAX', from: '2026-01-01', until: null }] }
-    expect(standing(agreed)).toMatchObject([{ state: 'EXEMPT', sentence: { zh: expect.stringContaining('已经上级批准例外') as string } }])
+    expect(structuralDuties(agreed)).toMatchObject([
+      { state: 'EXEMPT', sentence: { zh: expect.stringContaining('已经上级批准例外') as string } },
+    ])
   })
 
   test('an election is DUE_SOON six months before the term ends and MISSED after it', () => {
-    expect(standing(branch, '2028-07-09')).toEqual([])
-    expect(standing(branch, '2028-07-10')).toMatchObject([
+    expect(structuralDuties(branch, '2028-07-09')).toEqual([])
+    expect(structuralDuties(branch, '2028-07-10')).toMatchObject([
       { ruleId: 'ORG-TERM-REMIND', state: 'DUE_SOON', periodStart: '2028-07-10', periodEnd: '2029-01-10' },
     ])
-    expect(standing(branch, '2029-01-11')).toMatchObject([{ state: 'MISSED' }])
+    expect(structuralDuties(branch, '2029-01-11')).toMatchObject([{ state: 'MISSED' }])
   })
 })
 
 test('a committee is in office from its first seat until its seats end or the next term starts', () => {
   const seat = (from: string, until: string | null) => ({ role: '委员', from, until })
   expect(
-    committeesOf([
+    committeePeriods([
       { startOn: '2024-03-01', seats: [{ role: '书记', from: '2024-03-01', until: null }] },
       { startOn: '2021-03-01', seats: [seat('2021-03-01', null), seat('2021-05-01', '2022-01-31')] },
       { startOn: '2018-03-01', seats: [seat('2018-03-01', '2019-06-30')] },
@@ -294,8 +301,8 @@ test('a committee is in office from its first seat until its seats end or the ne
 // Otherwise one ledger could list committee meetings for a time in which another ledger shows no committee.
 test('assumes a committee before the earliest recorded term, unless that is term 1', () => {
   const term = { startOn: '2026-06-20', seats: [{ role: '委员', from: '2026-06-20', until: null }] }
-  expect(committeesOf([{ seq: 6, ...term }])).toEqual([{ from: '0001-01-01', until: null }])
-  expect(committeesOf([{ seq: 1, ...term }])).toEqual([{ from: '2026-06-20', until: null }])
+  expect(committeePeriods([{ seq: 6, ...term }])).toEqual([{ from: '0001-01-01', until: null }])
+  expect(committeePeriods([{ seq: 1, ...term }])).toEqual([{ from: '2026-06-20', until: null }])
 })
 
 describe('for any record', () => {
@@ -313,8 +320,8 @@ describe('for any record', () => {
   test('one more segment never makes a duty worse', () => {
     fc.assert(
       fc.property(fc.array(segments, { maxLength: 20 }), segments, days, (record, more, today) => {
-        const before = dutiesOf(branch, record, today)
-        const after = dutiesOf(branch, [...record, more], today)
+        const before = calculateDuties(branch, record, today)
+        const after = calculateDuties(branch, [...record, more], today)
         expect(after.map((d) => [d.ruleId, d.period])).toEqual(before.map((d) => [d.ruleId, d.period]))
         after.forEach((d, i) => expect(rank[d.state] ?? 0).toBeGreaterThanOrEqual(rank[before[i]?.state ?? ''] ?? 0))
       }),
@@ -325,8 +332,8 @@ describe('for any record', () => {
   test('duties do not change before the next recalculation date', () => {
     fc.assert(
       fc.property(fc.array(segments, { maxLength: 5 }), days, (record, today) => {
-        const seen = (day: string) => dutiesOf(branch, record, day)
-        const again = lookAgainOn(branch, seen(today), today)
+        const seen = (day: string) => calculateDuties(branch, record, day)
+        const again = nextRecalculationDay(branch, seen(today), today)
         expect(again > today).toBe(true)
         expect(seen(addDays(again, -1))).toEqual(seen(today))
       }),
@@ -337,7 +344,7 @@ describe('for any record', () => {
   test('each rule has one duty per period, with a citation', () => {
     fc.assert(
       fc.property(fc.array(segments, { maxLength: 20 }), days, (record, today) => {
-        const duties = dutiesOf(branch, record, today)
+        const duties = calculateDuties(branch, record, today)
         expect(new Set(duties.map((d) => `${d.ruleId} ${d.period}`)).size).toBe(duties.length)
         for (const d of duties) expect(d.sentence.zh).toMatch(/《.+》(第.+[条章])?$/)
       }),

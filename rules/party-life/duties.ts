@@ -11,17 +11,36 @@
  * Periods that ended before the go-live day are left out unless they have records. A period that includes the go-live day applies only if
  * at least half of it remains (DUTY-PRORATE). It is never MISSED, because its meeting may be recorded on paper.
  */
-import { type Fraction, fractionOf, leastOf } from '../arithmetic.ts'
-import { said as withSource } from '../cite.ts'
-import { addDays, addMonths, daysFrom } from '../dates.ts'
-import { datedFindings, type Headcount, type Measured } from '../directory/findings.ts'
+import { type Threshold, parseThreshold, minimumFor } from '../thresholds.ts'
+import { withCitation as withSource } from '../cite.ts'
+import { addDays, addMonths, countDaysInclusive } from '../dates.ts'
+import { datedFindings, type Headcount, type CheckedOrganisation } from '../directory/findings.ts'
 import { type GatheringKind, gatheringKinds, kindNames } from './gatheringKinds.ts'
-import { daysCovered, isPer, nameOfPeriod, type Per, pers, type Period, periodOf, periodsBetween, type Span } from '../periods.ts'
-import { count, nationalDefault, type CitedVerdict, rule, ruled, type LocalizedText, type RuleContext, wordingsAhead } from '../rule.ts'
+import {
+  daysCovered,
+  isPeriodUnit,
+  nameOfPeriod,
+  type PeriodUnit,
+  periodUnits,
+  type Period,
+  periodOf,
+  periodsBetween,
+  type Span,
+} from '../periods.ts'
+import {
+  ruleInteger,
+  nationalDefault,
+  type CitedVerdict,
+  rule,
+  withRuleVersion,
+  type LocalizedText,
+  type RuleContext,
+  upcomingOverrideDays,
+} from '../rule.ts'
 
 export type DutyState = 'NOT_APPLICABLE' | 'UPCOMING' | 'DUE_SOON' | 'MET' | 'MET_LATE_ENTRY' | 'MISSED' | 'EXEMPT'
 
-export interface Circumstances extends Measured {
+export interface DutyContext extends CheckedOrganisation {
   /** First day on which the organisation no longer exists. */
   dissolvedOn: string | null
   counts: Headcount
@@ -39,7 +58,7 @@ export interface Circumstances extends Measured {
 }
 
 /** A confirmed segment, or a closed member review. */
-export interface OnRecord {
+export interface RecordedSegment {
   /** Null for a review that is not linked to a gathering. */
   gatheringId: string | null
   groupId: string | null
@@ -51,7 +70,7 @@ export interface OnRecord {
   lateEntry: boolean
 }
 
-export interface OwedDuty extends CitedVerdict {
+export interface CalculatedDuty extends CitedVerdict {
   /** `2026-03`, `2026-Q1`, `2026`, or `-` for a duty without a period. */
   period: string
   periodStart: string
@@ -69,19 +88,19 @@ export interface OwedDuty extends CitedVerdict {
 export const forever = '2199-12-31'
 
 /** Kinds of organisation that have meeting duties. */
-const holdMeetings = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
+const kindsWithMeetings = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
 /** Kinds of organisation that can have duties: those with meeting duties, and elected bodies below the local committees. */
-export const kindsWithDuties: readonly string[] = [...holdMeetings, 'GENERAL_BRANCH', 'GRASSROOTS_COMMITTEE']
+export const kindsWithDuties: readonly string[] = [...kindsWithMeetings, 'GENERAL_BRANCH', 'GRASSROOTS_COMMITTEE']
 
 /** Each meeting rule with the kind of segment that meets it. */
-const meetings = kindNames.flatMap((kind) => {
+const meetingRules = kindNames.flatMap((kind) => {
   const { duty } = gatheringKinds[kind]
   return duty === null ? [] : [{ kind, ...duty }]
 })
 
 /** Returns the kind of segment that meets a rule. Null for other rules, such as size thresholds and terms of office. */
-export function kindFor(ruleId: string): GatheringKind | null {
-  return meetings.find((meeting) => meeting.ruleId === ruleId)?.kind ?? null
+export function gatheringKindForRule(ruleId: string): GatheringKind | null {
+  return meetingRules.find((meeting) => meeting.ruleId === ruleId)?.kind ?? null
 }
 
 /**
@@ -89,73 +108,80 @@ export function kindFor(ruleId: string): GatheringKind | null {
  * @throws Error if the rule requires no meeting
  */
 export function activityOf(ruleId: string): LocalizedText {
-  const found = meetings.find((meeting) => meeting.ruleId === ruleId)
+  const found = meetingRules.find((meeting) => meeting.ruleId === ruleId)
   if (found === undefined) throw new Error(`${ruleId} requires no meeting`)
   return found.activity
 }
 
 /** Returns the date range of the records needed to calculate today's duties. */
-export function recordsLookedAt(today: string): { from: string; until: string } {
+export function dutyRecordRange(today: string): { from: string; until: string } {
   return { from: periodOf('YEAR', firstMonth(today)).start, until: today }
 }
 
 /** Returns the first day of the oldest month for which duties are tracked. */
-const firstMonth = (today: string) => addMonths(periodOf('MONTH', today).start, -count('DUTY-PERIODS', 'monthsBack', nationalDefault))
+const firstMonth = (today: string) => addMonths(periodOf('MONTH', today).start, -ruleInteger('DUTY-PERIODS', 'monthsBack', nationalDefault))
 
 /** Calculates all duties of one organisation, ordered by rule and period. */
-export function dutiesOf(organisation: Circumstances, record: readonly OnRecord[], today: string): OwedDuty[] {
-  const life = holdMeetings.includes(organisation.kind)
-    ? meetings.flatMap((meeting) => {
-        const held = record.filter(({ kind }) => kind === meeting.kind)
-        return dutiesOfLife(organisation, meeting, held, today)
+export function calculateDuties(organisation: DutyContext, record: readonly RecordedSegment[], today: string): CalculatedDuty[] {
+  const meetingDuties = kindsWithMeetings.includes(organisation.kind)
+    ? meetingRules.flatMap((meeting) => {
+        const recorded = record.filter(({ kind }) => kind === meeting.kind)
+        return dutiesForMeetingRule(organisation, meeting, recorded, today)
       })
     : []
-  const applicable = life.filter(({ periodEnd, done }) => done > 0 || periodEnd >= (organisation.goLiveOn ?? ''))
-  return [...applicable, ...standing(organisation, today)]
+  const applicable = meetingDuties.filter(({ periodEnd, done }) => done > 0 || periodEnd >= (organisation.goLiveOn ?? ''))
+  return [...applicable, ...structuralDuties(organisation, today)]
 }
 
-type Meeting = (typeof meetings)[number]
+type MeetingRule = (typeof meetingRules)[number]
 
-function dutiesOfLife(organisation: Circumstances, meeting: Meeting, held: readonly OnRecord[], today: string): OwedDuty[] {
+function dutiesForMeetingRule(
+  organisation: DutyContext,
+  meeting: MeetingRule,
+  recorded: readonly RecordedSegment[],
+  today: string,
+): CalculatedDuty[] {
   const { per, appliesIf } = rule(meeting.ruleId, { on: today, at: organisation.county }).params
-  const periods = pers.flatMap((each) => periodsKept(each, organisation, today)).filter((period) => countsBy(meeting, period, organisation))
-  if (!isPer(per) && periods.length === 0) {
-    return periodsKept('YEAR', organisation, today).map((period) => uncounted(organisation, meeting, period, held))
+  const periods = periodUnits
+    .flatMap((each) => periodsOfExistence(each, organisation, today))
+    .filter((period) => usesPeriodLength(meeting, period, organisation))
+  if (!isPeriodUnit(per) && periods.length === 0) {
+    return periodsOfExistence('YEAR', organisation, today).map((period) => dutyWithoutMinimum(organisation, meeting, period, recorded))
   }
   const condition = typeof appliesIf === 'string' ? conditions[appliesIf] : undefined
   if (condition !== undefined && condition.spans(organisation).length === 0)
-    return [neverApplied(organisation, meeting, condition.absent, today)]
-  return periods.map((period) => judged({ organisation, meeting, period, held, condition, today }))
+    return [neverApplicableDuty(organisation, meeting, condition.absent, today)]
+  return periods.map((period) => evaluateDuty({ organisation, meeting, period, held: recorded, condition, today }))
 }
 
 /** Returns whether the rule used this period length when the period began. A local override may have changed the length. */
-const countsBy = ({ ruleId }: Meeting, { per, start }: Period, { county }: Circumstances) =>
+const usesPeriodLength = ({ ruleId }: MeetingRule, { per, start }: Period, { county }: DutyContext) =>
   rule(ruleId, { on: start, at: county }).params['per'] === per
 
 /** Lists the tracked periods in which the organisation existed. */
-function periodsKept(per: Per, { establishedOn, dissolvedOn }: Circumstances, today: string): Period[] {
-  return calendarOf(per, today).filter(({ start, end }) => establishedOn <= end && (dissolvedOn === null || start < dissolvedOn))
+function periodsOfExistence(per: PeriodUnit, { establishedOn, dissolvedOn }: DutyContext, today: string): Period[] {
+  return trackedPeriods(per, today).filter(({ start, end }) => establishedOn <= end && (dissolvedOn === null || start < dissolvedOn))
 }
 
 /**
  * Lists the tracked periods: months to the end of the quarter, quarters and years to the end of the year. Cached per day for all
  * organisations.
  */
-function calendarOf(per: Per, today: string): readonly Period[] {
-  if (made.today !== today) made = { today, calendars: new Map() }
-  const known = made.calendars.get(per)
+function trackedPeriods(per: PeriodUnit, today: string): readonly Period[] {
+  if (periodCache.today !== today) periodCache = { today, calendars: new Map() }
+  const known = periodCache.calendars.get(per)
   if (known !== undefined) return known
   const until = periodOf(per === 'MONTH' ? 'QUARTER' : 'YEAR', today).end
   const calendar = periodsBetween(per, firstMonth(today), until)
-  made.calendars.set(per, calendar)
+  periodCache.calendars.set(per, calendar)
   return calendar
 }
 
-let made: { today: string; calendars: Map<Per, readonly Period[]> } = { today: '', calendars: new Map() }
+let periodCache: { today: string; calendars: Map<PeriodUnit, readonly Period[]> } = { today: '', calendars: new Map() }
 
 /** A precondition of a rule: the periods in which it is true, and the message for when it is not. */
 interface Condition {
-  spans(organisation: Circumstances): readonly Span[]
+  spans(organisation: DutyContext): readonly Span[]
   absent: LocalizedText
   /** True if each span has its own duty (groups). False if all spans share one (successive committees). */
   each: boolean
@@ -175,17 +201,17 @@ const conditions: Readonly<Record<string, Condition>> = {
   },
 }
 
-interface Case {
-  organisation: Circumstances
-  meeting: Meeting
+interface DutyInput {
+  organisation: DutyContext
+  meeting: MeetingRule
   period: Period
-  held: readonly OnRecord[]
+  held: readonly RecordedSegment[]
   condition: Condition | undefined
   today: string
 }
 
 /** Calculates the duty for one rule in one period. */
-function judged({ organisation, meeting, period, held, condition, today }: Case): OwedDuty {
+function evaluateDuty({ organisation, meeting, period, held, condition, today }: DutyInput): CalculatedDuty {
   const { ruleId } = meeting
   const existed: Span = {
     from: organisation.establishedOn,
@@ -193,25 +219,26 @@ function judged({ organisation, meeting, period, held, condition, today }: Case)
   }
   // Use the rule version in force at the start of the period.
   const when = { on: period.start, at: organisation.county }
-  const least = count(ruleId, 'min', when)
-  const owing = owed(period, when, condition?.spans(organisation) ?? [existed], condition?.each ?? false)
+  const least = ruleInteger(ruleId, 'min', when)
+  const obligedBodies = countObligedBodies(period, when, condition?.spans(organisation) ?? [existed], condition?.each ?? false)
   const within = held.filter(({ heldOn }) => heldOn >= period.start && heldOn <= period.end)
   const valid = within.filter((segment) => segment.valid)
-  const counts = (segments: readonly OnRecord[]) => (condition?.each === true ? oneForEachGroup(segments, least) : segments)
+  const counts = (segments: readonly RecordedSegment[]) => (condition?.each === true ? limitPerGroup(segments, least) : segments)
   const counted = counts(valid)
   const done = counted.length
   // An organisation dissolved during the period cannot hold the remaining meetings.
   const ended = organisation.dissolvedOn !== null && organisation.dissolvedOn <= period.end
-  const asked = isThereLongEnough(period, when, [existed]) ? owing * least : 0
+  const normallyRequired = coversEnoughOfPeriod(period, when, [existed]) ? obligedBodies * least : 0
   // A duty is not missed if the period began before the branch kept its records on the platform.
-  const unknown = period.start < organisation.recordsFrom && today > recordBy(period, when)
+  const predatesRecords = period.start < organisation.recordsFrom && today > recordingDeadline(period, when)
   const goLiveOn = organisation.goLiveOn ?? ''
   const predatesGoLive =
-    period.start < goLiveOn && (today > recordBy(period, when) || !isThereLongEnough(period, when, [{ from: goLiveOn, until: null }]))
-  const excuse = predatesGoLive ? beforeGoLive : unknown ? notHereYet : undefined
-  const required = ended || excuse !== undefined ? Math.min(asked, done) : asked
+    period.start < goLiveOn &&
+    (today > recordingDeadline(period, when) || !coversEnoughOfPeriod(period, when, [{ from: goLiveOn, until: null }]))
+  const excuse = predatesGoLive ? beforeGoLive : predatesRecords ? beforeRecordsBegan : undefined
+  const required = ended || excuse !== undefined ? Math.min(normallyRequired, done) : normallyRequired
   const inTime = counts(valid.filter(({ lateEntry }) => !lateEntry))
-  const told: Told = {
+  const progress: DutyProgress = {
     when,
     meeting,
     period,
@@ -227,39 +254,45 @@ function judged({ organisation, meeting, period, held, condition, today }: Case)
   )
   const [state, why] =
     required === 0
-      ? (['NOT_APPLICABLE', notLongEnough(told, ended ? gone : owing === 0 ? condition?.absent : asked > 0 ? excuse : undefined)] as const)
+      ? ([
+          'NOT_APPLICABLE',
+          describeNotApplicable(
+            progress,
+            ended ? dissolvedEarly : obligedBodies === 0 ? condition?.absent : normallyRequired > 0 ? excuse : undefined,
+          ),
+        ] as const)
       : inTime.length >= required
-        ? (['MET', met(told)] as const)
+        ? (['MET', describeMet(progress)] as const)
         : done >= required
-          ? (['MET_LATE_ENTRY', met(told)] as const)
+          ? (['MET_LATE_ENTRY', describeMet(progress)] as const)
           : excepted
-            ? (['EXEMPT', exempt(told)] as const)
-            : stillOwed(told)
-  return entry(ruleId, when, period, state, required, counted, why)
+            ? (['EXEMPT', describeExempt(progress)] as const)
+            : evaluateUnmet(progress)
+  return buildDuty(ruleId, when, period, state, required, counted, why)
 }
 
 /** Counts the spans that cover enough of the period. Unless `each` is set, all spans together count as one. */
-function owed(period: Period, when: RuleContext, spans: readonly Span[], each: boolean): number {
-  if (each) return spans.filter((span) => isThereLongEnough(period, when, [span])).length
-  return isThereLongEnough(period, when, spans) ? 1 : 0
+function countObligedBodies(period: Period, when: RuleContext, spans: readonly Span[], each: boolean): number {
+  if (each) return spans.filter((span) => coversEnoughOfPeriod(period, when, [span])).length
+  return coversEnoughOfPeriod(period, when, spans) ? 1 : 0
 }
 
-function isThereLongEnough(period: Period, when: RuleContext, spans: readonly Span[]): boolean {
+function coversEnoughOfPeriod(period: Period, when: RuleContext, spans: readonly Span[]): boolean {
   const always = spans.some(({ from, until }) => from <= period.start && (until === null || until >= period.end))
   if (always) return true
-  const half: Fraction = fractionOf('DUTY-PRORATE', 'test', when)
-  return daysCovered(period, spans) >= leastOf(daysFrom(period.start, period.end), half)
+  const half: Threshold = parseThreshold('DUTY-PRORATE', 'test', when)
+  return daysCovered(period, spans) >= minimumFor(countDaysInclusive(period.start, period.end), half)
 }
 
 /** Keeps at most `most` meetings per group. A meeting without a group id counts as a separate group. */
-function oneForEachGroup(segments: readonly OnRecord[], most: number): OnRecord[] {
+function limitPerGroup(segments: readonly RecordedSegment[], most: number): RecordedSegment[] {
   const byGroup = Map.groupBy(segments, ({ groupId, gatheringId }) => groupId ?? gatheringId)
   return [...byGroup.values()].flatMap((of) => of.slice(0, most))
 }
 
-interface Told {
+interface DutyProgress {
   when: RuleContext
-  meeting: Meeting
+  meeting: MeetingRule
   period: Period
   required: number
   done: number
@@ -270,7 +303,7 @@ interface Told {
 }
 
 /** Describes the progress: 2026年第一季度应召开支部党员大会1次，已有1次. */
-function counting({ meeting, period, required, done, late, invalid, few }: Told): LocalizedText {
+function describeProgress({ meeting, period, required, done, late, invalid, few }: DutyProgress): LocalizedText {
   const name = nameOfPeriod(period)
   const lateZh = late > 0 ? `（补录${late}次）` : ''
   const lateEn = late > 0 ? ` (${late} entered late)` : ''
@@ -286,35 +319,37 @@ function counting({ meeting, period, required, done, late, invalid, few }: Told)
 
 const join = (a: LocalizedText, b: LocalizedText): LocalizedText => ({ zh: `${a.zh}${b.zh}`, en: `${a.en}${b.en}` })
 
-const met = (told: Told) => join(counting(told), { zh: '，已完成', en: ': done' })
-const exempt = (told: Told) => join(counting(told), { zh: '；上级已批准例外，本期不作要求', en: ': excepted by the superior' })
+const describeMet = (progress: DutyProgress) => join(describeProgress(progress), { zh: '，已完成', en: ': done' })
+const describeExempt = (progress: DutyProgress) =>
+  join(describeProgress(progress), { zh: '；上级已批准例外，本期不作要求', en: ': excepted by the superior' })
 
 /** Returns the state of an unmet duty, and a message with the missing count and the deadline. */
-function stillOwed(told: Told): readonly [DutyState, LocalizedText] {
-  const { when, period, required, done, today } = told
+function evaluateUnmet(progress: DutyProgress): readonly [DutyState, LocalizedText] {
+  const { when, period, required, done, today } = progress
   const missing = required - done
-  if (today > recordBy(period, when)) return ['MISSED', join(counting(told), { zh: `，少${missing}次`, en: `: ${missing} missed` })]
+  if (today > recordingDeadline(period, when))
+    return ['MISSED', join(describeProgress(progress), { zh: `，少${missing}次`, en: `: ${missing} missed` })]
   if (today > period.end) {
-    const said = {
-      zh: `，少${missing}次；已经开过的请在${recordBy(period, when)}前记录`,
-      en: `: ${missing} missing; record by ${recordBy(period, when)} what was held`,
+    const message = {
+      zh: `，少${missing}次；已经开过的请在${recordingDeadline(period, when)}前记录`,
+      en: `: ${missing} missing; record by ${recordingDeadline(period, when)} what was held`,
     }
-    return ['DUE_SOON', join(counting(told), said)]
+    return ['DUE_SOON', join(describeProgress(progress), message)]
   }
   const said = { zh: `，还差${missing}次，请在${period.end}前完成`, en: `: ${missing} to go by ${period.end}` }
-  return [today >= dueSoonFrom(period, when) ? 'DUE_SOON' : 'UPCOMING', join(counting(told), said)]
+  return [today >= dueSoonFrom(period, when) ? 'DUE_SOON' : 'UPCOMING', join(describeProgress(progress), said)]
 }
 
 /** Returns the last day on which a meeting of the period can be recorded in time. */
-const recordBy = ({ end }: Period, when: RuleContext) => addDays(end, count('MEET-LATE-ENTRY', 'withinDays', when))
+const recordingDeadline = ({ end }: Period, when: RuleContext) => addDays(end, ruleInteger('MEET-LATE-ENTRY', 'withinDays', when))
 
-const dueSoonFrom = ({ per, end }: Period, when: RuleContext) => addDays(end, -count('DUTY-DUE-SOON', per, when))
+const dueSoonFrom = ({ per, end }: Period, when: RuleContext) => addDays(end, -ruleInteger('DUTY-DUE-SOON', per, when))
 
-const gone: LocalizedText = { zh: '党支部没有到期末就撤销了', en: 'The branch ended before the time was up' }
+const dissolvedEarly: LocalizedText = { zh: '党支部没有到期末就撤销了', en: 'The branch ended before the time was up' }
 const beforeGoLive: LocalizedText = { zh: '期初平台尚未上线', en: 'The platform was not yet live at the start' }
-const notHereYet: LocalizedText = { zh: '党支部还没有开始在这里记录', en: 'The branch did not keep its records here yet' }
+const beforeRecordsBegan: LocalizedText = { zh: '党支部还没有开始在这里记录', en: 'The branch did not keep its records here yet' }
 
-function notLongEnough({ meeting, period }: Told, absent: LocalizedText | undefined): LocalizedText {
+function describeNotApplicable({ meeting, period }: DutyProgress, absent: LocalizedText | undefined): LocalizedText {
   const name = nameOfPeriod(period)
   const because = absent ?? { zh: '党支部存在的时间不足一半', en: 'The branch existed for less than half of the time' }
   return {
@@ -324,37 +359,42 @@ function notLongEnough({ meeting, period }: Told, absent: LocalizedText | undefi
 }
 
 /** Builds the duty for a rule without a required number. It only shows the meetings held. */
-function uncounted({ county }: Circumstances, meeting: Meeting, period: Period, held: readonly OnRecord[]): OwedDuty {
-  const counted = held.filter(({ heldOn, valid }) => valid && heldOn >= period.start && heldOn <= period.end)
+function dutyWithoutMinimum(
+  { county }: DutyContext,
+  meeting: MeetingRule,
+  period: Period,
+  recorded: readonly RecordedSegment[],
+): CalculatedDuty {
+  const counted = recorded.filter(({ heldOn, valid }) => valid && heldOn >= period.start && heldOn <= period.end)
   const name = nameOfPeriod(period)
-  return entry(meeting.ruleId, { on: period.start, at: county }, period, 'NOT_APPLICABLE', 0, counted, {
+  return buildDuty(meeting.ruleId, { on: period.start, at: county }, period, 'NOT_APPLICABLE', 0, counted, {
     zh: `应当定期${meeting.activity.zh}，没有规定次数；${name.zh}已有${counted.length}次`,
     en: `${meeting.activity.en}: regularly, no number is laid down; ${counted.length} in ${name.en}`,
   })
 }
 
 /** Builds one row, instead of one per month, for a rule whose precondition was never true. */
-function neverApplied(
-  { county, establishedOn }: Circumstances,
-  { ruleId, activity }: Meeting,
+function neverApplicableDuty(
+  { county, establishedOn }: DutyContext,
+  { ruleId, activity }: MeetingRule,
   absent: LocalizedText,
   today: string,
-): OwedDuty {
-  return entry(ruleId, { on: today, at: county }, { id: '-', start: establishedOn, end: forever }, 'NOT_APPLICABLE', 0, [], {
+): CalculatedDuty {
+  return buildDuty(ruleId, { on: today, at: county }, { id: '-', start: establishedOn, end: forever }, 'NOT_APPLICABLE', 0, [], {
     zh: `${absent.zh}，不要求${activity.zh}`,
     en: `${absent.en}: no ${activity.en} is required`,
   })
 }
 
-function entry(
+function buildDuty(
   ruleId: string,
   when: RuleContext,
   { id, start, end }: Pick<Period, 'id' | 'start' | 'end'>,
   state: DutyState,
   required: number,
-  counted: readonly OnRecord[],
-  said: LocalizedText,
-): OwedDuty {
+  counted: readonly RecordedSegment[],
+  message: LocalizedText,
+): CalculatedDuty {
   return {
     period: id,
     periodStart: start,
@@ -364,7 +404,7 @@ function entry(
     done: counted.length,
     metOn: state.startsWith('MET') ? (counted.map(({ heldOn }) => heldOn).sort()[required - 1] ?? null) : null,
     gatheringIds: counted.flatMap(({ gatheringId }) => gatheringId ?? []),
-    ...withSource(ruleId, when, said),
+    ...withSource(ruleId, when, message),
   }
 }
 
@@ -372,7 +412,7 @@ function entry(
  * Builds duties from size, leadership and term findings. Each is open until resolved, and MISSED after its deadline unless that was before
  * go-live.
  */
-function standing(organisation: Circumstances, today: string): OwedDuty[] {
+function structuralDuties(organisation: DutyContext, today: string): CalculatedDuty[] {
   if (organisation.dissolvedOn !== null && organisation.dissolvedOn <= today) return []
   const inForce = organisation.exceptions.filter(({ from, until }) => from <= today && (until ?? forever) >= today)
   const goLiveOn = organisation.goLiveOn ?? ''
@@ -392,7 +432,7 @@ function standing(organisation: Circumstances, today: string): OwedDuty[] {
       done: 0,
       metOn: null,
       gatheringIds: [],
-      ...ruled(ruleId, { on: today, at: organisation.county }, sentence),
+      ...withRuleVersion(ruleId, { on: today, at: organisation.county }, sentence),
     }))
 }
 
@@ -400,21 +440,21 @@ function standing(organisation: Circumstances, today: string): OwedDuty[] {
  * Returns the next day on which the duties must be recalculated even without new records: a duty becomes urgent or passes a deadline, an
  * exception or rule version changes, the platform goes live, or a month begins.
  */
-export function lookAgainOn(organisation: Circumstances, duties: readonly OwedDuty[], today: string): string {
+export function nextRecalculationDay(organisation: DutyContext, duties: readonly CalculatedDuty[], today: string): string {
   const newMonth = addDays(periodOf('MONTH', today).end, 1)
   const open = duties.filter(({ state }) => state === 'UPCOMING' || state === 'DUE_SOON')
   const days = [
     newMonth,
     organisation.goLiveOn ?? newMonth,
-    ...wordingsAhead({ on: today, at: organisation.county }),
+    ...upcomingOverrideDays({ on: today, at: organisation.county }),
     ...open.flatMap(({ period, periodStart, periodEnd }) => {
       if (period === '-') return periodEnd === forever ? [] : [addDays(periodEnd, 1)]
       const when = { on: periodStart, at: organisation.county }
-      const per: Per = period.length === 4 ? 'YEAR' : period.includes('Q') ? 'QUARTER' : 'MONTH'
+      const per: PeriodUnit = period.length === 4 ? 'YEAR' : period.includes('Q') ? 'QUARTER' : 'MONTH'
       return [
-        addDays(periodEnd, -count('DUTY-DUE-SOON', per, when)),
+        addDays(periodEnd, -ruleInteger('DUTY-DUE-SOON', per, when)),
         addDays(periodEnd, 1),
-        addDays(periodEnd, count('MEET-LATE-ENTRY', 'withinDays', when) + 1),
+        addDays(periodEnd, ruleInteger('MEET-LATE-ENTRY', 'withinDays', when) + 1),
       ]
     }),
     ...organisation.exceptions.flatMap(({ from, until }) => [from, ...(until === null ? [] : [addDays(until, 1)])]),

@@ -1,8 +1,8 @@
 /**
  * Suggests how a superior can help an organisation with an unmet duty. The text names only possible next steps, with no blame or figures.
  */
-import type { AboutPlan } from './dutiesSuggestion.ts'
-import { isGoing } from './phases.ts'
+import type { GatheringPlanSummary } from './dutiesSuggestion.ts'
+import { isGatheringUnderway } from './phases.ts'
 import type { LocalizedText } from '../rule.ts'
 
 /**
@@ -10,14 +10,19 @@ import type { LocalizedText } from '../rule.ts'
  * @param notValid a gathering was held and confirmed without a quorum
  * @param running the period is still open
  */
-export function helpFor(kind: string | null, planned: readonly AboutPlan[], notValid: boolean, running = false): LocalizedText {
+export function suggestHelp(
+  kind: string | null,
+  planned: readonly GatheringPlanSummary[],
+  notValid: boolean,
+  running = false,
+): LocalizedText {
   if (kind === null) {
     return {
       zh: '派人指导，把该办的手续一起办了；确有困难的，可以报批延期或例外。',
       en: 'Send somebody to go through the steps with them; where it cannot be done, an extension or exception may be approved.',
     }
   }
-  const unconfirmed = planned.find(({ state }) => isGoing(state))
+  const unconfirmed = planned.find(({ state }) => isGatheringUnderway(state))
   if (unconfirmed !== undefined) {
     return {
       zh: `“${unconfirmed.title}”开过了，只差记录没有确认：帮助书记核对、确认。`,

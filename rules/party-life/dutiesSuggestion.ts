@@ -3,12 +3,12 @@
  * phone's home page and by reminders. It must not read `rules.json`, to keep that file out of the phone's bundle.
  */
 import { addDays, shortDay } from '../dates.ts'
-import { isForSome } from './gatheringKinds.ts'
-import { isAhead, isOver } from './phases.ts'
+import { hasLimitedAudience } from './gatheringKinds.ts'
+import { isGatheringUpcoming, isGatheringFinished } from './phases.ts'
 import type { LocalizedText } from '../rule.ts'
 
 /** The fields of a gathering that suggestions need. */
-export interface AboutPlan {
+export interface GatheringPlanSummary {
   title: string
   state: string
   /** The planned date. */
@@ -16,7 +16,7 @@ export interface AboutPlan {
   kinds: readonly string[]
 }
 
-export type Way<G extends AboutPlan = AboutPlan> =
+export type DutySuggestion<G extends GatheringPlanSummary = GatheringPlanSummary> =
   /** The gathering was held, and its record awaits confirmation by a second person. */
   | { how: 'CONFIRM'; gathering: G }
   /** A gathering of this kind is planned or in progress. */
@@ -25,7 +25,7 @@ export type Way<G extends AboutPlan = AboutPlan> =
   | { how: 'TOGETHER'; gathering: G }
   | { how: 'PLAN'; day: string }
 
-interface Asked {
+interface OpenDuty {
   kind: string
   periodStart: string
   periodEnd: string
@@ -35,21 +35,21 @@ interface Asked {
  * Returns whether the kinds in `more` can be added to an upcoming gathering. All kinds must be for the whole branch.
  * @param today Asia/Shanghai
  */
-export const canCarry = ({ day, state, kinds }: Omit<AboutPlan, 'title'>, more: readonly string[], today: string): boolean =>
-  day >= today && isAhead(state) && ![...kinds, ...more].some(isForSome) && !more.some((each) => kinds.includes(each))
+export const canAddKinds = ({ day, state, kinds }: Omit<GatheringPlanSummary, 'title'>, more: readonly string[], today: string): boolean =>
+  day >= today && isGatheringUpcoming(state) && ![...kinds, ...more].some(hasLimitedAudience) && !more.some((each) => kinds.includes(each))
 
 /**
  * Returns the suggestion that needs the least work.
  * @param today Asia/Shanghai
  */
-export function cheapestWay<G extends AboutPlan>(duty: Asked, gatherings: readonly G[], today: string): Way<G> {
+export function suggestForDuty<G extends GatheringPlanSummary>(duty: OpenDuty, gatherings: readonly G[], today: string): DutySuggestion<G> {
   const inTime = gatherings
-    .filter(({ day, state }) => day >= duty.periodStart && day <= duty.periodEnd && !isOver(state))
+    .filter(({ day, state }) => day >= duty.periodStart && day <= duty.periodEnd && !isGatheringFinished(state))
     .sort((a, b) => (a.day < b.day ? -1 : a.day > b.day ? 1 : 0))
   const own = inTime.find(({ kinds }) => kinds.includes(duty.kind))
   if (own !== undefined) return { how: own.state === 'DRAFT_MINUTES' ? 'CONFIRM' : 'UNDER_WAY', gathering: own }
-  const carrier = inTime.find((gathering) => canCarry(gathering, [duty.kind], today))
-  if (carrier !== undefined) return { how: 'TOGETHER', gathering: carrier }
+  const combinable = inTime.find((gathering) => canAddKinds(gathering, [duty.kind], today))
+  if (combinable !== undefined) return { how: 'TOGETHER', gathering: combinable }
   return { how: 'PLAN', day: suggestedDay(duty.periodEnd, today) }
 }
 
@@ -68,17 +68,17 @@ export function suggestedDay(periodEnd: string, today: string): string {
 }
 
 /** Formats a suggestion as one sentence for a reminder. */
-export function wayInWords(way: Way, activity: LocalizedText): LocalizedText {
-  if (way.how === 'PLAN') {
+export function formatDutySuggestion(suggestion: DutySuggestion, activity: LocalizedText): LocalizedText {
+  if (suggestion.how === 'PLAN') {
     return {
-      zh: `没有可以合开的活动，建议安排在${shortDay(way.day)}${activity.zh}。`,
-      en: `Nothing planned can carry it; a sensible day is ${way.day}.`,
+      zh: `没有可以合开的活动，建议安排在${shortDay(suggestion.day)}${activity.zh}。`,
+      en: `Nothing planned can carry it; a sensible day is ${suggestion.day}.`,
     }
   }
-  const { title, day } = way.gathering
+  const { title, day } = suggestion.gathering
   const at = { zh: `${shortDay(day)}“${title}”`, en: `“${title}” of ${day}` }
-  if (way.how === 'CONFIRM') return { zh: `${at.zh}的记录确认后就完成了。`, en: `Done once the record of ${at.en} is confirmed.` }
-  if (way.how === 'UNDER_WAY')
+  if (suggestion.how === 'CONFIRM') return { zh: `${at.zh}的记录确认后就完成了。`, en: `Done once the record of ${at.en} is confirmed.` }
+  if (suggestion.how === 'UNDER_WAY')
     return { zh: `已排在${at.zh}，开好、记录并确认就完成了。`, en: `Already part of ${at.en}: hold, record and confirm it.` }
   return { zh: `最省事：和${at.zh}合开，加上这一项就行。`, en: `Cheapest: hold it together with ${at.en}; add it there.` }
 }

@@ -2,10 +2,10 @@
  * Deadlines (clocks) of a floating member's registration, with their messages and recipients. A passed deadline never changes the member's
  * status by itself.
  */
-import { said } from '../cite.ts'
+import { withCitation } from '../cite.ts'
 import { addDays, addMonths } from '../dates.ts'
 import { type FloatState, isAway, isHosted } from './floatSteps.ts'
-import { count, type CitedVerdict, type LocalizedText } from '../rule.ts'
+import { ruleInteger, type CitedVerdict, type LocalizedText } from '../rule.ts'
 
 /** The registration data that deadlines depend on. Dates are in Asia/Shanghai, and null if the event has not happened. */
 export interface FloatFacts {
@@ -29,7 +29,7 @@ export interface FloatFacts {
   lostSince: string | null
 }
 
-interface Kind {
+interface ClockDefinition {
   /** Reminder recipients in addition to the branch's contact person; never a superior. If absent, no reminder is sent. */
   tells?: readonly ('MEMBER' | 'HOST')[]
   /** The start date, or null if the deadline does not apply. */
@@ -40,9 +40,9 @@ interface Kind {
 }
 
 const later = (one: string, other: string) => (one > other ? one : other)
-const months = (ruleId: string, on: string, at: string) => count(ruleId, 'months', { on, at })
+const months = (ruleId: string, on: string, at: string) => ruleInteger(ruleId, 'months', { on, at })
 
-const kinds = {
+const clockDefinitions = {
   'FLOW-ARRIVE': {
     tells: ['MEMBER'],
     from({ state, movedOn, issuedOn, outOn }) {
@@ -50,7 +50,7 @@ const kinds = {
       // A pass may be issued before departure.
       return sent && later(sent, outOn)
     },
-    until: (from, { county }) => addDays(from, count('FLOW-ARRIVE', 'days', { on: from, at: county })),
+    until: (from, { county }) => addDays(from, ruleInteger('FLOW-ARRIVE', 'days', { on: from, at: county })),
     says: (due) => ({
       zh: `${due}前到流入地报到；逾期提醒本人和支部联系人。`,
       en: `Report in by ${due}; then member and contact are reminded.`,
@@ -125,16 +125,16 @@ const kinds = {
       en: `Out of contact since ${from}; before ${due} nothing but looking further.`,
     }),
   },
-} satisfies Record<string, Kind>
+} satisfies Record<string, ClockDefinition>
 
-export type FloatClockRule = keyof typeof kinds
-export const floatClockRules = Object.keys(kinds) as FloatClockRule[]
+export type FloatClockRule = keyof typeof clockDefinitions
+export const floatClockRules = Object.keys(clockDefinitions) as FloatClockRule[]
 
 export interface FloatClock extends CitedVerdict {
   ruleId: FloatClockRule
   dueOn: string
   late: boolean
-  tells: Kind['tells']
+  tells: ClockDefinition['tells']
 }
 
 /** Lists the deadlines that apply today, earliest first. */
@@ -143,13 +143,13 @@ export function floatClocks(facts: FloatFacts, today: string): FloatClock[] {
   // While contact is lost, only the search period applies.
   const running = floatClockRules.filter((ruleId) => (ruleId === 'MEM-LOST-SUSPEND') === (facts.state === 'LOST_CONTACT'))
   const clocks = running.flatMap((ruleId): FloatClock[] => {
-    const { tells, from: begins, until, says }: Kind = kinds[ruleId]
+    const { tells, from: begins, until, says }: ClockDefinition = clockDefinitions[ruleId]
     const from = begins(facts, today)
     const dueOn = from && (until === undefined ? addMonths(from, months(ruleId, from, facts.county)) : until(from, facts))
     if (from === null || dueOn === null) return []
     // Use the rule version of the start date, so that a later rule change cannot make a member overdue.
-    const ruled = said(ruleId, { on: from, at: facts.county }, says(dueOn, facts, from))
-    return [{ ...ruled, ruleId, dueOn, late: today > dueOn, tells }]
+    const verdict = withCitation(ruleId, { on: from, at: facts.county }, says(dueOn, facts, from))
+    return [{ ...verdict, ruleId, dueOn, late: today > dueOn, tells }]
   })
   return clocks.toSorted((one, other) => (one.dueOn < other.dueOn ? -1 : one.dueOn > other.dueOn ? 1 : 0))
 }

@@ -61,29 +61,29 @@ export interface FloatStep extends LocalizedText {
   final?: true
 }
 
-const away: readonly FloatState[] = ['REGISTERED_OUT', 'PASS_ISSUED', 'REPORTED_IN', 'ASSIGNED', 'PARTICIPATING', 'MOVED']
-const open: readonly FloatState[] = [...away, 'LOST_CONTACT']
-const hosted: readonly FloatState[] = ['REPORTED_IN', 'ASSIGNED', 'PARTICIPATING']
+const awayStates: readonly FloatState[] = ['REGISTERED_OUT', 'PASS_ISSUED', 'REPORTED_IN', 'ASSIGNED', 'PARTICIPATING', 'MOVED']
+const openStates: readonly FloatState[] = [...awayStates, 'LOST_CONTACT']
+const hostedStates: readonly FloatState[] = ['REPORTED_IN', 'ASSIGNED', 'PARTICIPATING']
 
 /** Returns whether the member is still away, which includes lost contact. */
-export const isAway = (state: FloatState): boolean => open.includes(state)
+export const isAway = (state: FloatState): boolean => openStates.includes(state)
 /** Returns whether a host is responsible for the member. */
-export const isHosted = (state: FloatState): boolean => hosted.includes(state)
+export const isHosted = (state: FloatState): boolean => hostedStates.includes(state)
 
 /** Shared settings of the committee's steps on an issued pass. */
-const onPass = {
+const passDecision = {
   by: ['HOME_COMMITTEE'],
   asks: { note: { zh: '请写明原因，本人也看得到。', en: 'Say why; the member reads it too.' } },
   before: 'FROM_TODAY',
 } as const satisfies Partial<FloatStep>
-const ended: LocalizedText = { zh: '这张证已经收回或办结，请发一张新的。', en: 'This pass has ended; issue a new one.' }
+const passEndedMessage: LocalizedText = { zh: '这张证已经收回或办结，请发一张新的。', en: 'This pass has ended; issue a new one.' }
 
 const steps = {
   // If a pass exists, this renews it and ends the old one.
   ISSUE: {
     zh: '发证',
     en: 'issue the pass',
-    from: away,
+    from: awayStates,
     by: ['HOME_COMMITTEE'],
     before: 'FROM_TODAY',
     notRegistrar: true,
@@ -93,14 +93,28 @@ const steps = {
       en: 'The pass rests: resume it or take it back first.',
     },
   },
-  SUSPEND: { zh: '暂停活动证', en: 'suspend the pass', from: open, ...onPass, needs: { pass: ['ACTIVE'], ...ended }, pass: 'SUSPENDED' },
-  RESUME: { zh: '恢复活动证', en: 'resume the pass', from: away, ...onPass, needs: { pass: ['SUSPENDED'], ...ended }, pass: 'ACTIVE' },
+  SUSPEND: {
+    zh: '暂停活动证',
+    en: 'suspend the pass',
+    from: openStates,
+    ...passDecision,
+    needs: { pass: ['ACTIVE'], ...passEndedMessage },
+    pass: 'SUSPENDED',
+  },
+  RESUME: {
+    zh: '恢复活动证',
+    en: 'resume the pass',
+    from: awayStates,
+    ...passDecision,
+    needs: { pass: ['SUSPENDED'], ...passEndedMessage },
+    pass: 'ACTIVE',
+  },
   REVOKE: {
     zh: '收回活动证',
     en: 'take the pass back',
-    from: open,
-    ...onPass,
-    needs: { pass: ['ACTIVE', 'SUSPENDED'], ...ended },
+    from: openStates,
+    ...passDecision,
+    needs: { pass: ['ACTIVE', 'SUSPENDED'], ...passEndedMessage },
     pass: 'REVOKED',
     final: true,
   },
@@ -119,11 +133,11 @@ const steps = {
   TAKE_PART: { zh: '参加活动', en: 'take part', from: ['ASSIGNED'], to: 'PARTICIPATING', by: ['RECORD'] },
   CERTIFY: { zh: '开证明信', en: 'write the letter', from: ['REGISTERED_OUT'], by: ['HOME'], before: 'FROM_TODAY' },
   // `branchId` defaults to the branch that takes the step.
-  ASSIGN: { zh: '编入支部', en: 'assign to a branch', from: hosted, to: 'ASSIGNED', by: ['HOST'], asks: { branchId: true } },
+  ASSIGN: { zh: '编入支部', en: 'assign to a branch', from: hostedStates, to: 'ASSIGNED', by: ['HOST'], asks: { branchId: true } },
   CONTACT: {
     zh: '联系',
     en: 'keep contact',
-    from: open,
+    from: openStates,
     by: ['HOME', 'HOST'],
     asks: { how: { zh: '请选择联系方式。', en: 'Choose how contact was made.' } },
     before: 'ALWAYS',
@@ -131,14 +145,14 @@ const steps = {
   REPORT_BACK: {
     zh: '汇报',
     en: 'report back',
-    from: open,
+    from: openStates,
     by: ['HOME', 'MEMBER'],
     asks: { note: { zh: '请写几句近况。', en: 'Write a few lines.' } },
   },
   MOVE: {
     zh: '变更地点',
     en: 'move to another place',
-    from: ['PASS_ISSUED', ...hosted],
+    from: ['PASS_ISSUED', ...hostedStates],
     to: 'MOVED',
     by: ['HOME', 'HOST', 'MEMBER'],
     asks: { destination: { zh: '请填写新的地点。', en: 'Say where to.' } },
@@ -156,7 +170,7 @@ const steps = {
   RETURN: {
     zh: '返回查验',
     en: 'inspect on return',
-    from: open,
+    from: openStates,
     to: 'RETURNED',
     by: ['HOME'],
     asks: { note: true },
@@ -167,7 +181,7 @@ const steps = {
   LOSE: {
     zh: '认定失联',
     en: 'declare contact lost',
-    from: away,
+    from: awayStates,
     to: 'LOST_CONTACT',
     by: ['HOME'],
     asks: { note: { zh: '请写明查找的经过。', en: 'Say how they were looked for.' } },
@@ -193,9 +207,9 @@ export const floatSteps: Readonly<Record<FloatAction, FloatStep>> = steps
 export const floatActions = Object.keys(steps) as [FloatAction, ...FloatAction[]]
 
 /** Returns whether another person must take the step. Users cannot take such a step on their own registration, whatever their post. */
-export const isAnothers = (action: FloatAction): boolean => !floatSteps[action].by.includes('MEMBER')
+export const requiresOtherPerson = (action: FloatAction): boolean => !floatSteps[action].by.includes('MEMBER')
 
-export const floatStateWords: Record<FloatState, LocalizedText> = {
+export const floatStateLabels: Record<FloatState, LocalizedText> = {
   REGISTERED_OUT: { zh: '已登记外出', en: 'registered' },
   PASS_ISSUED: { zh: '已发证，待报到', en: 'pass issued, to report in' },
   REPORTED_IN: { zh: '已报到', en: 'reported in' },
@@ -208,12 +222,12 @@ export const floatStateWords: Record<FloatState, LocalizedText> = {
 }
 
 /** The fields of a registration that decide which steps are allowed. */
-export interface Standing {
+export interface RegistrationStatus {
   state: FloatState
   passState: PassState
 }
 
-export interface FloatMove {
+export interface FloatTransition {
   /** The side that takes the step. */
   side: FloatSide
   state: FloatState
@@ -221,7 +235,11 @@ export interface FloatMove {
 }
 
 /** Returns a step's result, or undefined if the current state or these sides do not allow it. */
-export function floatStep({ state, passState }: Standing, action: FloatAction, sides: readonly FloatSide[]): FloatMove | undefined {
+export function findFloatTransition(
+  { state, passState }: RegistrationStatus,
+  action: FloatAction,
+  sides: readonly FloatSide[],
+): FloatTransition | undefined {
   const { from, to = state, by, pass = null, needs } = floatSteps[action]
   const side = sides.find((each) => by.includes(each))
   if (side === undefined || !from.includes(state) || needs?.pass.includes(passState) === false) return undefined
@@ -236,5 +254,5 @@ function stateAfter(action: FloatAction, state: FloatState, to: FloatState, hasP
 }
 
 /** Lists the steps that these sides may take now, in table order. */
-export const floatStepsOf = (standing: Standing, sides: readonly FloatSide[]): FloatAction[] =>
-  floatActions.filter((action) => floatStep(standing, action, sides) !== undefined)
+export const allowedFloatActions = (status: RegistrationStatus, sides: readonly FloatSide[]): FloatAction[] =>
+  floatActions.filter((action) => findFloatTransition(status, action, sides) !== undefined)

@@ -3,9 +3,9 @@
  * dues, votes and sanctions; the host runs daily activities. See floatSteps.ts for states, floatClocks.ts for deadlines, and
  * floatCredits.ts for the activities that count at home.
  */
-import { said } from '../cite.ts'
+import { withCitation } from '../cite.ts'
 import { addMonths, addDays } from '../dates.ts'
-import { count, type CitedVerdict, type RuleContext } from '../rule.ts'
+import { ruleInteger, type CitedVerdict, type RuleContext } from '../rule.ts'
 
 export interface Departure {
   outOn: string
@@ -23,11 +23,11 @@ export function departureAdvice(
   at: string,
 ): CitedVerdict & { advice: 'CERTIFICATE' | 'TRANSFER' | 'PASS' } {
   const when = { on: outOn, at }
-  const under = count('FLOW-CERTIFICATE', 'underMonths', when)
+  const under = ruleInteger('FLOW-CERTIFICATE', 'underMonths', when)
   if (expectedBackOn !== null && expectedBackOn < addMonths(outOn, under)) {
     return {
       advice: 'CERTIFICATE',
-      ...said('FLOW-CERTIFICATE', when, {
+      ...withCitation('FLOW-CERTIFICATE', when, {
         zh: `外出不满${under}个月：开具党员证明信，不发活动证。`,
         en: `Away for less than ${under} months: a letter of membership, not a pass.`,
       }),
@@ -36,15 +36,15 @@ export function departureAdvice(
   if (fixed) {
     return {
       advice: 'TRANSFER',
-      ...said('FLOW-TRANSFER', when, {
-        zh: `外出${count('FLOW-TRANSFER', 'months', when)}个月以上、地点固定：建议转移组织关系（应转尽转）；暂不转的，可以先发活动证。`,
-        en: `Away for ${count('FLOW-TRANSFER', 'months', when)} months or more at a fixed place: a transfer is advised; a pass may come first.`,
+      ...withCitation('FLOW-TRANSFER', when, {
+        zh: `外出${ruleInteger('FLOW-TRANSFER', 'months', when)}个月以上、地点固定：建议转移组织关系（应转尽转）；暂不转的，可以先发活动证。`,
+        en: `Away for ${ruleInteger('FLOW-TRANSFER', 'months', when)} months or more at a fixed place: a transfer is advised; a pass may come first.`,
       }),
     }
   }
   return {
     advice: 'PASS',
-    ...said('FLOW-PASS', when, {
+    ...withCitation('FLOW-PASS', when, {
       zh: `地点不固定、经常往返：组织关系留在支部，发给流动党员活动证。`,
       en: `Without a fixed place: membership stays, an activity pass is issued.`,
     }),
@@ -53,20 +53,20 @@ export function departureAdvice(
 
 /** Returns the last day on which a pass is valid. Source: FLOW-PASS-VALID. */
 export const passValidUntil = (issuedOn: string, at: string): string =>
-  addDays(addMonths(issuedOn, count('FLOW-PASS-VALID', 'months', { on: issuedOn, at })), -1)
+  addDays(addMonths(issuedOn, ruleInteger('FLOW-PASS-VALID', 'months', { on: issuedOn, at })), -1)
 
 /** Recommends a temporary branch or a group when enough full members go to the same place (成批外出). Source: FLOW-GROUP. */
-export function groupDeparture(people: number, when: RuleContext): CitedVerdict | undefined {
-  const min = count('FLOW-GROUP', 'min', when)
+export function groupDepartureAdvice(people: number, when: RuleContext): CitedVerdict | undefined {
+  const min = ruleInteger('FLOW-GROUP', 'min', when)
   if (people < min) return undefined
-  return said('FLOW-GROUP', when, {
+  return withCitation('FLOW-GROUP', when, {
     zh: `已有${people}名党员到同一个地方（满${min}名）：建议成立临时党支部或党小组。`,
     en: `${people} members have gone to the same place (${min} are enough): a temporary branch or a group is advised.`,
   })
 }
 
 /** Methods of tracing a member, least intrusive first. Attempts are recorded with their dates before contact is declared lost. */
-export const lookingFor = [
+export const tracingMethods = [
   { kind: 'PHONE', zh: '给本人打电话、发信息', en: 'ring or write to the member' },
   { kind: 'FAMILY', zh: '问家人、支部联系人和同乡', en: 'ask family, the contact person and people from the village' },
   { kind: 'HOST', zh: '问流入地党组织和用工单位', en: 'ask the host organisation and the employer' },
@@ -74,16 +74,17 @@ export const lookingFor = [
 ] as const
 
 /** Returns how many tracing methods must be tried. Source: FLOW-LOOK. */
-export const waysToLook = (when: RuleContext): number => Math.min(count('FLOW-LOOK', 'waysAtLeast', when), lookingFor.length)
+export const minTracingMethods = (when: RuleContext): number =>
+  Math.min(ruleInteger('FLOW-LOOK', 'waysAtLeast', when), tracingMethods.length)
 
-export const stillToTry = (tried: readonly string[]): (typeof lookingFor)[number][] =>
-  lookingFor.filter(({ kind }) => !tried.includes(kind))
+export const untriedTracingMethods = (tried: readonly string[]): (typeof tracingMethods)[number][] =>
+  tracingMethods.filter(({ kind }) => !tried.includes(kind))
 
 /**
  * Returns the first and last day of the homecoming season 集中返乡.
  * @param springFestival the first day of that year's Spring Festival
  */
 export const homeSeason = (springFestival: string, when: RuleContext): { from: string; until: string } => ({
-  from: addDays(springFestival, -count('FLOW-HOME-SEASON', 'daysBefore', when)),
-  until: addDays(springFestival, count('FLOW-HOME-SEASON', 'daysAfter', when)),
+  from: addDays(springFestival, -ruleInteger('FLOW-HOME-SEASON', 'daysBefore', when)),
+  until: addDays(springFestival, ruleInteger('FLOW-HOME-SEASON', 'daysAfter', when)),
 })

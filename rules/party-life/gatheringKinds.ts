@@ -5,7 +5,7 @@
 import type { QuorumRule } from './quorum.ts'
 import type { LocalizedText } from '../rule.ts'
 
-interface Kind extends LocalizedText {
+interface GatheringKindDefinition extends LocalizedText {
   /** Branches, committees above branches, or both. */
   heldBy: readonly ('BRANCH' | 'COMMITTEE')[]
   /** The audience. `ANY` takes the audience of the gathering and combines with any kind. Other audiences cannot be mixed. */
@@ -111,14 +111,15 @@ export const gatheringKinds = {
     duty: null,
     agenda: [{ zh: '集体学习研讨', en: 'Study and discuss together' }],
   },
-} as const satisfies Record<string, Kind>
+} as const satisfies Record<string, GatheringKindDefinition>
 
 export type GatheringKind = keyof typeof gatheringKinds
 
 /** Returns a kind's definition, or undefined for a kind that this release does not know. */
-export const kindOf = (kind: string): Kind | undefined => (gatheringKinds as Readonly<Record<string, Kind>>)[kind]
+export const findGatheringKind = (kind: string): GatheringKindDefinition | undefined =>
+  (gatheringKinds as Readonly<Record<string, GatheringKindDefinition>>)[kind]
 
 export const kindNames = Object.keys(gatheringKinds) as GatheringKind[]
 
 /** Returns whether only the committee or one group attends. Such a kind cannot share a gathering with the whole branch. */
-export const isForSome = (kind: string): boolean => ['COMMITTEE', 'GROUP'].includes(kindOf(kind)?.people ?? '')
+export const hasLimitedAudience = (kind: string): boolean => ['COMMITTEE', 'GROUP'].includes(findGatheringKind(kind)?.people ?? '')

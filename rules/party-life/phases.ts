@@ -14,13 +14,13 @@ const phases = {
 
 export type GatheringState = keyof typeof phases
 
-const isIn = (state: string, ...among: string[]) => among.includes((phases as Record<string, string>)[state] ?? '')
+const isInPhase = (state: string, ...among: string[]) => among.includes((phases as Record<string, string>)[state] ?? '')
 
 /** Not started: the plan may still change. */
-export const isAhead = (state: string): boolean => isIn(state, 'AHEAD')
+export const isGatheringUpcoming = (state: string): boolean => isInPhase(state, 'AHEAD')
 /** Started but not confirmed: attendance and the record may still be edited. */
-export const isGoing = (state: string): boolean => isIn(state, 'GOING')
+export const isGatheringUnderway = (state: string): boolean => isInPhase(state, 'GOING')
 /** Confirmed or archived: the gathering counts, and can be changed only by a visible amendment. */
-export const isSettled = (state: string): boolean => isIn(state, 'SETTLED')
+export const isGatheringConfirmed = (state: string): boolean => isInPhase(state, 'SETTLED')
 /** Confirmed, archived or cancelled: no work remains. */
-export const isOver = (state: string): boolean => isIn(state, 'SETTLED', 'CALLED_OFF')
+export const isGatheringFinished = (state: string): boolean => isInPhase(state, 'SETTLED', 'CALLED_OFF')

@@ -1,16 +1,16 @@
 /** Tests quorums and majorities with example tables and with properties over arbitrary numbers. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { leastCandidates } from '../membership/candidates.ts'
+import { minCandidates } from '../membership/candidates.ts'
 import {
   admissionQuorum,
   committeeQuorum,
   electionQuorum,
   electionWinner,
   meetingQuorum,
-  readVerdict,
-  resolution,
-  withoutQuorum,
+  classifyVerdict,
+  evaluateResolution,
+  describeAttendance,
 } from './quorum.ts'
 
 const at = '532530'
@@ -36,8 +36,8 @@ describe('thresholds', () => {
       expect(judge({ eligible: n, present: need }, when)).toMatchObject({ met: true, need, missing: 0 })
       expect(judge({ eligible: n, present: need - 1 }, when)).toMatchObject({ met: false, need, missing: 1 })
     }
-    expect(resolution({ eligible: n, agree: pass }, when)).toMatchObject({ met: true, need: pass })
-    expect(resolution({ eligible: n, agree: pass - 1 }, when)).toMatchObject({ met: false, missing: 1 })
+    expect(evaluateResolution({ eligible: n, agree: pass }, when)).toMatchObject({ met: true, need: pass })
+    expect(evaluateResolution({ eligible: n, agree: pass - 1 }, when)).toMatchObject({ met: false, missing: 1 })
     expect(electionWinner({ eligible: n, present: n, agree: pass }, when).met).toBe(true)
     expect(electionWinner({ eligible: n, present: n, agree: pass - 1 }, when).met).toBe(false)
   })
@@ -90,13 +90,13 @@ describe('the explanation', () => {
   })
 
   test('of a vote is based on the expected voters, not on those present', () => {
-    expect(resolution({ eligible: 11, agree: 5 }, when).sentence.zh).toBe(
+    expect(evaluateResolution({ eligible: 11, agree: 5 }, when).sentence.zh).toBe(
       '应到会有表决权的党员11人，赞成5票，须有6票（超过半数：5×2≤11），还差1票，决议没有通过。《中国共产党支部工作条例（试行）》第十一条',
     )
     expect(electionWinner({ eligible: 11, present: 9, agree: 5 }, when).sentence.zh).toBe(
       '应到会有选举权的党员11人，赞成5票，须有6票（超过半数：5×2≤11），还差1票，没有当选。《中国共产党基层组织选举工作条例》',
     )
-    expect(resolution({ eligible: 11, agree: 6, kind: 'ADMISSION' }, when).sentence.zh).toBe(
+    expect(evaluateResolution({ eligible: 11, agree: 6, kind: 'ADMISSION' }, when).sentence.zh).toBe(
       '应到会有表决权的党员11人，赞成6票，须有6票（超过半数：6×2＞11），决议通过。《中国共产党发展党员工作细则》',
     )
   })
@@ -110,7 +110,7 @@ describe('minimum candidates 差额', () => {
     { seats: 7, need: 9 },
     { seats: 10, need: 12 },
   ])('$seats seats need $need candidates', ({ seats, need }) => {
-    expect(leastCandidates(seats, when)).toMatchObject({
+    expect(minCandidates(seats, when)).toMatchObject({
       need,
       sentence: { zh: `应选${seats}人，候选人差额不少于20%，至少提名${need}人。《中国共产党基层组织选举工作条例》` },
     })
@@ -158,7 +158,7 @@ describe('for any numbers', () => {
         expect(meetingQuorum({ eligible, present: n }, when).met).toBe(n * 2 >= eligible && n > 0)
         expect(admissionQuorum({ eligible, present: n }, when).met).toBe(n * 2 > eligible)
         expect(electionQuorum({ eligible, present: n }, when).met).toBe(n * 5 >= eligible * 4)
-        expect(resolution({ eligible, agree: n }, when).met).toBe(n * 2 > eligible)
+        expect(evaluateResolution({ eligible, agree: n }, when).met).toBe(n * 2 > eligible)
       }),
     )
   })
@@ -181,7 +181,7 @@ test.each([
   { present: 127, reads: 'NO_MINIMUM', zh: '规定没有最低人数' },
 ])('without a quorum rule, $present of 254 present is classified as $reads', ({ present, reads, zh }) => {
   const counted = { eligible: 254, present }
-  expect(readVerdict({ ...counted, valid: present > 0, ruleId: null })).toBe(reads)
-  expect(withoutQuorum(counted).zh).toContain(zh)
-  expect(readVerdict({ ...counted, valid: true, ruleId: 'MEET-GENERAL-Q' })).toBe('VALID')
+  expect(classifyVerdict({ ...counted, valid: present > 0, ruleId: null })).toBe(reads)
+  expect(describeAttendance(counted).zh).toContain(zh)
+  expect(classifyVerdict({ ...counted, valid: true, ruleId: 'MEET-GENERAL-Q' })).toBe('VALID')
 })

@@ -2,9 +2,9 @@
  * Four distinct quorum and majority tests, in integer arithmetic. `eligible` is always 应到会有表决权: full members whose rights are not
  * suspended. It is not the roster size, and it excludes probationary members.
  */
-import { fractionOf, inSigns, inWords, leastOf } from '../arithmetic.ts'
-import { said as withSource } from '../cite.ts'
-import { count, nationalDefault, type CitedVerdict, type LocalizedText, type RuleContext, wording } from '../rule.ts'
+import { parseThreshold, formatComparison, formatThreshold, minimumFor } from '../thresholds.ts'
+import { withCitation as withSource } from '../cite.ts'
+import { ruleInteger, nationalDefault, type CitedVerdict, type LocalizedText, type RuleContext, ruleString } from '../rule.ts'
 
 export interface Attendance {
   /** 应到会有表决权, or the members of a committee. */
@@ -22,7 +22,7 @@ export interface Quorum extends CitedVerdict, Attendance {
 }
 
 /** Message parts: the counted group, and the consequence of missing the quorum. */
-interface Words {
+interface QuorumMessages {
   who: LocalizedText
   without: LocalizedText
 }
@@ -32,53 +32,59 @@ const voters: LocalizedText = { zh: '应到会有表决权的党员', en: 'membe
 const committee: LocalizedText = { zh: '应到会的委员', en: 'members of the committee' }
 
 /** These meetings need at least half (半数以上) of the voters or of the committee. */
-const meetings = {
+const quorumMessages = {
   'MEET-GENERAL-Q': { who: voters, without: { zh: '会议无效，不能表决', en: 'the meeting is not valid and cannot vote' } },
   'MEET-COMMITTEE-Q': { who: committee, without: { zh: '会议无效，不能作出决定', en: 'the meeting is not valid and decides nothing' } },
-} as const satisfies Readonly<Record<string, Words>>
+} as const satisfies Readonly<Record<string, QuorumMessages>>
 
 /** Ids of the quorum rules for kinds of meeting. */
-export type QuorumRule = keyof typeof meetings
+export type QuorumRule = keyof typeof quorumMessages
 
-export const quorumBy = (ruleId: QuorumRule, counted: Attendance, when: RuleContext): Quorum =>
-  quorum(counted, when, ruleId, 'present', meetings[ruleId])
+export const checkQuorumRule = (ruleId: QuorumRule, counted: Attendance, when: RuleContext): Quorum =>
+  evaluateQuorum(counted, when, ruleId, 'present', quorumMessages[ruleId])
 
 /** Checks the quorum of a general meeting 支部党员大会. */
-export const meetingQuorum = (counted: Attendance, when: RuleContext): Quorum => quorumBy('MEET-GENERAL-Q', counted, when)
+export const meetingQuorum = (counted: Attendance, when: RuleContext): Quorum => checkQuorumRule('MEET-GENERAL-Q', counted, when)
 
 /** Checks the quorum of a branch committee meeting 支部委员会会议. */
-export const committeeQuorum = (counted: Attendance, when: RuleContext): Quorum => quorumBy('MEET-COMMITTEE-Q', counted, when)
+export const committeeQuorum = (counted: Attendance, when: RuleContext): Quorum => checkQuorumRule('MEET-COMMITTEE-Q', counted, when)
 
 /** Checks the quorum for cadre decisions: two thirds of the committee. */
 export const cadreQuorum = (counted: Attendance, when: RuleContext): Quorum =>
-  quorum(counted, when, 'CADRE-QUORUM', 'present', {
+  evaluateQuorum(counted, when, 'CADRE-QUORUM', 'present', {
     who: committee,
     without: { zh: '不能讨论决定干部任免', en: 'nothing can be decided on cadres' },
   })
 
 /** Checks the stricter quorum for admission or full membership 转正: more than half (超过半数). */
 export const admissionQuorum = (counted: Attendance, when: RuleContext): Quorum =>
-  quorum(counted, when, 'DEV-15A', 'present', {
+  evaluateQuorum(counted, when, 'DEV-15A', 'present', {
     who: voters,
     without: { zh: '会议无效，不能讨论接收和转正', en: 'the meeting is not valid and cannot decide on admissions' },
   })
 
 /** Checks the election quorum: at least four fifths (五分之四以上), on site and in person (ELEC-NO-PROXY). */
 export const electionQuorum = (counted: Attendance, when: RuleContext): Quorum =>
-  quorum(counted, when, 'ELEC-QUORUM', 'test', {
+  evaluateQuorum(counted, when, 'ELEC-QUORUM', 'test', {
     who: { zh: '应到会有选举权的党员', en: 'electors' },
     without: { zh: '不能进行选举', en: 'no election can be held' },
   })
 
-function quorum({ eligible, present }: Attendance, when: RuleContext, ruleId: string, test: string, { who, without }: Words): Quorum {
-  const fraction = fractionOf(ruleId, test, when)
-  const need = leastOf(eligible, fraction)
+function evaluateQuorum(
+  { eligible, present }: Attendance,
+  when: RuleContext,
+  ruleId: string,
+  test: string,
+  { who, without }: QuorumMessages,
+): Quorum {
+  const fraction = parseThreshold(ruleId, test, when)
+  const need = minimumFor(eligible, fraction)
   const met = eligible > 0 && present >= need
   const missing = Math.max(0, need - present)
-  const [words, sum] = [inWords(fraction), inSigns(present, eligible, fraction)]
+  const [threshold, sum] = [formatThreshold(fraction), formatComparison(present, eligible, fraction)]
   const counted = {
-    zh: `${who.zh}${eligible}人，实到${present}人，须有${need}人（${words.zh}：${sum}）`,
-    en: `${present} of ${eligible} ${who.en} are present, ${need} are needed (${words.en}: ${sum})`,
+    zh: `${who.zh}${eligible}人，实到${present}人，须有${need}人（${threshold.zh}：${sum}）`,
+    en: `${present} of ${eligible} ${who.en} are present, ${need} are needed (${threshold.en}: ${sum})`,
   }
   const sentence = met
     ? { zh: `${counted.zh}，达到法定人数`, en: `${counted.en}: valid` }
@@ -92,16 +98,16 @@ function quorum({ eligible, present }: Attendance, when: RuleContext, ruleId: st
 }
 
 /** Returns whether attendance is low (RECORD-CHECK). It is only advice, for meetings without a quorum rule. */
-export const isFew = ({ eligible, present }: Attendance): boolean =>
-  present * 100 < eligible * count('RECORD-CHECK', 'fewPercent', nationalDefault)
+export const isLowAttendance = ({ eligible, present }: Attendance): boolean =>
+  present * 100 < eligible * ruleInteger('RECORD-CHECK', 'fewPercent', nationalDefault)
 
 /** Describes attendance at theme days, lectures and group meetings. They have no quorum rule, so the text does not call them valid. */
-export function withoutQuorum(counted: Attendance): LocalizedText {
+export function describeAttendance(counted: Attendance): LocalizedText {
   const { eligible: expected, present } = counted
   if (present === 0) {
     return { zh: `应到 ${expected} 人，实到 0 人：没有人到会，不能计入。`, en: `None of ${expected} expected came, so it does not count.` }
   }
-  return isFew(counted)
+  return isLowAttendance(counted)
     ? {
         zh: `规定没有最低人数，这次只来了 ${present} 人（应到 ${expected} 人）。`,
         en: `No rule states a minimum; only ${present} of ${expected} expected came.`,
@@ -112,15 +118,15 @@ export function withoutQuorum(counted: Attendance): LocalizedText {
       }
 }
 
-interface Judged extends Attendance {
+interface AttendanceVerdict extends Attendance {
   valid: boolean
   ruleId: string | null
 }
 
 /** Classifies a verdict for display. It distinguishes “no quorum rule” from “quorum met”. */
-export function readVerdict({ valid, ruleId, ...counted }: Judged): 'VALID' | 'NOT_VALID' | 'NO_MINIMUM' | 'FEW' | 'NOBODY' {
+export function classifyVerdict({ valid, ruleId, ...counted }: AttendanceVerdict): 'VALID' | 'NOT_VALID' | 'NO_MINIMUM' | 'FEW' | 'NOBODY' {
   if (ruleId !== null) return valid ? 'VALID' : 'NOT_VALID'
-  return !valid ? 'NOBODY' : isFew(counted) ? 'FEW' : 'NO_MINIMUM'
+  return !valid ? 'NOBODY' : isLowAttendance(counted) ? 'FEW' : 'NO_MINIMUM'
 }
 
 export interface Vote extends CitedVerdict {
@@ -130,7 +136,7 @@ export interface Vote extends CitedVerdict {
 }
 
 /** The majority rule and the counted group for each kind of resolution. */
-const passing = {
+const majorityRules = {
   ORDINARY: ['MEET-GENERAL-Q', voters],
   ADMISSION: ['DEV-15B', voters],
   COMMITTEE: ['MEET-COMMITTEE-PASS', committee],
@@ -141,12 +147,12 @@ const passing = {
  * Checks whether more than half of the expected voters 应到会有表决权 agree. Only for an admission, `agree` includes written opinions that
  * absent full members submitted before the meeting (DEV-15B).
  */
-export function resolution(
-  { eligible, agree, kind = 'ORDINARY' }: { eligible: number; agree: number; kind?: keyof typeof passing },
+export function evaluateResolution(
+  { eligible, agree, kind = 'ORDINARY' }: { eligible: number; agree: number; kind?: keyof typeof majorityRules },
   when: RuleContext,
 ): Vote {
-  const [ruleId, who] = passing[kind]
-  return vote(agree, eligible, when, ruleId, 'pass', who, {
+  const [ruleId, who] = majorityRules[kind]
+  return evaluateMajority(agree, eligible, when, ruleId, 'pass', who, {
     met: { zh: '决议通过', en: 'the resolution is passed' },
     unmet: { zh: '决议没有通过', en: 'the resolution is not passed' },
   })
@@ -154,33 +160,33 @@ export function resolution(
 
 /** Checks whether a candidate has more than half of the expected voters, or of those present if ELEC-WINNER is overridden that way. */
 export function electionWinner({ eligible, present, agree }: Attendance & { agree: number }, when: RuleContext): Vote {
-  const byPresent = wording('ELEC-WINNER', 'winnerBase', when) === 'PRESENT'
+  const byPresent = ruleString('ELEC-WINNER', 'winnerBase', when) === 'PRESENT'
   const who = byPresent ? { zh: '实到会有选举权的党员', en: 'electors present' } : { zh: '应到会有选举权的党员', en: 'electors' }
-  return vote(agree, byPresent ? present : eligible, when, 'ELEC-WINNER', 'test', who, {
+  return evaluateMajority(agree, byPresent ? present : eligible, when, 'ELEC-WINNER', 'test', who, {
     met: { zh: '当选', en: 'elected' },
     unmet: { zh: '没有当选', en: 'not elected' },
   })
 }
 
-function vote(
+function evaluateMajority(
   agree: number,
   base: number,
   when: RuleContext,
   ruleId: string,
   test: string,
   who: LocalizedText,
-  said: { met: LocalizedText; unmet: LocalizedText },
+  outcomes: { met: LocalizedText; unmet: LocalizedText },
 ): Vote {
-  const fraction = fractionOf(ruleId, test, when)
-  const need = leastOf(base, fraction)
+  const fraction = parseThreshold(ruleId, test, when)
+  const need = minimumFor(base, fraction)
   const met = base > 0 && agree >= need
   const missing = Math.max(0, need - agree)
-  const [words, sum] = [inWords(fraction), inSigns(agree, base, fraction)]
+  const [threshold, sum] = [formatThreshold(fraction), formatComparison(agree, base, fraction)]
   const short = met ? { zh: '', en: '' } : { zh: `还差${missing}票，`, en: `short by ${missing}, ` }
-  const verdict = met ? said.met : said.unmet
+  const verdict = met ? outcomes.met : outcomes.unmet
   const sentence = {
-    zh: `${who.zh}${base}人，赞成${agree}票，须有${need}票（${words.zh}：${sum}），${short.zh}${verdict.zh}`,
-    en: `${agree} of ${base} ${who.en} agree, ${need} are needed (${words.en}: ${sum}): ${short.en}${verdict.en}`,
+    zh: `${who.zh}${base}人，赞成${agree}票，须有${need}票（${threshold.zh}：${sum}），${short.zh}${verdict.zh}`,
+    en: `${agree} of ${base} ${who.en} agree, ${need} are needed (${threshold.en}: ${sum}): ${short.en}${verdict.en}`,
   }
   return { met, need, missing, ...withSource(ruleId, when, sentence) }
 }

@@ -1,10 +1,18 @@
 /** Validates vote counts and decides whether a vote passed. Forms call these functions while the user types. */
-import { cite, said } from '../cite.ts'
-import { admissionQuorum, cadreQuorum, committeeQuorum, electionQuorum, electionWinner, meetingQuorum, resolution } from './quorum.ts'
+import { cite, withCitation } from '../cite.ts'
+import {
+  admissionQuorum,
+  cadreQuorum,
+  committeeQuorum,
+  electionQuorum,
+  electionWinner,
+  meetingQuorum,
+  evaluateResolution,
+} from './quorum.ts'
 import type { CitedVerdict, LocalizedText, RuleContext } from '../rule.ts'
 
 /** A roster's counts: expected and present members, overall and among voters. */
-export interface Heads {
+export interface RosterCounts {
   expected: number
   present: number
   eligible: number
@@ -15,7 +23,7 @@ export interface Heads {
 
 const isPresent = ({ state }: { state: string }) => state === 'PRESENT_ONSITE' || state === 'PRESENT_ONLINE'
 
-export function headsOf(roster: readonly { state: string; expected: boolean; hasVote: boolean }[]): Heads {
+export function countRoster(roster: readonly { state: string; expected: boolean; hasVote: boolean }[]): RosterCounts {
   const expected = roster.filter((row) => row.expected)
   const voting = roster.filter((row) => row.hasVote)
   return {
@@ -28,13 +36,13 @@ export function headsOf(roster: readonly { state: string; expected: boolean; has
 }
 
 /** Ballots issued, returned and invalid in a secret vote. */
-export interface Papers {
+export interface BallotCounts {
   given: number
   returned: number
   invalid: number
 }
 
-export interface Cast {
+export interface VoteInput {
   kind: 'ORDINARY' | 'ADMISSION' | 'ELECTION' | 'CADRE'
   ballot: 'VOICE' | 'HANDS' | 'SECRET_PAPER'
   agree: number
@@ -42,32 +50,36 @@ export interface Cast {
   abstain: number
   /** Written opinions that absent full members submit before an admission vote. */
   writtenOpinions: number
-  papers: Papers | null
+  papers: BallotCounts | null
 }
 
-export interface Judged extends CitedVerdict {
+export interface VoteResult extends CitedVerdict {
   eligible: number
   present: number
   passed: boolean
 }
 
 /** The voting body, with the date and county that select the rules. */
-export interface Deciders extends RuleContext {
+export interface VotingBody extends RuleContext {
   /** The members of a branch, its committee (支委会), or a committee above branches (党委会). */
   who: 'MEMBERS' | 'BRANCH_COMMITTEE' | 'COMMITTEE'
 }
 
 /** Evaluates a vote under the rule for its kind and voting body. Elections count only voters on site. */
-export function judgeVote(cast: Cast, { eligible, presentVoting, presentVotingOnsite }: Heads, deciders: Deciders): Judged {
-  if (cast.kind === 'ELECTION') {
-    const quorum = electionQuorum({ eligible, present: presentVotingOnsite }, deciders)
-    const winner = electionWinner({ eligible, present: presentVotingOnsite, agree: cast.agree }, deciders)
-    return judged(eligible, presentVotingOnsite, quorum, winner)
+export function evaluateVote(
+  vote: VoteInput,
+  { eligible, presentVoting, presentVotingOnsite }: RosterCounts,
+  body: VotingBody,
+): VoteResult {
+  if (vote.kind === 'ELECTION') {
+    const quorum = electionQuorum({ eligible, present: presentVotingOnsite }, body)
+    const winner = electionWinner({ eligible, present: presentVotingOnsite, agree: vote.agree }, body)
+    return toVoteResult(eligible, presentVotingOnsite, quorum, winner)
   }
-  const agree = cast.agree + (cast.kind === 'ADMISSION' ? cast.writtenOpinions : 0)
-  const [quorum, kind] = cast.kind === 'ORDINARY' ? ordinary[deciders.who] : special[cast.kind]
-  const enough = quorum?.({ eligible, present: presentVoting }, deciders)
-  return judged(eligible, presentVoting, enough, resolution({ eligible, agree, kind }, deciders))
+  const agree = vote.agree + (vote.kind === 'ADMISSION' ? vote.writtenOpinions : 0)
+  const [quorum, kind] = vote.kind === 'ORDINARY' ? ordinary[body.who] : special[vote.kind]
+  const enough = quorum?.({ eligible, present: presentVoting }, body)
+  return toVoteResult(eligible, presentVoting, enough, evaluateResolution({ eligible, agree, kind }, body))
 }
 
 /** The quorum check and majority rule for each voting body. No rule sets a quorum for a committee above branches. */
@@ -78,24 +90,24 @@ const ordinary = {
 } as const
 const special = { ADMISSION: [admissionQuorum, 'ADMISSION'], CADRE: [cadreQuorum, 'CADRE'] } as const
 
-type Test = CitedVerdict & { met: boolean }
+type CheckResult = CitedVerdict & { met: boolean }
 
 /** If the quorum is missed, the vote fails and the result explains the quorum. */
-function judged(eligible: number, present: number, quorum: Test | undefined, passing: Test): Judged {
+function toVoteResult(eligible: number, present: number, quorum: CheckResult | undefined, passing: CheckResult): VoteResult {
   const { met, sentence, ruleId, ruleVersion } = quorum?.met === false ? quorum : passing
   return { eligible, present, passed: met, sentence, ruleId, ruleVersion }
 }
 
 /** A validation error and its field. */
-export interface Amiss {
+export interface VoteViolation {
   field: 'agree' | 'writtenOpinions' | 'papers'
   sentence: LocalizedText
 }
 
 /** Validates a vote's numbers: votes against attendance, written opinions against absences, and ballot counts. */
-export function votesAmiss(cast: Cast, heads: Heads): Amiss | undefined {
-  const present = cast.kind === 'ELECTION' ? heads.presentVotingOnsite : heads.presentVoting
-  const votes = cast.agree + cast.against + cast.abstain
+export function validateVoteCounts(vote: VoteInput, counts: RosterCounts): VoteViolation | undefined {
+  const present = vote.kind === 'ELECTION' ? counts.presentVotingOnsite : counts.presentVoting
+  const votes = vote.agree + vote.against + vote.abstain
   if (votes > present) {
     return {
       field: 'agree',
@@ -105,10 +117,13 @@ export function votesAmiss(cast: Cast, heads: Heads): Amiss | undefined {
       },
     }
   }
-  return opinionsAmiss(cast, heads) ?? papersAmiss(cast, votes, present)
+  return validateWrittenOpinions(vote, counts) ?? validateBallotCounts(vote, votes, present)
 }
 
-function opinionsAmiss({ kind, writtenOpinions }: Cast, { eligible, presentVoting }: Heads): Amiss | undefined {
+function validateWrittenOpinions(
+  { kind, writtenOpinions }: VoteInput,
+  { eligible, presentVoting }: RosterCounts,
+): VoteViolation | undefined {
   const absent = eligible - presentVoting
   if (writtenOpinions > 0 && kind !== 'ADMISSION') {
     return {
@@ -130,25 +145,25 @@ function opinionsAmiss({ kind, writtenOpinions }: Cast, { eligible, presentVotin
 }
 
 /** Checks that ballots issued, ballots returned and votes are consistent (ELEC-BALLOT-VALID). */
-function papersAmiss({ ballot, papers }: Cast, votes: number, present: number): Amiss | undefined {
+function validateBallotCounts({ ballot, papers }: VoteInput, votes: number, present: number): VoteViolation | undefined {
   if (papers === null) return undefined
   const { given, returned, invalid } = papers
-  const says = (zh: string, en: string): Amiss => ({ field: 'papers', sentence: { zh, en } })
-  if (ballot !== 'SECRET_PAPER') return says('只有无记名投票才有票数清点。', 'Papers are counted in a secret ballot only.')
+  const violation = (zh: string, en: string): VoteViolation => ({ field: 'papers', sentence: { zh, en } })
+  if (ballot !== 'SECRET_PAPER') return violation('只有无记名投票才有票数清点。', 'Papers are counted in a secret ballot only.')
   if (given > present) {
-    return says(
+    return violation(
       `发出 ${given} 张票，多于有表决权的 ${present} 人，请核对。`,
       `${given} papers were given to ${present} people with a vote; count again.`,
     )
   }
   if (returned > given) {
-    return says(
+    return violation(
       `收回 ${returned} 张，多于发出的 ${given} 张：投票无效，应当重新投票。${cite('ELEC-BALLOT-VALID').zh}`,
       `${returned} papers came back of ${given} given: the vote is void, take it again. ${cite('ELEC-BALLOT-VALID').en}`,
     )
   }
   if (votes + invalid !== returned) {
-    return says(
+    return violation(
       `收回 ${returned} 张，赞成、反对、弃权和废票合计 ${votes + invalid} 张，对不上，请核对。`,
       `${returned} papers came back, but agree, against, abstain and void make ${votes + invalid}; count again.`,
     )
@@ -157,8 +172,8 @@ function papersAmiss({ ballot, papers }: Cast, votes: number, present: number): 
 }
 
 /** Describes the ballot counts of a valid secret vote, and cites the rule. */
-export function papersSentence({ given, returned, invalid }: Papers, when: RuleContext): CitedVerdict {
-  return said('ELEC-BALLOT-VALID', when, {
+export function describeBallotCounts({ given, returned, invalid }: BallotCounts, when: RuleContext): CitedVerdict {
+  return withCitation('ELEC-BALLOT-VALID', when, {
     zh: `发出${given}张，收回${returned}张，其中废票${invalid}张：收回不多于发出，投票有效`,
     en: `${given} papers given, ${returned} returned, ${invalid} of them void: not more than given, the vote is valid`,
   })

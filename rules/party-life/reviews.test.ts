@@ -1,7 +1,7 @@
 /** Tests the 优秀 quota, the required talks and political birthdays. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { excellentQuota, gradeIsNoDecision, politicalBirthday, preparationSteps, talksAsked } from './reviews.ts'
+import { excellentQuota, gradeDisclaimer, politicalBirthday, preparationSteps, checkTalkRequirements } from './reviews.ts'
 
 const at = '532530'
 const when = { on: '2026-03-10', at }
@@ -38,7 +38,7 @@ describe('the “优秀” quota of one third', () => {
 describe('谈心谈话', () => {
   const members = ['李', '白', '普', '王'].map((name) => ({ memberId: name, name }))
   const committee = new Set(['李', '白'])
-  const metOf = (talks: [string, string][]) => talksAsked(members, committee, talks, when).map(({ met }) => met)
+  const metOf = (talks: [string, string][]) => checkTalkRequirements(members, committee, talks, when).map(({ met }) => met)
 
   test('requires talks within the committee, between the committee and members, and between members', () => {
     expect(metOf([])).toEqual([false, false, false])
@@ -53,12 +53,12 @@ describe('谈心谈话', () => {
   })
 
   test('names the members without a talk and shows no counts per person', () => {
-    const [, withMembers] = talksAsked(members, committee, [['普', '李']], when)
+    const [, withMembers] = checkTalkRequirements(members, committee, [['普', '李']], when)
     expect(withMembers?.sentence.zh).toBe('委员和党员之间每年一般不少于1次：王还没有谈。《中国共产党支部工作条例（试行）》')
   })
 
   test('requires no talk when a member has no possible partner', () => {
-    expect(talksAsked([{ memberId: 'a', name: 'a' }], new Set(), [], when).every(({ met }) => met)).toBe(true)
+    expect(checkTalkRequirements([{ memberId: 'a', name: 'a' }], new Set(), [], when).every(({ met }) => met)).toBe(true)
   })
 })
 
@@ -71,5 +71,5 @@ test('the political birthday is the anniversary of joining, from the first year 
 
 test('preparation steps and the grade disclaimer come from the rules', () => {
   expect(preparationSteps(when)).toEqual(['STUDY', 'TALKS', 'OPINIONS', 'SELF_CHECK'])
-  expect(gradeIsNoDecision().sentence.zh).toContain('《中国共产党不合格党员组织处置办法》')
+  expect(gradeDisclaimer().sentence.zh).toContain('《中国共产党不合格党员组织处置办法》')
 })

@@ -1,8 +1,8 @@
 /** Rules for organisational life meetings 组织生活会, member reviews 民主评议党员, talks 谈心谈话 and political birthdays 政治生日. */
-import { fractionOf, inSigns } from '../arithmetic.ts'
-import { cite, said } from '../cite.ts'
+import { parseThreshold, formatComparison } from '../thresholds.ts'
+import { cite, withCitation } from '../cite.ts'
 import { addYears } from '../dates.ts'
-import { count, nationalDefault, rule, type CitedVerdict, ruled, type LocalizedText, type RuleContext } from '../rule.ts'
+import { ruleInteger, nationalDefault, rule, type CitedVerdict, withRuleVersion, type LocalizedText, type RuleContext } from '../rule.ts'
 
 export interface Quota extends CitedVerdict {
   /** The quota is not exceeded. */
@@ -16,16 +16,16 @@ export interface Quota extends CitedVerdict {
  * @param members all reviewed members, including probationary members
  */
 export function excellentQuota(members: number, excellent: number, when: RuleContext): Quota {
-  const fraction = fractionOf('LIFE-REVIEW', 'excellent', when)
+  const fraction = parseThreshold('LIFE-REVIEW', 'excellent', when)
   const product = members * fraction.per
   const most = (product - (product % fraction.share)) / fraction.share
   const met = excellent <= most
-  const sum = inSigns(members, excellent, fraction)
+  const sum = formatComparison(members, excellent, fraction)
   const over = excellent - most
   return {
     met,
     most,
-    ...said('LIFE-REVIEW', when, {
+    ...withCitation('LIFE-REVIEW', when, {
       zh: `参加评议${members}人，“优秀”一般不超过三分之一，即${most}人；现为${excellent}人（${sum}），${met ? '没有超过' : `多${over}人`}`,
       en: `${members} are reviewed; “excellent” is generally for at most a third, that is ${most}; now ${excellent} (${sum}): ${met ? 'within it' : `${over} too many`}`,
     }),
@@ -33,9 +33,9 @@ export function excellentQuota(members: number, excellent: number, when: RuleCon
 }
 
 /** Returns the disclaimer that a grade is not a decision on membership 党籍, which has its own procedure. Source: MEM-DISPOSAL. */
-export function gradeIsNoDecision(): CitedVerdict {
+export function gradeDisclaimer(): CitedVerdict {
   const source = cite('MEM-DISPOSAL')
-  return ruled('MEM-DISPOSAL', nationalDefault, {
+  return withRuleVersion('MEM-DISPOSAL', nationalDefault, {
     zh: `评定等次是组织的评议意见，不是对党籍的处理。评为不合格的，要不要处置、怎样处置，另按${source.zh}办理。`,
     en: `A grade is the organisation's opinion, not a decision about membership. Whether and how anybody is dealt with follows a procedure of its own: ${source.en}.`,
   })
@@ -48,16 +48,16 @@ export function preparationSteps(when: RuleContext): string[] {
 }
 
 /** Returns the minimum number of phone ballots for counting. With fewer, totals would reveal individual votes. Source: LIFE-BALLOT. */
-export const ballotsToCount = (): number => count('LIFE-BALLOT', 'countFrom', nationalDefault)
+export const minBallotsToCount = (): number => ruleInteger('LIFE-BALLOT', 'countFrom', nationalDefault)
 /** Returns the minimum number of votes before the reviewed member may see them. Source: LIFE-BALLOT. */
-export const votesToShow = (): number => count('LIFE-BALLOT', 'showFrom', nationalDefault)
+export const minVotesToShow = (): number => ruleInteger('LIFE-BALLOT', 'showFrom', nationalDefault)
 
-interface Named {
+interface NamedMember {
   memberId: string
   name: string
 }
 
-export interface TalkAsked extends CitedVerdict {
+export interface TalkRequirement extends CitedVerdict {
   between: 'COMMITTEE' | 'COMMITTEE_MEMBER' | 'MEMBERS'
   met: boolean
 }
@@ -67,19 +67,19 @@ export interface TalkAsked extends CitedVerdict {
  * missing talks, in input order, and never rank members. Source: LIFE-TALK.
  * @param talks pairs of member ids, in any order
  */
-export function talksAsked(
-  members: readonly Named[],
+export function checkTalkRequirements(
+  members: readonly NamedMember[],
   committee: ReadonlySet<string>,
   talks: readonly (readonly [string, string])[],
   when: RuleContext,
-): TalkAsked[] {
-  const least = count('LIFE-TALK', 'min', when)
-  const held = new Map<string, number>()
-  for (const pair of talks) held.set(keyOf(...pair), (held.get(keyOf(...pair)) ?? 0) + 1)
-  const between = (a: string, b: string) => held.get(keyOf(a, b)) ?? 0
+): TalkRequirement[] {
+  const least = ruleInteger('LIFE-TALK', 'min', when)
+  const talkCounts = new Map<string, number>()
+  for (const pair of talks) talkCounts.set(keyOf(...pair), (talkCounts.get(keyOf(...pair)) ?? 0) + 1)
+  const between = (a: string, b: string) => talkCounts.get(keyOf(a, b)) ?? 0
   const leaders = members.filter(({ memberId }) => committee.has(memberId))
   const others = members.filter(({ memberId }) => !committee.has(memberId))
-  const sum = (one: Named, among: readonly Named[]) =>
+  const sum = (one: NamedMember, among: readonly NamedMember[]) =>
     among.reduce((total, { memberId }) => total + (memberId === one.memberId ? 0 : between(one.memberId, memberId)), 0)
   const pairs = leaders.flatMap((one, i) =>
     leaders
@@ -90,21 +90,26 @@ export function talksAsked(
   const withoutLeader = leaders.length === 0 ? [] : others.filter((one) => sum(one, leaders) < least).map(({ name }) => name)
   const withoutPeer = others.length < 2 ? [] : others.filter((one) => sum(one, others) < least).map(({ name }) => name)
   return [
-    asked('COMMITTEE', when, { zh: '委员之间', en: 'members of the committee with each other' }, pairs),
-    asked('COMMITTEE_MEMBER', when, { zh: '委员和党员之间', en: 'a member of the committee with each member' }, withoutLeader),
-    asked('MEMBERS', when, { zh: '党员和党员之间', en: 'members with each other' }, withoutPeer),
+    buildRequirement('COMMITTEE', when, { zh: '委员之间', en: 'members of the committee with each other' }, pairs),
+    buildRequirement('COMMITTEE_MEMBER', when, { zh: '委员和党员之间', en: 'a member of the committee with each member' }, withoutLeader),
+    buildRequirement('MEMBERS', when, { zh: '党员和党员之间', en: 'members with each other' }, withoutPeer),
   ]
 }
 
 const keyOf = (a: string, b: string) => (a < b ? `${a} ${b}` : `${b} ${a}`)
 
-function asked(between: TalkAsked['between'], when: RuleContext, who: LocalizedText, missing: readonly string[]): TalkAsked {
-  const least = count('LIFE-TALK', 'min', when)
+function buildRequirement(
+  between: TalkRequirement['between'],
+  when: RuleContext,
+  who: LocalizedText,
+  missing: readonly string[],
+): TalkRequirement {
+  const least = ruleInteger('LIFE-TALK', 'min', when)
   const met = missing.length === 0
   return {
     between,
     met,
-    ...said('LIFE-TALK', when, {
+    ...withCitation('LIFE-TALK', when, {
       zh: `${who.zh}每年一般不少于${least}次：${met ? '都谈过了' : `${missing.join('、')}还没有谈`}`,
       en: `${who.en}, generally at least ${least} a year: ${met ? 'all have talked' : `${missing.join(', ')} not yet`}`,
     }),

@@ -2,18 +2,18 @@
  * A member's study hours (学时) in a calendar year. Only collective study and training confirmed by another person count; private
  * reading does not. Hours do not carry over.
  */
-import { said } from '../cite.ts'
-import { daysFrom } from '../dates.ts'
-import { count, type CitedVerdict, type LocalizedText, type RuleContext } from '../rule.ts'
+import { withCitation } from '../cite.ts'
+import { countDaysInclusive } from '../dates.ts'
+import { ruleInteger, type CitedVerdict, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** Study at one confirmed gathering. */
-export interface Learned {
+export interface StudyCredit {
   minutes: number
   /** 集中培训 rather than 集体学习. */
   training: boolean
 }
 
-export interface Learning extends CitedVerdict {
+export interface StudyProgress extends CitedVerdict {
   /** 学时 in tenths, rounded down: 187 is 18.7. */
   tenths: number
   requiredTenths: number
@@ -26,13 +26,13 @@ export interface Learning extends CitedVerdict {
  * Returns a gathering's planned study minutes, capped at its duration.
  * @param lasted the duration in minutes; null if not yet known
  */
-export function minutesThatCount(items: readonly { minutes: number }[], lasted: number | null): number {
+export function creditedStudyMinutes(items: readonly { minutes: number }[], lasted: number | null): number {
   const planned = items.reduce((sum, { minutes }) => sum + minutes, 0)
   return lasted === null ? planned : Math.min(planned, Math.max(0, Math.trunc(lasted)))
 }
 
 /** A member's attendance at a class 培训班. */
-export interface Attended {
+export interface ClassAttendance {
   firstDay: string
   lastDay: string
   hours: number
@@ -42,22 +42,22 @@ export interface Attended {
  * Returns the minutes of a class that count in a calendar year. A class across New Year is split by days. Hours per day are capped,
  * whatever was announced. Source: EDU-TRAINING-DAY, EDU-HOUR-LENGTH.
  */
-export function minutesInYear({ firstDay, lastDay, hours }: Attended, year: string, at: string): number {
+export function classMinutesInYear({ firstDay, lastDay, hours }: ClassAttendance, year: string, at: string): number {
   const when = { on: `${year}-01-01`, at }
   const from = firstDay.slice(0, 4) < year ? `${year}-01-01` : firstDay
   const to = lastDay.slice(0, 4) > year ? `${year}-12-31` : lastDay
-  const days = daysFrom(firstDay, lastDay)
-  const within = Math.max(0, daysFrom(from, to))
-  const counted = Math.min(hours, days * count('EDU-TRAINING-DAY', 'hours', when))
-  return Math.round((counted * count('EDU-HOUR-LENGTH', 'minutes', when) * within) / days)
+  const days = countDaysInclusive(firstDay, lastDay)
+  const within = Math.max(0, countDaysInclusive(from, to))
+  const counted = Math.min(hours, days * ruleInteger('EDU-TRAINING-DAY', 'hours', when))
+  return Math.round((counted * ruleInteger('EDU-HOUR-LENGTH', 'minutes', when) * within) / days)
 }
 
 /** Converts minutes to tenths of a study hour 学时, rounded down. Source: EDU-HOUR-LENGTH. */
-export const tenthsOf = (minutes: number, when: RuleContext): number =>
-  Math.trunc((minutes * 10) / count('EDU-HOUR-LENGTH', 'minutes', when))
+export const toStudyHourTenths = (minutes: number, when: RuleContext): number =>
+  Math.trunc((minutes * 10) / ruleInteger('EDU-HOUR-LENGTH', 'minutes', when))
 
 /** Formats tenths as hours: 187 → 18.7, 320 → 32. */
-export const inHours = (tenths: number): string => (tenths % 10 === 0 ? `${tenths / 10}` : (tenths / 10).toFixed(1))
+export const formatStudyHours = (tenths: number): string => (tenths % 10 === 0 ? `${tenths / 10}` : (tenths / 10).toFixed(1))
 
 /**
  * Calculates a member's recorded and missing study hours for a year, with an explanation.
@@ -65,22 +65,28 @@ export const inHours = (tenths: number): string => (tenths % 10 === 0 ? `${tenth
  * @param today decides whether the year has ended
  * @param at county code; the rule version of 1 January applies
  */
-export function learningOf(record: readonly Learned[], leads: boolean, year: string, today: string, at: string): Learning {
+export function calculateStudyProgress(
+  record: readonly StudyCredit[],
+  leads: boolean,
+  year: string,
+  today: string,
+  at: string,
+): StudyProgress {
   const when = { on: `${year}-01-01`, at }
   const ruleId = leads ? 'EDU-HOURS-SECRETARY' : 'EDU-HOURS-MEMBER'
-  const tenths = tenthsOf(
+  const tenths = toStudyHourTenths(
     record.reduce((sum, { minutes }) => sum + minutes, 0),
     when,
   )
-  const requiredTenths = count(ruleId, 'hours', when) * 10
+  const requiredTenths = ruleInteger(ruleId, 'hours', when) * 10
   const missingTenths = Math.max(0, requiredTenths - tenths)
   const trainings = record.filter(({ training }) => training).length
-  const trainingsMissing = leads ? Math.max(0, count(ruleId, 'concentrated', when) - trainings) : 0
-  const told = sentence({ year, leads, tenths, requiredTenths, missingTenths, trainingsMissing, over: year < today.slice(0, 4) })
-  return { tenths, requiredTenths, missingTenths, trainingsMissing, ...said(ruleId, when, told) }
+  const trainingsMissing = leads ? Math.max(0, ruleInteger(ruleId, 'concentrated', when) - trainings) : 0
+  const message = describeProgress({ year, leads, tenths, requiredTenths, missingTenths, trainingsMissing, over: year < today.slice(0, 4) })
+  return { tenths, requiredTenths, missingTenths, trainingsMissing, ...withCitation(ruleId, when, message) }
 }
 
-interface Told {
+interface ProgressFacts {
   year: string
   leads: boolean
   tenths: number
@@ -90,14 +96,14 @@ interface Told {
   over: boolean
 }
 
-function sentence({ year, leads, tenths, requiredTenths, missingTenths, trainingsMissing, over }: Told): LocalizedText {
+function describeProgress({ year, leads, tenths, requiredTenths, missingTenths, trainingsMissing, over }: ProgressFacts): LocalizedText {
   const whom = leads ? { zh: '书记和班子成员', en: 'secretaries and committee members' } : { zh: '党员', en: 'members' }
   const head = {
-    zh: `${year}年集体学习和集中培训共记${inHours(tenths)}学时；${whom.zh}每年一般不少于${inHours(requiredTenths)}学时`,
-    en: `${inHours(tenths)} hours of collective study and training in ${year}; ${whom.en} have at least ${inHours(requiredTenths)} a year as a rule`,
+    zh: `${year}年集体学习和集中培训共记${formatStudyHours(tenths)}学时；${whom.zh}每年一般不少于${formatStudyHours(requiredTenths)}学时`,
+    en: `${formatStudyHours(tenths)} hours of collective study and training in ${year}; ${whom.en} have at least ${formatStudyHours(requiredTenths)} a year as a rule`,
   }
   const missing = [
-    ...(missingTenths > 0 ? [{ zh: `${inHours(missingTenths)}学时`, en: `${inHours(missingTenths)} hours` }] : []),
+    ...(missingTenths > 0 ? [{ zh: `${formatStudyHours(missingTenths)}学时`, en: `${formatStudyHours(missingTenths)} hours` }] : []),
     ...(trainingsMissing > 0 ? [{ zh: `${trainingsMissing}次集中培训`, en: `${trainingsMissing} training` }] : []),
   ]
   if (missing.length === 0) return { zh: `${head.zh}，已经达到`, en: `${head.en}: reached` }

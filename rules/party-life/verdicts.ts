@@ -1,16 +1,16 @@
 /** Decides whether each segment of a gathering is valid under its own quorum rule. */
 import { dayOf } from '../dates.ts'
-import { kindOf } from './gatheringKinds.ts'
-import { isGoing } from './phases.ts'
-import { quorumBy, readVerdict, withoutQuorum } from './quorum.ts'
-import type { Deciders, Heads } from './quorumVote.ts'
+import { findGatheringKind } from './gatheringKinds.ts'
+import { isGatheringUnderway } from './phases.ts'
+import { checkQuorumRule, classifyVerdict, describeAttendance } from './quorum.ts'
+import type { VotingBody, RosterCounts } from './quorumVote.ts'
 import type { RuleContext } from '../rule.ts'
 
 /** Returns whether the segments make this a committee meeting, where only committee members vote. */
-export const isOfCommittee = (segments: readonly { kind: string }[]): boolean =>
-  segments.some(({ kind }) => kindOf(kind)?.people === 'COMMITTEE')
+export const isCommitteeMeeting = (segments: readonly { kind: string }[]): boolean =>
+  segments.some(({ kind }) => findGatheringKind(kind)?.people === 'COMMITTEE')
 
-interface Held {
+interface DatedGathering {
   county: string
   /** YYYY-MM-DD; null until the gathering starts. */
   heldOn: string | null
@@ -18,31 +18,31 @@ interface Held {
 }
 
 /** Returns the rule context of a gathering: its county and its actual date, or else its planned date. */
-export const whenHeld = ({ county, heldOn, plannedStart }: Held): RuleContext => ({
+export const gatheringRuleContext = ({ county, heldOn, plannedStart }: DatedGathering): RuleContext => ({
   on: heldOn ?? dayOf(new Date(plannedStart)),
   at: county,
 })
 
-interface Meeting extends Held {
+interface Meeting extends DatedGathering {
   segments: readonly { kind: string }[]
   /** Held by a committee above branches. */
   aboveBranches: boolean
 }
 
 /** Returns a meeting's voting body and rule context. */
-export const decidersAt = (meeting: Meeting): Deciders => ({
-  ...whenHeld(meeting),
-  who: meeting.aboveBranches ? 'COMMITTEE' : isOfCommittee(meeting.segments) ? 'BRANCH_COMMITTEE' : 'MEMBERS',
+export const votingBodyOf = (meeting: Meeting): VotingBody => ({
+  ...gatheringRuleContext(meeting),
+  who: meeting.aboveBranches ? 'COMMITTEE' : isCommitteeMeeting(meeting.segments) ? 'BRANCH_COMMITTEE' : 'MEMBERS',
 })
 
 /**
  * Evaluates one segment. Without a quorum rule, one attendee makes it valid. Branch quorum rules do not apply to committees above branches.
  */
-export function verdictOn<Kind extends string>(segment: { id: string; kind: Kind }, counted: Heads, deciders: Deciders) {
+export function evaluateSegment<Kind extends string>(segment: { id: string; kind: Kind }, counts: RosterCounts, body: VotingBody) {
   const base = { segmentId: segment.id, kind: segment.kind }
-  const asked = kindOf(segment.kind)?.quorum ?? null
-  if (deciders.who !== 'COMMITTEE' && asked !== null) {
-    const quorum = quorumBy(asked, { eligible: counted.eligible, present: counted.presentVoting }, deciders)
+  const quorumRule = findGatheringKind(segment.kind)?.quorum ?? null
+  if (body.who !== 'COMMITTEE' && quorumRule !== null) {
+    const quorum = checkQuorumRule(quorumRule, { eligible: counts.eligible, present: counts.presentVoting }, body)
     return {
       ...base,
       valid: quorum.met,
@@ -54,14 +54,14 @@ export function verdictOn<Kind extends string>(segment: { id: string; kind: Kind
       ruleVersion: quorum.ruleVersion,
     }
   }
-  const { expected, present } = counted
+  const { expected, present } = counts
   return {
     ...base,
     valid: present > 0,
     eligible: expected,
     present,
     need: 1,
-    sentence: withoutQuorum({ eligible: expected, present }),
+    sentence: describeAttendance({ eligible: expected, present }),
     ruleId: null,
     ruleVersion: null,
   }
@@ -70,12 +70,12 @@ export function verdictOn<Kind extends string>(segment: { id: string; kind: Kind
 /** Returns provisional verdicts while attendance can be edited; otherwise an empty list. */
 export function liveVerdicts<Kind extends string>(
   gathering: Omit<Meeting, 'segments'> & { state: string; segments: readonly { id: string; kind: Kind }[] },
-  counted: Heads,
+  counts: RosterCounts,
 ) {
   const { state, segments } = gathering
-  if (!isGoing(state)) return []
+  if (!isGatheringUnderway(state)) return []
   return segments.map((segment) => {
-    const { ruleVersion: _version, ...verdict } = verdictOn(segment, counted, decidersAt(gathering))
-    return { ...verdict, reads: readVerdict(verdict) }
+    const { ruleVersion: _version, ...verdict } = evaluateSegment(segment, counts, votingBodyOf(gathering))
+    return { ...verdict, reads: classifyVerdict(verdict) }
   })
 }

@@ -1,8 +1,8 @@
 /** Tests that a year's plan follows the branch's series and habits, and covers all duties. */
 import { describe, expect, test } from 'vitest'
-import type { AskedDuty, KnownGathering } from './arrangeNeeds.ts'
+import type { PlannableDuty, KnownGathering } from './arrangeNeeds.ts'
 import { calendarOf } from '../calendar.ts'
-import { daysOfSeries, dutiesOfYear, habitsOf, proposeYear, type Series, seriesDayInWords } from './year.ts'
+import { daysOfSeries, dutiesOfYear, habitsOf, proposeYear, type Series, formatSeriesDay } from './year.ts'
 
 const market = { by: 'SOLAR_TEN' as const, ends: [3, 8] }
 const calendar = calendarOf('2027-01-01', '2027-12-31', { county: '532530', market })
@@ -20,7 +20,7 @@ const series: Series = {
   until: null,
 }
 
-const held = (day: string, kinds: KnownGathering['kinds'], more: Partial<KnownGathering> = {}): KnownGathering => ({
+const pastGathering = (day: string, kinds: KnownGathering['kinds'], more: Partial<KnownGathering> = {}): KnownGathering => ({
   id: day,
   title: day,
   state: 'CONFIRMED',
@@ -33,7 +33,7 @@ const held = (day: string, kinds: KnownGathering['kinds'], more: Partial<KnownGa
   ...more,
 })
 
-const duty = (ruleId: string, kind: AskedDuty['kind'], period: string, start: string, end: string, required = 1): AskedDuty => ({
+const duty = (ruleId: string, kind: PlannableDuty['kind'], period: string, start: string, end: string, required = 1): PlannableDuty => ({
   ruleId,
   kind,
   period,
@@ -62,7 +62,7 @@ describe('a series', () => {
     { on: { by: 'MARKET' as const, nth: 1 }, first: ['2027-01-03', '2027-02-03'], zh: '每月第1个街天' },
   ])('$zh', ({ on, first, zh }) => {
     expect(daysOfSeries({ ...series, on }, calendar).slice(0, 2)).toEqual(first)
-    expect(seriesDayInWords(on).zh).toBe(zh)
+    expect(formatSeriesDay(on).zh).toBe(zh)
   })
 
   test('has dates only in its selected months and after its start', () => {
@@ -71,7 +71,7 @@ describe('a series', () => {
 })
 
 test('without a series, the usual day, time and place come from last year', () => {
-  const last = ['2026-03-11', '2026-04-12', '2026-05-13'].map((day) => held(day, ['THEME_DAY']))
+  const last = ['2026-03-11', '2026-04-12', '2026-05-13'].map((day) => pastGathering(day, ['THEME_DAY']))
   expect(habitsOf([], last, calendar)[0]).toMatchObject({ people: 'ALL', start: '20:00', place: '火塘边', fixed: false })
   expect(habitsOf([], last, calendar)[0]?.days.slice(0, 2)).toEqual(['2027-01-12', '2027-02-12'])
 })
@@ -94,7 +94,7 @@ describe('the 2027 plan of a branch with a fixed day', () => {
     today: '2026-11-25',
     county: '532530',
     duties,
-    gatherings: [held('2026-03-11', ['THEME_DAY', 'PARTY_LECTURE']), held('2026-12-04', ['THEME_DAY'])],
+    gatherings: [pastGathering('2026-03-11', ['THEME_DAY', 'PARTY_LECTURE']), pastGathering('2026-12-04', ['THEME_DAY'])],
     groups: [],
     calendar,
     series: [series],

@@ -1,13 +1,20 @@
 /** Plans a branch's year from its recurring series, its projected duties and last year's habits. */
-import { type Arrangement, arrange, type Asked, type Habit } from './arrange.ts'
-import { sittingOf } from './arrangeClash.ts'
-import { type AskedDuty, dayIn, type KnownGathering, peopleAt, peopleOf, type Wish } from './arrangeNeeds.ts'
+import { type Arrangement, arrangeGatherings, type PlanningInput, type MeetingHabit } from './arrange.ts'
+import { meetingSlotOf } from './arrangeClash.ts'
+import {
+  type PlannableDuty,
+  dayOfTimestamp,
+  type KnownGathering,
+  audienceFor,
+  gatheringAudience,
+  type CustomaryMeeting,
+} from './arrangeNeeds.ts'
 import type { CalendarDay } from '../calendar.ts'
 import { addMonths, endOfMonth } from '../dates.ts'
 import type { GatheringKind } from './gatheringKinds.ts'
-import { periodsBetween, pers } from '../periods.ts'
-import { isSettled } from './phases.ts'
-import { nationalDefault, rule, type LocalizedText, wording } from '../rule.ts'
+import { periodsBetween, periodUnits } from '../periods.ts'
+import { isGatheringConfirmed } from './phases.ts'
+import { nationalDefault, rule, type LocalizedText, ruleString } from '../rule.ts'
 
 /** Selects one day in each month. */
 export type SeriesDay =
@@ -30,7 +37,7 @@ export interface Series {
   /** `19:30`. */
   start: string
   minutes: number
-  mode: Habit['mode']
+  mode: MeetingHabit['mode']
   place: string
   from: string
   until: string | null
@@ -65,7 +72,7 @@ const tens = ['初', '十', '廿', '三']
 const digits = '十一二三四五六七八九'
 
 /** Describes a recurrence: 每月第2个星期六. */
-export function seriesDayInWords(on: SeriesDay): LocalizedText {
+export function formatSeriesDay(on: SeriesDay): LocalizedText {
   switch (on.by) {
     case 'DATE':
       return { zh: `每月${on.day}日`, en: `on day ${on.day} of the month` }
@@ -85,9 +92,13 @@ export function seriesDayInWords(on: SeriesDay): LocalizedText {
 }
 
 /** Returns each audience's usual days, time and place: from its series, or else inferred from past gatherings. */
-export function habitsOf(series: readonly Series[], held: readonly KnownGathering[], calendar: readonly CalendarDay[]): Habit[] {
-  const fixed = series.map((each): Habit => ({
-    people: peopleAt(each.kinds[0] ?? '', each.groupId),
+export function habitsOf(
+  series: readonly Series[],
+  pastGatherings: readonly KnownGathering[],
+  calendar: readonly CalendarDay[],
+): MeetingHabit[] {
+  const fixed = series.map((each): MeetingHabit => ({
+    people: audienceFor(each.kinds[0] ?? '', each.groupId),
     days: daysOfSeries(each, calendar),
     start: each.start,
     minutes: each.minutes,
@@ -95,18 +106,18 @@ export function habitsOf(series: readonly Series[], held: readonly KnownGatherin
     place: each.place,
     fixed: true,
   }))
-  const seen = [...Map.groupBy(held, peopleOf)].flatMap(([people, of]): Habit[] => {
+  const inferred = [...Map.groupBy(pastGatherings, gatheringAudience)].flatMap(([people, of]): MeetingHabit[] => {
     const rows = of.filter(({ state }) => state !== 'CANCELLED')
     if (rows.length === 0 || fixed.some((habit) => habit.people === people)) return []
-    const date = median(rows.map(({ plannedStart }) => Number(dayIn(plannedStart).slice(8))))
-    const start = mostFrequent(rows.map((row) => sittingOf(row).start)) ?? wording('PLAN-DAY', 'start', nationalDefault)
+    const date = median(rows.map(({ plannedStart }) => Number(dayOfTimestamp(plannedStart).slice(8))))
+    const start = mostFrequent(rows.map((row) => meetingSlotOf(row).start)) ?? ruleString('PLAN-DAY', 'start', nationalDefault)
     const place = mostFrequent(rows.map((row) => row.place ?? '')) ?? ''
     const mode = mostFrequent(rows.map((row) => row.mode ?? 'ONSITE')) ?? 'ONSITE'
     // Infer usual days only for the whole branch. The committee and groups should meet on the same days.
     const days = people === 'ALL' ? monthsOf(calendar).map((month) => dateIn(month, date)) : []
     return [{ people, days, start, minutes: null, mode, place, fixed: false }]
   })
-  return [...fixed, ...seen]
+  return [...fixed, ...inferred]
 }
 
 const monthsOf = (calendar: readonly CalendarDay[]) => [...new Set(calendar.map(({ day }) => day.slice(0, 7)))]
@@ -128,7 +139,7 @@ function mostFrequent<T extends string>(values: readonly T[]): T | undefined {
  * Returns a whole year's duties. Periods without a calculated duty copy the latest one, which assumes that the committee and groups stay
  * the same.
  */
-export function dutiesOfYear(duties: readonly AskedDuty[], year: string, at: string): AskedDuty[] {
+export function dutiesOfYear(duties: readonly PlannableDuty[], year: string, at: string): PlannableDuty[] {
   const byRule = Map.groupBy(
     duties.filter(({ kind, period }) => kind !== null && period !== '-'),
     ({ ruleId }) => ruleId,
@@ -136,39 +147,43 @@ export function dutiesOfYear(duties: readonly AskedDuty[], year: string, at: str
   return [...byRule].flatMap(([ruleId, listed]) => {
     const latest = listed.toSorted((a, b) => (a.periodEnd < b.periodEnd ? 1 : -1))[0]
     if (latest === undefined) return []
-    const asks = (on: string) => rule(ruleId, { on, at }).params
-    const periods = pers.flatMap((per) => periodsBetween(per, `${year}-01-01`, `${year}-12-31`))
-    return periods.flatMap(({ per, id, start, end }): AskedDuty[] => {
-      if (asks(start)['per'] !== per) return []
+    const paramsOn = (on: string) => rule(ruleId, { on, at }).params
+    const periods = periodUnits.flatMap((per) => periodsBetween(per, `${year}-01-01`, `${year}-12-31`))
+    return periods.flatMap(({ per, id, start, end }): PlannableDuty[] => {
+      if (paramsOn(start)['per'] !== per) return []
       const known = listed.find(({ period }) => period === id)
       if (known !== undefined) return [known]
       if (latest.required === 0 || end < latest.periodEnd) return []
       // Apply that period's rule version to the current number of groups.
-      const required = Math.ceil((latest.required * Number(asks(start)['min'])) / Number(asks(latest.periodStart)['min']))
+      const required = Math.ceil((latest.required * Number(paramsOn(start)['min'])) / Number(paramsOn(latest.periodStart)['min']))
       return [{ ...latest, period: id, periodStart: start, periodEnd: end, state: 'UPCOMING', required, done: 0 }]
     })
   })
 }
 
 /** Lists the customary meetings: each month of a series, and a lecture in each month that had one the year before. */
-export function wishesOf(series: readonly Series[], held: readonly KnownGathering[], calendar: readonly CalendarDay[]): Wish[] {
+export function listCustomaryMeetings(
+  series: readonly Series[],
+  pastGatherings: readonly KnownGathering[],
+  calendar: readonly CalendarDay[],
+): CustomaryMeeting[] {
   const inMonth = (month: string) => ({ from: `${month}-01`, until: endOfMonth(`${month}-01`) })
   const fixed = series.flatMap((each) =>
     daysOfSeries(each, calendar).flatMap((day) =>
-      each.kinds.map((kind): Wish => ({ kind, groupId: each.groupId, ...inMonth(day.slice(0, 7)) })),
+      each.kinds.map((kind): CustomaryMeeting => ({ kind, groupId: each.groupId, ...inMonth(day.slice(0, 7)) })),
     ),
   )
   const months = monthsOf(calendar)
-  const again = held.flatMap(({ kinds, state, plannedStart }): Wish[] => {
-    const month = addMonths(dayIn(plannedStart), 12).slice(0, 7)
-    const lecture = kinds.includes('PARTY_LECTURE') && isSettled(state)
+  const repeatedLectures = pastGatherings.flatMap(({ kinds, state, plannedStart }): CustomaryMeeting[] => {
+    const month = addMonths(dayOfTimestamp(plannedStart), 12).slice(0, 7)
+    const lecture = kinds.includes('PARTY_LECTURE') && isGatheringConfirmed(state)
     return lecture && months.includes(month) ? [{ kind: 'PARTY_LECTURE', groupId: null, ...inMonth(month) }] : []
   })
-  const key = ({ kind, groupId, from }: Wish) => `${kind} ${groupId ?? ''} ${from}`
-  return [...new Map([...again, ...fixed].map((wish) => [key(wish), wish])).values()]
+  const key = ({ kind, groupId, from }: CustomaryMeeting) => `${kind} ${groupId ?? ''} ${from}`
+  return [...new Map([...repeatedLectures, ...fixed].map((wish) => [key(wish), wish])).values()]
 }
 
-export interface AskedYear extends Omit<Asked, 'until' | 'habits' | 'wishes'> {
+export interface YearPlanningInput extends Omit<PlanningInput, 'until' | 'habits' | 'wishes'> {
   /** `2027`. */
   year: string
   series: readonly Series[]
@@ -178,11 +193,11 @@ export interface AskedYear extends Omit<Asked, 'until' | 'habits' | 'wishes'> {
  * Proposes the gatherings still unplanned in a year, based on the rules, the series and the previous year. `calendar` must cover the whole
  * year.
  */
-export function proposeYear({ year, series, ...asked }: AskedYear): Arrangement {
-  const before = asked.gatherings.filter(({ plannedStart }) => dayIn(plannedStart) < `${year}-01-01`)
-  const calendar = asked.calendar.filter(({ day }) => day.startsWith(year))
-  const habits = habitsOf(series, before.length > 0 ? before : asked.gatherings, calendar)
-  const wishes = wishesOf(series, before, calendar)
-  const duties = dutiesOfYear(asked.duties, year, asked.county)
-  return arrange({ ...asked, duties, habits, wishes, calendar, until: `${year}-12-31` })
+export function proposeYear({ year, series, ...input }: YearPlanningInput): Arrangement {
+  const before = input.gatherings.filter(({ plannedStart }) => dayOfTimestamp(plannedStart) < `${year}-01-01`)
+  const calendar = input.calendar.filter(({ day }) => day.startsWith(year))
+  const habits = habitsOf(series, before.length > 0 ? before : input.gatherings, calendar)
+  const wishes = listCustomaryMeetings(series, before, calendar)
+  const duties = dutiesOfYear(input.duties, year, input.county)
+  return arrangeGatherings({ ...input, duties, habits, wishes, calendar, until: `${year}-12-31` })
 }

@@ -11,7 +11,7 @@ import { DomainError } from '#platform'
 const [kindName, file, variant = null] = process.argv.slice(2)
 const kind = importKinds.find((name) => name === kindName)
 
-function refusal(zh: string, en: string): FileCheck {
+function failedCheck(zh: string, en: string): FileCheck {
   return { rows: [], problems: [{ severity: 'error', sheet: null, line: null, field: null, message: { zh, en } }] }
 }
 
@@ -22,9 +22,9 @@ async function check(definition: (typeof definitions)[keyof typeof definitions],
     const today = new Date().toLocaleDateString('sv', { timeZone: 'Asia/Shanghai' })
     return await checkFile(format, await readFile(path), basename(path), today)
   } catch (error) {
-    if (error instanceof DomainError) return refusal(error.sentence.zh, error.sentence.en)
+    if (error instanceof DomainError) return failedCheck(error.sentence.zh, error.sentence.en)
     if (error instanceof Error && 'syscall' in error)
-      return refusal(`无法打开文件 ${path}，请检查路径。`, `Cannot open ${path}. Check the path.`)
+      return failedCheck(`无法打开文件 ${path}，请检查路径。`, `Cannot open ${path}. Check the path.`)
     throw error
   }
 }

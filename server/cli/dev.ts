@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { createServer, type Plugin } from 'vite'
 import { readConfig } from '#platform'
 import { buildPages } from '../build.ts'
-import { notPages, webApps } from '../staticPages.ts'
+import { nonPagePaths, webApps } from '../staticPages.ts'
 
 const projectRoot = join(import.meta.dirname, '../..')
 const { port, zone } = readConfig(process.env)
@@ -17,7 +17,7 @@ const appFallback: Plugin = {
     middlewares.use((request, _response, next) => {
       const path = request.url?.split('?')[0] ?? '/'
       const app = zone === 'intranet' ? 'intranet' : (webApps.find((name) => name === path.split('/')[1]) ?? 'mobile')
-      if (request.headers.accept?.includes('text/html') && !notPages.test(path)) request.url = `/${app}/index.html`
+      if (request.headers.accept?.includes('text/html') && !nonPagePaths.test(path)) request.url = `/${app}/index.html`
       next()
     })
   },
@@ -33,7 +33,7 @@ const vite = await createServer({
   appType: 'mpa',
   clearScreen: false,
   plugins: [appFallback],
-  server: { proxy: { [notPages.source]: { target: `http://127.0.0.1:${port}`, ws: true } } },
+  server: { proxy: { [nonPagePaths.source]: { target: `http://127.0.0.1:${port}`, ws: true } } },
 })
 await vite.listen()
 console.log(`开发页面（自动刷新） / pages with hot reload: ${vite.resolvedUrls?.local[0]}`)

@@ -12,21 +12,21 @@ import { dayOf } from '#rules'
 import { createTopOrganisation } from '#modules/administration/setup'
 import { withInstallation } from './install.ts'
 import { openYigongli } from '../open.ts'
-import { handOutPassword } from './password.ts'
+import { issuePassword } from './password.ts'
 
-const Wanted = z.object({
+const CliOptions = z.object({
   organisation: z.string().min(2).max(80),
   short: z.string().min(2).max(40),
   area: z.string().regex(/^\d{12}$/, '--area 是 12 位区划代码 / must be a 12-digit area code'),
   name: z.string().min(2).max(40),
   phone: Phone,
 })
-type Wanted = z.output<typeof Wanted>
+type CliOptions = z.output<typeof CliOptions>
 
-function read(): Wanted {
+function parseOptions(): CliOptions {
   const option = { type: 'string' } as const
   const { values } = parseArgs({ options: { organisation: option, short: option, area: option, name: option, phone: option } })
-  const parsed = Wanted.safeParse(values)
+  const parsed = CliOptions.safeParse(values)
   if (parsed.success) return parsed.data
   const usage = '用法 / Usage: npm run first -- --organisation 全称 --short 简称 --area 区划代码 --name 姓名 --phone 手机号'
   throw new Error([...parsed.error.issues.map((issue) => `--${issue.path.join('.')}: ${issue.message}`), usage].join('\n'))
@@ -36,27 +36,27 @@ function read(): Wanted {
  * Returns the id of the top organisation, and creates it if there is none.
  * @throws Error if a different top organisation exists
  */
-async function top(ctx: Context, services: Services, { organisation, short, area }: Wanted): Promise<string> {
-  const there = await ctx.find(sql<{ id: string; nameFull: string }>`
+async function ensureTopOrganisation(ctx: Context, services: Services, { organisation, short, area }: CliOptions): Promise<string> {
+  const existing = await ctx.find(sql<{ id: string; nameFull: string }>`
     select id, name_full from organisations.organisation where parent_id is null`)
-  if (there !== undefined) {
-    if (there.nameFull === organisation) return there.id
-    throw new Error(`最上级党组织已是${there.nameFull} / a different top organisation already exists`)
+  if (existing !== undefined) {
+    if (existing.nameFull === organisation) return existing.id
+    throw new Error(`最上级党组织已是${existing.nameFull} / a different top organisation already exists`)
   }
-  const wanted = { nameFull: organisation, shortName: short, kind: 'LOCAL_COMMITTEE', sector: 'GOV', areaCode: area } as const
-  return (await createTopOrganisation(ctx, services, wanted)).id
+  const input = { nameFull: organisation, shortName: short, kind: 'LOCAL_COMMITTEE', sector: 'GOV', areaCode: area } as const
+  return (await createTopOrganisation(ctx, services, input)).id
 }
 
 /**
  * Creates a security administrator at the top organisation.
  * @returns the number of security administrators afterwards
  */
-async function prepare(ctx: Context, services: Services, wanted: Wanted): Promise<number> {
-  const nodeId = await top(ctx, services, wanted)
+async function createSecurityAdmin(ctx: Context, services: Services, input: CliOptions): Promise<number> {
+  const nodeId = await ensureTopOrganisation(ctx, services, input)
   const accountId = await services.identity.ensureAccount(ctx, {
     id: randomUUID(),
-    name: wanted.name,
-    phone: wanted.phone,
+    name: input.name,
+    phone: input.phone,
     subjectId: null,
   })
   await services.identity.putPost(ctx, {
@@ -68,17 +68,17 @@ async function prepare(ctx: Context, services: Services, wanted: Wanted): Promis
     until: null,
     grantedBy: null,
   })
-  ctx.audit({ operation: 'identity.grantPost', county: wanted.area.slice(0, 6), subjectId: accountId, rows: 1 })
-  const guards = await ctx.query(sql<{ accountId: string; role: string }>`
+  ctx.audit({ operation: 'identity.grantPost', county: input.area.slice(0, 6), subjectId: accountId, rows: 1 })
+  const admins = await ctx.query(sql<{ accountId: string; role: string }>`
     select distinct account_id, role from platform.post
     where role in ('SECURITY_ADMIN', 'AUDITOR') and node_id = ${nodeId} and (until_day is null or until_day >= platform.today())`)
   // An operator can run this at any time, so notify the security administrators and auditors.
   await notify(
     ctx,
-    guards.map((guard) => ({
-      accountId: guard.accountId,
+    admins.map((admin) => ({
+      accountId: admin.accountId,
       kind: 'identity.post',
-      title: { zh: `${wanted.name}成为${wanted.short}的安全管理员`, en: `${wanted.name} is a security administrator of ${wanted.short}` },
+      title: { zh: `${input.name}成为${input.short}的安全管理员`, en: `${input.name} is a security administrator of ${input.short}` },
       body: {
         zh: '由运维人员在服务器上设立。如果您不知情，请马上核实。',
         en: 'Set up on the server by whoever runs it. If you know nothing of it, find out now.',
@@ -88,22 +88,22 @@ async function prepare(ctx: Context, services: Services, wanted: Wanted): Promis
       once: `identity.first:${accountId}:${dayOf(ctx.now)}`,
     })),
   )
-  return new Set(guards.filter(({ role }) => role === 'SECURITY_ADMIN').map((guard) => guard.accountId)).size
+  return new Set(admins.filter(({ role }) => role === 'SECURITY_ADMIN').map((admin) => admin.accountId)).size
 }
 
 try {
-  const wanted = read()
+  const input = parseOptions()
   await withInstallation(async ({ config, url, pool, hasNewKeys }) => {
     if (hasNewKeys) console.log(`已生成密钥文件，请单独备份 / key file created; back it up separately: ${config.keyFile}`)
     const app = await openYigongli(config, url)
     try {
-      const administrators = await transact(pool, (ctx) => prepare(ctx, app.services, wanted))
+      const administrators = await transact(pool, (ctx) => createSecurityAdmin(ctx, app.services, input))
       console.log(
-        `${wanted.name}是${wanted.short}的安全管理员，登录后可授予其他岗位 / is now a security administrator and can sign in to grant other posts`,
+        `${input.name}是${input.short}的安全管理员，登录后可授予其他岗位 / is now a security administrator and can sign in to grant other posts`,
       )
-      if (config.zone === 'intranet') console.log(await handOutPassword(app, wanted.phone))
+      if (config.zone === 'intranet') console.log(await issuePassword(app, input.phone))
       else if (config.smsUrl === undefined)
-        console.log(`未配置短信的，请生成登录密码 / without SMS, create a password: npm run password -- ${wanted.phone}`)
+        console.log(`未配置短信的，请生成登录密码 / without SMS, create a password: npm run password -- ${input.phone}`)
       if (administrators < 2) {
         console.log(
           '支部以外的岗位须两个人办理：请用另一个人的 --name 和 --phone 再运行一次 / posts above branch level need a second approver: run this again with another --name and --phone',

@@ -36,11 +36,11 @@ afterAll(() => testApp.close())
 
 const tables = [...platformTables, ...modules.flatMap((module) => module.tables)]
 
-const each = (keys: KeyFile, to: (held: Record<string, string>) => Record<string, string>): KeyFile =>
-  Object.fromEntries(Object.entries(keys).map(([purpose, held]) => [purpose, to(held)])) as KeyFile
+const mapPurposes = (keys: KeyFile, to: (versions: Record<string, string>) => Record<string, string>): KeyFile =>
+  Object.fromEntries(Object.entries(keys).map(([purpose, versions]) => [purpose, to(versions)])) as KeyFile
 
 /** Updates the key file and waits until the running app has reloaded it. */
-async function change(to: (keys: KeyFile) => KeyFile): Promise<void> {
+async function updateKeyFile(to: (keys: KeyFile) => KeyFile): Promise<void> {
   const path = keyFileOf(undefined, testApp.dataDir)
   const keys = to(readKeys(undefined, testApp.dataDir))
   writeKeys(path, keys)
@@ -49,13 +49,13 @@ async function change(to: (keys: KeyFile) => KeyFile): Promise<void> {
 }
 
 /** Runs the re-encryption job, which the platform normally runs every few minutes. */
-async function renew(): Promise<void> {
+async function runRekeyJob(): Promise<void> {
   const job = testApp.app.jobs.find(({ name }) => name === 'platform.rekey')
   if (job === undefined) throw new Error('no such job')
   while ((await runJobBatch(testApp.app.jobsPool, job)) === 'again');
 }
 
-const changesOnRecord = async (): Promise<number> =>
+const countAuditedKeyChanges = async (): Promise<number> =>
   (await testApp.inside((ctx) => ctx.query(sql`select from platform.audit where operation = 'platform.keysChanged'`))).length
 
 test('sign-in and lookups keep working while keys are added, data is re-encrypted and old keys are dropped', async () => {
@@ -64,14 +64,14 @@ test('sign-in and lookups keep working while keys are added, data is re-encrypte
   const params = { organisationId, memberId }
   const { identityNumber } = await secretary.call(revealIdentity, { params, purpose: '核对' })
   const phone = '19812340001'
-  const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
+  const securityAdmin = await testApp.signIn('SECURITY_ADMIN', '省委')
   const body = { phone, name: '李阿普', role: 'RECORDER' as const, from: '2026-01-01', until: null }
   const post = { params: { organisationId, postId: randomUUID() }, body }
-  await withApproval(await testApp.signIn('ORG_DEPARTMENT', '省委'), () => guard.call(grantPost, post))
+  await withApproval(await testApp.signIn('ORG_DEPARTMENT', '省委'), () => securityAdmin.call(grantPost, post))
   const roots = async () => (await openTrust(new Uint8Array((await testApp.stranger.ask(getPassTrust)).body as Buffer))).roots.length
 
   /** Checks everyday operations that depend on the keys. */
-  const works = async (when: string) => {
+  const expectOperationsWork = async (when: string) => {
     await testApp.stranger.call(requestCode, { body: { phone } })
     const code = /\d{6}/.exec(testApp.messages.at(-1)?.text ?? '')?.[0] ?? ''
     expect((await testApp.stranger.call(signIn, { body: { phone, code, deviceId: randomUUID() } })).name, when).toBe('李阿普')
@@ -84,23 +84,23 @@ test('sign-in and lookups keep working while keys are added, data is re-encrypte
       'IDENTITY_NUMBER_TAKEN',
     )
   }
-  await works('before')
-  await renew()
+  await expectOperationsWork('before')
+  await runRekeyJob()
   expect(await roots()).toBe(1)
 
-  await change((keys) => each(keys, (held) => ({ ...held, '2': newKey() })))
-  await works('after the change')
+  await updateKeyFile((keys) => mapPurposes(keys, (versions) => ({ ...versions, '2': newKey() })))
+  await expectOperationsWork('after the change')
   expect(await roots(), 'verifiers get both the old and the new root').toBe(2)
   expect((await testApp.inside((ctx) => listRowsWithOldKeys(ctx, testApp.app.services.secrets, tables))).length).toBeGreaterThan(1)
 
-  await renew()
+  await runRekeyJob()
   expect(await testApp.inside((ctx) => listRowsWithOldKeys(ctx, testApp.app.services.secrets, tables))).toEqual([])
-  await works('after re-encryption')
+  await expectOperationsWork('after re-encryption')
 
-  await change((keys) => each(keys, ({ '2': second = '' }) => ({ '2': second })))
-  await works('without the old keys')
-  await renew()
-  expect(await changesOnRecord(), 'a key added, and one taken away').toBe(2)
+  await updateKeyFile((keys) => mapPurposes(keys, ({ '2': second = '' }) => ({ '2': second })))
+  await expectOperationsWork('without the old keys')
+  await runRekeyJob()
+  expect(await countAuditedKeyChanges(), 'a key added, and one taken away').toBe(2)
 })
 
 test('every encrypted column is declared, so that key rotation covers it', async () => {

@@ -29,12 +29,12 @@ import { assertZone } from '../zone.ts'
 
 const dataDir = dataDirOf(process.env)
 const isNewProduction = process.env['NODE_ENV'] === 'production' && !existsSync(keyFileOf(undefined, dataDir))
-const named = findKeyFile(process.env) ?? (isNewProduction ? defaultKeyFile(dataDir) : undefined)
-const path = keyFileOf(named, dataDir)
-const [command, purpose = '', number = '', sure] = process.argv.slice(2)
+const configuredPath = findKeyFile(process.env) ?? (isNewProduction ? defaultKeyFile(dataDir) : undefined)
+const path = keyFileOf(configuredPath, dataDir)
+const [command, purpose = '', number = '', confirmation] = process.argv.slice(2)
 
 /** Per purpose, what stops working when an old key is dropped, even if no database row uses the key. */
-const endsWith: Partial<Record<Purpose, string>> = {
+const dropWarnings: Partial<Record<Purpose, string>> = {
   find: '换钥前登录的人要重新登录，换钥前的日历订阅会停 / sessions and calendar subscriptions created before the key change will stop working',
   sign: '审计见证方若还不认得新密钥，见证就会停：先看审计页是否“见证方在线” / audit uploads will stop if the witness does not have the new key yet: first check on the audit page that it is online',
   certifier: '旧根密钥认证过的活动证不再有效 / passes certified by the old root key will become invalid',
@@ -45,7 +45,7 @@ const endsWith: Partial<Record<Purpose, string>> = {
   push: '用旧密钥订阅的浏览器收不到推送 / browsers that subscribed with the old key get no more messages',
 }
 
-const numbersOf = (keys: Record<string, string>) =>
+const keyNumbersOf = (keys: Record<string, string>) =>
   Object.keys(keys)
     .map(Number)
     .toSorted((a, b) => a - b)
@@ -55,22 +55,22 @@ function isPurpose(name: string): name is Purpose {
   throw new Error(`没有用途 ${name}，请从这些中选 / choose one of: ${Object.keys(purposes).join(', ')}`)
 }
 
-function list(keys: KeyFile): void {
-  for (const [name, what] of Object.entries(purposes))
-    console.log(`${name.padEnd(10)} ${numbersOf(keys[name as Purpose]).join(', ')}  ${what}`)
+function printKeys(keys: KeyFile): void {
+  for (const [name, description] of Object.entries(purposes))
+    console.log(`${name.padEnd(10)} ${keyNumbersOf(keys[name as Purpose]).join(', ')}  ${description}`)
 }
 
 /**
  * Throws if database rows still use an old key. Only `seal` and `find` keys are checked; dropping another key invalidates its signatures.
  */
-async function refuseNeeded(keys: KeyFile): Promise<void> {
+async function assertOldKeysUnused(keys: KeyFile): Promise<void> {
   if (purpose !== 'seal' && purpose !== 'find') return
   const config = readConfig(process.env)
-  const place = await useDatabase(config)
-  const pool = openPool(place.url, 'jobs', 1, 3_600_000)
+  const database = await useDatabase(config)
+  const pool = openPool(database.url, 'jobs', 1, 3_600_000)
   try {
     // With the wrong zone, the check would miss tables that still need the key.
-    await assertZone(place.url, config.zone)
+    await assertZone(database.url, config.zone)
     const { modules } = await loadZone(config.zone)
     const tables = [...platformTables, ...modules.flatMap((module) => module.tables)]
     const old = await transact(pool, (ctx) => listRowsWithOldKeys(ctx, new Secrets(keys), tables))
@@ -81,7 +81,7 @@ async function refuseNeeded(keys: KeyFile): Promise<void> {
     )
   } finally {
     await pool.end()
-    await place.stop()
+    await database.stop()
   }
 }
 
@@ -91,23 +91,23 @@ try {
     console.log(`✓ 已生成新的密钥文件 ${path}，只能用于新安装 / created a new key file, for a new installation only`)
   }
   if (command === 'change' && isPurpose(purpose)) {
-    const keys = readKeys(named, dataDir)
-    const next = Math.max(...numbersOf(keys[purpose])) + 1
+    const keys = readKeys(configuredPath, dataDir)
+    const next = Math.max(...keyNumbersOf(keys[purpose])) + 1
     if (next > 255) throw new Error('编号已用完：先删去旧密钥 / no key numbers left: drop old keys first')
     writeKeys(path, { ...keys, [purpose]: { ...keys[purpose], [next]: newKey() } })
     console.log(`✓ ${purpose}: 第 ${next} 号密钥已启用 / key ${next} is in use`)
   } else if (command === 'drop' && isPurpose(purpose)) {
-    const keys = readKeys(named, dataDir)
-    const { [number]: dropped, ...left } = keys[purpose]
-    if (dropped === undefined || Object.keys(left).length === 0 || Number(number) === Math.max(...numbersOf(keys[purpose])))
-      throw new Error(`只能删去已被替换的密钥 / only an older key can be dropped; existing keys: ${numbersOf(keys[purpose]).join(', ')}`)
-    await refuseNeeded(keys)
-    const ends = endsWith[purpose]
-    if (ends !== undefined && sure !== 'yes')
-      throw new Error(`${ends}\n仍要删除，请在命令末尾加 yes / to drop the key anyway, add yes to the command`)
-    writeKeys(path, { ...keys, [purpose]: left })
+    const keys = readKeys(configuredPath, dataDir)
+    const { [number]: dropped, ...remaining } = keys[purpose]
+    if (dropped === undefined || Object.keys(remaining).length === 0 || Number(number) === Math.max(...keyNumbersOf(keys[purpose])))
+      throw new Error(`只能删去已被替换的密钥 / only an older key can be dropped; existing keys: ${keyNumbersOf(keys[purpose]).join(', ')}`)
+    await assertOldKeysUnused(keys)
+    const warning = dropWarnings[purpose]
+    if (warning !== undefined && confirmation !== 'yes')
+      throw new Error(`${warning}\n仍要删除，请在命令末尾加 yes / to drop the key anyway, add yes to the command`)
+    writeKeys(path, { ...keys, [purpose]: remaining })
     console.log(`✓ ${purpose}: 第 ${number} 号密钥已删除 / key ${number} was dropped`)
-  } else if (command === undefined) list(readKeys(named, dataDir))
+  } else if (command === undefined) printKeys(readKeys(configuredPath, dataDir))
   else throw new Error('npm run keys [-- change <purpose> | drop <purpose> <number> [yes]]')
 } catch (error) {
   console.error((error as Error).message)

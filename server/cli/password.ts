@@ -9,17 +9,17 @@ import { openYigongli } from '../open.ts'
 import { useDatabase } from '../postgres.ts'
 
 /** Leaves out characters that look alike on paper. */
-const letters = 'abcdefghjkmnpqrstuvwxyz23456789'
+const passwordAlphabet = 'abcdefghjkmnpqrstuvwxyz23456789'
 
-const fourLetters = () => Array.from({ length: 4 }, () => letters[randomInt(letters.length)]).join('')
+const randomGroup = () => Array.from({ length: 4 }, () => passwordAlphabet[randomInt(passwordAlphabet.length)]).join('')
 
 /**
  * Sets a random password for the account with this phone number and revokes its sessions.
  * @returns the message to print
  * @throws Error if the account does not exist
  */
-export async function handOutPassword({ jobsPool, services }: App, phone: string): Promise<string> {
-  const password = [fourLetters(), fourLetters(), fourLetters()].join('-')
+export async function issuePassword({ jobsPool, services }: App, phone: string): Promise<string> {
+  const password = [randomGroup(), randomGroup(), randomGroup()].join('-')
   const hashed = await hashPassword('operator', password)
   return transact(jobsPool, async (ctx) => {
     const { id } = (await services.identity.findAccount(ctx, phone)) ?? {}
@@ -33,10 +33,10 @@ export async function handOutPassword({ jobsPool, services }: App, phone: string
     await ctx.query(sql`update platform.session set revoked_at = platform.now() where account_id = ${id} and revoked_at is null`)
     ctx.after(() => services.forget(id))
     ctx.audit({ operation: 'identity.setPassword', county: '000000', subjectId: id, rows: 1 })
-    const guards = await ctx.query(sql<{ accountId: string }>`
+    const admins = await ctx.query(sql<{ accountId: string }>`
       select distinct account_id from platform.post
       where role in ('SECURITY_ADMIN', 'AUDITOR') and (until_day is null or until_day >= platform.today())`)
-    await notifyAll(ctx, [...new Set([id, ...guards.map(({ accountId }) => accountId)])], {
+    await notifyAll(ctx, [...new Set([id, ...admins.map(({ accountId }) => accountId)])], {
       kind: 'identity.password',
       title: { zh: '运维人员发出了一个登录密码', en: 'Whoever runs the server has handed out a password' },
       body: {
@@ -54,12 +54,12 @@ export async function handOutPassword({ jobsPool, services }: App, phone: string
 if (import.meta.main) {
   try {
     const config = readConfig(process.env)
-    const place = await useDatabase(config)
+    const database = await useDatabase(config)
     try {
-      const app = await openYigongli(config, place.url)
-      console.log(await handOutPassword(app, process.argv[2] ?? '').finally(() => app.close()))
+      const app = await openYigongli(config, database.url)
+      console.log(await issuePassword(app, process.argv[2] ?? '').finally(() => app.close()))
     } finally {
-      await place.stop()
+      await database.stop()
     }
   } catch (error) {
     console.error((error as Error).message)

@@ -4,12 +4,12 @@
  * `-- --end "48213 9f2c…"` also checks that the journal still contains a checkpoint that was saved on paper or in a log.
  */
 import { parseArgs } from 'node:util'
-import { type AuditFinding, type KnownEnd, openPool, readConfig, verifyAudit, Witness } from '#platform'
+import { type AuditFinding, type AuditCheckpoint, openPool, readConfig, verifyAudit, Witness } from '#platform'
 import { useDatabase } from '../postgres.ts'
 import { startWitness } from '../witness.ts'
 
 /** The auditor's explanation for each kind of finding. */
-const meanings: Record<AuditFinding['what'], string> = {
+const findingDescriptions: Record<AuditFinding['what'], string> = {
   ROW_CHANGED: '记录内容被改动 / the row was changed',
   ROW_REMOVED: '记录被删除 / the row was removed',
   ROW_CUT_OFF: '末尾的记录被截去（或数据库恢复到了更早的状态） / the last rows are missing, or an older backup was restored',
@@ -21,7 +21,7 @@ const meanings: Record<AuditFinding['what'], string> = {
     '数据库里有平台没有设置的东西，可能隐藏或漏写审计记录 / an unexpected database object or setting could hide or suppress audit rows',
 }
 
-function knownEnds(): KnownEnd[] {
+function parseCheckpoints(): AuditCheckpoint[] {
   const { values } = parseArgs({ options: { end: { type: 'string', multiple: true } } })
   return (values.end ?? []).map((text) => {
     const [, number, hash] = /^(\d+)[\s:]+([0-9a-f]{64})$/i.exec(text.trim()) ?? []
@@ -32,15 +32,15 @@ function knownEnds(): KnownEnd[] {
 
 const config = readConfig(process.env)
 const database = await useDatabase(config)
-const started = config.witness === undefined ? startWitness(config.dataDir) : undefined
+const localWitness = config.witness === undefined ? startWitness(config.dataDir) : undefined
 const pool = openPool(database.url, 'jobs', 2, 3_600_000)
 try {
-  await started?.ready
-  const witness = new Witness(() => (started === undefined ? config.witness : started.place()))
-  const { checked, findings, explained, waiting, end } = await verifyAudit(pool, witness, { known: knownEnds() })
+  await localWitness?.ready
+  const witness = new Witness(() => (localWitness === undefined ? config.witness : localWitness.place()))
+  const { checked, findings, explained, waiting, end } = await verifyAudit(pool, witness, { known: parseCheckpoints() })
   for (const { what, from, to, count, rows, strange = [] } of findings) {
-    const place = from === null ? '' : from === to ? ` 第 ${from} 号 / no. ${from}` : ` 第 ${from}–${to} 号 / nos. ${from}–${to}`
-    console.log(`✗ ${meanings[what]}:${place}${count > 1 ? `（${count}）` : ''}`)
+    const range = from === null ? '' : from === to ? ` 第 ${from} 号 / no. ${from}` : ` 第 ${from}–${to} 号 / nos. ${from}–${to}`
+    console.log(`✗ ${findingDescriptions[what]}:${range}${count > 1 ? `（${count}）` : ''}`)
     for (const each of strange) console.log(`    ${each}`)
     for (const { id, at } of rows) console.log(`    ${id}  ${at}`)
   }
@@ -59,6 +59,6 @@ try {
   process.exitCode = 1
 } finally {
   await pool.end()
-  await started?.stop()
+  await localWitness?.stop()
   await database.stop()
 }

@@ -6,9 +6,9 @@ import { me, requestCode, signIn } from '#contract/portal/identity'
 import { findMember } from '#contract/directory/members'
 import { createTestApp, type TestApp } from '#test-app'
 import { DomainError, handle, sql } from '#platform'
-import { buildHttp, type HttpParts } from './http/http.ts'
+import { buildHttp, type HttpDependencies } from './http/http.ts'
 import type { CachedHierarchy } from './db/hierarchy.ts'
-import { openLog } from './runtime/log.ts'
+import { createLogger } from './runtime/log.ts'
 import { Metrics } from './load/metrics.ts'
 import { LowPriorityScheduler } from './load/lowPriority.ts'
 import { Sessions } from './auth/sessions.ts'
@@ -22,7 +22,7 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 /** Dependencies for an HTTP server on the test app's database. */
-function partsOf(more: Partial<HttpParts>): HttpParts {
+function createHttpDependencies(overrides: Partial<HttpDependencies>): HttpDependencies {
   const { pool, services } = testApp.app
   return {
     pool,
@@ -30,13 +30,13 @@ function partsOf(more: Partial<HttpParts>): HttpParts {
     sessions: new Sessions(pool, services.identity),
     secrets: services.secrets,
     hierarchy: services.hierarchy as CachedHierarchy,
-    log: openLog('silent'),
+    log: createLogger('silent'),
     metrics: new Metrics(pool),
     lowPriority: new LowPriorityScheduler(),
     publicUrl: undefined,
     proxies: [],
     checkAnswers: false,
-    ...more,
+    ...overrides,
   }
 }
 
@@ -52,8 +52,8 @@ describe('operator endpoints', () => {
     await testApp.stranger.call(requestCode, { body: { phone: '19912345678' } })
     const metrics = (authorization?: string) =>
       testApp.app.http.inject({ url: '/metrics', headers: authorization === undefined ? {} : { authorization } })
-    for (const word of [undefined, '', 'Bearer', 'Bearer x'])
-      expect((await metrics(word)).statusCode, 'hidden without the right token').toBe(404)
+    for (const header of [undefined, '', 'Bearer', 'Bearer x'])
+      expect((await metrics(header)).statusCode, 'hidden without the right token').toBe(404)
     const { body, headers } = await metrics('Bearer the operator of this test')
     for (const { name } of testApp.app.projections) expect(body).toContain(`yigongli_projection_lag_seconds{projection="${name}"} 0`)
     expect(headers['content-type']).toMatch(/^text\/plain/)
@@ -76,8 +76,8 @@ describe('operator endpoints', () => {
 
 test('the log names the error and the operation, without personal data', async () => {
   const lines: string[] = []
-  const log = openLog('debug', { write: (line) => void lines.push(line) })
-  const parts = partsOf({ log })
+  const log = createLogger('debug', { write: (line) => void lines.push(line) })
+  const parts = createHttpDependencies({ log })
   const secrets = ['13812345678', '张三丰', '530000190001010002', '密码是一二三']
   const app = buildHttp(
     parts,
@@ -94,13 +94,13 @@ test('the log names the error and the operation, without personal data', async (
     ],
   )
   const person = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
-  const ask = (url: string, payload: object) => app.inject({ method: 'POST', url, headers: person.headers, payload })
-  const answers = [
-    await ask('/api/sign-in/code', { phone: '13812345678' }),
-    await ask('/api/sign-in', { phone: '13812345678', password: '密码是一二三', deviceId: crypto.randomUUID() }),
-    await ask('/api/members/find', { identityNumber: '530000190001010002' }),
+  const send = (url: string, payload: object) => app.inject({ method: 'POST', url, headers: person.headers, payload })
+  const responses = [
+    await send('/api/sign-in/code', { phone: '13812345678' }),
+    await send('/api/sign-in', { phone: '13812345678', password: '密码是一二三', deviceId: crypto.randomUUID() }),
+    await send('/api/members/find', { identityNumber: '530000190001010002' }),
   ]
-  expect(answers.map((answer) => answer.statusCode)).toEqual([500, 500, 500])
+  expect(responses.map((response) => response.statusCode)).toEqual([500, 500, 500])
   expect(lines).toHaveLength(3)
   const written = lines.map((line) => JSON.parse(line) as { operation: string; error: { code?: string; stack: string } })
   expect(written.map((line) => [line.operation, line.error.code])).toEqual([
@@ -111,26 +111,27 @@ test('the log names the error and the operation, without personal data', async (
   for (const line of written) expect(line.error.stack).toMatch(/\bat /)
   for (const secret of secrets) {
     expect(lines.join('')).not.toContain(secret)
-    expect(answers.map((answer) => answer.body).join('')).not.toContain(secret)
+    expect(responses.map((response) => response.body).join('')).not.toContain(secret)
   }
 })
 
 describe('an operation', () => {
-  const build = (...handled: Parameters<typeof buildHttp>[2]) => {
-    return buildHttp(partsOf({ publicUrl: 'https://yigongli.example', checkAnswers: true }), [requestCode], handled)
+  const build = (...handlers: Parameters<typeof buildHttp>[2]) => {
+    return buildHttp(createHttpDependencies({ publicUrl: 'https://yigongli.example', checkAnswers: true }), [requestCode], handlers)
   }
-  const ask = (app: ReturnType<typeof build>) => app.inject({ method: 'POST', url: '/api/sign-in/code', payload: { phone: '13812345678' } })
+  const send = (app: ReturnType<typeof build>) =>
+    app.inject({ method: 'POST', url: '/api/sign-in/code', payload: { phone: '13812345678' } })
 
   test('with no handler or two handlers fails at start-up', () => {
-    const answered = handle(requestCode, async () => ({ sent: true as const, validSeconds: 1 }))
+    const handler = handle(requestCode, async () => ({ sent: true as const, validSeconds: 1 }))
     expect(() => build()).toThrow('identity.requestCode has no handler')
-    expect(() => build(answered, answered)).toThrow('two handlers')
+    expect(() => build(handler, handler)).toThrow('two handlers')
   })
 
   test('that returns fields outside its contract fails in tests', async () => {
-    const talkative = handle(requestCode, async () => ({ sent: true as const, validSeconds: 1, code: '123456' }))
-    expect((await ask(build(talkative))).statusCode).toBe(500)
-    expect((await ask(build(handle(requestCode, async () => ({ sent: true as const, validSeconds: 1 }))))).statusCode).toBe(200)
+    const leakingHandler = handle(requestCode, async () => ({ sent: true as const, validSeconds: 1, code: '123456' }))
+    expect((await send(build(leakingHandler))).statusCode).toBe(500)
+    expect((await send(build(handle(requestCode, async () => ({ sent: true as const, validSeconds: 1 }))))).statusCode).toBe(200)
   })
 
   test('sets no cookie from a rolled-back attempt, and marks cookies Secure over HTTPS', async () => {
@@ -139,14 +140,14 @@ describe('an operation', () => {
       answer.cookie('yigongli', 'secret', 60)
       throw new DomainError('WRONG_STATE')
     })
-    expect((await ask(build(refusing))).headers['set-cookie']).toBeUndefined()
+    expect((await send(build(refusing))).headers['set-cookie']).toBeUndefined()
     const repeating = handle(requestCode, async (_ctx, { answer }) => {
       runs += 1
       answer.cookie('yigongli', `run-${runs}`, 60)
       if (runs === 1) throw Object.assign(new Error('deadlock'), { code: '40P01' })
       return { sent: true as const, validSeconds: 1 }
     })
-    expect((await ask(build(repeating))).headers['set-cookie']).toBe(
+    expect((await send(build(repeating))).headers['set-cookie']).toBe(
       'yigongli=run-2; Path=/; HttpOnly; SameSite=Strict; Max-Age=60; Secure',
     )
   })
@@ -160,18 +161,18 @@ test('closing ends open streams at once and leaves no connection', async () => {
   const secretary = await other.signIn('BRANCH_SECRETARY', '甲村党支部')
   const stream = operations.find((operation) => operation.stream === true)
   const path = (stream?.path ?? '').replace(':organisationId', other.node('甲村党支部').id)
-  const followers = await Promise.all(
+  const subscribers = await Promise.all(
     Array.from({ length: 20 }, () => fetch(`http://127.0.0.1:${port}/api${path}`, { headers: secretary.headers })),
   )
-  expect(followers.map((follower) => follower.headers.get('content-type'))).toEqual(followers.map(() => 'text/event-stream'))
-  const ends = followers.map((follower) =>
-    follower.text().then(
+  expect(subscribers.map((subscriber) => subscriber.headers.get('content-type'))).toEqual(subscribers.map(() => 'text/event-stream'))
+  const ends = subscribers.map((subscriber) =>
+    subscriber.text().then(
       () => 'ended',
       () => 'ended',
     ),
   )
   // If shutdown waits for the subscribers, this test times out.
   await other.close()
-  expect(await Promise.all(ends)).toEqual(followers.map(() => 'ended'))
+  expect(await Promise.all(ends)).toEqual(subscribers.map(() => 'ended'))
   expect(other.app.pool.load().total).toBe(0)
 })

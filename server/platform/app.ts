@@ -7,7 +7,7 @@ import type { FastifyInstance } from 'fastify'
 import type { DestinationStream, Logger } from 'pino'
 import type { Operation } from '#contract/operation'
 import { Video, type VideoSettings } from '#video'
-import { AuditWatch } from './audit/status.ts'
+import { AuditMonitor } from './audit/status.ts'
 import { transact } from './db/transact.ts'
 import { openPool, type Pool, sql, withHooks } from './db/database.ts'
 import { Files } from './files/files.ts'
@@ -15,10 +15,10 @@ import { type FindNodes, CachedHierarchy } from './db/hierarchy.ts'
 import { createHookRegistry } from './hooks/registry.ts'
 import { buildHttp } from './http/http.ts'
 import { Identity } from './auth/identity.ts'
-import { openIntercom } from './db/pubsub.ts'
+import { openPubSub } from './db/pubsub.ts'
 import { type Job, runJobs } from './events/jobs.ts'
-import { tasksOfAll } from './operations/tasks.ts'
-import { openLog } from './runtime/log.ts'
+import { collectTasks } from './operations/tasks.ts'
+import { createLogger } from './runtime/log.ts'
 import { Metrics } from './load/metrics.ts'
 import type { MigrationFolder } from './db/migrate.ts'
 import type { Module, Services } from './module.ts'
@@ -26,17 +26,17 @@ import { type DigestCursor, type DigestGateway, sendDigests } from './notificati
 import { Channels } from './notifications/channels.ts'
 import { Origin } from './runtime/origin.ts'
 import { SmsOutbox } from './notifications/smsOutbox.ts'
-import { performer } from './operations/perform.ts'
-import { lag, type Projection, runProjections } from './events/projections.ts'
+import { createPerformer } from './operations/perform.ts'
+import { projectionLag, type Projection, runProjections } from './events/projections.ts'
 import { Credentials } from './auth/credentials.ts'
-import { rekeying } from './events/keyRotation.ts'
+import { keyRotationJob } from './events/keyRotation.ts'
 import { LowPriorityScheduler } from './load/lowPriority.ts'
 import type { Secrets } from './runtime/secrets.ts'
 import { Sessions } from './auth/sessions.ts'
 import type { SmsGateway } from './notifications/sms.ts'
 import { platformTables } from './db/tables.ts'
 import type { Witness } from './audit/witnessClient.ts'
-import { runWitnessing } from './audit/witnessWorker.ts'
+import { runWitnessWorker } from './audit/witnessWorker.ts'
 
 /** Dependencies of a gateway that stores its settings and log in the database. The pool bypasses row-level security. */
 export type GatewayParts = Pick<Services, 'pool' | 'secrets' | 'metrics' | 'origin' | 'log' | 'smsUrl'>
@@ -120,25 +120,25 @@ export const migrationFolders = (modules: readonly Module[]): MigrationFolder[] 
 export async function createApp(options: AppOptions): Promise<App> {
   const { modules } = options
   const hooks = createHookRegistry(modules)
-  const log = openLog(options.logLevel ?? 'info', options.logTo)
+  const log = createLogger(options.logLevel ?? 'info', options.logTo)
   const pool = withHooks(openPool(options.url, 'app', options.poolSize ?? 16), hooks)
-  const strangersPool = withHooks(openPool(options.url, 'app', options.strangersPoolSize ?? 6), hooks)
+  const anonymousPool = withHooks(openPool(options.url, 'app', options.strangersPoolSize ?? 6), hooks)
   const jobsPool = withHooks(openPool(options.url, 'jobs', 10, 300_000), hooks)
   const hierarchy = new CachedHierarchy(options.findNodes)
   const identity = new Identity(options.secrets, hierarchy)
   const sessions = new Sessions(pool, identity)
   const metrics = new Metrics(pool)
-  const { perform, performTogether } = performer(hierarchy, () => handled, options.checkAnswers ?? false)
+  const { perform, performTogether } = createPerformer(hierarchy, () => handlers, options.checkAnswers ?? false)
   const origin = (): string => new Origin(http, options.publicUrl).toString()
   const { secrets, smsUrl } = options
   const sms = typeof options.sms === 'function' ? options.sms({ pool: jobsPool, secrets, metrics, origin, log, smsUrl }) : options.sms
-  const outgoing = new SmsOutbox(jobsPool, secrets, sms)
-  const unfollow = options.keyFile === undefined ? () => {} : options.secrets.follow(options.keyFile, log)
+  const smsOutbox = new SmsOutbox(jobsPool, secrets, sms)
+  const stopWatchingKeys = options.keyFile === undefined ? () => {} : options.secrets.follow(options.keyFile, log)
   const { witness } = options
-  const audit = witness === undefined ? undefined : new AuditWatch(jobsPool, witness, options.secrets, log)
-  const intercom = openIntercom(options.url, 'video')
+  const audit = witness === undefined ? undefined : new AuditMonitor(jobsPool, witness, options.secrets, log)
+  const pubsub = openPubSub(options.url, 'video')
   const sign = (text: string) => options.secrets.passing('video', text)
-  const video = new Video({ folder: join(options.dataDir, 'video'), sign, log, settings: options.video, intercom })
+  const video = new Video({ folder: join(options.dataDir, 'video'), sign, log, settings: options.video, intercom: pubsub })
   const services: Services = {
     zone: options.zone ?? 'extranet',
     operations: options.operations,
@@ -152,13 +152,13 @@ export async function createApp(options: AppOptions): Promise<App> {
     metrics,
     hierarchy,
     hooks,
-    outgoing,
+    outgoing: smsOutbox,
     smsUrl,
     digests: options.digests ?? new Channels(secrets, sms, options.publicUrl ?? placeholderAddress),
     proofs: new Credentials(options.secrets, options.demo),
     log,
     tasks: (ctx) =>
-      tasksOfAll(
+      collectTasks(
         ctx,
         modules.flatMap((m) => m.tasks ?? []),
         options,
@@ -175,12 +175,12 @@ export async function createApp(options: AppOptions): Promise<App> {
       if (accountId === undefined) hierarchy.forget()
     },
   }
-  const handled = modules.flatMap((m) => m.handlers?.(services) ?? [])
+  const handlers = modules.flatMap((m) => m.handlers?.(services) ?? [])
   const lowPriority = new LowPriorityScheduler()
   const http = buildHttp(
     {
       pool,
-      strangersPool,
+      strangersPool: anonymousPool,
       sessions,
       hierarchy,
       secrets: options.secrets,
@@ -192,16 +192,16 @@ export async function createApp(options: AppOptions): Promise<App> {
       checkAnswers: options.checkAnswers ?? false,
     },
     options.operations,
-    handled,
+    handlers,
   )
   const projections = modules.flatMap((m) => m.projections ?? [])
-  const jobs = [...ownJobs(options, services), outgoing.job, ...modules.flatMap((m) => m.jobs?.(services) ?? [])]
-  health(http, pool, metrics, projections, options.metricsToken)
-  const ours = new Origin(http, options.publicUrl)
-  http.addHook('onListen', async () => video.serve(http.server, (from, host) => ours.includes(from, host)))
+  const jobs = [...platformJobs(options, services), smsOutbox.job, ...modules.flatMap((m) => m.jobs?.(services) ?? [])]
+  addHealthRoutes(http, pool, metrics, projections, options.metricsToken)
+  const appOrigin = new Origin(http, options.publicUrl)
+  http.addHook('onListen', async () => video.serve(http.server, (from, host) => appOrigin.includes(from, host)))
   const running: { stop(): Promise<void> }[] = []
-  const beside = await Promise.all(modules.flatMap((m) => m.whileOpen?.(services) ?? []))
-  http.addHook('onListen', async () => void beside.push(...modules.flatMap((m) => m.whileServing?.(services) ?? [])))
+  const stopCallbacks = await Promise.all(modules.flatMap((m) => m.whileOpen?.(services) ?? []))
+  http.addHook('onListen', async () => void stopCallbacks.push(...modules.flatMap((m) => m.whileServing?.(services) ?? [])))
   return {
     http,
     app: http,
@@ -215,24 +215,24 @@ export async function createApp(options: AppOptions): Promise<App> {
       running.push(runProjections(jobsPool, projections, log, metrics, lowPriority))
       running.push(await runJobs(options.url, jobsPool, onTime ? jobs : jobs.map(({ cron: _cron, ...job }) => job), log))
       // Stopped last, so that it uploads the final audit rows of projections and jobs.
-      if (witness !== undefined) running.push(runWitnessing(jobsPool, witness, log, metrics))
+      if (witness !== undefined) running.push(runWitnessWorker(jobsPool, witness, log, metrics))
     },
     async close() {
-      unfollow()
+      stopWatchingKeys()
       // Stopped first, so that modules still receive the events of participants leaving.
       await video.stop()
-      for (const stop of beside) stop()
+      for (const stop of stopCallbacks) stop()
       await http.close()
       for (const part of running) await part.stop()
-      await Promise.all([pool.end(), strangersPool.end(), jobsPool.end(), intercom.close()])
+      await Promise.all([pool.end(), anonymousPool.end(), jobsPool.end(), pubsub.close()])
     },
   }
 }
 
-function ownJobs({ secrets, modules }: AppOptions, { audit, files, digests }: Services): Job[] {
+function platformJobs({ secrets, modules }: AppOptions, { audit, files, digests }: Services): Job[] {
   const digestCursor: DigestCursor = {}
   return [
-    rekeying(secrets, [...platformTables, ...modules.flatMap(({ tables }) => tables)]),
+    keyRotationJob(secrets, [...platformTables, ...modules.flatMap(({ tables }) => tables)]),
     // 03:20 in Asia/Shanghai. It takes minutes, so the job only starts it.
     { name: 'platform.verifyAudit', cron: '20 19 * * *', steps: async () => audit?.verify() },
     // 08:05, 12:05 and 18:05 in Asia/Shanghai: one digest a day, at the first of them that finds something new.
@@ -257,7 +257,13 @@ function ownJobs({ secrets, modules }: AppOptions, { audit, files, digests }: Se
  * `/health`: the process responds. `/ready`: the database responds. `/metrics`: operator metrics, including projection lag. They need the
  * token because they reveal how busy the installation is.
  */
-function health(http: FastifyInstance, pool: Pool, metrics: Metrics, projections: readonly Projection[], token: string | undefined): void {
+function addHealthRoutes(
+  http: FastifyInstance,
+  pool: Pool,
+  metrics: Metrics,
+  projections: readonly Projection[],
+  token: string | undefined,
+): void {
   http.get('/health', () => ({ alive: true }))
   http.get('/ready', async (_request, reply) => {
     try {
@@ -271,7 +277,7 @@ function health(http: FastifyInstance, pool: Pool, metrics: Metrics, projections
     const { authorization = '' } = request.headers
     const digest = (text: string) => createHash('sha256').update(text).digest()
     if (token === undefined || !timingSafeEqual(digest(authorization), digest(`Bearer ${token}`))) return reply.callNotFound()
-    for (const { name } of projections) metrics.lag(name, await lag(pool, name))
+    for (const { name } of projections) metrics.lag(name, await projectionLag(pool, name))
     return reply.type(metrics.registry.contentType).send(await metrics.registry.metrics())
   })
 }

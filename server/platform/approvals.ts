@@ -10,27 +10,27 @@ import { type Caller, onBehalfOf, type Node } from './db/caller.ts'
 import type { Context } from './db/context.ts'
 import { type RawBuilder, sql } from './db/database.ts'
 import { domainError, DomainError, type LocalizedText } from './runtime/errors.ts'
-import { isOneOf } from './operations/guards.ts'
+import { isContributorSql } from './operations/guards.ts'
 import { hashOf } from './runtime/hash.ts'
 import type { Services } from './module.ts'
-import type { Asked } from './operations/perform.ts'
+import type { OperationInput } from './operations/perform.ts'
 
 /** Pending requests and unused approvals expire after this many days. */
-const goodDays = 7
+const expiryDays = 7
 
 /** Maximum pending requests per person; more would hide other people's requests from the approver. */
-const mostOpen = 20
+const maxPending = 20
 
-const tooMany = () =>
+const tooManyPendingError = () =>
   new DomainError('TOO_MANY_ATTEMPTS', {
     retryAfter: 3600,
     sentence: {
-      zh: `您已有${mostOpen}件事在等别人同意，请等办完几件再提。`,
-      en: `${mostOpen} of your wishes wait for another person already; ask again when some are decided.`,
+      zh: `您已有${maxPending}件事在等别人同意，请等办完几件再提。`,
+      en: `${maxPending} of your wishes wait for another person already; ask again when some are decided.`,
     },
   })
 
-export interface Wish {
+export interface ApprovalRequest {
   operation: Operation
   /** The permission that the approver needs at this node, or at an ancestor if it applies to the subtree. */
   needs: Permission
@@ -40,7 +40,7 @@ export interface Wish {
   /** Background for the approver. It may change before the decision and is not part of the approval. */
   beside?: LocalizedText | undefined
   /** The original input, replayed after approval. */
-  asked: Asked
+  asked: OperationInput
   /** Accounts that benefit from the request and so cannot approve it. */
   concerns?: readonly string[]
   /** The result is a file, so the requester calls again after approval to download it. */
@@ -50,24 +50,24 @@ export interface Wish {
 }
 
 /** Adds a missing full stop, so that another sentence can follow. */
-const ended = (sentence: string, stop: string): string => (/[。！？.!?]$/.test(sentence) ? sentence : `${sentence}${stop}`)
+const withFullStop = (sentence: string, stop: string): string => (/[。！？.!?]$/.test(sentence) ? sentence : `${sentence}${stop}`)
 
-function waiting({ about, needs }: Pick<Wish, 'about' | 'needs'>): DomainError {
-  const others = roleNames.filter((role) => isOffice(role) && holds(role, needs, true)).map((role) => roles[role])
-  const zh = others.map((role) => role.zh).join('或')
-  const en = others.map((role) => role.en.toLowerCase()).join(' or ')
+function approvalNeededError({ about, needs }: Pick<ApprovalRequest, 'about' | 'needs'>): DomainError {
+  const approverRoles = roleNames.filter((role) => isOffice(role) && holds(role, needs, true)).map((role) => roles[role])
+  const zh = approverRoles.map((role) => role.zh).join('或')
+  const en = approverRoles.map((role) => role.en.toLowerCase()).join(' or ')
   return new DomainError('AGREEMENT_NEEDED', {
     status: 409,
     keepsWrites: true,
     sentence: {
-      zh: `已提交，等另一个人（${zh}）同意后办理：${ended(about.zh, '。')}对方已经收到提醒，有结果会告诉您。`,
-      en: `Handed in; it is done once another person agrees (${en}): ${ended(about.en, '.')} They have been told, and you will hear of it.`,
+      zh: `已提交，等另一个人（${zh}）同意后办理：${withFullStop(about.zh, '。')}对方已经收到提醒，有结果会告诉您。`,
+      en: `Handed in; it is done once another person agrees (${en}): ${withFullStop(about.en, '.')} They have been told, and you will hear of it.`,
     },
   })
 }
 
 /** Error: the request would now do something other than what was approved. */
-const otherByNow = () =>
+const staleApprovalError = () =>
   domainError(
     'STALE_VERSION',
     '提出之后情况变了，现在办理的结果会和这里写的不同。请不同意，并请对方重新提出。',
@@ -79,7 +79,7 @@ const otherByNow = () =>
  * `matter` is withdrawn, because the approver could not tell which of the two is meant.
  * @throws DomainError PROOF_NEEDED, and AGREEMENT_NEEDED after the request was stored
  */
-export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 'secrets'>, wish: Wish): Promise<void> {
+export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 'secrets'>, request: ApprovalRequest): Promise<void> {
   const {
     operation,
     needs,
@@ -90,37 +90,37 @@ export async function requireApproval(ctx: Context, { secrets }: Pick<Services, 
     concerns = [],
     fetched = false,
     matter = Object.values(asked.params ?? {}),
-  } = wish
+  } = request
   requireRecentAuth(ctx.account)
   // Approval covers the description, so a changed effect needs a new approval. Downloads are exempt: they always contain current data.
   const hash = hashOf([operation.id, asked, fetched ? null : about])
-  const known = await ctx.find(sql<{ id: string; state: string }>`
+  const existing = await ctx.find(sql<{ id: string; state: string }>`
     select id, state from platform.agreement where county = ${node.county} and account_id = ${ctx.account.id} and hash = ${hash}
       and state in ('ASKED', 'AGREED') and good_until > ${ctx.now} order by made_at desc limit 1 for update`)
-  if (known?.state === 'AGREED') {
-    await ctx.query(sql`update platform.agreement set state = 'DONE' where county = ${node.county} and id = ${known.id}`)
+  if (existing?.state === 'AGREED') {
+    await ctx.query(sql`update platform.agreement set state = 'DONE' where county = ${node.county} and id = ${existing.id}`)
     return
   }
-  if (known !== undefined) throw waiting(wish)
+  if (existing !== undefined) throw approvalNeededError(request)
   // Download requests do not replace each other: a user may want both last year's and this year's file.
   const matterHash = fetched ? hash : hashOf([operation.id, matter])
-  await withdrawn(ctx, sql`matter = ${matterHash}`)
+  await withdrawMatching(ctx, sql`matter = ${matterHash}`)
   const { open } = await ctx.get(sql<{ open: number }>`
     select count(*)::int as open from platform.agreement where account_id = ${ctx.account.id} and state = 'ASKED' and good_until > ${ctx.now}`)
-  if (open >= mostOpen) throw tooMany()
+  if (open >= maxPending) throw tooManyPendingError()
   const id = randomUUID()
-  const shown = { zh: about.zh + beside.zh, en: `${about.en} ${beside.en}`.trim() }
+  const description = { zh: about.zh + beside.zh, en: `${about.en} ${beside.en}`.trim() }
   await ctx.query(sql`
     insert into platform.agreement (county, id, operation, needs, node_id, path, about, asked_sealed, hash, matter, account_id, post_id, by_name, concerns, fetched,
       good_until)
-    values (${node.county}, ${id}, ${operation.id}, ${needs}, ${node.id}, ${node.path}, ${JSON.stringify(shown)}::jsonb,
+    values (${node.county}, ${id}, ${operation.id}, ${needs}, ${node.id}, ${node.path}, ${JSON.stringify(description)}::jsonb,
       ${secrets.seal(JSON.stringify(asked))}, ${hash}, ${matterHash}, ${ctx.account.id}, ${ctx.post.id}, ${ctx.account.name}, ${concerns}::uuid[], ${fetched},
-      ${new Date(ctx.now.getTime() + goodDays * 86_400_000)})`)
-  told(ctx, { ...wish, id }, 'asked')
-  throw waiting(wish)
+      ${new Date(ctx.now.getTime() + expiryDays * 86_400_000)})`)
+  emitApprovalEvent(ctx, { ...request, id }, 'asked')
+  throw approvalNeededError(request)
 }
 
-export interface Agreement {
+export interface Approval {
   id: string
   county: string
   operation: string
@@ -142,61 +142,61 @@ export interface Agreement {
 const columns = sql`id, county, operation, needs, node_id, path, about, account_id, by_name, concerns, fetched, state,
   made_at, good_until, decided_by_name, reason`
 
-function told(
+function emitApprovalEvent(
   ctx: Context,
-  { id, node, operation }: { id: string; node: Wish['node']; operation: { id: string } },
-  what: 'asked' | 'agreed' | 'refused' | 'withdrawn',
+  { id, node, operation }: { id: string; node: ApprovalRequest['node']; operation: { id: string } },
+  action: 'asked' | 'agreed' | 'refused' | 'withdrawn',
 ): void {
-  ctx.emit({ type: `platform.agreement.${what}`, county: node.county, nodeId: node.id, path: node.path, subjectId: id })
-  if (what === 'asked') ctx.audit({ operation: operation.id, county: node.county, subjectId: node.id, rows: 0 })
+  ctx.emit({ type: `platform.agreement.${action}`, county: node.county, nodeId: node.id, path: node.path, subjectId: id })
+  if (action === 'asked') ctx.audit({ operation: operation.id, county: node.county, subjectId: node.id, rows: 0 })
 }
 
 /** Withdraws the caller's matching pending requests. @returns their count */
-async function withdrawn(ctx: Context, which: RawBuilder<unknown>): Promise<number> {
-  const gone = await ctx.query(sql<Pick<Agreement, 'id' | 'county' | 'nodeId' | 'path' | 'operation'>>`
+async function withdrawMatching(ctx: Context, condition: RawBuilder<unknown>): Promise<number> {
+  const rows = await ctx.query(sql<Pick<Approval, 'id' | 'county' | 'nodeId' | 'path' | 'operation'>>`
     update platform.agreement set state = 'WITHDRAWN', decided_at = ${ctx.now}
-    where account_id = ${ctx.account.id} and state = 'ASKED' and ${which} returning id, county, node_id, path, operation`)
-  for (const { id, county, nodeId, path, operation } of gone) {
-    told(ctx, { id, node: { id: nodeId, path, county }, operation: { id: operation } }, 'withdrawn')
+    where account_id = ${ctx.account.id} and state = 'ASKED' and ${condition} returning id, county, node_id, path, operation`)
+  for (const { id, county, nodeId, path, operation } of rows) {
+    emitApprovalEvent(ctx, { id, node: { id: nodeId, path, county }, operation: { id: operation } }, 'withdrawn')
   }
-  return gone.length
+  return rows.length
 }
 
-const tooLate = () =>
+const alreadyDecidedError = () =>
   domainError('NOT_FOUND', '已经有人办了这件事，不能再撤回。', 'Somebody has decided on it already; it cannot be taken back.')
 
 /** Withdraws one of the caller's requests; idempotent. @throws DomainError NOT_FOUND when it is already decided */
-export async function withdraw(ctx: Context, id: string): Promise<void> {
-  if ((await withdrawn(ctx, sql`id = ${id}`)) > 0) return
+export async function withdrawApproval(ctx: Context, id: string): Promise<void> {
+  if ((await withdrawMatching(ctx, sql`id = ${id}`)) > 0) return
   const before = await ctx.find(
     sql`select from platform.agreement where account_id = ${ctx.account.id} and id = ${id} and state = 'WITHDRAWN'`,
   )
-  if (before === undefined) throw tooLate()
+  if (before === undefined) throw alreadyDecidedError()
 }
 
 /** SQL: is this request pending, and may the caller decide it in any of their officer posts? */
-function waitsFor(ctx: Context): RawBuilder<boolean> {
+function awaitsCallerSql(ctx: Context): RawBuilder<boolean> {
   const { id, posts } = ctx.account
-  const reach = posts
+  const grants = posts
     .filter(({ role }) => isOffice(role))
     .flatMap(({ role, node }) => permissionsOf(role, true).map((needs) => ({ needs, within: node.path, below: holds(role, needs) })))
   return sql<boolean>`state = 'ASKED' and good_until > ${ctx.now}
-    and not exists (select from platform.account a where a.id = ${id} and ${isOneOf({ accounts: sql`(account_id || concerns)` })})
+    and not exists (select from platform.account a where a.id = ${id} and ${isContributorSql({ accounts: sql`(account_id || concerns)` })})
     and exists (
-      select from unnest(${reach.map(({ needs }) => needs)}::text[], ${reach.map(({ within }) => within)}::text[],
-        ${reach.map(({ below }) => below)}::boolean[]) may(needs, within, below)
+      select from unnest(${grants.map(({ needs }) => needs)}::text[], ${grants.map(({ within }) => within)}::text[],
+        ${grants.map(({ below }) => below)}::boolean[]) may(needs, within, below)
       where may.needs = agreement.needs and (path = may.within or (may.below and starts_with(path, may.within))))`
 }
 
 /** Requests that await the caller's decision, and those of the last 30 days that the caller made or decided. */
-export async function listAgreements(ctx: Context): Promise<{ mine: Agreement[]; others: Agreement[]; decided: Agreement[] }> {
-  const lately = sql`made_at > ${ctx.now}::timestamptz - interval '30 days'`
-  const mine = await ctx.query(sql<Agreement>`
-    select ${columns} from platform.agreement where account_id = ${ctx.account.id} and ${lately} order by made_at desc limit 50`)
-  const decided = await ctx.query(sql<Agreement>`
-    select ${columns} from platform.agreement where decided_by = ${ctx.account.id} and ${lately} order by decided_at desc limit 50`)
-  const others = await ctx.query(sql<Agreement>`
-    select ${columns} from platform.agreement where ${waitsFor(ctx)} order by made_at limit 500`)
+export async function listApprovals(ctx: Context): Promise<{ mine: Approval[]; others: Approval[]; decided: Approval[] }> {
+  const isRecent = sql`made_at > ${ctx.now}::timestamptz - interval '30 days'`
+  const mine = await ctx.query(sql<Approval>`
+    select ${columns} from platform.agreement where account_id = ${ctx.account.id} and ${isRecent} order by made_at desc limit 50`)
+  const decided = await ctx.query(sql<Approval>`
+    select ${columns} from platform.agreement where decided_by = ${ctx.account.id} and ${isRecent} order by decided_at desc limit 50`)
+  const others = await ctx.query(sql<Approval>`
+    select ${columns} from platform.agreement where ${awaitsCallerSql(ctx)} order by made_at limit 500`)
   return { mine, others, decided }
 }
 
@@ -204,35 +204,37 @@ export async function listAgreements(ctx: Context): Promise<{ mine: Agreement[];
  * Approves or rejects a request. An approved one runs immediately on behalf of the requester, unless it is a download.
  * @throws DomainError NOT_FOUND when it does not await the caller's decision, and any error of the operation itself
  */
-export async function decide(
+export async function decideApproval(
   ctx: Context,
   services: Services,
   operations: readonly Operation[],
   id: string,
   { agreed, reason }: { agreed: boolean; reason: string },
-): Promise<Agreement> {
-  const asked = await ctx.find(sql<Agreement>`select ${columns} from platform.agreement where id = ${id} and ${waitsFor(ctx)}`)
-  if (asked === undefined) throw new DomainError('NOT_FOUND')
+): Promise<Approval> {
+  const approval = await ctx.find(sql<Approval>`select ${columns} from platform.agreement where id = ${id} and ${awaitsCallerSql(ctx)}`)
+  if (approval === undefined) throw new DomainError('NOT_FOUND')
   const row = await ctx.get(sql<{ sealed: Buffer; postId: string }>`
     update platform.agreement set state = ${agreed ? 'AGREED' : 'REFUSED'}, decided_by = ${ctx.account.id}, decided_by_name = ${ctx.account.name},
       decided_at = ${ctx.now}, reason = ${reason}
-    where county = ${asked.county} and id = ${id} and state = 'ASKED' returning asked_sealed as sealed, post_id`)
-  const node = { id: asked.nodeId, path: asked.path, county: asked.county }
-  told(ctx, { id, node, operation: { id: asked.operation } }, agreed ? 'agreed' : 'refused')
-  const operation = operations.find((one) => one.id === asked.operation)
-  if (agreed && !asked.fetched && operation !== undefined) {
-    const who = await callerOf(ctx, services, asked, row.postId)
-    await services.perform(ctx, operation, who, JSON.parse(services.secrets.open(row.sealed)) as Asked).catch((error: unknown) => {
-      throw error instanceof DomainError && error.code === 'AGREEMENT_NEEDED' ? otherByNow() : error
-    })
+    where county = ${approval.county} and id = ${id} and state = 'ASKED' returning asked_sealed as sealed, post_id`)
+  const node = { id: approval.nodeId, path: approval.path, county: approval.county }
+  emitApprovalEvent(ctx, { id, node, operation: { id: approval.operation } }, agreed ? 'agreed' : 'refused')
+  const operation = operations.find((one) => one.id === approval.operation)
+  if (agreed && !approval.fetched && operation !== undefined) {
+    const requester = await loadRequester(ctx, services, approval, row.postId)
+    await services
+      .perform(ctx, operation, requester, JSON.parse(services.secrets.open(row.sealed)) as OperationInput)
+      .catch((error: unknown) => {
+        throw error instanceof DomainError && error.code === 'AGREEMENT_NEEDED' ? staleApprovalError() : error
+      })
     // An approval is single-use, even if the operation had nothing left to do.
-    await ctx.query(sql`update platform.agreement set state = 'DONE' where county = ${asked.county} and id = ${id}`)
+    await ctx.query(sql`update platform.agreement set state = 'DONE' where county = ${approval.county} and id = ${id}`)
   }
-  return ctx.get(sql<Agreement>`select ${columns} from platform.agreement where county = ${asked.county} and id = ${id}`)
+  return ctx.get(sql<Approval>`select ${columns} from platform.agreement where county = ${approval.county} and id = ${id}`)
 }
 
 /** The requester in their original post, if they still hold it. They re-authenticated when they made the request. */
-async function callerOf(ctx: Context, { identity }: Services, { accountId, byName }: Agreement, postId: string): Promise<Caller> {
+async function loadRequester(ctx: Context, { identity }: Services, { accountId, byName }: Approval, postId: string): Promise<Caller> {
   const posts = await identity.posts(ctx, accountId)
   return onBehalfOf(
     { id: accountId, name: byName, provenAt: ctx.now.toISOString(), posts },
@@ -242,6 +244,6 @@ async function callerOf(ctx: Context, { identity }: Services, { accountId, byNam
 
 /** The caller's requests in this post that are approved but not yet downloaded. @param operation the operation id */
 export const listApproved = (ctx: Context, operation: string) =>
-  ctx.query(sql<Pick<Agreement, 'id' | 'about'> & { askedSealed: Buffer }>`
+  ctx.query(sql<Pick<Approval, 'id' | 'about'> & { askedSealed: Buffer }>`
     select id, about, asked_sealed from platform.agreement where county = ${ctx.post.node.county} and account_id = ${ctx.account.id} and post_id = ${ctx.post.id}
       and operation = ${operation} and state = 'AGREED' and good_until > ${ctx.now}`)

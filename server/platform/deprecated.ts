@@ -87,3 +87,87 @@ export { WitnessError as WitnessProblem } from './audit/witnessClient.ts'
 export { validationError as wrong } from './runtime/errors.ts'
 /** @deprecated Use `invalidCursor`. */
 export { invalidCursor as wrongCursor } from './runtime/errors.ts'
+/** @deprecated Use `rebuildProjection`. */
+export { rebuildProjection as rebuild } from './events/projections.ts'
+/** @deprecated Use `createSessionToken`. */
+export { createSessionToken as makeToken } from './auth/identity.ts'
+/** @deprecated Use `markEventsRead`. */
+export { markEventsRead as countAsRead } from './events/projections.ts'
+/** @deprecated Use `projectionLag`. */
+export { projectionLag as lag } from './events/projections.ts'
+/** @deprecated Use `AuditCheckpoint`. */
+export type { AuditCheckpoint as KnownEnd } from './audit/verify.ts'
+/** @deprecated Use `isContributorSql`. */
+export { isContributorSql as isOneOf } from './operations/guards.ts'
+/** @deprecated Use `handleAuditedRead`. */
+export { handleAuditedRead as handleReading } from './operations/readQuota.ts'
+/** @deprecated Use `timestampKey`. */
+export { timestampKey as keyOfMoment } from './db/pagination.ts'
+/** @deprecated Use `TaskSource`. */
+export type { TaskSource as TasksOf } from './operations/tasks.ts'
+/** @deprecated Use `uuidFromHash`. */
+export { uuidFromHash as idOf } from './runtime/hash.ts'
+/** @deprecated Use `listPostHolders`. */
+export { listPostHolders as holdersOf } from './auth/identity.ts'
+/** @deprecated Use `findAccountsBySubject`. */
+export { findAccountsBySubject as accountsOf } from './auth/identity.ts'
+/** @deprecated Use `formatNameList`. */
+export { formatNameList as fewNames } from './operations/tasks.ts'
+/** @deprecated Use `MeasureSource`. */
+export type { MeasureSource as Counted } from './operations/measures.ts'
+/** @deprecated Use `exemptFromQuota`. */
+export { exemptFromQuota as leaveToOffice } from './files/files.ts'
+/** @deprecated Use `claimedFileOwner`. */
+export { claimedFileOwner as ofRecords } from './files/files.ts'
+/** @deprecated Use `isOutsideQuietHours`. */
+export { isOutsideQuietHours as mayDisturb } from './notifications/notify.ts'
+/** @deprecated Use `sendUrgently`. */
+export { sendUrgently as sendAtOnce } from './notifications/notify.ts'
+/** @deprecated Use `listPostSubjects`. */
+export { listPostSubjects as subjectsAt } from './auth/identity.ts'
+/** @deprecated Use `parseJoseHeader`. */
+export { parseJoseHeader as findHeader } from './operations/body.ts'
+/** @deprecated Use `findNotifiableSubjects`. */
+export { findNotifiableSubjects as reachedByPhone } from './notifications/channels.ts'
+/** @deprecated Use `trustStatusAt`. */
+export { trustStatusAt as standingAt } from './auth/trustStore.ts'
+/** @deprecated Use `queryTrustedKeys`. */
+export { queryTrustedKeys as trustedKeys } from './auth/trustStore.ts'
+/** @deprecated Use `chooseHiddenCells`. */
+export { chooseHiddenCells as hiddenAmong } from './runtime/smallCellSuppression.ts'
+/** @deprecated Use `mayShowCount`. */
+export { mayShowCount as mayShow } from './runtime/smallCellSuppression.ts'
+/** @deprecated Use `KeyPair`. */
+export type { KeyPair as Pair } from './runtime/secrets.ts'
+/** @deprecated Use `Approval`. */
+export type { Approval as Agreement } from './approvals.ts'
+/** @deprecated Use `decideApproval`. */
+export { decideApproval as decide } from './approvals.ts'
+/** @deprecated Use `listApprovals`. */
+export { listApprovals as listAgreements } from './approvals.ts'
+/** @deprecated Use `withdrawApproval`. */
+export { withdrawApproval as withdraw } from './approvals.ts'
+/** @deprecated Use `loadChannelSettings`. */
+export { loadChannelSettings as channelsOf } from './notifications/channels.ts'
+/** @deprecated Use `setSmsEnabled`. */
+export { setSmsEnabled as chooseSms } from './notifications/channels.ts'
+/** @deprecated Use `subscribeToPush`. */
+export { subscribeToPush as subscribe } from './notifications/channels.ts'
+/** @deprecated Use `unsubscribeFromPush`. */
+export { unsubscribeFromPush as unsubscribe } from './notifications/channels.ts'
+/** @deprecated Use `verifyPassword`. */
+export { verifyPassword as isPassword } from './auth/credentials.ts'
+/** @deprecated Use `knownDeviceCookie`. */
+export { knownDeviceCookie as knownCookie } from './auth/knownDevices.ts'
+/** @deprecated Use `signInRefusedError`. */
+export { signInRefusedError as refused } from './auth/credentials.ts'
+/** @deprecated Use `unreadEventsSql`. */
+export { unreadEventsSql as unreadOf } from './events/projections.ts'
+/** @deprecated Use `FileDescription`. */
+export type { FileDescription as MadeFile } from './files/files.ts'
+/** @deprecated Use `consumeDailyQuota`. */
+export { consumeDailyQuota as isWithinDay } from './operations/readQuota.ts'
+/** @deprecated Use `ErrorFormatter`. */
+export type { ErrorFormatter as Refusal } from './operations/handle.ts'
+/** @deprecated Use `stepProjection`. */
+export { stepProjection as step } from './events/projections.ts'

@@ -1,7 +1,7 @@
 /** The interface between modules and the app. Only modules listed in `server/modules.ts` are loaded. */
 import type { Operation } from '#contract/operation'
 import type { VideoEngine } from '#video'
-import type { AuditWatch } from './audit/status.ts'
+import type { AuditMonitor } from './audit/status.ts'
 import type { Config } from './runtime/config.ts'
 import type { Context } from './db/context.ts'
 import type { RouteHandler } from './operations/handle.ts'
@@ -12,7 +12,7 @@ import type { Identity } from './auth/identity.ts'
 import type { Job } from './events/jobs.ts'
 import type { Logger } from 'pino'
 import type { Files } from './files/files.ts'
-import type { Counted } from './operations/measures.ts'
+import type { MeasureSource } from './operations/measures.ts'
 import type { Metrics } from './load/metrics.ts'
 import type { SmsOutbox } from './notifications/smsOutbox.ts'
 import type { DigestGateway } from './notifications/notify.ts'
@@ -22,14 +22,14 @@ import type { Projection } from './events/projections.ts'
 import type { Credentials } from './auth/credentials.ts'
 import type { Secrets } from './runtime/secrets.ts'
 import type { TableDefinition } from './db/tables.ts'
-import type { Task, TasksOf } from './operations/tasks.ts'
+import type { Task, TaskSource } from './operations/tasks.ts'
 
 /** The services that the platform passes to modules when the app is created. */
 export interface Services {
   zone: Config['zone']
   identity: Identity
   /** Absent when no audit witness is configured. */
-  audit: AuditWatch | undefined
+  audit: AuditMonitor | undefined
   secrets: Secrets
   files: Files
   /** Audio and video rooms. */
@@ -42,7 +42,7 @@ export interface Services {
   outgoing: SmsOutbox
   /** The operator's own gateway (`SMS_URL`); used while no provider is set on the console. */
   smsUrl: string | undefined
-  /** Web Push and text messages, as each person has chosen; for `sendAtOnce`. */
+  /** Web Push and text messages, as each person has chosen; for `sendUrgently`. */
   digests: DigestGateway
   /** Codes and passwords. */
   proofs: Credentials
@@ -84,9 +84,9 @@ export interface Module {
   whileServing?(services: Services): () => void
   projections?: readonly Projection[]
   /** The module's pending tasks for the caller's post. */
-  tasks?: TasksOf
+  tasks?: TaskSource
   /** What it counts for the overview; each measure is defined in contract/portal/measures.ts. */
-  measures?: readonly Counted[]
+  measures?: readonly MeasureSource[]
   jobs?(services: Services): Job[]
   /** Seeds the module's demo data, in module order. Only for an empty database. */
   seed?(ctx: Context, services: Services): Promise<void>

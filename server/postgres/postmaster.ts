@@ -5,7 +5,7 @@ import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { isAlive } from './owner.ts'
-import { type Account, bareEnvironment, type Programs } from './place.ts'
+import { type Account, bareEnvironment, type Programs } from './installation.ts'
 
 const startMs = 120_000
 const fastStopMs = 30_000
@@ -60,21 +60,21 @@ export async function startPostmaster(options: {
     if (failure !== undefined || hasEnded(child) || Date.now() > deadline) {
       if (child.pid !== undefined && !hasEnded(child)) child.kill('SIGQUIT')
       throw new Error(
-        `PostgreSQL 没有启动成功，日志末尾如下 / PostgreSQL did not start; the end of its log:\n${failure?.message ?? ''}${endOf(log)}`,
+        `PostgreSQL 没有启动成功，日志末尾如下 / PostgreSQL did not start; the end of its log:\n${failure?.message ?? ''}${logTail(log)}`,
       )
     }
     await pause(pollMs)
   }
-  const watcher = child.pid === undefined ? undefined : watch(child.pid)
+  const watchdog = child.pid === undefined ? undefined : startWatchdog(child.pid)
   const stop = async () => {
-    if (!hasEnded(child)) await stopGently(child.pid ?? 0, cluster, programs, account)
-    watcher?.kill('SIGKILL')
+    if (!hasEnded(child)) await stopServer(child.pid ?? 0, cluster, programs, account)
+    watchdog?.kill('SIGKILL')
   }
   return { stop }
 }
 
 /** Retries while backends of a killed server still use the files. They exit after their current statement. */
-export async function onceFilesAreFree<T>(start: () => Promise<T>): Promise<T> {
+export async function retryWhileFilesInUse<T>(start: () => Promise<T>): Promise<T> {
   const deadline = Date.now() + orphansMs
   for (;;) {
     try {
@@ -90,18 +90,18 @@ export async function onceFilesAreFree<T>(start: () => Promise<T>): Promise<T> {
  * Starts a shell that stops PostgreSQL when this process exits for any reason, which closes the shell's stdin. Windows has no such shell,
  * so there the next start stops the leftover server.
  */
-function watch(pid: number): ChildProcess | undefined {
+function startWatchdog(pid: number): ChildProcess | undefined {
   if (process.platform === 'win32') return undefined
-  const watcher = spawn('/bin/sh', ['-c', 'while read -r _; do :; done; kill -INT "$1"', 'watch', String(pid)], {
+  const watchdog = spawn('/bin/sh', ['-c', 'while read -r _; do :; done; kill -INT "$1"', 'watch', String(pid)], {
     cwd: '/',
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
   })
-  watcher.on('error', () => {})
-  watcher.stdin?.on('error', () => {})
-  watcher.unref()
-  if (watcher.stdin !== null && 'unref' in watcher.stdin && typeof watcher.stdin.unref === 'function') watcher.stdin.unref()
-  return watcher
+  watchdog.on('error', () => {})
+  watchdog.stdin?.on('error', () => {})
+  watchdog.unref()
+  if (watchdog.stdin !== null && 'unref' in watchdog.stdin && typeof watchdog.stdin.unref === 'function') watchdog.stdin.unref()
+  return watchdog
 }
 
 /**
@@ -115,27 +115,27 @@ export async function stopLeftover(cluster: string, programs: Programs, account:
     return
   }
   if (!isAlive(pid)) return
-  if (isPostgres(pid)) return stopGently(pid, cluster, programs, account)
+  if (isPostgres(pid)) return stopServer(pid, cluster, programs, account)
   // An unrelated process has this id, for example after a reboot. The stale file would stop PostgreSQL from starting.
   await rm(join(cluster, 'postmaster.pid'), { force: true })
 }
 
 /** "Fast" stop: open transactions are rolled back, everything committed is on disk. */
-async function stopGently(pid: number, cluster: string, programs: Programs, account: Account | undefined): Promise<void> {
+async function stopServer(pid: number, cluster: string, programs: Programs, account: Account | undefined): Promise<void> {
   if (process.platform === 'win32') {
     execFileSync(programs.pgCtl, ['stop', '-D', cluster, '-m', 'fast', '-w'], { ...account, env: bareEnvironment(), stdio: 'ignore' })
     return
   }
   signal(pid, 'SIGINT')
-  if (await isGoneWithin(pid, fastStopMs)) return
+  if (await waitForExit(pid, fastStopMs)) return
   signal(pid, 'SIGQUIT')
-  if (await isGoneWithin(pid, fastStopMs)) return
+  if (await waitForExit(pid, fastStopMs)) return
   throw new Error(
     `PostgreSQL（进程 ${pid}）没有停下，请手动结束它后重试 / PostgreSQL (process ${pid}) did not stop; kill it manually and try again`,
   )
 }
 
-async function isGoneWithin(pid: number, milliseconds: number): Promise<boolean> {
+async function waitForExit(pid: number, milliseconds: number): Promise<boolean> {
   const deadline = Date.now() + milliseconds
   while (isAlive(pid)) {
     if (Date.now() > deadline) return false
@@ -167,6 +167,6 @@ function hasEnded(child: ChildProcess): boolean {
   return child.exitCode !== null || child.signalCode !== null
 }
 
-function endOf(log: string): string {
+function logTail(log: string): string {
   return existsSync(log) ? readFileSync(log, 'utf8').split('\n').slice(-15).join('\n') : ''
 }

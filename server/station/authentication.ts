@@ -8,13 +8,13 @@ import { me } from '#contract/portal/identity'
 import type { ReturnsOf } from '#contract/operation'
 import { onDay, type Queue, withCopy } from '#contract/public-services/queue'
 import { getQueue } from '#contract/public-services/stations'
-import { timeOf } from '#procedures'
+import { resolveTimeLimit } from '#procedures'
 import { addDays, dayOf, nationalDefault } from '#rules'
-import type { Disk } from './disk.ts'
-import type { Answer, Line, Session } from './upstream.ts'
+import type { StationStore } from './disk.ts'
+import type { UpstreamResponse, Upstream, Session } from './upstream.ts'
 
 /** The platform timeout for a clerk who was admitted before. Their page gives up on the node after five seconds. */
-const patienceMilliseconds = 2500
+const knownClerkTimeoutMs = 2500
 
 export function sessionOf({ headers }: Http2ServerRequest): Session {
   const cookie = /(?:^|;\s*)(yigongli=[^;]+)/.exec(headers.cookie ?? '')?.[1] ?? ''
@@ -23,23 +23,23 @@ export function sessionOf({ headers }: Http2ServerRequest): Session {
 }
 
 const hashOf = (...parts: (string | undefined)[]) => createHash('sha256').update(JSON.stringify(parts)).digest('base64url')
-export const nameOf = (session: Session) => hashOf(session['cookie'])
+export const sessionHashOf = (session: Session) => hashOf(session['cookie'])
 
 /**
  * `theirs` is the platform's copy of the queue, if just fetched. `owner` is the account hash. An undefined `refusal` means that the user
  * cannot be identified offline.
  */
-type Verdict = { queue: Queue; theirs: Queue | undefined; owner: string } | { refusal: Answer | undefined }
+type AdmissionResult = { queue: Queue; theirs: Queue | undefined; owner: string } | { refusal: UpstreamResponse | undefined }
 
-export class Desks {
-  readonly #disk: Disk
-  readonly #line: Line
+export class ClerkSessions {
+  readonly #disk: StationStore
+  readonly #line: Upstream
   /** Sessions admitted since startup, kept only in memory. The relay uses them to deliver parcels. */
   readonly #sessions = new Map<string, { session: Session; owner: string }>()
 
-  constructor(disk: Disk, line: Line) {
+  constructor(disk: StationStore, upstream: Upstream) {
     this.#disk = disk
-    this.#line = line
+    this.#line = upstream
   }
 
   get carrier(): Session | undefined {
@@ -63,8 +63,8 @@ export class Desks {
   /** Returns today's queue of an office whose clerks use this node. */
   findQueue(officeId: string): Queue | undefined {
     const { queues } = this.#disk.state
-    const kept = Object.hasOwn(queues, officeId) ? queues[officeId] : undefined
-    return kept && onDay(kept, this.#today)
+    const stored = Object.hasOwn(queues, officeId) ? queues[officeId] : undefined
+    return stored && onDay(stored, this.#today)
   }
 
   keepQueue(officeId: string, { today, mostAhead, days }: Queue): void {
@@ -73,28 +73,28 @@ export class Desks {
 
   /** Removes a session that has ended or is signing out. */
   forget(session: Session): void {
-    this.#sessions.delete(nameOf(session))
-    this.#keepOnly((name) => !name.startsWith(nameOf(session)))
+    this.#sessions.delete(sessionHashOf(session))
+    this.#keepOnly((name) => !name.startsWith(sessionHashOf(session)))
   }
 
-  #keepOnly(stays: (name: string, day: string) => boolean): void {
+  #keepOnly(shouldKeep: (name: string, day: string) => boolean): void {
     this.#disk.keep({
-      admitted: Object.fromEntries(Object.entries(this.#disk.state.admitted).filter(([name, { day }]) => stays(name, day))),
+      admitted: Object.fromEntries(Object.entries(this.#disk.state.admitted).filter(([name, { day }]) => shouldKeep(name, day))),
     })
   }
 
-  async admit(session: Session, officeId: string): Promise<Verdict> {
-    const name = `${nameOf(session)} ${hashOf(session['x-device-id'], session['x-post'], officeId)}`
-    const earliest = addDays(this.#today, -timeOf('COUNTER-AWAY.away', { ...nationalDefault, on: this.#today }).n)
+  async admit(session: Session, officeId: string): Promise<AdmissionResult> {
+    const name = `${sessionHashOf(session)} ${hashOf(session['x-device-id'], session['x-post'], officeId)}`
+    const earliest = addDays(this.#today, -resolveTimeLimit('COUNTER-AWAY.away', { ...nationalDefault, on: this.#today }).n)
     this.#keepOnly((_, day) => day >= earliest)
     const isKnown = () => name in this.#disk.state.admitted
-    const asked = { params: { organisationId: officeId }, ...(isKnown() && { patience: patienceMilliseconds }) }
-    const answer = isKnown() && !this.#line.isUp ? undefined : await this.#line.ask(getQueue, session, asked)
-    if (answer !== undefined && answer.status !== 200) {
+    const request = { params: { organisationId: officeId }, ...(isKnown() && { patience: knownClerkTimeoutMs }) }
+    const response = isKnown() && !this.#line.isUp ? undefined : await this.#line.ask(getQueue, session, request)
+    if (response !== undefined && response.status !== 200) {
       this.#keepOnly((other) => other !== name)
-      return { refusal: answer }
+      return { refusal: response }
     }
-    const theirs = answer?.body as Queue | undefined
+    const theirs = response?.body as Queue | undefined
     if (theirs !== undefined) {
       this.#setClock()
       this.keepQueue(officeId, withCopy(theirs, this.#disk.state.queues[officeId]?.today ?? theirs.today))
@@ -103,13 +103,13 @@ export class Desks {
     }
     const [queue, owner] = [this.findQueue(officeId), this.#disk.state.admitted[name]?.owner]
     if (queue === undefined || owner === undefined) return { refusal: undefined }
-    this.#sessions.set(nameOf(session), { session, owner })
+    this.#sessions.set(sessionHashOf(session), { session, owner })
     return { queue, theirs, owner }
   }
 
   async #findOwner(session: Session): Promise<string | undefined> {
-    const answer = await this.#line.ask(me, session, { params: {} })
-    return answer?.status === 200 ? hashOf((answer.body as ReturnsOf<typeof me>).accountId) : undefined
+    const response = await this.#line.ask(me, session, { params: {} })
+    return response?.status === 200 ? hashOf((response.body as ReturnsOf<typeof me>).accountId) : undefined
   }
 
   /** Saves the offset from the platform's clock, because an old computer can be days off. Changes under a minute are not written. */

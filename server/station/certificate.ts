@@ -6,7 +6,7 @@ import { generateKeyPairSync, randomBytes, sign, X509Certificate } from 'node:cr
 import { existsSync, readFileSync } from 'node:fs'
 import { isIPv4 } from 'node:net'
 import { join } from 'node:path'
-import { writeWhole } from './disk.ts'
+import { writeFileAtomically } from './disk.ts'
 
 const yearMilliseconds = 365 * 86_400_000
 
@@ -25,31 +25,31 @@ const sequence = (...parts: Buffer[]) => der(0x30, ...parts)
 const oid = (encoded: string) => der(0x06, hex(encoded))
 const extension = (id: string, value: Buffer) => sequence(oid(id), der(0x04, value))
 
-function inYears(years: number): Buffer {
+function derTimeInYears(years: number): Buffer {
   const digits = new Date(Date.now() + years * yearMilliseconds).toISOString().replaceAll(/\D/g, '').slice(0, 14)
   return digits < '2050' ? der(0x17, Buffer.from(`${digits.slice(2)}Z`)) : der(0x18, Buffer.from(`${digits}Z`))
 }
 
 /** Creates a certificate valid for ten years. It is backdated by a year for computers whose clock is behind. */
-function make(hostname: string): { cert: string; key: string } {
+function createCertificate(hostname: string): { cert: string; key: string } {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const ecdsaWithSha256 = sequence(oid('2a8648ce3d040302'))
   const commonName = sequence(der(0x31, sequence(oid('550403'), der(0x0c, Buffer.from(`Yigongli station ${hostname}`.slice(0, 64))))))
   const address = isIPv4(hostname) ? der(0x87, Buffer.from(hostname.split('.').map(Number))) : der(0x82, Buffer.from(hostname))
   const [version3, serial] = [der(0xa0, der(0x02, hex('02'))), der(0x02, hex('01'), randomBytes(15))]
-  const noAuthority = extension('551d13', sequence())
-  const forServers = extension('551d25', sequence(oid('2b06010505070301')))
-  const said = sequence(
+  const basicConstraints = extension('551d13', sequence())
+  const serverAuthUsage = extension('551d25', sequence(oid('2b06010505070301')))
+  const tbsCertificate = sequence(
     version3,
     serial,
     ecdsaWithSha256,
     commonName,
-    sequence(inYears(-1), inYears(10)),
+    sequence(derTimeInYears(-1), derTimeInYears(10)),
     commonName,
     publicKey.export({ type: 'spki', format: 'der' }),
-    der(0xa3, sequence(noAuthority, forServers, extension('551d11', sequence(address)))),
+    der(0xa3, sequence(basicConstraints, serverAuthUsage, extension('551d11', sequence(address)))),
   )
-  const signed = sequence(said, ecdsaWithSha256, der(0x03, hex('00'), sign('sha256', said, privateKey)))
+  const signed = sequence(tbsCertificate, ecdsaWithSha256, der(0x03, hex('00'), sign('sha256', tbsCertificate, privateKey)))
   return { cert: new X509Certificate(signed).toString(), key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString() }
 }
 
@@ -57,16 +57,16 @@ function make(hostname: string): { cert: string; key: string } {
  * Loads `station.crt` and `station.key` from the folder, and creates them if missing.
  * @throws Error if the certificate is for another address or has expired
  */
-export function certificateIn(folder: string, hostname: string): { cert: string; key: string; file: string } {
+export function loadOrCreateCertificate(folder: string, hostname: string): { cert: string; key: string; file: string } {
   const [file, keyFile] = [join(folder, 'station.crt'), join(folder, 'station.key')]
   if (!existsSync(file)) {
-    const { cert, key } = make(hostname)
-    writeWhole(keyFile, key)
-    writeWhole(file, cert)
+    const { cert, key } = createCertificate(hostname)
+    writeFileAtomically(keyFile, key)
+    writeFileAtomically(file, cert)
   }
   const cert = readFileSync(file, 'utf8')
-  const read = new X509Certificate(cert)
-  if ((isIPv4(hostname) ? read.checkIP(hostname) : read.checkHost(hostname)) === undefined || Date.parse(read.validTo) < Date.now())
+  const parsed = new X509Certificate(cert)
+  if ((isIPv4(hostname) ? parsed.checkIP(hostname) : parsed.checkHost(hostname)) === undefined || Date.parse(parsed.validTo) < Date.now())
     throw new Error(
       `${file} 不是给 ${hostname} 的，或已过期。请改回 PUBLIC_URL；或删除这个文件，再把新生成的装到每台电脑上。\n` +
         `${file} is not for ${hostname}, or has expired. Restore PUBLIC_URL, or delete that file and install the new one on every computer.`,

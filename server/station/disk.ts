@@ -19,7 +19,7 @@ import type { z } from 'zod'
 import type { Parcel } from '#contract/node'
 import type { Kept } from '#contract/public-services/queue'
 
-export interface Held extends z.output<typeof Parcel> {
+export interface StoredParcel extends z.output<typeof Parcel> {
   officeId: string
   /** Hash of the account that submitted it. */
   owner: string
@@ -37,19 +37,19 @@ export interface Held extends z.output<typeof Parcel> {
   triedIn?: string
 }
 
-export interface State {
+export interface StationState {
   /** The day of the last successful platform check and the account hash, keyed by the hash of session, device, post and office. */
   admitted: Record<string, { day: string; owner: string }>
   /** By office. */
   queues: Record<string, Kept>
   /** In order of arrival. */
-  parcels: Held[]
+  parcels: StoredParcel[]
   /** Milliseconds by which the platform's clock is ahead of this computer's. */
   offsetMs: number
 }
 
 /** Writes atomically (temporary file, fsync, rename, folder fsync), so that a power cut leaves either the old or the new file. */
-export function writeWhole(path: string, content: string): void {
+export function writeFileAtomically(path: string, content: string): void {
   writeFileSync(`${path}.part`, content, { flush: true, mode: 0o600 })
   renameSync(`${path}.part`, path)
   // Windows cannot open a folder.
@@ -59,10 +59,10 @@ export function writeWhole(path: string, content: string): void {
   closeSync(folder)
 }
 
-export class Disk {
+export class StationStore {
   readonly #file: string
   readonly #sealed: string
-  #state: State = { admitted: {}, queues: {}, parcels: [], offsetMs: 0 }
+  #state: StationState = { admitted: {}, queues: {}, parcels: [], offsetMs: 0 }
 
   /** @throws Error if the state file is unreadable */
   constructor(folder: string) {
@@ -70,7 +70,7 @@ export class Disk {
     this.#sealed = join(folder, 'sealed')
     mkdirSync(this.#sealed, { recursive: true, mode: 0o700 })
     try {
-      if (existsSync(this.#file)) this.#state = JSON.parse(readFileSync(this.#file, 'utf8')) as State
+      if (existsSync(this.#file)) this.#state = JSON.parse(readFileSync(this.#file, 'utf8')) as StationState
     } catch (cause) {
       throw new Error(
         `${this.#file} 读不了。请把它移走再启动：各台电脑会把没送出的件重新交来。\n` +
@@ -80,7 +80,7 @@ export class Disk {
     }
   }
 
-  get state(): Readonly<State> {
+  get state(): Readonly<StationState> {
     return this.#state
   }
 
@@ -88,16 +88,16 @@ export class Disk {
    * Saves a change to disk, and then to memory.
    * @throws Error if the disk is full
    */
-  keep(change: Partial<State>): void {
+  keep(change: Partial<StationState>): void {
     const state = { ...this.#state, ...change }
     const text = JSON.stringify(state)
-    if (text !== JSON.stringify(this.#state)) writeWhole(this.#file, text)
+    if (text !== JSON.stringify(this.#state)) writeFileAtomically(this.#file, text)
     this.#state = state
   }
 
   /** @throws Error when the disk is full */
-  keepParcel(parcel: Held, sealed: string): void {
-    writeWhole(join(this.#sealed, parcel.id), sealed)
+  keepParcel(parcel: StoredParcel, sealed: string): void {
+    writeFileAtomically(join(this.#sealed, parcel.id), sealed)
     this.keep({ parcels: [...this.#state.parcels, parcel] })
   }
 
@@ -109,7 +109,7 @@ export class Disk {
 
   /** Deletes the content of delivered and removed parcels. */
   sweep(): void {
-    const kept = new Set(this.#state.parcels.flatMap(({ id, stands }) => (stands === 'arrived' ? [] : id)))
-    for (const name of readdirSync(this.#sealed)) if (!kept.has(name)) rmSync(join(this.#sealed, name))
+    const neededIds = new Set(this.#state.parcels.flatMap(({ id, stands }) => (stands === 'arrived' ? [] : id)))
+    for (const name of readdirSync(this.#sealed)) if (!neededIds.has(name)) rmSync(join(this.#sealed, name))
   }
 }

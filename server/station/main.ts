@@ -4,25 +4,25 @@ import { once } from 'node:events'
 import { createSecureServer } from 'node:http2'
 import { resolve } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { carry } from './relay.ts'
-import { certificateIn } from './certificate.ts'
-import { Desks } from './authentication.ts'
-import { Disk } from './disk.ts'
-import { Line } from './upstream.ts'
-import { serving } from './serve.ts'
+import { relayParcels } from './relay.ts'
+import { loadOrCreateCertificate } from './certificate.ts'
+import { ClerkSessions } from './authentication.ts'
+import { StationStore } from './disk.ts'
+import { Upstream } from './upstream.ts'
+import { createRequestHandler } from './serve.ts'
 import { readSettings } from './settings.ts'
 
-const roundMilliseconds = 2000
+const relayIntervalMs = 2000
 
 async function run(): Promise<never> {
   const settings = readSettings(process.env)
   const { platform, own, host, folder } = settings
-  const [disk, line] = [new Disk(folder), new Line(platform)]
-  const desks = new Desks(disk, line)
-  const { cert, key, file } = certificateIn(folder, own.hostname)
+  const [disk, upstream] = [new StationStore(folder), new Upstream(platform)]
+  const sessions = new ClerkSessions(disk, upstream)
+  const { cert, key, file } = loadOrCreateCertificate(folder, own.hostname)
   const port = Number(own.port || 443)
   // Use HTTP/2. With HTTP/1 a browser has six connections, and six requests stuck on a dead upstream would block access to the queue.
-  const server = createSecureServer({ cert, key, allowHTTP1: true }, serving(settings, disk, line, desks))
+  const server = createSecureServer({ cert, key, allowHTTP1: true }, createRequestHandler(settings, disk, upstream, sessions))
   await once(server.listen(port, host), 'listening').catch((error: Error) => {
     throw new Error(
       `端口 ${port} 用不了：站点主机可能已在运行，或请在 PUBLIC_URL 里换一个端口。\n` +
@@ -32,12 +32,12 @@ async function run(): Promise<never> {
   console.log(`站点主机已就绪 / the station node is ready: ${own.origin}/console`)
   console.log(`每台电脑先安装这张证书 / first install this certificate on each computer: ${resolve(file)}`)
   console.log(`  SHA-256 ${new X509Certificate(cert).fingerprint256}`)
-  for (let said = ''; ; await pause(roundMilliseconds)) {
-    await carry(disk, line, desks).catch((error: unknown) => console.error(error))
+  for (let lastStatus = ''; ; await pause(relayIntervalMs)) {
+    await relayParcels(disk, upstream, sessions).catch((error: unknown) => console.error(error))
     const count = disk.state.parcels.filter(({ stands }) => stands === 'waiting' || stands === 'paused').length
-    const state = line.trouble === undefined ? '已连上 / reached' : `连不上 / not reached (${line.trouble})`
-    const now = `${platform.origin} ${state} · ${count} 项待送出 / waiting`
-    if (now !== said) console.log((said = now))
+    const state = upstream.trouble === undefined ? '已连上 / reached' : `连不上 / not reached (${upstream.trouble})`
+    const status = `${platform.origin} ${state} · ${count} 项待送出 / waiting`
+    if (status !== lastStatus) console.log((lastStatus = status))
   }
 }
 

@@ -4,74 +4,75 @@
  */
 import type { ReturnsOf } from '#contract/operation'
 import { getPackageKeys, putPackage, putPackedFile } from '#contract/portal/packages'
-import { type Desks, nameOf } from './authentication.ts'
-import type { Disk, Held } from './disk.ts'
-import type { Answer, Line } from './upstream.ts'
+import { type ClerkSessions, sessionHashOf } from './authentication.ts'
+import type { StationStore, StoredParcel } from './disk.ts'
+import type { UpstreamResponse, Upstream } from './upstream.ts'
 
-const month = 30 * 86_400_000
+const monthMs = 30 * 86_400_000
 /**
  * Retention by status. A delivered parcel stays listed so that its computer does not resubmit it. A clerk may delete a rejected one
  * earlier.
  */
-const keptMilliseconds = { waiting: Infinity, paused: Infinity, arrived: 86_400_000, refused: month }
+const retentionMs = { waiting: Infinity, paused: Infinity, arrived: 86_400_000, refused: monthMs }
 /**
  * Rejected parcels are retried, because the cause may go away: a raised quota, a platform upgrade, or a file uploaded by the author's
  * computer.
  */
-const againMilliseconds = 3_600_000
+const retryIntervalMs = 3_600_000
 
 /**
  * Picks a clerk's next parcel in order of arrival: first one that is waiting or untried in their current session, then one due for retry.
  */
-function nextOf(disk: Disk, desks: Desks, owner: string): Held | undefined {
-  const own = desks.findSession(owner)
-  const name = own && nameOf(own)
-  const hers = disk.state.parcels.filter((one) => one.owner === owner && one.stands !== 'arrived')
+function nextParcelOf(disk: StationStore, sessions: ClerkSessions, owner: string): StoredParcel | undefined {
+  const ownerSession = sessions.findSession(owner)
+  const name = ownerSession && sessionHashOf(ownerSession)
+  const undelivered = disk.state.parcels.filter((one) => one.owner === owner && one.stands !== 'arrived')
   return (
-    hers.find(({ stands, triedIn }) => stands === 'waiting' || (name !== undefined && triedIn !== name)) ??
-    hers.find(({ triedAt }) => triedAt <= Date.now() - againMilliseconds)
+    undelivered.find(({ stands, triedIn }) => stands === 'waiting' || (name !== undefined && triedIn !== name)) ??
+    undelivered.find(({ triedAt }) => triedAt <= Date.now() - retryIntervalMs)
   )
 }
 
 /** Maps the response to a status. A parcel from an ended session is paused for up to a month, until its author signs in again. */
-function standsAfter({ status, body }: Answer, mayComeBack: boolean): Held['stands'] {
+function statusAfter({ status, body }: UpstreamResponse, canWaitForAuthor: boolean): StoredParcel['stands'] {
   const { refused = 0, code } = body as Partial<ReturnsOf<typeof putPackage>> & { code?: string }
   if (status === 200 && refused === 0) return 'arrived'
-  return code === 'PACKAGE_SESSION_ENDED' && mayComeBack ? 'paused' : 'refused'
+  return code === 'PACKAGE_SESSION_ENDED' && canWaitForAuthor ? 'paused' : 'refused'
 }
 
 /** Delivers a clerk's next parcel. @returns false if there is none, or it cannot be delivered now */
-async function carryNext(disk: Disk, line: Line, desks: Desks, owner: string): Promise<boolean> {
-  const [parcel, own] = [nextOf(disk, desks, owner), desks.findSession(owner)]
-  const session = own ?? desks.carrier
-  if (parcel === undefined || session === undefined || !line.isUp) return false
+async function relayNextParcel(disk: StationStore, upstream: Upstream, sessions: ClerkSessions, owner: string): Promise<boolean> {
+  const [parcel, ownerSession] = [nextParcelOf(disk, sessions, owner), sessions.findSession(owner)]
+  const session = ownerSession ?? sessions.carrier
+  if (parcel === undefined || session === undefined || !upstream.isUp) return false
   // Parcels stored by older versions have no `cameAt`.
-  const { id, packageId, since: before, cameAt = before } = parcel as Omit<Held, 'cameAt'> & Partial<Held>
+  const { id, packageId, since: before, cameAt = before } = parcel as Omit<StoredParcel, 'cameAt'> & Partial<StoredParcel>
   const [sealed, query] = [disk.findSealed(id) ?? '', { keptAt: new Date(cameAt).toISOString() }]
-  const answer = await (packageId === null
-    ? line.ask(putPackedFile, session, { params: { fileId: id }, query, body: sealed })
-    : line.ask(putPackage, session, { params: { packageId }, query, body: { sealed } }))
-  if (answer === undefined) return false
-  if (answer.status === 401) {
-    desks.forget(session)
+  const response = await (packageId === null
+    ? upstream.ask(putPackedFile, session, { params: { fileId: id }, query, body: sealed })
+    : upstream.ask(putPackage, session, { params: { packageId }, query, body: { sealed } }))
+  if (response === undefined) return false
+  if (response.status === 401) {
+    sessions.forget(session)
     return true
   }
-  const stands = standsAfter(answer, own === undefined && cameAt > desks.platformMs - month)
+  const stands = statusAfter(response, ownerSession === undefined && cameAt > sessions.platformMs - monthMs)
   const since = stands === parcel.stands ? before : Date.now()
-  const tried = { ...parcel, stands, since, triedAt: Date.now(), triedIn: nameOf(session) }
-  const kept = stands === 'arrived' ? { ...tried, note: null, bytes: 0 } : tried
-  disk.keep({ parcels: disk.state.parcels.map((one) => (one.id === id ? kept : one)) })
+  const tried = { ...parcel, stands, since, triedAt: Date.now(), triedIn: sessionHashOf(session) }
+  const updated = stands === 'arrived' ? { ...tried, note: null, bytes: 0 } : tried
+  disk.keep({ parcels: disk.state.parcels.map((one) => (one.id === id ? updated : one)) })
   return true
 }
 
 /** Delivers parcels round-robin by clerk. A stuck parcel blocks that clerk's later ones, because a step must not arrive before its case. */
-export async function carry(disk: Disk, line: Line, desks: Desks): Promise<void> {
+export async function relayParcels(disk: StationStore, upstream: Upstream, sessions: ClerkSessions): Promise<void> {
   // Any response, even a rejection, shows that the connection is back.
-  if (!line.isUp) await line.ask(getPackageKeys, {}, { params: {}, patience: 8000 })
-  for (let goesOn = true; goesOn;) {
-    goesOn = false
-    for (const owner of new Set(disk.state.parcels.map((one) => one.owner))) if (await carryNext(disk, line, desks, owner)) goesOn = true
+  if (!upstream.isUp) await upstream.ask(getPackageKeys, {}, { params: {}, patience: 8000 })
+  for (let madeProgress = true; madeProgress;) {
+    madeProgress = false
+    for (const owner of new Set(disk.state.parcels.map((one) => one.owner)))
+      if (await relayNextParcel(disk, upstream, sessions, owner)) madeProgress = true
   }
-  disk.keep({ parcels: disk.state.parcels.filter(({ stands, since }) => since > Date.now() - keptMilliseconds[stands]) })
+  disk.keep({ parcels: disk.state.parcels.filter(({ stands, since }) => since > Date.now() - retentionMs[stands]) })
   disk.sweep()
 }

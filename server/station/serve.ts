@@ -7,32 +7,32 @@ import { listParcels, nodeHeader, putParcel, removeParcel } from '#contract/node
 import { type BodyOf, type Operation, type ParamsOf, placeOf, type ReturnsOf } from '#contract/operation'
 import { allTaken, callsOf, type Queue, withBrought, withCall, withNobodyLost, withTicket } from '#contract/public-services/queue'
 import { callTicket, getCalls, getQueue, putQueue, putTicket } from '#contract/public-services/stations'
-import { type Desks, sessionOf } from './authentication.ts'
-import type { Disk, Held } from './disk.ts'
-import type { Line } from './upstream.ts'
+import { type ClerkSessions, sessionOf } from './authentication.ts'
+import type { StationStore, StoredParcel } from './disk.ts'
+import type { Upstream } from './upstream.ts'
 import type { Settings } from './settings.ts'
 
 /**
  * Storage limits, enough for weeks of a busy station with scans. Notes have their own limit, because they are rewritten with every ticket.
  */
-const most = { parcels: 10_000, bytes: 4 * 1024 ** 3, noteBytes: 2 * 1024 ** 2 }
+const storageLimits = { parcels: 10_000, bytes: 4 * 1024 ** 3, noteBytes: 2 * 1024 ** 2 }
 
 /**
  * Checks the storage limits. The clerk's own parcels count double, so that one clerk can use at most half of the space that the others
  * leave.
  */
-function fits(parcels: readonly Held[], given: Held): boolean {
-  const counted = [...parcels, given].flatMap((one) => (one.owner === given.owner ? [one, one] : one))
+function fitsQuota(parcels: readonly StoredParcel[], parcel: StoredParcel): boolean {
+  const counted = [...parcels, parcel].flatMap((one) => (one.owner === parcel.owner ? [one, one] : one))
   return (
-    counted.length <= most.parcels &&
-    counted.reduce((sum, { bytes }) => sum + bytes, 0) <= most.bytes &&
-    Buffer.byteLength(JSON.stringify(counted.map(({ note }) => note))) <= most.noteBytes
+    counted.length <= storageLimits.parcels &&
+    counted.reduce((sum, { bytes }) => sum + bytes, 0) <= storageLimits.bytes &&
+    Buffer.byteLength(JSON.stringify(counted.map(({ note }) => note))) <= storageLimits.noteBytes
   )
 }
 
 const done = { done: true } as const
 
-class Refusal extends Error {
+class HttpError extends Error {
   readonly status: number
   readonly body: object
 
@@ -43,23 +43,24 @@ class Refusal extends Error {
   }
 }
 
-const invalid = (fields: { path: string; message: string }[]) =>
-  new Refusal(400, 'INVALID', { zh: '送来的内容不对', en: 'What was sent is not right' }, fields)
-const full = () =>
-  new Refusal(507, 'STORAGE_FULL', { zh: '站点主机存不下了，请清理它的硬盘', en: 'The station node has no room; free its disk' })
-const shareUsed = () =>
-  new Refusal(507, 'STORAGE_FULL', {
+const invalidError = (fields: { path: string; message: string }[]) =>
+  new HttpError(400, 'INVALID', { zh: '送来的内容不对', en: 'What was sent is not right' }, fields)
+const diskFullError = () =>
+  new HttpError(507, 'STORAGE_FULL', { zh: '站点主机存不下了，请清理它的硬盘', en: 'The station node has no room; free its disk' })
+const quotaExceededError = () =>
+  new HttpError(507, 'STORAGE_FULL', {
     zh: '您在站点主机上存的件太多了，请等它们送出，或清掉被退回的',
     en: 'You have used your share of the station node; wait until it is sent, or put away what was refused',
   })
-const unknown = () =>
-  new Refusal(503, 'OFFLINE', {
+const unknownSessionError = () =>
+  new HttpError(503, 'OFFLINE', {
     zh: '连不上平台，站点主机还不认识这次登录，请等网络恢复',
     en: 'The platform is not reached, and the node does not know this sign-in yet; wait for the line',
   })
-const unexpected = () =>
-  new Refusal(500, 'UNEXPECTED', { zh: '站点主机出错了，请看它的窗口', en: 'The station node failed; see what it printed' })
-const wrongOrigin = () => new Refusal(403, 'WRONG_ORIGIN', { zh: '请从站点主机的网址打开', en: 'Open this at the address of the node' })
+const unexpectedError = () =>
+  new HttpError(500, 'UNEXPECTED', { zh: '站点主机出错了，请看它的窗口', en: 'The station node failed; see what it printed' })
+const wrongOriginError = () =>
+  new HttpError(403, 'WRONG_ORIGIN', { zh: '请从站点主机的网址打开', en: 'Open this at the address of the node' })
 
 interface Call<O> {
   officeId: string
@@ -70,42 +71,43 @@ interface Call<O> {
   owner: string
 }
 
-interface Own {
+interface LocalRoute {
   operation: Operation
   work: (call: Omit<Call<Operation>, 'body'> & { body: unknown }) => unknown
 }
 
-const own = <O extends Operation>(operation: O, work: (call: Call<O>) => ReturnsOf<O>) => ({ operation, work }) as unknown as Own
+const localRoute = <O extends Operation>(operation: O, work: (call: Call<O>) => ReturnsOf<O>) =>
+  ({ operation, work }) as unknown as LocalRoute
 
-function answered(disk: Disk, line: Line, desks: Desks): Own[] {
-  const keep = (officeId: string, queue: Queue) => {
-    desks.keepQueue(officeId, queue)
+function createLocalRoutes(disk: StationStore, upstream: Upstream, sessions: ClerkSessions): LocalRoute[] {
+  const saveQueue = (officeId: string, queue: Queue) => {
+    sessions.keepQueue(officeId, queue)
     return queue
   }
   return [
-    own(getQueue, ({ queue }) => queue),
-    own(putQueue, ({ officeId, queue, body }) => keep(officeId, withNobodyLost(queue, withBrought(queue, body)))),
-    own(callTicket, ({ officeId, queue, body }) => keep(officeId, withCall(queue, body))),
-    own(putTicket, ({ officeId, queue, params, body }) => {
+    localRoute(getQueue, ({ queue }) => queue),
+    localRoute(putQueue, ({ officeId, queue, body }) => saveQueue(officeId, withNobodyLost(queue, withBrought(queue, body)))),
+    localRoute(callTicket, ({ officeId, queue, body }) => saveQueue(officeId, withCall(queue, body))),
+    localRoute(putTicket, ({ officeId, queue, params, body }) => {
       const taken = withTicket(queue, params.ticketId, body.lane)
-      if (taken === undefined) throw new Refusal(409, 'WRONG_STATE', allTaken)
-      keep(officeId, taken[0])
+      if (taken === undefined) throw new HttpError(409, 'WRONG_STATE', allTaken)
+      saveQueue(officeId, taken[0])
       return taken[1]
     }),
-    own(listParcels, ({ officeId }) => ({
-      reached: line.isUp,
+    localRoute(listParcels, ({ officeId }) => ({
+      reached: upstream.isUp,
       items: disk.state.parcels.flatMap(({ id, note, stands, officeId: of }) => (of === officeId ? { id, note, stands } : [])),
     })),
-    own(putParcel, ({ officeId, owner, params: { parcelId: id }, body: { packageId, sealed, note } }) => {
+    localRoute(putParcel, ({ officeId, owner, params: { parcelId: id }, body: { packageId, sealed, note } }) => {
       const { parcels } = disk.state
       if (parcels.some((one) => one.id === id)) return done
-      const times = { cameAt: desks.platformMs, since: Date.now(), triedAt: 0 }
-      const given: Held = { id, officeId, owner, packageId, note, stands: 'waiting', bytes: sealed.length, ...times }
-      if (!fits(parcels, given)) throw shareUsed()
-      disk.keepParcel(given, sealed)
+      const times = { cameAt: sessions.platformMs, since: Date.now(), triedAt: 0 }
+      const parcel: StoredParcel = { id, officeId, owner, packageId, note, stands: 'waiting', bytes: sealed.length, ...times }
+      if (!fitsQuota(parcels, parcel)) throw quotaExceededError()
+      disk.keepParcel(parcel, sealed)
       return done
     }),
-    own(removeParcel, ({ officeId, params }) => {
+    localRoute(removeParcel, ({ officeId, params }) => {
       disk.keep({
         parcels: disk.state.parcels.filter((one) => !(one.id === params.parcelId && one.officeId === officeId && one.stands === 'refused')),
       })
@@ -120,23 +122,23 @@ function paramsOf(operation: Operation, { method, url }: Http2ServerRequest): Re
   return method === operation.method && found !== null ? { ...found.groups } : undefined
 }
 
-function judged(part: 'params' | 'body', schema: Operation['body'], value: unknown): unknown {
-  const read = schema?.safeParse(value)
-  if (read?.success === false)
-    throw invalid(read.error.issues.slice(0, 10).map(({ path, message }) => ({ path: [part, ...path].join('.'), message })))
-  return read?.data
+function validate(part: 'params' | 'body', schema: Operation['body'], value: unknown): unknown {
+  const parsed = schema?.safeParse(value)
+  if (parsed?.success === false)
+    throw invalidError(parsed.error.issues.slice(0, 10).map(({ path, message }) => ({ path: [part, ...path].join('.'), message })))
+  return parsed?.data
 }
 
 async function bodyOf({ body, bodyLimit = 256 * 1024 }: Operation, request: Http2ServerRequest): Promise<unknown> {
   if (body === undefined) return undefined
-  const wrong = invalid([
+  const badBodyError = invalidError([
     { path: 'body', message: `需要 ${bodyLimit} 字节以内的 JSON / must be JSON of a stated length, at most ${bodyLimit} bytes` },
   ])
-  if (!(Number(request.headers['content-length']) <= bodyLimit)) throw wrong
+  if (!(Number(request.headers['content-length']) <= bodyLimit)) throw badBodyError
   const sent = await buffer(request)
     .then((bytes) => JSON.parse(bytes.toString()) as unknown)
-    .catch(() => Promise.reject(wrong))
-  return judged('body', body, sent)
+    .catch(() => Promise.reject(badBodyError))
+  return validate('body', body, sent)
 }
 
 function send(response: Http2ServerResponse, status: number, body: unknown): void {
@@ -148,48 +150,53 @@ function send(response: Http2ServerResponse, status: number, body: unknown): voi
 /**
  * Creates the request handler. It rejects requests from other origins, because the proxy replaces the Origin header with the platform's.
  */
-export function serving({ own: { origin }, offices }: Settings, disk: Disk, line: Line, desks: Desks) {
-  const all = answered(disk, line, desks)
+export function createRequestHandler(
+  { own: { origin }, offices }: Settings,
+  disk: StationStore,
+  upstream: Upstream,
+  sessions: ClerkSessions,
+) {
+  const localRoutes = createLocalRoutes(disk, upstream, sessions)
 
-  async function answer({ operation, work }: Own, request: Http2ServerRequest, response: Http2ServerResponse): Promise<void> {
-    const params = judged('params', operation.params, paramsOf(operation, request)) as { organisationId: string }
+  async function handleLocally({ operation, work }: LocalRoute, request: Http2ServerRequest, response: Http2ServerResponse): Promise<void> {
+    const params = validate('params', operation.params, paramsOf(operation, request)) as { organisationId: string }
     const [officeId, session] = [params.organisationId, sessionOf(request)]
-    const verdict = await desks.admit(session, officeId)
-    if ('refusal' in verdict) {
-      if (verdict.refusal === undefined) throw unknown()
-      return send(response, verdict.refusal.status, verdict.refusal.body)
+    const admission = await sessions.admit(session, officeId)
+    if ('refusal' in admission) {
+      if (admission.refusal === undefined) throw unknownSessionError()
+      return send(response, admission.refusal.status, admission.refusal.body)
     }
     const body = await bodyOf(operation, request)
     // Read the queue again: another desk may have changed it while the body arrived.
-    const latest = () => desks.findQueue(officeId) ?? verdict.queue
-    send(response, 200, work({ officeId, params, body, queue: latest(), owner: verdict.owner }))
+    const latest = () => sessions.findQueue(officeId) ?? admission.queue
+    send(response, 200, work({ officeId, params, body, queue: latest(), owner: admission.owner }))
     // Update the platform's copy, which residents' phones read. If this fails, the next request repeats it.
-    if (verdict.theirs !== undefined && !isDeepStrictEqual(verdict.theirs.today, latest().today))
-      await line.ask(putQueue, session, { params, body: latest().today })
+    if (admission.theirs !== undefined && !isDeepStrictEqual(admission.theirs.today, latest().today))
+      await upstream.ask(putQueue, session, { params, body: latest().today })
   }
 
   async function serve(request: Http2ServerRequest, response: Http2ServerResponse): Promise<void> {
-    if (!/^\/[!-~]*$/.test(request.url) || (request.headers.origin ?? origin) !== origin) throw wrongOrigin()
-    const found = all.find(({ operation }) => offices.includes(paramsOf(operation, request)?.['organisationId'] ?? ''))
-    if (found !== undefined) return answer(found, request, response)
+    if (!/^\/[!-~]*$/.test(request.url) || (request.headers.origin ?? origin) !== origin) throw wrongOriginError()
+    const found = localRoutes.find(({ operation }) => offices.includes(paramsOf(operation, request)?.['organisationId'] ?? ''))
+    if (found !== undefined) return handleLocally(found, request, response)
     const stationId = paramsOf(getCalls, request)?.['stationId'] ?? ''
-    const queue = offices.includes(stationId) ? desks.findQueue(stationId) : undefined
+    const queue = offices.includes(stationId) ? sessions.findQueue(stationId) : undefined
     if (queue !== undefined) return send(response, 200, callsOf(queue))
     if (paramsOf(signOut, request) !== undefined)
       response.on('finish', () => {
         try {
-          if (response.headersSent && response.statusCode === 200) desks.forget(sessionOf(request))
+          if (response.headersSent && response.statusCode === 200) sessions.forget(sessionOf(request))
         } catch (error) {
           console.error(error)
         }
       })
-    line.pass(request, response)
+    upstream.pass(request, response)
   }
 
   return (request: Http2ServerRequest, response: Http2ServerResponse): void =>
     void serve(request, response).catch((error: unknown) => {
-      if (!(error instanceof Refusal)) console.error(error)
-      const { status, body } = error instanceof Refusal ? error : 'syscall' in (error as Error) ? full() : unexpected()
+      if (!(error instanceof HttpError)) console.error(error)
+      const { status, body } = error instanceof HttpError ? error : 'syscall' in (error as Error) ? diskFullError() : unexpectedError()
       if (!response.headersSent) send(response, status, body)
     })
 }

@@ -22,14 +22,14 @@ import { callTicket, getCalls, getQueue, putQueue, putTicket } from '#contract/p
 import { putAct } from '#contract/portal/sync'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { type App, sql } from '#platform'
-import { type Keys, parcelsOf, readNote } from '../../web/console/core/cases/counter/parcels.ts'
-import { openingOf, stepOf } from '../../web/console/core/cases/counter/taking.ts'
-import { actFor, Sights } from '../../web/shared/offline/command.ts'
-import type { Waiting } from '../../web/shared/offline/exchange.ts'
-import { sealFile } from '../../web/shared/package/seal.ts'
-import { somebody, subsidy } from '../test/counterHistory.ts'
-import { deskAt, fillOffices } from '../test/offices.ts'
-import type { State } from './disk.ts'
+import { type ParcelKeys, parcelsOf, readNote } from '../../web/console/core/cases/counter/parcels.ts'
+import { buildOpenCaseInput, buildStepInput } from '../../web/console/core/cases/counter/commands.ts'
+import { createCommand, SeenVersions } from '../../web/shared/offline/command.ts'
+import type { PendingCommand } from '../../web/shared/offline/syncProtocol.ts'
+import { encryptPackageFile } from '../../web/shared/package/encryption.ts'
+import { createApplicant, subsidyApplication } from '../test/counterSimulation.ts'
+import { deskAt, seedOffices } from '../test/offices.ts'
+import type { StationState } from './disk.ts'
 
 const [town, village] = ['532530102000', '532530102201']
 const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
@@ -39,18 +39,18 @@ let testApp: TestApp
 let params: { organisationId: string }
 /** These clerks call the platform directly, or through the node with `.on(atNode)`. */
 let [luo, pan, elsewhere] = [] as unknown as [Person, Person, Person]
-let keys: Keys
+let keys: ParcelKeys
 let node: ChildProcess
 let origin: string
 let folder: string
 
 /** The state of the TCP proxy to the platform: it forwards, refuses, or never responds. */
-let line: 'up' | 'cut' | 'silent' = 'up'
-let wire: Server
+let linkState: 'up' | 'cut' | 'silent' = 'up'
+let tcpProxy: Server
 const sockets = new Set<Socket>()
 
-function setLine(to: typeof line): void {
-  line = to
+function setLinkState(to: typeof linkState): void {
+  linkState = to
   for (const socket of sockets) socket.destroy()
 }
 
@@ -59,7 +59,7 @@ const portOf = (server: Pick<Server, 'address'>) => (server.address() as Address
 async function startNode(): Promise<void> {
   const env = {
     ...process.env,
-    PLATFORM_URL: `http://127.0.0.1:${portOf(wire)}`,
+    PLATFORM_URL: `http://127.0.0.1:${portOf(tcpProxy)}`,
     PUBLIC_URL: origin,
     OFFICE_ID: params.organisationId,
     HOST: '127.0.0.1',
@@ -75,10 +75,10 @@ async function killNode(): Promise<void> {
   await once(node, 'exit')
 }
 
-async function restart(change: (state: State) => Partial<State>): Promise<void> {
+async function restart(change: (state: StationState) => Partial<StationState>): Promise<void> {
   await killNode()
   const file = join(folder, 'state.json')
-  const state = JSON.parse(readFileSync(file, 'utf8')) as State
+  const state = JSON.parse(readFileSync(file, 'utf8')) as StationState
   try {
     writeFileSync(file, JSON.stringify({ ...state, ...change(state) }))
   } finally {
@@ -88,16 +88,21 @@ async function restart(change: (state: State) => Partial<State>): Promise<void> 
 
 /** Sends a request to the node, trusting only the node's certificate. */
 async function send(method: string, path: string, headers: object, body?: Buffer) {
-  const asking = request(origin, {
+  const outgoing = request(origin, {
     method,
     path,
     headers: { origin, ...headers },
     ca: readFileSync(join(folder, 'station.crt')),
     agent: false,
   })
-  const [answer] = (await once(asking.end(body), 'response')) as [IncomingMessage]
-  const rawPayload = await buffer(answer)
-  return { statusCode: answer.statusCode, headers: answer.headers, rawPayload, json: () => JSON.parse(rawPayload.toString()) as unknown }
+  const [response] = (await once(outgoing.end(body), 'response')) as [IncomingMessage]
+  const rawPayload = await buffer(response)
+  return {
+    statusCode: response.statusCode,
+    headers: response.headers,
+    rawPayload,
+    json: () => JSON.parse(rawPayload.toString()) as unknown,
+  }
 }
 
 const atNode = {
@@ -109,21 +114,21 @@ const atNode = {
 
 beforeAll(async () => {
   testApp = await createTestApp()
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   const desk = await deskAt(testApp, '罗小琴', town)
   luo = desk.person
   pan = (await deskAt(testApp, '盘小梅', town)).person
   elsewhere = (await deskAt(testApp, '李外乡', '532301000000')).person
   params = { organisationId: desk.organisationId }
   await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
-  wire = createServer((near) => {
-    const far = line === 'up' ? connect(portOf(testApp.app.http.server), '127.0.0.1') : undefined
+  tcpProxy = createServer((near) => {
+    const far = linkState === 'up' ? connect(portOf(testApp.app.http.server), '127.0.0.1') : undefined
     for (const socket of far === undefined ? [near] : [near, far]) sockets.add(socket.on('error', () => {}))
     if (far !== undefined) near.pipe(far).pipe(near)
-    if (line === 'cut') near.destroy()
+    if (linkState === 'cut') near.destroy()
   })
   const free = createServer()
-  for (const server of [wire, free]) await once(server.listen(0, '127.0.0.1'), 'listening')
+  for (const server of [tcpProxy, free]) await once(server.listen(0, '127.0.0.1'), 'listening')
   origin = `https://127.0.0.1:${portOf(free)}`
   await once(free.close(), 'close')
   folder = join(testApp.dataDir, 'station')
@@ -131,7 +136,7 @@ beforeAll(async () => {
   keys = await keysOf(luo.on(atNode))
 })
 
-async function keysOf(clerk: Person): Promise<Keys> {
+async function keysOf(clerk: Person): Promise<ParcelKeys> {
   const { publicKey, privateKey } = await generateKeyPair('ES256')
   const { x = '', y = '' } = await exportJWK(publicKey)
   const { keyId } = await clerk.call(putDeviceKey, { body: { kty: 'EC', crv: 'P-256', x, y } })
@@ -141,13 +146,13 @@ async function keysOf(clerk: Person): Promise<Keys> {
 
 afterAll(async () => {
   await killNode()
-  setLine('cut')
-  wire.close()
+  setLinkState('cut')
+  tcpProxy.close()
   await testApp.close()
 })
 
 const statusOf = async (person: Person, operation: Operation = getQueue) => (await person.on(atNode).ask(operation, { params })).status
-const take = async (person: Person, lane: 'USUAL' | 'FIRST', ticketId = randomUUID()) =>
+const takeTicket = async (person: Person, lane: 'USUAL' | 'FIRST', ticketId = randomUUID()) =>
   (await person.on(atNode).call(putTicket, { params: { ...params, ticketId }, body: { lane } })).number
 
 test('exits and lists the errors when settings are missing or invalid', () => {
@@ -176,31 +181,31 @@ test('admits only users whom the platform admits, rejects other origins, and pro
     .refusal(putParcel, { params: { ...params, parcelId: '../state.json' }, body: { packageId: null, sealed: 'x', note: null } })
   expect(wrong.fields).toMatchObject([{ path: 'params.parcelId' }])
 
-  setLine('cut')
+  setLinkState('cut')
   const without = await Promise.all([...everybody, late.person].map((person) => statusOf(person, listParcels)))
   expect(without).toEqual([200, 200, 503, 503, 503, 503, 503])
   await expect(pan.on(atNode).ask(me)).rejects.toThrow('socket hang up')
   expect((await send('GET', '/console', {})).rawPayload.toString()).toContain('连不上平台')
-  setLine('up')
+  setLinkState('up')
 })
 
 test('two desks share one queue through an outage and a restart, and the queue syncs back afterwards', async () => {
   await luo.call(putTicket, { params: { ...params, ticketId: randomUUID() }, body: { lane: 'USUAL' } })
   const calls = { params: { stationId: params.organisationId } }
   await expect.poll(async () => (await luo.on(atNode).call(getQueue, { params })).today.taken).toBe(1)
-  setLine('silent')
+  setLinkState('silent')
   const id = randomUUID()
-  expect((await Promise.all([take(luo, 'USUAL', id), take(pan, 'USUAL')])).toSorted((a, b) => a - b)).toEqual([2, 3])
-  setLine('cut')
-  expect(await take(pan, 'FIRST')).toBe(4)
+  expect((await Promise.all([takeTicket(luo, 'USUAL', id), takeTicket(pan, 'USUAL')])).toSorted((a, b) => a - b)).toEqual([2, 3])
+  setLinkState('cut')
+  expect(await takeTicket(pan, 'FIRST')).toBe(4)
   await killNode()
   await startNode()
-  expect(await take(luo, 'USUAL', id)).toBeLessThan(4)
+  expect(await takeTicket(luo, 'USUAL', id)).toBeLessThan(4)
   await luo.on(atNode).call(callTicket, { params, body: { act: 'NEXT', desk: 1, number: null } })
   const { today } = await pan.on(atNode).call(callTicket, { params, body: { act: 'NEXT', desk: 2, number: null } })
   const screen = await testApp.stranger.on(atNode).call(getCalls, calls)
   expect(screen).toMatchObject({ called: [{ number: 4 }, { number: 1 }], waiting: [2, 3] })
-  setLine('up')
+  setLinkState('up')
   await expect.poll(() => statusOf(pan).then(() => testApp.stranger.call(getCalls, calls))).toEqual(screen)
   // The platform ignores an older copy of the queue, and rejects one with duplicate tickets.
   expect((await luo.call(putQueue, { params, body: { ...today, taken: 1, tickets: [] } })).today).toEqual(today)
@@ -214,21 +219,21 @@ test('tickets missing from an uploaded queue become skipped and can be restored,
   expect(await pan.on(atNode).call(putQueue, { params, body: without })).toMatchObject({ waiting: [{ number: 3 }], missed: [2] })
   const last = sql`select actor_name, row_count from platform.audit where operation = 'stations.putQueue' order by at desc limit 1`
   await expect.poll(() => testApp.inside((ctx) => ctx.find(last))).toEqual({ actorName: '盘小梅', rowCount: 1 })
-  setLine('cut')
+  setLinkState('cut')
   expect((await pan.on(atNode).call(putQueue, { params, body: { ...today, tickets: [] } })).missed).toEqual([2, 3])
   const { waiting } = await luo.on(atNode).call(callTicket, { params, body: { act: 'BACK', desk: 1, number: 2 } })
   expect(waiting).toMatchObject([{ number: 2 }])
-  setLine('up')
+  setLinkState('up')
 })
 
 let seq = 0
-const written = (operation: Operation, input: object, { postId } = luo): Waiting => ({
-  ...actFor(operation, input, { postId, sights: new Sights() }),
+const buildCommand = (operation: Operation, input: object, { postId } = luo): PendingCommand => ({
+  ...createCommand(operation, input, { postId, sights: new SeenVersions() }),
   seq: (seq += 1),
 })
 
 test("parcels and scans survive a crash and arrive once without the clerk's computer, and the disk has no plaintext", async () => {
-  const [granny, farmer, fileId] = [somebody(), somebody(), randomUUID()]
+  const [granny, farmer, fileId] = [createApplicant(), createApplicant(), randomUUID()]
   const answers = {
     applicant: granny,
     account: '6230000000001234',
@@ -236,16 +241,20 @@ test("parcels and scans survive a crash and arrive once without the clerk's comp
     scans: [{ fileId, name: '户口簿.pdf', mediaType: 'application/pdf' }],
   }
   const application = { procedure: 'service.old-age-allowance', version: 1, areaCode: village, answers }
-  const first = await openingOf(undefined, params.organisationId, application)
-  const second = await openingOf(undefined, params.organisationId, subsidy(farmer, village))
-  const refused = await openingOf(undefined, params.organisationId, subsidy({ ...somebody(), identityNumber: '1' }, village))
+  const first = await buildOpenCaseInput(undefined, params.organisationId, application)
+  const second = await buildOpenCaseInput(undefined, params.organisationId, subsidyApplication(farmer, village))
+  const refused = await buildOpenCaseInput(
+    undefined,
+    params.organisationId,
+    subsidyApplication({ ...createApplicant(), identityNumber: '1' }, village),
+  )
   const acts = [
-    written(openCase, first),
-    written(takeStep, stepOf(first, 'accept', {})),
-    written(openCase, refused),
-    written(openCase, second),
+    buildCommand(openCase, first),
+    buildCommand(takeStep, buildStepInput(first, 'accept', {})),
+    buildCommand(openCase, refused),
+    buildCommand(openCase, second),
   ]
-  setLine('cut')
+  setLinkState('cut')
   const given = []
   for (const act of acts) {
     const note = { caseId: act.params['caseId'] ?? '', by: '罗小琴', at: act.deviceAt, name: granny.name }
@@ -263,10 +272,10 @@ test("parcels and scans survive a crash and arrive once without the clerk's comp
   expect(secrets.filter((secret) => [text, ...decoded].some((part) => part.includes(secret)))).toEqual([])
 
   await startNode()
-  const held = async () => (await pan.on(atNode).call(listParcels, { params })).items
+  const storedParcels = async () => (await pan.on(atNode).call(listParcels, { params })).items
   const remove = (parcelId = '') => pan.on(atNode).call(removeParcel, { params: { ...params, parcelId } })
   await remove(acts[0]?.id)
-  const note = (await held())[1]?.note
+  const note = (await storedParcels())[1]?.note
   expect(await readNote(note ?? '', (await pan.call(getCounterKey, { params })).key)).toMatchObject({ name: granny.name, by: '罗小琴' })
   const ofVillage = await deskAt(testApp, '盘代办', village)
   const { key } = await ofVillage.person.call(getCounterKey, { params: { organisationId: ofVillage.organisationId } })
@@ -275,11 +284,11 @@ test("parcels and scans survive a crash and arrive once without the clerk's comp
   // Meanwhile another user delivers the last package.
   const { packageId = null, sealed = '' } = given.at(-1) ?? {}
   await elsewhere.call(putPackage, { params: { packageId: packageId ?? '' }, body: { sealed } })
-  setLine('up')
-  await expect.poll(async () => (await held()).every(({ stands }) => stands !== 'waiting')).toBe(true)
-  expect((await held()).map(({ stands }) => stands)).toEqual(['arrived', 'arrived', 'arrived', 'refused', 'arrived'])
+  setLinkState('up')
+  await expect.poll(async () => (await storedParcels()).every(({ stands }) => stands !== 'waiting')).toBe(true)
+  expect((await storedParcels()).map(({ stands }) => stands)).toEqual(['arrived', 'arrived', 'arrived', 'refused', 'arrived'])
   await remove(acts[2]?.id)
-  expect(await held()).toHaveLength(4)
+  expect(await storedParcels()).toHaveLength(4)
   await expect.poll(() => readdirSync(join(folder, 'sealed'))).toEqual([])
 
   // The clerk's computer works again and sends the same commands.
@@ -295,58 +304,58 @@ test("parcels and scans survive a crash and arrive once without the clerk's comp
 test('stores nothing for other offices, and limits the total size of notes', async () => {
   const { person, organisationId } = await deskAt(testApp, '外县人', '532301000000')
   const body = { packageId: null, sealed: 'x', note: 'n' }
-  const give = async (by: Person, to: object) =>
+  const submit = async (by: Person, to: object) =>
     (await by.on(atNode).ask(putParcel, { params: { ...params, ...to, parcelId: randomUUID() }, body })).status
-  expect(await give(person, { organisationId })).toBe(404)
+  expect(await submit(person, { organisationId })).toBe(404)
   await person.on(atNode).call(getQueue, { params: { organisationId } })
   await restart((state) => {
     expect(JSON.stringify(state)).not.toContain(organisationId)
     return { parcels: state.parcels.map((one) => ({ ...one, note: 'n'.repeat(600_000) })) }
   })
-  expect(await give(pan, {})).toBe(507)
+  expect(await submit(pan, {})).toBe(507)
   await restart(() => ({ parcels: [] }))
 })
 
 test("one clerk cannot use up the other clerks' storage", async () => {
-  setLine('cut')
+  setLinkState('cut')
   const body = { packageId: null, sealed: 'x', note: 'n' }
-  const give = async (by: Person) => (await by.on(atNode).ask(putParcel, { params: { ...params, parcelId: randomUUID() }, body })).status
-  expect(await give(pan)).toBe(200)
+  const submit = async (by: Person) => (await by.on(atNode).ask(putParcel, { params: { ...params, parcelId: randomUUID() }, body })).status
+  expect(await submit(pan)).toBe(200)
   await restart(({ parcels }) => ({ parcels: parcels.map((one) => ({ ...one, note: 'n'.repeat(1024 ** 2) })) }))
-  setLine('up')
-  expect([await give(pan), await give(await pan.elsewhere(testApp.app)), await give(luo)]).toEqual([507, 507, 200])
+  setLinkState('up')
+  expect([await submit(pan), await submit(await pan.elsewhere(testApp.app)), await submit(luo)]).toEqual([507, 507, 200])
   await restart(() => ({ parcels: [] }))
 })
 
 test('parcels stored before a session ended arrive after the clerk signs in again; later ones are rejected', async () => {
   const { person: bai } = await deskAt(testApp, '白小兰', town)
-  const hers = await keysOf(bai.on(atNode))
+  const baiKeys = await keysOf(bai.on(atNode))
   await expect.poll(() => statusOf(bai)).toBe(200)
-  setLine('cut')
-  async function give() {
+  setLinkState('cut')
+  async function submit() {
     const scans = [{ fileId: randomUUID(), name: '户口簿.pdf', mediaType: 'application/pdf' }]
-    const answers = { applicant: somebody(), account: '6230000000001234', delivery: 'ELECTRONIC', scans }
+    const answers = { applicant: createApplicant(), account: '6230000000001234', delivery: 'ELECTRONIC', scans }
     const application = { procedure: 'service.old-age-allowance', version: 1, areaCode: village, answers }
-    const opening = await openingOf(undefined, params.organisationId, application)
-    const act = written(openCase, opening, bai)
+    const opening = await buildOpenCaseInput(undefined, params.organisationId, application)
+    const act = buildCommand(openCase, opening, bai)
     const note = { caseId: opening.params.caseId, by: '白小兰', at: act.deviceAt }
-    for await (const [parcelId, body] of parcelsOf(act, note, hers, () => Promise.resolve(new Blob([scan]))))
+    for await (const [parcelId, body] of parcelsOf(act, note, baiKeys, () => Promise.resolve(new Blob([scan]))))
       await bai.on(atNode).call(putParcel, { params: { ...params, parcelId }, body })
     return opening.params
   }
-  const before = await give()
+  const before = await submit()
   await restart(({ parcels }) => ({ parcels: parcels.map((one) => ({ ...one, cameAt: one.cameAt - 5000 })) }))
   const { sessionId } = await bai.call(me)
   await bai.call(revokeSession, { params: { sessionId } })
-  const after = await give()
-  setLine('up')
-  const held = async () => (await pan.on(atNode).call(listParcels, { params })).items
-  const stands = async () => (await held()).map((one) => one.stands)
+  const after = await submit()
+  setLinkState('up')
+  const storedParcels = async () => (await pan.on(atNode).call(listParcels, { params })).items
+  const stands = async () => (await storedParcels()).map((one) => one.stands)
   await expect.poll(stands).not.toContain('waiting')
-  for (const { id } of await held()) await pan.on(atNode).call(removeParcel, { params: { ...params, parcelId: id } })
+  for (const { id } of await storedParcels()) await pan.on(atNode).call(removeParcel, { params: { ...params, parcelId: id } })
   expect(await stands()).toEqual(['paused', 'paused', 'paused', 'paused'])
   // Only the author may supply `keptAt`.
-  const [{ id: fileId = '' } = {}, query] = [(await held())[2], { keptAt: new Date(Date.now() - 60_000).toISOString() }]
+  const [{ id: fileId = '' } = {}, query] = [(await storedParcels())[2], { keptAt: new Date(Date.now() - 60_000).toISOString() }]
   const body = readFileSync(join(folder, 'sealed', fileId))
   expect((await pan.refusal(putPackedFile, { params: { fileId }, query, body })).code).toBe('PACKAGE_SESSION_ENDED')
 
@@ -358,7 +367,8 @@ test('parcels stored before a session ended arrive after the clerk signs in agai
 
 test('a packed file needs a matching id and an active device key, and a rejected one is retried', async () => {
   const fileId = randomUUID()
-  const packed = (device: Keys['device'], name = 'a.pdf') => sealFile({ fileId, name }, new Blob([scan]), device, keys.platform)
+  const packed = (device: ParcelKeys['device'], name = 'a.pdf') =>
+    encryptPackageFile({ fileId, name }, new Blob([scan]), device, keys.platform)
   const refusal = async (sealed: string, id = fileId) =>
     (await pan.refusal(putPackedFile, { params: { fileId: id }, body: Buffer.from(sealed) })).code
   const { privateKey } = await generateKeyPair('ES256')
@@ -380,10 +390,10 @@ test('a packed file needs a matching id and an active device key, and a rejected
 })
 
 test('after 3 days offline ticket numbers restart at 1, and after 15 days cached sign-ins expire', async () => {
-  setLine('cut')
+  setLinkState('cut')
   const later = (days: number) => restart(({ offsetMs }) => ({ offsetMs: offsetMs + days * 86_400_000 }))
   await later(3)
-  expect(await take(pan, 'USUAL')).toBe(1)
+  expect(await takeTicket(pan, 'USUAL')).toBe(1)
   await later(12)
   expect(await statusOf(pan)).toBe(503)
 })

@@ -13,12 +13,12 @@ import { type Operation, placeOf } from '#contract/operation'
 /** Cookie, device, post and language of a clerk, as their browser sent them. */
 export type Session = Record<string, string>
 
-export interface Answer {
+export interface UpstreamResponse {
   status: number
   body: unknown
 }
 
-interface Asked {
+interface UpstreamRequest {
   params: Record<string, string>
   query?: Record<string, string>
   /** An object is sent as JSON, a string as raw bytes. */
@@ -29,18 +29,19 @@ interface Asked {
 
 const connectMilliseconds = 8000
 /** The default idle timeout. Longer than any pause in a stream or a slow response. */
-const silentMilliseconds = 120_000
+const idleTimeoutMs = 120_000
 
 /** Hop-by-hop headers, and forwarding headers that would let a client fake its address. */
-const notPassed =
+const strippedHeaders =
   /^(:.*|host|connection|keep-alive|upgrade|http2-settings|transfer-encoding|te|trailer|expect|proxy-.*|forwarded|x-forwarded-.*)$/
-const passed = (headers: IncomingHttpHeaders) => Object.fromEntries(Object.entries(headers).filter(([name]) => !notPassed.test(name)))
+const forwardableHeaders = (headers: IncomingHttpHeaders) =>
+  Object.fromEntries(Object.entries(headers).filter(([name]) => !strippedHeaders.test(name)))
 
-const away =
+const offlineMessage =
   '连不上平台。打开过“窗口”的电脑照常收件、叫号；第一次打开和登录要等网络恢复。\n' +
   'The platform is not reached. Computers that have opened the counter go on working; a first visit and signing in need the line.\n'
 
-export class Line {
+export class Upstream {
   readonly #platform: URL
   /** Why the last call failed, or undefined if the platform responded. */
   trouble: string | undefined = 'not checked yet'
@@ -58,34 +59,38 @@ export class Line {
     return this.trouble === undefined
   }
 
-  #open(method: string, path: string, headers: IncomingHttpHeaders, patience = silentMilliseconds): ClientRequest {
-    const asking = (this.#platform.protocol === 'https:' ? overHttps : overHttp)(this.#platform, {
+  #open(method: string, path: string, headers: IncomingHttpHeaders, patience = idleTimeoutMs): ClientRequest {
+    const outgoing = (this.#platform.protocol === 'https:' ? overHttps : overHttp)(this.#platform, {
       method,
       path,
       headers,
       timeout: patience,
     })
-    const giveUp = () => asking.destroy(new Error('no answer'))
-    const connecting = setTimeout(() => asking.socket?.connecting === true && giveUp(), connectMilliseconds)
-    return asking.on('timeout', giveUp).on('close', () => clearTimeout(connecting))
+    const giveUp = () => outgoing.destroy(new Error('no answer'))
+    const connecting = setTimeout(() => outgoing.socket?.connecting === true && giveUp(), connectMilliseconds)
+    return outgoing.on('timeout', giveUp).on('close', () => clearTimeout(connecting))
   }
 
   /** Calls an operation. @returns undefined if the platform is unreachable or responds with 408, 429 or 5xx */
-  async ask(operation: Operation, session: Session, { params, query, body, patience }: Asked): Promise<Answer | undefined> {
-    const place = placeOf(operation).replaceAll(/:(\w+)/g, (_, name: string) => params[name] ?? '')
-    const path = query === undefined ? place : `${place}?${new URLSearchParams(query).toString()}`
+  async ask(
+    operation: Operation,
+    session: Session,
+    { params, query, body, patience }: UpstreamRequest,
+  ): Promise<UpstreamResponse | undefined> {
+    const pathname = placeOf(operation).replaceAll(/:(\w+)/g, (_, name: string) => params[name] ?? '')
+    const path = query === undefined ? pathname : `${pathname}?${new URLSearchParams(query).toString()}`
     const type = body === undefined ? {} : { 'content-type': typeof body === 'string' ? 'application/octet-stream' : 'application/json' }
     try {
-      const answer = await new Promise<IncomingMessage>((done, fail) => {
-        const asking = this.#open(operation.method, path, { ...session, ...type }, patience)
-        asking.on('response', done).on('error', fail)
-        asking.end(typeof body === 'object' ? JSON.stringify(body) : body)
+      const incoming = await new Promise<IncomingMessage>((done, fail) => {
+        const outgoing = this.#open(operation.method, path, { ...session, ...type }, patience)
+        outgoing.on('response', done).on('error', fail)
+        outgoing.end(typeof body === 'object' ? JSON.stringify(body) : body)
       })
-      const { statusCode: status = 500, headers } = answer
-      const said = { status, body: JSON.parse(await text(answer)) as unknown }
+      const { statusCode: status = 500, headers } = incoming
+      const result = { status, body: JSON.parse(await text(incoming)) as unknown }
       if (headers.date !== undefined) this.aheadMs = Date.parse(headers.date) + 1000 - Date.now()
       this.trouble = undefined
-      return status >= 500 || status === 429 || status === 408 ? undefined : said
+      return status >= 500 || status === 429 || status === 408 ? undefined : result
     } catch (error) {
       this.trouble =
         error instanceof SyntaxError ? 'the response is not from the platform' : ((error as NodeJS.ErrnoException).code ?? 'no answer')
@@ -97,20 +102,20 @@ export class Line {
   pass(request: Http2ServerRequest, response: Http2ServerResponse): void {
     const { method, url, headers } = request
     const { origin } = this.#platform
-    const asking = this.#open(method, url, { ...passed(headers), ...(headers.origin !== undefined && { origin }) })
-    asking.on('response', (answer) => {
-      const mark = `${nodeCookie}=${encodeURIComponent(origin)}; Path=/; Secure; SameSite=Strict; Max-Age=${400 * 86_400}`
-      const isPage = answer.headers['content-type']?.startsWith('text/html') === true
-      response.writeHead(answer.statusCode ?? 502, { ...passed(answer.headers), ...(isPage && { 'set-cookie': mark }) })
-      pipeline(answer, response, () => {})
+    const outgoing = this.#open(method, url, { ...forwardableHeaders(headers), ...(headers.origin !== undefined && { origin }) })
+    outgoing.on('response', (incoming) => {
+      const cookie = `${nodeCookie}=${encodeURIComponent(origin)}; Path=/; Secure; SameSite=Strict; Max-Age=${400 * 86_400}`
+      const isPage = incoming.headers['content-type']?.startsWith('text/html') === true
+      response.writeHead(incoming.statusCode ?? 502, { ...forwardableHeaders(incoming.headers), ...(isPage && { 'set-cookie': cookie }) })
+      pipeline(incoming, response, () => {})
     })
-    asking.on('error', (error) => {
+    outgoing.on('error', (error) => {
       if (response.headersSent || url.startsWith('/api/')) response.destroy(error)
-      else response.writeHead(503, { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' }).end(away)
+      else response.writeHead(503, { 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' }).end(offlineMessage)
     })
-    response.on('close', () => asking.destroy())
+    response.on('close', () => outgoing.destroy())
     // Drop a body without Content-Length, which could smuggle a second request. Browsers never send one.
-    if (headers['content-length'] === undefined) asking.end()
-    else request.pipe(asking)
+    if (headers['content-length'] === undefined) outgoing.end()
+    else request.pipe(outgoing)
   }
 }

@@ -24,22 +24,27 @@ import { holds, type Role, roleNames } from '#contract/roles'
 import { createTestApp, type TestApp, type Person, type TestOrganisation } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { sql } from '#platform'
-import { plantAdmission } from './admission.ts'
-import { plantAssessment } from './assessment.ts'
-import { plantCase, plantReport } from './case.ts'
+import { createTestAdmission } from './admission.ts'
+import { insertTestAssessment } from './assessment.ts'
+import { createTestCase, insertTestReport } from './case.ts'
 import { earlierToday } from './gathering.ts'
-import { plantImport } from './importFile.ts'
+import { insertTestImport } from './importFile.ts'
 
 /** The kind does not matter here. FLOATING_ORG is used because it can be nested and has members and gatherings at every level. */
-const at = (name: string, above: string | null, county: string): TestOrganisation => ({ name, kind: 'FLOATING_ORG', above, county })
+const organisation = (name: string, above: string | null, county: string): TestOrganisation => ({
+  name,
+  kind: 'FLOATING_ORG',
+  above,
+  county,
+})
 const tree = [
-  at('root', null, '530000'),
-  at('parent', 'root', '532530'),
-  at('own', 'parent', '532530'),
-  at('child', 'own', '532530'),
-  at('sibling', 'parent', '532530'),
-  at('elsewhere', 'root', '530602'),
-  at('other', 'elsewhere', '530602'),
+  organisation('root', null, '530000'),
+  organisation('parent', 'root', '532530'),
+  organisation('own', 'parent', '532530'),
+  organisation('child', 'own', '532530'),
+  organisation('sibling', 'parent', '532530'),
+  organisation('elsewhere', 'root', '530602'),
+  organisation('other', 'elsewhere', '530602'),
 ]
 const relations: Relation[] = ['own', 'child', 'parent', 'sibling', 'other']
 
@@ -78,7 +83,7 @@ beforeAll(async () => {
     people.set(role, await testApp.signIn(role, 'own', role in sits ? { memberId: sits[role as 'MEMBER'] } : {}))
   const seat = { role: '组织委员' as const, name: '-', from: '2024-01-01', until: null, source: 'ELECTED' as const }
   await testApp.inside(async (ctx) => {
-    for (const person of people.values()) await plantImport(ctx, person, testApp.node('own'))
+    for (const person of people.values()) await insertTestImport(ctx, person, testApp.node('own'))
     await ctx.query(sql`
       insert into identity.post_batch (id, node_id, title, state, proposer_id, proposer_name)
       values (${postBatchId}, ${testApp.node('own').id}, '名册', 'PENDING', ${personOf('COMMITTEE_ADMIN').accountId}, '-')`)
@@ -134,9 +139,9 @@ beforeAll(async () => {
       params: { organisationId, registrationId },
       body: { memberId, reason: 'WORK', destination: { areaCode: '530112', fixed: false }, outOn: '2026-01-05' },
     })
-    const { caseId, entryId } = await testApp.inside((ctx) => plantCase(ctx, testApp.app.services, testApp.node(name), fileId))
-    await testApp.inside((ctx) => plantReport(ctx, caseId))
-    const admissionId = await testApp.inside((ctx) => plantAdmission(ctx, testApp.app.services, testApp.node(name), memberId))
+    const { caseId, entryId } = await testApp.inside((ctx) => createTestCase(ctx, testApp.app.services, testApp.node(name), fileId))
+    await testApp.inside((ctx) => insertTestReport(ctx, caseId))
+    const admissionId = await testApp.inside((ctx) => createTestAdmission(ctx, testApp.app.services, testApp.node(name), memberId))
     const [itemId, batchId] = [randomUUID(), randomUUID()]
     const room = { name: '活动室', address: '村委会', seats: 30 }
     const rooms = { organisationId, register: 'rooms' }
@@ -148,7 +153,7 @@ beforeAll(async () => {
     })
     records.set(name, {
       // The organisation assesses itself, so that one URL works for the office, the expert and the unit.
-      ...(await testApp.inside((ctx) => plantAssessment(ctx, testApp.node(name), testApp.node(name), [personOf('EXPERT').accountId]))),
+      ...(await testApp.inside((ctx) => insertTestAssessment(ctx, testApp.node(name), testApp.node(name), [personOf('EXPERT').accountId]))),
       admissionId,
       itemId,
       batchId,
@@ -174,7 +179,7 @@ const personOf = (role: Role): Person => {
 }
 
 /** Fills every path parameter with the organisation, one of its records, a fixed value or a random id. */
-function addressed(operation: Operation, organisationId: string, of: Records | undefined): Record<string, string> {
+function buildPathParams(operation: Operation, organisationId: string, of: Records | undefined): Record<string, string> {
   const fixed: Record<string, string> = {
     organisationId,
     agencyId: organisationId,
@@ -218,9 +223,9 @@ const queries: Record<string, Record<string, string>> = {
  * Calls an operation on an existing record, with an invalid body where a body is allowed. An authorized caller then gets 400, and no write
  * affects the next call.
  */
-async function knock(person: Person, operation: Operation, params: Record<string, string>): Promise<{ status: number; body: unknown }> {
-  if (operation.stream === true) return knockAtStream(person, operation, params)
-  // Only its uploader finds an import, so each person has their own (`plantImport`).
+async function probe(person: Person, operation: Operation, params: Record<string, string>): Promise<{ status: number; body: unknown }> {
+  if (operation.stream === true) return probeStream(person, operation, params)
+  // Only its uploader finds an import, so each person has their own (`insertTestImport`).
   const ownImport: Record<string, string> = 'importId' in params && person !== testApp.stranger ? { importId: person.accountId } : {}
   return person.ask(operation, {
     params: { ...params, ...ownImport },
@@ -231,14 +236,14 @@ async function knock(person: Person, operation: Operation, params: Record<string
 }
 
 /** Calls a stream over a real connection and aborts once the response starts, because a stream never ends by itself. */
-async function knockAtStream(person: Person, operation: Operation, params: Record<string, string>) {
+async function probeStream(person: Person, operation: Operation, params: Record<string, string>) {
   const { port } = testApp.app.http.server.address() as AddressInfo
   const path = operation.path.replaceAll(/:([A-Za-z]+)/g, (_all, name: string) => params[name] ?? '')
-  const leave = new AbortController()
-  const answer = await fetch(`http://127.0.0.1:${port}/api${path}`, { headers: person.headers, signal: leave.signal })
-  const body: unknown = answer.ok ? undefined : await answer.json()
-  leave.abort()
-  return { status: answer.status, body }
+  const controller = new AbortController()
+  const response = await fetch(`http://127.0.0.1:${port}/api${path}`, { headers: person.headers, signal: controller.signal })
+  const body: unknown = response.ok ? undefined : await response.json()
+  controller.abort()
+  return { status: response.status, body }
 }
 
 type Outcome = 'allowed' | '401' | '403' | '404'
@@ -246,20 +251,20 @@ const outcomeOf = (status: number): Outcome => (status === 401 || status === 403
 
 describe('every operation', () => {
   test('allows exactly the callers that its contract lists', { timeout: 300_000 }, async () => {
-    const wrong: string[] = []
+    const mismatches: string[] = []
     let cells = 0
     for (const operation of operations) {
       const { access } = operation
       for (const { role, relation, expected } of expectations(operation)) {
-        const params = addressed(operation, testApp.node(relation).id, records.get(relation))
-        const { status } = await knock(role === 'NOBODY' ? testApp.stranger : personOf(role), operation, params)
+        const params = buildPathParams(operation, testApp.node(relation).id, records.get(relation))
+        const { status } = await probe(role === 'NOBODY' ? testApp.stranger : personOf(role), operation, params)
         const open = 'may' in access ? outcomeOf(status) : status === 401 || status === 403 ? (`${status}` as Outcome) : 'allowed'
         cells += 1
         if (open !== expected || status === 500)
-          wrong.push(`${operation.id} for ${role} at ${relation}: ${open} (${status}), expected ${expected}`)
+          mismatches.push(`${operation.id} for ${role} at ${relation}: ${open} (${status}), expected ${expected}`)
       }
     }
-    expect(wrong).toEqual([])
+    expect(mismatches).toEqual([])
     expect(operations.length).toBeGreaterThan(40)
     expect(cells).toBeGreaterThan(1200)
   })
@@ -272,12 +277,12 @@ describe('every operation', () => {
       if (!('may' in access) || access.within === 'post') continue
       const role = roleNames.find((name) => holds(name, access.may))
       if (role === undefined) continue
-      const nowhere = await knock(personOf(role), operation, addressed(operation, randomUUID(), undefined))
-      expect(nowhere.status, operation.id).toBe(404)
+      const missing = await probe(personOf(role), operation, buildPathParams(operation, randomUUID(), undefined))
+      expect(missing.status, operation.id).toBe(404)
       for (const relation of ['parent', 'sibling', 'other'] as const) {
-        const outside = await knock(personOf(role), operation, addressed(operation, testApp.node(relation).id, records.get(relation)))
+        const outside = await probe(personOf(role), operation, buildPathParams(operation, testApp.node(relation).id, records.get(relation)))
         compared += 1
-        if (JSON.stringify(outside) !== JSON.stringify(nowhere)) different.push(`${operation.id} at ${relation}`)
+        if (JSON.stringify(outside) !== JSON.stringify(missing)) different.push(`${operation.id} at ${relation}`)
       }
     }
     expect(different).toEqual([])
@@ -287,20 +292,20 @@ describe('every operation', () => {
   test('gives the same response for a record of another organisation as for a missing record', async () => {
     const different: string[] = []
     let compared = 0
-    const inner: Operation[] = operations.filter(({ path, body, method, access }) => {
+    const recordOperations: Operation[] = operations.filter(({ path, body, method, access }) => {
       const names = [...path.matchAll(/:([A-Za-z]+)/g)].map((match) => match[1])
       const named = names.includes('memberId') || names.includes('gatheringId')
       return 'may' in access && named && (method === 'GET' || body === undefined)
     })
-    for (const operation of inner) {
+    for (const operation of recordOperations) {
       const { access } = operation
       if (!('may' in access)) continue
       const role = roleNames.find((name) => holds(name, access.may))
       if (role === undefined) continue
       for (const relation of ['parent', 'sibling', 'other'] as const) {
         const foreign = records.get(relation)
-        const address = { ...addressed(operation, testApp.node('own').id, undefined), ...pick(operation, foreign) }
-        const blank = addressed(operation, testApp.node('own').id, undefined)
+        const address = { ...buildPathParams(operation, testApp.node('own').id, undefined), ...pickPathParams(operation, foreign) }
+        const blank = buildPathParams(operation, testApp.node('own').id, undefined)
         const ask = (params: Record<string, string>) => personOf(role).ask(operation, { params: params, purpose: '核对' })
         const [found, missing] = [await ask(address), await ask(blank)]
         compared += 1
@@ -314,7 +319,7 @@ describe('every operation', () => {
   })
 })
 
-const pick = (operation: Operation, of: Records | undefined): Record<string, string> =>
+const pickPathParams = (operation: Operation, of: Records | undefined): Record<string, string> =>
   Object.fromEntries(Object.entries({ ...of }).filter(([name]) => operation.path.includes(`:${name}`)))
 
 /** Yields the outcome that the contract declares for each role and relation. */
@@ -340,12 +345,12 @@ function* expectations(operation: Operation): Generator<{ role: Role | 'NOBODY';
 }
 
 test('access.expect lists exactly the roles that have the permission', () => {
-  const wrong = operations.flatMap(({ id, access }) =>
+  const mismatches = operations.flatMap(({ id, access }) =>
     'may' in access
       ? roleNames.filter((role) => holds(role, access.may, true) !== role in access.expect).map((role) => `${id}: ${role}`)
       : [],
   )
-  expect(wrong).toEqual([])
+  expect(mismatches).toEqual([])
 })
 
 test("only roles with permission to read members can read a member's record", async () => {

@@ -1,6 +1,6 @@
 /** Drives an admission (发展党员) through the API: the application, each step in the responsible post, and the deciding meetings. */
 import { randomUUID } from 'node:crypto'
-import { openWithPast } from '#modules/core/cases'
+import { createCaseWithHistory } from '#modules/core/cases'
 import * as contract from '#contract/membership/admission'
 import { putAttendance } from '#contract/party-life/attendance'
 import { openCase, takeStep } from '#contract/core/cases'
@@ -18,7 +18,7 @@ export type Admission = ReturnsOf<typeof contract.getAdmission>
 type Answers = Record<string, unknown>
 
 /** The actors of an admission. The recorder writes meeting records and the secretary confirms them. */
-export interface Admitting {
+export interface AdmissionActors {
   app: App
   branch: Node
   committee: Node
@@ -28,28 +28,28 @@ export interface Admitting {
   admin: Person
 }
 
-let made = 0
+let sequence = 0
 
 /** Generates an identity number that no real person has: its area code is that of the province itself. */
-export function numberOfApplicant(bornOn = '1900-06-15'): string {
-  made += 1
-  const digits = `530000${bornOn.replaceAll('-', '')}${String(999 - (made % 500))}`
+export function nextApplicantIdentityNumber(bornOn = '1900-06-15'): string {
+  sequence += 1
+  const digits = `530000${bornOn.replaceAll('-', '')}${String(999 - (sequence % 500))}`
   return `${digits}${checkCharacter(digits)}`
 }
 
-export const application = (name: string, appliedOn: string, identityNumber = numberOfApplicant(), phone = '') => ({
+export const admissionApplication = (name: string, appliedOn: string, identityNumber = nextApplicantIdentityNumber(), phone = '') => ({
   procedure: 'admission',
   version: 1,
   answers: { person: { name, identityNumber, phone }, appliedOn, ethnicity: '14', education: '61', work: '种植橡胶' },
 })
 
-export const readAdmission = ({ secretary, branch }: Admitting, admissionId: string): Promise<Admission> =>
+export const readAdmission = ({ secretary, branch }: AdmissionActors, admissionId: string): Promise<Admission> =>
   secretary.call(contract.getAdmission, { params: { organisationId: branch.id, admissionId } })
 
-export async function apply(at: Admitting, ...said: Parameters<typeof application>): Promise<Admission> {
+export async function applyForAdmission(actors: AdmissionActors, ...args: Parameters<typeof admissionApplication>): Promise<Admission> {
   const caseId = randomUUID()
-  await at.secretary.call(openCase, { params: { organisationId: at.branch.id, caseId }, body: application(...said) })
-  return readAdmission(at, caseId)
+  await actors.secretary.call(openCase, { params: { organisationId: actors.branch.id, caseId }, body: admissionApplication(...args) })
+  return readAdmission(actors, caseId)
 }
 
 /** Signs in an applicant, who is not a member yet, as a resident with the phone number from the application. */
@@ -66,7 +66,10 @@ export const signInAsApplicant = ({ http, jobsPool, services: { identity } }: Ap
   })
 
 /** Starts an admission at the current stage of a person already on the roster, with the committee's approval. */
-export function joinAt({ secretary, branch, admin }: Admitting, body: BodyIn<typeof contract.joinAdmission>): Promise<Admission> {
+export function joinAdmissionAtStage(
+  { secretary, branch, admin }: AdmissionActors,
+  body: BodyIn<typeof contract.joinAdmission>,
+): Promise<Admission> {
   const params = { organisationId: branch.id, admissionId: randomUUID() }
   return withApproval(admin, () => secretary.call(contract.joinAdmission, { params, body }))
 }
@@ -78,10 +81,10 @@ export async function settleAdmissions(app: App): Promise<void> {
 }
 
 /** Builds a step's request from its prefilled form plus `answers`, and finds the person who may take the step. */
-export async function stepAs(at: Admitting, admissionId: string, step: string, answers: Answers = {}) {
+export async function buildAdmissionStep(actors: AdmissionActors, admissionId: string, step: string, answers: Answers = {}) {
   for (const [person, { id: organisationId }] of [
-    [at.secretary, at.branch],
-    [at.admin, at.committee],
+    [actors.secretary, actors.branch],
+    [actors.admin, actors.committee],
   ] as const) {
     const { acts, seen } = await person.call(contract.getAdmission, { params: { organisationId, admissionId } })
     const act = acts.find((one) => one.step === step)
@@ -92,15 +95,15 @@ export async function stepAs(at: Admitting, admissionId: string, step: string, a
   throw new Error(`nobody is offered ${step}`)
 }
 
-export async function takeAdmissionStep(at: Admitting, admissionId: string, step: string, answers: Answers = {}): Promise<void> {
-  const { person, asked } = await stepAs(at, admissionId, step, answers)
+export async function takeAdmissionStep(actors: AdmissionActors, admissionId: string, step: string, answers: Answers = {}): Promise<void> {
+  const { person, asked } = await buildAdmissionStep(actors, admissionId, step, answers)
   await person.call(takeStep, asked)
 }
 
 /** Adds `count` application books to the committee's stock. */
-export async function receiveBooks({ admin, committee }: Admitting, count = 20): Promise<void> {
-  made += 1
-  const first = 20_000_000 + made * 1000
+export async function receiveBooks({ admin, committee }: AdmissionActors, count = 20): Promise<void> {
+  sequence += 1
+  const first = 20_000_000 + sequence * 1000
   await admin.call(contract.putBooks, {
     params: { organisationId: committee.id },
     body: { first: String(first), last: String(first + count - 1) },
@@ -123,9 +126,9 @@ export interface Vote {
  * planned for that day. A meeting today ends no later than now.
  * @param present number of voters who attend; default: all
  */
-export async function meetOn(at: Admitting, day: string, votes: readonly Vote[], present = Infinity) {
-  const { secretary, recorder, branch } = at
-  const { meeting } = await readAdmission(at, votes[0]?.admissionId ?? '')
+export async function holdAdmissionMeeting(actors: AdmissionActors, day: string, votes: readonly Vote[], present = Infinity) {
+  const { secretary, recorder, branch } = actors
+  const { meeting } = await readAdmission(actors, votes[0]?.admissionId ?? '')
   const planned = meeting?.gatherings.find((one) => one.isOn && one.day === day)
   const params = { organisationId: branch.id, gatheringId: planned?.id ?? randomUUID() }
   for (const { admissionId, motion, months } of votes)
@@ -135,40 +138,40 @@ export async function meetOn(at: Admitting, day: string, votes: readonly Vote[],
   await recorder.call(notifyGathering, { params })
   await recorder.call(startGathering, { params, body: { at: start } })
   const { roster, agenda } = await recorder.call(getGathering, { params })
-  const there = roster.filter(({ hasVote }) => hasVote).slice(0, present)
+  const attendees = roster.filter(({ hasVote }) => hasVote).slice(0, present)
   const rows = roster.map((row) => ({
     memberId: row.memberId,
-    state: there.includes(row) ? ('PRESENT_ONSITE' as const) : ('ABSENT' as const),
+    state: attendees.includes(row) ? ('PRESENT_ONSITE' as const) : ('ABSENT' as const),
     deviceAt: start,
   }))
   const called = await recorder.call(putAttendance, { params, body: { rows } })
   const items = agenda.slice(-votes.length)
-  const resolutions = votes.map(({ motion, agree = there.length, written = 0, title }, n) => ({
+  const resolutions = votes.map(({ motion, agree = attendees.length, written = 0, title }, n) => ({
     itemId: items[n]?.id ?? '',
     title: title ?? items[n]?.title ?? '',
     kind: motion === 'REVIEW' ? ('ORDINARY' as const) : ('ADMISSION' as const),
     ballot: 'SECRET_PAPER' as const,
     agree,
-    against: there.length - agree,
+    against: attendees.length - agree,
     abstain: 0,
     writtenOpinions: written,
   }))
-  const written = { actualStart: start, actualEnd: new Date(end).toISOString(), hostId: there[0]?.memberId ?? '', agenda, resolutions }
+  const written = { actualStart: start, actualEnd: new Date(end).toISOString(), hostId: attendees[0]?.memberId ?? '', agenda, resolutions }
   const body = { ...written, minutes: '逐个讨论，逐个表决。', lateReason: '照纸质记录补录', version: called.version }
   const { version } = await recorder.call(putRecord, { params, body })
   await secretary.call(confirmGathering, { params, body: { version } })
-  await settleAdmissions(at.app)
+  await settleAdmissions(actors.app)
   return { params, agenda }
 }
 
 /** Lists the branch's full members in the format of form answers. */
-async function twoOf({ secretary, branch }: Admitting) {
+async function listFullMembers({ secretary, branch }: AdmissionActors) {
   const { items } = await secretary.call(listMembers, { params: { organisationId: branch.id }, query: { limit: 100 } })
   return items.filter(({ counts }) => counts).map(({ id, name }) => ({ memberId: id, name }))
 }
 
 /** Default form answers for each step, given its date. */
-const usual: Readonly<Record<string, (day: string) => Answers>> = {
+const defaultAnswers: Readonly<Record<string, (day: string) => Answers>> = {
   talk: (talkedOn) => ({ talkedOn, gist: '在村里种橡胶，参加巡边三年，想像老党员那样为大家办事。' }),
   choose: (activistOn) => ({ activistOn }),
   file: (filedOn) => ({ filedOn }),
@@ -190,7 +193,7 @@ const usual: Readonly<Record<string, (day: string) => Answers>> = {
 }
 
 /** Step names by step number. */
-const nextSteps: Readonly<Record<number, string>> = Object.fromEntries(
+const stepNames: Readonly<Record<number, string>> = Object.fromEntries(
   'talk choose file mentor examine propose confirm introduce vet train REVIEW preview fill ADMIT interview approve report place swear observe request FULL makeFull archive'
     .split(' ')
     .map((step, n) => [n + 2, step]),
@@ -200,33 +203,33 @@ const nextSteps: Readonly<Record<number, string>> = Object.fromEntries(
  * Takes steps with default answers until step `until` of 25 is next (26: to the end), or until it is too early for the next step.
  * @param on the date of all steps; default: the earliest allowed date of each, recorded today
  */
-export async function goOn(at: Admitting, admissionId: string, until: number, on?: string): Promise<Admission> {
+export async function advanceAdmission(actors: AdmissionActors, admissionId: string, until: number, on?: string): Promise<Admission> {
   for (;;) {
-    const shown = await readAdmission(at, admissionId)
-    const { next } = shown
-    if (next === null || next.number >= until) return shown
+    const admission = await readAdmission(actors, admissionId)
+    const { next } = admission
+    if (next === null || next.number >= until) return admission
     const day = on ?? (next.number === 22 ? next.latest : next.earliest)?.day ?? dayOf(new Date())
-    if (day > dayOf(new Date()) || day < (next.earliest?.day ?? '')) return shown
-    const step = nextSteps[next.number] ?? ''
-    if (step === 'REVIEW' || step === 'ADMIT' || step === 'FULL') await meetOn(at, day, [{ admissionId, motion: step }])
+    if (day > dayOf(new Date()) || day < (next.earliest?.day ?? '')) return admission
+    const step = stepNames[next.number] ?? ''
+    if (step === 'REVIEW' || step === 'ADMIT' || step === 'FULL') await holdAdmissionMeeting(actors, day, [{ admissionId, motion: step }])
     else if (step === 'mentor' || step === 'introduce') {
-      const [one, other] = await twoOf(at)
+      const [one, other] = await listFullMembers(actors)
       await takeAdmissionStep(
-        at,
+        actors,
         admissionId,
         step,
         step === 'mentor' ? { mentor: one, secondMentor: other } : { introducer: one, secondIntroducer: other },
       )
-    } else await takeAdmissionStep(at, admissionId, step, usual[step]?.(day))
-    if ((await readAdmission(at, admissionId)).seen === shown.seen) throw new Error(`step ${next.number} was not taken`)
+    } else await takeAdmissionStep(actors, admissionId, step, defaultAnswers[step]?.(day))
+    if ((await readAdmission(actors, admissionId)).seen === admission.seen) throw new Error(`step ${next.number} was not taken`)
   }
 }
 
 /** Creates an admission at any organisation, for the access matrix. @returns its id */
-export async function plantAdmission(ctx: Context, services: Services, organisation: Node, memberId: string): Promise<string> {
+export async function createTestAdmission(ctx: Context, services: Services, organisation: Node, memberId: string): Promise<string> {
   const [id, on] = [randomUUID(), dayOf(ctx.now)]
   const answers = { candidate: { memberId, name: '张建国' }, appliedOn: on, dueOn: addMonths(on, 1) }
   const rows = [{ id: randomUUID(), step: 'open', side: 'branch', on, byName: '白云芬', nodeId: organisation.id, accountId: null, answers }]
-  await openWithPast(ctx, services, { id, organisation, procedure: 'admission', rows })
+  await createCaseWithHistory(ctx, services, { id, organisation, procedure: 'admission', rows })
   return id
 }

@@ -23,14 +23,14 @@ import {
   transact,
 } from '#platform'
 import { loadZone } from '../zoneModules.ts'
-import { asFiles, databaseUrl, onServer } from './database.ts'
+import { fileCopyStrategy, databaseUrl, runStatement } from './database.ts'
 import { registerMembers } from './membership.ts'
 import { passTime } from './passTime.ts'
-import { Person, type SignIn, signInAs } from './person.ts'
+import { Person, type SignInOptions, signInAs } from './person.ts'
 import { assertProjectionsConsistent } from './projectionConsistency.ts'
-import { plantTree, type TestOrganisation, smallTree } from './tree.ts'
+import { createTestTree, type TestOrganisation, smallTree } from './tree.ts'
 
-export { copyDatabase, databaseUrl, onServer, othersEnded } from './database.ts'
+export { copyDatabase, databaseUrl, runStatement, waitForOpenTransactions } from './database.ts'
 export type { Person, Problem } from './person.ts'
 export type { TestOrganisation } from './tree.ts'
 
@@ -45,11 +45,11 @@ export interface TestDatabase {
 export async function createTestDatabase(zone: AppOptions['zone'] = 'extranet'): Promise<TestDatabase> {
   const admin = inject('adminUrl')
   const name = `test_${randomBytes(6).toString('hex')}`
-  await onServer(admin, `create database ${name} template ${inject('template')} ${asFiles}`)
+  await runStatement(admin, `create database ${name} template ${inject('template')} ${fileCopyStrategy}`)
   if (zone === 'intranet') await migrate(databaseUrl(admin, name), migrationFolders((await loadZone(zone)).modules))
   return {
     url: databaseUrl(admin, name),
-    close: () => onServer(admin, `drop database if exists ${name} with (force)`),
+    close: () => runStatement(admin, `drop database if exists ${name} with (force)`),
   }
 }
 
@@ -65,7 +65,7 @@ export interface TestApp {
   /** Runs work as the system in one transaction, outside row-level security. */
   inside<T>(work: (ctx: Context) => Promise<T>): Promise<T>
   /** Creates a real account, post and session, and returns a client that acts in that post. */
-  signIn(role: SignIn['role'], at: string | Node, more?: Pick<SignIn, 'name' | 'memberId' | 'phone'>): Promise<Person>
+  signIn(role: SignInOptions['role'], at: string | Node, more?: Pick<SignInOptions, 'name' | 'memberId' | 'phone'>): Promise<Person>
   /** Registers `count` full members in a branch through the API. @returns their ids */
   addMembers(branch: string | Node, count: number): Promise<string[]>
   /** An anonymous client. */
@@ -94,14 +94,14 @@ export async function createTestApp(
   tree: readonly TestOrganisation[] = smallTree,
   options: Partial<AppOptions> & { spoilt?: true } = {},
 ): Promise<TestApp> {
-  const place = await createTestDatabase(options.zone)
+  const database = await createTestDatabase(options.zone)
   const { modules, operations } = await loadZone(options.zone ?? 'extranet')
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-house-'))
   const messages: TestApp['messages'] = []
   const digests: TestApp['digests'] = []
   const openBeside = (memoryDir: string) =>
     createApp({
-      url: place.url,
+      url: database.url,
       dataDir,
       memoryDir,
       secrets: readSecrets(undefined, dataDir),
@@ -118,26 +118,25 @@ export async function createTestApp(
       poolSize: 6,
       ...options,
     })
-  const opened = await openBeside(dataDir)
-  const inside = <T>(work: (ctx: Context) => Promise<T>) => transact(opened.jobsPool, work)
+  const app = await openBeside(dataDir)
+  const inside = <T>(work: (ctx: Context) => Promise<T>) => transact(app.jobsPool, work)
   const nodes = await inside(async (ctx) => {
-    const planted = await plantTree(ctx, tree)
+    const created = await createTestTree(ctx, tree)
     // The tree was inserted without events, so rebuild the projections from the records.
-    for (const projection of opened.projections) if (projection.refills === true) await projection.reset(ctx)
-    return planted
+    for (const projection of app.projections) if (projection.refills === true) await projection.reset(ctx)
+    return created
   })
   const node = (name: string): Node => {
     const found = nodes.get(name)
     if (found === undefined) throw new Error(`no ${name} in the tree`)
     return found
   }
-  const signIn: TestApp['signIn'] = (role, at, more = {}) =>
-    signInAs(opened, { role, node: typeof at === 'string' ? node(at) : at, ...more })
+  const signIn: TestApp['signIn'] = (role, at, more = {}) => signInAs(app, { role, node: typeof at === 'string' ? node(at) : at, ...more })
   return {
-    url: place.url,
+    url: database.url,
     dataDir,
-    app: opened,
-    house: opened,
+    app,
+    house: app,
     node,
     inside,
     signIn,
@@ -145,20 +144,20 @@ export async function createTestApp(
       const at = typeof branch === 'string' ? node(branch) : branch
       return registerMembers(await signIn('BRANCH_SECRETARY', at), at, count)
     },
-    stranger: new Person(opened.app),
-    catchUp: () => catchUp(opened.jobsPool, opened.projections),
-    passTime: (until) => passTime(opened, until),
+    stranger: new Person(app.app),
+    catchUp: () => catchUp(app.jobsPool, app.projections),
+    passTime: (until) => passTime(app, until),
     messages,
     digests,
     openBeside,
     async close() {
       try {
         // Check before the clock is reset, so that the test's last date applies. The intranet has no counters to check.
-        if (options.spoilt !== true && options.zone !== 'intranet') await assertProjectionsConsistent(opened)
+        if (options.spoilt !== true && options.zone !== 'intranet') await assertProjectionsConsistent(app)
       } finally {
         setClock(process.env['CLOCK'])
-        await opened.close()
-        await place.close()
+        await app.close()
+        await database.close()
         await rm(dataDir, { recursive: true, force: true })
       }
     },
@@ -175,3 +174,7 @@ export type { TestApp as OpenTestHouse }
 export type { TestOrganisation as Planted } from './tree.ts'
 /** @public @deprecated Use `TestDatabase`. */
 export type { TestDatabase as TestHouse }
+/** @deprecated Use `runStatement`. */
+export { runStatement as onServer } from './database.ts'
+/** @deprecated Use `waitForOpenTransactions`. */
+export { waitForOpenTransactions as othersEnded } from './database.ts'

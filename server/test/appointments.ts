@@ -9,7 +9,7 @@ import type { Person } from './person.ts'
 type Answers = Record<string, unknown>
 
 /** Creates a bureau with a chief and a deputy position. @returns the unit id, and both positions as form answers */
-export async function plantBureau(officer: Person, { id: organisationId }: Node, name: string) {
+export async function createBureau(officer: Person, { id: organisationId }: Node, name: string) {
   const unitId = randomUUID()
   await officer.call(putUnit, {
     params: { organisationId, unitId },
@@ -27,32 +27,32 @@ export async function plantBureau(officer: Person, { id: organisationId }: Node,
   return { unitId, chief, deputy: await add('副局长', 'TOWNSHIP_DEPUTY', chief.entryId) }
 }
 
-export const opening = ({ id: organisationId }: Node, procedure: 'cadre-appointment' | 'cadre-travel', answers: Answers) => ({
+export const cadreCaseRequest = ({ id: organisationId }: Node, procedure: 'cadre-appointment' | 'cadre-travel', answers: Answers) => ({
   params: { organisationId, caseId: randomUUID() },
   body: { procedure, version: 1, answers },
 })
 
-export interface Running {
+export interface CadreCaseParams {
   organisationId: string
   caseId: string
 }
 
-export async function begin(officer: Person, asked: ReturnType<typeof opening>): Promise<Running> {
-  await officer.call(openCase, asked)
-  return asked.params
+export async function openCadreCase(officer: Person, request: ReturnType<typeof cadreCaseRequest>): Promise<CadreCaseParams> {
+  await officer.call(openCase, request)
+  return request.params
 }
 
 /** Builds a step's request, for `call` or `refusal`. */
-export async function stepIn(person: Person, params: Running, step: string, answers: Answers = {}) {
+export async function cadreStepRequest(person: Person, params: CadreCaseParams, step: string, answers: Answers = {}) {
   const { entries } = await person.call(getCase, { params })
   return { params: { ...params, entryId: randomUUID() }, body: { step, answers, seen: entries.length } }
 }
 
-export const take = async (person: Person, running: Running, step: string, answers: Answers = {}) =>
-  person.call(takeStep, await stepIn(person, running, step, answers))
+export const takeCadreStep = async (person: Person, params: CadreCaseParams, step: string, answers: Answers = {}) =>
+  person.call(takeStep, await cadreStepRequest(person, params, step, answers))
 
 /** Default form answers for each step, dated `day`. */
-export const usual = (day: string) => ({
+export const defaultAppointmentAnswers = (day: string) => ({
   recommend: { recommendedOn: day, ways: ['TALKS'], asked: 20, recommending: 17 },
   inspect: {
     inspectedOn: day,

@@ -11,7 +11,7 @@ export const fieldsInOrder = (
 ).split(' ')
 
 /** Lists the fields that are missing from the text or out of order. */
-export function fieldsAmiss(text: string): string[] {
+export function findMisplacedFields(text: string): string[] {
   let at = 0
   return fieldsInOrder.filter((field) => {
     const found = text.indexOf(field, at)
@@ -20,12 +20,12 @@ export function fieldsAmiss(text: string): string[] {
   })
 }
 
-export const portrait = (): Promise<Buffer> =>
+export const createPortrait = (): Promise<Buffer> =>
   sharp({ create: { width: 413, height: 579, channels: 3, background: '#7aa7d0' } })
     .jpeg()
     .toBuffer()
 
-export const usualForm: ApprovalForm = {
+export const typicalForm: ApprovalForm = {
   name: '李文海',
   sex: '男',
   bornIn: '1975-03',
@@ -66,7 +66,7 @@ export const usualForm: ApprovalForm = {
 const longUnit = '红河哈尼族彝族自治州金平苗族瑶族傣族自治县人力资源和社会保障局'
 
 export const fullForm: ApprovalForm = {
-  ...usualForm,
+  ...typicalForm,
   name: '阿卜杜热合曼·买买提艾力',
   nativePlace: '新疆克孜勒苏柯尔克孜自治州阿克陶',
   speciality: '农业农村、边境管理、财政金融和 GIS 测绘工作',

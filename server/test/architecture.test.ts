@@ -14,14 +14,14 @@ const files = ['rules', 'procedures', 'pass', 'witness', 'contract', 'server', '
   filesBelow(projectRoot, folder),
 )
 const imports = importsOf(projectRoot, files)
-const order = modules.map((m) => m.name)
+const moduleOrder = modules.map((m) => m.name)
 /** The groups of `server/modules`, lowest first. A module imports from its own group and from lower ones. */
 const groups = ['directory', 'core', 'public-services', 'party-life', 'portal', 'membership', 'appraisal', 'administration', 'intranet']
 const moduleFolders = files.flatMap((path) => /^(server\/modules\/[^/]+\/[^/]+)\/index\.ts$/.exec(path)?.[1] ?? [])
 const folderOf = (name: string) => moduleFolders.find((folder) => folder.endsWith(`/${name}`))
 
 /** Returns the component that a file belongs to: a top-level folder, `platform`, `video`, or `#name` for a module. */
-function partOf(path: string): string {
+function componentOf(path: string): string {
   const [top = '', second = '', , feature = ''] = path.split('/')
   if (top !== 'server') return top
   if (second === 'platform' || second === 'video') return second
@@ -36,10 +36,10 @@ const examplePasses = 'pass/example.ts'
 const definitions = 'procedures/definitions.ts'
 
 /** May other components import this file? Every file of the contract is an entry point. */
-function isDoor(path: string, part: string): boolean {
-  if (part === 'rules')
+function isEntryPoint(path: string, component: string): boolean {
+  if (component === 'rules')
     return ['rules/index.ts', 'rules/intranet/appointment.ts', 'rules/intranet/grades.ts', 'rules/vectors.ts'].includes(path)
-  if (part === 'procedures')
+  if (component === 'procedures')
     return [
       'procedures/index.ts',
       'procedures/reports/index.ts',
@@ -47,22 +47,22 @@ function isDoor(path: string, part: string): boolean {
       'procedures/intranet/index.ts',
       definitions,
     ].includes(path)
-  if (part === 'pass') return path === 'pass/index.ts' || path === examplePasses
-  if (part === 'witness') return path === 'witness/index.ts'
-  if (part === 'video') return path === 'server/video/index.ts'
-  if (part === 'contract') return /^contract\/([a-z-]+\/)?\w+\.ts$/.test(path)
+  if (component === 'pass') return path === 'pass/index.ts' || path === examplePasses
+  if (component === 'witness') return path === 'witness/index.ts'
+  if (component === 'video') return path === 'server/video/index.ts'
+  if (component === 'contract') return /^contract\/([a-z-]+\/)?\w+\.ts$/.test(path)
   // Worker threads import only the errors: the whole platform takes them over a second and 100 MB to load.
-  if (part === 'platform') return path === 'server/platform/index.ts' || path === 'server/platform/runtime/errors.ts'
-  if (part.startsWith('#')) return path === `${folderOf(part.slice(1))}/index.ts`
+  if (component === 'platform') return path === 'server/platform/index.ts' || path === 'server/platform/runtime/errors.ts'
+  if (component.startsWith('#')) return path === `${folderOf(component.slice(1))}/index.ts`
   return true
 }
 
-const says = ({ from, line, specifier }: Import, why: string) => `${from}:${line} imports ${specifier}: ${why}`
+const formatViolation = ({ from, line, specifier }: Import, reason: string) => `${from}:${line} imports ${specifier}: ${reason}`
 const isTest = (path: string) => /\.test\.tsx?$/.test(path) || path.startsWith('web/e2e/') || path.startsWith('server/test/')
 
 /** Returns the rule that this import breaks, or undefined. */
-function forbidden(i: Import): string | undefined {
-  const from = partOf(i.from)
+function findViolation(i: Import): string | undefined {
+  const from = componentOf(i.from)
   if (i.to === undefined) return undefined
   if (i.to === 'nowhere') return 'the import cannot be resolved'
   if (i.to.startsWith('node:')) {
@@ -70,20 +70,20 @@ function forbidden(i: Import): string | undefined {
       ? `${from} must not import Node built-ins, because it does no I/O`
       : undefined
   }
-  const to = partOf(i.to)
+  const to = componentOf(i.to)
   if (from === to) return undefined
   if (i.to === examplePasses && from !== 'bench' && !isTest(i.from)) return 'only tests and benchmarks may use its published keys'
-  if (!isDoor(i.to, to)) return `not an entry point of ${to}; import from its index.ts`
+  if (!isEntryPoint(i.to, to)) return `not an entry point of ${to}; import from its index.ts`
   if (
-    isDoor(i.to, to) &&
+    isEntryPoint(i.to, to) &&
     ['rules', 'procedures', 'pass', 'witness', 'video', 'contract', 'platform'].includes(to) &&
     !i.specifier.startsWith('#')
   )
     return `import ${to} by its # alias from package.json`
-  return wrongDirection(i, from, to)
+  return findDirectionViolation(i, from, to)
 }
 
-function wrongDirection(i: Import, from: string, to: string): string | undefined {
+function findDirectionViolation(i: Import, from: string, to: string): string | undefined {
   if (from === 'rules' || from === 'pass' || from === 'witness') return `${from} must not import other components`
   if (from === 'procedures')
     return to === 'rules' ||
@@ -114,7 +114,7 @@ function wrongDirection(i: Import, from: string, to: string): string | undefined
   if (!from.startsWith('#')) return undefined
   if (to.startsWith('#')) {
     if (isTest(i.from)) return undefined
-    return order.indexOf(to.slice(1)) < order.indexOf(from.slice(1))
+    return moduleOrder.indexOf(to.slice(1)) < moduleOrder.indexOf(from.slice(1))
       ? undefined
       : `${to} must be listed before ${from} in server/modules.ts`
   }
@@ -126,30 +126,30 @@ function wrongDirection(i: Import, from: string, to: string): string | undefined
 
 describe('the import graph', () => {
   test('covers every component and every module of server/modules.ts', () => {
-    expect(order.length).toBeGreaterThan(0)
-    const seen = new Set(imports.map((i) => partOf(i.from)))
+    expect(moduleOrder.length).toBeGreaterThan(0)
+    const seen = new Set(imports.map((i) => componentOf(i.from)))
     expect([...seen]).toEqual(
-      expect.arrayContaining(['contract', 'rules', 'pass', 'platform', 'server', 'web', ...order.map((name) => `#${name}`)]),
+      expect.arrayContaining(['contract', 'rules', 'pass', 'platform', 'server', 'web', ...moduleOrder.map((name) => `#${name}`)]),
     )
     const onDisk = groups.flatMap((group) => readdirSync(join(projectRoot, 'server/modules', group)))
     expect(readdirSync(join(projectRoot, 'server/modules')).sort()).toEqual(groups.toSorted())
-    expect(onDisk.sort()).toEqual([...order].sort())
+    expect(onDisk.sort()).toEqual([...moduleOrder].sort())
     expect(imports.some((i) => i.to === 'server/platform/index.ts')).toBe(true)
   })
 
   test('uses only entry points and follows the dependency direction', () => {
-    const wrong = imports.flatMap((i) => {
-      const why = forbidden(i)
-      return why === undefined ? [] : [says(i, why)]
+    const violations = imports.flatMap((i) => {
+      const reason = findViolation(i)
+      return reason === undefined ? [] : [formatViolation(i, reason)]
     })
-    expect(wrong).toEqual([])
+    expect(violations).toEqual([])
   })
 
   test('has no import from a higher module group, with one listed exception', () => {
     const rankOf = (path = '') => groups.findIndex((group) => path.startsWith(`server/modules/${group}/`))
     const upward = imports.filter(({ from, to }) => !isTest(from) && rankOf(from) >= 0 && rankOf(to) > rankOf(from))
     expect(upward.map(({ from, specifier }) => `${from} ${specifier}`)).toEqual([
-      'server/modules/public-services/ratings/places.ts #modules/portal/overview',
+      'server/modules/public-services/ratings/agencies.ts #modules/portal/overview',
     ])
   })
 
@@ -158,37 +158,37 @@ describe('the import graph', () => {
     const crossing = imports.filter(
       ({ from, to }) => !isTest(from) && appOf(from) !== undefined && ![undefined, 'shared', appOf(from)].includes(appOf(to)),
     )
-    expect(crossing.map((i) => says(i, 'move it to web/shared'))).toEqual([])
+    expect(crossing.map((i) => formatViolation(i, 'move it to web/shared'))).toEqual([])
   })
 
   test('has an existing file for every import alias in package.json', () => {
-    const { imports: doors } = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8')) as { imports: Record<string, string> }
-    const closed = Object.entries(doors).filter(([name, path]) => !name.endsWith('/*') && !files.includes(path.slice(2)))
-    expect(closed).toEqual([])
+    const { imports: aliases } = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8')) as { imports: Record<string, string> }
+    const missing = Object.entries(aliases).filter(([name, path]) => !name.endsWith('/*') && !files.includes(path.slice(2)))
+    expect(missing).toEqual([])
   })
 
   test('has no cycles, including type imports', () => {
-    expect(findCycles(imports).map((ring) => ring.join(' → '))).toEqual([])
+    expect(findCycles(imports).map((cycle) => cycle.join(' → '))).toEqual([])
   })
 })
 
 /** Packages that are CPU-heavy or wait for the network. */
-const slow = ['@node-rs/argon2', 'sharp', 'pdfkit', 'exceljs', 'yazl', 'web-push']
+const slowPackages = ['@node-rs/argon2', 'sharp', 'pdfkit', 'exceljs', 'yazl', 'web-push']
 
 test('every server file that uses a slow package or fetch calls assertNoTransaction', () => {
   const importing = imports.filter(
-    ({ from, to, specifier }) => from.startsWith('server/') && !isTest(from) && to !== 'nowhere' && slow.includes(specifier),
+    ({ from, to, specifier }) => from.startsWith('server/') && !isTest(from) && to !== 'nowhere' && slowPackages.includes(specifier),
   )
   const fetching = filesBelow(projectRoot, 'server').filter(
     (path) => !isTest(path) && /\bfetch\(/.test(readFileSync(join(projectRoot, path), 'utf8')),
   )
-  const places = new Set([...importing.map(({ from }) => from), ...fetching])
-  expect(places.size).toBeGreaterThan(5)
-  expect([...places].filter((path) => !readFileSync(join(projectRoot, path), 'utf8').includes('assertNoTransaction('))).toEqual([])
+  const slowFiles = new Set([...importing.map(({ from }) => from), ...fetching])
+  expect(slowFiles.size).toBeGreaterThan(5)
+  expect([...slowFiles].filter((path) => !readFileSync(join(projectRoot, path), 'utf8').includes('assertNoTransaction('))).toEqual([])
 })
 
 test('SQL reads the time from platform.now(), platform.moment() or platform.today()', () => {
-  const asked = filesBelow(projectRoot, 'server')
+  const realTimeUses = filesBelow(projectRoot, 'server')
     .filter((path) => !isTest(path))
     .flatMap((path) =>
       readFileSync(join(projectRoot, path), 'utf8')
@@ -198,10 +198,10 @@ test('SQL reads the time from platform.now(), platform.moment() or platform.toda
         ),
     )
   // The migration runner records real time, because the platform's clock functions may not exist yet.
-  expect(asked.filter((place) => !place.startsWith('server/platform/db/migrate.ts'))).toEqual([])
+  expect(realTimeUses.filter((location) => !location.startsWith('server/platform/db/migrate.ts'))).toEqual([])
 })
 
-const fieldWords = new Set(
+const domainWords = new Set(
   [
     'organisation',
     'organization',
@@ -228,10 +228,10 @@ const fieldWords = new Set(
     'prefecture',
   ].flatMap((word) => [word, `${word}s`, `${word}es`, word.replace(/y$/, 'ies')]),
 )
-const fieldCharacters = /党|支部|会议|党组|书记|组织生活|组织部|签到|民主评议|换届|应到|实到/
+const chineseDomainTerms = /党|支部|会议|党组|书记|组织生活|组织部|签到|民主评议|换届|应到|实到/
 
 /** Splits a text into lower-case words, including the parts of `camelCase` and `SNAKE_CASE` names. */
-function wordsOf(text: string): string[] {
+function splitWords(text: string): string[] {
   return text
     .replace(/pg_has_role\([^)]*\)/g, '') // PostgreSQL's 'member' privilege
     .replace('onGatheringStateChange', '') // a WebRTC term
@@ -243,26 +243,26 @@ function wordsOf(text: string): string[] {
 
 describe('the platform', () => {
   // Platform tests may use domain terms, because they run the whole app.
-  const everything = ['server/platform', 'server/video']
+  const platformFiles = ['server/platform', 'server/video']
     .flatMap((folder) => filesBelow(projectRoot, folder, new Set(['.ts', '.sql', '.md', '.json', '.html', '.css'])))
     .filter((path) => !isTest(path))
 
   test('contains no domain term, even in comments', () => {
-    expect(everything.length).toBeGreaterThan(10)
-    const wrong = everything.flatMap((path) =>
+    expect(platformFiles.length).toBeGreaterThan(10)
+    const violations = platformFiles.flatMap((path) =>
       readFileSync(join(projectRoot, path), 'utf8')
         .split('\n')
         .flatMap((line, i) => {
-          const word = fieldCharacters.exec(line)?.[0] ?? wordsOf(line).find((w) => fieldWords.has(w))
+          const word = chineseDomainTerms.exec(line)?.[0] ?? splitWords(line).find((w) => domainWords.has(w))
           return word === undefined ? [] : [`${path}:${i + 1} contains the domain term “${word}”`]
         }),
     )
-    expect(wrong).toEqual([])
+    expect(violations).toEqual([])
   })
 
   test('is searched for domain terms by whole words only', () => {
-    const said = (text: string) => wordsOf(text).filter((w) => fieldWords.has(w))
-    expect(said('remember, RememberedHierarchy, thirdParty, listMembers, DUTIES, theBranchOf')).toEqual([
+    const findDomainWords = (text: string) => splitWords(text).filter((w) => domainWords.has(w))
+    expect(findDomainWords('remember, RememberedHierarchy, thirdParty, listMembers, DUTIES, theBranchOf')).toEqual([
       'party',
       'members',
       'duties',
@@ -272,7 +272,7 @@ describe('the platform', () => {
 })
 
 /** Migrations by their path, in the order in which they are applied. */
-const migrations = ['server/platform', ...order.map(folderOf)].flatMap((owner) => {
+const migrations = ['server/platform', ...moduleOrder.map(folderOf)].flatMap((owner) => {
   const folder = `${owner}/migrations`
   const all = existsSync(join(projectRoot, folder)) ? readdirSync(join(projectRoot, folder)) : []
   return all.toSorted().map((file) => `${folder}/${file}`)
@@ -281,29 +281,29 @@ const migrations = ['server/platform', ...order.map(folderOf)].flatMap((owner) =
 test('every table in the migrations is declared, and a table declared as distributed has its key column in the primary key', () => {
   const text = migrations.map((file) => readFileSync(join(projectRoot, file), 'utf8').replaceAll(/--.*$/gm, '')).join('\n')
   const dropped = new Set([...text.matchAll(/^drop table (?:if exists )?([\w.]+)/gm)].map(([, name]) => name))
-  const made = [...text.matchAll(/^create (?:unlogged )?table ([\w.]+) \(\n([\s\S]*?)^\)/gm)].filter(([, name]) => !dropped.has(name))
-  const placed = new Map([...platformTables, ...modules.flatMap((module) => module.tables)].map((table) => [table.table, table]))
-  expect(made.length).toBeGreaterThan(30)
-  const wrong = made.flatMap(([, name = '', columns = '']) => {
-    const table = placed.get(name)
+  const created = [...text.matchAll(/^create (?:unlogged )?table ([\w.]+) \(\n([\s\S]*?)^\)/gm)].filter(([, name]) => !dropped.has(name))
+  const declared = new Map([...platformTables, ...modules.flatMap((module) => module.tables)].map((table) => [table.table, table]))
+  expect(created.length).toBeGreaterThan(30)
+  const violations = created.flatMap(([, name = '', columns = '']) => {
+    const table = declared.get(name)
     if (table === undefined) return [`${name} is not declared in any tables.ts`]
     const key = /primary key \(([^)]*)\)/.exec(columns)?.[1] ?? /^\s*(\w+).*\bprimary key/m.exec(columns)?.[1] ?? ''
     return table.placement === 'distributed' && !key.split(/,\s*/).includes(table.by)
       ? [`the primary key of ${name} does not include ${table.by}`]
       : []
   })
-  expect(wrong).toEqual([])
+  expect(violations).toEqual([])
 })
 
 // An installation refuses to start if a migration that it has applied is edited.
 test('published migrations are unchanged, and new ones are listed in migrations.json', () => {
-  const now = migrationChecksums(projectRoot)
+  const current = migrationChecksums(projectRoot)
   expect(
-    published.filter((one) => !now.includes(one)),
+    published.filter((one) => !current.includes(one)),
     'restore the file and add a new migration; if it was never committed, run npm run generate',
   ).toEqual([])
   expect(
-    now.filter((one) => !published.includes(one)),
+    current.filter((one) => !published.includes(one)),
     'run npm run generate',
   ).toEqual([])
 })

@@ -10,8 +10,8 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { findNode, type Kind } from '#modules/directory/organisations'
 import type { Node } from '#platform'
 import { addDays, dayOf } from '#rules'
-import { deskAt, deskOf, fillOffices } from './offices.ts'
-import { city, community, report, township } from './reporting.ts'
+import { deskAt, deskOf, seedOffices } from './offices.ts'
+import { city, community, submitTestReport, township } from './reporting.ts'
 
 type Creation = Extract<BodyOf<typeof putChange>['change'], { kind: 'CREATE' }>
 
@@ -24,7 +24,7 @@ export interface Installation {
 
 export async function openInstallation(kind: Kind, county: string): Promise<Installation> {
   const testApp = await createTestApp([{ name: '最上级', kind, above: null, county }])
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   return { app: testApp, top: testApp.node('最上级'), department: await testApp.signIn('ORG_DEPARTMENT', '最上级') }
 }
 
@@ -37,11 +37,11 @@ export async function getNode({ app }: Installation, id: string): Promise<Node> 
 export const readOrganisation = ({ department }: Installation, organisationId: string) =>
   department.call(getOrganisation, { params: { organisationId }, query: {} })
 
-/** Builds a `putChange` request that creates a community committee today. @param more overrides */
-export function creation(parentId: string, name: string, more: Partial<Creation> = {}) {
+/** Builds a `putChange` request that creates a community committee today. @param overrides overrides */
+export function creationRequest(parentId: string, name: string, overrides: Partial<Creation> = {}) {
   const today = dayOf(new Date())
-  const usual = { organisationKind: 'GRASSROOTS_COMMITTEE', sector: 'COMMUNITY' } as const
-  const change = { kind: 'CREATE' as const, newId: randomUUID() as string, parentId, name, shortName: name, ...usual, ...more }
+  const defaults = { organisationKind: 'GRASSROOTS_COMMITTEE', sector: 'COMMUNITY' } as const
+  const change = { kind: 'CREATE' as const, newId: randomUUID() as string, parentId, name, shortName: name, ...defaults, ...overrides }
   return {
     params: { organisationId: parentId, changeId: randomUUID() },
     body: { documentNo: '1号', decidedOn: today, effectiveOn: today, change },
@@ -49,13 +49,13 @@ export function creation(parentId: string, name: string, more: Partial<Creation>
 }
 
 /** Creates an organisation. @returns its id */
-export async function found({ department }: Installation, ...args: Parameters<typeof creation>): Promise<string> {
-  const request = creation(...args)
+export async function createOrganisation({ department }: Installation, ...args: Parameters<typeof creationRequest>): Promise<string> {
+  const request = creationRequest(...args)
   await department.call(putChange, request)
   return request.body.change.newId
 }
 
-export async function correct(installation: Installation, organisationId: string, body: Partial<BodyOf<typeof putBasics>>) {
+export async function updateBasics(installation: Installation, organisationId: string, body: Partial<BodyOf<typeof putBasics>>) {
   const { version } = await readOrganisation(installation, organisationId)
   return installation.department.call(putBasics, { params: { organisationId }, body: { ...body, version } })
 }
@@ -68,7 +68,7 @@ export async function expectLeadsCommunity(installation: Installation, townshipI
   await desk.open('topic', { what: '车位怎么分', why: '不够用' })
   expect((await app.stranger.call(listShown, { query: { area: community } })).items.map(({ name }) => name)).toContain('车位怎么分')
   const centre = await deskAt(app, '起晓燕', city, 'ANY')
-  const { id } = await report(app.stranger)
+  const { id } = await submitTestReport(app.stranger)
   await centre.take(id, 'dispatch', { category: 'E0102', ownership: 'PUBLIC' })
   expect((await desk.person.call(listReports, { params: { organisationId: communityId }, query: { view: 'all' } })).items).toMatchObject([
     { id },

@@ -8,7 +8,7 @@ import { type Context, insert, type Node } from '#platform'
 import { modules } from '../modules.ts'
 
 /** A scheme in which the panel marks every indicator. */
-export const plainScheme: z.output<typeof Scheme> = {
+export const rubricOnlyScheme: z.output<typeof Scheme> = {
   indicators: [
     { code: '1', parent: null, name: '政治建设', kind: 'RUBRIC', weight: 6000, rubric: [{ from: 0, words: '有待加强' }] },
     { code: '2', parent: null, name: '作用发挥', kind: 'RUBRIC', weight: 4000, rubric: [{ from: 0, words: '有待加强' }] },
@@ -18,7 +18,7 @@ export const plainScheme: z.output<typeof Scheme> = {
 }
 
 /** Inserts a published assessment for 2025 with one session directly into the tables. @param experts account ids, the chair first */
-export async function plantAssessment(ctx: Context, office: Node, unit: Node, experts: readonly string[], scheme = plainScheme) {
+export async function insertTestAssessment(ctx: Context, office: Node, unit: Node, experts: readonly string[], scheme = rubricOnlyScheme) {
   const { county } = office
   const [assessmentId, sessionId] = [randomUUID(), randomUUID()]
   const by = { organisationId: office.id, organisationName: office.name, path: office.path }
@@ -37,18 +37,18 @@ export async function plantAssessment(ctx: Context, office: Node, unit: Node, ex
   return { assessmentId, sessionId }
 }
 
-export const walledTables = modules
+export const rowSecuredTables = modules
   .flatMap(({ name, tables }) => (name === 'assessments' ? tables : []))
   .flatMap(({ table, open }) => (open === undefined ? [table.slice('assessments.'.length)] : []))
 
 /** Lists the tables with row-level security in which the web role sees a row. @param scope a path; default: no scope */
-export async function tablesShownIn({ url }: TestApp, scope?: string): Promise<string[]> {
+export async function listVisibleTables({ url }: TestApp, scope?: string): Promise<string[]> {
   const options = `-c role=yigongli_app${scope === undefined ? '' : ` -c app.scope=${scope}`}`
   const client = new pg.Client({ connectionString: url, options })
   await client.connect()
   try {
-    const asked = walledTables.map((name) => `select '${name}' as name where exists (select from assessments.${name})`)
-    return (await client.query<{ name: string }>(asked.join(' union all '))).rows.map(({ name }) => name).toSorted()
+    const selects = rowSecuredTables.map((name) => `select '${name}' as name where exists (select from assessments.${name})`)
+    return (await client.query<{ name: string }>(selects.join(' union all '))).rows.map(({ name }) => name).toSorted()
   } finally {
     await client.end()
   }

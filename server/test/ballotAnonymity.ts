@@ -7,7 +7,7 @@ import { createDecipheriv } from 'node:crypto'
 import pg from 'pg'
 import type { Secrets } from '#platform'
 
-export interface Loot {
+export interface AttackerData {
   /** Superuser URLs of database copies, oldest first. The analysis may corrupt them. */
   copies: readonly string[]
   /** A superuser URL of the server, the write-ahead log position to read from, and the database's name. */
@@ -39,9 +39,9 @@ interface Trace {
   tallies: { memberId: string; votes: Record<string, number> } | undefined
 }
 
-const id = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g
+const uuidPattern = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g
 
-export interface Robbery {
+export interface GuessResults {
   /** The guesses of each strategy. */
   guesses: Map<string, Guess>
   /** Number of values that were decrypted. */
@@ -49,21 +49,23 @@ export interface Robbery {
 }
 
 /** Runs every guessing strategy on the data. */
-export async function rob(loot: Loot): Promise<Robbery> {
+export async function guessVotes(evidence: AttackerData): Promise<GuessResults> {
   const traces: Trace[] = []
-  const names = new Map(loot.branches.flat().map((voter) => [voter, voter]))
-  const keys = new KeyRing(loot.keys)
-  for (const [copy, url] of loot.copies.entries()) traces.push(...(await readCopy(url, copy, names, keys)))
-  traces.push(...(await readLog(loot, names, keys)))
-  const ballots = traces.flatMap((trace) => trace.texts.flatMap((text) => ballotIn(text, loot).map((ballot) => ({ ...ballot, trace }))))
+  const names = new Map(evidence.branches.flat().map((voter) => [voter, voter]))
+  const keys = new KeyRing(evidence.keys)
+  for (const [copy, url] of evidence.copies.entries()) traces.push(...(await readCopy(url, copy, names, keys)))
+  traces.push(...(await readWriteAheadLog(evidence, names, keys)))
+  const ballots = traces.flatMap((trace) =>
+    trace.texts.flatMap((text) => parseBallot(text, evidence).map((ballot) => ({ ...ballot, trace }))),
+  )
   const guesses = new Map([
-    ['the same transaction', bySameTransaction(traces, ballots)],
-    ['who is missing on a ballot', byOmission(ballots, loot)],
-    ['the order of writing', byOrder(traces, ballots)],
-    ['who lacks a vote in the tallies', byTallies(traces, loot)],
-    ['what changed between two tallies', byDifferences(traces, loot)],
-    ['lines of the log', byLines(loot, names)],
-    ['what accomplices have in common', byLikeness(traces, loot)],
+    ['the same transaction', guessByTransaction(traces, ballots)],
+    ['who is missing on a ballot', guessByOmission(ballots, evidence)],
+    ['the order of writing', guessByOrder(traces, ballots)],
+    ['who lacks a vote in the tallies', guessByTallies(traces, evidence)],
+    ['what changed between two tallies', guessByTallyChanges(traces, evidence)],
+    ['lines of the log', guessByLogLines(evidence, names)],
+    ['what accomplices have in common', guessBySimilarity(traces, evidence)],
   ])
   return { guesses, opened: keys.opened }
 }
@@ -142,7 +144,7 @@ function traceOf(
 ): Trace {
   const { copy, place, transaction, at, text } = row
   const [block = 0, line = 0] = at.slice(1, -1).split(',').map(Number)
-  const people = [...new Set([...text.matchAll(id)].flatMap(([found]) => names.get(found) ?? []))]
+  const people = [...new Set([...text.matchAll(uuidPattern)].flatMap(([found]) => names.get(found) ?? []))]
   const texts = [...text.matchAll(/\\\\x([0-9a-f]{58,})/g)].flatMap(([, hex = '']) => keys.open(Buffer.from(hex, 'hex')) ?? [])
   const { member_id: memberId, phones } = JSON.parse(text) as { member_id?: string; phones?: Record<string, number> | null }
   const tallies = memberId === undefined || phones === undefined || phones === null ? undefined : { memberId, votes: phones }
@@ -152,7 +154,7 @@ function traceOf(
 /**
  * Reads the write-ahead log of committed and aborted transactions. Returns nothing before PostgreSQL 16, which added the needed function.
  */
-async function readLog({ server }: Loot, names: ReadonlyMap<string, string>, keys: KeyRing): Promise<Trace[]> {
+async function readWriteAheadLog({ server }: AttackerData, names: ReadonlyMap<string, string>, keys: KeyRing): Promise<Trace[]> {
   const client = new pg.Client({ connectionString: server.url })
   await client.connect()
   try {
@@ -212,7 +214,7 @@ interface Ballot {
 }
 
 /** Parses a decrypted text as a ballot: any JSON object or list of pairs that maps members to grades. */
-function ballotIn(text: string, { branches, grades }: Loot): Ballot[] {
+function parseBallot(text: string, { branches, grades }: AttackerData): Ballot[] {
   let rows: Map<string, unknown>
   try {
     const read = JSON.parse(text) as unknown
@@ -221,16 +223,16 @@ function ballotIn(text: string, { branches, grades }: Loot): Ballot[] {
     return []
   }
   const rated = branches.flat().filter((voter) => rows.has(voter))
-  const most = grades.toSorted(([, a], [, b]) => times(rows, b) - times(rows, a))[0]
+  const most = grades.toSorted(([, a], [, b]) => countGrade(rows, b) - countGrade(rows, a))[0]
   return rated.length < 2 || most === undefined ? [] : [{ rows, grade: most[0] }]
 }
 
-const times = (rows: ReadonlyMap<string, unknown>, grade: number) => [...rows.values()].filter((value) => value === grade).length
+const countGrade = (rows: ReadonlyMap<string, unknown>, grade: number) => [...rows.values()].filter((value) => value === grade).length
 
-type Found = Ballot & { trace: Trace }
+type TracedBallot = Ballot & { trace: Trace }
 
 /** Guesses the voter from the person mentioned in the ballot's transaction. */
-function bySameTransaction(traces: readonly Trace[], ballots: readonly Found[]): Guess {
+function guessByTransaction(traces: readonly Trace[], ballots: readonly TracedBallot[]): Guess {
   const together = Map.groupBy(traces, (trace) => trace.transaction)
   return new Map(
     ballots.flatMap(({ grade, trace }): [string, string][] => {
@@ -242,7 +244,7 @@ function bySameTransaction(traces: readonly Trace[], ballots: readonly Found[]):
 }
 
 /** Guesses the voter from the member missing on the ballot, since voters do not rate themselves. */
-function byOmission(ballots: readonly Found[], { branches }: Loot): Guess {
+function guessByOmission(ballots: readonly TracedBallot[], { branches }: AttackerData): Guess {
   return new Map(
     ballots.flatMap(({ rows, grade }): [string, string][] => {
       const missing = branches.find((voters) => voters.some((voter) => rows.has(voter)))?.filter((voter) => !rows.has(voter)) ?? []
@@ -252,7 +254,7 @@ function byOmission(ballots: readonly Found[], { branches }: Loot): Guess {
 }
 
 /** Matches ballots to voters by write order. */
-function byOrder(traces: readonly Trace[], ballots: readonly Found[]): Guess {
+function guessByOrder(traces: readonly Trace[], ballots: readonly TracedBallot[]): Guess {
   const inOrder = <T extends { transaction: number; order: number }>(list: readonly T[]) =>
     list.toSorted((a, b) => a.transaction - b.transaction || a.order - b.order)
   const people = new Set(inOrder(traces.filter(({ place }) => place === 'reviews.voter')).flatMap((trace) => trace.people))
@@ -269,20 +271,20 @@ function byOrder(traces: readonly Trace[], ballots: readonly Found[]): Guess {
 }
 
 /** Guesses from tallies: a voter who gave all others a grade receives one vote fewer of that grade. */
-function byTallies(traces: readonly Trace[], { branches, grades }: Loot): Guess {
+function guessByTallies(traces: readonly Trace[], { branches, grades }: AttackerData): Guess {
   const tallies = new Map(traces.flatMap(({ tallies: found }) => (found === undefined ? [] : [[found.memberId, found.votes] as const])))
   const guessed: Guess = new Map()
   for (const voters of branches)
     for (const [grade] of grades) {
       const counts = voters.map((voter) => tallies.get(voter)?.[grade] ?? 0)
-      const usual = counts.reduce((sum, count) => sum + count, 0) / voters.length
-      for (const [n, voter] of voters.entries()) if ((counts[n] ?? 0) < usual) guessed.set(voter, grade)
+      const average = counts.reduce((sum, count) => sum + count, 0) / voters.length
+      for (const [n, voter] of voters.entries()) if ((counts[n] ?? 0) < average) guessed.set(voter, grade)
     }
   return guessed
 }
 
 /** Attributes the difference between two versions of a member's tally to the people who voted in between. */
-function byDifferences(traces: readonly Trace[], { grades }: Loot): Guess {
+function guessByTallyChanges(traces: readonly Trace[], { grades }: AttackerData): Guess {
   const guessed: Guess = new Map()
   const counted = traces.filter(({ tallies }) => tallies !== undefined)
   for (const versions of Map.groupBy(counted, ({ tallies }) => tallies?.memberId).values()) {
@@ -302,11 +304,11 @@ function byDifferences(traces: readonly Trace[], { grades }: Loot): Guess {
 }
 
 /** Guesses from log lines that mention both a voter and a grade. */
-function byLines({ log, grades }: Loot, names: ReadonlyMap<string, string>): Guess {
+function guessByLogLines({ log, grades }: AttackerData, names: ReadonlyMap<string, string>): Guess {
   const guessed: Guess = new Map()
   for (const line of log.split('\n')) {
     const [grade] = grades.filter(([name]) => line.includes(name))
-    for (const [found] of line.matchAll(id)) {
+    for (const [found] of line.matchAll(uuidPattern)) {
       const person = names.get(found)
       if (person !== undefined && grade !== undefined) guessed.set(person, grade[0])
     }
@@ -318,20 +320,20 @@ function byLines({ log, grades }: Loot, names: ReadonlyMap<string, string>): Gue
  * Measures each voter's traces: count, length, position and distance from the previous voter's. The measure that best separates the
  * accomplices by grade is applied to all other voters.
  */
-function byLikeness(traces: readonly Trace[], { branches, grades, accomplices }: Loot): Guess {
+function guessBySimilarity(traces: readonly Trace[], { branches, grades, accomplices }: AttackerData): Guess {
   const voters = branches.flat()
   const measures = measuresOf(traces, voters)
-  const told = [...accomplices]
+  const knownVotes = [...accomplices]
   const [first, second] = [grades[0]?.[0] ?? '', grades[1]?.[0] ?? '']
   let best = { right: 0, say: (_voter: string): string => first }
   for (const measure of measures.values()) {
-    for (const cut of new Set(told.map(([voter]) => measure.get(voter) ?? 0)))
+    for (const cut of new Set(knownVotes.map(([voter]) => measure.get(voter) ?? 0)))
       for (const [low, high] of [
         [first, second],
         [second, first],
       ] as const) {
         const say = (voter: string) => ((measure.get(voter) ?? 0) <= cut ? low : high)
-        const right = told.filter(([voter, grade]) => say(voter) === grade).length
+        const right = knownVotes.filter(([voter, grade]) => say(voter) === grade).length
         if (right > best.right) best = { right, say }
       }
   }

@@ -11,54 +11,54 @@ import data from '@mdn/browser-compat-data' with { type: 'json' }
 import type { Identifier } from '@mdn/browser-compat-data/types'
 import { parseSync, Visitor } from 'oxc-parser'
 import { API } from 'typescript/unstable/sync'
-import { oldest, oldestNames } from '../../web/browsers.ts'
+import { minBrowserVersions, minBrowserNames } from '../../web/browsers.ts'
 import { importsOf } from './importGraph.ts'
 
 const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
-const faces = ['mobile', 'console', 'screen', 'verify']
-const starts = [...faces.map((face) => `web/${face}/main.tsx`), 'web/mobile/sw.ts', 'web/shared/sw.ts']
+const apps = ['mobile', 'console', 'screen', 'verify']
+const entryPoints = [...apps.map((app) => `web/${app}/main.tsx`), 'web/mobile/sw.ts', 'web/shared/sw.ts']
 const browsers = [
-  ['chrome', oldest.chrome],
-  ['safari_ios', oldest.safari],
+  ['chrome', minBrowserVersions.chrome],
+  ['safari_ios', minBrowserVersions.safari],
 ] as const
 
 /** Names each browser whose oldest supported version lacks the API, with the first version that has it. Empty if none lacks it. */
-function lateIn({ __compat: said }: Identifier): string {
+function formatSupportGaps({ __compat: compat }: Identifier): string {
   return browsers
     .map(([browser, floor]) => {
-      const plain = [said?.support[browser] ?? []].flat().filter((each) => !each.flags && !each.prefix && !each.alternative_name)
+      const plain = [compat?.support[browser] ?? []].flat().filter((each) => !each.flags && !each.prefix && !each.alternative_name)
       const first = Math.min(
         ...plain.map(({ version_added: added }) => (added === false ? Infinity : Number.parseFloat(added.replace('≤', '')))),
       )
       return first > floor ? `${browser} ${first}` : ''
     })
-    .filter((late) => late !== '')
+    .filter((gap) => gap !== '')
     .join(', ')
 }
 
 /** The support gaps of each API, such as `Array.toSorted` or `structuredClone`. */
-const late = new Map<string, string>()
+const supportGaps = new Map<string, string>()
 const { Intl: intl = {}, ...builtins } = data.javascript.builtins as Record<string, Identifier>
 for (const [owner, members] of Object.entries({ ...data.api, ...builtins, ...intl })) {
   if (owner === '__compat') continue
-  late.set(owner, lateIn(members as Identifier))
+  supportGaps.set(owner, formatSupportGaps(members as Identifier))
   for (const [name, member] of Object.entries(members as Identifier)) {
-    if (name !== '__compat') late.set(`${owner}.${name.replace(/_static$/, '')}`, lateIn(member as Identifier))
+    if (name !== '__compat') supportGaps.set(`${owner}.${name.replace(/_static$/, '')}`, formatSupportGaps(member as Identifier))
   }
 }
 const nameOf = (part: string) => part.slice(part.indexOf('.') + 1)
-const suspicious = new Set([...late].flatMap(([part, where]) => (where === '' ? [] : nameOf(part))))
+const candidateNames = new Set([...supportGaps].flatMap(([part, where]) => (where === '' ? [] : nameOf(part))))
 
 /** Looks up an API's support gaps. If TypeScript declares it on a shared interface, support on any owner is enough. */
-function whereLate(owner: string, name: string): string {
-  const exact = late.get(owner === '' ? name : `${owner}.${name}`)
+function findSupportGaps(owner: string, name: string): string {
+  const exact = supportGaps.get(owner === '' ? name : `${owner}.${name}`)
   if (exact !== undefined || owner === '') return exact ?? ''
-  const others = [...late].filter(([part]) => part.endsWith(`.${name}`)).map(([, where]) => where)
+  const others = [...supportGaps].filter(([part]) => part.endsWith(`.${name}`)).map(([, where]) => where)
   return others.includes('') ? '' : (others[0] ?? '')
 }
 
 /** Collects the files and polyfills that an entry point imports, directly or indirectly. */
-function reachedFrom(start: string): { files: Set<string>; brought: Set<string> } {
+function collectImports(start: string): { files: Set<string>; brought: Set<string> } {
   const files = new Set([start])
   const brought = new Set<string>()
   for (const file of files) {
@@ -76,14 +76,14 @@ const [project] = typescript.updateSnapshot({ openProjects: [join(projectRoot, '
 if (project === undefined) throw new Error('tsconfig.json was not read')
 
 /** Lists the unsupported APIs that a file uses without feature detection, with their lines and support gaps. */
-function lateParts(file: string): { part: string; line: number; where: string }[] {
+function findUnsupportedApis(file: string): { part: string; line: number; where: string }[] {
   const path = join(projectRoot, file)
   const text = readFileSync(path, 'utf8')
   const found: { name: string; start: number }[] = []
-  new Visitor({ Identifier: ({ name, start }) => void (suspicious.has(name) && found.push({ name, start })) }).visit(
+  new Visitor({ Identifier: ({ name, start }) => void (candidateNames.has(name) && found.push({ name, start })) }).visit(
     parseSync(path, text).program,
   )
-  const meant =
+  const symbols =
     found.length === 0
       ? []
       : project?.checker.getSymbolAtPosition(
@@ -91,32 +91,32 @@ function lateParts(file: string): { part: string; line: number; where: string }[
           found.map(({ start }) => start),
         )
   return found.flatMap(({ name, start }, n) => {
-    const symbol = meant?.[n]
+    const symbol = symbols?.[n]
     if (!/\/lib\.[^/]+\.d\.ts$/.test(symbol?.declarations[0]?.path ?? '')) return []
     if (text.includes(`'${name}' in `) || text.includes(`${name}?.`)) return []
     const owner = (symbol?.getParent()?.name ?? '').replace(/^Readonly(?=Array|Map|Set)|Constructor$/g, '')
-    const where = whereLate(owner, name)
+    const where = findSupportGaps(owner, name)
     return where === '' ? [] : [{ part: `${owner}.${name}`, line: text.slice(0, start).split('\n').length, where }]
   })
 }
 
-const known = new Map<string, ReturnType<typeof lateParts>>()
-const wrong = new Set<string>()
-for (const start of starts) {
-  const { files, brought } = reachedFrom(start)
+const resultsByFile = new Map<string, ReturnType<typeof findUnsupportedApis>>()
+const violations = new Set<string>()
+for (const start of entryPoints) {
+  const { files, brought } = collectImports(start)
   for (const file of files) {
-    const parts = known.get(file) ?? lateParts(file)
-    known.set(file, parts)
-    for (const { part, line, where } of parts) if (!brought.has(part.toLowerCase())) wrong.add(`${file}:${line} ${part} (${where})`)
+    const parts = resultsByFile.get(file) ?? findUnsupportedApis(file)
+    resultsByFile.set(file, parts)
+    for (const { part, line, where } of parts) if (!brought.has(part.toLowerCase())) violations.add(`${file}:${line} ${part} (${where})`)
   }
 }
 typescript.close()
 for (const file of ['README.md', 'README.zh-CN.md']) {
   const text = readFileSync(join(projectRoot, file), 'utf8')
-  for (const name of oldestNames) if (!text.includes(name)) wrong.add(`${file} does not name ${name}`)
+  for (const name of minBrowserNames) if (!text.includes(name)) violations.add(`${file} does not name ${name}`)
 }
-if (wrong.size > 0) {
-  console.log([...wrong].sort().join('\n'))
+if (violations.size > 0) {
+  console.log([...violations].sort().join('\n'))
   console.log(
     'The oldest browsers (web/browsers.ts) lack these APIs. Avoid them, use feature detection, or add them to web/shared/polyfills.ts.',
   )

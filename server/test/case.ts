@@ -1,11 +1,11 @@
 /** Creates an organisation's case with a generated document and an attachment. It needs no seeded agencies. */
 import { randomUUID } from 'node:crypto'
-import { openWithPast } from '#modules/core/cases'
+import { createCaseWithHistory } from '#modules/core/cases'
 import { type Context, type Node, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 
 /** @returns the ids of the case and of the entry that produced the document */
-export async function plantCase(
+export async function createTestCase(
   ctx: Context,
   services: Services,
   organisation: Node,
@@ -27,7 +27,7 @@ export async function plantCase(
     contact: '白云芬',
     files,
   }
-  await openWithPast(ctx, services, {
+  await createCaseWithHistory(ctx, services, {
     id: caseId,
     organisation,
     procedure: 'branch-visit',
@@ -40,7 +40,7 @@ export async function plantCase(
 }
 
 /** Adds a report row for the case, so that report operations also find it. */
-export const plantReport = (ctx: Context, caseId: string): Promise<unknown> =>
+export const insertTestReport = (ctx: Context, caseId: string): Promise<unknown> =>
   ctx.query(sql`
     insert into reports.report (county, id, number, area_code, category, ownership, source, words, address, made_at, moved_at, state, is_open, entries)
     select county, id, number, area_code, 'E0102', 'PUBLIC', 'PHONE', '', '', now(), now(), 'NEW', true, entries from cases.case where id = ${caseId}`)

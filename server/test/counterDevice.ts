@@ -8,28 +8,34 @@ import type { Operation, ReturnsOf } from '#contract/operation'
 import { putAct } from '#contract/portal/sync'
 import type { Person } from '#test-app'
 import { dayOf } from '#rules'
-import { type Drawer, Numbers } from '../../web/console/core/cases/counter/numbers.ts'
-import { type Application, type Opening, openingOf, stepOf } from '../../web/console/core/cases/counter/taking.ts'
-import { actFor, Sights } from '../../web/shared/offline/command.ts'
-import { Away, send, type Store, type Told, type Waiting } from '../../web/shared/offline/exchange.ts'
+import { type StringStore, CaseNumberPool } from '../../web/console/core/cases/counter/numbers.ts'
+import { type Application, type OpenCaseInput, buildOpenCaseInput, buildStepInput } from '../../web/console/core/cases/counter/commands.ts'
+import { createCommand, SeenVersions } from '../../web/shared/offline/command.ts'
+import {
+  ServerUnavailableError,
+  sendPendingCommands,
+  type SyncStore,
+  type CommandNotice,
+  type PendingCommand,
+} from '../../web/shared/offline/syncProtocol.ts'
 
 /** The outcome of each request, in order. Later requests succeed. */
-export type Line = readonly ('fine' | 'request lost' | 'answer lost')[]
+export type NetworkOutcomes = readonly ('fine' | 'request lost' | 'answer lost')[]
 
 const unused = (): never => {
   throw new Error('the test counter has no offline cache')
 }
 
-export class CounterDevice implements Store, Drawer {
+export class CounterDevice implements SyncStore, StringStore {
   readonly #clerk: Person
   readonly #officeId: string
   /** Milliseconds by which its clock is behind. */
   readonly #behind: number
-  #kept = { words: new Map<string, string>(), outbox: [] as Waiting[] }
+  #kept = { words: new Map<string, string>(), outbox: [] as PendingCommand[] }
   #backup = structuredClone(this.#kept)
-  #tabs: Numbers[] = []
+  #tabs: CaseNumberPool[] = []
   #seq = 0
-  readonly told: Told[] = []
+  readonly told: CommandNotice[] = []
   readonly cursor = unused
   readonly keep = unused
 
@@ -44,22 +50,22 @@ export class CounterDevice implements Store, Drawer {
   keepWord = (name: string, value: string) => Promise.resolve(void this.#kept.words.set(name, value))
   waiting = () => Promise.resolve([...this.#kept.outbox])
 
-  write(act: Omit<Waiting, 'seq'>): Promise<Waiting> {
+  write(act: Omit<PendingCommand, 'seq'>): Promise<PendingCommand> {
     const written = { ...act, seq: (this.#seq += 1) }
     this.#kept.outbox.push(written)
     return Promise.resolve(written)
   }
 
-  arrived(id: string, told: Told | undefined): Promise<void> {
+  arrived(id: string, result: CommandNotice | undefined): Promise<void> {
     const { outbox } = this.#kept
-    if (told !== undefined && outbox.some((act) => act.id === id)) this.told.push(told)
+    if (result !== undefined && outbox.some((act) => act.id === id)) this.told.push(result)
     this.#kept.outbox = outbox.filter((act) => act.id !== id)
     return Promise.resolve()
   }
 
   /** Simulates a page reload: both tabs lose their in-memory state. */
   reload(): void {
-    this.#tabs = [new Numbers(this, this.#officeId), new Numbers(this, this.#officeId)]
+    this.#tabs = [new CaseNumberPool(this, this.#officeId), new CaseNumberPool(this, this.#officeId)]
   }
 
   backUp(): void {
@@ -73,18 +79,22 @@ export class CounterDevice implements Store, Drawer {
     this.reload()
   }
 
-  #tab(n: number): Numbers {
+  #tab(n: number): CaseNumberPool {
     return this.#tabs[n] ?? unused()
   }
 
-  #do(operation: Operation, { params, body }: { params: Record<string, string>; body: object }): Promise<Waiting> {
+  #do(operation: Operation, { params, body }: { params: Record<string, string>; body: object }): Promise<PendingCommand> {
     const deviceAt = new Date(Date.now() - this.#behind).toISOString()
-    const act = actFor(operation, { params, body: { ...body, deviceAt } }, { postId: this.#clerk.postId, sights: new Sights() })
+    const act = createCommand(
+      operation,
+      { params, body: { ...body, deviceAt } },
+      { postId: this.#clerk.postId, sights: new SeenVersions() },
+    )
     return this.write({ ...act, deviceAt })
   }
 
-  async take(application: Application, tab = 0): Promise<Opening> {
-    const opening = await openingOf(this.#tab(tab), this.#officeId, application)
+  async take(application: Application, tab = 0): Promise<OpenCaseInput> {
+    const opening = await buildOpenCaseInput(this.#tab(tab), this.#officeId, application)
     await this.#do(openCase, opening)
     return opening
   }
@@ -95,26 +105,27 @@ export class CounterDevice implements Store, Drawer {
     this.reload()
   }
 
-  step = (opening: Opening, step: string, seen: number): Promise<Waiting> => this.#do(takeStep, stepOf(opening, step, {}, seen))
+  step = (opening: OpenCaseInput, step: string, seen: number): Promise<PendingCommand> =>
+    this.#do(takeStep, buildStepInput(opening, step, {}, seen))
 
   /** Sends the outbox and leases numbers until a request is lost. @param count size of a lease, and of the wanted stock of numbers */
-  async connect(line: Line = [], tab = 0, count = 2): Promise<void> {
-    const fates = [...line]
-    const over = async <O extends Operation>(operation: O, asked: object): Promise<ReturnsOf<O>> => {
-      const fate = fates.shift() ?? 'fine'
-      if (fate === 'request lost') throw new Away()
-      const { status, body } = await this.#clerk.ask<Operation>(operation, asked)
+  async connect(network: NetworkOutcomes = [], tab = 0, count = 2): Promise<void> {
+    const outcomes = [...network]
+    const request = async <O extends Operation>(operation: O, input: object): Promise<ReturnsOf<O>> => {
+      const outcome = outcomes.shift() ?? 'fine'
+      if (outcome === 'request lost') throw new ServerUnavailableError()
+      const { status, body } = await this.#clerk.ask<Operation>(operation, input)
       if (status !== 200 && status !== 503) throw new Error(`${operation.id}: ${status} ${JSON.stringify(body)}`)
-      if (fate === 'answer lost' || status === 503) throw new Away()
+      if (outcome === 'answer lost' || status === 503) throw new ServerUnavailableError()
       return body as ReturnsOf<O>
     }
-    const deliver = ({ id, ...act }: Waiting) => over(putAct, { params: { actId: id }, body: { ...act, offsetMs: this.#behind } })
-    const lease = (leaseId: string) => over(putLease, { params: { organisationId: this.#officeId, leaseId }, body: { count } })
+    const deliver = ({ id, ...act }: PendingCommand) => request(putAct, { params: { actId: id }, body: { ...act, offsetMs: this.#behind } })
+    const lease = (leaseId: string) => request(putLease, { params: { organisationId: this.#officeId, leaseId }, body: { count } })
     try {
-      await send(this, { deliver, page: unused }, () => undefined)
+      await sendPendingCommands(this, { deliver, page: unused }, () => undefined)
       await this.#tab(tab).topUp(lease, dayOf(new Date()), { ahead: count, count })
     } catch (error) {
-      if (!(error instanceof Away)) throw error
+      if (!(error instanceof ServerUnavailableError)) throw error
     }
   }
 }

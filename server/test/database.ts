@@ -9,7 +9,7 @@ export function databaseUrl(url: string, name: string): string {
   return other.href
 }
 
-async function connected(url: string, work: (client: pg.Client) => Promise<unknown>): Promise<void> {
+async function withClient(url: string, work: (client: pg.Client) => Promise<unknown>): Promise<void> {
   const client = new pg.Client({ connectionString: url })
   await client.connect()
   try {
@@ -20,10 +20,10 @@ async function connected(url: string, work: (client: pg.Client) => Promise<unkno
 }
 
 /** Copying a database's files is fifteen times faster than copying through the write-ahead log, on a server with durability turned off. */
-export const asFiles = 'strategy file_copy'
+export const fileCopyStrategy = 'strategy file_copy'
 
 /** Runs one statement outside a transaction, as `create database` requires. */
-export const onServer = (url: string, statement: string): Promise<void> => connected(url, (client) => client.query(statement))
+export const runStatement = (url: string, statement: string): Promise<void> => withClient(url, (client) => client.query(statement))
 
 /**
  * Copies a database's files, including updated and deleted row versions. Ends its open connections first.
@@ -32,11 +32,11 @@ export const onServer = (url: string, statement: string): Promise<void> => conne
 export async function copyDatabase(url: string, name: string): Promise<string> {
   const from = new URL(url).pathname.slice(1)
   const server = databaseUrl(url, 'postgres')
-  await connected(server, async (client) => {
+  await withClient(server, async (client) => {
     const others = 'select pg_terminate_backend(pid, 5000) from pg_stat_activity where datname = $1'
     for (let copied = false; !copied;) {
       await client.query(others, [from])
-      copied = await client.query(`create database ${name} template ${from} ${asFiles}`).then(
+      copied = await client.query(`create database ${name} template ${from} ${fileCopyStrategy}`).then(
         () => true,
         // 55006: a client has already reconnected, so try again.
         (error: { code?: string }) => {
@@ -50,8 +50,8 @@ export async function copyDatabase(url: string, name: string): Promise<string> {
 }
 
 /** Waits for all currently open transactions in any database of the server, because they block projections and audit uploads. */
-export const othersEnded = (url: string): Promise<void> =>
-  connected(url, async (client) => {
+export const waitForOpenTransactions = (url: string): Promise<void> =>
+  withClient(url, async (client) => {
     const { rows } = await client.query<{ now: string }>('select pg_current_xact_id()::text as now')
     const ended = 'select pg_snapshot_xmin(pg_current_snapshot()) > $1::xid8 as ended'
     while ((await client.query<{ ended: boolean }>(ended, [rows[0]?.now])).rows[0]?.ended !== true) await pause(20)

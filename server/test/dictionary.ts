@@ -44,25 +44,25 @@ export async function readTables(client: pg.Client): Promise<Table[]> {
   }))
 }
 
-const cell = (text: string) => text.replaceAll('|', '\\|').replaceAll('\n', ' ')
+const escapeCell = (text: string) => text.replaceAll('|', '\\|').replaceAll('\n', ' ')
 
 /** The dictionary as Markdown. */
-export function write(tables: readonly Table[]): string {
+export function renderDictionary(tables: readonly Table[]): string {
   const declared = new Map([...platformTables, ...modules.flatMap((module) => module.tables)].map((table) => [table.table, table]))
   const sections = tables.map((table) => {
-    const placed = declared.get(table.name)
-    const place = placed?.placement === 'distributed' ? `distributed by \`${placed.by}\`` : (placed?.placement ?? '')
-    const security = placed?.open === undefined ? ' · behind row-level security' : ` · open: ${placed.open}`
-    const master = placed?.master === undefined ? '' : ` · master: ${placed.master}`
+    const definition = declared.get(table.name)
+    const placement = definition?.placement === 'distributed' ? `distributed by \`${definition.by}\`` : (definition?.placement ?? '')
+    const security = definition?.open === undefined ? ' · behind row-level security' : ` · open: ${definition.open}`
+    const master = definition?.master === undefined ? '' : ` · master: ${definition.master}`
     const rows = table.columns.map(
-      ({ name, type, required, comment }) => `| \`${name}\` | ${type}${required ? '' : ', nullable'} | ${cell(comment ?? '')} |`,
+      ({ name, type, required, comment }) => `| \`${name}\` | ${type}${required ? '' : ', nullable'} | ${escapeCell(comment ?? '')} |`,
     )
     return [
       `## ${table.name}`,
       '',
       table.comment ?? '',
       '',
-      `*${place}${master}${security}*`,
+      `*${placement}${master}${security}*`,
       '',
       '| column | type | description |',
       '| --- | --- | --- |',
@@ -92,7 +92,7 @@ export async function writeSchemaFiles(): Promise<void> {
     const client = new pg.Client({ connectionString: server.url })
     await client.connect()
     const tables = await readTables(client)
-    await writeFile(dictionaryFile, write(tables))
+    await writeFile(dictionaryFile, renderDictionary(tables))
     await writeFile(rowTypesFile, renderRowTypes(tables))
     await client.end()
   } finally {

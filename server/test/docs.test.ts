@@ -9,8 +9,8 @@ const app = fastify()
 addDocs(app, readOpenapi())
 
 test('/api/openapi.json serves the committed document', async () => {
-  const answer = await app.inject('/api/openapi.json')
-  expect(answer.json()).toEqual(readOpenapi())
+  const response = await app.inject('/api/openapi.json')
+  expect(response.json()).toEqual(readOpenapi())
 })
 
 test('the page lists every operation with its path and has no broken links', async () => {

@@ -4,9 +4,9 @@ import * as dossier from '#contract/intranet/dossier'
 import type { BodyIn } from '#contract/operation'
 import type { Person } from './person.ts'
 
-type OfFile = { organisationId: string; cadreId: string }
+type CadreParams = { organisationId: string; cadreId: string }
 
-export const paperBody = (more: Partial<BodyIn<typeof dossier.putPaper>> = {}): BodyIn<typeof dossier.putPaper> => ({
+export const archiveDocumentBody = (overrides: Partial<BodyIn<typeof dossier.putPaper>> = {}): BodyIn<typeof dossier.putPaper> => ({
   class: 'C1',
   title: '干部履历表',
   formedOn: '1999-01-10',
@@ -15,20 +15,24 @@ export const paperBody = (more: Partial<BodyIn<typeof dossier.putPaper>> = {}): 
   source: '',
   factId: null,
   states: {},
-  ...more,
+  ...overrides,
 })
 
 /** Adds a document to the archive. @returns its path parameters */
-export async function enterPaper(officer: Person, file: OfFile, more: Parameters<typeof paperBody>[0] = {}) {
+export async function addArchiveDocument(officer: Person, file: CadreParams, overrides: Parameters<typeof archiveDocumentBody>[0] = {}) {
   const params = { ...file, paperId: randomUUID() }
-  await officer.call(dossier.putPaper, { params, body: paperBody(more) })
+  await officer.call(dossier.putPaper, { params, body: archiveDocumentBody(overrides) })
   return params
 }
 
-export const archiveOf = (who: Person, params: OfFile) => who.call(dossier.getArchive, { params, query: { purpose: 'KEEPING' } })
+export const fetchArchive = (person: Person, params: CadreParams) =>
+  person.call(dossier.getArchive, { params, query: { purpose: 'KEEPING' } })
 
-export const approvalFormOf = async (who: Person, params: OfFile, format: (typeof dossier.formFormats)[number]): Promise<Buffer> =>
-  (await who.call(dossier.getApprovalForm, { params, query: { purpose: 'APPOINTMENT', format } })) as Buffer
+export const downloadApprovalForm = async (
+  person: Person,
+  params: CadreParams,
+  format: (typeof dossier.formFormats)[number],
+): Promise<Buffer> => (await person.call(dossier.getApprovalForm, { params, query: { purpose: 'APPOINTMENT', format } })) as Buffer
 
 /** Builds a member as the intranet receives it in a roster. */
 export const rosterMember = (id: string, name: string) =>

@@ -4,56 +4,59 @@ import { getCase, openCase, takeStep } from '#contract/core/cases'
 import { getElection, getElectionOutlook, getElectionPaper } from '#contract/membership/elections'
 import { getOrganisation, putChange } from '#contract/directory/organisations'
 import type { Node } from '#platform'
-import { addDays, addYears, committeeAdvice, dayOf, leastCandidates, tellersAmong } from '#rules'
+import { addDays, addYears, recommendCommitteeSize, dayOf, minCandidates, listEligibleTellers } from '#rules'
 import type { Person } from './person.ts'
 
 /** A person and the organisation at which they act. */
-export interface Acting {
+export interface ElectionActor {
   person: Person
   at: Pick<Node, 'id'>
 }
 
-export interface Electing {
+export interface TestElection {
   caseId: string
-  branch: Acting
-  superior: Acting
+  branch: ElectionActor
+  superior: ElectionActor
 }
 
 type Answers = Record<string, unknown>
 const today = () => dayOf(new Date())
-const ofSuperior = ['approve', 'refuse', 'consent', 'sendBack', 'reply', 'query', 'annul', 'stop']
+const superiorSteps = ['approve', 'refuse', 'consent', 'sendBack', 'reply', 'query', 'annul', 'stop']
 
-export const requesting = ({ at }: Acting, answers: Answers, caseId: string = randomUUID()) => ({
+export const electionRequest = ({ at }: ElectionActor, answers: Answers, caseId: string = randomUUID()) => ({
   params: { organisationId: at.id, caseId },
   body: { procedure: 'election', version: 1, answers },
 })
 
 /** Requests an election. Default: a new term, meeting today, no deputy. */
-export async function askForElection(branch: Acting, superior: Acting, answers: Answers): Promise<Electing> {
-  const asked = requesting(branch, answers['what'] === 'EXTENSION' ? answers : { what: 'TERM', meetOn: today(), deputy: false, ...answers })
-  await branch.person.call(openCase, asked)
-  return { caseId: asked.params.caseId, branch, superior }
+export async function requestElection(branch: ElectionActor, superior: ElectionActor, answers: Answers): Promise<TestElection> {
+  const request = electionRequest(
+    branch,
+    answers['what'] === 'EXTENSION' ? answers : { what: 'TERM', meetOn: today(), deputy: false, ...answers },
+  )
+  await branch.person.call(openCase, request)
+  return { caseId: request.params.caseId, branch, superior }
 }
 
-export const viewOf = ({ caseId, branch }: Electing, { person, at }: Acting = branch) =>
+export const fetchElection = ({ caseId, branch }: TestElection, { person, at }: ElectionActor = branch) =>
   person.call(getElection, { params: { organisationId: at.id, caseId }, query: {} })
 
-async function stepping(election: Electing, step: string, answers: Answers, by?: Acting) {
-  const { person, at } = by ?? (ofSuperior.includes(step) ? election.superior : election.branch)
+async function buildStepRequest(election: TestElection, step: string, answers: Answers, by?: ElectionActor) {
+  const { person, at } = by ?? (superiorSteps.includes(step) ? election.superior : election.branch)
   const params = { organisationId: at.id, caseId: election.caseId }
   const { entries } = await person.call(getCase, { params })
   return { person, asked: { params: { ...params, entryId: randomUUID() }, body: { step, answers, seen: entries.length } } }
 }
 
 /** Takes a step, by default as the responsible organisation. @returns the new state of the case */
-export async function act(election: Electing, step: string, answers: Answers = {}, by?: Acting): Promise<string> {
-  const { person, asked } = await stepping(election, step, answers, by)
+export async function takeElectionStep(election: TestElection, step: string, answers: Answers = {}, by?: ElectionActor): Promise<string> {
+  const { person, asked } = await buildStepRequest(election, step, answers, by)
   return (await person.call(takeStep, asked)).state
 }
 
 /** Takes a step that must be rejected. @returns the error response as JSON text */
-export async function refused(election: Electing, step: string, answers: Answers = {}, by?: Acting): Promise<string> {
-  const { person, asked } = await stepping(election, step, answers, by)
+export async function electionStepError(election: TestElection, step: string, answers: Answers = {}, by?: ElectionActor): Promise<string> {
+  const { person, asked } = await buildStepRequest(election, step, answers, by)
   return JSON.stringify(await person.refusal(takeStep, asked))
 }
 
@@ -67,37 +70,48 @@ export const slate = (
 })
 
 /** Nominates the candidates and has the superior approve them. */
-export async function nominate(election: Electing, named: ReturnType<typeof slate>, excluded: readonly string[] = []): Promise<string> {
-  await act(election, 'nominate', named)
-  return act(election, 'consent', { consent: { on: today(), excluded } })
+export async function nominate(election: TestElection, named: ReturnType<typeof slate>, excluded: readonly string[] = []): Promise<string> {
+  await takeElectionStep(election, 'nominate', named)
+  return takeElectionStep(election, 'consent', { consent: { on: today(), excluded } })
 }
 
 /** Builds the form answer `sitting`, with the first eligible member as scrutineer. */
-export async function headCount(election: Electing, absent: readonly string[] = [], more: Answers = {}) {
-  const { course, day } = await viewOf(election)
+export async function buildSittingAnswer(election: TestElection, absent: readonly string[] = [], more: Answers = {}) {
+  const { course, day } = await fetchElection(election)
   const present = day.gathering?.present ?? day.electors.filter((id) => !absent.includes(id))
   return {
-    sitting: { on: day.on, absent, agree: 0, scrutineers: tellersAmong(course, present, day.electable).slice(0, 1), counters: [], ...more },
+    sitting: {
+      on: day.on,
+      absent,
+      agree: 0,
+      scrutineers: listEligibleTellers(course, present, day.electable).slice(0, 1),
+      counters: [],
+      ...more,
+    },
   }
 }
 
-export const meet = async (election: Electing, absent: readonly string[] = [], more: Answers = {}): Promise<string> =>
-  act(election, 'meet', await headCount(election, absent, more))
+export const holdSitting = async (election: TestElection, absent: readonly string[] = [], more: Answers = {}): Promise<string> =>
+  takeElectionStep(election, 'meet', await buildSittingAnswer(election, absent, more))
 
 /** Submits a tally in which all ballots are returned and valid. @param votes by member id; other candidates get none */
-export async function count(election: Electing, votes: Readonly<Record<string, number>>): Promise<string> {
-  const { round, sitting } = (await viewOf(election)).course
+export async function submitTally(election: TestElection, votes: Readonly<Record<string, number>>): Promise<string> {
+  const { round, sitting } = (await fetchElection(election)).course
   const all = [...new Set([...(round?.candidates ?? []), ...Object.keys(votes)])].map((memberId) => ({
     memberId,
     agree: votes[memberId] ?? 0,
     abstain: 0,
   }))
-  return act(election, 'count', { tally: { handedOut: sitting?.present, returned: sitting?.present, invalid: 0, votes: all } })
+  return takeElectionStep(election, 'count', { tally: { handedOut: sitting?.present, returned: sitting?.present, invalid: 0, votes: all } })
 }
 
 /** Downloads the newest document with this Chinese name. */
-export async function paperOf(election: Electing, name: string, { person, at }: Acting = election.branch): Promise<Buffer> {
-  const { papers } = await viewOf(election, { person, at })
+export async function downloadElectionDocument(
+  election: TestElection,
+  name: string,
+  { person, at }: ElectionActor = election.branch,
+): Promise<Buffer> {
+  const { papers } = await fetchElection(election, { person, at })
   const paper = papers.find(({ words }) => words.zh === name)?.paper ?? `no ${name}`
   const { body } = await person.ask(getElectionPaper, { params: { organisationId: at.id, caseId: election.caseId }, query: { paper } })
   if (!Buffer.isBuffer(body)) throw new Error(`${name}, of ${papers.map(({ words }) => words.zh).join()}: ${JSON.stringify(body)}`)
@@ -105,7 +119,7 @@ export async function paperOf(election: Electing, name: string, { person, at }: 
 }
 
 /** Has the superior set the current term to end in 30 days, with its seats unchanged. */
-export async function letTermRunOut(branch: Pick<Node, 'id'>, superior: Person): Promise<void> {
+export async function makeTermDue(branch: Pick<Node, 'id'>, superior: Person): Promise<void> {
   const { term } = await superior.call(getOrganisation, { params: { organisationId: branch.id } })
   if (term === null) return
   const nominalEndOn = addDays(today(), 30)
@@ -121,23 +135,23 @@ export async function letTermRunOut(branch: Pick<Node, 'id'>, superior: Person):
  * Runs a whole election today with full attendance and elects this member as secretary. The branch's term must be due, or it must have
  * none.
  */
-export async function electSecretary(branch: Acting, superior: Acting, memberId: string): Promise<Electing> {
+export async function electSecretary(branch: ElectionActor, superior: ElectionActor, memberId: string): Promise<TestElection> {
   const { full, county } = await branch.person.call(getElectionOutlook, { params: { organisationId: branch.at.id } })
   const when = { on: today(), at: county }
-  const seats = committeeAdvice(full, when).usual
-  const election = await askForElection(branch, superior, { seats })
-  await act(election, 'approve')
-  const { day, names } = await viewOf(election)
+  const seats = recommendCommitteeSize(full, when).usual
+  const election = await requestElection(branch, superior, { seats })
+  await takeElectionStep(election, 'approve')
+  const { day, names } = await fetchElection(election)
   const others = day.electable.filter((id) => id !== memberId && !day.electable.some((other) => other !== id && names[other] === names[id]))
-  const members = seats === 0 ? [] : [memberId, ...others].slice(0, leastCandidates(seats, when).need)
+  const members = seats === 0 ? [] : [memberId, ...others].slice(0, minCandidates(seats, when).need)
   await nominate(election, slate(members, [memberId]))
   if (seats > 0) {
-    await meet(election)
-    await count(election, Object.fromEntries(members.slice(0, seats).map((id) => [id, full])))
+    await holdSitting(election)
+    await submitTally(election, Object.fromEntries(members.slice(0, seats).map((id) => [id, full])))
   }
-  await meet(election)
-  await count(election, { [memberId]: seats === 0 ? full : seats })
-  await act(election, 'report', { duties: members.slice(1, 2).map((id) => ({ memberId: id, role: '组织委员' })) })
-  await act(election, 'reply')
+  await holdSitting(election)
+  await submitTally(election, { [memberId]: seats === 0 ? full : seats })
+  await takeElectionStep(election, 'report', { duties: members.slice(1, 2).map((id) => ({ memberId: id, role: '组织委员' })) })
+  await takeElectionStep(election, 'reply')
   return election
 }

@@ -4,42 +4,42 @@ import * as exchange from '#contract/core/exchange'
 import { type Operation, placeOf } from '#contract/operation'
 import type { TestApp, Person } from '#test-app'
 import { runJobBatch, type Node, sql } from '#platform'
-import { enterItems } from '#modules/core/exchange'
+import { applyItemsJob } from '#modules/core/exchange'
 
 /** One zone's app, from an integration or end-to-end test. */
-interface Home extends Pick<TestApp, 'app' | 'inside'> {
+interface ZoneApp extends Pick<TestApp, 'app' | 'inside'> {
   signIn(role: 'EXCHANGE_OFFICER', at: Node, more: { name: string }): Promise<Person>
 }
 
-const topOf = (home: Home) =>
-  home.inside((ctx) =>
+const findTopOrganisation = (zone: ZoneApp) =>
+  zone.inside((ctx) =>
     ctx.find(sql<Node>`
       select id, path, county, name, kind, parent_id, false as ended from organisations.organisation where parent_id is null order by path limit 1`),
   )
 
 /** Signs in two new officers on each call, because tests advance the clock by months. */
-export async function officersOf(home: Home): Promise<{ maker: Person; approver: Person }> {
-  const top = await topOf(home)
+export async function signInExchangeOfficers(zone: ZoneApp): Promise<{ maker: Person; approver: Person }> {
+  const top = await findTopOrganisation(zone)
   if (top === undefined) throw new Error('this app has no organisation at which an officer could hold a post')
   return {
-    maker: await home.signIn('EXCHANGE_OFFICER', top, { name: '段明' }),
-    approver: await home.signIn('EXCHANGE_OFFICER', top, { name: '和丽' }),
+    maker: await zone.signIn('EXCHANGE_OFFICER', top, { name: '段明' }),
+    approver: await zone.signIn('EXCHANGE_OFFICER', top, { name: '和丽' }),
   }
 }
 
 /** Copies the extranet's top organisation to an empty intranet, because a post needs an organisation. */
-async function plantTop(outer: Home, inner: Home): Promise<void> {
-  if ((await topOf(inner)) !== undefined) return
-  const columns = await inner.inside((ctx) =>
+async function copyTopOrganisation(extranet: ZoneApp, intranet: ZoneApp): Promise<void> {
+  if ((await findTopOrganisation(intranet)) !== undefined) return
+  const columns = await intranet.inside((ctx) =>
     ctx.query(sql<{ name: string }>`
       select attname::text as name from pg_attribute
       where attrelid = 'organisations.organisation'::regclass and attnum > 0 and not attisdropped and attgenerated = ''`),
   )
   const names = sql.join(columns.map(({ name }) => sql.ref(name)))
-  const { rows } = await outer.inside((ctx) =>
+  const { rows } = await extranet.inside((ctx) =>
     ctx.get(sql<{ rows: string }>`select jsonb_agg(o)::text as rows from organisations.organisation o where parent_id is null`),
   )
-  await inner.inside((ctx) =>
+  await intranet.inside((ctx) =>
     ctx.query(sql`
       insert into organisations.organisation (${names})
       select ${names} from jsonb_populate_recordset(null::organisations.organisation, ${rows}::jsonb)`),
@@ -47,9 +47,9 @@ async function plantTop(outer: Home, inner: Home): Promise<void> {
 }
 
 /** Exchanges and confirms the public keys of the two zones. */
-export async function pair(outer: Home, inner: Home): Promise<void> {
-  await plantTop(outer, inner)
-  const [one, other] = [await officersOf(outer), await officersOf(inner)]
+export async function pairZones(extranet: ZoneApp, intranet: ZoneApp): Promise<void> {
+  await copyTopOrganisation(extranet, intranet)
+  const [one, other] = [await signInExchangeOfficers(extranet), await signInExchangeOfficers(intranet)]
   for (const [here, there] of [
     [one, other],
     [other, one],
@@ -61,15 +61,15 @@ export async function pair(outer: Home, inner: Home): Promise<void> {
 }
 
 /** Downloads a package, or the receipt file if no package is given. */
-export async function download(home: Home, person: Person, packageId?: string): Promise<Buffer> {
+export async function downloadExchangeFile(zone: ZoneApp, person: Person, packageId?: string): Promise<Buffer> {
   const operation: Operation = packageId === undefined ? exchange.getReceiptFile : exchange.getPackageFile
-  const answer = await home.app.http.inject({ url: placeOf(operation).replace(':packageId', packageId ?? ''), headers: person.headers })
-  if (answer.statusCode !== 200) throw new Error(`${operation.id} was refused: ${answer.body}`)
-  return answer.rawPayload
+  const response = await zone.app.http.inject({ url: placeOf(operation).replace(':packageId', packageId ?? ''), headers: person.headers })
+  if (response.statusCode !== 200) throw new Error(`${operation.id} was refused: ${response.body}`)
+  return response.rawPayload
 }
 
 /** Makes and approves one package. @returns its id */
-export async function approved({ maker, approver }: { maker: Person; approver: Person }): Promise<string> {
+export async function createApprovedPackage({ maker, approver }: { maker: Person; approver: Person }): Promise<string> {
   const params = { packageId: randomUUID() }
   await maker.call(exchange.makePackage, { params, body: {} })
   const { digest } = await approver.call(exchange.getSummary, { params })
@@ -77,22 +77,24 @@ export async function approved({ maker, approver }: { maker: Person; approver: P
   return params.packageId
 }
 
-export async function enterAll({ app }: Home): Promise<void> {
-  while ((await runJobBatch(app.jobsPool, enterItems(app.services))) === 'again');
+export async function applyImportedItems({ app }: ZoneApp): Promise<void> {
+  while ((await runJobBatch(app.jobsPool, applyItemsJob(app.services))) === 'again');
 }
 
 /** Packs, approves, downloads, imports and applies all pending items. @throws Error when a file or an item is rejected */
-export async function carry<H extends Home>(
+export async function transferPackages<H extends ZoneApp>(
   from: H,
   to: H,
-  officers: (home: H) => ReturnType<typeof officersOf> = officersOf,
+  officers: (zone: H) => ReturnType<typeof signInExchangeOfficers> = signInExchangeOfficers,
 ): Promise<void> {
   const [here, { maker: there }] = [await officers(from), await officers(to)]
   while ((await here.maker.call(exchange.getExchange)).waiting.length > 0) {
-    const { findings } = await there.call(exchange.importFile, { body: await download(from, here.maker, await approved(here)) })
+    const { findings } = await there.call(exchange.importFile, {
+      body: await downloadExchangeFile(from, here.maker, await createApprovedPackage(here)),
+    })
     if (findings[0]?.code !== 'TAKEN') throw new Error(`the package was not taken: ${JSON.stringify(findings)}`)
   }
-  await enterAll(to)
+  await applyImportedItems(to)
   const { refused } = await there.call(exchange.getExchange)
   if (refused.length > 0) throw new Error(`items were refused: ${JSON.stringify(refused)}`)
 }

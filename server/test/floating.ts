@@ -11,7 +11,7 @@ import { addDays, dayOf } from '#rules'
 import { earlierToday } from './gathering.ts'
 
 export const today = dayOf(new Date())
-export const ago = (days: number): string => addDays(today, -days)
+export const daysAgo = (days: number): string => addDays(today, -days)
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256' } as const
 
@@ -23,7 +23,7 @@ export interface Phone {
   copyId: string
 }
 
-export interface Story {
+export interface FloatingScenario {
   secretary: Person
   committee: Person
   department: Person
@@ -39,10 +39,10 @@ export interface Story {
   hostMemberId: string
 }
 
-export async function openStory(testApp: TestApp): Promise<Story> {
+export async function createFloatingScenario(testApp: TestApp): Promise<FloatingScenario> {
   const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
   const [hostMemberId = ''] = await testApp.addMembers('丙村党支部', 2)
-  const story = {
+  const scenario = {
     secretary: await testApp.signIn('BRANCH_SECRETARY', '甲村党支部'),
     committee: await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委'),
     department: await testApp.signIn('ORG_DEPARTMENT', '甲县委'),
@@ -56,46 +56,55 @@ export async function openStory(testApp: TestApp): Promise<Story> {
     host: testApp.node('乙镇党委').id,
     branch: testApp.node('丙村党支部').id,
   }
-  await story.department.call(rotateIssuerKey, { params: { organisationId: testApp.node('甲镇党委').id, keyId: randomUUID() } })
-  return story
+  await scenario.department.call(rotateIssuerKey, { params: { organisationId: testApp.node('甲镇党委').id, keyId: randomUUID() } })
+  return scenario
 }
 
-type Registered = BodyIn<typeof putRegistration>
-export const departure = (memberId: string, more: Partial<Registered> = {}): Registered => ({
+type RegistrationBody = BodyIn<typeof putRegistration>
+export const departureBody = (memberId: string, overrides: Partial<RegistrationBody> = {}): RegistrationBody => ({
   memberId,
   reason: 'WORK',
   destination: { areaCode: '530112', place: '某某工地', unit: '某某公司', fixed: false },
-  outOn: ago(40),
-  ...more,
+  outOn: daysAgo(40),
+  ...overrides,
 })
 
 /** Registers a departure as the branch secretary. @returns the registration id */
-export async function registered({ secretary, home }: Story, memberId: string, more: Partial<Registered> = {}): Promise<string> {
+export async function registerDeparture(
+  { secretary, home }: FloatingScenario,
+  memberId: string,
+  overrides: Partial<RegistrationBody> = {},
+): Promise<string> {
   const registrationId = randomUUID()
-  await secretary.call(putRegistration, { params: { organisationId: home, registrationId }, body: departure(memberId, more) })
+  await secretary.call(putRegistration, { params: { organisationId: home, registrationId }, body: departureBody(memberId, overrides) })
   return registrationId
 }
 
 /** Builds the request with which 甲镇党委 issues, suspends, resumes or revokes a pass. */
-export const deciding = (
+export const passStepRequest = (
   testApp: TestApp,
   registrationId: string,
   action: 'ISSUE' | 'SUSPEND' | 'RESUME' | 'REVOKE',
-  on = action === 'ISSUE' ? ago(30) : today,
+  on = action === 'ISSUE' ? daysAgo(30) : today,
 ) => ({
   params: { organisationId: testApp.node('甲镇党委').id, registrationId, stepId: randomUUID() },
   body: { action, on, note: '核对' },
 })
 
 /** Issues a pass. @returns its id */
-export async function issued(testApp: TestApp, { committee }: Story, registrationId: string, issuedOn = ago(30)): Promise<string> {
-  const step = deciding(testApp, registrationId, 'ISSUE', issuedOn)
+export async function issueTestPass(
+  testApp: TestApp,
+  { committee }: FloatingScenario,
+  registrationId: string,
+  issuedOn = daysAgo(30),
+): Promise<string> {
+  const step = passStepRequest(testApp, registrationId, 'ISSUE', issuedOn)
   await committee.call(takeStep, step)
   return step.params.stepId
 }
 
 /** Binds the member's pass to a new phone. */
-export async function bound(member: Person): Promise<Phone> {
+export async function bindPassToPhone(member: Person): Promise<Phone> {
   const pair = await crypto.subtle.generateKey(algorithm, false, ['sign', 'verify'])
   const { x = '', y = '' } = await crypto.subtle.exportKey('jwk', pair.publicKey)
   const copyId = randomUUID()
@@ -103,24 +112,24 @@ export async function bound(member: Person): Promise<Phone> {
   return { key: pair.privateKey, text, bytes: fromBase45(text.slice('YGL1:'.length)), copyId }
 }
 
-export const shown = (phone: Phone, at = new Date()): Promise<string> => present(phone.bytes, phone.key, at)
+export const presentPass = (phone: Phone, at = new Date()): Promise<string> => present(phone.bytes, phone.key, at)
 
-export async function takenIn({ hostCommittee, host }: Story, phone: Phone): Promise<void> {
+export async function reportInAtHost({ hostCommittee, host }: FloatingScenario, phone: Phone): Promise<void> {
   await hostCommittee.call(takeIn, {
     params: { organisationId: host, stepId: randomUUID() },
-    body: { presented: await shown(phone), on: ago(20) },
+    body: { presented: await presentPass(phone), on: daysAgo(20) },
   })
 }
 
-export async function assigned({ hostCommittee, host, branch }: Story, registrationId: string): Promise<void> {
+export async function assignToHostBranch({ hostCommittee, host, branch }: FloatingScenario, registrationId: string): Promise<void> {
   await hostCommittee.call(takeStep, {
     params: { organisationId: host, registrationId, stepId: randomUUID() },
-    body: { action: 'ASSIGN', on: ago(19), branchId: branch },
+    body: { action: 'ASSIGN', on: daysAgo(19), branchId: branch },
   })
 }
 
 /** Starts a theme day at the host branch. @returns its id */
-export async function begun({ hostBranch, branch }: Story, start = new Date(earlierToday())): Promise<string> {
+export async function startHostGathering({ hostBranch, branch }: FloatingScenario, start = new Date(earlierToday())): Promise<string> {
   const params = { organisationId: branch, gatheringId: randomUUID() }
   const body = {
     title: '主题党日',
@@ -135,7 +144,10 @@ export async function begun({ hostBranch, branch }: Story, start = new Date(earl
 }
 
 /** Records the gathering as the host's recorder and confirms it as the host's secretary. */
-export async function confirmed({ hostBranch, hostRecorder, branch, hostMemberId }: Story, gatheringId: string): Promise<void> {
+export async function confirmHostGathering(
+  { hostBranch, hostRecorder, branch, hostMemberId }: FloatingScenario,
+  gatheringId: string,
+): Promise<void> {
   const params = { organisationId: branch, gatheringId }
   const { version, actualStart } = await hostRecorder.call(getGathering, { params })
   const draft = await hostRecorder.call(putRecord, {
@@ -153,7 +165,7 @@ export async function confirmed({ hostBranch, hostRecorder, branch, hostMemberId
 }
 
 /** Downloads and parses the trust bundle, as a verifier does. */
-export async function trustOf(testApp: TestApp): Promise<Trust> {
-  const answer = await testApp.stranger.ask(getPassTrust, {})
-  return openTrust(answer.body as Uint8Array)
+export async function fetchTrustBundle(testApp: TestApp): Promise<Trust> {
+  const response = await testApp.stranger.ask(getPassTrust, {})
+  return openTrust(response.body as Uint8Array)
 }

@@ -15,19 +15,19 @@ import type { Operation } from '#contract/operation'
 import { putReview } from '#contract/party-life/reviews'
 import { holds, type Role, roleNames } from '#contract/roles'
 import { createTestApp, type TestApp, type Person } from '#test-app'
-import { openFile } from './cadres.ts'
-import { broken, right, schemaOf } from './fuzzInputs.ts'
+import { createCadreFile } from './cadres.ts'
+import { corruptedInput, validInput, toJsonSchema } from './fuzzInputs.ts'
 
 const runs = Number(process.env['FUZZ_RUNS'] ?? (process.env['SIMULATIONS'] === 'small' ? 5 : 30))
 const seed = process.env['FUZZ_SEED'] === undefined ? {} : { seed: Number(process.env['FUZZ_SEED']) }
 
 let testApp: TestApp
-let inner: TestApp
+let intranet: TestApp
 const people = new Map<Role, Person>()
-const innerPeople = new Map<Role, Person>()
-let knownInside: Record<string, string> = {}
+const intranetPeople = new Map<Role, Person>()
+let intranetParams: Record<string, string> = {}
 /** Ids of existing records, by path parameter name. `ids` lists existing ids for use in any field. */
-let known: Record<string, string> = {}
+let extranetParams: Record<string, string> = {}
 let ids: string[] = []
 
 beforeAll(async () => {
@@ -50,21 +50,32 @@ beforeAll(async () => {
   await secretary.call(meetings.notifyGathering, { params })
   await secretary.call(meetings.startGathering, { params, body: { at: new Date().toISOString() } })
   await secretary.call(putReview, { params: { organisationId: branch.id, year: '2025' }, body: {} })
-  known = { organisationId: branch.id, memberId, gatheringId, year: '2025', code: '530000000000', ruleId: 'MEET-QUORUM', format: 'json' }
-  inner = await createTestApp(undefined, { zone: 'intranet' })
-  for (const role of ['PERSONNEL_HEAD', 'EXPERT'] as const) innerPeople.set(role, await inner.signIn(role, '甲县委'))
-  knownInside = { ...(await openFile(innerPeople.get('PERSONNEL_HEAD') ?? inner.stranger, inner.node('甲县委'), '李明')), year: '2025' }
-  ids = [branch.id, memberId, gatheringId, testApp.node('甲镇党委').id, knownInside['cadreId'] ?? '']
+  extranetParams = {
+    organisationId: branch.id,
+    memberId,
+    gatheringId,
+    year: '2025',
+    code: '530000000000',
+    ruleId: 'MEET-QUORUM',
+    format: 'json',
+  }
+  intranet = await createTestApp(undefined, { zone: 'intranet' })
+  for (const role of ['PERSONNEL_HEAD', 'EXPERT'] as const) intranetPeople.set(role, await intranet.signIn(role, '甲县委'))
+  intranetParams = {
+    ...(await createCadreFile(intranetPeople.get('PERSONNEL_HEAD') ?? intranet.stranger, intranet.node('甲县委'), '李明')),
+    year: '2025',
+  }
+  ids = [branch.id, memberId, gatheringId, testApp.node('甲镇党委').id, intranetParams['cadreId'] ?? '']
 })
 
-afterAll(() => Promise.all([testApp.close(), inner.close()]))
+afterAll(() => Promise.all([testApp.close(), intranet.close()]))
 
-const knownTo = (operation: Operation) => (innerOperations.includes(operation) ? knownInside : known)
+const existingParamsFor = (operation: Operation) => (innerOperations.includes(operation) ? intranetParams : extranetParams)
 
 const callerOf = (operation: Operation): Person => {
   const { access } = operation
   if (innerOperations.includes(operation))
-    return [...innerPeople].find(([role]) => !('may' in access) || holds(role, access.may, true))?.[1] ?? inner.stranger
+    return [...intranetPeople].find(([role]) => !('may' in access) || holds(role, access.may, true))?.[1] ?? intranet.stranger
   if (!('may' in access)) return people.get('MEMBER') ?? testApp.stranger
   const role = roleNames.find((name) => holds(name, access.may))
   return (role === undefined ? undefined : people.get(role)) ?? testApp.stranger
@@ -81,57 +92,63 @@ const Problem = z.strictObject({
 })
 
 /** Describes what is wrong with a response, or returns undefined. A validation error must name its fields. */
-function wrongWith(answer: { status: number; body: unknown }, { refuses }: Operation): string | undefined {
-  if (answer.status < 400) return undefined
-  if (answer.status < 500 && refuses?.safeParse(answer.body).success === true) return undefined
+function findResponseDefect(response: { status: number; body: unknown }, { refuses }: Operation): string | undefined {
+  if (response.status < 400) return undefined
+  if (response.status < 500 && refuses?.safeParse(response.body).success === true) return undefined
   // The module's own tests check XML responses.
-  if (answer.status < 500 && refuses !== undefined && Buffer.isBuffer(answer.body)) return undefined
-  const parsed = Problem.safeParse(answer.body)
-  if (!parsed.success) return `not a problem+json body: ${z.prettifyError(parsed.error)} ${JSON.stringify(answer.body)}`
-  if (parsed.data.status !== answer.status) return 'the status in the body differs from the HTTP status'
-  if (answer.status >= 500 && parsed.data.code !== 'BUSY') return `${answer.status} ${parsed.data.code}`
+  if (response.status < 500 && refuses !== undefined && Buffer.isBuffer(response.body)) return undefined
+  const parsed = Problem.safeParse(response.body)
+  if (!parsed.success) return `not a problem+json body: ${z.prettifyError(parsed.error)} ${JSON.stringify(response.body)}`
+  if (parsed.data.status !== response.status) return 'the status in the body differs from the HTTP status'
+  if (response.status >= 500 && parsed.data.code !== 'BUSY') return `${response.status} ${parsed.data.code}`
   return parsed.data.code === 'INVALID' && parsed.data.fields.length === 0 ? 'the validation error names no field' : undefined
 }
 
 const fuzzed = [...operations, ...innerOperations].filter((operation) => operation.stream !== true)
 /** Skipped, because signing out would end the caller's session. */
-const endsTheSession = ['identity.signOut']
+const skippedOperations = ['identity.signOut']
 
 describe('fuzzed input gets a well-formed response from', () => {
-  test.for(fuzzed.filter(({ id }) => !endsTheSession.includes(id)).map((operation) => [operation.id, operation] as const))(
+  test.for(fuzzed.filter(({ id }) => !skippedOperations.includes(id)).map((operation) => [operation.id, operation] as const))(
     '%s',
     async ([, operation]) => {
       const person = callerOf(operation)
       const schemas = {
-        params: schemaOf(operation.params ?? z.strictObject({})),
-        query: schemaOf(operation.query ?? z.strictObject({})),
-        body: operation.body === undefined ? undefined : schemaOf(operation.body),
+        params: toJsonSchema(operation.params ?? z.strictObject({})),
+        query: toJsonSchema(operation.query ?? z.strictObject({})),
+        body: operation.body === undefined ? undefined : toJsonSchema(operation.body),
       }
       const nothing = fc.constant<unknown>(undefined)
-      const asked = fc.record({
+      const input = fc.record({
         params: fc.oneof(
-          { weight: 4, arbitrary: fc.constant<unknown>(knownTo(operation)) },
-          { weight: 1, arbitrary: broken(schemas.params, ids) },
+          { weight: 4, arbitrary: fc.constant<unknown>(existingParamsFor(operation)) },
+          { weight: 1, arbitrary: corruptedInput(schemas.params, ids) },
         ),
-        query: fc.oneof({ weight: 3, arbitrary: right(schemas.query, ids) }, { weight: 1, arbitrary: broken(schemas.query, ids) }),
+        query: fc.oneof(
+          { weight: 3, arbitrary: validInput(schemas.query, ids) },
+          { weight: 1, arbitrary: corruptedInput(schemas.query, ids) },
+        ),
         body:
           schemas.body === undefined
             ? nothing
-            : fc.oneof({ weight: 2, arbitrary: right(schemas.body, ids) }, { weight: 3, arbitrary: broken(schemas.body, ids) }),
+            : fc.oneof(
+                { weight: 2, arbitrary: validInput(schemas.body, ids) },
+                { weight: 3, arbitrary: corruptedInput(schemas.body, ids) },
+              ),
         purpose: fc.constantFrom('核对', '核对', 'a\0b', '长'.repeat(300), ''),
         language: fc.constantFrom('zh' as const, 'en' as const),
       })
       await fc.assert(
-        fc.asyncProperty(asked, async ({ params, query, body, ...rest }) => {
-          const address = { ...blankParams(operation), ...flat(params) }
-          const answer = await person.ask(operation, {
+        fc.asyncProperty(input, async ({ params, query, body, ...rest }) => {
+          const address = { ...randomParams(operation), ...toUrlValues(params) }
+          const response = await person.ask(operation, {
             params: address,
-            query: flat(query) as never,
+            query: toUrlValues(query) as never,
             ...(body === undefined ? {} : { body: body as never }),
             ...rest,
           })
-          const wrong = wrongWith(answer, operation)
-          if (wrong !== undefined) throw new Error(wrong)
+          const defect = findResponseDefect(response, operation)
+          if (defect !== undefined) throw new Error(defect)
         }),
         { numRuns: runs, ...seed, endOnFailure: false, interruptAfterTimeLimit: 8000 },
       )
@@ -140,54 +157,58 @@ describe('fuzzed input gets a well-formed response from', () => {
 })
 
 /** Parts of invalid cursors, which have the format of a real cursor but an impossible date, id or number. */
-const nowhere = '2026-02-30'
+const impossibleDate = '2026-02-30'
 const id = '00000000-0000-7000-8000-000000000000'
-const noMarks = [
+const invalidCursors = [
   'x',
-  ...[`${nowhere}T00:00:00.000000Z`, '0000-01-01T00:00:00.000000Z', '2026-01-01T00:00:00.000000Z'].flatMap((at) => [
+  ...[`${impossibleDate}T00:00:00.000000Z`, '0000-01-01T00:00:00.000000Z', '2026-01-01T00:00:00.000000Z'].flatMap((at) => [
     `${at}~${id}`,
     `${at}~${'-'.repeat(36)}`,
   ]),
-  ...[nowhere, '0000-01-01', '2026-01-01'].flatMap((day) => [
+  ...[impossibleDate, '0000-01-01', '2026-01-01'].flatMap((day) => [
     `0~${day}~${id}`,
     `0~${day}~${'-'.repeat(36)}`,
     `${'9'.repeat(30)}~${day}~${id}`,
   ]),
   `2026-01~${'-'.repeat(36)}`,
-  ...[`${nowhere}~${id}`, `0000-01-01~${id}`, `a/ ${nowhere} MEET-QUORUM`, `a/ 0000-01-01 MEET-QUORUM`, `${nowhere} 00:00:00+08 ${id}`].map(
-    (text) => Buffer.from(text).toString('base64url'),
-  ),
+  ...[
+    `${impossibleDate}~${id}`,
+    `0000-01-01~${id}`,
+    `a/ ${impossibleDate} MEET-QUORUM`,
+    `a/ 0000-01-01 MEET-QUORUM`,
+    `${impossibleDate} 00:00:00+08 ${id}`,
+  ].map((text) => Buffer.from(text).toString('base64url')),
   Buffer.from(`2026-01-01 00:00:00+08 ${'-'.repeat(36)}`).toString('base64url'),
 ]
-const keysOf = ({ query }: Operation): string[] => (query instanceof z.ZodObject ? Object.keys(query.shape) : [])
+const queryKeys = ({ query }: Operation): string[] => (query instanceof z.ZodObject ? Object.keys(query.shape) : [])
 
-test.for(fuzzed.filter((operation) => keysOf(operation).includes('cursor')).map((operation) => [operation.id, operation] as const))(
+test.for(fuzzed.filter((operation) => queryKeys(operation).includes('cursor')).map((operation) => [operation.id, operation] as const))(
   '%s handles an invalid cursor without a server error',
   async ([, operation]) => {
-    const said: string[] = []
-    for (const cursor of noMarks) {
-      for (const sort of keysOf(operation).includes('sort') ? ['name', 'joinedOn'] : ['']) {
-        const asked = { cursor, sort, side: 'OUT', organisationId: known['organisationId'] ?? '' }
-        const query = Object.fromEntries(Object.entries(asked).filter(([key]) => keysOf(operation).includes(key)))
-        const answer = await callerOf(operation).ask(operation, {
-          params: { ...blankParams(operation), ...knownTo(operation) },
+    const defects: string[] = []
+    for (const cursor of invalidCursors) {
+      for (const sort of queryKeys(operation).includes('sort') ? ['name', 'joinedOn'] : ['']) {
+        const input = { cursor, sort, side: 'OUT', organisationId: extranetParams['organisationId'] ?? '' }
+        const query = Object.fromEntries(Object.entries(input).filter(([key]) => queryKeys(operation).includes(key)))
+        const response = await callerOf(operation).ask(operation, {
+          params: { ...randomParams(operation), ...existingParamsFor(operation) },
           query: query as never,
           purpose: '核对',
         })
-        const wrong = wrongWith(answer, operation)
-        if (wrong !== undefined) said.push(`${cursor}: ${wrong}`)
+        const defect = findResponseDefect(response, operation)
+        if (defect !== undefined) defects.push(`${cursor}: ${defect}`)
       }
     }
-    expect(said).toEqual([])
+    expect(defects).toEqual([])
   },
 )
 
 /** Fills every path parameter with a random id, so that the URL always matches the route. */
-const blankParams = (operation: Operation): Record<string, string> =>
+const randomParams = (operation: Operation): Record<string, string> =>
   Object.fromEntries([...operation.path.matchAll(/:([A-Za-z]+)/g)].map((match) => [match[1] ?? '', randomUUID()]))
 
 /** Converts values to well-formed strings, which is all that a URL can hold. */
-const flat = (query: unknown): Record<string, string> =>
+const toUrlValues = (query: unknown): Record<string, string> =>
   typeof query === 'object' && query !== null
     ? Object.fromEntries(
         Object.entries(query).map(([key, value]) => [

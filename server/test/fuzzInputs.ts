@@ -22,7 +22,7 @@ interface Schema {
   maxItems?: number
 }
 
-export const schemaOf = (schema: z.ZodType): Schema => z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }) as Schema
+export const toJsonSchema = (schema: z.ZodType): Schema => z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }) as Schema
 
 const chinese = fc.constantFrom(
   '金水河镇党委',
@@ -45,48 +45,47 @@ const moments = fc.constantFrom(
 )
 
 /** Generates values that follow the JSON Schema. @param ids ids of existing records, mixed with random ones */
-export function right(schema: Schema, ids: readonly string[]): fc.Arbitrary<unknown> {
+export function validInput(schema: Schema, ids: readonly string[]): fc.Arbitrary<unknown> {
   if (schema.const !== undefined) return fc.constant(schema.const)
   if (schema.enum !== undefined) return fc.constantFrom(...schema.enum)
   const choices = schema.anyOf ?? schema.oneOf
-  if (choices !== undefined) return fc.oneof(...choices.map((choice) => right(choice, ids)))
+  if (choices !== undefined) return fc.oneof(...choices.map((choice) => validInput(choice, ids)))
   if (schema.type === 'null') return fc.constant(null)
   if (schema.type === 'boolean') return fc.boolean()
-  if (schema.type === 'integer' || schema.type === 'number') return rightNumber(schema)
-  if (schema.type === 'string') return rightText(schema, ids)
+  if (schema.type === 'integer' || schema.type === 'number') return validNumber(schema)
+  if (schema.type === 'string') return validText(schema, ids)
   if (schema.type === 'array') {
     const minLength = schema.minItems ?? 0
-    return fc.array(right(schema.items ?? {}, ids), { minLength, maxLength: Math.max(minLength, Math.min(3, schema.maxItems ?? 3)) })
+    return fc.array(validInput(schema.items ?? {}, ids), { minLength, maxLength: Math.max(minLength, Math.min(3, schema.maxItems ?? 3)) })
   }
   if (schema.type === 'object') {
-    const parts = Object.entries(schema.properties ?? {}).map(([key, inner]) => [key, right(inner, ids)] as const)
+    const parts = Object.entries(schema.properties ?? {}).map(([key, inner]) => [key, validInput(inner, ids)] as const)
     const requiredKeys = schema.required ?? []
     return fc.record(Object.fromEntries(parts), { requiredKeys, noNullPrototype: true })
   }
   return fc.constant({})
 }
 
-function rightNumber({ minimum = -5, maximum = 50, type }: Schema): fc.Arbitrary<number> {
+function validNumber({ minimum = -5, maximum = 50, type }: Schema): fc.Arbitrary<number> {
   const edges = [minimum, maximum].filter((n) => Number.isFinite(n) && Math.abs(n) < 1e15)
-  const most = Math.min(maximum, Math.max(minimum, 0) + 50)
-  const plain =
-    type === 'integer' ? fc.integer({ min: Math.max(minimum, -5), max: most }) : fc.double({ min: minimum, max: most, noNaN: true })
+  const max = Math.min(maximum, Math.max(minimum, 0) + 50)
+  const plain = type === 'integer' ? fc.integer({ min: Math.max(minimum, -5), max }) : fc.double({ min: minimum, max, noNaN: true })
   return fc.oneof(plain, fc.constantFrom(...edges, 2_147_483_647, 2_147_483_648, 9_007_199_254_740_991))
 }
 
-function rightText(schema: Schema, ids: readonly string[]): fc.Arbitrary<string> {
+function validText(schema: Schema, ids: readonly string[]): fc.Arbitrary<string> {
   if (schema.format === 'uuid') return fc.oneof(fc.constantFrom(...ids), fc.uuid())
   if (schema.format === 'date') return days
   if (schema.format === 'date-time') return moments
   if (schema.pattern !== undefined) return fc.stringMatching(new RegExp(schema.pattern)).filter((text) => text.length < 60)
-  const least = schema.minLength ?? 0
-  const most = schema.maxLength ?? 200
-  const long = fc.constant('长'.repeat(Math.min(most, 50_000)))
-  return fc.oneof({ weight: 5, arbitrary: chinese }, { weight: 1, arbitrary: long }).map((text) => text.padEnd(least, '一').slice(0, most))
+  const min = schema.minLength ?? 0
+  const max = schema.maxLength ?? 200
+  const long = fc.constant('长'.repeat(Math.min(max, 50_000)))
+  return fc.oneof({ weight: 5, arbitrary: chinese }, { weight: 1, arbitrary: long }).map((text) => text.padEnd(min, '一').slice(0, max))
 }
 
 /** Values that a field must reject or handle safely. */
-const strange: fc.Arbitrary<unknown> = fc.constantFrom<unknown>(
+const edgeCases: fc.Arbitrary<unknown> = fc.constantFrom<unknown>(
   null,
   true,
   false,
@@ -142,21 +141,21 @@ function* pathsIn(value: unknown, path: Path = []): Generator<Path> {
   if (typeof value === 'object' && value !== null) for (const [key, inner] of Object.entries(value)) yield* pathsIn(inner, [...path, key])
 }
 
-function replaced(value: unknown, [key, ...rest]: Path, by: unknown): unknown {
+function replaceAt(value: unknown, [key, ...rest]: Path, by: unknown): unknown {
   if (key === undefined) return by
-  if (Array.isArray(value)) return value.map((inner: unknown, i) => (String(i) === String(key) ? replaced(inner, rest, by) : inner))
-  return { ...(value as object), [key]: replaced((value as Record<string, unknown>)[key], rest, by) }
+  if (Array.isArray(value)) return value.map((inner: unknown, i) => (String(i) === String(key) ? replaceAt(inner, rest, by) : inner))
+  return { ...(value as object), [key]: replaceAt((value as Record<string, unknown>)[key], rest, by) }
 }
 
 /** Generates a valid value, then replaces one part with an edge case, removes one part, or adds an unknown field. */
-export function broken(schema: Schema, ids: readonly string[]): fc.Arbitrary<unknown> {
-  return right(schema, ids).chain((value) => {
+export function corruptedInput(schema: Schema, ids: readonly string[]): fc.Arbitrary<unknown> {
+  return validInput(schema, ids).chain((value) => {
     const paths = [...pathsIn(value)]
     return fc
-      .tuple(fc.constantFrom(...paths), strange, fc.constantFrom('replace', 'replace', 'replace', 'add', 'drop'))
+      .tuple(fc.constantFrom(...paths), edgeCases, fc.constantFrom('replace', 'replace', 'replace', 'add', 'drop'))
       .map(([path, by, how]) => {
-        if (how === 'replace') return replaced(value, path, by)
-        if (how === 'drop') return replaced(value, path, undefined)
+        if (how === 'replace') return replaceAt(value, path, by)
+        if (how === 'drop') return replaceAt(value, path, undefined)
         return typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value, nobodyKnowsThis: by } : by
       })
   })

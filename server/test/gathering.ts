@@ -18,7 +18,7 @@ export const earlierToday = (daysAgo = 0): string => {
 }
 
 /** Backdates the branch's posts to `day`, so that it counts as using the platform since then. */
-export const hereSince = (testApp: TestApp, branch: Node, day: string) =>
+export const backdatePosts = (testApp: TestApp, branch: Node, day: string) =>
   testApp.inside((ctx) => ctx.query(sql`update platform.post set granted_at = ${day}, from_day = ${day} where node_id = ${branch.id}`))
 
 /** Starts a theme day; by default earlier today. */

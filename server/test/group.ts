@@ -6,7 +6,7 @@ import { type Node, sql } from '#platform'
 import type { TestApp } from './app.ts'
 
 /** Creates a group in a branch with a change document, and assigns members to it for their whole affiliation. */
-export async function foundGroup(testApp: TestApp, branch: Node, name: string, memberIds: readonly string[] = []): Promise<Node> {
+export async function createTestGroup(testApp: TestApp, branch: Node, name: string, memberIds: readonly string[] = []): Promise<Node> {
   const newId = randomUUID()
   const change = {
     kind: 'CREATE',

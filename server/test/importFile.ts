@@ -95,7 +95,7 @@ export async function undoFile(testApp: HasApp, person: Person, importId: string
 }
 
 /** For the access matrix: a cancelled import of this person, whose id is that of their account. */
-export const plantImport = (ctx: Context, { accountId, postId }: Person, node: Node): Promise<unknown> =>
+export const insertTestImport = (ctx: Context, { accountId, postId }: Person, node: Node): Promise<unknown> =>
   ctx.query(sql`
     insert into imports.import (id, kind, node_id, account_id, post_id, file_name, file_hash, state)
     values (${accountId}, 'roster', ${node.id}, ${accountId}, ${postId}, 'roster.xlsx', '', 'DISCARDED')`)

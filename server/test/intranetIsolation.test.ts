@@ -18,18 +18,18 @@ import { sql } from '#platform'
 import { intranetModules } from '../intranet.ts'
 import { modules } from '../modules.ts'
 import { filesBelow, importsOf } from './importGraph.ts'
-import { projectRoot, innerIn, innerTables } from './intranetIsolation.ts'
+import { projectRoot, findIntranetTerms, intranetTables } from './intranetIsolation.ts'
 
-let outer: TestApp
+let extranet: TestApp
 beforeAll(async () => {
-  outer = await createTestApp()
+  extranet = await createTestApp()
 })
-afterAll(() => outer.close())
+afterAll(() => extranet.close())
 
-const innerNames = intranetModules.map(({ name }) => name)
+const intranetModuleNames = intranetModules.map(({ name }) => name)
 
 test('the extranet database has no intranet schema, table, column, function, constraint or comment', async () => {
-  const rows = await outer.inside((ctx) =>
+  const rows = await extranet.inside((ctx) =>
     ctx.query(sql<{ said: string }>`
       with ours as (select oid, nspname from pg_namespace where nspname !~ '^(pg_|information_schema)')
       select nspname || '.' as said from ours
@@ -38,34 +38,34 @@ test('the extranet database has no intranet schema, table, column, function, con
       union all select pg_get_constraintdef(k.oid) from ours join pg_constraint k on connamespace = ours.oid
       union all select description from pg_description where objoid >= 16384`),
   )
-  expect(Math.min(rows.length, innerTables.length)).toBeGreaterThan(0)
-  const theirs = new RegExp(`\\b(${innerNames.join('|')})\\.|cadre|civil.servant`, 'i')
-  expect(rows.map(({ said }) => said).filter((said) => theirs.test(said) || innerIn(said).length > 0)).toEqual([])
+  expect(Math.min(rows.length, intranetTables.length)).toBeGreaterThan(0)
+  const intranetMarkers = new RegExp(`\\b(${intranetModuleNames.join('|')})\\.|cadre|civil.servant`, 'i')
+  expect(rows.map(({ said }) => said).filter((said) => intranetMarkers.test(said) || findIntranetTerms(said).length > 0)).toEqual([])
 })
 
 test('the extranet has no intranet route', () => {
-  expect(innerOperations.filter((one) => outer.app.http.hasRoute({ method: one.method, url: placeOf(one) })).map(({ id }) => id)).toEqual(
-    [],
-  )
+  expect(
+    innerOperations.filter((one) => extranet.app.http.hasRoute({ method: one.method, url: placeOf(one) })).map(({ id }) => id),
+  ).toEqual([])
 })
 
 test('the extranet lists no intranet operation, procedure, audit action or measure', async () => {
-  const person = await outer.signIn('ORG_DEPARTMENT', '省委')
+  const person = await extranet.signIn('ORG_DEPARTMENT', '省委')
   const lists = JSON.stringify([readOpenapi(), await person.call(listProcedures), acts, measures])
   expect(
-    innerIn(
+    findIntranetTerms(
       lists,
-      innerNames.map((name) => `"${name}.`),
+      intranetModuleNames.map((name) => `"${name}.`),
     ),
   ).toEqual([])
 })
 
 test('the extranet refuses to grant intranet roles', async () => {
-  const guard = await outer.signIn('SECURITY_ADMIN', '省委')
+  const securityAdmin = await extranet.signIn('SECURITY_ADMIN', '省委')
   for (const role of innerRoles) {
-    const params = { organisationId: outer.node('甲县委').id, postId: crypto.randomUUID() }
+    const params = { organisationId: extranet.node('甲县委').id, postId: crypto.randomUUID() }
     const body = { phone: '19700000001', name: '李阿普', role, from: '2026-01-01', until: null }
-    expect((await guard.refusal(grantPost, { params, body })).fields).toMatchObject([{ path: 'body.role' }])
+    expect((await securityAdmin.refusal(grantPost, { params, body })).fields).toMatchObject([{ path: 'body.role' }])
   }
 })
 
@@ -78,9 +78,12 @@ test('the extranet server imports no intranet file', () => {
   }
   expect(readFileSync(join(projectRoot, 'server/zoneModules.ts'), 'utf8')).not.toContain("from './intranet.ts'")
   const contracts = importsOf(projectRoot, ['contract/intranet.ts']).filter(({ to }) => !/\/(index|operation)\.ts$/.test(to ?? ''))
-  const theirs = [...innerNames.map((name) => `server/modules/intranet/${name}/`), ...contracts.map(({ to }) => to ?? 'nowhere')]
+  const intranetMarkers = [
+    ...intranetModuleNames.map((name) => `server/modules/intranet/${name}/`),
+    ...contracts.map(({ to }) => to ?? 'nowhere'),
+  ]
   expect(reached).toContain('server/modules/directory/members/index.ts')
-  expect([...reached].filter((file) => file.includes('intranet') || theirs.some((start) => file.startsWith(start)))).toEqual([])
+  expect([...reached].filter((file) => file.includes('intranet') || intranetMarkers.some((start) => file.startsWith(start)))).toEqual([])
 })
 
 test('on the intranet, copied modules have only GET operations and intranet modules write no copied table', () => {
@@ -91,7 +94,7 @@ test('on the intranet, copied modules have only GET operations and intranet modu
   const writes = new RegExp(
     `(into |update |delete from |(insert|put|save|update)\\(\\s*')(${copied.map(({ table }) => table).join('|')})\\b`,
   )
-  const files = innerNames
+  const files = intranetModuleNames
     .flatMap((name) => filesBelow(projectRoot, `server/modules/intranet/${name}`))
     .filter((file) => !file.endsWith('.test.ts'))
   expect(files.filter((file) => writes.test(readFileSync(join(projectRoot, file), 'utf8')))).toEqual([])

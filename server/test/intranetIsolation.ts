@@ -5,33 +5,34 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { innerOperations } from '#contract/intranet'
-import { innerProcedures } from '#procedures/intranet'
+import { intranetProcedures } from '#procedures/intranet'
 import { intranetModules } from '../intranet.ts'
 import { filesBelow } from './importGraph.ts'
 
 export const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 
-export const innerTables = intranetModules.flatMap(({ tables }) => tables.map(({ table }) => table))
+export const intranetTables = intranetModules.flatMap(({ tables }) => tables.map(({ table }) => table))
 
-const law = JSON.parse(readFileSync(join(projectRoot, 'rules/intranet.json'), 'utf8')) as { rules: { id: string }[] }
+const intranetRules = JSON.parse(readFileSync(join(projectRoot, 'rules/intranet.json'), 'utf8')) as { rules: { id: string }[] }
 
 /** Strings that only the intranet uses. */
-const names = [
-  ...innerTables,
+const intranetTerms = [
+  ...intranetTables,
   ...innerOperations.flatMap(({ id, summary }) => [id, ...(summary.zh.length >= 8 ? [summary.zh] : [])]),
-  ...law.rules.map(({ id }) => id),
-  ...innerProcedures.flatMap(({ code }) => [`"${code}"`]),
+  ...intranetRules.rules.map(({ id }) => id),
+  ...intranetProcedures.flatMap(({ code }) => [`"${code}"`]),
   ...'干部档案 任免审批表 公务员登记 职级晋升'.split(' '),
 ]
 
-const sentencesIn = (words: unknown): string[] =>
-  typeof words === 'string' ? [words] : Object.values(words as object).flatMap(sentencesIn)
+const collectTexts = (messages: unknown): string[] =>
+  typeof messages === 'string' ? [messages] : Object.values(messages as object).flatMap(collectTexts)
 
 /** Intranet UI texts that are long enough to be unique. */
-export const innerSentences = filesBelow(projectRoot, 'web/intranet/i18n', new Set(['.json']))
+export const intranetTexts = filesBelow(projectRoot, 'web/intranet/i18n', new Set(['.json']))
   .filter((path) => path.endsWith('.zh.json'))
-  .flatMap((file) => sentencesIn(JSON.parse(readFileSync(join(projectRoot, file), 'utf8'))))
+  .flatMap((file) => collectTexts(JSON.parse(readFileSync(join(projectRoot, file), 'utf8'))))
   .filter((sentence) => sentence.length >= 16)
 
 /** Lists the intranet-only strings that occur in this text. */
-export const innerIn = (text: string, more: readonly string[] = []): string[] => [...names, ...more].filter((name) => text.includes(name))
+export const findIntranetTerms = (text: string, extraTerms: readonly string[] = []): string[] =>
+  [...intranetTerms, ...extraTerms].filter((name) => text.includes(name))

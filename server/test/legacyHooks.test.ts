@@ -1,7 +1,7 @@
 /** Hooks that are registered as in release 07f4d08c still take effect. */
 import { expect, onTestFinished, test } from 'vitest'
 import { caseStepsHook, consequences, stepHooks } from '#modules/core/cases'
-import { mustBeFreeToGo, provideUndecided } from '#modules/directory/members'
+import { assertNoPendingDecision, provideUndecided } from '#modules/directory/members'
 import { type OpenWork, openWorkHook, provideOpenWork } from '#modules/directory/organisations'
 import { type Context, createHookRegistry, defineHook, legacyHookMap, type Module, openPool, transact } from '#platform'
 import { createTestApp } from '#test-app'
@@ -19,7 +19,7 @@ test("an old-style module replaces a built-in hook, also on the program's own po
     await pool.end()
     await testApp.close()
   })
-  const check = (ctx: Context) => mustBeFreeToGo(ctx, testApp.node('甲村党支部'), crypto.randomUUID())
+  const check = (ctx: Context) => assertNoPendingDecision(ctx, testApp.node('甲村党支部'), crypto.randomUUID())
   await expect(testApp.inside(check)).rejects.toThrow('old guard')
   await expect(transact(pool, check)).rejects.toThrow('old guard')
   await expect(other.inside(check)).resolves.toBeUndefined()

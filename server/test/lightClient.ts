@@ -23,18 +23,18 @@ export interface LightClient {
 }
 
 /** A key frame of VP8, 160 × 90. */
-const grey = Buffer.from('sAUAnQEqoABaAABHCIWFiIWEiAICAnWqAgZ5k+CGqpNdxDqqTXcQ6qk13EOqpNdxDqqTXcQYAP7yiH/V2J8KEE/jebzWrEA=', 'base64')
+const greyFrame = Buffer.from('sAUAnQEqoABaAABHCIWFiIWEiAICAnWqAgZ5k+CGqpNdxDqqTXcQ6qk13EOqpNdxDqqTXcQYAP7yiH/V2J8KEE/jebzWrEA=', 'base64')
 const silence = Buffer.from([0xf8, 0xff, 0xfe])
 /** Audio, large video and small video: milliseconds between frames, packets per frame and bytes per packet. */
-export const shapes = [
+export const streamProfiles = [
   { every: 20, packets: 1, bytes: 80, type: 111, ticks: 48 },
   { every: 1000 / 15, packets: 4, bytes: 1100, type: 96, ticks: 90 },
   { every: 125, packets: 1, bytes: 1100, type: 96, ticks: 90 },
 ] as const
-type Shape = Record<keyof (typeof shapes)[0], number>
+type StreamProfile = Record<keyof (typeof streamProfiles)[0], number>
 
 /** @returns a function that builds the RTP packets of the frame at a time in milliseconds; an audio packet ends with its creation time */
-export function framesOf({ packets, bytes, type, ticks }: Shape, ssrc: number): (at: number) => Buffer[] {
+export function createFrameSource({ packets, bytes, type, ticks }: StreamProfile, ssrc: number): (at: number) => Buffer[] {
   let sequence = randomInt(0x10000)
   return (at) =>
     Array.from({ length: packets }, (_, i) => {
@@ -44,20 +44,20 @@ export function framesOf({ packets, bytes, type, ticks }: Shape, ssrc: number): 
       packet.writeUInt32BE(Math.round(at * ticks) >>> 0, 4)
       packet.writeUInt32BE(ssrc, 8)
       if (type === 111) packet.set(silence, 12)
-      else if (i === 0) packet.set([0x10, ...grey], 12)
+      else if (i === 0) packet.set([0x10, ...greyFrame], 12)
       if (type === 111) packet.writeDoubleBE(performance.now(), packet.length - 8)
       return packet
     })
 }
 
 /** @returns a function that sends all frames that are due */
-function sender(track: Track, ssrc: number, shape: Shape): () => void {
-  const frameAt = framesOf(shape, ssrc)
+function createSender(track: Track, ssrc: number, profile: StreamProfile): () => void {
+  const frameAt = createFrameSource(profile, ssrc)
   let due = performance.now()
   return () => {
     const now = performance.now()
     try {
-      for (due = Math.max(due, now - 500); due <= now && track.isOpen(); due += shape.every)
+      for (due = Math.max(due, now - 500); due <= now && track.isOpen(); due += profile.every)
         for (const packet of frameAt(due)) track.sendMessageBinary(packet)
     } catch {
       // The track is closing.
@@ -71,14 +71,14 @@ function sender(track: Track, ssrc: number, shape: Shape): () => void {
  * @param isSilent send audio at the low rate that a browser uses during silence
  * @throws Error when the client is not admitted
  */
-export async function joinLightly(url: string, grant: string, isSilent = false, page?: Knocking): Promise<LightClient> {
+export async function joinAsLightClient(url: string, grant: string, isSilent = false, page?: Knocking): Promise<LightClient> {
   const socket = new WebSocket(`${url.replace('http', 'ws')}/api/video/${grant.split('.')[0]}`)
   const connections: PeerConnection[] = []
   const tracks: Track[] = []
   const [entered, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<Ending | undefined>()]
   let ending: Ending | undefined
   let mids: Record<string, string> = {}
-  let taken = [true, false, false]
+  let isWanted = [true, false, false]
   let down: PeerConnection | undefined
   let timer: NodeJS.Timeout | undefined
   const client: LightClient = {
@@ -104,23 +104,23 @@ export async function joinLightly(url: string, grant: string, isSilent = false, 
 
   function publish(): void {
     const up = connect()
-    const senders = shapes.map((shape, mid) => {
+    const senders = streamProfiles.map((profile, mid) => {
       const media = mid === 0 ? new Audio('0', 'SendOnly') : new Video(String(mid), 'SendOnly')
-      if ('addOpusCodec' in media) media.addOpusCodec(shape.type)
-      else media.addVP8Codec(shape.type)
+      if ('addOpusCodec' in media) media.addOpusCodec(profile.type)
+      else media.addVP8Codec(profile.type)
       const ssrc = randomInt(2, 2 ** 32)
       media.addSSRC(ssrc, 'light', 'light', String(mid))
       const track = up.addTrack(media)
       tracks.push(track)
-      return sender(track, ssrc, isSilent && mid === 0 ? { ...shape, every: 400 } : shape)
+      return createSender(track, ssrc, isSilent && mid === 0 ? { ...profile, every: 400 } : profile)
     })
     up.onStateChange((state) => state === 'connected' && entered.resolve())
     up.setLocalDescription('offer')
-    timer = setInterval(() => senders.forEach((send, i) => taken[i] === true && send()), 20)
+    timer = setInterval(() => senders.forEach((send, i) => isWanted[i] === true && send()), 20)
     client.tell({ type: 'self', isMuted: false, shows: 'camera', signs: {} })
   }
 
-  function count(track: Track): void {
+  function countPackets(track: Track): void {
     const [mid, kind] = [track.mid(), track.type() === 'audio' ? 'sound' : 'picture'] as const
     tracks.push(track)
     track.onMessage((packet) => {
@@ -129,29 +129,29 @@ export async function joinLightly(url: string, grant: string, isSilent = false, 
       const counted = client.received.get(from) ?? { sound: 0, picture: 0 }
       client.received.set(from, counted)
       counted[kind] += 1
-      if (kind === 'sound' && packet.length >= 12 + shapes[0].bytes)
+      if (kind === 'sound' && packet.length >= 12 + streamProfiles[0].bytes)
         client.delays[counted.sound % 200] = performance.now() - packet.readDoubleBE(packet.length - 8)
     })
   }
 
-  function hear(message: ToPage): void {
+  function handleMessage(message: ToPage): void {
     if (message.type === 'ping') client.tell({ type: 'pong' })
     if (message.type === 'welcome') (message.mayPublish ? publish : entered.resolve)()
     if (message.type === 'answer') connections[0]?.setRemoteDescription(message.sdp, 'answer')
     if (message.type === 'participants') client.participants = message.all
-    if (message.type === 'taken') taken = [true, message.large, message.small]
+    if (message.type === 'taken') isWanted = [true, message.large, message.small]
     if (message.type === 'message') client.messages.push({ from: message.from, data: message.data })
     if (message.type === 'end') ending = message.why
     if (message.type !== 'down') return
     mids = message.mids
     if (message.sdp === undefined) return
-    if (down === undefined) (down = connect()).onTrack(count)
+    if (down === undefined) (down = connect()).onTrack(countPackets)
     down.setRemoteDescription(message.sdp, 'offer')
     if (down.signalingState() === 'have-remote-offer') down.setLocalDescription('answer')
   }
 
   socket.on('open', () => client.tell({ type: 'hello', grant, page }))
-  socket.on('message', (data: Buffer) => hear(JSON.parse(data.toString()) as ToPage))
+  socket.on('message', (data: Buffer) => handleMessage(JSON.parse(data.toString()) as ToPage))
   socket.on('error', entered.reject)
   socket.on('close', () => {
     clearInterval(timer)

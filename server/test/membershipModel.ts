@@ -1,15 +1,15 @@
 /** A simple reference model of membership, votes and dues that uses no product code. The simulation compares the app with it. */
 
 /** A person's status from the date `from` until the next period. */
-interface Stretch {
+interface MembershipPeriod {
   from: string
   /** The branch's name; null while the person is not a member in the province. */
   home: string | null
   full: boolean
 }
 
-export class Life {
-  readonly stretches: Stretch[] = []
+export class MemberModel {
+  readonly stretches: MembershipPeriod[] = []
   readonly rests: { from: string; until: string }[] = []
   /** Salaries in 分, each from a month on. A later entry overrides earlier ones from its month on. */
   readonly bases: { from: string; fen: number }[] = []
@@ -26,7 +26,7 @@ export class Life {
     this.branch = branch
   }
 
-  get last(): Stretch {
+  get last(): MembershipPeriod {
     return this.stretches.at(-1) ?? { from: '', home: null, full: false }
   }
 
@@ -34,7 +34,7 @@ export class Life {
     return this.branch !== null && this.stretches.length > 0 && this.last.home === null
   }
 
-  becomes(from: string, change: Partial<Stretch>): void {
+  becomes(from: string, change: Partial<MembershipPeriod>): void {
     this.stretches.push({ ...this.last, ...change, from })
   }
 
@@ -56,12 +56,12 @@ export class Life {
         const wasMember =
           this.homeOn(`${month}-01`) !== null || this.stretches.some(({ from, home }) => home !== null && from.startsWith(month))
         const base = this.bases.findLast(({ from }) => from <= month)
-        if (month <= until && wasMember && base !== undefined) sum += monthly(base.fen)
+        if (month <= until && wasMember && base !== undefined) sum += monthlyDues(base.fen)
       }
     return sum
   }
 }
 
 /** Source: 党费规定 Art.2. The rate applies to the whole base; half a 分 is rounded up. */
-const monthly = (fen: number): number =>
+const monthlyDues = (fen: number): number =>
   Math.floor((fen * (fen <= 300_000 ? 5 : fen <= 500_000 ? 10 : fen <= 1_000_000 ? 15 : 20) + 500) / 1000)

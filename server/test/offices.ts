@@ -13,7 +13,7 @@ import { readPdf } from './pdf.ts'
 const counties = ['530102', '530602', '532301', '532530']
 
 /** Seeds areas, agencies and the register of stations, as in a real installation. */
-export async function fillOffices(testApp: TestApp): Promise<void> {
+export async function seedOffices(testApp: TestApp): Promise<void> {
   const { services } = testApp.app
   await testApp.inside(async (ctx) => {
     await putAreas(ctx, counties)
@@ -75,24 +75,24 @@ export async function deskAt(
 }
 
 /** Reads the text of the document that the last step produced, without spaces. */
-export async function lastPaper({ person, organisationId }: Desk, caseId: string): Promise<string> {
+export async function readLastStepDocument({ person, organisationId }: Desk, caseId: string): Promise<string> {
   const { entries } = await person.call(contract.getCase, { params: { organisationId, caseId } })
   const { body } = await person.ask(getCasePaper, { params: { organisationId, caseId, entryId: entries.at(-1)?.id ?? '' } })
   return readPdf(body as Buffer).text
 }
 
 /** Builds the form answer that selects this organisation or agency. */
-export async function chosen(testApp: TestApp, id: string): Promise<{ entryId: string; name: string; organisationId: string }> {
+export async function nodeAnswer(testApp: TestApp, id: string): Promise<{ entryId: string; name: string; organisationId: string }> {
   const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, id))
   return { entryId: id, name: node?.name ?? '', organisationId: id }
 }
 
 /** Reads the text of a case's latest document, without spaces. @param organisationId omit it for the caller's own case */
-export async function paperOf(testApp: TestApp, who: Person, caseId: string, organisationId?: string): Promise<string> {
+export async function readLatestDocument(testApp: TestApp, person: Person, caseId: string, organisationId?: string): Promise<string> {
   const { entries } = await (organisationId === undefined
-    ? who.call(contract.getMyCase, { params: { caseId } })
-    : who.call(contract.getCase, { params: { organisationId, caseId } }))
-  const whose = organisationId === undefined ? 'me' : `organisations/${organisationId}`
-  const url = `/api/${whose}/cases/${caseId}/papers/${entries.findLast(({ paper }) => paper !== null)?.id}`
-  return readPdf((await testApp.app.http.inject({ url, headers: who.headers })).rawPayload).text
+    ? person.call(contract.getMyCase, { params: { caseId } })
+    : person.call(contract.getCase, { params: { organisationId, caseId } }))
+  const prefix = organisationId === undefined ? 'me' : `organisations/${organisationId}`
+  const url = `/api/${prefix}/cases/${caseId}/papers/${entries.findLast(({ paper }) => paper !== null)?.id}`
+  return readPdf((await testApp.app.http.inject({ url, headers: person.headers })).rawPayload).text
 }

@@ -2,10 +2,10 @@
 import { randomUUID } from 'node:crypto'
 import type { BodyIn } from '#contract/operation'
 import * as contract from '#contract/appraisal/panels'
-import { addDays, dayOf, worksOn } from '#rules'
+import { addDays, dayOf, isWorkingDay } from '#rules'
 import type { Person } from './person.ts'
 
-export interface OfAssessment {
+export interface AssessmentParams {
   organisationId: string
   assessmentId: string
 }
@@ -13,11 +13,11 @@ export interface OfAssessment {
 /** Returns the first working day after `after`; by default after today. */
 export function nextWorkingDay(after = dayOf(new Date())): string {
   const day = addDays(after, 1)
-  return worksOn(day, '530000') ? day : nextWorkingDay(day)
+  return isWorkingDay(day, '530000') ? day : nextWorkingDay(day)
 }
 
 /** A schedule request for 16 sessions of 90 minutes in one day (four slots in four rooms), compared with 11 and 4 days in earlier years. */
-export const bureauDay = (day = nextWorkingDay()) => ({
+export const oneDaySchedule = (day = nextWorkingDay()) => ({
   frame: {
     days: [day],
     hours: [
@@ -35,10 +35,10 @@ export const bureauDay = (day = nextWorkingDay()) => ({
   ],
 })
 
-export const readPanels = (office: Person, params: OfAssessment) => office.call(contract.getPanels, { params })
+export const readPanels = (office: Person, params: AssessmentParams) => office.call(contract.getPanels, { params })
 
 /** Invites members, who must have accounts, as experts. All have the field PARTY, and every second one also ENGINEERING. */
-export const inviteMembers = (office: Person, params: OfAssessment, memberIds: readonly string[]) =>
+export const inviteMembers = (office: Person, params: AssessmentParams, memberIds: readonly string[]) =>
   office.call(contract.inviteExperts, {
     params,
     body: {
@@ -50,14 +50,18 @@ export const inviteMembers = (office: Person, params: OfAssessment, memberIds: r
   })
 
 /** Draws the panels; by default six panels of five experts. */
-export const drawPanels = (office: Person, params: OfAssessment, body: Partial<BodyIn<typeof contract.putDraw>> = {}) =>
+export const drawPanels = (office: Person, params: AssessmentParams, body: Partial<BodyIn<typeof contract.putDraw>> = {}) =>
   office.call(contract.putDraw, {
     params: { ...params, drawId: randomUUID() },
     body: { panels: 6, size: 5, fields: ['PARTY', 'ENGINEERING'], ...body },
   })
 
 /** Computes and announces the schedule. @returns each unit with its session, seats and time @throws Error when no schedule fits */
-export async function scheduleAndAnnounce(office: Person, params: OfAssessment, body: BodyIn<typeof contract.putSchedule> = bureauDay()) {
+export async function scheduleAndAnnounce(
+  office: Person,
+  params: AssessmentParams,
+  body: BodyIn<typeof contract.putSchedule> = oneDaySchedule(),
+) {
   const { obstacle } = await office.call(contract.putSchedule, { params, body })
   if (obstacle !== null) throw new Error(obstacle.sentence.en)
   await office.call(contract.announceSchedule, { params, body: {} })

@@ -5,10 +5,10 @@ import { catchUp, runJobBatch, type App, type Job, setClock, sql, transact } fro
 const minute = 60_000
 const day = 1440 * minute
 /** A job scheduled more often than this runs only once per simulated day, because a year has half a million minutes. */
-const mostTimesADay = 24
+const maxRunsPerDay = 24
 
 /** Lists the cron runs of the UTC day that begins at `start`, in order. */
-function runsOn(start: number, jobs: readonly Job[]): { at: number; job: Job }[] {
+function listCronRuns(start: number, jobs: readonly Job[]): { at: number; job: Job }[] {
   return jobs
     .flatMap((job) => {
       if (job.cron === undefined) return []
@@ -23,7 +23,7 @@ function runsOn(start: number, jobs: readonly Job[]): { at: number; job: Job }[]
           dow: date.getUTCDay(),
         })
       })
-      return (times.length > mostTimesADay ? times.slice(-1) : times).map((at) => ({ at, job }))
+      return (times.length > maxRunsPerDay ? times.slice(-1) : times).map((at) => ({ at, job }))
     })
     .toSorted((a, b) => a.at - b.at)
 }
@@ -47,7 +47,7 @@ export async function passTime(app: App, until: Date): Promise<void> {
   const { jobs, jobsPool, projections } = app
   const from = Date.now()
   for (let start = Math.floor(from / day) * day; start <= until.getTime(); start += day) {
-    for (const { at, job } of runsOn(start, jobs)) {
+    for (const { at, job } of listCronRuns(start, jobs)) {
       if (at <= from || at > until.getTime()) continue
       setClock(new Date(at))
       await runJobToEnd(app, job.name)

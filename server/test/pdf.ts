@@ -16,28 +16,28 @@ export function readPdf(file: Buffer): { text: string; pages: number } {
   for (const { dictionary } of objects.values()) {
     for (const [, name = '', id = ''] of dictionary.matchAll(/\/(F\d+) (\d+) 0 R/g)) {
       const toUnicode = /\/ToUnicode (\d+) 0 R/.exec(objects.get(id)?.dictionary ?? '')?.[1]
-      if (toUnicode !== undefined) tables.set(name, unicodeTable(objects.get(toUnicode)?.stream?.toString('latin1') ?? ''))
+      if (toUnicode !== undefined) tables.set(name, parseUnicodeTable(objects.get(toUnicode)?.stream?.toString('latin1') ?? ''))
     }
   }
   const pages = [...objects.values()].filter(({ dictionary }) => /\/Type \/Page\b(?!s)/.test(dictionary))
   const text = pages.map(({ dictionary }) => {
     const content = objects.get(/\/Contents (\d+) 0 R/.exec(dictionary)?.[1] ?? '')?.stream?.toString('latin1') ?? ''
     let table = new Map<string, string>()
-    let said = ''
-    for (const [, font, shown] of content.matchAll(/\/(F\d+) [\d.]+ Tf|\[([^\]]*)\] TJ/g)) {
+    let pageText = ''
+    for (const [, font, glyphs] of content.matchAll(/\/(F\d+) [\d.]+ Tf|\[([^\]]*)\] TJ/g)) {
       if (font !== undefined) table = tables.get(font) ?? new Map<string, string>()
       else
-        for (const [, hex = ''] of (shown ?? '').matchAll(/<([0-9a-f]+)>/gi))
+        for (const [, hex = ''] of (glyphs ?? '').matchAll(/<([0-9a-f]+)>/gi))
           // Glyph 0 is the box that a font prints for a missing character.
-          for (const code of hex.match(/.{4}/g) ?? []) said += code === '0000' ? '□' : (table.get(code) ?? '?')
+          for (const code of hex.match(/.{4}/g) ?? []) pageText += code === '0000' ? '□' : (table.get(code) ?? '?')
     }
-    return said.replaceAll(' ', '')
+    return pageText.replaceAll(' ', '')
   })
   return { text: text.join(''), pages: pages.length }
 }
 
 /** PDFKit writes its tables as ranges of an array: `<0000> <00ff> [<4e00> <4e8c> …]`. */
-function unicodeTable(table: string): Map<string, string> {
+function parseUnicodeTable(table: string): Map<string, string> {
   const found = new Map<string, string>()
   for (const [, first = '', , list = ''] of table.matchAll(/<([0-9a-f]{4})> <([0-9a-f]{4})> \[([^\]]*)\]/gi)) {
     for (const [i, [, hex = '']] of [...list.matchAll(/<([0-9a-f ]+)>/gi)].entries()) {

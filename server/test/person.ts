@@ -16,7 +16,7 @@ export interface Problem {
   fields: { path: string; message: string }[]
 }
 
-interface Asked<O> {
+interface CallInput<O> {
   /** The client's IP address; default: localhost. */
   from?: string
   params?: ParamsOf<O>
@@ -28,7 +28,7 @@ interface Asked<O> {
   language?: 'zh' | 'en'
 }
 
-interface Held {
+interface TestSession {
   accountId: string
   postId: string
   /** The id of the person's member record, if any. */
@@ -39,11 +39,11 @@ interface Held {
 
 export class Person {
   readonly #http: App['http']
-  readonly #held: Held | undefined
+  readonly #held: TestSession | undefined
 
-  constructor(http: App['http'], held?: Held) {
+  constructor(http: App['http'], session?: TestSession) {
     this.#http = http
-    this.#held = held
+    this.#held = session
   }
 
   /** The same person, calling another instance of the app. */
@@ -77,58 +77,60 @@ export class Person {
     return memberId
   }
 
-  get #signedIn(): Held {
+  get #signedIn(): TestSession {
     if (this.#held === undefined) throw new Error('this person has not signed in')
     return this.#held
   }
 
   /** Headers with the session, device and post. */
   get headers(): Record<string, string> {
-    const held = this.#held
-    return held === undefined ? {} : { cookie: `${sessionCookie}=${held.token}`, 'x-device-id': held.deviceId, 'x-post': held.postId }
+    const session = this.#held
+    return session === undefined
+      ? {}
+      : { cookie: `${sessionCookie}=${session.token}`, 'x-device-id': session.deviceId, 'x-post': session.postId }
   }
 
   /** Calls an operation and returns the response body. @throws Error with the problem when the call is rejected */
-  async call<O extends Operation>(operation: O, asked: Asked<O> = {}): Promise<ReturnsOf<O>> {
-    const { status, body } = await this.ask(operation, asked)
+  async call<O extends Operation>(operation: O, input: CallInput<O> = {}): Promise<ReturnsOf<O>> {
+    const { status, body } = await this.ask(operation, input)
     if (status >= 300) throw new Error(`${operation.id} was refused: ${status} ${JSON.stringify(body)}`)
     return body as ReturnsOf<O>
   }
 
   /** Calls an operation that must be rejected and returns the problem. @throws Error when the call succeeds */
-  async refusal<O extends Operation>(operation: O, asked: Asked<O> = {}): Promise<Problem> {
-    const { status, body } = await this.ask(operation, asked)
+  async refusal<O extends Operation>(operation: O, input: CallInput<O> = {}): Promise<Problem> {
+    const { status, body } = await this.ask(operation, input)
     if (status < 400) throw new Error(`${operation.id} was not refused: ${status} ${JSON.stringify(body)}`)
     return body as Problem
   }
 
   /** Calls an operation and returns the status and body, whether it succeeds or not. */
-  async ask<O extends Operation>(operation: O, asked: Asked<O> = {}): Promise<{ status: number; body: unknown }> {
-    const params = (asked.params ?? {}) as Record<string, string>
+  async ask<O extends Operation>(operation: O, input: CallInput<O> = {}): Promise<{ status: number; body: unknown }> {
+    const params = (input.params ?? {}) as Record<string, string>
     const path = placeOf(operation).replaceAll(/:([A-Za-z]+)/g, (_all, name: string) => encodeURIComponent(params[name] ?? ''))
-    const query = Object.entries((asked.query ?? {}) as Record<string, unknown>).filter(([, value]) => value !== undefined)
-    const answer = await this.#http.inject({
-      ...(asked.from === undefined ? {} : { remoteAddress: asked.from }),
+    const query = Object.entries((input.query ?? {}) as Record<string, unknown>).filter(([, value]) => value !== undefined)
+    const response = await this.#http.inject({
+      ...(input.from === undefined ? {} : { remoteAddress: input.from }),
       method: operation.method,
       url: path,
       query: Object.fromEntries(query.map(([key, value]) => [key, String(value)])),
       headers: {
         ...this.headers,
-        ...(asked.purpose === undefined ? {} : { 'x-purpose': encodeURIComponent(asked.purpose) }),
-        ...(asked.secret === undefined ? {} : { 'x-secret': asked.secret }),
-        ...(asked.language === undefined ? {} : { 'accept-language': asked.language }),
-        ...(Buffer.isBuffer(asked.body) ? { 'content-type': 'application/octet-stream' } : {}),
+        ...(input.purpose === undefined ? {} : { 'x-purpose': encodeURIComponent(input.purpose) }),
+        ...(input.secret === undefined ? {} : { 'x-secret': input.secret }),
+        ...(input.language === undefined ? {} : { 'accept-language': input.language }),
+        ...(Buffer.isBuffer(input.body) ? { 'content-type': 'application/octet-stream' } : {}),
       },
-      ...(asked.body === undefined ? {} : { payload: asked.body as Buffer | object }),
+      ...(input.body === undefined ? {} : { payload: input.body as Buffer | object }),
     })
-    const isJson = /json/.test(String(answer.headers['content-type']))
-    const body = isJson ? answer.json<unknown>() : answer.rawPayload
-    if (isJson && answer.statusCode === 200) assertPublishedResponse(operation.id, body)
-    return { status: answer.statusCode, body }
+    const isJson = /json/.test(String(response.headers['content-type']))
+    const body = isJson ? response.json<unknown>() : response.rawPayload
+    if (isJson && response.statusCode === 200) assertPublishedResponse(operation.id, body)
+    return { status: response.statusCode, body }
   }
 }
 
-export interface SignIn {
+export interface SignInOptions {
   /** The sign-in phone number; default: a new one. */
   phone?: string
   role: Role
@@ -140,20 +142,20 @@ export interface SignIn {
 }
 
 /** Starts above the demo's phone numbers, so that a test person never shares an account with a demo person. */
-let people = 10_000
+let phoneCounter = 10_000
 
 /** Makes an account with one post and opens a session on a new device, without the one-time code. */
 export async function signInAs(
   app: App,
-  { role, node, memberId, phone: own, name = memberId === undefined ? '张三' : '李四' }: SignIn,
+  { role, node, memberId, phone: requestedPhone, name = memberId === undefined ? '张三' : '李四' }: SignInOptions,
 ): Promise<Person> {
   const { identity } = app.services
   const deviceId = randomUUID()
   const postId = randomUUID()
   return transact(app.jobsPool, async (ctx) => {
-    people += 1
+    phoneCounter += 1
     // Test phone numbers start with 199; the counter makes them unique.
-    const phone = own ?? `199${String(people).padStart(8, '0')}`
+    const phone = requestedPhone ?? `199${String(phoneCounter).padStart(8, '0')}`
     const accountId = await identity.ensureAccount(ctx, { id: randomUUID(), name, phone, subjectId: memberId ?? null })
     await identity.putPost(ctx, { id: postId, accountId, role, nodeId: node.id, from: '2020-01-01', until: null, grantedBy: null })
     const token = await identity.openSession(ctx, accountId, deviceId, '测试设备')

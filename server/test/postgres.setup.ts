@@ -7,7 +7,7 @@ import type { TestProject } from 'vitest/node'
 import { migrate, migrationFolders, setClock } from '#platform'
 import { modules } from '../modules.ts'
 import { startPostgres } from '../postgres.ts'
-import { databaseUrl, onServer } from './database.ts'
+import { databaseUrl, runStatement } from './database.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -23,10 +23,10 @@ export default async function setup(project: TestProject): Promise<() => Promise
   // Date the template's rows two minutes before the tests start.
   const { CLOCK: moment } = process.env
   if (moment !== undefined) setClock(new Date(Date.parse(moment) - 120_000))
-  const server = await givenServer(process.env['TEST_DATABASE_URL'])
+  const server = await getOrStartServer(process.env['TEST_DATABASE_URL'])
   const template = `template_${randomBytes(5).toString('hex')}`
   try {
-    await onServer(server.url, `create database ${template}`)
+    await runStatement(server.url, `create database ${template}`)
     await migrate(databaseUrl(server.url, template), migrationFolders(modules))
   } catch (error) {
     await server.stop()
@@ -35,12 +35,12 @@ export default async function setup(project: TestProject): Promise<() => Promise
   project.provide('adminUrl', server.url)
   project.provide('template', template)
   return async () => {
-    await onServer(server.url, `drop database if exists ${template} with (force)`)
+    await runStatement(server.url, `drop database if exists ${template} with (force)`)
     await server.stop()
   }
 }
 
-async function givenServer(url: string | undefined): Promise<{ url: string; stop(): Promise<void> }> {
+async function getOrStartServer(url: string | undefined): Promise<{ url: string; stop(): Promise<void> }> {
   if (url !== undefined && url !== '') return { url, stop: () => Promise.resolve() }
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-test-'))
   // mkdtemp gives access only to the current user, and PostgreSQL may run as another user.

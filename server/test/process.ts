@@ -1,8 +1,8 @@
 /** Runs the server as a separate process that a test can kill, and connects test clients to it. */
 import type { App } from '#platform'
-import { type Running, startServer } from '../../bench/server.ts'
+import { type RunningServer, startServer } from '../../bench/server.ts'
 
-export { type Running, startServer }
+export { type RunningServer, startServer }
 
 interface Request {
   method: string
@@ -13,17 +13,17 @@ interface Request {
 }
 
 /** An adapter for `Person.on` that sends requests to the process over HTTP. A call throws when the process does not respond. */
-export const reach = ({ port }: Running): App['http'] => {
+export const connectToProcess = ({ port }: RunningServer): App['http'] => {
   const inject = async ({ method, url, query, headers, payload }: Request) => {
     const isJson = payload !== undefined && !Buffer.isBuffer(payload)
-    const answer = await fetch(`http://127.0.0.1:${port}${url}?${new URLSearchParams(query).toString()}`, {
+    const response = await fetch(`http://127.0.0.1:${port}${url}?${new URLSearchParams(query).toString()}`, {
       method,
       headers: { ...headers, ...(isJson ? { 'content-type': 'application/json' } : {}) },
       body: payload === undefined ? null : isJson ? JSON.stringify(payload) : new Uint8Array(payload),
     })
-    const bytes = Buffer.from(await answer.arrayBuffer())
+    const bytes = Buffer.from(await response.arrayBuffer())
     const json = () => JSON.parse(bytes.toString('utf8')) as unknown
-    return { statusCode: answer.status, headers: Object.fromEntries(answer.headers), rawPayload: bytes, json }
+    return { statusCode: response.status, headers: Object.fromEntries(response.headers), rawPayload: bytes, json }
   }
   return { inject } as unknown as App['http']
 }

@@ -6,7 +6,7 @@ import { findDrift } from '#modules/portal/overview'
 import { catchUp, type Context, runJobBatch, type App, sql, transact } from '#platform'
 
 /** Reads the duties and member counts, one string per row. */
-const computed = async (ctx: Context) => {
+const readDerivedRows = async (ctx: Context) => {
   const rows = await ctx.query(sql<{ row: string }>`
     select 'duty ' || d::text as row from duties.duty d union all
     select 'count ' || t::text from members.tally t where (all_members, full_members, floating) <> (0, 0, 0) order by row`)
@@ -14,7 +14,7 @@ const computed = async (ctx: Context) => {
 }
 
 /** Lists the members whose record disagrees with their current affiliation. */
-const misplaced = async (ctx: Context) => {
+const findAffiliationMismatches = async (ctx: Context) => {
   const rows = await ctx.query(sql<{ row: string }>`
     select 'missing or wrong affiliation: ' || m.name || ' ' || m.id as row from members.member m
     left join members.affiliation a on a.county = m.county and a.member_id = m.id and a.valid_to is null
@@ -26,24 +26,24 @@ const misplaced = async (ctx: Context) => {
 /** @throws Error with the first rows that differ */
 export async function assertProjectionsConsistent({ jobsPool, projections, jobs }: App): Promise<void> {
   await catchUp(jobsPool, projections)
-  const turnTheDay = jobs.find(({ name }) => name === 'duties.turnTheDay')
-  if (turnTheDay !== undefined) while ((await runJobBatch(jobsPool, turnTheDay)) === 'again');
+  const dailyDutiesJob = jobs.find(({ name }) => name === 'duties.turnTheDay')
+  if (dailyDutiesJob !== undefined) while ((await runJobBatch(jobsPool, dailyDutiesJob)) === 'again');
   await catchUp(jobsPool, projections)
   const differing = await transact(jobsPool, async (ctx) => {
     const drift = (await findDrift(ctx)) ?? []
-    const kept = await computed(ctx)
+    const stored = await readDerivedRows(ctx)
     await ctx.query(sql`
       update members.tally t set (all_members, full_members, floating) = (
         select count(*) filter (where m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL'),
           count(*) filter (where m.stage = 'FULL' and m.membership = 'NORMAL'), count(*) filter (where m.mobility = 'FLOW_OUT' and m.membership = 'NORMAL')
         from members.member m where m.county = t.county and m.organisation_id = t.organisation_id)`)
     for (const duties of projections.filter(({ name }) => name === 'duties.followRecords')) await duties.reset(ctx)
-    const right = await computed(ctx)
+    const expected = await readDerivedRows(ctx)
     return [
-      ...(await misplaced(ctx)),
+      ...(await findAffiliationMismatches(ctx)),
       ...drift.map((row) => `counter ${JSON.stringify(row)}`),
-      ...kept.filter((row) => !right.includes(row)).map((row) => `stored: ${row}`),
-      ...right.filter((row) => !kept.includes(row)).map((row) => `expected: ${row}`),
+      ...stored.filter((row) => !expected.includes(row)).map((row) => `stored: ${row}`),
+      ...expected.filter((row) => !stored.includes(row)).map((row) => `expected: ${row}`),
     ]
   })
   if (differing.length > 0) throw new Error(`derived data differs from the records:\n${differing.slice(0, 6).join('\n')}`)

@@ -5,7 +5,7 @@ import { buildProvince } from '../../bench/province.ts'
 
 // Otherwise a removed column would be noticed only at the next benchmark run.
 test('the benchmark data can be inserted into the current schema', async () => {
-  const place = await createTestDatabase()
-  const built = await buildProvince(place.url, { branches: 30, members: 90, gatherings: 60 }).finally(() => place.close())
+  const database = await createTestDatabase()
+  const built = await buildProvince(database.url, { branches: 30, members: 90, gatherings: 60 }).finally(() => database.close())
   expect(built.map(({ step }) => step)).toEqual(['areas', 'organisations', 'members', 'gatherings'])
 })

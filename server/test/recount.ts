@@ -4,7 +4,7 @@
  */
 import { type Context, sql } from '#platform'
 
-interface Counted {
+interface ResultScores {
   /** In points, by indicator; null where it does not apply. */
   lines: Record<string, number | null>
   total: number
@@ -14,14 +14,14 @@ interface Counted {
 export interface Recount {
   unitName: string
   number: number
-  told: Counted
-  counted: Counted
+  told: ResultScores
+  counted: ResultScores
 }
 
 /**
  * Returns each result as sent (`told`) and as recalculated (`counted`); they must be equal. @param assessmentId default: all assessments
  */
-export const recount = (ctx: Context, assessmentId?: string): Promise<Recount[]> =>
+export const recalculateResults = (ctx: Context, assessmentId?: string): Promise<Recount[]> =>
   ctx.query(sql<Recount>`
     with told as (
       select r.county, r.session_id, r.number, r.told_at, r.feedback, s.unit_name, s.area_code, s.measured, a.scheme

@@ -6,23 +6,23 @@ import type { Person } from './person.ts'
 import { readZip } from './zip.ts'
 
 /** `organisationId` is the assessing office. */
-interface OfAssessment {
+interface AssessmentParams {
   organisationId: string
   assessmentId: string
 }
 
 /** `organisationId` is the caller's organisation: the office or the unit. */
-interface OfSession {
+interface SessionParams {
   organisationId: string
   sessionId: string
 }
 
 /** @param value in hundredths; 1 for a veto */
-export const makeFinding = (office: Person, at: OfSession, code: string, value: number, reason: string) =>
+export const makeFinding = (office: Person, at: SessionParams, code: string, value: number, reason: string) =>
   office.call(contract.putFinding, { params: { ...at, findingId: randomUUID() }, body: { code, value, reason } })
 
 /** Sends the proposed feedback to every unit whose result is ready or has changed. @returns their count */
-export async function tellAll(office: Person, params: OfAssessment): Promise<number> {
+export async function sendAllResults(office: Person, params: AssessmentParams): Promise<number> {
   const { items } = await office.call(contract.listResults, { params })
   const units = items.flatMap(({ sessionId, seen, state }) => (state === 'READY' || state === 'CHANGED' ? [{ sessionId, seen }] : []))
   if (units.length > 0) await office.call(contract.tellResults, { params, body: { units } })
@@ -30,39 +30,46 @@ export async function tellAll(office: Person, params: OfAssessment): Promise<num
 }
 
 /** Builds a unit's request to appeal against one indicator. */
-export const appealAgainst = ({ organisationId, sessionId }: OfSession, number: number, code: string, grounds: string) => ({
+export const appealRequest = ({ organisationId, sessionId }: SessionParams, number: number, code: string, grounds: string) => ({
   params: { organisationId, caseId: randomUUID() },
   body: { procedure: 'assessment-appeal', version: 1, answers: { about: { sessionId, number, code }, grounds } },
 })
 
-const lastNumber = async (unit: Person, params: OfSession) => (await unit.call(contract.getOwnResult, { params })).versions.length
+const latestVersionNumber = async (unit: Person, params: SessionParams) =>
+  (await unit.call(contract.getOwnResult, { params })).versions.length
 
 /** Appeals against the latest version of the result. @returns the appeal's case */
-export const appeal = async (unit: Person, at: OfSession, code: string, grounds: string) =>
-  unit.call(openCase, appealAgainst(at, await lastNumber(unit, at), code, grounds))
+export const submitAppeal = async (unit: Person, at: SessionParams, code: string, grounds: string) =>
+  unit.call(openCase, appealRequest(at, await latestVersionNumber(unit, at), code, grounds))
 
 /**
  * Takes a step in an appeal (`uphold` with `corrected` and `reason`; `lift` or `reject` with `reason`) or in a rectification (`finish` with
  * `done`; `verify`).
  * @param organisationId the organisation of the caller's post
  */
-export async function decide(by: Person, organisationId: string, caseId: string, step: string, answers: Record<string, unknown> = {}) {
+export async function takeResultStep(
+  by: Person,
+  organisationId: string,
+  caseId: string,
+  step: string,
+  answers: Record<string, unknown> = {},
+) {
   const { entries } = await by.call(getCase, { params: { organisationId, caseId } })
   return by.call(takeStep, { params: { organisationId, caseId, entryId: randomUUID() }, body: { step, answers, seen: entries.length } })
 }
 
 /** Accepts the result as the unit's head, which makes it final immediately. */
-export const acceptResult = async (head: Person, params: OfSession) =>
-  head.call(contract.acceptResult, { params, body: { number: await lastNumber(head, params) } })
+export const acceptResult = async (head: Person, params: SessionParams) =>
+  head.call(contract.acceptResult, { params, body: { number: await latestVersionNumber(head, params) } })
 
 /** Closes the assessment. @returns the files of its archive */
-export async function closeAndArchive(office: Person, params: OfAssessment): Promise<Map<string, Buffer>> {
+export async function closeAndArchive(office: Person, params: AssessmentParams): Promise<Map<string, Buffer>> {
   await office.call(contract.closeAssessment, { params, body: {} })
   return readZip((await office.call(contract.getAssessmentArchive, { params })) as Buffer)
 }
 
 /** Verifies an archive as 说明.txt describes. @param signers the platform's public keys @returns the files that fail verification */
-export function faultsOfArchive(files: ReadonlyMap<string, Buffer>, signers: readonly string[]): string[] {
+export function findArchiveFaults(files: ReadonlyMap<string, Buffer>, signers: readonly string[]): string[] {
   const proof = ['signer.pem', 'SHA256SUMS.sig', 'SHA256SUMS.txt']
   const [signer = Buffer.alloc(0), signature = signer, sums = signer] = proof.map((name) => files.get(name))
   if (!signers.includes(signer.toString())) return ['signer.pem']

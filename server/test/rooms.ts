@@ -5,14 +5,14 @@ import * as rooms from '#contract/core/rooms'
 import type { FromPage, Participant, ToPage } from '#contract/video'
 import type { Person, Problem } from './person.ts'
 
-interface Given {
+interface SeatCallInput {
   params?: Record<string, string>
   query?: object
   body?: unknown
 }
 
 /** A client for one seat in a room. */
-export class Sitter {
+export class SeatClient {
   readonly person: Person
   readonly seatId: string
   readonly key: string
@@ -23,16 +23,16 @@ export class Sitter {
     this.key = key
   }
 
-  #asked(given: Given) {
-    return { ...given, params: { seatId: this.seatId, ...given.params }, secret: this.key } as never
+  #asked(input: SeatCallInput) {
+    return { ...input, params: { seatId: this.seatId, ...input.params }, secret: this.key } as never
   }
 
-  do<O extends Operation>(operation: O, given: Given = {}): Promise<ReturnsOf<O>> {
-    return this.person.call(operation, this.#asked(given))
+  do<O extends Operation>(operation: O, input: SeatCallInput = {}): Promise<ReturnsOf<O>> {
+    return this.person.call(operation, this.#asked(input))
   }
 
-  refusal(operation: Operation, given: Given = {}): Promise<Problem> {
-    return this.person.refusal(operation, this.#asked(given))
+  refusal(operation: Operation, input: SeatCallInput = {}): Promise<Problem> {
+    return this.person.refusal(operation, this.#asked(input))
   }
 
   sees(): Promise<ReturnsOf<typeof rooms.getRoom>> {
@@ -44,49 +44,49 @@ export class Sitter {
   }
 
   /** Connects to the room without audio or video, until `leave` is called. @param origin base URL of a listening app */
-  async sit(origin: string): Promise<Sitting> {
+  async sit(origin: string): Promise<SeatConnection> {
     const [{ id }, { grant }] = await Promise.all([this.sees(), this.do(rooms.getGrant)])
     const socket = new WebSocket(`${origin.replace(/^http/, 'ws')}/api/video/${id}`)
-    const say = (message: FromPage) => socket.send(JSON.stringify(message))
-    const sitting: Sitting = { all: [], ending: undefined, leave: () => socket.close(1000) }
-    socket.addEventListener('open', () => say({ type: 'hello', grant }))
+    const send = (message: FromPage) => socket.send(JSON.stringify(message))
+    const connection: SeatConnection = { all: [], ending: undefined, leave: () => socket.close(1000) }
+    socket.addEventListener('open', () => send({ type: 'hello', grant }))
     return new Promise((resolve, reject) => {
-      socket.addEventListener('close', () => reject(new Error(`not let in: ${sitting.ending}`)))
+      socket.addEventListener('close', () => reject(new Error(`not let in: ${connection.ending}`)))
       socket.addEventListener('message', ({ data }) => {
-        const heard = JSON.parse(data as string) as ToPage
-        if (heard.type === 'ping') say({ type: 'pong' })
-        if (heard.type === 'welcome') resolve(sitting)
-        if (heard.type === 'participants') sitting.all = heard.all
-        if (heard.type === 'end') sitting.ending = heard.why
+        const received = JSON.parse(data as string) as ToPage
+        if (received.type === 'ping') send({ type: 'pong' })
+        if (received.type === 'welcome') resolve(connection)
+        if (received.type === 'participants') connection.all = received.all
+        if (received.type === 'end') connection.ending = received.why
       })
     })
   }
 }
 
 /** The latest state received from the video engine. */
-export interface Sitting {
+export interface SeatConnection {
   all: Participant[]
   ending: string | undefined
   leave(): void
 }
 
-export const enter = async (person: Person, roomId: string, watches = false): Promise<Sitter> =>
-  new Sitter(person, await person.call(rooms.enterRoom, { params: { roomId }, body: { watches } }))
+export const joinTestRoom = async (person: Person, roomId: string, watches = false): Promise<SeatClient> =>
+  new SeatClient(person, await person.call(rooms.enterRoom, { params: { roomId }, body: { watches } }))
 
 /** Calls an organisation, or the person on duty there. @returns the room id */
-export const callPlace = async (caller: Person, organisationId: string, shiftId?: string): Promise<string> =>
+export const callOrganisation = async (caller: Person, organisationId: string, shiftId?: string): Promise<string> =>
   (await caller.call(rooms.putCall, { params: { callId: randomUUID() }, body: { organisationId, ...(shiftId && { shiftId }) } })).roomId
 
 /** Parses a guest's invitation link. */
-export function readLink(url: string): { invitationId: string; secret: string } {
+export function parseInvitationLink(url: string): { invitationId: string; secret: string } {
   const { pathname, hash } = new URL(url)
   return { invitationId: pathname.slice(pathname.lastIndexOf('/') + 1), secret: hash.slice(1) }
 }
 
-export async function enterByLink(stranger: Person, url: string, name: string): Promise<Sitter> {
-  const { invitationId, secret } = readLink(url)
-  return new Sitter(
-    stranger,
-    await stranger.call(rooms.enterAsGuest, { params: { invitationId, guestId: randomUUID() }, body: { name }, secret }),
+export async function enterByLink(guest: Person, url: string, name: string): Promise<SeatClient> {
+  const { invitationId, secret } = parseInvitationLink(url)
+  return new SeatClient(
+    guest,
+    await guest.call(rooms.enterAsGuest, { params: { invitationId, guestId: randomUUID() }, body: { name }, secret }),
   )
 }

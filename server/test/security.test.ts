@@ -28,9 +28,9 @@ import { beginThemeDay, holdThemeDay } from './gathering.ts'
 import { memberBody, registerMembers } from './membership.ts'
 
 let testApp: TestApp
-/** A mock SMS gateway. While `isSlow` is set, every send blocks until `release` is called. */
+/** A mock SMS gateway. While `isSlow` is set, every send blocks until `releaseGateway` is called. */
 const gateway = { held: [] as (() => void)[], isSlow: false, sent: [] as { phone: string; text: string }[] }
-const release = () => {
+const releaseGateway = () => {
   gateway.isSlow = false
   for (const go of gateway.held.splice(0)) go()
 }
@@ -47,28 +47,28 @@ beforeAll(async () => {
   })
 })
 afterAll(async () => {
-  release()
+  releaseGateway()
   await testApp.close()
 })
 beforeEach(() => testApp.inside((ctx) => ctx.query(sql`delete from platform.attempt`)))
 
-let numbers = 0
-const number = () => `197${String((numbers += 1)).padStart(8, '0')}`
+let phoneCounter = 0
+const nextPhone = () => `197${String((phoneCounter += 1)).padStart(8, '0')}`
 const codeFor = (phone: string) => /\d{6,}/.exec(gateway.sent.findLast((message) => message.phone === phone)?.text ?? '')?.[0] ?? ''
 
 /** Creates an account with a recorder post. @returns its phone number */
-async function owner() {
-  const phone = number()
-  const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
+async function createAccount() {
+  const phone = nextPhone()
+  const securityAdmin = await testApp.signIn('SECURITY_ADMIN', '省委')
   const params = { organisationId: testApp.node('甲村党支部').id, postId: randomUUID() }
-  await guard.call(grantPost, { params, body: { phone, name: '李阿普', role: 'RECORDER', from: '2026-01-01', until: null } })
+  await securityAdmin.call(grantPost, { params, body: { phone, name: '李阿普', role: 'RECORDER', from: '2026-01-01', until: null } })
   return phone
 }
 
 /** Creates `count` accounts. @returns their phone numbers */
-const owners = (count: number) =>
+const createAccounts = (count: number) =>
   testApp.inside(async (ctx) => {
-    const phones = Array.from({ length: count }, number)
+    const phones = Array.from({ length: count }, nextPhone)
     for (const phone of phones)
       await testApp.app.services.identity.ensureAccount(ctx, { id: randomUUID(), name: '李阿普', phone, subjectId: null })
     return phones
@@ -84,18 +84,18 @@ class Browser {
   }
 
   async ask(method: 'GET' | 'POST' | 'PUT' | 'DELETE', url: string, payload?: object) {
-    const answer = await testApp.app.http.inject({
+    const response = await testApp.app.http.inject({
       method,
       url: `/api${url}`,
       remoteAddress: this.#from,
       headers: { 'x-device-id': this.deviceId, cookie: [...this.#cookies].map(([name, value]) => `${name}=${value}`).join('; ') },
       ...(payload === undefined ? {} : { payload }),
     })
-    for (const cookie of [answer.headers['set-cookie'] ?? []].flat()) {
+    for (const cookie of [response.headers['set-cookie'] ?? []].flat()) {
       const [, name = '', value = ''] = /^([^=]+)=([^;]*)/.exec(cookie) ?? []
       this.#cookies.set(name, value)
     }
-    return { status: answer.statusCode, code: answer.json<{ code?: string }>().code }
+    return { status: response.statusCode, code: response.json<{ code?: string }>().code }
   }
 
   askCode = (phone: string) => this.ask('POST', '/sign-in/code', { phone })
@@ -112,7 +112,7 @@ describe('slow work holds no database connection', () => {
   // Waiting for the gateway inside the transaction would let 40 anonymous requests hold every connection.
   test('a slow SMS gateway delays neither 40 code requests nor signed-in users', async () => {
     const person = await testApp.signIn('RECORDER', '甲村党支部')
-    const phones = await owners(40)
+    const phones = await createAccounts(40)
     gateway.isSlow = true
     const asked = await Promise.all(phones.map((phone, n) => testApp.stranger.ask(requestCode, { body: { phone }, from: `10.1.0.${n}` })))
     expect(new Set(asked.map(({ status }) => status))).toEqual(new Set([200]))
@@ -120,20 +120,20 @@ describe('slow work holds no database connection', () => {
     expect((await person.ask(me)).status).toBe(200)
     const waiting = () => testApp.inside((ctx) => ctx.query(sql`select from platform.outgoing`))
     expect(await waiting(), 'queued until the gateway accepts them').toHaveLength(40)
-    release()
+    releaseGateway()
     await expect.poll(waiting).toEqual([])
   })
 
   // With one FIFO queue, a correct password would wait 15 seconds behind 60 wrong ones.
   test('60 wrong passwords from one network delay only that network', async () => {
-    const phone = await owner()
+    const phone = await createAccount()
     const phone2 = new Browser('10.2.0.1')
     expect((await phone2.enterByCode(phone)).status).toBe(200)
     expect((await phone2.ask('PUT', '/me/password', { password: 'right password' })).status).toBe(200)
     let done = 0
     const wrong = Array.from({ length: 60 }, () =>
       testApp.stranger
-        .ask(signIn, { body: { phone: number(), password: 'wrong', deviceId: randomUUID() }, from: '10.6.6.6' })
+        .ask(signIn, { body: { phone: nextPhone(), password: 'wrong', deviceId: randomUUID() }, from: '10.6.6.6' })
         .finally(() => (done += 1)),
     )
     expect((await new Browser('10.2.0.2').enter(phone, { password: 'right password' })).status).toBe(200)
@@ -145,7 +145,7 @@ describe('slow work holds no database connection', () => {
 describe('attackers cannot lock an owner out', () => {
   // A single limit per number and per address would let one client lock out all users behind the same proxy.
   test('a known device can sign in after its network has used up the limit for codes', async () => {
-    const phone = await owner()
+    const phone = await createAccount()
     const known = new Browser('10.3.0.1')
     expect((await known.enterByCode(phone)).status).toBe(200)
     await testApp.inside((ctx) =>
@@ -158,7 +158,7 @@ describe('attackers cannot lock an owner out', () => {
 
   // Otherwise 20 requests would lock out a new phone for an hour, and 50 for a day.
   test('after 70 code requests by others, the owner can sign in on a new phone and has received only 21 messages', async () => {
-    const [phone = ''] = await owners(1)
+    const [phone = ''] = await createAccounts(1)
     const statuses = new Set<number>()
     for (let n = 0; n < 70; n += 1) statuses.add((await new Browser(`10.10.${n % 35}.1`).askCode(phone)).status)
     expect(statuses).toEqual(new Set([200]))
@@ -170,7 +170,7 @@ describe('attackers cannot lock an owner out', () => {
 
   // Otherwise a lost phone could keep guessing passwords with the limit of a known device.
   test('a device whose session was revoked counts as unknown', async () => {
-    const phone = await owner()
+    const phone = await createAccount()
     const [lost, mine] = [new Browser('10.11.0.1'), new Browser('10.11.0.2')]
     for (const browser of [lost, mine]) expect((await browser.enterByCode(phone)).status).toBe(200)
     const guess = (browser = lost) => browser.enter(phone, { password: 'a guess' })
@@ -191,7 +191,7 @@ describe('attackers cannot lock an owner out', () => {
         url: '/api/sign-in/code',
         headers: { 'x-forwarded-for': forwarded },
         remoteAddress,
-        payload: { phone: number() },
+        payload: { phone: nextPhone() },
       })
     for (const [forwarded, remote] of [
       ['10.9.0.1', '127.0.0.1'],
@@ -212,16 +212,16 @@ describe('attackers cannot lock an owner out', () => {
 
   // With a shared limit, ten wrong codes from any client would block the correct password.
   test('wrong codes and passwords from another device neither lock out the owner nor invalidate their code', async () => {
-    const phone = await owner()
+    const phone = await createAccount()
     const known = new Browser('10.4.0.1')
     await known.enterByCode(phone)
     await known.ask('PUT', '/me/password', { password: 'right password' })
     await known.askCode(phone)
     const code = codeFor(phone)
-    const stranger = new Browser('10.4.0.66')
+    const attacker = new Browser('10.4.0.66')
     for (let n = 0; n < 12; n += 1) {
-      await stranger.enter(phone, { code: '000000' })
-      await stranger.enter(phone, { password: 'wrong password' })
+      await attacker.enter(phone, { code: '000000' })
+      await attacker.enter(phone, { password: 'wrong password' })
     }
     expect((await known.enter(phone, { password: 'right password' })).status).toBe(200)
     expect((await known.enter(phone, { code })).status).toBe(200)
@@ -229,7 +229,7 @@ describe('attackers cannot lock an owner out', () => {
   })
 
   test('password guesses from many networks stop after 20 attempts', async () => {
-    const phone = await owner()
+    const phone = await createAccount()
     let tried = 0
     for (let n = 0; n < 60; n += 1) {
       const { status } = await new Browser(`10.5.${n}.1`).enter(phone, { password: `guess ${n}` })
@@ -242,7 +242,7 @@ describe('attackers cannot lock an owner out', () => {
 describe('a sensitive operation requires recent authentication', () => {
   // Otherwise a person with an unlocked phone could set a password that the owner cannot change or remove.
   test('setting a password needs re-authentication, and the owner can remove it without knowing it', async () => {
-    const phone = await owner()
+    const phone = await createAccount()
     const open = new Browser('10.7.0.1')
     await open.enterByCode(phone)
     await testApp.inside((ctx) => ctx.query(sql`update platform.session set proven_at = platform.now() - interval '11 minutes'`))
@@ -267,7 +267,7 @@ describe('a sensitive operation requires recent authentication', () => {
 })
 
 /** The default status of members in these tests. */
-const member = { stage: 'FULL', membership: 'NORMAL', reason: '录错了' } as const
+const defaultStatus = { stage: 'FULL', membership: 'NORMAL', reason: '录错了' } as const
 
 describe('posts end with the membership', () => {
   // Otherwise an expelled member could keep reading minutes, the roster and offline data.
@@ -280,7 +280,7 @@ describe('posts end with the membership', () => {
     const params = { organisationId: branch.id, memberId }
     await expelled.call(getMember, { params })
     const put = (standing: Omit<BodyIn<typeof putStanding>, 'reason'>) =>
-      withApproval(another, () => superior.call(putStanding, { params, body: { ...member, ...standing } }))
+      withApproval(another, () => superior.call(putStanding, { params, body: { ...defaultStatus, ...standing } }))
     await put({ membership: 'TERMINATED' })
     expect(await expelled.refusal(getMember, { params })).toMatchObject({ status: 403 })
     expect((await expelled.call(me)).posts).toEqual([])
@@ -316,7 +316,7 @@ describe('high-impact changes need two people', () => {
     const superior = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const expel = async (memberId: string) => {
       const params = { organisationId: testApp.node('甲村党支部').id, memberId }
-      const body = { ...member, membership: 'TERMINATED' as const }
+      const body = { ...defaultStatus, membership: 'TERMINATED' as const }
       const alone = await secretary.ask(putStanding, { params, body })
       if ((alone.body as Problem).code === 'ASK_SUPERIOR') return alone
       // A branch must not be able to expel a member on its own.
@@ -325,18 +325,18 @@ describe('high-impact changes need two people', () => {
       return secretary.ask(putStanding, { params, body })
     }
     const [guest = '', two = '', officer = ''] = await testApp.addMembers('甲村党支部', 3)
-    const isLetIn = async (person: Person) => (await person.call(me)).posts.length
+    const countPosts = async (person: Person) => (await person.call(me)).posts.length
     const away = await testApp.signIn('GUEST', '丙村党支部', { memberId: guest })
     expect((await expel(guest)).status).toBe(200)
-    expect(await isLetIn(away)).toBe(0)
+    expect(await countPosts(away)).toBe(0)
 
     const accounts = [
       await testApp.signIn('MEMBER', '甲村党支部', { memberId: two }),
       await testApp.signIn('MEMBER', '甲村党支部', { memberId: two }),
     ]
-    for (const account of accounts) expect(await isLetIn(account)).toBe(1)
+    for (const account of accounts) expect(await countPosts(account)).toBe(1)
     expect((await expel(two)).status).toBe(200)
-    for (const account of accounts) expect(await isLetIn(account)).toBe(0)
+    for (const account of accounts) expect(await countPosts(account)).toBe(0)
 
     await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { memberId: officer })
     await testApp.signIn('MEMBER', '甲村党支部', { memberId: officer })
@@ -401,12 +401,12 @@ describe('high-impact changes need two people', () => {
 
   // Otherwise a security administrator could grant a province-wide post to their own second number and read all members.
   test('a security administrator cannot give a second number access to members without approval', async () => {
-    const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
-    const secondNumber = number()
+    const securityAdmin = await testApp.signIn('SECURITY_ADMIN', '省委')
+    const secondNumber = nextPhone()
     const province = testApp.node('省委')
     const grant = (role: 'SECURITY_ADMIN' | 'ORG_DEPARTMENT' | 'BRANCH_SECRETARY', at = province, phone = secondNumber) => {
       const params = { organisationId: at.id, postId: randomUUID() }
-      return guard.ask(grantPost, { params, body: { phone, name: '李阿普', role, from: '2026-01-01', until: null } })
+      return securityAdmin.ask(grantPost, { params, body: { phone, name: '李阿普', role, from: '2026-01-01', until: null } })
     }
     expect((await grant('BRANCH_SECRETARY', testApp.node('乙村党支部'))).status, 'of a branch without members').toBe(200)
     for (const role of ['ORG_DEPARTMENT', 'BRANCH_SECRETARY'] as const)
@@ -415,7 +415,7 @@ describe('high-impact changes need two people', () => {
     await second.enterByCode(secondNumber)
     expect((await second.ask('GET', `/organisations/${province.id}/members`)).status).toBe(404)
     expect((await second.ask('GET', '/me/agreements')).status).toBe(200)
-    expect(await guard.call(listAgreements)).toMatchObject({ others: [], mine: [{ state: 'ASKED' }, { state: 'ASKED' }] })
+    expect(await securityAdmin.call(listAgreements)).toMatchObject({ others: [], mine: [{ state: 'ASKED' }, { state: 'ASKED' }] })
 
     const department = await testApp.signIn('ORG_DEPARTMENT', '省委')
     const { others } = await department.call(listAgreements)
@@ -426,31 +426,31 @@ describe('high-impact changes need two people', () => {
     expect(await decide(first?.id, { agreed: false, reason: '不认识此人' })).toMatchObject({ status: 200, body: { state: 'REFUSED' } })
     expect(await decide(next?.id, { agreed: true })).toMatchObject({ status: 200, body: { state: 'DONE' } })
     const posts = await testApp.inside((ctx) =>
-      ctx.query(sql`select from platform.post where node_id = ${province.id} and granted_by = ${guard.accountId}`),
+      ctx.query(sql`select from platform.post where node_id = ${province.id} and granted_by = ${securityAdmin.accountId}`),
     )
     expect(posts, 'one of two').toHaveLength(1)
     // Otherwise the second number could collect posts branch by branch.
     expect(await grant('BRANCH_SECRETARY', testApp.node('丙村党支部')), 'of a second branch').toMatchObject({ status: 409 })
     // Otherwise the administrator could read each branch's members by creating a temporary secretary there.
-    expect(await grant('BRANCH_SECRETARY', testApp.node('甲村党支部'), number())).toMatchObject({
+    expect(await grant('BRANCH_SECRETARY', testApp.node('甲村党支部'), nextPhone())).toMatchObject({
       status: 409,
       body: { code: 'AGREEMENT_NEEDED' },
     })
   })
 
   test('approvers are notified of a request, and the requester of the decision', async () => {
-    const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
+    const securityAdmin = await testApp.signIn('SECURITY_ADMIN', '省委')
     const colleague = await testApp.signIn('SECURITY_ADMIN', '省委')
     const params = { organisationId: testApp.node('乙县委').id, postId: randomUUID() }
-    const body = { phone: number(), name: '罗志明', role: 'ORG_DEPARTMENT' as const, from: '2026-01-01', until: null }
-    await guard.ask(grantPost, { params, body })
+    const body = { phone: nextPhone(), name: '罗志明', role: 'ORG_DEPARTMENT' as const, from: '2026-01-01', until: null }
+    await securityAdmin.ask(grantPost, { params, body })
     await testApp.catchUp()
-    const told = async (person: Person) => (await person.call(listNotifications)).items.map(({ title }) => title.zh)
-    expect((await told(colleague)).join()).toContain('请您同意')
+    const notificationTitles = async (person: Person) => (await person.call(listNotifications)).items.map(({ title }) => title.zh)
+    expect((await notificationTitles(colleague)).join()).toContain('请您同意')
     const { others } = await colleague.call(listAgreements)
     await colleague.call(decideAgreement, { params: { agreementId: others.at(-1)?.id ?? '' }, body: { agreed: true } })
     await testApp.catchUp()
-    expect(await told(guard)).toContain('已同意，并已办好')
+    expect(await notificationTitles(securityAdmin)).toContain('已同意，并已办好')
   })
 })
 
@@ -531,18 +531,18 @@ describe('expensive requests delay only their sender', () => {
     const before = [1, 2, 3].map(() => put(secretary, large).finally(() => done++))
     expect((await put(other, small)).status).toBe(200)
     expect(done).toBeLessThan(3)
-    for (const answer of await Promise.all(before)) expect(answer.status).toBe(200)
+    for (const response of await Promise.all(before)) expect(response.status).toBe(200)
   })
 })
 
 describe('signed values come from the configuration', () => {
   // Even without PUBLIC_URL, the Host header must not become the issuer of a signed pass.
   test('Host headers do not change the pass issuer', async () => {
-    const answer = await testApp.app.http.inject({
+    const response = await testApp.app.http.inject({
       url: '/.well-known/jwt-vc-issuer',
       headers: { host: 'evil.example', 'x-forwarded-host': 'evil.example' },
     })
-    expect(answer.json<{ issuer: string }>().issuer).toBe('http://localhost')
+    expect(response.json<{ issuer: string }>().issuer).toBe('http://localhost')
     expect(getPassIssuer.access).toEqual({ public: true })
   })
 })
@@ -552,13 +552,13 @@ describe('input is checked at the request boundary', () => {
   // A control character in a title would corrupt the Excel export.
   test('invisible characters are removed, and unstorable ones give a field error', async () => {
     const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
-    const put = (said: string) =>
+    const put = (text: string) =>
       testApp.app.http.inject({
         method: 'PUT',
         url: `/api/organisations/${testApp.node('甲村党支部').id}/gatherings/${randomUUID()}`,
         headers: secretary.headers,
         payload: {
-          title: said,
+          title: text,
           segments: [{ id: randomUUID(), kind: 'THEME_DAY' }],
           mode: 'ONSITE',
           plannedStart: new Date().toISOString(),
@@ -575,13 +575,13 @@ describe('input is checked at the request boundary', () => {
   test('an offline command nested 5,000 levels deep gives a validation error', async () => {
     const person = await testApp.signIn('MEMBER', '甲村党支部')
     const deep = `{"operation":"x","seq":1,"deviceAt":"2026-01-01T00:00:00Z","body":${'['.repeat(5000)}${']'.repeat(5000)}}`
-    const answer = await testApp.app.http.inject({
+    const response = await testApp.app.http.inject({
       method: 'PUT',
       url: `/api/me/acts/${randomUUID()}`,
       headers: { ...person.headers, 'content-type': 'application/json' },
       payload: deep,
     })
-    expect(answer.json()).toMatchObject({ status: 400, code: 'INVALID' })
+    expect(response.json()).toMatchObject({ status: 400, code: 'INVALID' })
   })
 
   // If bodies were parsed before authentication, an anonymous client with 16 connections could stall the app.
@@ -589,13 +589,13 @@ describe('input is checked at the request boundary', () => {
     const person = await testApp.signIn('MEMBER', '甲村党支部')
     const fields = (count: number) => `{${Array.from({ length: count }, (_, n) => `"k${n}":1`).join()}}`
     const send = async (url: string, payload: string, headers = {}) => {
-      const answer = await testApp.app.http.inject({
+      const response = await testApp.app.http.inject({
         method: 'POST',
         url,
         headers: { 'content-type': 'application/json', ...headers },
         payload,
       })
-      return { status: answer.statusCode, length: answer.body.length }
+      return { status: response.statusCode, length: response.body.length }
     }
     expect(await send('/api/sign-in/code', fields(8000))).toMatchObject({ status: 413 })
     expect(await send('/api/me/proof/code', '{"half', {}), 'an anonymous body is not parsed').toMatchObject({ status: 401 })
@@ -636,25 +636,26 @@ describe('one client cannot block others', () => {
 
   // Otherwise codes for invented numbers would delay those of real users by minutes.
   test('at most 200 codes from one network go to unregistered numbers, with an identical response', async () => {
-    const [phone = ''] = await owners(1)
+    const [phone = ''] = await createAccounts(1)
     const ask = (to: string) => testApp.stranger.ask(requestCode, { body: { phone: to }, from: '10.12.0.1' })
-    const nobodys = Array.from({ length: 210 }, number)
-    const answers = [await ask(phone)]
-    for (let from = 0; from < nobodys.length; from += 70) answers.push(...(await Promise.all(nobodys.slice(from, from + 70).map(ask))))
-    expect(new Set(answers.map((answer) => JSON.stringify(answer))).size).toBe(1)
+    const unregistered = Array.from({ length: 210 }, nextPhone)
+    const responses = [await ask(phone)]
+    for (let from = 0; from < unregistered.length; from += 70)
+      responses.push(...(await Promise.all(unregistered.slice(from, from + 70).map(ask))))
+    expect(new Set(responses.map((response) => JSON.stringify(response))).size).toBe(1)
     await expect.poll(() => gateway.sent.some((message) => message.phone === phone)).toBe(true)
-    await expect.poll(() => gateway.sent.filter((message) => nobodys.includes(message.phone)).length).toBe(200)
+    await expect.poll(() => gateway.sent.filter((message) => unregistered.includes(message.phone)).length).toBe(200)
   })
 
   test('70 codes from one network queue at a slow gateway, while a code from another network is sent immediately', async () => {
-    const [mine = '', ...theirs] = await owners(71)
+    const [mine = '', ...theirs] = await createAccounts(71)
     const sent = () => gateway.sent.filter(({ phone }) => theirs.includes(phone)).length
     gateway.isSlow = true
     await Promise.all(theirs.map((phone) => testApp.stranger.ask(requestCode, { body: { phone }, from: '10.13.0.1' })))
     await testApp.stranger.ask(requestCode, { body: { phone: mine }, from: '10.13.0.2' })
     await expect.poll(() => codeFor(mine)).not.toBe('')
     expect(sent()).toBeLessThan(70)
-    release()
+    releaseGateway()
     await expect.poll(sent, { message: 'the rest are sent without the worker' }).toBe(70)
   })
 })
@@ -677,19 +678,19 @@ describe('over real connections', () => {
       sending.write('x')
       return sending
     }
-    const answerTo = (sending: ClientRequest) =>
-      new Promise<number | undefined>((answered) => sending.once('response', (answer) => answered(answer.resume().statusCode)))
+    const statusOf = (sending: ClientRequest) =>
+      new Promise<number | undefined>((answered) => sending.once('response', (response) => answered(response.resume().statusCode)))
     const megabytes = 1024 * 1024
     const begun = [send(slow, 20 * megabytes), send(slow, 20 * megabytes), send(slow, 20 * megabytes)]
-    expect(await Promise.race(begun.map(answerTo)), 'the third').toBe(503)
+    expect(await Promise.race(begun.map(statusOf)), 'the third').toBe(503)
     const theirs = send(other, 2 * megabytes)
     theirs.end(Buffer.alloc(2 * megabytes - 1, 'x'))
-    expect(await answerTo(theirs), 'read and validated').toBe(415)
+    expect(await statusOf(theirs), 'read and validated').toBe(415)
     for (const sending of begun) sending.destroy()
     const again = async () => {
       const sending = send(slow, 20 * megabytes)
       sending.end(Buffer.alloc(20 * megabytes - 1, 'x'))
-      return answerTo(sending)
+      return statusOf(sending)
     }
     await expect.poll(again, { message: 'the quota is released' }).toBe(415)
   })
@@ -697,10 +698,10 @@ describe('over real connections', () => {
   test('an event stream ends when its user signs out', async () => {
     const listener = await testApp.signIn('ORG_DEPARTMENT', '省委')
     const path = followHappenings.path.replace(':organisationId', testApp.node('省委').id)
-    const answer = await fetch(`http://127.0.0.1:${port}/api${path}`, { headers: listener.headers })
-    expect(answer.status).toBe(200)
+    const response = await fetch(`http://127.0.0.1:${port}/api${path}`, { headers: listener.headers })
+    expect(response.status).toBe(200)
     await listener.call(signOut)
-    const reader = answer.body?.getReader()
+    const reader = response.body?.getReader()
     for (let read = await reader?.read(); read?.done === false; read = await reader?.read());
     expect((await fetch(`http://127.0.0.1:${port}/api${path}`, { headers: listener.headers })).status).toBe(401)
   })

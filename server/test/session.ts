@@ -5,17 +5,26 @@ import { calibrateMark, getSeatedSession, giveMarks, putSessionStep, settleSessi
 import type { Person } from './person.ts'
 
 /** `organisationId`: the office that assesses. */
-export type At = {
+export type AssessmentSessionParams = {
   organisationId: string
   sessionId: string
 }
 
 /** Takes a step in a session. A session cannot begin before its scheduled day. */
-export const takeSessionStep = (expert: Person, at: At, kind: BodyIn<typeof putSessionStep>['kind'], reason?: string): Promise<unknown> =>
+export const takeSessionStep = (
+  expert: Person,
+  at: AssessmentSessionParams,
+  kind: BodyIn<typeof putSessionStep>['kind'],
+  reason?: string,
+): Promise<unknown> =>
   expert.call(putSessionStep, { params: { ...at, stepId: randomUUID() }, body: reason === undefined ? { kind } : { kind, reason } })
 
 /** Marks every rubric indicator, adding a reason for 0 and 100. @param mark in hundredths: one value, or a function of code and index */
-export async function giveAllMarks(expert: Person, params: At, mark: number | ((code: string, n: number) => number)): Promise<void> {
+export async function giveAllMarks(
+  expert: Person,
+  params: AssessmentSessionParams,
+  mark: number | ((code: string, n: number) => number),
+): Promise<void> {
   const { indicators } = await expert.call(getSeatedSession, { params })
   const codes = indicators.filter(({ kind }) => kind === 'RUBRIC').map(({ code }) => code)
   const marks = codes.map((code, n) => [code, typeof mark === 'number' ? mark : mark(code, n)] as const)
@@ -24,7 +33,7 @@ export async function giveAllMarks(expert: Person, params: At, mark: number | ((
 }
 
 /** Has experts justify their outlying marks, then settles as the chair. @param experts all experts who gave marks, the chair first */
-export async function settleMarks(experts: readonly Person[], params: At): Promise<void> {
+export async function settleMarks(experts: readonly Person[], params: AssessmentSessionParams): Promise<void> {
   const [chair] = experts
   if (chair === undefined) throw new Error('a panel has a chair')
   const { calibration } = await chair.call(getSeatedSession, { params })
@@ -44,7 +53,7 @@ export async function settleMarks(experts: readonly Person[], params: At): Promi
  */
 export async function holdSession(
   experts: readonly Person[],
-  at: At,
+  at: AssessmentSessionParams,
   markOf = (n: number, _code: string) => 8400 + 100 * n,
 ): Promise<void> {
   for (const kind of ['BEGIN', 'END'] as const) for (const chair of experts.slice(0, 1)) await takeSessionStep(chair, at, kind)

@@ -12,84 +12,96 @@ import { getRegistration, takeMyStep, takeStep } from '#contract/party-life/floa
 import type { Operation, Side } from '#contract/operation'
 import { disputeParticipation, getLedger, getMyLedger } from '#contract/party-life/participations'
 import { type TestApp, createTestApp, type Person } from '#test-app'
-import { assigned, begun, bound, confirmed, departure, issued, openStory, registered, type Story, takenIn, today } from './floating.ts'
+import {
+  assignToHostBranch,
+  startHostGathering,
+  bindPassToPhone,
+  confirmHostGathering,
+  departureBody,
+  issueTestPass,
+  createFloatingScenario,
+  registerDeparture,
+  type FloatingScenario,
+  reportInAtHost,
+  today,
+} from './floating.ts'
 
 let testApp: TestApp
-let story: Story
+let scenario: FloatingScenario
 let ids: Record<string, string>
 
 const year = today.slice(0, 4)
-const shared = operations.filter(({ path, access }) => 'within' in access && /:(registration|participation)Id/.test(path))
+const sharedOperations = operations.filter(({ path, access }) => 'within' in access && /:(registration|participation)Id/.test(path))
 
 beforeAll(async () => {
   testApp = await createTestApp()
-  story = await openStory(testApp)
-  const registrationId = await registered(story, story.memberId)
-  const passId = await issued(testApp, story, registrationId)
-  await takenIn(story, await bound(story.member))
-  await assigned(story, registrationId)
-  await confirmed(story, await begun(story))
+  scenario = await createFloatingScenario(testApp)
+  const registrationId = await registerDeparture(scenario, scenario.memberId)
+  const passId = await issueTestPass(testApp, scenario, registrationId)
+  await reportInAtHost(scenario, await bindPassToPhone(scenario.member))
+  await assignToHostBranch(scenario, registrationId)
+  await confirmHostGathering(scenario, await startHostGathering(scenario))
   await testApp.catchUp()
-  const { participations } = await story.member.call(getMyLedger, { params: { year: Number(year) } })
+  const { participations } = await scenario.member.call(getMyLedger, { params: { year: Number(year) } })
   const participationId = participations[0]?.id ?? ''
-  await story.member.call(disputeParticipation, { params: { participationId }, body: { text: '我在场' } })
+  await scenario.member.call(disputeParticipation, { params: { participationId }, body: { text: '我在场' } })
   ids = { registrationId, passId, participationId, year }
 })
 afterAll(() => testApp.close())
 
 /** Valid bodies, so that the side is the only reason for a rejection. */
 const bodies = (): Record<string, unknown> => ({
-  'floating.putRegistration': departure(story.memberId),
+  'floating.putRegistration': departureBody(scenario.memberId),
   'floating.takeStep': { action: 'CONTACT', on: today, how: 'PHONE' },
   'floating.putOpinion': { text: '表现良好' },
   'floating.answerDispute': { outcome: 'STANDS', text: '核对过' },
 })
 
-async function knock(person: Person, operation: Operation, at: string): Promise<string> {
+async function probe(person: Person, operation: Operation, at: string): Promise<string> {
   const names = [...operation.path.matchAll(/:([A-Za-z]+)/g)].map((match) => match[1] ?? '')
   const params = Object.fromEntries(
     names.map((name) => [name, name === 'organisationId' ? testApp.node(at).id : (ids[name] ?? randomUUID())]),
   )
   const body = bodies()[operation.id]
-  const answer = await person.ask(operation, { params, ...(body === undefined ? {} : { body: body as never }) })
-  const code = (answer.body as { code?: string } | null)?.code
-  return answer.status === 404
+  const response = await person.ask(operation, { params, ...(body === undefined ? {} : { body: body as never }) })
+  const code = (response.body as { code?: string } | null)?.code
+  return response.status === 404
     ? 'unseen'
     : code === 'NOT_YOURS'
       ? 'refused'
-      : answer.status < 300 || code === 'WRONG_STATE'
+      : response.status < 300 || code === 'WRONG_STATE'
         ? 'allowed'
         : `${code}`
 }
 
 /** The branch secretary and committee administrator of each side. */
 const people = (): { side: Side | null; role: string; person: Person; at: string }[] => [
-  { side: 'HOME', role: 'BRANCH_SECRETARY', person: story.secretary, at: '甲村党支部' },
-  { side: 'HOME', role: 'COMMITTEE_ADMIN', person: story.committee, at: '甲镇党委' },
-  { side: 'HOST', role: 'BRANCH_SECRETARY', person: story.hostBranch, at: '丙村党支部' },
-  { side: 'HOST', role: 'COMMITTEE_ADMIN', person: story.hostCommittee, at: '乙镇党委' },
+  { side: 'HOME', role: 'BRANCH_SECRETARY', person: scenario.secretary, at: '甲村党支部' },
+  { side: 'HOME', role: 'COMMITTEE_ADMIN', person: scenario.committee, at: '甲镇党委' },
+  { side: 'HOST', role: 'BRANCH_SECRETARY', person: scenario.hostBranch, at: '丙村党支部' },
+  { side: 'HOST', role: 'COMMITTEE_ADMIN', person: scenario.hostCommittee, at: '乙镇党委' },
 ]
 
 test('every operation on a shared record declares its side and allows only that side', async () => {
-  expect(shared.filter(({ access }) => !('side' in access)).map(({ id }) => id)).toEqual([])
-  expect(shared.length).toBeGreaterThan(8)
-  const wrong: string[] = []
-  for (const operation of shared) {
+  expect(sharedOperations.filter(({ access }) => !('side' in access)).map(({ id }) => id)).toEqual([])
+  expect(sharedOperations.length).toBeGreaterThan(8)
+  const mismatches: string[] = []
+  for (const operation of sharedOperations) {
     const { access } = operation
     if (!('side' in access)) continue
     for (const { side, role, person, at } of people().filter((each) => each.role in access.expect)) {
       const expected = access.side === 'EITHER' || access.side === side ? 'allowed' : 'refused'
-      const found = await knock(person, operation, at)
-      if (found !== expected) wrong.push(`${operation.id} for ${role} of ${side}: ${found}, expected ${expected}`)
+      const found = await probe(person, operation, at)
+      if (found !== expected) mismatches.push(`${operation.id} for ${role} of ${side}: ${found}, expected ${expected}`)
     }
   }
-  expect(wrong).toEqual([])
+  expect(mismatches).toEqual([])
 })
 
 test("a member's report to the home branch is hidden from the host", async () => {
   const params = { registrationId: ids['registrationId'] ?? '', stepId: randomUUID() }
   const report = { action: 'REPORT_BACK' as const, on: today, note: '父亲住院，借了钱' }
-  await story.member.call(takeMyStep, { params, body: report })
+  await scenario.member.call(takeMyStep, { params, body: report })
   const seen = async (by: Person, organisationId: string) => {
     const at = { organisationId, registrationId: params.registrationId }
     return JSON.stringify([
@@ -97,26 +109,26 @@ test("a member's report to the home branch is hidden from the host", async () =>
       await by.call(getLedger, { params: { ...at, year: Number(year) } }),
     ])
   }
-  expect(await seen(story.secretary, story.home)).toContain(report.note)
-  expect(await seen(story.hostBranch, story.branch)).not.toContain(report.note)
+  expect(await seen(scenario.secretary, scenario.home)).toContain(report.note)
+  expect(await seen(scenario.hostBranch, scenario.branch)).not.toContain(report.note)
 })
 
 test('a former host and an unrelated branch cannot see the registration', async () => {
   const { registrationId = '' } = ids
-  await story.secretary.call(takeStep, {
-    params: { organisationId: story.home, registrationId, stepId: randomUUID() },
+  await scenario.secretary.call(takeStep, {
+    params: { organisationId: scenario.home, registrationId, stepId: randomUUID() },
     body: { action: 'MOVE', on: today, destination: { areaCode: '530302', place: '', unit: '', fixed: false } },
   })
-  const strangers = [
-    { role: 'BRANCH_SECRETARY', person: story.hostBranch, at: '丙村党支部' },
-    { role: 'COMMITTEE_ADMIN', person: story.hostCommittee, at: '乙镇党委' },
+  const outsiders = [
+    { role: 'BRANCH_SECRETARY', person: scenario.hostBranch, at: '丙村党支部' },
+    { role: 'COMMITTEE_ADMIN', person: scenario.hostCommittee, at: '乙镇党委' },
     { role: 'BRANCH_SECRETARY', person: await testApp.signIn('BRANCH_SECRETARY', '乙村党支部'), at: '乙村党支部' },
   ]
   const seen: string[] = []
-  for (const operation of shared.filter(({ path }) => path.includes(':registrationId'))) {
+  for (const operation of sharedOperations.filter(({ path }) => path.includes(':registrationId'))) {
     const { access } = operation
-    for (const { role, person, at } of strangers.filter((each) => 'expect' in access && each.role in access.expect)) {
-      const found = await knock(person, operation, at)
+    for (const { role, person, at } of outsiders.filter((each) => 'expect' in access && each.role in access.expect)) {
+      const found = await probe(person, operation, at)
       // `putRegistration` gives NOT_ON_ROSTER, because a branch can register only its own members.
       if (found !== 'unseen' && found !== 'NOT_ON_ROSTER') seen.push(`${operation.id} for ${role} at ${at}: ${found}`)
     }

@@ -42,7 +42,7 @@ type Accept = (message: ReceivedSms) => string | undefined
 type Protocol = (request: ReceivedRequest, accept: Accept) => object
 type Certificate = { key: string; cert: string }
 
-async function start(
+async function startMockProvider(
   settings: Omit<Settings, 'endpoint'> & { secret: string },
   protocol: Protocol,
   tls?: Certificate,
@@ -96,13 +96,13 @@ export function startMockMas(tls?: Certificate): Promise<MockProvider> {
     if (sent['mac'] !== hash('md5', `${ecName}${apId}${settings.secret}${middle}${sign}${addSerial}`)) return refuse('IllegalMac')
     if (sign !== settings.signature) return refuse('IllegalSignId')
     const refusal = accept({ phone: mobiles, text: content, templateId, values: JSON.parse(params) as string[] })
-    return refusal === undefined ? { success: true, rspcod: 'success', msgGroup: `group-${requestLetters()}` } : refuse(refusal)
+    return refusal === undefined ? { success: true, rspcod: 'success', msgGroup: `group-${randomLetterId()}` } : refuse(refusal)
   }
-  return start(settings, protocol, tls)
+  return startMockProvider(settings, protocol, tls)
 }
 
 /** An id without digits, which can never contain a sign-in code by chance. */
-const requestLetters = () => randomUUID().replaceAll(/[\d-]/g, 'x')
+const randomLetterId = () => randomUUID().replaceAll(/[\d-]/g, 'x')
 
 /** Aliyun. Every accepted message is reported as delivered. */
 export function startMockAliyun(): Promise<MockProvider> {
@@ -114,7 +114,7 @@ export function startMockAliyun(): Promise<MockProvider> {
     signature: '示范县委组织部',
     templateIds,
   } as const
-  return start(settings, ({ url, headers, body }, accept) => {
+  return startMockProvider(settings, ({ url, headers, body }, accept) => {
     const [, account, names = '', signature] =
       /^ACS3-HMAC-SHA256 Credential=(.*),SignedHeaders=(.*),Signature=(.*)$/.exec(headers['authorization'] ?? '') ?? []
     if (account !== settings.account) return { Code: 'InvalidAccessKeyId.NotFound' }
@@ -137,7 +137,7 @@ export function startMockAliyun(): Promise<MockProvider> {
     if (values.some((value) => value.includes('/'))) return { Code: 'isv.PARAM_NOT_SUPPORT_URL' }
     if (values.some(({ length }) => length > (TemplateCode === templateIds.CODE ? 6 : 35))) return { Code: 'isv.PARAM_LENGTH_LIMIT' }
     const refusal = accept({ phone: PhoneNumbers, text: '', templateId: TemplateCode, values })
-    return refusal === undefined ? { Code: 'OK', BizId: `${requestLetters()}^0` } : { Code: refusal }
+    return refusal === undefined ? { Code: 'OK', BizId: `${randomLetterId()}^0` } : { Code: refusal }
   })
 }
 
@@ -147,7 +147,7 @@ export function startMockTencent(): Promise<MockProvider> {
   const account = { account: 'test-secret-id', secret: 'tencent-secret', customer: '1400000001', region: 'ap-guangzhou' }
   const settings = { ...account, provider: 'TENCENT', signature: '示范县委组织部', templateIds } as const
   const serials: string[] = []
-  return start(settings, ({ url, headers, body }, accept) => {
+  return startMockProvider(settings, ({ url, headers, body }, accept) => {
     const fail = (Code: string) => ({ Response: { Error: { Code, Message: Code } } })
     const [, id, day = '', service = '', signature] =
       /^TC3-HMAC-SHA256 Credential=(.*)\/(.*)\/(.*)\/tc3_request, .*Signature=(.*)$/.exec(headers['authorization'] ?? '') ?? []
@@ -163,14 +163,14 @@ export function startMockTencent(): Promise<MockProvider> {
     if (!Object.values(templateIds).includes(sent.TemplateId)) return fail('FailedOperation.TemplateIncorrectOrUnapproved')
     if (sent.TemplateParamSet.some(({ length }) => length > 6)) return fail('InvalidParameterValue.TemplateParameterLengthLimit')
     const refusal = accept({ phone: sent.PhoneNumberSet[0].slice(3), text: '', templateId: sent.TemplateId, values: sent.TemplateParamSet })
-    serials.push(`5000:${requestLetters()}`)
+    serials.push(`5000:${randomLetterId()}`)
     return { Response: { SendStatusSet: [{ Code: refusal ?? 'Ok', SerialNo: serials.at(-1) }] } }
   })
 }
 
 /** An operator's own gateway, as `SMS_URL` names it. */
 export const startMockGateway = (): Promise<MockProvider> =>
-  start({ provider: 'GATEWAY', secret: '', signature: '一公里' }, ({ body }, accept) => {
+  startMockProvider({ provider: 'GATEWAY', secret: '', signature: '一公里' }, ({ body }, accept) => {
     const { phone, text } = JSON.parse(body) as { phone: string; text: string }
     const refusal = accept({ phone, text, templateId: '', values: [] })
     return refusal === undefined ? { code: 0 } : { code: refusal }

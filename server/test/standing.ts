@@ -9,24 +9,25 @@ import type { Answers } from '#procedures'
 import { earlierToday } from './gathering.ts'
 import type { Person } from './person.ts'
 
-export const opening = (branch: Node, procedure: string, answers: Answers) => ({
+export const branchCaseRequest = (branch: Node, procedure: string, answers: Answers) => ({
   params: { organisationId: branch.id, caseId: randomUUID() },
   body: { procedure, version: 1, answers },
 })
 
 /** Reads the case and builds a step's request for its current state. */
-export async function stepIn(who: Person, at: Node, caseId: string, step: string, answers: Answers = {}) {
+export async function caseStepRequest(person: Person, at: Node, caseId: string, step: string, answers: Answers = {}) {
   const params = { organisationId: at.id, caseId }
-  const { entries } = await who.call(cases.getCase, { params })
+  const { entries } = await person.call(cases.getCase, { params })
   return { params: { ...params, entryId: randomUUID() }, body: { step, answers, seen: entries.length } }
 }
 
-export const takeIn = async (...step: Parameters<typeof stepIn>) => step[0].call(cases.takeStep, await stepIn(...step))
+export const takeCaseStep = async (...step: Parameters<typeof caseStepRequest>) =>
+  step[0].call(cases.takeStep, await caseStepRequest(...step))
 
 /**
  * Holds and confirms a general meeting today, with full attendance and one resolution. @param agree votes in favour; default: all voters
  */
-export async function resolve(recorder: Person, secretary: Person, branch: Node, title: string, agree?: number) {
+export async function holdResolutionMeeting(recorder: Person, secretary: Person, branch: Node, title: string, agree?: number) {
   const [params, at] = [{ organisationId: branch.id, gatheringId: randomUUID() }, earlierToday()]
   const segments = [{ id: randomUUID(), kind: 'GENERAL_MEETING' as const }]
   await recorder.call(meetings.putGathering, { params, body: { title: '支部党员大会', segments, mode: 'ONSITE', plannedStart: at } })

@@ -18,7 +18,7 @@ export interface Balance {
 }
 
 /** Reads the opening count, changes and closing count of a past or current year. @param reader an officer at the organisation or above */
-export async function balanceOf(reader: Person, { id }: Pick<Node, 'id'>, year: number): Promise<Balance> {
+export async function fetchYearBalance(reader: Person, { id }: Pick<Node, 'id'>, year: number): Promise<Balance> {
   const { figures } = await reader.call(getStatistics, { params: { organisationId: id, year } })
   if (figures === null) throw new Error('the statistics are not calculated yet')
   const { beginning, end, changes, unexplained, sentence } = figures
@@ -37,7 +37,13 @@ export const lockYear = (committee: Person, { id }: Pick<Node, 'id'>, year: numb
   committee.call(lockStatistics, { params: { organisationId: id, year }, body: {} })
 
 /** Lists the names counted in a cell, such as `members`, `change.DIED`, `unexplained.MORE` or `before.gender.2`. */
-export async function namesIn(reader: Person, { id }: Pick<Node, 'id'>, year: number, cell: string, limit = 200): Promise<string[]> {
+export async function listNamesInCell(
+  reader: Person,
+  { id }: Pick<Node, 'id'>,
+  year: number,
+  cell: string,
+  limit = 200,
+): Promise<string[]> {
   const names: string[] = []
   for (let cursor: string | null = '0~0'; cursor !== null;) {
     const query: { cell: string; limit: number; cursor: string } = { cell, limit, cursor }
@@ -51,15 +57,15 @@ export async function namesIn(reader: Person, { id }: Pick<Node, 'id'>, year: nu
 export type RosterRow = Partial<Record<NationalItem, string>>
 
 /** Builds a roster upload as the page does, with a column for each item that any row has. */
-export function sheetOf(rows: readonly RosterRow[]) {
+export function buildRosterUpload(rows: readonly RosterRow[]) {
   const items = nationalItems.filter((item) => rows.some((row) => item in row))
   return { items, rows: rows.map((row, n) => ({ line: n + 2, cells: items.map((item) => row[item] ?? '').join('\t') })) }
 }
 
 /** Reads a workbook's first sheet as strings, starting with the header row. */
-export async function cellsIn(file: unknown): Promise<string[][]> {
-  const book = await new exceljs.Workbook().xlsx.load(file as never)
-  const [, ...rows] = (book.worksheets[0]?.getSheetValues() ?? []) as (string | number | Date | undefined)[][]
+export async function readSheetCells(file: unknown): Promise<string[][]> {
+  const workbook = await new exceljs.Workbook().xlsx.load(file as never)
+  const [, ...rows] = (workbook.worksheets[0]?.getSheetValues() ?? []) as (string | number | Date | undefined)[][]
   return rows.map((row) =>
     Array.from(row.slice(1), (cell) => (cell instanceof Date ? cell.toISOString().slice(0, 10) : String(cell ?? ''))),
   )

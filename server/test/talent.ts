@@ -5,26 +5,26 @@ import { declareTies, listMyReviews, putVerdict } from '#contract/intranet/judgi
 import type { TestApp, Person } from '#test-app'
 import type { Node } from '#platform'
 import { checkCharacter } from '#rules'
-import { chosen, type Desk, deskAt } from './offices.ts'
+import { nodeAnswer, type Desk, deskAt } from './offices.ts'
 
 export type TalentDesks = Record<'employer' | 'county' | 'prefecture', Desk>
 
 /** Signs in the officers who recommend and check applications from 金平县. */
-export const talentDesks = async (outer: TestApp): Promise<TalentDesks> => ({
-  employer: await deskAt(outer, '赵卫健', '532530000000', 'HEALTH'),
-  county: await deskAt(outer, '钱人社', '532530000000', 'LABOUR'),
-  prefecture: await deskAt(outer, '孙州人社', '532500000000', 'LABOUR'),
+export const talentDesks = async (extranet: TestApp): Promise<TalentDesks> => ({
+  employer: await deskAt(extranet, '赵卫健', '532530000000', 'HEALTH'),
+  county: await deskAt(extranet, '钱人社', '532530000000', 'LABOUR'),
+  prefecture: await deskAt(extranet, '孙州人社', '532500000000', 'LABOUR'),
 })
 
 /** Applies as a doctor of the county hospital. @param n selects a fictitious identity number, 1 to 9 @returns the case id */
-export async function applyAsTalent(outer: TestApp, desks: TalentDesks, applicant: Person, name: string, n: number): Promise<string> {
+export async function applyAsTalent(extranet: TestApp, desks: TalentDesks, applicant: Person, name: string, n: number): Promise<string> {
   const digits = `5300001900010100${n}`
   const answers = {
     person: { name, identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' },
     civil: false,
     programme: 'DOCTOR',
     line: `${name}，县人民医院儿科主任医师`,
-    employer: await chosen(outer, desks.employer.organisationId),
+    employer: await nodeAnswer(extranet, desks.employer.organisationId),
     work: `${name}在县人民医院十二年，看了六万名儿童`,
   }
   const body = { procedure: 'talent', version: 1, areaCode: '532530102000', answers }
@@ -39,8 +39,8 @@ export async function checkTalent({ employer, county, prefecture }: TalentDesks,
 }
 
 /** Signs in an expert at the office and declares their unit. */
-export async function reviewerAt(inner: Pick<TestApp, 'signIn'>, office: Node, name: string, unit: string): Promise<Person> {
-  const reviewer = await inner.signIn('EXPERT', office, { name })
+export async function signInReviewer(intranet: Pick<TestApp, 'signIn'>, office: Node, name: string, unit: string): Promise<Person> {
+  const reviewer = await intranet.signIn('EXPERT', office, { name })
   await reviewer.call(declareTies, { params: { organisationId: office.id }, body: { unit, ties: '' } })
   return reviewer
 }

@@ -26,7 +26,7 @@ export const smallTree: readonly TestOrganisation[] = [
 ]
 
 /** Creates the organisations of a tree. @returns them by name */
-export async function plantTree(ctx: Context, tree: readonly TestOrganisation[]): Promise<Map<string, Node>> {
+export async function createTestTree(ctx: Context, tree: readonly TestOrganisation[]): Promise<Map<string, Node>> {
   const nodes = new Map<string, Node>()
   for (const { name, kind, above, county } of tree) {
     const id = randomUUID()

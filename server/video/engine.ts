@@ -24,7 +24,7 @@ export interface Grant {
   basis?: string | undefined
 }
 
-interface OfPerson {
+interface PersonEventBase {
   room: string
   person: string
   /** A UUID: of the stay (one connection) in `joined` and `left`, and of the recording part in `recorded`. */
@@ -33,16 +33,23 @@ interface OfPerson {
 
 /** Times come from the app's clock. */
 export type VideoEvent =
-  | (OfPerson & { type: 'joined'; at: Date })
+  | (PersonEventBase & { type: 'joined'; at: Date })
   /**
    * `lost` means that the network, the device or a server process failed; `at` is then the last activity. It may arrive without a `joined`.
    */
-  | (OfPerson & { type: 'left'; joinedAt: Date; at: Date; why: Ending | 'left' | 'lost' })
+  | (PersonEventBase & { type: 'left'; joinedAt: Date; at: Date; why: Ending | 'left' | 'lost' })
   /**
    * One person's audio and video from `startedAt`, without gaps: time `m` is at `(m − startedAt) / 1000` seconds. A part ends when the
    * person leaves or recording stops. The file at `path` is deleted once the listener resolves, so save it with `files.make`.
    */
-  | (OfPerson & { type: 'recorded'; startedAt: Date; seconds: number; path: string; bytes: number; mediaType: 'video/webm' | 'audio/webm' })
+  | (PersonEventBase & {
+      type: 'recorded'
+      startedAt: Date
+      seconds: number
+      path: string
+      bytes: number
+      mediaType: 'video/webm' | 'audio/webm'
+    })
 
 export interface OpenRoom {
   room: string

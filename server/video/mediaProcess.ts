@@ -2,7 +2,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import type { Logger } from 'pino'
-import type { MediaSettings, Order, Report } from './media/orders.ts'
+import type { MediaSettings, MediaCommand, MediaReport } from './media/protocol.ts'
 
 const program = fileURLToPath(new URL('media/main.ts', import.meta.url))
 /** A process that sends no message for this long is considered hung and is killed. */
@@ -14,15 +14,15 @@ export class MediaProcess {
   readonly #settings: MediaSettings
   readonly #log: Logger
   readonly #onDeath: () => void
-  readonly #seats = new Map<string, (report: Report) => void>()
+  readonly #seats = new Map<string, (report: MediaReport) => void>()
   readonly #writing = new Map<string, () => void>()
   #flowing = new Set<string>()
   #child: ChildProcess | undefined
 
-  constructor(settings: MediaSettings, log: Logger, onDeath: () => void) {
+  constructor(settings: MediaSettings, log: Logger, onExit: () => void) {
     this.#settings = settings
     this.#log = log
-    this.#onDeath = onDeath
+    this.#onDeath = onExit
   }
 
   get pid(): number | undefined {
@@ -30,15 +30,15 @@ export class MediaProcess {
   }
 
   /** Registers a seat, with a listener for its reports until it leaves. */
-  seat(id: string, hear: (report: Report) => void): void {
+  seat(id: string, onReport: (report: MediaReport) => void): void {
     this.#child ??= this.#start()
-    this.#seats.set(id, hear)
+    this.#seats.set(id, onReport)
   }
 
-  order(order: Order): void {
-    if (!this.#seats.has(order.seat)) return
-    if (order.do === 'leave') this.#seats.delete(order.seat)
-    this.#child?.send(order, () => {})
+  order(command: MediaCommand): void {
+    if (!this.#seats.has(command.seat)) return
+    if (command.do === 'leave') this.#seats.delete(command.seat)
+    this.#child?.send(command, () => {})
   }
 
   /** Stops a recording. Resolves when the tape is complete. */
@@ -57,18 +57,18 @@ export class MediaProcess {
     const env = { SystemRoot: process.env['SystemRoot'], VIDEO: JSON.stringify(this.#settings) }
     const child = fork(program, { env, execArgv: [], stdio: ['ignore', 'ignore', 'inherit', 'ipc'] })
     let [silent, idle] = [0, 0]
-    const watch = setInterval(() => {
+    const watchdog = setInterval(() => {
       idle = this.#seats.size === 0 ? idle + 1 : 0
       if (++silent > silentSeconds || idle > idleSeconds) child.kill('SIGKILL')
     }, 1000).unref()
-    child.on('message', (report: Report) => {
+    child.on('message', (report: MediaReport) => {
       silent = 0
       if (report.said === 'flowing') this.#flowing = new Set(report.seats)
       else if (report.said === 'written') this.#written(report.path)
       else this.#seats.get(report.seat)?.(report)
     })
     const ended = () => {
-      clearInterval(watch)
+      clearInterval(watchdog)
       if (this.#child !== child) return
       this.#child = undefined
       this.#flowing.clear()

@@ -10,26 +10,26 @@ import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import type { Logger } from 'pino'
 import type { VideoEvent } from './engine.ts'
-import type { Written } from './media/webm.ts'
-import { readJson, unlessMissing, writeJson } from './orderBook.ts'
+import type { WebmResult } from './media/webm.ts'
+import { readJson, ignoreMissingFile, writeJson } from './roomStore.ts'
 
-export type Why = Extract<VideoEvent, { type: 'left' }>['why']
+export type LeaveReason = Extract<VideoEvent, { type: 'left' }>['why']
 
 /** A stay or recording part whose end event is not yet delivered. Times are epoch milliseconds. */
-export interface Note {
+export interface PendingNote {
   of: 'stay' | 'part'
   id: string
   room: string
   person: string
   since: number
   basis?: string | undefined
-  end?: { at: number; why: Why }
+  end?: { at: number; why: LeaveReason }
 }
 
 export const touchMilliseconds = 5000
-const forsakenMilliseconds = 30_000
+const staleAfterMs = 30_000
 
-export class Owed {
+export class PendingEvents {
   readonly listeners = new Set<(event: VideoEvent) => Promise<void>>()
   readonly #folder: string
   readonly #log: Logger
@@ -49,27 +49,27 @@ export class Owed {
     return join(this.#folder, `${id}.${kind}`)
   }
 
-  tapeOf({ id }: Note): string {
+  tapeOf({ id }: PendingNote): string {
     return this.#path(id, 'tape')
   }
 
-  #inTurn(of: Note['of'], work: () => Promise<void>): void {
+  #inTurn(of: PendingNote['of'], work: () => Promise<void>): void {
     this.#last[of] = this.#last[of]
       .then(() => this.#apart(work))
       .catch((error: unknown) => this.#log.error({ error }, 'failed to deliver a video room event'))
   }
 
-  async #write(note: Note): Promise<void> {
+  async #write(note: PendingNote): Promise<void> {
     await writeJson(this.#path(note.id, 'json'), note)
     await this.#touch(note.id)
   }
 
   /** Sets the note's modification time from the app's clock. */
   #touch(id: string): Promise<void> {
-    return utimes(this.#path(id, 'json'), new Date(), new Date()).catch(unlessMissing)
+    return utimes(this.#path(id, 'json'), new Date(), new Date()).catch(ignoreMissingFile)
   }
 
-  begin(note: Note): void {
+  begin(note: PendingNote): void {
     if (this.#mine.size === 0) mkdirSync(this.#folder, { recursive: true, mode: 0o700 })
     this.#mine.add(note.id)
     this.#inTurn('stay', () => this.#write(note))
@@ -78,7 +78,7 @@ export class Owed {
   }
 
   /** @param written for a recording: resolves when its tape is complete */
-  end(note: Note, end: NonNullable<Note['end']>, written?: Promise<void>): void {
+  end(note: PendingNote, end: NonNullable<PendingNote['end']>, written?: Promise<void>): void {
     const { id, room, person, since } = note
     this.#mine.add(id)
     this.#inTurn('stay', () => this.#write({ ...note, end }))
@@ -105,11 +105,11 @@ export class Owed {
     })
   }
 
-  async #tellPart({ id, room, person, since }: Note): Promise<void> {
+  async #tellPart({ id, room, person, since }: PendingNote): Promise<void> {
     const [tape, path] = [this.#path(id, 'tape'), this.#path(id, 'webm')]
-    if ((await stat(tape).catch(unlessMissing)) === undefined) return
+    if ((await stat(tape).catch(ignoreMissingFile)) === undefined) return
     const worker = new Worker(new URL('media/webm.ts', import.meta.url), { workerData: { tape, path }, execArgv: [] })
-    const [{ seconds, hasPicture }] = (await once(worker, 'message')) as [Written]
+    const [{ seconds, hasPicture }] = (await once(worker, 'message')) as [WebmResult]
     const { size: bytes } = await stat(path)
     const mediaType = hasPicture ? 'video/webm' : 'audio/webm'
     await this.#tell({ type: 'recorded', id, room, person, startedAt: new Date(since), seconds, path, bytes, mediaType })
@@ -120,25 +120,23 @@ export class Owed {
   }
 
   /** Reads the notes of all processes, with their modification times. */
-  async #notes(but?: ReadonlySet<string>): Promise<{ note: Note; touchedAt: number }[]> {
-    const names = (await readdir(this.#folder).catch(unlessMissing)) ?? []
+  async #notes(excludedIds?: ReadonlySet<string>): Promise<{ note: PendingNote; touchedAt: number }[]> {
+    const names = (await readdir(this.#folder).catch(ignoreMissingFile)) ?? []
     const found = []
     for (const name of names) {
-      if (!name.endsWith('.json') || but?.has(name.slice(0, -5)) === true) continue
+      if (!name.endsWith('.json') || excludedIds?.has(name.slice(0, -5)) === true) continue
       const path = join(this.#folder, name)
-      const [note, file] = await Promise.all([readJson<Note>(path), stat(path).catch(unlessMissing)])
+      const [note, file] = await Promise.all([readJson<PendingNote>(path), stat(path).catch(ignoreMissingFile)])
       if (note !== undefined && file !== undefined) found.push({ note, touchedAt: Math.round(file.mtimeMs) })
     }
     return found
   }
 
   /** Lists the active stays of all processes. */
-  async stays(): Promise<Note[]> {
+  async stays(): Promise<PendingNote[]> {
     const all = await this.#notes()
     return all.flatMap(({ note, touchedAt }) =>
-      note.of === 'stay' && note.end === undefined && (this.#mine.has(note.id) || Date.now() - touchedAt < forsakenMilliseconds)
-        ? note
-        : [],
+      note.of === 'stay' && note.end === undefined && (this.#mine.has(note.id) || Date.now() - touchedAt < staleAfterMs) ? note : [],
     )
   }
 
@@ -146,7 +144,7 @@ export class Owed {
   async keep(): Promise<void> {
     await Promise.all([...this.#mine].map((id) => this.#touch(id)))
     for (const { note, touchedAt } of await this.#notes(this.#mine))
-      if (Date.now() - touchedAt > forsakenMilliseconds && !this.#mine.has(note.id) && !this.#hasStopped)
+      if (Date.now() - touchedAt > staleAfterMs && !this.#mine.has(note.id) && !this.#hasStopped)
         this.end(note, note.end ?? { at: touchedAt, why: 'lost' })
   }
 

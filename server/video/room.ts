@@ -2,20 +2,20 @@
 import { randomUUID } from 'node:crypto'
 import type { Logger } from 'pino'
 import type { Ending, FromPage, Knocking, Line, Participant, ToPage } from '#contract/video'
-import { type Granted, type Relay, relaysFor } from './grants.ts'
-import type { Report, Wanted } from './media/orders.ts'
+import { type GrantClaims, type Relay, relaysFor } from './grants.ts'
+import type { MediaReport, MediaSubscription } from './media/protocol.ts'
 import type { MediaProcess } from './mediaProcess.ts'
-import type { Ordered } from './orderBook.ts'
-import type { Note, Owed, Why } from './pendingEvents.ts'
+import type { StoredRoomState } from './roomStore.ts'
+import type { PendingNote, PendingEvents, LeaveReason } from './pendingEvents.ts'
 
-const most = { publishing: 30, present: 200 }
+const roomLimits = { publishing: 30, present: 200 }
 /** With up to this many other senders, all are shown large. It is also the video limit on a poor connection. */
-const few = 4
+const maxLargeVideos = 4
 /** Changes within this time are sent as one update. */
-const gatherMilliseconds = 30
+const batchDelayMs = 30
 
 /** A client's WebSocket. */
-export interface Page {
+export interface ClientSocket {
   readonly isOpen: boolean
   readonly knocking: Knocking | undefined
   tell(message: ToPage): void
@@ -23,49 +23,51 @@ export interface Page {
 }
 
 export interface Seat {
-  readonly stay: Note
-  readonly granted: Granted
-  readonly page: Page
+  readonly stay: PendingNote
+  readonly granted: GrantClaims
+  readonly page: ClientSocket
   self: Pick<Participant, 'isMuted' | 'shows' | 'signs'>
   want: { large: string[] | null; line: Line }
   up: 'none' | 'offered' | 'live'
-  part: Note | undefined
+  part: PendingNote | undefined
   /** The last message of each kind, so that only changes are sent. */
   readonly said: Map<string, string>
 }
 
-export interface RoomParts {
+export interface RoomDependencies {
   media: MediaProcess
-  owed: Owed
+  owed: PendingEvents
   relay: Relay | undefined
   log: Logger
 }
 
-function isNew(seat: Seat, kind: string, text: string): boolean {
+function hasChanged(seat: Seat, kind: string, text: string): boolean {
   const before = seat.said.get(kind)
   seat.said.set(kind, text)
   return before !== text
 }
 
 /** Selects a seat's subscriptions: all audio, and as much video as its connection allows. */
-function wantedBy({ want: { large, line } }: Seat, others: readonly Seat[]): Wanted[] {
+function subscriptionsFor({ want: { large, line } }: Seat, others: readonly Seat[]): MediaSubscription[] {
   const showing = others.filter(({ self }) => self.shows !== null)
-  const chosen = showing.filter(({ granted, self }) => large?.includes(granted.person) ?? (self.shows !== 'camera' || others.length <= few))
-  const seen = line === 'good' ? showing : line === 'poor' ? [...new Set([...chosen, ...showing])].slice(0, few) : []
+  const chosen = showing.filter(
+    ({ granted, self }) => large?.includes(granted.person) ?? (self.shows !== 'camera' || others.length <= maxLargeVideos),
+  )
+  const seen = line === 'good' ? showing : line === 'poor' ? [...new Set([...chosen, ...showing])].slice(0, maxLargeVideos) : []
   // A shared screen or document is unreadable when small, and uses little bandwidth while static.
-  const isLarge = (seat: Seat) => chosen.slice(0, few).includes(seat) && (line === 'good' || seat.self.shows !== 'camera')
+  const isLarge = (seat: Seat) => chosen.slice(0, maxLargeVideos).includes(seat) && (line === 'good' || seat.self.shows !== 'camera')
   return others.map((seat) => ({ seat: seat.stay.id, picture: seen.includes(seat) ? (isLarge(seat) ? 'large' : 'small') : null }))
 }
 
 export class Room {
   readonly #id: string
-  readonly #parts: RoomParts
+  readonly #parts: RoomDependencies
   /** By person, in order of joining. */
   readonly #seats = new Map<string, Seat>()
   #recorded: readonly string[] = []
   #willArrange = false
 
-  constructor(id: string, parts: RoomParts) {
+  constructor(id: string, parts: RoomDependencies) {
     this.#id = id
     this.#parts = parts
   }
@@ -74,12 +76,12 @@ export class Room {
     return this.#seats.size === 0
   }
 
-  enter(granted: Granted, page: Page, ordered: Ordered): Seat | Ending {
+  enter(granted: GrantClaims, page: ClientSocket, state: StoredRoomState): Seat | Ending {
     const { person, mayPublish, issuedAt } = granted
-    if (issuedAt <= (ordered.outSince.get(person) ?? -Infinity)) return 'thrownOut'
+    if (issuedAt <= (state.outSince.get(person) ?? -Infinity)) return 'thrownOut'
     const others = [...this.#seats.values()].filter((seat) => seat.granted.person !== person)
     const publishing = others.filter((seat) => seat.granted.mayPublish).length
-    if (others.length >= most.present || (mayPublish && publishing >= most.publishing)) return 'full'
+    if (others.length >= roomLimits.present || (mayPublish && publishing >= roomLimits.publishing)) return 'full'
     const before = this.#seats.get(person)
     if (before !== undefined && page.knocking?.isBack === true && page.knocking.id !== before.page.knocking?.id) return 'elsewhere'
     if (before !== undefined) this.leave(before, 'elsewhere')
@@ -97,21 +99,21 @@ export class Room {
     this.#seats.set(person, seat)
     this.#parts.media.seat(seat.stay.id, (report) => this.#reported(seat, report))
     page.tell({ type: 'welcome', key: person, mayPublish, relays: relaysFor(this.#parts.relay, seat.stay.id) })
-    this.follow(ordered)
+    this.follow(state)
     return seat
   }
 
-  #note(of: Note['of'], person: string): Note {
+  #note(of: PendingNote['of'], person: string): PendingNote {
     return { of, id: randomUUID(), room: this.#id, person, since: Date.now() }
   }
 
   /** Applies the stored room state. Undefined means that the room is closed. */
-  follow(ordered: Ordered | undefined): void {
-    this.#recorded = ordered?.recorded ?? []
+  follow(state: StoredRoomState | undefined): void {
+    this.#recorded = state?.recorded ?? []
     for (const seat of this.#seats.values()) {
       const { person, issuedAt } = seat.granted
-      if (ordered === undefined) this.leave(seat, 'closed')
-      else if (issuedAt <= (ordered.outSince.get(person) ?? -Infinity)) this.leave(seat, 'thrownOut')
+      if (state === undefined) this.leave(seat, 'closed')
+      else if (issuedAt <= (state.outSince.get(person) ?? -Infinity)) this.leave(seat, 'thrownOut')
       else this.#record(seat)
     }
     this.#changed()
@@ -139,7 +141,7 @@ export class Room {
   }
 
   /** @param at the time of the person's last activity */
-  leave(seat: Seat, why: Why, at = Date.now()): void {
+  leave(seat: Seat, why: LeaveReason, at = Date.now()): void {
     if (this.#seats.get(seat.granted.person) !== seat) return
     this.#seats.delete(seat.granted.person)
     this.#record(seat)
@@ -155,7 +157,7 @@ export class Room {
     for (const seat of this.#seats.values()) this.leave(seat, 'lost')
   }
 
-  #reported(seat: Seat, report: Report): void {
+  #reported(seat: Seat, report: MediaReport): void {
     if (report.said === 'answer') seat.page.tell({ type: 'answer', sdp: report.sdp })
     if (report.said === 'live') {
       seat.up = 'live'
@@ -182,20 +184,20 @@ export class Room {
   /** Starts or stops a seat's recording to match the current state. */
   #record(seat: Seat): void {
     const { media, owed } = this.#parts
-    const should = seat.up === 'live' && this.#isRecorded(seat) && this.#seats.get(seat.granted.person) === seat
-    if (should && seat.part === undefined) {
+    const shouldRecord = seat.up === 'live' && this.#isRecorded(seat) && this.#seats.get(seat.granted.person) === seat
+    if (shouldRecord && seat.part === undefined) {
       seat.part = this.#note('part', seat.granted.person)
       owed.begin(seat.part)
       media.order({ do: 'record', seat: seat.stay.id, path: owed.tapeOf(seat.part) })
     }
-    if (!should && seat.part !== undefined) {
+    if (!shouldRecord && seat.part !== undefined) {
       owed.end(seat.part, { at: Date.now(), why: 'left' }, media.endRecord(seat.stay.id, owed.tapeOf(seat.part)))
       seat.part = undefined
     }
   }
 
   #changed(): void {
-    if (!this.#willArrange) setTimeout(() => this.#arrange(), gatherMilliseconds)
+    if (!this.#willArrange) setTimeout(() => this.#arrange(), batchDelayMs)
     this.#willArrange = true
   }
 
@@ -210,13 +212,13 @@ export class Room {
     const live = seats.filter(({ up }) => up === 'live')
     const pictures = new Set<string>()
     for (const seat of seats) {
-      if (isNew(seat, 'all', allText)) seat.page.tell({ type: 'participants', all })
-      const wanted = wantedBy(
+      if (hasChanged(seat, 'all', allText)) seat.page.tell({ type: 'participants', all })
+      const wanted = subscriptionsFor(
         seat,
         live.filter((other) => other !== seat),
       )
       for (const { seat: from, picture } of wanted) pictures.add(`${from} ${picture}`)
-      if (isNew(seat, 'wanted', JSON.stringify(wanted)))
+      if (hasChanged(seat, 'wanted', JSON.stringify(wanted)))
         this.#parts.media.order({ do: 'receive', seat: seat.stay.id, room: this.#id, wanted })
     }
     for (const seat of live) {
@@ -224,7 +226,7 @@ export class Room {
         large: seat.part !== undefined || pictures.has(`${seat.stay.id} large`),
         small: pictures.has(`${seat.stay.id} small`),
       }
-      if (isNew(seat, 'taken', JSON.stringify(taken))) seat.page.tell({ type: 'taken', ...taken })
+      if (hasChanged(seat, 'taken', JSON.stringify(taken))) seat.page.tell({ type: 'taken', ...taken })
     }
   }
 }

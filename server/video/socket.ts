@@ -2,9 +2,9 @@
 import type { WebSocket } from 'ws'
 import { z } from 'zod'
 import type { FromPage, Knocking, ToPage } from '#contract/video'
-import type { Page, Room, Seat } from './room.ts'
+import type { ClientSocket, Room, Seat } from './room.ts'
 
-const within = (characters: number) => (value: unknown) => (JSON.stringify(value) ?? '').length <= characters
+const fitsJsonLength = (characters: number) => (value: unknown) => (JSON.stringify(value) ?? '').length <= characters
 
 const Message: z.ZodType<FromPage> = z.discriminatedUnion('type', [
   z.object({
@@ -19,32 +19,32 @@ const Message: z.ZodType<FromPage> = z.discriminatedUnion('type', [
     type: z.literal('self'),
     isMuted: z.boolean(),
     shows: z.enum(['camera', 'screen', 'document']).nullable(),
-    signs: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])).refine(within(1000)),
+    signs: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])).refine(fitsJsonLength(1000)),
   }),
   z.object({ type: z.literal('want'), large: z.array(z.string().max(100)).max(30).nullable(), line: z.enum(['good', 'poor', 'sound']) }),
-  z.object({ type: z.literal('say'), data: z.unknown().refine(within(2000)) }),
+  z.object({ type: z.literal('say'), data: z.unknown().refine(fitsJsonLength(2000)) }),
 ])
 
 /** Limits per second. Extra `say` messages (`words`) are dropped. Exceeding `messages` closes the socket. */
-const most = { words: 5, messages: 60 }
+const rateLimits = { words: 5, messages: 60 }
 /**
  * Seconds of silence before a client counts as lost (ICE would take thirty). The limit is longer while its media arrives, because then only
  * TCP is slow.
  */
-const patience = { silent: 4, flowing: 30, forHello: 10 }
-const mostUnsentBytes = 4 * 2 ** 20
+const timeoutSeconds = { silent: 4, flowing: 30, forHello: 10 }
+const maxBufferedBytes = 4 * 2 ** 20
 
 export interface Admitted {
   room: Room
   seat: Seat
 }
 
-interface LineParts {
-  admit(grant: string, page: Page): Promise<Admitted | undefined>
+interface SocketDependencies {
+  admit(grant: string, page: ClientSocket): Promise<Admitted | undefined>
   isFlowing(seat: Seat): boolean
 }
 
-function read(data: Buffer): FromPage | undefined {
+function parseMessage(data: Buffer): FromPage | undefined {
   try {
     return Message.parse(JSON.parse(data.toString()))
   } catch {
@@ -52,11 +52,11 @@ function read(data: Buffer): FromPage | undefined {
   }
 }
 
-export function serveLine(socket: WebSocket, parts: LineParts): void {
+export function serveVideoSocket(socket: WebSocket, parts: SocketDependencies): void {
   const page = {
     isOpen: true,
     knocking: undefined as Knocking | undefined,
-    tell: (message: ToPage) => (socket.bufferedAmount > mostUnsentBytes ? socket.terminate() : socket.send(JSON.stringify(message))),
+    tell: (message: ToPage) => (socket.bufferedAmount > maxBufferedBytes ? socket.terminate() : socket.send(JSON.stringify(message))),
     hangUp() {
       page.isOpen = false
       socket.close()
@@ -65,20 +65,21 @@ export function serveLine(socket: WebSocket, parts: LineParts): void {
   }
   let admitted: Admitted | undefined
   let hasSaidHello = false
-  let said = { words: 0, messages: 0 }
+  let counts = { words: 0, messages: 0 }
   // Count timer ticks, not elapsed time, so that a stall of this process does not time out clients.
   let silent = 0
-  let heardAt = Date.now()
+  let lastActivityAt = Date.now()
 
-  const lose = () => (admitted === undefined ? page.hangUp() : admitted.room.leave(admitted.seat, 'lost', heardAt))
+  const markLost = () => (admitted === undefined ? page.hangUp() : admitted.room.leave(admitted.seat, 'lost', lastActivityAt))
 
-  const beat = setInterval(() => {
-    said = { words: 0, messages: 0 }
+  const heartbeat = setInterval(() => {
+    counts = { words: 0, messages: 0 }
     silent += 1
-    if (admitted === undefined) return void (silent >= patience.forHello && lose())
+    if (admitted === undefined) return void (silent >= timeoutSeconds.forHello && markLost())
     const isFlowing = parts.isFlowing(admitted.seat)
-    if (isFlowing) heardAt = Date.now()
-    if (silent >= (isFlowing ? patience.flowing : patience.silent) || Date.now() > (admitted.seat.granted.until ?? Infinity)) lose()
+    if (isFlowing) lastActivityAt = Date.now()
+    if (silent >= (isFlowing ? timeoutSeconds.flowing : timeoutSeconds.silent) || Date.now() > (admitted.seat.granted.until ?? Infinity))
+      markLost()
     else page.tell({ type: 'ping' })
   }, 1000)
 
@@ -91,26 +92,26 @@ export function serveLine(socket: WebSocket, parts: LineParts): void {
   }
 
   /** Counts a frame of any kind. Terminates a flooding socket without the closing handshake. */
-  function floods(): boolean {
-    if (++said.messages > most.messages) socket.terminate()
-    return said.messages > most.messages
+  function checkFlood(): boolean {
+    if (++counts.messages > rateLimits.messages) socket.terminate()
+    return counts.messages > rateLimits.messages
   }
 
-  socket.on('ping', floods).on('pong', floods)
+  socket.on('ping', checkFlood).on('pong', checkFlood)
   socket.on('message', (data: Buffer) => {
-    if (floods() || !page.isOpen) return
-    const message = read(data)
-    if (admitted === undefined) return message?.type === 'hello' && !hasSaidHello ? void hello(message.grant, message.page) : lose()
+    if (checkFlood() || !page.isOpen) return
+    const message = parseMessage(data)
+    if (admitted === undefined) return message?.type === 'hello' && !hasSaidHello ? void hello(message.grant, message.page) : markLost()
     silent = 0
-    heardAt = Date.now()
-    if (message !== undefined && (message.type !== 'say' || ++said.words <= most.words)) admitted.room.hear(admitted.seat, message)
+    lastActivityAt = Date.now()
+    if (message !== undefined && (message.type !== 'say' || ++counts.words <= rateLimits.words)) admitted.room.hear(admitted.seat, message)
   })
   socket.on('error', () => {})
   socket.on('close', (code) => {
-    clearInterval(beat)
+    clearInterval(heartbeat)
     page.isOpen = false
     // 1000: the user pressed the leave button. 1001: the page was closed.
     if (code === 1000 || code === 1001) admitted?.room.leave(admitted.seat, 'left')
-    else lose()
+    else markLost()
   })
 }

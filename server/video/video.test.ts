@@ -11,28 +11,28 @@ import { WebSocket } from 'ws'
 import type { FromPage } from '#contract/video'
 import { type TestApp, createTestApp } from '#test-app'
 import { clockAhead, setClock } from '#platform'
-import { joinLightly } from '../test/lightClient.ts'
+import { joinAsLightClient } from '../test/lightClient.ts'
 import { withoutCandidates } from './media/sdp.ts'
-import { rtcp, types } from './media/rtcp.ts'
-import { Stream } from './media/uplink.ts'
+import { buildRtcp, rtcpTypes } from './media/rtcp.ts'
+import { IncomingStream } from './media/uplink.ts'
 import type { Grant, Video, VideoEvent } from './index.ts'
 
-let t: TestApp
+let testApp: TestApp
 let video: Video
 let url: string
 const events: (VideoEvent & { playsFor?: number })[] = []
 
 beforeAll(async () => {
-  t = await createTestApp()
-  url = await t.app.http.listen({ port: 0, host: '127.0.0.1' })
-  video = t.app.services.video as Video
+  testApp = await createTestApp()
+  url = await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
+  video = testApp.app.services.video as Video
   video.listen(async (event) => {
     if (event.type !== 'recorded') return void events.push(event)
     const input = new Input({ source: new BufferSource(await readFile(event.path)), formats: [WEBM] })
     events.push({ ...event, playsFor: await input.computeDuration() })
   })
 })
-afterAll(() => t.close())
+afterAll(() => testApp.close())
 
 async function openRoom() {
   const room = randomUUID()
@@ -42,16 +42,16 @@ async function openRoom() {
   return {
     room,
     grant,
-    enter: (person: string, more?: Partial<Grant>) => joinLightly(url, grant(person, more)),
+    enter: (person: string, more?: Partial<Grant>) => joinAsLightClient(url, grant(person, more)),
     told: () => events.filter((event) => event.room === room).map((e) => `${e.person} ${e.type === 'left' ? `left: ${e.why}` : e.type}`),
   }
 }
 
-const watching = { mayPublish: false }
+const asViewer = { mayPublish: false }
 
 test('rejects invalid grants and foreign origins without starting the media process', async () => {
   const { room, grant } = await openRoom()
-  const [, content, signature] = grant('a', watching).split('.')
+  const [, content, signature] = grant('a', asViewer).split('.')
   const raised = Buffer.from(
     Buffer.from(content ?? '', 'base64url')
       .toString()
@@ -65,11 +65,11 @@ test('rejects invalid grants and foreign origins without starting the media proc
     `${room}.`,
     grant('a', { until: new Date() }),
   ])
-    await expect(joinLightly(url, wrong)).rejects.toThrow('not let in')
+    await expect(joinAsLightClient(url, wrong)).rejects.toThrow('not let in')
   setClock(new Date(Date.now() + 61_000))
-  await expect(joinLightly(url, old)).rejects.toThrow('not let in')
+  await expect(joinAsLightClient(url, old)).rejects.toThrow('not let in')
   await video.close(room)
-  await expect(joinLightly(url, grant('a'))).rejects.toThrow('closed')
+  await expect(joinAsLightClient(url, grant('a'))).rejects.toThrow('closed')
   const foreign = new WebSocket(`${url.replace('http', 'ws')}/api/video/${other.room}`, { origin: 'https://other.example' })
   await expect(once(foreign, 'open')).rejects.toThrow('403')
   const asking = get(`${url}/health`, { headers: { connection: 'upgrade', upgrade: 'h2c' } })
@@ -80,7 +80,7 @@ test('rejects invalid grants and foreign origins without starting the media proc
 
 test('media and messages reach the others in the room, and a viewer can only send rate-limited messages', async () => {
   const { enter, room } = await openRoom()
-  const [a, b, w, elsewhere] = await Promise.all([enter('a'), enter('b'), enter('w', watching), (await openRoom()).enter('a', watching)])
+  const [a, b, w, elsewhere] = await Promise.all([enter('a'), enter('b'), enter('w', asViewer), (await openRoom()).enter('a', asViewer)])
   const heardBy = (client: typeof a) =>
     [...client.received].flatMap(([key, { sound, picture }]) => (sound > 5 && picture > 5 ? key : [])).sort()
   await expect.poll(() => [a, b, w].map(heardBy)).toEqual([['b'], ['a'], ['a', 'b']])
@@ -107,9 +107,9 @@ test('media and messages reach the others in the room, and a viewer can only sen
 
 test('a grant works only once, and a ping flood closes the socket', async () => {
   const { room, grant } = await openRoom()
-  const given = grant('w', watching)
-  await (await joinLightly(url, given)).leave()
-  await expect(joinLightly(url, given)).rejects.toThrow('not let in')
+  const given = grant('w', asViewer)
+  await (await joinAsLightClient(url, given)).leave()
+  await expect(joinAsLightClient(url, given)).rejects.toThrow('not let in')
   const stranger = new WebSocket(`${url.replace('http', 'ws')}/api/video/${room}`).on('error', () => {})
   await once(stranger, 'open')
   for (let n = 0; n < 200; n++) stranger.ping()
@@ -119,32 +119,32 @@ test('a grant works only once, and a ping flood closes the socket', async () => 
 test('strips client ICE candidates, and does not forward a flood of sender reports', () => {
   for (const end of ['', '\r\r\n', '\u2028\n'])
     expect(withoutCandidates(`a=mid:0\r\na=candidate:1 1 UDP 1 10.0.0.1 53 typ host${end}`)).toBe('a=mid:0\r\n')
-  const stream = new Stream(true, () => {})
+  const stream = new IncomingStream(true, () => {})
   let passed = 0
   stream.takers.add({ take() {}, takeClock: () => void (passed += 1) })
-  stream.hear(Buffer.concat(Array.from({ length: 40 }, () => rtcp(types.senderReport, 0, [0, 1, 2, 3, 4, 5]))), 1000)
+  stream.hear(Buffer.concat(Array.from({ length: 40 }, () => buildRtcp(rtcpTypes.senderReport, 0, [0, 1, 2, 3, 4, 5]))), 1000)
   expect(passed).toBe(1)
 })
 
 test("an automatic reconnect replaces its own old connection, but not another device's", async () => {
   const { grant } = await openRoom()
-  const knock = (id: string, isBack: boolean) => joinLightly(url, grant('a', watching), false, { id, isBack })
-  const laptop = await knock('laptop', false)
-  const phone = await knock('phone', false)
+  const joinFrom = (id: string, isBack: boolean) => joinAsLightClient(url, grant('a', asViewer), false, { id, isBack })
+  const laptop = await joinFrom('laptop', false)
+  const phone = await joinFrom('phone', false)
   expect(await laptop.ended).toBe('elsewhere')
-  await expect(knock('laptop', true)).rejects.toThrow('elsewhere')
-  const again = await knock('phone', true)
+  await expect(joinFrom('laptop', true)).rejects.toThrow('elsewhere')
+  const again = await joinFrom('phone', true)
   await Promise.all([phone.ended, again.leave()])
-  await (await knock('laptop', true)).leave()
+  await (await joinFrom('laptop', true)).leave()
 })
 
 test('another process can record, send messages, remove a person and close the room', async () => {
   const { room, enter, grant, told } = await openRoom()
-  const beside = await t.openBeside(t.dataDir)
-  const other = beside.services.video
+  const secondApp = await testApp.openBeside(testApp.dataDir)
+  const other = secondApp.services.video
   try {
-    const before = grant('b', watching)
-    const [a, b] = [await enter('a'), await joinLightly(url, other.grant({ room, person: 'b', name: '乙', ...watching }))]
+    const before = grant('b', asViewer)
+    const [a, b] = [await enter('a'), await joinAsLightClient(url, other.grant({ room, person: 'b', name: '乙', ...asViewer }))]
     await other.record(room, ['a', 'b'])
     await expect.poll(() => b.participants.map(({ isRecorded }) => isRecorded)).toEqual([true, false])
     await expect
@@ -159,8 +159,8 @@ test('another process can record, send messages, remove a person and close the r
 
     await other.throwOut(room, 'b')
     expect(await b.ended).toBe('thrownOut')
-    await expect(joinLightly(url, before)).rejects.toThrow('thrownOut')
-    const [first, second] = [await enter('b', watching), await enter('b', watching)]
+    await expect(joinAsLightClient(url, before)).rejects.toThrow('thrownOut')
+    const [first, second] = [await enter('b', asViewer), await enter('b', asViewer)]
     expect(await first.ended).toBe('elsewhere')
     await other.close(room)
     expect([await a.ended, await second.ended]).toEqual(['closed', 'closed'])
@@ -179,17 +179,17 @@ test('another process can record, send messages, remove a person and close the r
       ])
     expect((await video.list()).map((open) => open.room)).not.toContain(room)
   } finally {
-    await beside.close()
+    await secondApp.close()
   }
 })
 
 test('when a web process is killed, its media process exits, its stays end and its recording is recovered', async () => {
   const { room, grant, told } = await openRoom()
   await video.record(room, ['a'])
-  const web = fork(join(import.meta.dirname, '../test/videoServer.ts'), [t.dataDir, String(clockAhead())], { execArgv: [] })
+  const web = fork(join(import.meta.dirname, '../test/videoServer.ts'), [testApp.dataDir, String(clockAhead())], { execArgv: [] })
   try {
     const [address] = (await once(web, 'message')) as [string]
-    const [a, w] = [await joinLightly(address, grant('a')), await joinLightly(address, grant('w', watching))]
+    const [a, w] = [await joinAsLightClient(address, grant('a')), await joinAsLightClient(address, grant('w', asViewer))]
     await expect.poll(() => w.received.get('a')?.sound).toBeGreaterThan(75)
     web.send('pid')
     const [pid] = (await once(web, 'message')) as [number]
@@ -217,7 +217,7 @@ test('when a web process is killed, its media process exits, its stays end and i
 test('a leave event is delivered again if a listener rejects', async () => {
   const { enter, told } = await openRoom()
   const stop = video.listen((event) => (event.type === 'left' ? Promise.reject(new Error('the database is away')) : Promise.resolve()))
-  await (await enter('w', watching)).leave('vanish')
+  await (await enter('w', asViewer)).leave('vanish')
   await expect.poll(told).toEqual(['w joined', 'w left: lost'])
   stop()
   const later = async () => {

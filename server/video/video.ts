@@ -6,23 +6,23 @@ import type { Duplex } from 'node:stream'
 import type { Logger } from 'pino'
 import type { WebSocket, WebSocketServer } from 'ws'
 import type { Grant, OpenRoom, VideoEngine, VideoEvent } from './engine.ts'
-import { goodMilliseconds, type Granted, readGrant, type Relay, type Sign, writeGrant } from './grants.ts'
-import { type Admitted, serveLine } from './socket.ts'
-import type { MediaSettings } from './media/orders.ts'
+import { grantTtlMs, type GrantClaims, readGrant, type Relay, type Sign, writeGrant } from './grants.ts'
+import { type Admitted, serveVideoSocket } from './socket.ts'
+import type { MediaSettings } from './media/protocol.ts'
 import { MediaProcess } from './mediaProcess.ts'
-import { OrderBook } from './orderBook.ts'
-import { Owed, touchMilliseconds } from './pendingEvents.ts'
-import { type Page, Room } from './room.ts'
+import { RoomStore } from './roomStore.ts'
+import { PendingEvents, touchMilliseconds } from './pendingEvents.ts'
+import { type ClientSocket, Room } from './room.ts'
 
 export interface VideoSettings extends MediaSettings {
   relay?: Relay | undefined
 }
 
 /** Pub/sub between the app's processes, up to 7,900 bytes per message. A process that is not listening misses the message. */
-export interface Intercom {
+export interface VideoPubSub {
   say(text: string): Promise<void>
   /** Resolves once subscribed. Calling it again restores a lost connection. */
-  listen(hear: (text: string) => void): Promise<void>
+  listen(onMessage: (text: string) => void): Promise<void>
 }
 
 export interface VideoOptions {
@@ -31,25 +31,25 @@ export interface VideoOptions {
   sign: Sign
   log: Logger
   settings?: VideoSettings | undefined
-  intercom?: Intercom
+  intercom?: VideoPubSub
 }
 
 /** A message for a room's participants. Without `message`, it signals that the room's stored state changed. */
-interface Call {
+interface RoomNotification {
   from: string
   room: string
   message?: { data: unknown; to: readonly string[] | undefined }
 }
 
-const mostMessageBytes = 6000
+const maxMessageBytes = 6000
 /** Limit on sockets that have not sent a grant. Above it the oldest is closed, so that idle sockets cannot lock users out. */
-const mostUnknown = 1000
+const maxUnauthenticatedSockets = 1000
 
 export class Video implements VideoEngine {
   readonly #options: VideoOptions
   readonly #me = randomUUID()
-  readonly #book: OrderBook
-  readonly #owed: Owed
+  readonly #book: RoomStore
+  readonly #owed: PendingEvents
   readonly #media: MediaProcess
   /** The rooms that this process serves. */
   readonly #rooms = new Map<string, Room>()
@@ -65,8 +65,8 @@ export class Video implements VideoEngine {
   constructor(options: VideoOptions) {
     const { relay: _relay, ...settings } = options.settings ?? {}
     this.#options = options
-    this.#book = new OrderBook(join(options.folder, 'rooms'))
-    this.#owed = new Owed(join(options.folder, 'owed'), options.log)
+    this.#book = new RoomStore(join(options.folder, 'rooms'))
+    this.#owed = new PendingEvents(join(options.folder, 'owed'), options.log)
     this.#media = new MediaProcess(settings, options.log, () => this.#rooms.forEach((room) => room.drop()))
   }
 
@@ -113,8 +113,8 @@ export class Video implements VideoEngine {
   }
 
   async send(room: string, data: unknown, to?: readonly string[]): Promise<void> {
-    if (Buffer.byteLength(JSON.stringify(data) ?? '') > mostMessageBytes)
-      throw new RangeError(`a message has at most ${mostMessageBytes} bytes`)
+    if (Buffer.byteLength(JSON.stringify(data) ?? '') > maxMessageBytes)
+      throw new RangeError(`a message has at most ${maxMessageBytes} bytes`)
     if (to === undefined) return this.#call(room, { data, to })
     await Promise.all([...new Set(to)].map((person) => this.#call(room, { data, to: [person] })))
   }
@@ -125,18 +125,18 @@ export class Video implements VideoEngine {
   }
 
   /** Handles a notification locally and publishes it to the other processes. */
-  async #call(room: string, message?: Call['message']): Promise<void> {
-    const call: Call = { from: this.#me, room, message }
-    await this.#take(call)
-    if (!this.#hasStopped) await this.#options.intercom?.say(JSON.stringify(call)).catch(this.#complain)
+  async #call(room: string, message?: RoomNotification['message']): Promise<void> {
+    const notification: RoomNotification = { from: this.#me, room, message }
+    await this.#take(notification)
+    if (!this.#hasStopped) await this.#options.intercom?.say(JSON.stringify(notification)).catch(this.#complain)
   }
 
-  async #take({ room: id, message }: Omit<Call, 'from'>): Promise<void> {
+  async #take({ room: id, message }: Omit<RoomNotification, 'from'>): Promise<void> {
     if (message !== undefined) return this.#rooms.get(id)?.send(message.data, message.to)
     if (this.#sockets === undefined) return
     // Look up the room after the read, because a person may be joining right now.
-    const ordered = await this.#book.read(id)
-    this.#rooms.get(id)?.follow(ordered)
+    const state = await this.#book.read(id)
+    this.#rooms.get(id)?.follow(state)
   }
 
   readonly #complain = (error: unknown): undefined => {
@@ -144,8 +144,8 @@ export class Video implements VideoEngine {
   }
 
   readonly #overhear = (text: string): void => {
-    const call = JSON.parse(text) as Call
-    if (call.from !== this.#me && this.#rooms.has(call.room)) this.#take(call).catch(this.#complain)
+    const notification = JSON.parse(text) as RoomNotification
+    if (notification.from !== this.#me && this.#rooms.has(notification.room)) this.#take(notification).catch(this.#complain)
   }
 
   /**
@@ -163,7 +163,7 @@ export class Video implements VideoEngine {
         return void socket.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\ncontent-length: 0\r\n\r\n', () => socket.destroy())
       this.#sockets ??= import('ws').then(({ WebSocketServer: Sockets }) => new Sockets({ noServer: true, maxPayload: 128 * 1024 }))
       this.#sockets
-        .then((sockets) => sockets.handleUpgrade(request, socket, head, (line) => this.#answer(line, room)))
+        .then((sockets) => sockets.handleUpgrade(request, socket, head, (webSocket) => this.#answer(webSocket, room)))
         .catch(this.#complain)
     })
     this.#timer ??= setInterval(() => this.keep().catch(this.#complain), touchMilliseconds).unref()
@@ -171,9 +171,9 @@ export class Video implements VideoEngine {
 
   #answer(socket: WebSocket, room: string): void {
     const [oldest] = this.#unknown.add(socket)
-    if (oldest !== undefined && this.#unknown.size > mostUnknown && this.#unknown.delete(oldest)) oldest.terminate()
+    if (oldest !== undefined && this.#unknown.size > maxUnauthenticatedSockets && this.#unknown.delete(oldest)) oldest.terminate()
     socket.on('close', () => this.#unknown.delete(socket))
-    serveLine(socket, {
+    serveVideoSocket(socket, {
       isFlowing: (seat) => this.#media.isFlowing(seat.stay.id),
       admit: async (grant, page) => {
         const granted = readGrant(this.#options.sign, grant)
@@ -184,19 +184,19 @@ export class Video implements VideoEngine {
     })
   }
 
-  async #admit(granted: Granted, page: Page): Promise<Admitted | undefined> {
+  async #admit(granted: GrantClaims, page: ClientSocket): Promise<Admitted | undefined> {
     const { intercom, log, settings } = this.#options
     await intercom?.listen(this.#overhear).catch(this.#complain)
-    const ordered = await this.#book.read(granted.room)
+    const state = await this.#book.read(granted.room)
     if (!page.isOpen || this.#hasStopped) return undefined
-    const which = `${granted.room} ${granted.person} ${granted.issuedAt}`
-    if (this.#spent.has(which)) return undefined
+    const grantKey = `${granted.room} ${granted.person} ${granted.issuedAt}`
+    if (this.#spent.has(grantKey)) return undefined
     const room =
       this.#rooms.get(granted.room) ?? new Room(granted.room, { media: this.#media, owed: this.#owed, relay: settings?.relay, log })
     this.#rooms.set(granted.room, room)
-    const seat = ordered === undefined ? 'closed' : room.enter(granted, page, ordered)
+    const seat = state === undefined ? 'closed' : room.enter(granted, page, state)
     if (typeof seat !== 'string') {
-      this.#spent.set(which, granted.issuedAt)
+      this.#spent.set(grantKey, granted.issuedAt)
       return { room, seat }
     }
     page.tell({ type: 'end', why: seat })
@@ -205,7 +205,7 @@ export class Video implements VideoEngine {
 
   /** Runs every few seconds. Delivers pending events, and reloads room state in case a pub/sub message was lost. */
   async keep(): Promise<void> {
-    for (const [which, issuedAt] of this.#spent) if (Date.now() > issuedAt + 2 * goodMilliseconds) this.#spent.delete(which)
+    for (const [grantKey, issuedAt] of this.#spent) if (Date.now() > issuedAt + 2 * grantTtlMs) this.#spent.delete(grantKey)
     await this.#owed.keep()
     for (const [id, room] of this.#rooms) {
       if (room.isEmpty) this.#rooms.delete(id)

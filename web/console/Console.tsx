@@ -10,10 +10,10 @@ import './console.css'
 import './ui/field/field.css'
 import './ui/list/list.css'
 import './party-life/meetings/gathering/gathering.css'
-import { isCounter, Keeping } from './core/cases/counter/keeping.ts'
+import { isOfflineEnabled, ConsoleOfflineSync } from './core/cases/counter/offlineMode.ts'
 import { Frame } from './frame/Frame.tsx'
-import { Looks } from './frame/Looks.tsx'
-import { Undoing } from './ui/undo.tsx'
+import { ThemeProvider } from './frame/ThemeProvider.tsx'
+import { ToastProvider } from './ui/toast.tsx'
 
 const FirstRun = lazy(async () => ({ default: (await import('./administration/setup/FirstRun.tsx')).FirstRun }))
 
@@ -31,27 +31,27 @@ export function Console({ around: Around = Fragment }: { around?: ComponentType<
   const token = setupToken()
   if (token !== undefined)
     return (
-      <Looks>
+      <ThemeProvider>
         <Suspense>
           <FirstRun token={token} />
         </Suspense>
-      </Looks>
+      </ThemeProvider>
     )
   return (
-    <Looks>
+    <ThemeProvider>
       <SessionGate
         face="console"
         prefers={(post) => holds(post.role, 'read:organisation')}
         outside={needsSetup && <p className="note">{t('console.needsSetup')}</p>}
       >
         <LocalRules />
-        {isCounter() && <Keeping />}
-        <Undoing>
+        {isOfflineEnabled() && <ConsoleOfflineSync />}
+        <ToastProvider>
           <Around>
             <Frame />
           </Around>
-        </Undoing>
+        </ToastProvider>
       </SessionGate>
-    </Looks>
+    </ThemeProvider>
   )
 }

@@ -2,9 +2,9 @@ import '../shared/polyfills.ts'
 import { startBranding } from '../shared/branding.tsx'
 import zhShared from '../shared/i18n/zh/shared.json'
 import zhConsole from '../shared/i18n/zh/console.json'
-import { startFace } from '../shared/start.tsx'
+import { startWebApp } from '../shared/start.tsx'
 import { Console } from './Console.tsx'
-import { becomeCounter, isCounter } from './core/cases/counter/keeping.ts'
+import { enableOfflineMode, isOfflineEnabled } from './core/cases/counter/offlineMode.ts'
 import { features } from './features.ts'
 import { registerFeatures } from './ui/navigation.ts'
 // Imported last, so that they override the pages' styles.
@@ -12,9 +12,9 @@ import './narrow.css'
 import './print.css'
 
 registerFeatures(features)
-if (isCounter()) becomeCounter()
+if (isOfflineEnabled()) enableOfflineMode()
 startBranding()
-void startFace({
+void startWebApp({
   name: 'console',
   zh: { shared: zhShared, console: zhConsole },
   english: async () => ({

@@ -6,7 +6,7 @@
 import pg from 'pg'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled, toPage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -16,7 +16,7 @@ afterAll(() => site.close())
 
 const rows = (page: Page) => page.locator('.rows tbody tr')
 
-async function asOwner(query: string): Promise<void> {
+async function queryAsOwner(query: string): Promise<void> {
   const owner = new pg.Client({ connectionString: site.databaseUrl })
   await owner.connect()
   await owner.query(query)
@@ -25,17 +25,17 @@ async function asOwner(query: string): Promise<void> {
 
 test('the auditor finds who opened a member record and detects tampering in the database', { timeout: 300_000 }, async () => {
   const secretary = await site.openAs('李阿普', '/console', { size: 'console' })
-  await toPage(secretary, '党员')
+  await goToConsolePage(secretary, '党员')
   await rows(secretary).nth(2).click()
   await secretary.locator('.member-name').waitFor()
 
   const page = await site.openAs('吴凯', '/console', { size: 'console' })
-  await toPage(page, '安全')
+  await goToConsolePage(page, '安全')
   await rows(page).first().waitFor()
   await page.getByRole('searchbox', { name: '谁办的' }).fill('李阿普')
   await page.keyboard.press('Enter')
   await expect.poll(() => rows(page).filter({ hasNotText: '李阿普' }).count()).toBe(0)
-  await settled(page)
+  await waitForLoaded(page)
   const opened = rows(page).filter({ hasText: '查看一名党员的资料' }).first()
   await opened.focus()
   await page.keyboard.press('Enter')
@@ -61,7 +61,7 @@ test('the auditor finds who opened a member record and detects tampering in the 
   await page.getByRole('button', { name: '现在核对' }).click()
   await page.getByText(/与当时写下的一致/).waitFor()
 
-  await asOwner(`update platform.audit set actor_name = '别人' where operation = 'members.getMember' and actor_name = '李阿普'`)
+  await queryAsOwner(`update platform.audit set actor_name = '别人' where operation = 'members.getMember' and actor_name = '李阿普'`)
   // The button ignores clicks while verification runs.
   await page.locator('.ant-btn-loading').waitFor({ state: 'detached' })
   await page.getByRole('button', { name: '现在核对' }).click()

@@ -15,13 +15,13 @@ import { duties } from '#modules/party-life/duties'
 import { demoId } from '#modules/directory/organisations'
 import { type Context, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
-import { launch, noOldChromium } from './browser.ts'
+import { launchBrowser, oldChromiumSkipReason } from './browser.ts'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
-import { ask, dayMilliseconds, Phone, type PhoneOf } from './phone.ts'
+import { callApi, dayMilliseconds, Phone, type PhoneOptions } from './phone.ts'
 
 const organisationId = demoId('branch', '隔界村')
 const secretary = '李阿普'
-const numbers = { recorder: '19900000002', onTheWay: '19900000004', inTheField: '19900000005' }
+const phoneNumbers = { recorder: '19900000002', onTheWay: '19900000004', inTheField: '19900000005' }
 const names = { recorder: '白云芬', onTheWay: '盘文亮', inTheField: '刀玉香' }
 const days = 7
 
@@ -29,21 +29,21 @@ let site: TestSite
 /** The browser of the three phones: the old Chromium used in villages, if available. The secretary in town uses a current one. */
 let browser: Browser
 /** Returns the date of day `n` of the scenario. The last day is today. */
-let dayNumber: (n: number) => string
+let dateOfDay: (n: number) => string
 beforeAll(async () => {
   site = await createTestSite({ dutyDue: true })
-  browser = noOldChromium === undefined ? await launch([], 'old') : site.browser
+  browser = oldChromiumSkipReason === undefined ? await launchBrowser([], 'old') : site.browser
   const today = dayOf(new Date())
-  dayNumber = (n) => addDays(today, n - days)
+  dateOfDay = (n) => addDays(today, n - days)
 })
 afterAll(async () => {
   await browser.close()
   await site.close()
 })
 
-const momentOn = (n: number, time: string) => Date.parse(`${dayNumber(n)}T${time}:00+08:00`)
+const momentOn = (n: number, time: string) => Date.parse(`${dateOfDay(n)}T${time}:00+08:00`)
 
-interface Whole {
+interface GatheringDetail {
   title: string
   place: string
   plannedStart: string
@@ -54,10 +54,10 @@ interface Whole {
   contributions: { text: string; deviceAt: string; counts: boolean | null }[]
 }
 
-const path = (gatheringId: string) => `/organisations/${organisationId}/gatherings/${gatheringId}`
-const truth = (page: Page) => page.locator('.truth-line')
+const gatheringPath = (gatheringId: string) => `/organisations/${organisationId}/gatherings/${gatheringId}`
+const syncStatusBar = (page: Page) => page.locator('.truth-line')
 
-interface Owed {
+interface DutyRow {
   ruleId: string
   period: string
   state: string
@@ -65,22 +65,22 @@ interface Owed {
 }
 
 /** Reads the branch's stored duties. */
-const dutiesNow = (ctx: Context) =>
-  ctx.query(sql<Owed>`
+const readDuties = (ctx: Context) =>
+  ctx.query(sql<DutyRow>`
     select rule_id as "ruleId", period, period_start, period_end, state, required, done, gathering_ids as "gatheringIds", why
     from duties.duty where organisation_id = ${organisationId} order by rule_id, period`)
 
 /** Recalculates the branch's duties from the records alone. */
-async function dutiesAgain(ctx: Context): Promise<Owed[]> {
+async function recalculateDuties(ctx: Context): Promise<DutyRow[]> {
   await ctx.query(sql`delete from duties.duty where organisation_id = ${organisationId}`)
   await ctx.query(sql`update duties.outlook set look_again_on = '2000-01-01' where organisation_id = ${organisationId}`)
   const jobs = duties.jobs?.(site.app.services) ?? []
   for (const job of jobs) if (job.name === 'duties.turnTheDay' && 'work' in job) await job.work(ctx, {})
-  return dutiesNow(ctx)
+  return readDuties(ctx)
 }
 
 /** Lists the command receipts of the three phone owners, however the commands were delivered. */
-const receipts = () =>
+const listReceipts = () =>
   transact(site.app.jobsPool, (ctx) =>
     ctx.query(sql<{ id: string; operation: string; outcome: string }>`
       select id, operation, outcome from sync.act
@@ -88,7 +88,7 @@ const receipts = () =>
   )
 
 /** Counts the gathering's events by type. */
-const happened = (gatheringId: string) =>
+const countEvents = (gatheringId: string) =>
   transact(site.app.jobsPool, async (ctx) => {
     const rows = await ctx.query(sql<{ type: string; count: number }>`
       select type, count(*)::int as count from platform.event
@@ -97,9 +97,13 @@ const happened = (gatheringId: string) =>
   })
 
 /** Plans a theme day and notifies the members. */
-async function planThemeDay(page: Page, gatheringId: string, plannedStart: number): Promise<Whole> {
-  const { items } = await ask<{ items: { id: string; name: string }[] }>(page, 'GET', `/organisations/${organisationId}/members?limit=200`)
-  await ask(page, 'PUT', path(gatheringId), {
+async function planThemeDay(page: Page, gatheringId: string, plannedStart: number): Promise<GatheringDetail> {
+  const { items } = await callApi<{ items: { id: string; name: string }[] }>(
+    page,
+    'GET',
+    `/organisations/${organisationId}/members?limit=200`,
+  )
+  await callApi(page, 'PUT', gatheringPath(gatheringId), {
     title: '主题党日：界碑和水渠',
     segments: [{ id: crypto.randomUUID(), kind: 'THEME_DAY' }],
     mode: 'HYBRID',
@@ -108,8 +112,8 @@ async function planThemeDay(page: Page, gatheringId: string, plannedStart: numbe
     hostId: items.find(({ name }) => name === secretary)?.id,
     agenda: ['界碑巡查怎么排班', '水渠先修哪一段'].map((title) => ({ id: crypto.randomUUID(), title })),
   })
-  await ask(page, 'PUT', `${path(gatheringId)}/notice`)
-  return ask<Whole>(page, 'GET', path(gatheringId))
+  await callApi(page, 'PUT', `${gatheringPath(gatheringId)}/notice`)
+  return callApi<GatheringDetail>(page, 'GET', gatheringPath(gatheringId))
 }
 
 test('after seven days offline, every command is recorded exactly once and the duties are correct', { timeout: 240_000 }, async () => {
@@ -118,11 +122,11 @@ test('after seven days offline, every command is recorded exactly once and the d
   const firstDay = Date.now() - days * dayMilliseconds
 
   // Day 0, online: the recorder plans a theme day for day 3. The three phones fill their offline caches.
-  const phoneOf = (of: PhoneOf) => Phone.open({ browser, url: site.url }, of)
+  const openPhone = (of: PhoneOptions) => Phone.open({ browser, url: site.url }, of)
   const [recorder, onTheWay, inTheField] = await Promise.all([
-    phoneOf({ number: numbers.recorder, ahead: 0, at: firstDay }),
-    phoneOf({ number: numbers.onTheWay, ahead: 2 * dayMilliseconds, at: firstDay }),
-    phoneOf({ number: numbers.inTheField, ahead: -dayMilliseconds, at: firstDay }),
+    openPhone({ number: phoneNumbers.recorder, ahead: 0, at: firstDay }),
+    openPhone({ number: phoneNumbers.onTheWay, ahead: 2 * dayMilliseconds, at: firstDay }),
+    openPhone({ number: phoneNumbers.inTheField, ahead: -dayMilliseconds, at: firstDay }),
   ])
   const phones = [recorder, onTheWay, inTheField]
   await planThemeDay(recorder.page, gatheringId, momentOn(3, '19:30'))
@@ -140,7 +144,7 @@ test('after seven days offline, every command is recorded exactly once and the d
   await onTheWay.go(address)
   await onTheWay.page.getByRole('button', { name: '我会到' }).click()
   await onTheWay.page.getByText('说了会到').waitFor()
-  await truth(onTheWay.page).getByText('本地已存 1 项').waitFor()
+  await syncStatusBar(onTheWay.page).getByText('本地已存 1 项').waitFor()
   await saveScreenshot(onTheWay.page, 'border-1-coming')
   await recorder.go(`${address}/edit`)
   await recorder.page.getByLabel('标题').fill('主题党日：界碑、水渠和护林')
@@ -162,7 +166,7 @@ test('after seven days offline, every command is recorded exactly once and the d
   await inTheField.page.getByLabel('还想说明的').fill('割胶，夜里才回来。')
   await inTheField.page.getByRole('button', { name: '请假', exact: true }).click()
   await inTheField.page.locator('.my-line').getByText('请假 · 工作').waitFor()
-  await truth(inTheField.page).getByText('本地已存 1 项').waitFor()
+  await syncStatusBar(inTheField.page).getByText('本地已存 1 项').waitFor()
   await saveScreenshot(inTheField.page, 'border-2-leave')
   expect(await a11yViolations(inTheField.page)).toEqual([])
 
@@ -172,7 +176,7 @@ test('after seven days offline, every command is recorded exactly once and the d
   await onTheWay.page.getByLabel('或者写几句').fill('七号界碑完好，水渠同意先修上段。')
   await onTheWay.page.getByRole('button', { name: '发给支部' }).click()
   await onTheWay.page.locator('.said').getByText('七号界碑完好').waitFor()
-  await truth(onTheWay.page).getByText('本地已存 2 项').waitFor()
+  await syncStatusBar(onTheWay.page).getByText('本地已存 2 项').waitFor()
   await onTheWay.page.locator('.said').scrollIntoViewIfNeeded()
   await saveScreenshot(onTheWay.page, 'border-3-from-the-way')
   await recorder.go(address)
@@ -227,14 +231,14 @@ test('after seven days offline, every command is recorded exactly once and the d
   const [ofRecorder = [], ofWay = [], ofField = []] = outboxes
   expect(ofWay).toHaveLength(2)
   expect(ofField).toHaveLength(1)
-  expect(await receipts()).toEqual([])
+  expect(await listReceipts()).toEqual([])
   // The response to the carrier's own leave request is lost, so the phone resends the request.
   await inTheField.comeBack({ lost: true })
   await inTheField.page.getByText(/平台 .* 收到，共 2 件/).waitFor({ timeout: 30_000 })
   await inTheField.go('/sync')
   await inTheField.page.getByText('都已送到平台').waitFor({ timeout: 30_000 })
   await saveScreenshot(inTheField.page, 'border-5-delivered')
-  expect(new Set((await receipts()).map(({ id }) => id))).toEqual(new Set([...ofWay, ...ofField]))
+  expect(new Set((await listReceipts()).map(({ id }) => id))).toEqual(new Set([...ofWay, ...ofField]))
 
   // Day 7: all phones are online. The original phone resends the commands that the carrier delivered.
   for (const phone of phones) await phone.wait(Date.now())
@@ -245,7 +249,7 @@ test('after seven days offline, every command is recorded exactly once and the d
   await onTheWay.go('/sync')
   await onTheWay.page.getByText('都已送到平台').waitFor({ timeout: 30_000 })
   await saveScreenshot(onTheWay.page, 'border-7-sent-again')
-  expect(await receipts()).toHaveLength(ofWay.length + ofField.length)
+  expect(await listReceipts()).toHaveLength(ofWay.length + ofField.length)
   expect(await recorder.outbox()).toEqual(ofRecorder)
   await recorder.comeBack()
   await recorder.go('/sync')
@@ -276,21 +280,21 @@ test('after seven days offline, every command is recorded exactly once and the d
   expect(await a11yViolations(town)).toEqual([])
 
   // Every command from every outbox is recorded once, with the content that was entered.
-  const done = await receipts()
+  const done = await listReceipts()
   expect(done.map(({ id }) => id).toSorted()).toEqual([...new Set(done.map(({ id }) => id))].toSorted())
   for (const id of outboxes.flat()) expect(done.filter((act) => act.id === id)).toHaveLength(1)
   expect(done.filter(({ outcome }) => outcome === 'REFUSED')).toEqual([])
-  const whole = await ask<Whole>(town, 'GET', path(gatheringId))
-  expect(whole).toMatchObject({ title: '主题党日：界碑、水渠和护林', place: '界河边的小广场', state: 'CONFIRMED' })
-  expect(Date.parse(whole.plannedStart)).toBe(momentOn(3, '19:00'))
-  expect(whole.agenda.map(({ note: said }) => said)).toEqual(['两人一组，逢五巡查；护林防火一并看。', '先修上段，周六出工。'])
-  const stateOf = (name: string) => whole.roster.find((row) => row.name === name)?.state
-  expect(whole.roster.filter(({ state }) => state === 'PRESENT_ONSITE')).toHaveLength(9)
+  const gathering = await callApi<GatheringDetail>(town, 'GET', gatheringPath(gatheringId))
+  expect(gathering).toMatchObject({ title: '主题党日：界碑、水渠和护林', place: '界河边的小广场', state: 'CONFIRMED' })
+  expect(Date.parse(gathering.plannedStart)).toBe(momentOn(3, '19:00'))
+  expect(gathering.agenda.map(({ note: said }) => said)).toEqual(['两人一组，逢五巡查；护林防火一并看。', '先修上段，周六出工。'])
+  const stateOf = (name: string) => gathering.roster.find((row) => row.name === name)?.state
+  expect(gathering.roster.filter(({ state }) => state === 'PRESENT_ONSITE')).toHaveLength(9)
   expect([stateOf(names.onTheWay), stateOf(names.inTheField)]).toEqual(['PRESENT_ONLINE', 'LEAVE'])
-  expect(whole.contributions).toHaveLength(1)
+  expect(gathering.contributions).toHaveLength(1)
   // The timestamp from the clock that was two days ahead has been corrected.
-  expect(Math.abs(Date.parse(whole.contributions[0]?.deviceAt ?? '') - momentOn(3, '20:05'))).toBeLessThan(300_000)
-  const events = await happened(gatheringId)
+  expect(Math.abs(Date.parse(gathering.contributions[0]?.deviceAt ?? '') - momentOn(3, '20:05'))).toBeLessThan(300_000)
+  const events = await countEvents(gatheringId)
   console.log(`border village: ${done.length} acts of three phones; ${JSON.stringify(events)}`)
   expect(events).toMatchObject({
     'gathering.notified': 1,
@@ -305,14 +309,14 @@ test('after seven days offline, every command is recorded exactly once and the d
   })
 
   // The gathering meets the monthly duty, and the stored duties match a recalculation.
-  const met = (duty: Owed) => duty.ruleId === 'MEET-THEME' && duty.period === dayNumber(3).slice(0, 7)
+  const met = (duty: DutyRow) => duty.ruleId === 'MEET-THEME' && duty.period === dateOfDay(3).slice(0, 7)
   const { jobsPool } = site.app
   await expect
-    .poll(async () => (await transact(jobsPool, dutiesNow)).find(met))
+    .poll(async () => (await transact(jobsPool, readDuties)).find(met))
     .toMatchObject({ state: 'MET', gatheringIds: expect.arrayContaining([gatheringId]) as unknown })
-  const stored = await transact(jobsPool, dutiesNow)
+  const stored = await transact(jobsPool, readDuties)
   expect(stored.length).toBeGreaterThan(0)
-  expect(await transact(jobsPool, dutiesAgain)).toEqual(stored)
+  expect(await transact(jobsPool, recalculateDuties)).toEqual(stored)
   await town.goto(`${site.url}/`)
   await town.locator('.duty-card').first().waitFor()
   await saveScreenshot(town, 'border-8-duties')
@@ -322,8 +326,8 @@ test('two roll-call marks for one member within half a second are both applied',
   const page = await site.openAs(names.recorder, '/')
   const gatheringId = crypto.randomUUID()
   await planThemeDay(page, gatheringId, Date.now() - 600_000)
-  await ask(page, 'PUT', `${path(gatheringId)}/start`, { at: new Date().toISOString() })
-  const before = await receipts()
+  await callApi(page, 'PUT', `${gatheringPath(gatheringId)}/start`, { at: new Date().toISOString() })
+  const before = await listReceipts()
   // The second mark is made before the response to the first arrives.
   const both = Promise.withResolvers<void>()
   await page.route('**/api/me/acts/*', async (route) => {
@@ -333,11 +337,11 @@ test('two roll-call marks for one member within half a second are both applied',
   await page.goto(`${site.url}/meetings/${organisationId}/${gatheringId}/roll`)
   const member = page.locator('.names button', { hasText: names.onTheWay })
   await member.click()
-  await truth(page).getByText('本地已存 1 项').waitFor()
+  await syncStatusBar(page).getByText('本地已存 1 项').waitFor()
   await member.click()
-  await truth(page).getByText('本地已存 2 项').waitFor()
+  await syncStatusBar(page).getByText('本地已存 2 项').waitFor()
   both.resolve()
-  await expect.poll(async () => (await receipts()).slice(before.length).map(({ outcome }) => outcome)).toEqual(['DONE', 'DONE'])
-  const { roster } = await ask<Whole>(page, 'GET', path(gatheringId))
+  await expect.poll(async () => (await listReceipts()).slice(before.length).map(({ outcome }) => outcome)).toEqual(['DONE', 'DONE'])
+  const { roster } = await callApi<GatheringDetail>(page, 'GET', gatheringPath(gatheringId))
   expect(roster.find(({ name }) => name === names.onTheWay)?.state).toBe('PRESENT_ONLINE')
 })

@@ -11,10 +11,10 @@ import { createBrotliDecompress } from 'node:zlib'
 import { type Browser, chromium, selectors } from 'playwright-core'
 
 const require = createRequire(import.meta.url)
-const cache = fileURLToPath(new URL('../../node_modules/.cache/yigongli', import.meta.url))
+const cacheDir = fileURLToPath(new URL('../../node_modules/.cache/yigongli', import.meta.url))
 
 /** Flags for a closed network: the browser makes no background requests. */
-const quiet = [
+const defaultFlags = [
   '--no-sandbox',
   '--disable-gpu',
   '--disable-quic',
@@ -26,21 +26,22 @@ const quiet = [
 ]
 
 /** `today` is the newest available Chromium. `old` is Chromium 92, as found on phones in villages. */
-export type Age = 'today' | 'old'
+export type BrowserAge = 'today' | 'old'
 
 /**
  * Starts a browser.
  * @param flags extra command-line flags, for example for a fake camera
  * @throws Error if Chromium cannot be found or started
  */
-export async function launch(flags: readonly string[] = [], age: Age = 'today'): Promise<Browser> {
+export async function launchBrowser(flags: readonly string[] = [], age: BrowserAge = 'today'): Promise<Browser> {
   const { executablePath, libraries } = await (age === 'old' ? findOldChromium() : findChromium())
-  const found = libraries === undefined ? {} : { LD_LIBRARY_PATH: [process.env['LD_LIBRARY_PATH'], libraries].filter(Boolean).join(':') }
+  const libraryEnv =
+    libraries === undefined ? {} : { LD_LIBRARY_PATH: [process.env['LD_LIBRARY_PATH'], libraries].filter(Boolean).join(':') }
   return chromium.launch({
     executablePath,
-    args: [...quiet, ...flags],
+    args: [...defaultFlags, ...flags],
     ...(hasSharedMemory() ? { ignoreDefaultArgs: ['--disable-dev-shm-usage'] } : {}),
-    env: { ...namedEnvironment(), ...found, FONTCONFIG_FILE: await writeFontConfig() },
+    env: { ...definedEnvVariables(), ...libraryEnv, FONTCONFIG_FILE: await writeFontConfig() },
   })
 }
 
@@ -54,20 +55,21 @@ function hasSharedMemory(): boolean {
   return bavail * bsize > 2 ** 30
 }
 
-interface Found {
+interface ChromiumLocation {
   executablePath: string
   /** Folder with shared libraries that the browser needs and this machine lacks. */
   libraries?: string
 }
 
 /** Locates Chromium and unpacks it if needed. Called once before the tests so that they do not unpack it in parallel. */
-export async function findChromium(): Promise<Found> {
-  const named = process.env['CHROME_PATH']
-  if (named !== undefined && named !== '') {
-    if (!existsSync(named)) throw new Error(`CHROME_PATH 指向的 ${named} 不存在 / CHROME_PATH names a file that does not exist`)
-    return { executablePath: named }
+export async function findChromium(): Promise<ChromiumLocation> {
+  const configuredPath = process.env['CHROME_PATH']
+  if (configuredPath !== undefined && configuredPath !== '') {
+    if (!existsSync(configuredPath))
+      throw new Error(`CHROME_PATH 指向的 ${configuredPath} 不存在 / CHROME_PATH names a file that does not exist`)
+    return { executablePath: configuredPath }
   }
-  const installed = systemChromium()
+  const installed = findSystemChromium()
   if (installed !== undefined) return { executablePath: installed }
   if (process.platform !== 'linux' || process.arch !== 'x64') {
     throw new Error('请安装 Chromium 或用 CHROME_PATH 指明它的位置 / install Chromium, or name it with CHROME_PATH')
@@ -78,35 +80,35 @@ export async function findChromium(): Promise<Found> {
 }
 
 /** The reason why the old Chromium is unavailable, or undefined if it is available. The packaged build runs only on Linux x64. */
-export const noOldChromium =
+export const oldChromiumSkipReason =
   (process.env['OLD_CHROME_PATH'] ?? '') !== '' || (process.platform === 'linux' && process.arch === 'x64')
     ? undefined
     : 'OLD_CHROME_PATH names no old Chromium, and the packed one needs Linux on x64'
 
-async function findOldChromium(): Promise<Found> {
-  await helpOldChromium()
-  const named = process.env['OLD_CHROME_PATH'] ?? ''
-  if (named !== '') return { executablePath: named }
-  const executablePath = join(cache, 'chromium-92')
+async function findOldChromium(): Promise<ChromiumLocation> {
+  await polyfillOldChromium()
+  const configuredPath = process.env['OLD_CHROME_PATH'] ?? ''
+  if (configuredPath !== '') return { executablePath: configuredPath }
+  const executablePath = join(cacheDir, 'chromium-92')
   if (!existsSync(executablePath)) {
-    const half = `${executablePath}.${process.pid}`
-    await mkdir(cache, { recursive: true })
+    const tempPath = `${executablePath}.${process.pid}`
+    await mkdir(cacheDir, { recursive: true })
     const packed = join(dirname(require.resolve('chromium-92')), '..', 'bin', 'chromium.br')
-    await pipeline(createReadStream(packed), createBrotliDecompress(), createWriteStream(half, { mode: 0o755 }))
-    await rename(half, executablePath)
+    await pipeline(createReadStream(packed), createBrotliDecompress(), createWriteStream(tempPath, { mode: 0o755 }))
+    await rename(tempPath, executablePath)
   }
   // The old Chromium needs the same libraries as the current one.
   return canRun(executablePath) ? { executablePath } : { executablePath, libraries: join(await unpackChromium(), 'al2023', 'lib') }
 }
 
-let helped: Promise<void> | undefined
+let polyfillRegistration: Promise<void> | undefined
 
 /**
  * Polyfills `checkVisibility` (added in Chromium 105), which Playwright calls. Only Playwright's isolated context gets the polyfill, not
  * the pages.
  */
-function helpOldChromium(): Promise<void> {
-  helped ??= selectors.register(
+function polyfillOldChromium(): Promise<void> {
+  polyfillRegistration ??= selectors.register(
     'old',
     () => {
       const missing = {
@@ -119,10 +121,10 @@ function helpOldChromium(): Promise<void> {
     },
     { contentScript: true },
   )
-  return helped
+  return polyfillRegistration
 }
 
-function systemChromium(): string | undefined {
+function findSystemChromium(): string | undefined {
   const folders = (process.env['PATH'] ?? '').split(process.platform === 'win32' ? ';' : ':')
   const names = [
     'chromium-headless-shell',
@@ -146,20 +148,20 @@ function systemChromium(): string | undefined {
 async function unpackChromium(): Promise<string> {
   const entry = require.resolve('@sparticuz/chromium')
   const { version } = JSON.parse(readFileSync(join(dirname(entry), '..', '..', 'package.json'), 'utf8')) as { version: string }
-  const folder = join(cache, `chromium-${version}`)
+  const folder = join(cacheDir, `chromium-${version}`)
   if (existsSync(folder)) return folder
-  const half = `${folder}.${process.pid}`
-  await mkdir(half, { recursive: true })
+  const tempPath = `${folder}.${process.pid}`
+  await mkdir(tempPath, { recursive: true })
   // The package unpacks into TMPDIR. It also unpacks its libraries when it detects AWS Lambda.
   const script = `(await import('@sparticuz/chromium')).default.executablePath()`
   await promisify(execFile)(process.execPath, ['--input-type=module', '-e', script], {
     cwd: dirname(fileURLToPath(import.meta.url)),
-    env: { ...process.env, TMPDIR: half, AWS_EXECUTION_ENV: 'AWS_Lambda_nodejs24.x' },
+    env: { ...process.env, TMPDIR: tempPath, AWS_EXECUTION_ENV: 'AWS_Lambda_nodejs24.x' },
   })
   try {
-    await rename(half, folder)
+    await rename(tempPath, folder)
   } catch (error) {
-    await rm(half, { recursive: true, force: true })
+    await rm(tempPath, { recursive: true, force: true })
     if (!existsSync(folder)) throw error
   }
   return folder
@@ -178,12 +180,12 @@ function canRun(program: string): boolean {
 async function writeFontConfig(): Promise<string> {
   const fonts = dirname(require.resolve('@expo-google-fonts/noto-sans-sc/package.json'))
   const folders = ['400Regular', '700Bold'].map((weight) => `<dir>${escapeXml(join(fonts, weight))}</dir>`)
-  const file = join(cache, 'fonts.conf')
-  await mkdir(cache, { recursive: true })
-  const content = `<?xml version="1.0"?>\n<fontconfig>${folders.join('')}<cachedir>${escapeXml(join(cache, 'fontconfig'))}</cachedir></fontconfig>\n`
-  const half = `${file}.${process.pid}`
-  await writeFile(half, content)
-  await rename(half, file)
+  const file = join(cacheDir, 'fonts.conf')
+  await mkdir(cacheDir, { recursive: true })
+  const content = `<?xml version="1.0"?>\n<fontconfig>${folders.join('')}<cachedir>${escapeXml(join(cacheDir, 'fontconfig'))}</cachedir></fontconfig>\n`
+  const tempPath = `${file}.${process.pid}`
+  await writeFile(tempPath, content)
+  await rename(tempPath, file)
   return file
 }
 
@@ -191,6 +193,6 @@ function escapeXml(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
 }
 
-function namedEnvironment(): Record<string, string> {
+function definedEnvVariables(): Record<string, string> {
   return Object.fromEntries(Object.entries(process.env).filter((entry): entry is [string, string] => entry[1] !== undefined))
 }

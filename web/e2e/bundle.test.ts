@@ -6,10 +6,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, inject, test } from 'vitest'
-import { innerIn, innerSentences } from '../../server/test/intranetIsolation.ts'
+import { findIntranetTerms, intranetTexts } from '../../server/test/intranetIsolation.ts'
 import { type TestSite, createTestSite } from './testSite.ts'
 
-const mostKilobytes = 200
+const maxKilobytes = 200
 
 let site: TestSite
 beforeAll(async () => {
@@ -17,7 +17,7 @@ beforeAll(async () => {
 })
 afterAll(() => site.close())
 
-test(`a first visit to the phone app fetches at most ${mostKilobytes} KB of gzipped scripts and styles`, async () => {
+test(`a first visit to the phone app fetches at most ${maxKilobytes} KB of gzipped scripts and styles`, async () => {
   const page = await site.open('/')
   const fetched = new Map<string, () => Promise<Buffer>>()
   page.on('response', (response) => {
@@ -32,7 +32,7 @@ test(`a first visit to the phone app fetches at most ${mostKilobytes} KB of gzip
   const kilobytes = parts.reduce((sum, part) => sum + part.bytes, 0) / 1024
   console.log(`phone app, first visit: ${kilobytes.toFixed(1)} KB gzip in ${parts.length} files`)
   expect(parts.length).toBeGreaterThan(1)
-  expect(kilobytes).toBeLessThanOrEqual(mostKilobytes)
+  expect(kilobytes).toBeLessThanOrEqual(maxKilobytes)
 })
 
 test('the extranet bundle contains no intranet page, message or operation', () => {
@@ -41,7 +41,7 @@ test('the extranet bundle contains no intranet page, message or operation', () =
   expect(files.length).toBeGreaterThan(10)
   const read = (file: string) => readFileSync(join(dist, file), 'utf8')
   const found = files.flatMap((file) =>
-    innerIn(`${file} ${read(file)}`, [...innerSentences, 'intranet/']).map((name) => `${file}: ${name}`),
+    findIntranetTerms(`${file} ${read(file)}`, [...intranetTexts, 'intranet/']).map((name) => `${file}: ${name}`),
   )
   expect(found).toEqual([])
 })

@@ -5,10 +5,10 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { timeOf } from '../shared/dates.ts'
-import { a11yViolations, type TestSite, checkBothThemes, saveScreenshot, createTestSite, toPage } from './testSite.ts'
+import { a11yViolations, type TestSite, checkBothThemes, saveScreenshot, createTestSite, goToConsolePage } from './testSite.ts'
 
 /** Each test visits many pages, which load slowly on a busy machine. */
-const storyMilliseconds = 300_000
+const testTimeoutMs = 300_000
 
 let site: TestSite
 beforeAll(async () => {
@@ -18,14 +18,14 @@ afterAll(() => site.close())
 
 const wide = { size: 'console' } as const
 
-async function openConsole(person: string, look: { theme?: 'light' | 'dark' } = {}, path = '/console'): Promise<Page> {
-  const page = await site.openAs(person, path, { ...wide, ...look })
+async function openConsole(person: string, appearance: { theme?: 'light' | 'dark' } = {}, path = '/console'): Promise<Page> {
+  const page = await site.openAs(person, path, { ...wide, ...appearance })
   await page.locator('.selected-head h1').waitFor()
   return page
 }
 
 /** Returns the accessible name of the focused element. */
-const focused = (page: Page) =>
+const focusedName = (page: Page) =>
   page.evaluate(() => {
     const element = document.activeElement as HTMLInputElement | null
     return element?.getAttribute('aria-label') ?? element?.labels?.[0]?.textContent ?? element?.textContent ?? ''
@@ -37,7 +37,7 @@ const focused = (page: Page) =>
  */
 async function tabTo(page: Page, name: string | RegExp, key = 'Tab'): Promise<void> {
   for (let n = 0; n < 120; n += 1) {
-    const here = await focused(page)
+    const here = await focusedName(page)
     if (typeof name === 'string' ? here.trim().startsWith(name) : name.test(here)) return
     await page.keyboard.press(key)
   }
@@ -52,7 +52,7 @@ const pressAtOnce = (page: Page, ...keys: string[]) =>
   }, keys)
 
 /** Waits until the page has finished loading data. */
-const settled = async (page: Page) => {
+const waitForIdle = async (page: Page) => {
   await page.waitForLoadState('networkidle')
   await page.locator('[data-state="loading"]').waitFor({ state: 'detached' })
 }
@@ -94,12 +94,12 @@ test(
     for (const key of ['1', '2', '4']) await page.keyboard.press(key)
     // If the user types faster than the page renders, focus does not jump back to the leave reason. A user who waits can choose the reason.
     await pressAtOnce(page, '3', 'Enter')
-    expect(await focused(page)).toMatch(/，应到$/)
+    expect(await focusedName(page)).toMatch(/，应到$/)
     await page.keyboard.press('ArrowUp')
     await page.keyboard.press('3')
-    await expect.poll(() => focused(page)).toMatch(/请假的原因$/)
+    await expect.poll(() => focusedName(page)).toMatch(/请假的原因$/)
     await page.keyboard.press('Enter')
-    await expect.poll(() => focused(page)).toMatch(/，应到$/)
+    await expect.poll(() => focusedName(page)).toMatch(/，应到$/)
     const arithmetic = page.locator('.arithmetic')
     await arithmetic.getByText('应到 11 · 实到 2').waitFor()
     await arithmetic.getByText(/还差4人/).waitFor()
@@ -163,14 +163,14 @@ test(
     await secretary.keyboard.press('Enter')
     await secretary.locator('.gathering-head', { hasText: '已归档' }).waitFor()
   },
-  storyMilliseconds,
+  testTimeoutMs,
 )
 
 test(
   'the member form shows errors at the field and shows a newer version before overwriting it',
   async () => {
     const page = await openConsole('李阿普')
-    await toPage(page, '党员')
+    await goToConsolePage(page, '党员')
     const first = page.locator('.rows tbody tr').first()
     await first.focus()
     await page.keyboard.press('ArrowDown')
@@ -234,7 +234,7 @@ test(
     await other.locator('.member-form .buttons button').first().click()
     await other.getByText('的信息已保存').waitFor()
   },
-  storyMilliseconds,
+  testTimeoutMs,
 )
 
 test(
@@ -246,7 +246,7 @@ test(
     await page.locator('.find-goals').getByText('金水河村党总支').first().waitFor()
     await page.keyboard.press('Enter')
     await page.locator('h1', { hasText: '金水河村党总支' }).waitFor()
-    await toPage(page, '调整文件')
+    await goToConsolePage(page, '调整文件')
     await page.getByRole('button', { name: '新文件' }).first().click()
     await page.getByLabel('名称', { exact: true }).fill('金水河村边贸党支部')
     await page.getByLabel('简称').fill('边贸党支部')
@@ -268,7 +268,7 @@ test(
     await page.keyboard.press('ArrowRight')
     await page.getByRole('treeitem', { name: '边贸党支部' }).first().waitFor()
   },
-  storyMilliseconds,
+  testTimeoutMs,
 )
 
 test(
@@ -280,14 +280,14 @@ test(
     page.on('console', (message) => message.type() === 'error' && errors.push(message.text()))
     const look = (name: string) => checkBothThemes(page, `console-${name}`)
     await look('today')
-    await toPage(page, '概况')
+    await goToConsolePage(page, '概况')
     await look('organisation')
-    await toPage(page, '党员')
+    await goToConsolePage(page, '党员')
     await look('members')
     await page.locator('.rows tbody tr').nth(1).click()
     await page.locator('.member-name').waitFor()
     await look('member')
-    await toPage(page, '会议和活动')
+    await goToConsolePage(page, '会议和活动')
     await look('calendar')
     await page.locator('.month-line').first().click()
     await page.locator('.day').waitFor()
@@ -295,12 +295,12 @@ test(
     await page.locator('.day a').first().click()
     await page.locator('.sheet').waitFor()
     await look('record')
-    await toPage(page, '应办事项')
+    await goToConsolePage(page, '应办事项')
     await look('to-help')
     await page.getByRole('button', { name: '全部事项' }).click()
     await page.locator('.rows tbody tr').first().click()
     await look('duties')
-    await toPage(page, '调整文件')
+    await goToConsolePage(page, '调整文件')
     await look('changes')
     for (const section of ['通知', '谁看过我的资料', '登录的设备', '密码']) {
       await page.keyboard.press('Control+k')
@@ -311,14 +311,14 @@ test(
     }
     expect(errors).toEqual([])
   },
-  storyMilliseconds,
+  testTimeoutMs,
 )
 
 test(
   'pages show the empty, offline, not-found and wrong-post states',
   async () => {
     const page = await openConsole('周丽萍')
-    await toPage(page, '党员')
+    await goToConsolePage(page, '党员')
     await page.getByLabel('姓名、拼音、首字母').fill('没有这个人')
     await page.locator('[data-state="empty"]').getByText('没有符合条件的党员').waitFor()
     await page.getByLabel('姓名、拼音、首字母').fill('')
@@ -327,7 +327,7 @@ test(
     await page.route('**/api/organisations/*/duties*', (route) => route.abort())
     await page.route('**/api/organisations/*/duty-summary*', (route) => route.abort())
     await page.route('**/api/organisations/*/to-help*', (route) => route.abort())
-    await toPage(page, '应办事项').catch(() => {})
+    await goToConsolePage(page, '应办事项').catch(() => {})
     await page.locator('[data-state="offline"]').first().waitFor()
     await saveScreenshot(page, 'console-offline')
     await page.unroute('**/api/organisations/*/duties*')
@@ -336,7 +336,7 @@ test(
     const retry = page.locator('[data-state="offline"] button').first()
     while (await retry.isVisible()) {
       await retry.click()
-      await settled(page)
+      await waitForIdle(page)
     }
     await page.locator('[data-state="offline"]').first().waitFor({ state: 'detached' })
 
@@ -348,9 +348,9 @@ test(
     await page.locator('[data-state="error"]').getByText('没有找到').waitFor()
     await saveScreenshot(page, 'console-not-found')
 
-    const machine = await site.openAs('何明辉', '/console', wide)
-    await machine.getByText('您的岗位只管机器').waitFor()
-    expect(await a11yViolations(machine)).toEqual([])
+    const adminPage = await site.openAs('何明辉', '/console', wide)
+    await adminPage.getByText('您的岗位只管机器').waitFor()
+    expect(await a11yViolations(adminPage)).toEqual([])
   },
-  storyMilliseconds,
+  testTimeoutMs,
 )

@@ -25,42 +25,46 @@ beforeAll(async () => {
 })
 afterAll(() => Promise.all([site.close(), rm(folder, { recursive: true })]))
 
-const born = (name: string, day: string) => {
+const createVisitor = (name: string, day: string) => {
   const digits = `530000${day}777`
   return { name, number: `${digits}${checkCharacter(digits)}` }
 }
-const [granny, farmer, widow] = [born('盘阿婆', '19400102'), born('邓大山', '19800102'), born('李秀英', '19750102')]
-const child = born('李小苗', `${new Date().getFullYear() - 9}0102`)
+const [granny, farmer, widow] = [
+  createVisitor('盘阿婆', '19400102'),
+  createVisitor('邓大山', '19800102'),
+  createVisitor('李秀英', '19750102'),
+]
+const child = createVisitor('李小苗', `${new Date().getFullYear() - 9}0102`)
 
 /** Keystrokes per task. `fields` lists each filled field with the visitor it belongs to. */
-const keys: Record<string, number> = {}
+const keystrokes: Record<string, number> = {}
 const fields: string[] = []
 let [task, visitor] = ['', '']
 
-const count = (n: number) => void (keys[task] = (keys[task] ?? 0) + n)
-const shown = (name: string) => page.getByRole('region', { name, exact: true })
-const taken = () => page.getByRole('complementary', { name: '本机收的件' })
+const countKeys = (n: number) => void (keystrokes[task] = (keystrokes[task] ?? 0) + n)
+const region = (name: string) => page.getByRole('region', { name, exact: true })
+const receivedList = () => page.getByRole('complementary', { name: '本机收的件' })
 const focused = () => page.locator(':focus')
 
 async function press(...all: string[]) {
   for (const key of all) await page.keyboard.press(key)
-  count(all.length)
+  countKeys(all.length)
 }
 
 async function type(text: string) {
   await page.keyboard.type(text)
-  count(text.length)
+  countKeys(text.length)
 }
 
-const noteField = async () => void fields.push(`${visitor} ${await focused().evaluate(calledOf)}`)
+const noteField = async () => void fields.push(`${visitor} ${await focused().evaluate(fieldLabel)}`)
 
-function calledOf(field: HTMLInputElement): string {
+function fieldLabel(field: HTMLInputElement): string {
   const group = field.closest('[role=group], [role=radiogroup]')?.getAttribute('aria-label')
   return group ? `${group} ${field.getAttribute('aria-label') ?? ''}` : (field.labels?.[0]?.textContent ?? '')
 }
 
 /** Types into the focused field and moves to the next one. */
-async function answer(text: string) {
+async function answerField(text: string) {
   await noteField()
   await type(text)
   await press('Enter')
@@ -76,27 +80,27 @@ async function readCard({ name, number }: typeof granny) {
   await noteField()
   await page.keyboard.type(`${name} 女 哈尼 ${number}`)
   await page.keyboard.press('Enter')
-  count(1)
+  countKeys(1)
 }
 
 /** @param key F2 for the next visitor, F4 for the same visitor */
-async function begin(name: string, key: string, initials: string, item: string, who?: typeof granny) {
+async function startApplication(name: string, key: string, initials: string, item: string, who?: typeof granny) {
   task = name
   if (who !== undefined) visitor = who.name
   await press(key)
   await type(initials)
   await press('Enter')
-  await shown(item).waitFor()
+  await region(item).waitFor()
 }
 
 /**
  * Submits the application.
  * @returns the case number and the code on the receipt
  */
-async function receive(): Promise<string[]> {
+async function submitApplication(): Promise<string[]> {
   await press('Control+Enter')
-  await shown('收件回执').waitFor()
-  return shown('收件回执').locator('b').allInnerTexts()
+  await region('收件回执').waitFor()
+  return region('收件回执').locator('b').allInnerTexts()
 }
 
 async function print() {
@@ -106,65 +110,68 @@ async function print() {
   expect(await page.evaluate(() => document.body.dataset['printed'] === 'yes' && delete document.body.dataset['printed'])).toBe(true)
 }
 
-async function doItNow() {
+async function completeOnTheSpot() {
   await page.locator(':focus', { hasText: '当场办结' }).waitFor()
   await press('Enter')
 }
 
 /** Fetches the case with the number and code from its receipt. */
-async function follow([number = '', secret = '']: string[]) {
+async function getCaseByReceipt([number = '', secret = '']: string[]) {
   const url = `/api/followed/${number.replaceAll('-', '')}`
-  const answered = await site.app.http.inject({ url, headers: { 'x-secret': secret.replaceAll('-', '') } })
-  return answered.json<{ id: string; state: string; entries: { answers: Record<string, unknown> }[] }>()
+  const response = await site.app.http.inject({ url, headers: { 'x-secret': secret.replaceAll('-', '') } })
+  return response.json<{ id: string; state: string; entries: { answers: Record<string, unknown> }[] }>()
 }
 
 async function applyForAllowance() {
-  await answer('6230000000001234')
+  await answerField('6230000000001234')
   // Skip the circumstances and the documents, and choose electronic delivery.
   await press('Enter', 'Enter')
   await choose('1')
-  return receive()
+  return submitApplication()
 }
 
 let allowance: string[]
 
 test('a clerk completes six tasks online', { timeout: 300_000 }, async () => {
   await checkPage(page, 'counter-items')
-  await begin('a senior card', 'F2', 'lnryd', '老年人优待证', granny)
+  await startApplication('a senior card', 'F2', 'lnryd', '老年人优待证', granny)
   await readCard(granny)
-  const card = await receive()
-  await shown('收件回执').getByText('已发证').waitFor()
+  const card = await submitApplication()
+  await region('收件回执').getByText('已发证').waitFor()
   await print()
 
-  await begin('her old-age allowance', 'F4', 'gljt', '高龄津贴')
+  await startApplication('her old-age allowance', 'F4', 'gljt', '高龄津贴')
   await press('Enter')
   await checkBothThemes(page, 'counter-form')
   allowance = await applyForAllowance()
   await print()
-  await shown('收件回执').getByText('待受理').waitFor()
-  expect((await follow(allowance)).entries[0]?.answers).toMatchObject({ applicant: { name: granny.name }, delivery: 'ELECTRONIC' })
+  await region('收件回执').getByText('待受理').waitFor()
+  expect((await getCaseByReceipt(allowance)).entries[0]?.answers).toMatchObject({
+    applicant: { name: granny.name },
+    delivery: 'ELECTRONIC',
+  })
 
   // The prefilled bank account is cleared when another person's ID number is entered.
-  await begin('aside', 'F4', 'xels', '小额临时救助')
+  await startApplication('aside', 'F4', 'xels', '小额临时救助')
   expect(await page.getByLabel('钱打到哪个账号').inputValue()).toBe('6230000000001234')
   await page.getByLabel('身份证号').fill(farmer.number)
   expect(await page.getByLabel('钱打到哪个账号').inputValue()).toBe('')
 
-  await begin('health insurance, without a card', 'F2', 'cxjmyb', '城乡居民医保参保登记', farmer)
-  await answer(farmer.name)
-  await answer(farmer.number)
-  await answer('19800000001')
+  await startApplication('health insurance, without a card', 'F2', 'cxjmyb', '城乡居民医保参保登记', farmer)
+  await answerField(farmer.name)
+  await answerField(farmer.number)
+  await answerField('19800000001')
   await choose('2')
-  await receive()
-  await doItNow()
-  await shown('收件回执').getByText('已办结').waitFor()
+  await submitApplication()
+  await completeOnTheSpot()
+  await region('收件回执').getByText('已办结').waitFor()
   await print()
 
-  await begin('his proof of contributions', 'F4', 'sbcb', '社保参保缴费证明')
-  const proof = await receive()
-  await doItNow()
+  await startApplication('his proof of contributions', 'F4', 'sbcb', '社保参保缴费证明')
+  const proof = await submitApplication()
+  await completeOnTheSpot()
   await print()
-  await expect.poll(async () => (await follow(proof)).state).toBe('ISSUED')
+  await expect.poll(async () => (await getCaseByReceipt(proof)).state).toBe('ISSUED')
 
   task = 'find a case and accept it'
   await press('F8')
@@ -172,9 +179,9 @@ test('a clerk completes six tasks online', { timeout: 300_000 }, async () => {
   await page.getByRole('option', { name: /高龄津贴.*待受理/ }).waitFor()
   await press('Enter')
   await page.getByRole('button', { name: '受理', exact: true }).waitFor()
-  while (!/^受\s?理$/.test(await focused().innerText()) && (keys[task] ?? 0) < 20) await press('Tab')
+  while (!/^受\s?理$/.test(await focused().innerText()) && (keystrokes[task] ?? 0) < 20) await press('Tab')
   await press('Enter')
-  await expect.poll(async () => (await follow(allowance)).state).toBe('ACCEPTED')
+  await expect.poll(async () => (await getCaseByReceipt(allowance)).state).toBe('ACCEPTED')
 
   task = 'print the first receipt again'
   await press('F9', 'ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter')
@@ -212,12 +219,12 @@ test('applications taken offline survive a reload three days later and are each 
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
   await page.context().setOffline(true)
   await page.reload()
-  await taken().getByText('没有网络').waitFor()
+  await receivedList().getByText('没有网络').waitFor()
 
-  await begin('minimum income, with two scans', 'F2', 'zdshbz', '最低生活保障', widow)
+  await startApplication('minimum income, with two scans', 'F2', 'zdshbz', '最低生活保障', widow)
   await readCard(widow)
   await press('Enter', 'Enter', 'Enter')
-  for (const text of ['3', '9000', '6230000000005678']) await answer(text)
+  for (const text of ['3', '9000', '6230000000005678']) await answerField(text)
   await press('Enter')
   const buffer = await sharp({ create: { width: 3000, height: 400, channels: 3, background: '#ddd' } })
     .png()
@@ -231,39 +238,39 @@ test('applications taken offline survive a reload three days later and are each 
   await press('Enter')
   await choose('1')
   await checkPage(page, 'counter-scans')
-  const income = await receive()
+  const income = await submitApplication()
   await print()
 
-  await begin('her temporary relief', 'F4', 'xels', '小额临时救助')
-  await answer('房子漏雨')
-  const relief = await receive()
+  await startApplication('her temporary relief', 'F4', 'xels', '小额临时救助')
+  await answerField('房子漏雨')
+  const relief = await submitApplication()
   await print()
 
-  await begin('a lost social card, on the spot', 'F2', 'shbzkgs', '社会保障卡挂失', child)
+  await startApplication('a lost social card, on the spot', 'F2', 'shbzkgs', '社会保障卡挂失', child)
   await readCard(child)
-  const lost = await receive()
-  await doItNow()
+  const lost = await submitApplication()
+  await completeOnTheSpot()
   await print()
 
   // The old woman's son submits a duplicate of her application. This is not one of the ten tasks.
   await page.context().addInitScript(`globalThis.Date = (${dateAhead.toString()})(Date, () => ${clockAhead() + 3 * 86_400_000})`)
   await page.reload()
-  await taken().getByText('3 件待送出').waitFor()
-  await begin('aside', 'F2', 'gljt', '高龄津贴', born('her son', '19700102'))
+  await receivedList().getByText('3 件待送出').waitFor()
+  await startApplication('aside', 'F2', 'gljt', '高龄津贴', createVisitor('her son', '19700102'))
   await readCard(granny)
   await press('Enter', 'Enter', 'Enter')
   const again = await applyForAllowance()
   await checkPage(page, 'counter-away')
 
   await page.context().setOffline(false)
-  await taken().getByText('已送达，有说明').waitFor()
+  await receivedList().getByText('已送达，有说明').waitFor()
   expect(again[0]).not.toBe(allowance[0])
-  expect((await follow(again)).id).toBe((await follow(allowance)).id)
-  expect((await follow(income)).entries[0]?.answers).toMatchObject({
+  expect((await getCaseByReceipt(again)).id).toBe((await getCaseByReceipt(allowance)).id)
+  expect((await getCaseByReceipt(income)).entries[0]?.answers).toMatchObject({
     yearlyIncome: 900_000,
     scans: [{ name: 'scan2.png' }, { name: 'scan10.png' }],
   })
-  expect((await follow(relief)).entries[0]?.answers).toMatchObject({
+  expect((await getCaseByReceipt(relief)).entries[0]?.answers).toMatchObject({
     applicant: { name: widow.name },
     account: '****5678',
     story: '房子漏雨',
@@ -272,26 +279,26 @@ test('applications taken offline survive a reload three days later and are each 
   // A child cannot apply alone. The printed receipt stays valid after the correction.
   task = 'correct what was refused'
   visitor = child.name
-  await taken().getByText('1 件被退回').waitFor()
+  await receivedList().getByText('1 件被退回').waitFor()
   await press('F9', 'Enter')
-  await shown('社会保障卡挂失').getByRole('alert').first().waitFor()
+  await region('社会保障卡挂失').getByRole('alert').first().waitFor()
   await checkPage(page, 'counter-refused')
   await choose('2')
   await readCard(widow)
-  expect(await receive()).toEqual(lost)
-  await doItNow()
-  await expect.poll(async () => (await follow(lost)).state).toBe('ISSUED')
-  expect(await taken().getByText('被退回').count()).toBe(0)
+  expect(await submitApplication()).toEqual(lost)
+  await completeOnTheSpot()
+  await expect.poll(async () => (await getCaseByReceipt(lost)).state).toBe('ISSUED')
+  expect(await receivedList().getByText('被退回').count()).toBe(0)
 })
 
 /** Generates a noisy A4 page with lines of print, like a 300 dpi scan. The image is small unless SCANS=full (docs/benchmarks.md). */
-async function scanned(n: number) {
+async function createScan(n: number) {
   const [width, height] = process.env['SCANS'] === 'full' ? [2480, 3508] : [124, 175]
   const grain = randomBytes(width * height)
-  const dots = grain.map((luck, at) => {
+  const dots = grain.map((noise, at) => {
     const [x, y] = [at % width, Math.floor(at / width)]
     const isPrint = y % 90 < 44 && x > width / 10 && x < width * 0.9 && (grain[(y >> 2) * width + (x >> 2)] ?? 0) < 70
-    return (isPrint ? 30 : 240) + (luck % 8)
+    return (isPrint ? 30 : 240) + (noise % 8)
   })
   const path = join(folder, `scan${n}.jpg`)
   await sharp(dots, { raw: { width, height, channels: 1 } }).toFile(path)
@@ -300,13 +307,13 @@ async function scanned(n: number) {
 
 test('eighty pages scanned offline all arrive in order, and the office can page through them', { timeout: 600_000 }, async () => {
   const paths: string[] = []
-  for (let n = 80; n > 0; n -= 1) paths.push(await scanned(n))
+  for (let n = 80; n > 0; n -= 1) paths.push(await createScan(n))
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
   await page.reload()
   await page.getByText(/备用编号/).waitFor()
   await page.context().setOffline(true)
-  await begin('aside', 'F2', 'gljt', '高龄津贴', born('盘阿公', '19390102'))
-  await readCard(born('盘阿公', '19390102'))
+  await startApplication('aside', 'F2', 'gljt', '高龄津贴', createVisitor('盘阿公', '19390102'))
+  await readCard(createVisitor('盘阿公', '19390102'))
   await page.getByLabel('钱打到哪个账号').fill('6230000000009999')
   await page.getByRole('radio', { name: /电子送达/ }).check()
   const choice = page.getByLabel('加扫描件或照片')
@@ -329,11 +336,11 @@ test('eighty pages scanned offline all arrive in order, and the office can page 
   await press('Control+Enter')
   await page.getByText(/^80 页，\d/).waitFor({ timeout: 300_000 })
   await checkPage(page, 'counter-pages')
-  const receipt = await receive()
-  await taken().getByText('1 件待送出').waitFor()
+  const receipt = await submitApplication()
+  await receivedList().getByText('1 件待送出').waitFor()
   await page.context().setOffline(false)
-  await taken().getByText('1 件待送出').waitFor({ state: 'detached', timeout: 300_000 })
-  const { id, entries } = await follow(receipt)
+  await receivedList().getByText('1 件待送出').waitFor({ state: 'detached', timeout: 300_000 })
+  const { id, entries } = await getCaseByReceipt(receipt)
   expect(entries[0]?.answers['scans']).toMatchObject(paths.toReversed().map((path) => ({ name: basename(path) })))
 
   let fetched = 0
@@ -347,7 +354,7 @@ test('eighty pages scanned offline all arrive in order, and the office can page 
 })
 
 test('the ten tasks take the expected keystrokes and no field is filled twice', () => {
-  const { aside: _aside, ...ten } = keys
+  const { aside: _aside, ...ten } = keystrokes
   expect(ten).toEqual({
     'a senior card': 10,
     'her old-age allowance': 29,

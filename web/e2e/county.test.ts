@@ -1,6 +1,6 @@
 /** County administration: local rule overrides and agency contact details. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type TestSite, checkBothThemes, saveScreenshot, createTestSite, toPage } from './testSite.ts'
+import { type TestSite, checkBothThemes, saveScreenshot, createTestSite, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -10,7 +10,7 @@ afterAll(() => site.close())
 
 test("a county's override to two theme days a month is listed with its document after a second person approves", async () => {
   const page = await site.openAs('杨志强', '/console', { size: 'console' })
-  await toPage(page, '规则')
+  await goToConsolePage(page, '规则')
   await page.getByLabel('找规则').fill('主题党日')
   await page.getByRole('row', { name: /每月相对固定1天/ }).click()
   const record = page.locator('.beside-record')
@@ -48,7 +48,7 @@ test('the posts page finds agencies as well as party organisations', async () =>
 
 test('a member finds the phone number that an agency head entered', async () => {
   const head = await site.openAs('段永平', '/console', { size: 'console' })
-  await toPage(head, '本机构和部门')
+  await goToConsolePage(head, '本机构和部门')
   await head.getByRole('row', { name: /金平县残疾人联合会/ }).click()
   const record = head.locator('.beside-record')
   await record.getByRole('button', { name: '更正' }).click()

@@ -11,7 +11,7 @@ import { buildPages } from '../../server/build.ts'
 import { modules } from '../../server/modules.ts'
 import { openYigongli } from '../../server/open.ts'
 import { seedDemo } from '../../server/seed.ts'
-import { databaseUrl, onServer } from '../../server/test/database.ts'
+import { databaseUrl, runStatement } from '../../server/test/database.ts'
 import { findChromium } from './browser.ts'
 
 declare module 'vitest' {
@@ -28,9 +28,9 @@ declare module 'vitest' {
 }
 
 /** @returns the name of the demo database and the path of its key file */
-async function fillDemo(adminUrl: string, empty: string, folder: string): Promise<{ template: string; keyFile: string }> {
+async function createDemoTemplate(adminUrl: string, empty: string, folder: string): Promise<{ template: string; keyFile: string }> {
   const template = `${empty}_demo`
-  await onServer(adminUrl, `create database ${template} template ${empty}`)
+  await runStatement(adminUrl, `create database ${template} template ${empty}`)
   const url = databaseUrl(adminUrl, template)
   const app = await openYigongli(readConfig({ DATA_DIR: folder, DEMO: '1', LOG_LEVEL: 'error' }), url)
   await seedDemo(url, app, modules, () => {})
@@ -41,10 +41,10 @@ async function fillDemo(adminUrl: string, empty: string, folder: string): Promis
 export default async function setup(project: TestProject): Promise<() => Promise<void>> {
   const { adminUrl, template: empty } = project.getProvidedContext()
   const folder = await mkdtemp(join(tmpdir(), 'yigongli-demo-'))
-  const [{ template, keyFile }, dist] = await Promise.all([fillDemo(adminUrl, empty, folder), buildPages(), findChromium()])
+  const [{ template, keyFile }, dist] = await Promise.all([createDemoTemplate(adminUrl, empty, folder), buildPages(), findChromium()])
   project.provide('demo', { template, keyFile, dist })
   return async () => {
-    await onServer(adminUrl, `drop database if exists ${template} with (force)`)
+    await runStatement(adminUrl, `drop database if exists ${template} with (force)`)
     await rm(folder, { recursive: true, force: true })
   }
 }

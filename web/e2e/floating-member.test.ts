@@ -18,10 +18,10 @@ import { prepareZXingModule, readBarcodes } from 'zxing-wasm/reader'
 import { demoId } from '#modules/directory/organisations'
 import { contentOf, fromBase45, openTrust, proofSeconds, verify } from '#pass'
 import { dayOf } from '#rules'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled } from './testSite.ts'
-import { ask, inStore } from './phone.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded } from './testSite.ts'
+import { callApi, readObjectStore } from './phone.ts'
 
-const who = { member: '龙正华', secretary: '陈国安', town: '刘德芳', kunming: '马晓东', atTheDoor: '邓丽娟', recorder: '赵文' }
+const users = { member: '龙正华', secretary: '陈国安', town: '刘德芳', kunming: '马晓东', atTheDoor: '邓丽娟', recorder: '赵文' }
 const home = demoId('branch', '530602104206', '1')
 const kunming = demoId('floating', 'committee')
 const branch = demoId('branch', '昭通驻昆流动党员')
@@ -45,20 +45,20 @@ afterAll(async () => {
 async function go(page: Page, path: string): Promise<void> {
   await page.goto(`${site.url}${path}`)
   await page.locator('main').first().waitFor()
-  await settled(page)
+  await waitForLoaded(page)
 }
-const tooWide = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
+const horizontalOverflow = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
 
 /** Checks accessibility and horizontal overflow, and saves a screenshot. */
-async function looked(page: Page, name: string): Promise<void> {
-  await settled(page)
+async function checkLayout(page: Page, name: string): Promise<void> {
+  await waitForLoaded(page)
   expect(await a11yViolations(page), name).toEqual([])
-  expect(await tooWide(page), name).toBeLessThanOrEqual(0)
+  expect(await horizontalOverflow(page), name).toBeLessThanOrEqual(0)
   await saveScreenshot(page, name)
 }
 
 /** Decodes the QR code in a screenshot with two independent libraries and checks that they agree. */
-async function readBoth(picture: Buffer): Promise<string> {
+async function decodeWithBothReaders(picture: Buffer): Promise<string> {
   const { data, info } = await sharp(picture).ensureAlpha().raw().toBuffer({ resolveWithObject: true })
   const pixels = new Uint8ClampedArray(data)
   const one = jsqr(pixels, info.width, info.height)?.data
@@ -68,7 +68,7 @@ async function readBoth(picture: Buffer): Promise<string> {
   return one ?? ''
 }
 
-const shownCode = async (page: Page): Promise<Buffer> => {
+const capturePassCode = async (page: Page): Promise<Buffer> => {
   const code = page.locator('[data-pass-code]:not([data-pass-code=""])')
   await code.waitFor()
   return code.screenshot()
@@ -79,14 +79,14 @@ test(
   { timeout: 360_000 },
   async () => {
     const [member, secretary, committee] = [
-      await site.openAs(who.member, '/'),
-      await site.openAs(who.secretary, '/console', { size: 'console' }),
-      await site.openAs(who.town, '/console', { size: 'console' }),
+      await site.openAs(users.member, '/'),
+      await site.openAs(users.secretary, '/console', { size: 'console' }),
+      await site.openAs(users.town, '/console', { size: 'console' }),
     ]
     const [host, door, recorder] = [
-      await site.openAs(who.kunming, '/console', { size: 'console' }),
-      await site.openAs(who.atTheDoor, '/'),
-      await site.openAs(who.recorder, '/'),
+      await site.openAs(users.kunming, '/console', { size: 'console' }),
+      await site.openAs(users.atTheDoor, '/'),
+      await site.openAs(users.recorder, '/'),
     ]
 
     // The member registers on his phone. The recommended document is shown before he submits.
@@ -98,53 +98,53 @@ test(
       .click()
     await member.getByLabel('单位或学校（可以不写）').fill('滇池建筑公司')
     await member.getByText('发给流动党员活动证', { exact: true }).waitFor()
-    await looked(member, 'floating-register')
+    await checkLayout(member, 'floating-register')
     await member.getByRole('button', { name: '登记外出' }).click()
     await member.getByText('已登记外出').first().waitFor()
-    await looked(member, 'floating-registered')
+    await checkLayout(member, 'floating-registered')
 
     // The village sees the registration, and the town issues the pass.
     await go(secretary, `/console/o/${home}/floating`)
-    await secretary.getByText(who.member).first().click()
+    await secretary.getByText(users.member).first().click()
     await secretary.getByText('滇池建筑公司').first().waitFor()
-    await looked(secretary, 'console-floating-registration')
+    await checkLayout(secretary, 'console-floating-registration')
     // Both get a task with a button: the secretary names a contact, and only the committee can issue the pass.
-    const pocket = await site.openAs(who.secretary, '/')
-    await pocket.getByRole('heading', { name: /龙正华.*还没有支部联系人/ }).waitFor()
-    await looked(pocket, 'home-turn-away')
-    await pocket.getByRole('link', { name: '定联系人' }).click()
-    await pocket.getByRole('button', { name: '定联系人' }).first().waitFor()
-    await looked(pocket, 'floating-turns')
-    await pocket.getByRole('button', { name: '定联系人' }).first().click()
-    await pocket.getByLabel('支部联系人', { exact: true }).selectOption({ index: 1 })
-    await pocket.getByRole('button', { name: '定为联系人' }).click()
-    await pocket.getByText(/龙正华.*还没有支部联系人/).waitFor({ state: 'detached' })
+    const secretaryPhone = await site.openAs(users.secretary, '/')
+    await secretaryPhone.getByRole('heading', { name: /龙正华.*还没有支部联系人/ }).waitFor()
+    await checkLayout(secretaryPhone, 'home-turn-away')
+    await secretaryPhone.getByRole('link', { name: '定联系人' }).click()
+    await secretaryPhone.getByRole('button', { name: '定联系人' }).first().waitFor()
+    await checkLayout(secretaryPhone, 'floating-turns')
+    await secretaryPhone.getByRole('button', { name: '定联系人' }).first().click()
+    await secretaryPhone.getByLabel('支部联系人', { exact: true }).selectOption({ index: 1 })
+    await secretaryPhone.getByRole('button', { name: '定为联系人' }).click()
+    await secretaryPhone.getByText(/龙正华.*还没有支部联系人/).waitFor({ state: 'detached' })
     await go(committee, '/console')
     const waiting = committee.getByRole('listitem').filter({ hasText: /给.*龙正华.*发流动党员活动证/ })
     await waiting.waitFor()
-    await looked(committee, 'console-first-waiting')
+    await checkLayout(committee, 'console-first-waiting')
     await waiting.getByRole('link', { name: '发证' }).click()
     await committee.getByRole('button', { name: '发证', exact: true }).click()
     await committee.getByRole('button', { name: /^确认发证/ }).click()
     await committee.getByText('证号').waitFor()
-    await looked(committee, 'console-floating-issued')
+    await checkLayout(committee, 'console-floating-issued')
 
     // The member installs the pass. The only personal data in its code are a masked name and the branch.
     await go(member, '/pass')
     await member.getByRole('button', { name: '装进这部手机' }).click()
-    const early = await shownCode(member)
+    const early = await capturePassCode(member)
     const madeAt = Date.now()
-    await looked(member, 'pass')
-    const text = await readBoth(early)
+    await checkLayout(member, 'pass')
+    const text = await decodeWithBothReaders(early)
     await writeFile(join(folder, 'early.png'), early)
-    const { name } = contentOf(passIn(text))
+    const { name } = contentOf(extractPass(text))
     expect(name).toBe('龙*华')
     const bytes = Buffer.from(fromBase45(text.slice('YGL2:'.length))).toString('utf8')
-    for (const canary of [who.member, '19900000027', '滇池建筑公司', '530112']) expect(bytes).not.toContain(canary)
+    for (const canary of [users.member, '19900000027', '滇池建筑公司', '530112']) expect(bytes).not.toContain(canary)
 
     // Kunming scans the pass at the counter and assigns him to a branch.
     await go(host, `/console/o/${kunming}/floating/arrive`)
-    await host.getByLabel('活动证的二维码或证号').fill(await readBoth(await shownCode(member)))
+    await host.getByLabel('活动证的二维码或证号').fill(await decodeWithBothReaders(await capturePassCode(member)))
     await host.getByRole('button', { name: '办理报到' }).click()
     await host.getByRole('button', { name: '编入支部' }).click()
     await host.getByRole('combobox', { name: /编入哪个支部/ }).fill('昭通驻昆')
@@ -156,28 +156,28 @@ test(
       .getByText(/编入支部已办理/)
       .waitFor()
     await host.locator('.ant-btn-loading').waitFor({ state: 'detached' })
-    await looked(host, 'console-floating-assigned')
+    await checkLayout(host, 'console-floating-assigned')
 
     // The host branch plans a theme day. It appears in his calendar beside his home branch's gatherings.
     const start = new Date(Date.now() - 20 * 60_000).toISOString()
     const at = `/organisations/${branch}/gatherings/${gatheringId}`
-    await ask(door, 'PUT', at, {
+    await callApi(door, 'PUT', at, {
       title: '工地主题党日',
       segments: [{ id: crypto.randomUUID(), kind: 'THEME_DAY' }],
       mode: 'ONSITE',
       place: '马街工地活动室',
       plannedStart: start,
     })
-    await ask(door, 'PUT', `${at}/notice`)
+    await callApi(door, 'PUT', `${at}/notice`)
     await go(member, '/floating/month')
     await member.getByText('工地主题党日').first().waitFor()
-    await looked(member, 'floating-month')
-    await ask(door, 'PUT', `${at}/start`, { at: start })
+    await checkLayout(member, 'floating-month')
+    await callApi(door, 'PUT', `${at}/start`, { at: start })
 
     // Both phones cache their data and go offline.
     await go(door, `/meetings/${branch}/${gatheringId}`)
     await expect
-      .poll(async () => (await inStore(door, 'shelf')).some(({ key }) => key.includes(gatheringId)), { timeout: 60_000 })
+      .poll(async () => (await readObjectStore(door, 'shelf')).some(({ key }) => key.includes(gatheringId)), { timeout: 60_000 })
       .toBe(true)
     await go(door, `/meetings/${branch}/${gatheringId}/door`)
     await door.getByRole('button', { name: '扫码', exact: true }).waitFor()
@@ -197,40 +197,40 @@ test(
       .getByText(/截图|过时|旧/)
       .first()
       .waitFor()
-    await looked(door, 'door-screenshot')
+    await checkLayout(door, 'door-screenshot')
     await door.getByRole('button', { name: '不放行' }).click()
-    await writeFile(join(folder, 'now.png'), await shownCode(member))
+    await writeFile(join(folder, 'now.png'), await capturePassCode(member))
     await picture.setInputFiles(join(folder, 'now.png'))
     await door.getByText('龙*华').first().waitFor()
-    await looked(door, 'door-valid')
+    await checkLayout(door, 'door-valid')
     await door.getByRole('button', { name: '放行并记为参加' }).click()
     await door.getByText('已存在本机，待发送').first().waitFor()
-    await looked(door, 'door-waiting')
+    await checkLayout(door, 'door-waiting')
     // The door phone's storage contains only encrypted data about him.
-    const kept = await inStore(door, 'outbox')
-    expect(kept).toHaveLength(2)
-    const lying = [
-      ...kept.map(({ text: value }) => value),
+    const outbox = await readObjectStore(door, 'outbox')
+    expect(outbox).toHaveLength(2)
+    const storedText = [
+      ...outbox.map(({ text: value }) => value),
       await door.evaluate(() => [localStorage, sessionStorage].flatMap((store) => Object.values(store as object)).join(' ')),
     ].join(' ')
-    for (const canary of [who.member, '龙*华', '19900000027', '滇池建筑公司', 'YGL2:']) expect(lying).not.toContain(canary)
+    for (const canary of [users.member, '龙*华', '19900000027', '滇池建筑公司', 'YGL2:']) expect(storedText).not.toContain(canary)
 
     // Once online, the check syncs automatically. The recorder writes the record and the secretary confirms it.
     for (const page of [door, member]) {
       await page.context().setOffline(false)
       await page.evaluate(() => void window.dispatchEvent(new Event('online')))
     }
-    interface Whole {
+    interface GatheringDetail {
       version: number
       roster: { name: string; state: string; capacity: string; hasVote: boolean; memberId: string }[]
     }
-    const whole = () => ask<Whole>(recorder, 'GET', at)
-    const row = async () => (await whole()).roster.find((each) => each.name === who.member)
+    const fetchGathering = () => callApi<GatheringDetail>(recorder, 'GET', at)
+    const row = async () => (await fetchGathering()).roster.find((each) => each.name === users.member)
     await expect.poll(async () => (await row())?.state).toBe('PRESENT_ONSITE')
     expect(await row()).toMatchObject({ capacity: 'FLOW_IN', hasVote: false })
-    const { version, roster } = await whole()
+    const { version, roster } = await fetchGathering()
     const chair = roster.find(({ capacity }) => capacity === 'MEMBER')?.memberId
-    const record = await ask<Whole>(recorder, 'PUT', `${at}/record`, {
+    const record = await callApi<GatheringDetail>(recorder, 'PUT', `${at}/record`, {
       actualStart: start,
       actualEnd: new Date().toISOString(),
       hostId: chair,
@@ -238,53 +238,53 @@ test(
       minutes: '学习安全生产，看望工友。',
       version,
     })
-    await ask(door, 'PUT', `${at}/confirmation`, { version: record.version })
+    await callApi(door, 'PUT', `${at}/confirmation`, { version: record.version })
 
     // The member, the home branch and the host read the same ledger.
     interface Ledger {
       participations: { id: string; title: string; attendance: string; gatheringId: string }[]
       credits: { kind: string; period: string; credit: string }[]
     }
-    const mine = () => ask<Ledger>(member, 'GET', `/me/floating-years/${year}`)
-    await expect.poll(async () => (await mine()).participations.length).toBe(1)
-    const ledger = await mine()
+    const fetchOwnLedger = () => callApi<Ledger>(member, 'GET', `/me/floating-years/${year}`)
+    await expect.poll(async () => (await fetchOwnLedger()).participations.length).toBe(1)
+    const ledger = await fetchOwnLedger()
     expect(ledger.participations[0]).toMatchObject({ title: '工地主题党日', attendance: 'PRESENT', gatheringId })
     const month = dayOf(new Date()).slice(0, 7)
     expect(ledger.credits.find(({ kind, period }) => kind === 'THEME_DAY' && period === month)).toMatchObject({ credit: 'MET_AT_HOST' })
-    const { registration } = await ask<{ registration: { id: string; state: string } }>(member, 'GET', '/me/floating')
+    const { registration } = await callApi<{ registration: { id: string; state: string } }>(member, 'GET', '/me/floating')
     expect(registration.state).toBe('PARTICIPATING')
     const yearAt = (organisationId: string) => `/organisations/${organisationId}/floating/${registration.id}/years/${year}`
-    expect(await ask<Ledger>(secretary, 'GET', yearAt(home))).toEqual(ledger)
+    expect(await callApi<Ledger>(secretary, 'GET', yearAt(home))).toEqual(ledger)
     // The host cannot see the draft of his report to the home branch.
-    expect(await ask<Ledger>(host, 'GET', yearAt(kunming))).toEqual({ ...ledger, draft: '' })
+    expect(await callApi<Ledger>(host, 'GET', yearAt(kunming))).toEqual({ ...ledger, draft: '' })
     await go(member, `/floating/year/${year}`)
     await member.getByText('工地主题党日').first().waitFor()
     await member.getByText('已在流入地完成').first().waitFor()
-    await looked(member, 'floating-year')
+    await checkLayout(member, 'floating-year')
     await go(secretary, `/console/o/${home}/floating/ledger/${registration.id}`)
     await secretary.getByText('工地主题党日').first().waitFor()
-    await looked(secretary, 'console-floating-ledger-home')
+    await checkLayout(secretary, 'console-floating-ledger-home')
     await go(host, `/console/o/${kunming}/floating/ledger/${registration.id}`)
     await host.getByText('工地主题党日').first().waitFor()
-    await looked(host, 'console-floating-ledger-host')
+    await checkLayout(host, 'console-floating-ledger-host')
 
     // The committee pages show member flows and door checks.
     await go(host, `/console/o/${kunming}/floating/flows?side=IN`)
-    await looked(host, 'console-floating-flows')
+    await checkLayout(host, 'console-floating-flows')
     await go(host, `/console/o/${kunming}/floating/door`)
     await host.getByText('龙*华').first().waitFor()
-    await looked(host, 'console-floating-door')
+    await checkLayout(host, 'console-floating-door')
 
     // A third party can verify the pass with only the public trust bundle.
     const trust = await openTrust(new Uint8Array(await (await fetch(`${site.url}/pass/trust`)).arrayBuffer()))
     await go(member, '/pass')
-    const verdict = await verify(await readBoth(await shownCode(member)), trust, new Date())
+    const verdict = await verify(await decodeWithBothReaders(await capturePassCode(member)), trust, new Date())
     expect(verdict.outcome).toBe('VALID')
   },
 )
 
 /** Extracts the pass from a presentation: the first of two byte strings in a CBOR array. */
-function passIn(text: string): Uint8Array {
+function extractPass(text: string): Uint8Array {
   const bytes = fromBase45(text.slice('YGL2:'.length))
   const [, head = 0, high = 0, low = 0] = bytes
   // RFC 8949 §3.1: 0x58 introduces a one-byte length and 0x59 a two-byte length.

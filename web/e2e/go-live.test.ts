@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import sharp from 'sharp'
 import { expect, onTestFinished, test } from 'vitest'
-import { launch } from './browser.ts'
+import { launchBrowser } from './browser.ts'
 import { checkPage } from './testSite.ts'
 import { install, startGateway } from './go-live/install.ts'
 import { type County, createCounty, press } from './go-live/people.ts'
@@ -114,7 +114,7 @@ async function completeCase(county: County): Promise<void> {
 test('a county goes live from its workbooks, and its screen counts a meeting, a report and a case', { timeout: 600_000 }, async () => {
   const gateway = await startGateway()
   const { origin, link } = await install(gateway.url)
-  const browser = await launch()
+  const browser = await launchBrowser()
   onTestFinished(() => browser.close())
   const county = createCounty(browser, origin, gateway.texts)
 

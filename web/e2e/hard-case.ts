@@ -4,34 +4,34 @@
  */
 import type { Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
-import { a11yViolations, type TestSite, saveScreenshot, settled, toPage } from './testSite.ts'
-import { type Answers, fill } from './fill.ts'
+import { a11yViolations, type TestSite, saveScreenshot, waitForLoaded, goToConsolePage } from './testSite.ts'
+import { type FormAnswers, fillForm } from './fillForm.ts'
 
-const what = '楼顶的彩钢房租给了商户，巷子路烂，吊车进不去'
-const report = '楼顶加盖彩钢房'
+const caseDescription = '楼顶的彩钢房租给了商户，巷子路烂，吊车进不去'
+const reportTitle = '楼顶加盖彩钢房'
 
-const parts = { 鲁永康: '业主同意了，楼顶已经拆干净', 何志坚: '补好了四十米路面', 段晓梅: '商户已经搬进正规门面' }
+const workByUser = { 鲁永康: '业主同意了，楼顶已经拆干净', 何志坚: '补好了四十米路面', 段晓梅: '商户已经搬进正规门面' }
 
-async function act(page: Page, stands: string, step: string, answers?: Answers): Promise<void> {
-  await toPage(page, '今天')
+async function takeStep(page: Page, status: string, step: string, answers?: FormAnswers): Promise<void> {
+  await goToConsolePage(page, '今天')
   const task = page
     .getByRole('listitem')
-    .filter({ hasText: `吹哨报到：${stands}` })
-    .filter({ hasText: what })
+    .filter({ hasText: `吹哨报到：${status}` })
+    .filter({ hasText: caseDescription })
   await task.getByRole('link').first().click()
   const record = page.locator('.beside-record')
   await record.getByRole('button', { name: step, exact: true }).click()
   if (answers !== undefined) {
-    await fill(record.locator('form'), answers)
+    await fillForm(record.locator('form'), answers)
     await record.locator('button[type=submit]').click()
   }
   await page.getByText(`已办：${step}`).waitFor()
 }
 
 /** Checks that users can find the community features in the console search and on the phone, and that English navigation labels fit. */
-export async function whereItIsFound(site: TestSite): Promise<void> {
-  const shown = (found: Locator) =>
-    found
+export async function checkCommunityNavigation(site: TestSite): Promise<void> {
+  const becomesVisible = (locator: Locator) =>
+    locator
       .first()
       .waitFor({ timeout: 20_000 })
       .then(
@@ -42,7 +42,8 @@ export async function whereItIsFound(site: TestSite): Promise<void> {
   await desk.locator('.rail').waitFor()
   await desk.keyboard.press('Control+k')
   await desk.getByRole('dialog').getByRole('combobox').fill('共建')
-  for (const name of [/^共建资源/, /^共建项目/]) expect.soft(await shown(desk.getByRole('option', { name })), name.source).toBe(true)
+  for (const name of [/^共建资源/, /^共建项目/])
+    expect.soft(await becomesVisible(desk.getByRole('option', { name })), name.source).toBe(true)
   await desk.keyboard.press('Escape')
   await desk.getByRole('button', { name: 'English' }).click()
   await desk.locator('.rail').getByText('Governance').waitFor()
@@ -51,20 +52,26 @@ export async function whereItIsFound(site: TestSite): Promise<void> {
     .evaluateAll((all) => all.filter((a) => a.scrollWidth > a.clientWidth).map((a) => a.textContent))
   expect.soft(tooLong).toEqual([])
   const phone = await site.openAs('鲁永康', '/services')
-  expect.soft(await shown(phone.getByRole('link', { name: /^志愿服务记录/ })), 'volunteering').toBe(true)
+  expect.soft(await becomesVisible(phone.getByRole('link', { name: /^志愿服务记录/ })), 'volunteering').toBe(true)
   await phone.goto(`${site.url}/near?area=532301102006`)
-  expect.soft(await shown(phone.getByRole('link', { name: /电动车.*社区议事/ })), 'a topic').toBe(true)
+  expect.soft(await becomesVisible(phone.getByRole('link', { name: /电动车.*社区议事/ })), 'a topic').toBe(true)
   await Promise.all([desk, phone].map((page) => page.context().close()))
 }
 
-export async function hardCase(site: TestSite): Promise<void> {
+export async function resolveHardCase(site: TestSite): Promise<void> {
   const caller = await site.openAs('普秀兰', '/console/reports?view=all', {
     size: 'console',
   })
   const record = caller.locator('.beside-record')
-  await caller.getByText(report).click()
+  await caller.getByText(reportTitle).click()
   await record.getByRole('link', { name: /吹哨/ }).click()
-  await fill(record.locator('form'), { 什么事: what, 吹哪种哨: ['攻坚哨'], 牵头: '物业', 第二个: '公路分局', 第三个: '市场监督' })
+  await fillForm(record.locator('form'), {
+    什么事: caseDescription,
+    吹哪种哨: ['攻坚哨'],
+    牵头: '物业',
+    第二个: '公路分局',
+    第三个: '市场监督',
+  })
   await saveScreenshot(caller, 'hard-case-call')
   await record.locator('button[type=submit]').click()
   await record.locator('.time-line').waitFor()
@@ -72,20 +79,20 @@ export async function hardCase(site: TestSite): Promise<void> {
   expect.soft(await a11yViolations(caller)).toEqual([])
 
   const units = await Promise.all(
-    Object.entries(parts).map(async ([name, done], n) => {
+    Object.entries(workByUser).map(async ([name, done], n) => {
       const page = await site.openAs(name, '/console', { size: 'console' })
-      await page.getByText(what).waitFor()
+      await page.getByText(caseDescription).waitFor()
       await saveScreenshot(page, `hard-case-today-${n + 1}`)
-      await act(page, '待应哨', '收到，我们来')
+      await takeStep(page, '待应哨', '收到，我们来')
       return { page, done }
     }),
   )
-  await Promise.all(units.map(({ page }) => act(page, '待到场', '已到场')))
-  await Promise.all(units.map(({ page, done }) => act(page, '正在办', '办完了', { 做了什么: done })))
+  await Promise.all(units.map(({ page }) => takeStep(page, '待到场', '已到场')))
+  await Promise.all(units.map(({ page, done }) => takeStep(page, '正在办', '办完了', { 做了什么: done })))
 
   for (const { page } of units.slice(0, 1)) {
     await page.getByRole('link', { name: '看居民的反映和照片' }).click()
-    await page.getByText(report).click()
+    await page.getByText(reportTitle).click()
     await page
       .locator('.time-line')
       .getByText(/已吹哨/)
@@ -93,9 +100,9 @@ export async function hardCase(site: TestSite): Promise<void> {
     await saveScreenshot(page, 'hard-case-report')
   }
 
-  await act(caller, '待评价', '评价', { 事情解决了吗: ['解决了'], 居民怎么说: '三家一起来，一个星期就拆了' })
-  await settled(caller)
-  for (const done of Object.values(parts)) expect(await record.innerText()).toContain(done)
+  await takeStep(caller, '待评价', '评价', { 事情解决了吗: ['解决了'], 居民怎么说: '三家一起来，一个星期就拆了' })
+  await waitForLoaded(caller)
+  for (const done of Object.values(workByUser)) expect(await record.innerText()).toContain(done)
   await saveScreenshot(caller, 'hard-case-rated')
   await Promise.all([caller, ...units.map(({ page }) => page)].map((page) => page.context().close()))
 }

@@ -1,7 +1,7 @@
 /** A top administrator enters a year from the notice's text, and confirms a default value of a rule. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, calendarOf, dayOf } from '#rules'
-import { type TestSite, checkPage, createTestSite, toPage } from './testSite.ts'
+import { type TestSite, checkPage, createTestSite, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -9,7 +9,7 @@ beforeAll(async () => {
 })
 afterAll(() => site.close())
 
-const inChinese = (day: string) => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
+const formatChineseDate = (day: string) => `${Number(day.slice(5, 7))}月${Number(day.slice(8))}日`
 
 test('a pasted notice fills the form, a mistake is reported, and the saved year is cached on the device', async () => {
   const year = Number(dayOf(new Date()).slice(0, 4)) + 1
@@ -19,14 +19,15 @@ test('a pasted notice fills the form, a mistake is reported, and the saved year 
     ({ holidays: [first] }) => first?.name.zh,
   )
   const lines = [...holidays].map(
-    ([name, off], n) => `${'一二三四五六七'[n]}、${name}：${inChinese(off[0]?.day ?? '')}至${inChinese(off.at(-1)?.day ?? '')}放假。`,
+    ([name, off], n) =>
+      `${'一二三四五六七'[n]}、${name}：${formatChineseDate(off[0]?.day ?? '')}至${formatChineseDate(off.at(-1)?.day ?? '')}放假。`,
   )
   const wednesday = days.find(({ day, weekday }) => weekday === 3 && day > addDays(`${year}-01-01`, 5))?.day ?? ''
   const notice = `国务院办公厅关于${year}年部分节假日安排的通知\n${lines.join('\n')}八、州庆：11月18日放假。`
 
   const page = await site.openAs('王海燕', `/console/holidays?year=${year}`, { size: 'console' })
   await page.getByRole('button', { name: /录入节假日|修改节假日/ }).click()
-  await page.getByLabel('通知原文').fill(`${notice}${inChinese(wednesday)}上班。`)
+  await page.getByLabel('通知原文').fill(`${notice}${formatChineseDate(wednesday)}上班。`)
   await page.getByText('不是周六或周日').waitFor()
   await checkPage(page, 'holidays-form')
   await page.getByLabel('通知原文').fill(notice)
@@ -42,7 +43,7 @@ test('a pasted notice fills the form, a mistake is reported, and the saved year 
 
 test('a default is found by its filter and leaves the list once confirmed', async () => {
   const page = await site.openAs('王海燕', '/console', { size: 'console' })
-  await toPage(page, '规则')
+  await goToConsolePage(page, '规则')
   await page.getByLabel('找规则').waitFor()
   await page.goto(`${page.url().split('?')[0]}?which=unconfirmed&rule=LIFE-TALK`)
   await page.getByText('未与文件原文核对').waitFor()

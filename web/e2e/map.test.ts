@@ -16,8 +16,8 @@ test('a grid is drawn by keyboard and mouse, and official boundaries appear with
   const press = (name: string) => page.getByRole('button', { name }).click()
   for (const name of ['金水河镇', '金水河村', '画网格']) await press(name)
   const record = page.locator('.beside-record')
-  const said = { 叫什么: '新寨网格', 网格员是谁: '李小妹', 工作电话: '0870-1', 监督电话: '12345', 管哪些事: '环境卫生' }
-  for (const [question, answer] of Object.entries(said)) await record.getByLabel(question).fill(answer)
+  const answers = { 叫什么: '新寨网格', 网格员是谁: '李小妹', 工作电话: '0870-1', 监督电话: '12345', 管哪些事: '环境卫生' }
+  for (const [question, answer] of Object.entries(answers)) await record.getByLabel(question).fill(answer)
   const [map, corners] = [record.getByRole('application'), record.getByLabel('边界在哪里')]
   await map.press('Enter')
   expect(await corners.inputValue(), 'the middle of the village').toBe('103.1505, 22.621')

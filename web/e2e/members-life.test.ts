@@ -9,44 +9,50 @@ import { getMyMember } from '#contract/directory/members'
 import { addMonths } from '#rules'
 import { becomeMember, phone } from './life/admission.ts'
 import { payDues } from './life/dues.ts'
-import { electionChapter } from './life/election.ts'
-import { openStage, type Stage } from './life/stage.ts'
+import { electSecretary } from './life/election.ts'
+import { createScenario, type Scenario } from './life/scenario.ts'
 import { recordDeath } from './life/standing.ts'
 import { compareRoster, lockStatistics } from './life/statistics.ts'
 import { moveToAnotherPrefecture } from './life/transfer.ts'
 
-let stage: Stage
+let stage: Scenario
 let name = ''
 let paidUntil = ''
-let there: Awaited<ReturnType<typeof moveToAnotherPrefecture>>
-const herself = () => stage.named(name, 'MEMBER')
-const long = 300_000
+let destination: Awaited<ReturnType<typeof moveToAnotherPrefecture>>
+const signInMember = () => stage.named(name, 'MEMBER')
+const longTimeoutMs = 300_000
 
-beforeAll(async () => void (stage = await openStage()))
+beforeAll(async () => void (stage = await createScenario()))
 afterAll(() => stage.close())
 
-test('an applicant becomes a full member in 27 months', { timeout: long }, async () => {
+test('an applicant becomes a full member in 27 months', { timeout: longTimeoutMs }, async () => {
   const began = stage.today()
   ;({ name } = await becomeMember(stage))
   expect(stage.today()).toBe(addMonths(began, 27))
-  expect(await (await herself()).call(getMyMember)).toMatchObject({ stage: 'FULL', counts: true })
+  expect(await (await signInMember()).call(getMyMember)).toMatchObject({ stage: 'FULL', counts: true })
 })
 
 test('the member pays her dues', async () => {
   const [clerk, admin] = [await stage.named('白云芬', 'RECORDER'), await stage.named('周丽萍', 'COMMITTEE_ADMIN')]
-  paidUntil = await payDues(stage, { clerk, admin, member: await herself() })
+  paidUntil = await payDues(stage, { clerk, admin, member: await signInMember() })
   expect(paidUntil).toBe(addMonths(stage.today(), 1).slice(0, 7))
 })
 
-test("a transfer to another prefecture keeps the member's dues status", { timeout: long }, async () => {
-  there = await moveToAnotherPrefecture(stage, await herself())
-  expect((await (await herself()).call(getMyDues)).account).toMatchObject({ paidUntil })
+test("a transfer to another prefecture keeps the member's dues status", { timeout: longTimeoutMs }, async () => {
+  destination = await moveToAnotherPrefecture(stage, await signInMember())
+  expect((await (await signInMember()).call(getMyDues)).account).toMatchObject({ paidUntil })
 })
 
-test('the member is elected secretary of her new branch', { timeout: long }, async () => {
-  const { memberId } = await herself()
-  const secretary = await electionChapter(stage, { branch: there.branch, clerk: there.secretary, superior: there.admin, memberId, phone })
-  expect(await secretary.call(getMyMember)).toMatchObject({ name, organisationId: there.branch.id, seats: ['书记'] })
+test('the member is elected secretary of her new branch', { timeout: longTimeoutMs }, async () => {
+  const { memberId } = await signInMember()
+  const secretary = await electSecretary(stage, {
+    branch: destination.branch,
+    clerk: destination.secretary,
+    superior: destination.admin,
+    memberId,
+    phone,
+  })
+  expect(await secretary.call(getMyMember)).toMatchObject({ name, organisationId: destination.branch.id, seats: ['书记'] })
 })
 
 test("her old branch records a member's death", async () => {

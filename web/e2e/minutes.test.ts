@@ -4,9 +4,9 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded } from './testSite.ts'
 
-const mostTapsAndKeys = 40
+const maxTapsAndKeys = 40
 
 let site: TestSite
 /** Path of the meeting that the first test records and the second test reuses. */
@@ -20,19 +20,19 @@ async function openPhone(name: string, path = '/'): Promise<Page> {
   const page = await site.openAs(name, '/')
   await page.locator('.tabs').waitFor()
   if (path !== '/') await page.goto(`${site.url}${path}`)
-  await settled(page)
+  await waitForLoaded(page)
   return page
 }
 
 /** Plans and announces a theme day that was due to start two hours ago and end half an hour ago. */
 async function planThisEvening(page: Page): Promise<string> {
   const planned = await page.evaluate(async () => {
-    const kept = (what: string) => localStorage.getItem(`yigongli.${what}`) ?? ''
-    const headers = { 'x-device-id': kept('device'), 'x-post': kept('post'), 'content-type': 'application/json' }
+    const stored = (what: string) => localStorage.getItem(`yigongli.${what}`) ?? ''
+    const headers = { 'x-device-id': stored('device'), 'x-post': stored('post'), 'content-type': 'application/json' }
     const me = (await (await fetch('/api/me', { headers })).json()) as { member: { memberId: string; organisationId: string } }
     const ago = (minutes: number) => new Date(Date.now() - minutes * 60_000).toISOString()
-    const shown = `/meetings/${me.member.organisationId}/${crypto.randomUUID()}`
-    const address = `/api${shown.replace('/meetings/', '/organisations/').replace(/\/([^/]+)$/, '/gatherings/$1')}`
+    const pagePath = `/meetings/${me.member.organisationId}/${crypto.randomUUID()}`
+    const address = `/api${pagePath.replace('/meetings/', '/organisations/').replace(/\/([^/]+)$/, '/gatherings/$1')}`
     const body = {
       title: '主题党日：水渠怎么修',
       segments: [{ id: crypto.randomUUID(), kind: 'THEME_DAY' }],
@@ -44,8 +44,11 @@ async function planThisEvening(page: Page): Promise<string> {
       agenda: ['先修哪一段', '工具和分工'].map((title) => ({ id: crypto.randomUUID(), title })),
     }
     const put = await fetch(address, { method: 'PUT', headers, body: JSON.stringify(body) })
-    const told = await fetch(`${address}/notice`, { method: 'PUT', headers: { 'x-device-id': kept('device'), 'x-post': kept('post') } })
-    return { ok: put.ok && told.ok, path: shown }
+    const response = await fetch(`${address}/notice`, {
+      method: 'PUT',
+      headers: { 'x-device-id': stored('device'), 'x-post': stored('post') },
+    })
+    return { ok: put.ok && response.ok, path: pagePath }
   })
   expect(planned.ok).toBe(true)
   return planned.path
@@ -58,7 +61,7 @@ function minutesBetween(from: string, until: string): number {
 }
 
 /** Returns page actions that count every tap and keystroke. */
-function counting(page: Page) {
+function createInputCounter(page: Page) {
   let done = 0
   const button = (name: string | RegExp) => page.getByRole('button', { name })
   return {
@@ -83,35 +86,35 @@ function counting(page: Page) {
   }
 }
 
-test(`a secretary records an ordinary meeting of eleven with at most ${mostTapsAndKeys} taps and keys`, async () => {
+test(`a secretary records an ordinary meeting of eleven with at most ${maxTapsAndKeys} taps and keys`, async () => {
   const page = await openPhone('李阿普')
   meeting = await planThisEvening(page)
   const member = await openPhone('盘文亮', meeting)
   // The phone shows the reply immediately and sends it a moment later.
-  const told = member.waitForResponse((answer) => answer.url().includes('/api/me/acts/') && answer.ok())
+  const response = member.waitForResponse((answer) => answer.url().includes('/api/me/acts/') && answer.ok())
   await member.getByRole('button', { name: '我会到' }).click()
-  await told
+  await response
   await member.getByText('说了会到').waitFor()
   await saveScreenshot(member, 'minutes-answered')
 
   await page.goto(`${site.url}${meeting}`)
   await page.getByText('会到：盘文亮').waitFor()
   expect(await a11yViolations(page)).toEqual([])
-  const hand = counting(page)
+  const input = createInputCounter(page)
 
   // Shortly after midnight the meeting falls on yesterday, so the button offers a late entry.
-  await hand.tap(/^开始$|^补记/)
-  await hand.tapLink('记名单')
+  await input.tap(/^开始$|^补记/)
+  await input.tapLink('记名单')
   await page.locator('.names li').nth(10).waitFor()
   expect(await page.locator('.names li').count()).toBe(11)
-  await hand.tap(/其余 \d+ 人都到/)
+  await input.tap(/其余 \d+ 人都到/)
   await page.getByRole('status').getByText('已保存').waitFor()
   // The member was called to a border patrol. Two taps cycle 到 → 线上 → 请假.
-  for (let tap = 0; tap < 2; tap += 1) await hand.tap(/盘文亮/)
-  await hand.choose('盘文亮请假的原因', '巡边')
+  for (let tap = 0; tap < 2; tap += 1) await input.tap(/盘文亮/)
+  await input.choose('盘文亮请假的原因', '巡边')
   await saveScreenshot(page, 'minutes-roll')
 
-  await hand.tapLink('写记录')
+  await input.tapLink('写记录')
   await page.getByLabel('第 1 项议题', { exact: true }).waitFor()
   // The agenda, host, date and times are prefilled from the plan.
   expect(await page.getByLabel('第 1 项议题', { exact: true }).inputValue()).toBe('先修哪一段')
@@ -120,8 +123,8 @@ test(`a secretary records an ordinary meeting of eleven with at most ${mostTapsA
     await page.getByLabel('结束', { exact: true }).inputValue(),
   ]
   expect(minutesBetween(from, until)).toBe(90)
-  await hand.type('说了什么、怎么定的', '同意先修水渠')
-  await hand.tap('第 1 项议题：这一项有表决')
+  await input.type('说了什么、怎么定的', '同意先修水渠')
+  await input.tap('第 1 项议题：这一项有表决')
   await page.locator('.sum').first().waitFor()
   expect(await page.locator('.sum').first().innerText()).toContain('须有')
   // Regression check: a leading zero is removed.
@@ -140,11 +143,11 @@ test(`a secretary records an ordinary meeting of eleven with at most ${mostTapsA
   await page.reload()
   await page.getByText('已存在这部手机里').waitFor()
   expect(await page.getByLabel('说了什么、怎么定的').first().inputValue()).toContain('同意先修水渠')
-  await hand.tap('签名并存下')
+  await input.tap('签名并存下')
   await page.getByRole('heading', { name: '签名' }).waitFor()
   await saveScreenshot(page, 'minutes-signed')
-  console.log(`an ordinary meeting of eleven: ${hand.count()} taps and keys`)
-  expect(hand.count()).toBeLessThanOrEqual(mostTapsAndKeys)
+  console.log(`an ordinary meeting of eleven: ${input.count()} taps and keys`)
+  expect(input.count()).toBeLessThanOrEqual(maxTapsAndKeys)
 })
 
 test('a contribution from a patrol is queued offline and counts as attendance once the recorder accepts it', async () => {
@@ -168,7 +171,7 @@ test('a contribution from a patrol is queued offline and counts as attendance on
   await saveScreenshot(recorder, 'minutes-decided')
 
   await recorder.goto(`${site.url}/meetings/exemptions`)
-  await settled(recorder)
+  await waitForLoaded(recorder)
   expect(await a11yViolations(recorder)).toEqual([])
   await saveScreenshot(recorder, 'minutes-exemptions')
 })

@@ -5,8 +5,16 @@
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { timeOf } from '../shared/dates.ts'
-import { a11yViolations, type TestSite, checkBothThemes, saveScreenshot, type Look, createTestSite, settled } from './testSite.ts'
-import { inStore } from './phone.ts'
+import {
+  a11yViolations,
+  type TestSite,
+  checkBothThemes,
+  saveScreenshot,
+  type DisplayOptions,
+  createTestSite,
+  waitForLoaded,
+} from './testSite.ts'
+import { readObjectStore } from './phone.ts'
 
 const secretary = '李阿普'
 const recorder = '白云芬'
@@ -18,39 +26,39 @@ beforeAll(async () => {
 })
 afterAll(() => site.close())
 
-const atHeading = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name }).waitFor()
-async function openPhone(name: string, path = '/', look: Look = {}): Promise<Page> {
-  const page = await site.openAs(name, '/', look)
+const waitForHeading = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name }).waitFor()
+async function openPhone(name: string, path = '/', options: DisplayOptions = {}): Promise<Page> {
+  const page = await site.openAs(name, '/', options)
   await page.locator('.tabs').waitFor()
   if (path !== '/') await page.goto(`${site.url}${path}`)
-  await settled(page)
+  await waitForLoaded(page)
   return page
 }
 
 async function go(page: Page, path: string): Promise<void> {
   await page.goto(`${site.url}${path}`)
   await page.locator('.page main').waitFor()
-  await settled(page)
+  await waitForLoaded(page)
 }
 
 /** Navigates within the app without a reload, like a tap on a link. */
-async function turn(page: Page, path: string): Promise<void> {
+async function navigateInApp(page: Page, path: string): Promise<void> {
   await page.evaluate(async (to) => {
     history.pushState(null, '', to)
     for (let frame = 0; frame < 3; frame += 1) await new Promise((resolve) => void requestAnimationFrame(resolve))
   }, path)
   await page.locator('.page main').waitFor()
-  await settled(page)
+  await waitForLoaded(page)
 }
 
-const here = (page: Page) => new URL(page.url()).pathname
+const currentPath = (page: Page) => new URL(page.url()).pathname
 
 /** Returns the path of the user's first listed gathering in this state. */
-async function gatheringIn(page: Page, state: string): Promise<string> {
+async function findGatheringPath(page: Page, state: string): Promise<string> {
   const path = await page.evaluate(async (wanted) => {
     const headers = { 'x-device-id': localStorage.getItem('yigongli.device') ?? '' }
-    const answer = await fetch('/api/me/gatherings?limit=100', { headers })
-    const { items } = (await answer.json()) as { items: { id: string; organisationId: string; state: string }[] }
+    const response = await fetch('/api/me/gatherings?limit=100', { headers })
+    const { items } = (await response.json()) as { items: { id: string; organisationId: string; state: string }[] }
     const found = items.find((item) => item.state === wanted)
     return found === undefined ? undefined : `/meetings/${found.organisationId}/${found.id}`
   }, state)
@@ -59,26 +67,26 @@ async function gatheringIn(page: Page, state: string): Promise<string> {
 }
 
 /** Returns the page's horizontal overflow in pixels. */
-const tooWide = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
+const horizontalOverflow = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
 
 /** Lists the phone pages to check, with paths that have data. */
 async function allPages(page: Page): Promise<[name: string, path: string][]> {
-  const told = await gatheringIn(page, 'NOTIFIED')
-  const draft = await gatheringIn(page, 'DRAFT_MINUTES')
-  const held = await gatheringIn(page, 'ARCHIVED').catch(() => gatheringIn(page, 'CONFIRMED'))
+  const notified = await findGatheringPath(page, 'NOTIFIED')
+  const draft = await findGatheringPath(page, 'DRAFT_MINUTES')
+  const completed = await findGatheringPath(page, 'ARCHIVED').catch(() => findGatheringPath(page, 'CONFIRMED'))
   return [
     ['home', '/'],
     ['meetings', '/meetings'],
     ['plan', '/meetings/plan?kind=PARTY_LECTURE'],
-    ['meeting-told', told],
-    ['edit', `${told}/edit`],
-    ['leave', `${told}/leave`],
-    ['sign-in', `${told}/sign-in`],
+    ['meeting-told', notified],
+    ['edit', `${notified}/edit`],
+    ['leave', `${notified}/leave`],
+    ['sign-in', `${notified}/sign-in`],
     ['meeting-draft', draft],
     ['roll', `${draft}/roll`],
     ['code', `${draft}/code`],
     ['record', `${draft}/record`],
-    ['meeting-held', held],
+    ['meeting-held', completed],
     ['notices', '/notices'],
     ['me', '/me'],
     ['attendance', '/me/attendance'],
@@ -97,10 +105,10 @@ describe('every page', () => {
   test('has no accessibility violations in either theme, and fits 360 px at double text size', async () => {
     const page = await openPhone(secretary)
     for (const [name, path] of await allPages(page)) {
-      await turn(page, path)
+      await navigateInApp(page, path)
       await checkBothThemes(page, `mobile-${name}`)
       await page.evaluate(() => (document.documentElement.style.fontSize = '34px'))
-      expect.soft(await tooWide(page), `${name} at double text size`).toBeLessThanOrEqual(0)
+      expect.soft(await horizontalOverflow(page), `${name} at double text size`).toBeLessThanOrEqual(0)
       await page.evaluate(() => document.documentElement.style.removeProperty('font-size'))
     }
   }, 240_000)
@@ -111,11 +119,11 @@ describe('every page', () => {
     await page.evaluate(() => localStorage.setItem('yigongli.elder', 'yes'))
     await page.reload()
     for (const [name, path] of await allPages(page)) {
-      await turn(page, path)
+      await navigateInApp(page, path)
       expect.soft(await a11yViolations(page, 'elder'), name).toEqual([])
       await saveScreenshot(page, `mobile-${name}-elder`)
       await page.setViewportSize({ width: 320, height: 640 })
-      expect.soft(await tooWide(page), `${name} at 320 px`).toBeLessThanOrEqual(0)
+      expect.soft(await horizontalOverflow(page), `${name} at 320 px`).toBeLessThanOrEqual(0)
       await page.setViewportSize({ width: 360, height: 780 })
     }
     await go(page, '/')
@@ -126,88 +134,88 @@ describe('every page', () => {
 
 describe('a gathering', () => {
   test('goes from plan to archive on three phones', async () => {
-    const [notes, mine, chair] = [await openPhone(recorder), await openPhone(member), await openPhone(secretary)]
+    const [recorderPhone, memberPhone, chair] = [await openPhone(recorder), await openPhone(member), await openPhone(secretary)]
 
     // The recorder plans a general meeting with a lecture and notifies the members in one step.
-    await go(notes, '/meetings/plan?kind=GENERAL_MEETING')
-    await notes.getByLabel('党课').check()
-    await notes.getByLabel('标题').fill('支部党员大会和党课：冬季巡边')
-    await notes.getByLabel('几点开始').fill(timeOf(new Date().toISOString()))
-    await notes.getByRole('button', { name: '加一项议题' }).click()
-    await notes.getByLabel('第 1 项议题').fill('冬季巡边排班')
-    await notes.getByRole('button', { name: '存下并发通知' }).click()
-    await notes.locator('.state', { hasText: '已通知' }).waitFor()
-    const path = here(notes)
+    await go(recorderPhone, '/meetings/plan?kind=GENERAL_MEETING')
+    await recorderPhone.getByLabel('党课').check()
+    await recorderPhone.getByLabel('标题').fill('支部党员大会和党课：冬季巡边')
+    await recorderPhone.getByLabel('几点开始').fill(timeOf(new Date().toISOString()))
+    await recorderPhone.getByRole('button', { name: '加一项议题' }).click()
+    await recorderPhone.getByLabel('第 1 项议题').fill('冬季巡边排班')
+    await recorderPhone.getByRole('button', { name: '存下并发通知' }).click()
+    await recorderPhone.locator('.state', { hasText: '已通知' }).waitFor()
+    const path = currentPath(recorderPhone)
 
     // The member's notification explains why he received it.
-    await go(mine, '/notices')
-    const notice = mine.locator('.notice', { hasText: '冬季巡边' })
+    await go(memberPhone, '/notices')
+    const notice = memberPhone.locator('.notice', { hasText: '冬季巡边' })
     expect(await notice.textContent()).toContain('应到名单')
     await notice.getByRole('link').click()
-    await mine.getByRole('link', { name: '请假' }).waitFor()
-    expect(await mine.getByRole('link', { name: '签到' }).count()).toBe(0)
+    await memberPhone.getByRole('link', { name: '请假' }).waitFor()
+    expect(await memberPhone.getByRole('link', { name: '签到' }).count()).toBe(0)
 
     // The meeting starts with no attendees. The page shows the quorum shortfall and cites the article.
-    await notes.getByRole('button', { name: '开始' }).click()
-    await notes.locator('.late-edge', { hasText: '支部党员大会' }).waitFor()
-    expect(await notes.locator('.late-edge').first().textContent()).toMatch(/还差\d+人.*第十一条/)
+    await recorderPhone.getByRole('button', { name: '开始' }).click()
+    await recorderPhone.locator('.late-edge', { hasText: '支部党员大会' }).waitFor()
+    expect(await recorderPhone.locator('.late-edge').first().textContent()).toMatch(/还差\d+人.*第十一条/)
 
     // The member scans the code on the recorder's phone. Opening its URL signs him in without a further tap.
-    await go(notes, `${path}/code`)
-    await notes.locator('.qr').waitFor()
-    await saveScreenshot(notes, 'mobile-story-code')
-    await go(mine, `${path}/sign-in?token=old`)
-    expect(await mine.getByRole('alert').textContent()).toContain('已过期')
-    const token = (await notes.locator('.code-words code').textContent())?.replace(' ', '')
-    await go(mine, `${path}/sign-in?token=${token}`)
-    await mine.locator('.signed-in', { hasText: /已签到 \d\d:\d\d/ }).waitFor()
-    expect(await mine.locator('.signed-in').textContent()).toContain('没有记录位置')
-    expect(await a11yViolations(mine)).toEqual([])
-    await saveScreenshot(mine, 'mobile-story-signed-in')
+    await go(recorderPhone, `${path}/code`)
+    await recorderPhone.locator('.qr').waitFor()
+    await saveScreenshot(recorderPhone, 'mobile-story-code')
+    await go(memberPhone, `${path}/sign-in?token=old`)
+    expect(await memberPhone.getByRole('alert').textContent()).toContain('已过期')
+    const token = (await recorderPhone.locator('.code-words code').textContent())?.replace(' ', '')
+    await go(memberPhone, `${path}/sign-in?token=${token}`)
+    await memberPhone.locator('.signed-in', { hasText: /已签到 \d\d:\d\d/ }).waitFor()
+    expect(await memberPhone.locator('.signed-in').textContent()).toContain('没有记录位置')
+    expect(await a11yViolations(memberPhone)).toEqual([])
+    await saveScreenshot(memberPhone, 'mobile-story-signed-in')
 
     // Roll call: a tap cycles the status, the heading shows the count, and changes save automatically.
-    await go(notes, `${path}/roll`)
-    const present = notes.locator('.arithmetic-heads b').nth(1)
+    await go(recorderPhone, `${path}/roll`)
+    const present = recorderPhone.locator('.arithmetic-heads b').nth(1)
     expect(await present.textContent()).toBe('1')
-    const first = notes.locator('.name', { hasNotText: member }).first()
-    const cell = notes.locator('.name', { hasText: (await first.locator('b').textContent()) ?? '' })
-    for (const said of ['到', '线上', '请假', '缺席', '未点', '到']) {
+    const first = recorderPhone.locator('.name', { hasNotText: member }).first()
+    const cell = recorderPhone.locator('.name', { hasText: (await first.locator('b').textContent()) ?? '' })
+    for (const label of ['到', '线上', '请假', '缺席', '未点', '到']) {
       await cell.getByRole('button').click()
-      expect(await cell.locator('span').first().textContent()).toContain(said)
+      expect(await cell.locator('span').first().textContent()).toContain(label)
     }
-    await notes.getByRole('status').getByText('已保存').waitFor()
+    await recorderPhone.getByRole('status').getByText('已保存').waitFor()
     expect(await present.textContent()).toBe('2')
     await cell.getByRole('button').click()
     await cell.getByRole('button').click()
     await cell.getByRole('combobox').selectOption('BORDER_PATROL')
-    await notes.getByRole('button', { name: /其余 \d+ 人都到/ }).click()
-    await notes.locator('.arithmetic .ok', { hasText: '支部党员大会：有效' }).waitFor()
-    await notes.getByRole('status').getByText('已保存').waitFor()
-    await saveScreenshot(notes, 'mobile-story-roll')
+    await recorderPhone.getByRole('button', { name: /其余 \d+ 人都到/ }).click()
+    await recorderPhone.locator('.arithmetic .ok', { hasText: '支部党员大会：有效' }).waitFor()
+    await recorderPhone.getByRole('status').getByText('已保存').waitFor()
+    await saveScreenshot(recorderPhone, 'mobile-story-roll')
 
     // The record has a vote. A wrong total is reported while the user types.
-    await notes.getByRole('link', { name: '写记录' }).click()
-    await atHeading(notes, '会议记录')
-    await notes.getByLabel('说了什么、怎么定的').fill('从下月起两人一组，每天两班。')
-    await notes.getByRole('button', { name: '这一项有表决' }).click()
-    const agree = await notes.getByLabel('赞成', { exact: true }).inputValue()
-    await notes.getByLabel('反对').fill('9')
-    await notes.getByLabel('会议记录', { exact: true }).fill('会议通过了冬季巡边排班。')
-    expect(await notes.locator('.vote').getByRole('status').textContent()).toContain('票数合计')
-    await notes.getByLabel('反对').fill('0')
+    await recorderPhone.getByRole('link', { name: '写记录' }).click()
+    await waitForHeading(recorderPhone, '会议记录')
+    await recorderPhone.getByLabel('说了什么、怎么定的').fill('从下月起两人一组，每天两班。')
+    await recorderPhone.getByRole('button', { name: '这一项有表决' }).click()
+    const agree = await recorderPhone.getByLabel('赞成', { exact: true }).inputValue()
+    await recorderPhone.getByLabel('反对').fill('9')
+    await recorderPhone.getByLabel('会议记录', { exact: true }).fill('会议通过了冬季巡边排班。')
+    expect(await recorderPhone.locator('.vote').getByRole('status').textContent()).toContain('票数合计')
+    await recorderPhone.getByLabel('反对').fill('0')
     // The host and the end time have no guessed defaults. The error for a missing value scrolls into view.
-    await notes.getByRole('button', { name: '签名并存下' }).click()
-    const missing = notes.getByRole('alert').filter({ hasText: '请填写几点结束' })
+    await recorderPhone.getByRole('button', { name: '签名并存下' }).click()
+    const missing = recorderPhone.getByRole('alert').filter({ hasText: '请填写几点结束' })
     await expect.poll(() => missing.evaluate((line) => line.getBoundingClientRect().top)).toBeGreaterThan(0)
-    const start = await notes.getByLabel('开始', { exact: true }).inputValue()
-    await notes
+    const start = await recorderPhone.getByLabel('开始', { exact: true }).inputValue()
+    await recorderPhone
       .getByLabel('结束', { exact: true })
       .fill(timeOf(new Date(Date.parse(`2026-01-01T${start}:00+08:00`) + 3_600_000).toISOString()))
-    await notes.getByLabel('主持人').selectOption({ index: 1 })
-    await notes.getByRole('button', { name: '签名并存下' }).click()
-    await notes.locator('.state', { hasText: '待确认' }).waitFor()
+    await recorderPhone.getByLabel('主持人').selectOption({ index: 1 })
+    await recorderPhone.getByRole('button', { name: '签名并存下' }).click()
+    await recorderPhone.locator('.state', { hasText: '待确认' }).waitFor()
     expect(Number(agree)).toBeGreaterThan(5)
-    expect(await notes.getByRole('button', { name: '确认' }).count(), 'the recorder may not confirm').toBe(0)
+    expect(await recorderPhone.getByRole('button', { name: '确认' }).count(), 'the recorder may not confirm').toBe(0)
 
     // The secretary opens the record from the home page, confirms it and sees which duties it met.
     await go(chair, '/')
@@ -224,8 +232,8 @@ describe('a gathering', () => {
     await chair.locator('.state', { hasText: '已归档' }).waitFor()
 
     // The meeting appears in the member's attendance list.
-    await go(mine, '/me/attendance')
-    expect(await mine.locator('.rows li', { hasText: '冬季巡边' }).textContent()).toContain('到会')
+    await go(memberPhone, '/me/attendance')
+    expect(await memberPhone.locator('.rows li', { hasText: '冬季巡边' }).textContent()).toContain('到会')
   }, 120_000)
 
   test('is rejected without a kind, shows the error at the field and keeps the input', async () => {
@@ -241,7 +249,7 @@ describe('a gathering', () => {
 
   test('stores the roll call while offline, shows that status, and sends it on reconnection', async () => {
     const page = await openPhone(recorder)
-    await go(page, `${await gatheringIn(page, 'DRAFT_MINUTES')}/roll`)
+    await go(page, `${await findGatheringPath(page, 'DRAFT_MINUTES')}/roll`)
     const cell = page.locator('.name').first()
     await page.context().setOffline(true)
     await cell.getByRole('button').click()
@@ -278,14 +286,14 @@ describe('home', () => {
     const chair = await openPhone(secretary)
     await chair.locator('.duty-card').first().waitFor()
     await chair.locator('.choose-post select').selectOption({ label: '党员 · 隔界村党支部' })
-    await settled(chair)
+    await waitForLoaded(chair)
     expect(await chair.locator('.duty-card').count()).toBe(0)
   })
 })
 
 /** Counts the values in the offline cache, and those that contain the name as plain text. */
-async function keptInClear(page: Page, name: string) {
-  const shelf = await inStore(page, 'shelf')
+async function countPlaintextValues(page: Page, name: string) {
+  const shelf = await readObjectStore(page, 'shelf')
   return { values: shelf.length, named: shelf.filter(({ text }) => text.includes(name)).length }
 }
 
@@ -293,7 +301,7 @@ describe('states', () => {
   test('an empty month explains when gatherings will appear', async () => {
     const page = await openPhone(member, '/meetings')
     for (let month = 0; month < 4; month += 1) await page.getByRole('button', { name: '下个月' }).click()
-    await settled(page)
+    await waitForLoaded(page)
     expect(await page.locator('[data-state=empty]').textContent()).toContain('支部发出通知后会出现在这里')
     await saveScreenshot(page, 'mobile-meetings-empty')
   })
@@ -312,15 +320,15 @@ describe('states', () => {
     })
     await go(page, '/sync')
     await page.getByText(/^今天 \d/).waitFor()
-    const kept = await page.evaluate(async () => {
+    const cachedPaths = await page.evaluate(async () => {
       const names = await caches.keys()
       const stores = await Promise.all(names.map(async (name) => (await caches.open(name)).keys()))
       return stores.flat().map(({ url }) => new URL(url).pathname)
     })
-    expect(kept).toContain('/')
-    expect(kept.filter((path) => path.endsWith('.js')).length).toBeGreaterThan(10)
-    expect(kept.filter((path) => path.startsWith('/api'))).toEqual([])
-    expect(await keptInClear(page, member)).toEqual({ values: expect.any(Number), named: 0 })
+    expect(cachedPaths).toContain('/')
+    expect(cachedPaths.filter((path) => path.endsWith('.js')).length).toBeGreaterThan(10)
+    expect(cachedPaths.filter((path) => path.startsWith('/api'))).toEqual([])
+    expect(await countPlaintextValues(page, member)).toEqual({ values: expect.any(Number), named: 0 })
     await page.context().setOffline(true)
     await go(page, '/')
     await page.locator('.truth-line').getByText('没有网络').waitFor()
@@ -344,18 +352,18 @@ describe('states', () => {
 test('sign-in, tabs and bottom sheets work by keyboard', async () => {
   const page = await site.open('/')
   await page.locator('.sign-in-demo button').first().waitFor()
-  const tabTo = async (name: string, whole = false) => {
+  const tabTo = async (name: string, exact = false) => {
     for (let step = 0; step < 60; step += 1) {
       await page.keyboard.press('Tab')
       const focused = await page.evaluate(() => document.activeElement?.textContent ?? '')
-      if (whole ? focused.trim() === name : focused.includes(name)) return
+      if (exact ? focused.trim() === name : focused.includes(name)) return
     }
     throw new Error(`Tab never reached ${name}`)
   }
   await tabTo(secretary)
   await page.keyboard.press('Enter')
   await page.locator('.tabs').waitFor()
-  await settled(page)
+  await waitForLoaded(page)
   await tabTo('为什么')
   expect(await page.evaluate(() => getComputedStyle(document.activeElement ?? document.body).outlineStyle)).not.toBe('none')
   await page.keyboard.press('Enter')
@@ -363,6 +371,6 @@ test('sign-in, tabs and bottom sheets work by keyboard', async () => {
   await page.keyboard.press('Escape')
   await tabTo('支部', true)
   await page.keyboard.press('Enter')
-  await atHeading(page, '组织生活')
+  await waitForHeading(page, '组织生活')
   expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('H1')
 })

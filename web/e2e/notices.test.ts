@@ -10,26 +10,26 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { notify, sql, transact } from '#platform'
 import { intranetModules } from '../../server/intranet.ts'
 import { filesBelow } from '../../server/test/importGraph.ts'
-import { type TestSite, createTestSite, settled } from './testSite.ts'
+import { type TestSite, createTestSite, waitForLoaded } from './testSite.ts'
 
 const projectRoot = fileURLToPath(new URL('../..', import.meta.url))
 const secretary = '李阿普'
 /** For experts only. assessment/session.ts opens it from 今天 in both apps. */
-const isOfExperts = (address: string) => address.startsWith('/sessions/')
-const ofHeads = '/console/partners'
-const ofStock = '/console/registers?register=stock'
+const isExpertLink = (address: string) => address.startsWith('/sessions/')
+const partnersLink = '/console/partners'
+const stockLink = '/console/registers?register=stock'
 /** For village stations only. */
-const ofRound = '/console/round'
+const homeVisitsLink = '/console/round'
 /** For exchange officers only. zones/exchange.ts opens it from 今天. */
-const ofExchange = '/console/exchange'
+const exchangeLink = '/console/exchange'
 /** The list of stuck transfers is for committees only. */
-const isRadar = (address: string) => /^\/console\/o\/.*\/transfers$/.test(address)
+const isTransfersLink = (address: string) => /^\/console\/o\/.*\/transfers$/.test(address)
 
 /** Pages of the assessing office. */
-const isAssessing = (address: string) => /^\/console\/(scheme$|\w+\?assessment=)/.test(address)
+const isAssessmentLink = (address: string) => /^\/console\/(scheme$|\w+\?assessment=)/.test(address)
 
 /** Pages of the administrators. */
-const isSettings = (address: string) => /^\/console\/(holidays|post-batches|directory|setup|sms)\b/.test(address)
+const isSettingsLink = (address: string) => /^\/console\/(holidays|post-batches|directory|setup|sms)\b/.test(address)
 
 let site: TestSite
 beforeAll(async () => {
@@ -38,7 +38,7 @@ beforeAll(async () => {
 afterAll(() => site.close())
 
 /** Files whose path strings are not pages: URLs of other systems, icon URLs and paths in the agency tree. */
-const toOthers = [
+const excludedFiles = [
   'public-services/partners/announce',
   'directory/maps/tiles',
   'administration/setup/branding',
@@ -46,26 +46,26 @@ const toOthers = [
 ].map((file) => `server/modules/${file}.ts`)
 
 /** These modules have pages only on the intranet. two-zones.test.ts opens some of them from 今天. */
-const isInner = (path: string) => intranetModules.some(({ name }) => path.startsWith(`server/modules/intranet/${name}/`))
+const isIntranetFile = (path: string) => intranetModules.some(({ name }) => path.startsWith(`server/modules/intranet/${name}/`))
 /** The link in overdue-case notifications for intranet roles. */
-const ofInnerRoles = '/console/'
+const intranetHomeLink = '/console/'
 
 /** Collects the link templates from the modules' source. No other string there starts with a slash and a lowercase letter. */
-function addresses(): string[] {
+function collectLinkTemplates(): string[] {
   const files = [...filesBelow(projectRoot, 'server/modules'), 'web/shared/tasks.ts'].filter(
-    (path) => !path.endsWith('.test.ts') && !toOthers.includes(path) && !isInner(path),
+    (path) => !path.endsWith('.test.ts') && !excludedFiles.includes(path) && !isIntranetFile(path),
   )
   const written = files.flatMap((path) => [...readFileSync(join(projectRoot, path), 'utf8').matchAll(/(['`])(\/[a-z].*?)\1/g)])
   return [...new Set(written.map(([, , address = '']) => address))]
 }
 
 /** Fills a link template's placeholders with sample values. */
-const filled = (address: string, organisationId: string) =>
+const fillLinkTemplate = (address: string, organisationId: string) =>
   address.replaceAll(/\$\{([^}]+)\}/g, (_all, what: string) =>
     /year|slice/.test(what) ? '2026' : /kind/.test(what) ? 'THEME_DAY' : /day/.test(what) ? '2026-12-31' : organisationId,
   )
 
-async function tellAll(hrefs: readonly string[], accountId: string): Promise<void> {
+async function sendNotifications(hrefs: readonly string[], accountId: string): Promise<void> {
   const because = { zh: '为了看看它通到哪里。', en: 'To see where it leads.' }
   const notices = hrefs.map((href) => ({
     accountId,
@@ -83,23 +83,23 @@ async function tellAll(hrefs: readonly string[], accountId: string): Promise<voi
  * Opens each link, by client-side navigation within an app or by a page load for the other app.
  * @returns the broken links
  */
-async function openEach(page: Page, list: string): Promise<string[]> {
-  const nowhere: string[] = []
+async function findBrokenLinks(page: Page, list: string): Promise<string[]> {
+  const broken: string[] = []
   const links = await page
     .locator(list)
     .evaluateAll((all) => all.map((link) => ({ to: link.getAttribute('href') ?? '', of: link.textContent })))
   expect(links.length).toBeGreaterThan(15)
-  const face = (address: string) => new URL(address, site.url).pathname.startsWith('/console')
+  const isConsole = (address: string) => new URL(address, site.url).pathname.startsWith('/console')
   for (const { to, of } of links) {
-    if (face(to) === face(page.url())) await page.evaluate((address) => history.pushState(null, '', address), to)
+    if (isConsole(to) === isConsole(page.url())) await page.evaluate((address) => history.pushState(null, '', address), to)
     else await page.goto(`${site.url}${to}`)
     await page.locator('h1').first().waitFor()
-    await settled(page)
+    await waitForLoaded(page)
     const { pathname } = new URL(page.url())
     const isThere = pathname === new URL(to, site.url).pathname || pathname.startsWith('/console/o/')
-    if (!isThere || (await page.getByText('没有这一页').count()) > 0) nowhere.push(`${of} → ${to}`)
+    if (!isThere || (await page.getByText('没有这一页').count()) > 0) broken.push(`${of} → ${to}`)
   }
-  return nowhere
+  return broken
 }
 
 test('every notification link opens a page, on the phone and in the console', async () => {
@@ -110,34 +110,35 @@ test('every notification link opens a page, on the phone and in the console', as
       where a.name = ${secretary} and p.role = 'BRANCH_SECRETARY'`),
   )
   // Exclude links for offices. subsidy.test.ts opens a case from 今天, and the rest are opened below.
-  const common = addresses().filter(
-    (address) => !address.startsWith('/console/cases') && ![ofHeads, ofStock, ofRound, ofExchange, ofInnerRoles].includes(address),
+  const common = collectLinkTemplates().filter(
+    (address) =>
+      !address.startsWith('/console/cases') && ![partnersLink, stockLink, homeVisitsLink, exchangeLink, intranetHomeLink].includes(address),
   )
   const hrefs = common
-    .filter((address) => !isRadar(address) && !isAssessing(address) && !isOfExperts(address) && !isSettings(address))
-    .map((address) => filled(address, organisationId))
-  await tellAll(hrefs, accountId)
+    .filter((address) => !isTransfersLink(address) && !isAssessmentLink(address) && !isExpertLink(address) && !isSettingsLink(address))
+    .map((address) => fillLinkTemplate(address, organisationId))
+  await sendNotifications(hrefs, accountId)
   await phone.goto(`${site.url}/notices`)
   await phone.locator('.notice a').first().waitFor()
-  expect.soft(await openEach(phone, '.notice a')).toEqual([])
+  expect.soft(await findBrokenLinks(phone, '.notice a')).toEqual([])
   const desk = await site.openAs(secretary, '/console/me/inbox', { size: 'console' })
   await desk.locator('.inbox b a').first().waitFor()
-  expect.soft(await openEach(desk, '.inbox b a')).toEqual([])
-  const head = await site.openAs('李春华', ofHeads, { size: 'console' })
+  expect.soft(await findBrokenLinks(desk, '.inbox b a')).toEqual([])
+  const head = await site.openAs('李春华', partnersLink, { size: 'console' })
   await head.locator('a[href="/api/docs#tag-partners"]').waitFor()
-  await head.goto(`${site.url}${ofStock}`)
+  await head.goto(`${site.url}${stockLink}`)
   await head.getByText('窗口要用的表格').waitFor()
-  const committee = await site.openAs('周丽萍', filled(common.find(isRadar) ?? '', organisationId), { size: 'console' })
+  const committee = await site.openAs('周丽萍', fillLinkTemplate(common.find(isTransfersLink) ?? '', organisationId), { size: 'console' })
   await committee.locator('.tabs [aria-current]').getByText('转接').waitFor()
-  for (const address of common.filter(isAssessing)) {
-    await committee.goto(`${site.url}${filled(address, organisationId)}`)
+  for (const address of common.filter(isAssessmentLink)) {
+    await committee.goto(`${site.url}${fillLinkTemplate(address, organisationId)}`)
     await committee.locator(`.tabs [aria-current][href^="${address.split('?')[0]}"]`).waitFor()
   }
-  const agent = await site.openAs('盘秀英', ofRound, { size: 'console' })
+  const agent = await site.openAs('盘秀英', homeVisitsLink, { size: 'console' })
   await agent.locator('.tabs [aria-current]').getByText('上门清单').waitFor()
   const top = await site.openAs('王海燕', '/console', { size: 'console' })
-  for (const address of common.filter(isSettings)) {
-    await top.goto(`${site.url}${filled(address, organisationId)}`)
+  for (const address of common.filter(isSettingsLink)) {
+    await top.goto(`${site.url}${fillLinkTemplate(address, organisationId)}`)
     await top.locator(`.tabs [aria-current][href^="${address.split('?')[0]}"]`).waitFor()
   }
 }, 300_000)

@@ -4,11 +4,11 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { lag, sql, transact } from '#platform'
+import { projectionLag, sql, transact } from '#platform'
 import { timeOf } from '../shared/dates.ts'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
-import { openLine } from './network.ts'
-import { ask, inStore } from './phone.ts'
+import { startFaultProxy } from './faultProxy.ts'
+import { callApi, readObjectStore } from './phone.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -17,21 +17,21 @@ beforeAll(async () => {
 afterAll(() => site.close())
 
 /** Waits until the phone has cached the app shell and this gathering. */
-async function isReady(page: Page, gatheringId: string): Promise<void> {
+async function waitUntilCached(page: Page, gatheringId: string): Promise<void> {
   await page.evaluate(async () => void (await navigator.serviceWorker.ready))
-  await expect.poll(() => lag(site.app.jobsPool, 'sync.changes')).toBe(0)
+  await expect.poll(() => projectionLag(site.app.jobsPool, 'sync.changes')).toBe(0)
   const has = async () => {
     const since = new Date().toISOString()
     await page.goto(`${site.url}/sync`)
     await page.waitForFunction((moment) => (document.querySelector('time')?.dateTime ?? '') > moment, since)
-    return (await inStore(page, 'shelf')).some(({ key }) => key.includes(gatheringId))
+    return (await readObjectStore(page, 'shelf')).some(({ key }) => key.includes(gatheringId))
   }
   await expect.poll(has, { timeout: 60_000, interval: 500 }).toBe(true)
 }
 
-const truth = (page: Page) => page.locator('.truth-line')
+const syncStatusBar = (page: Page) => page.locator('.truth-line')
 
-interface Whole {
+interface GatheringDetail {
   state: string
   roster: { name: string; state: string }[]
 }
@@ -41,15 +41,15 @@ interface Whole {
  * @returns its ID, its API `path` and its `page` in the phone app
  */
 async function beginLecture(recorder: Page, title: string): Promise<{ gatheringId: string; path: string; page: string }> {
-  const me = await ask<{ posts: { role: string; organisationId: string }[] }>(recorder, 'GET', '/me')
+  const me = await callApi<{ posts: { role: string; organisationId: string }[] }>(recorder, 'GET', '/me')
   const organisationId = me.posts.find(({ role }) => role === 'RECORDER')?.organisationId ?? ''
   const gatheringId = crypto.randomUUID()
   const path = `/organisations/${organisationId}/gatherings/${gatheringId}`
   const soon = new Date(Date.now() - 600_000).toISOString()
   const segments = [{ id: crypto.randomUUID(), kind: 'PARTY_LECTURE' }]
-  await ask(recorder, 'PUT', path, { title, segments, mode: 'HYBRID', plannedStart: soon })
-  await ask(recorder, 'PUT', `${path}/notice`)
-  await ask(recorder, 'PUT', `${path}/start`, { at: soon })
+  await callApi(recorder, 'PUT', path, { title, segments, mode: 'HYBRID', plannedStart: soon })
+  await callApi(recorder, 'PUT', `${path}/notice`)
+  await callApi(recorder, 'PUT', `${path}/start`, { at: soon })
   return { gatheringId, path, page: path.replace('/organisations', '/meetings').replace('/gatherings', '') }
 }
 
@@ -58,20 +58,20 @@ test('offline commands survive a restart and are each recorded once', async () =
   const member = await site.openAs('盘文亮', '/')
   const { gatheringId, path, page } = await beginLecture(recorder, '界河边的党课')
   // The member asks for leave, but attends later.
-  const { member: his } = await ask<{ member: { memberId: string } }>(member, 'GET', '/me')
-  await ask(member, 'PUT', `${path}/leave/${his.memberId}`, { reason: 'BORDER_PATROL' })
-  for (const phone of [recorder, member]) await isReady(phone, gatheringId)
+  const { member: his } = await callApi<{ member: { memberId: string } }>(member, 'GET', '/me')
+  await callApi(member, 'PUT', `${path}/leave/${his.memberId}`, { reason: 'BORDER_PATROL' })
+  for (const phone of [recorder, member]) await waitUntilCached(phone, gatheringId)
 
   // The app still loads while offline.
   for (const phone of [recorder, member]) await phone.context().setOffline(true)
   await recorder.goto(`${site.url}${page}/roll`)
-  await truth(recorder).getByText('没有网络').waitFor()
+  await syncStatusBar(recorder).getByText('没有网络').waitFor()
   // Regression check: the member's own leave request must not be labelled “请假 · 自己签到”.
   await recorder.locator('.name-leave').getByText('自己请的').waitFor()
   await recorder.locator('.names button').nth(1).click()
-  await truth(recorder).getByText('本地已存 1 项').waitFor()
+  await syncStatusBar(recorder).getByText('本地已存 1 项').waitFor()
   await recorder.getByRole('button', { name: /其余 \d+ 人都到/ }).click()
-  await truth(recorder).getByText('本地已存 2 项').waitFor()
+  await syncStatusBar(recorder).getByText('本地已存 2 项').waitFor()
   await saveScreenshot(recorder, 'offline-roll')
   expect(await a11yViolations(recorder)).toEqual([])
 
@@ -79,33 +79,33 @@ test('offline commands survive a restart and are each recorded once', async () =
   await member.goto(`${site.url}${page}/sign-in`)
   await member.getByRole('button', { name: /线上/ }).last().click()
   await member.getByText('界河边的党课').waitFor()
-  await truth(member).getByText('本地已存 1 项').waitFor()
+  await syncStatusBar(member).getByText('本地已存 1 项').waitFor()
 
   // The recorder's outbox survives a restart of the app.
   const context = recorder.context()
   await recorder.close()
-  const again = await context.newPage()
-  await again.goto(`${site.url}/sync`)
-  await again.getByText('待发送 2 项').waitFor()
-  await saveScreenshot(again, 'offline-outbox')
-  expect(await a11yViolations(again)).toEqual([])
+  const restarted = await context.newPage()
+  await restarted.goto(`${site.url}/sync`)
+  await restarted.getByText('待发送 2 项').waitFor()
+  await saveScreenshot(restarted, 'offline-outbox')
+  expect(await a11yViolations(restarted)).toEqual([])
   // Regression check: no green freshness indicator contradicts the status bar.
-  await again.goto(site.url)
-  await truth(again).getByText('数据截至').waitFor()
-  expect(await again.locator('.fresh').count()).toBe(0)
-  await again.goto(`${site.url}/me`)
-  await again.getByRole('button', { name: '退出登录' }).click()
-  await again.getByText('还有 2 项没有送出').waitFor()
-  expect(await a11yViolations(again)).toEqual([])
-  await saveScreenshot(again, 'offline-leaving')
-  await again.getByRole('button', { name: '先不退出' }).click()
+  await restarted.goto(site.url)
+  await syncStatusBar(restarted).getByText('数据截至').waitFor()
+  expect(await restarted.locator('.fresh').count()).toBe(0)
+  await restarted.goto(`${site.url}/me`)
+  await restarted.getByRole('button', { name: '退出登录' }).click()
+  await restarted.getByText('还有 2 项没有送出').waitFor()
+  expect(await a11yViolations(restarted)).toEqual([])
+  await saveScreenshot(restarted, 'offline-leaving')
+  await restarted.getByRole('button', { name: '先不退出' }).click()
 
   // Both phones reconnect.
   await context.setOffline(false)
   await member.context().setOffline(false)
-  const whole = () => ask<Whole>(again, 'GET', path)
-  await expect.poll(async () => (await whole()).roster.filter(({ state }) => state.startsWith('PRESENT')).length).toBe(11)
-  for (const phone of [again, member]) await expect.poll(() => truth(phone).count()).toBe(0)
+  const fetchGathering = () => callApi<GatheringDetail>(restarted, 'GET', path)
+  await expect.poll(async () => (await fetchGathering()).roster.filter(({ state }) => state.startsWith('PRESENT')).length).toBe(11)
+  for (const phone of [restarted, member]) await expect.poll(() => syncStatusBar(phone).count()).toBe(0)
   const receipts = await transact(site.app.jobsPool, (ctx) =>
     ctx.query(sql<{ operation: string; count: number }>`select operation, count(*)::int as count from sync.act group by 1 order by 1`),
   )
@@ -122,11 +122,13 @@ test('offline commands survive a restart and are each recorded once', async () =
 test('a rejected offline command is listed by name, and its form reopens with all input', { timeout: 240_000 }, async () => {
   const phone = await site.openAs('白云芬', '/')
   const { gatheringId, path, page } = await beginLecture(phone, '村口的党课')
-  const { roster } = await ask<{ roster: { memberId: string }[] }>(phone, 'GET', path)
+  const { roster } = await callApi<{ roster: { memberId: string }[] }>(phone, 'GET', path)
   const mark = (on: Page, state: string, rows = roster) =>
-    ask(on, 'PUT', `${path}/attendance`, { rows: rows.map(({ memberId }) => ({ memberId, state, deviceAt: new Date().toISOString() })) })
+    callApi(on, 'PUT', `${path}/attendance`, {
+      rows: rows.map(({ memberId }) => ({ memberId, state, deviceAt: new Date().toISOString() })),
+    })
   await mark(phone, 'PRESENT_ONSITE')
-  await isReady(phone, gatheringId)
+  await waitUntilCached(phone, gatheringId)
   await phone.goto(`${site.url}${page}/record`)
   await phone.getByLabel('会议记录').waitFor()
   await phone.context().setOffline(true)
@@ -149,13 +151,13 @@ test('a rejected offline command is listed by name, and its form reopens with al
   await agree.fill(String(all))
   await phone.getByRole('button', { name: '签名并存下' }).click()
   await phone.getByRole('heading', { name: '决议' }).waitFor()
-  await truth(phone).getByText('本地已存 1 项').waitFor()
+  await syncStatusBar(phone).getByText('本地已存 1 项').waitFor()
 
   // Meanwhile the secretary marks five members absent.
   const secretary = await site.openAs('李阿普', '/')
   await mark(secretary, 'ABSENT', roster.slice(0, 5))
   await phone.context().setOffline(false)
-  await truth(phone).getByText('有 1 项请您看一下').waitFor()
+  await syncStatusBar(phone).getByText('有 1 项请您看一下').waitFor()
   await phone.goto(site.url)
   const card = phone.locator('.card', { hasText: '没有办成：会议记录（村口的党课）' })
   await card.getByText(/票数合计/).waitFor()
@@ -171,7 +173,7 @@ test('a rejected offline command is listed by name, and its form reopens with al
   await phone.getByLabel('赞成').fill('1')
   await phone.getByRole('button', { name: '签名并存下' }).click()
   await phone.getByText('先修上段').waitFor()
-  await expect.poll(() => truth(phone).count()).toBe(0)
+  await expect.poll(() => syncStatusBar(phone).count()).toBe(0)
 })
 
 /** Regression: a return date before the departure was queued, then rejected, and the form was cleared without a message. */
@@ -189,24 +191,24 @@ test('an invalid floating registration shows the error at the field and keeps th
 })
 
 test('after a truncated response, the command stays pending and is resent automatically', async () => {
-  const line = await openLine(Number(new URL(site.url).port))
+  const proxy = await startFaultProxy(Number(new URL(site.url).port))
   try {
     const phone = await site.open('/')
-    await phone.goto(line.url)
+    await phone.goto(proxy.url)
     await phone.locator('.sign-in-demo button', { hasText: '白云芬' }).first().click()
     await phone.locator('.tabs').waitFor()
     const { path, page } = await beginLecture(phone, '信号断在半路的党课')
-    await phone.goto(`${line.url}${page}/roll`)
+    await phone.goto(`${proxy.url}${page}/roll`)
     const first = phone.locator('.names button').first()
     await first.waitFor()
-    line.cutAnswerTo('PUT /api/me/acts/')
+    proxy.cutAnswerTo('PUT /api/me/acts/')
     await first.click()
     await phone.getByRole('status').getByText('1 人已存在本机').waitFor()
     await phone.getByRole('status').getByText('已保存').waitFor()
-    await expect.poll(() => truth(phone).count()).toBe(0)
-    const { roster } = await ask<Whole>(phone, 'GET', path)
+    await expect.poll(() => syncStatusBar(phone).count()).toBe(0)
+    const { roster } = await callApi<GatheringDetail>(phone, 'GET', path)
     expect(roster.filter(({ state }) => state.startsWith('PRESENT'))).toHaveLength(1)
   } finally {
-    line.close()
+    proxy.close()
   }
 })

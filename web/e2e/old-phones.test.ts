@@ -4,8 +4,8 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { oldestNames } from '../browsers.ts'
-import { noOldChromium } from './browser.ts'
+import { minBrowserNames } from '../browsers.ts'
+import { oldChromiumSkipReason } from './browser.ts'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 
 const sizes = [
@@ -15,13 +15,13 @@ const sizes = [
 ] as const
 
 /** Collects the page's uncaught errors. */
-function errorsOf(page: Page): string[] {
+function collectPageErrors(page: Page): string[] {
   const errors: string[] = []
   page.on('pageerror', ({ message }) => errors.push(message))
   return errors
 }
 
-describe.skipIf(noOldChromium !== undefined)('in Chromium 92', () => {
+describe.skipIf(oldChromiumSkipReason !== undefined)('in Chromium 92', () => {
   let site: TestSite
   beforeAll(async () => {
     site = await createTestSite({ age: 'old', offline: true })
@@ -30,7 +30,7 @@ describe.skipIf(noOldChromium !== undefined)('in Chromium 92', () => {
 
   test.each(sizes)('the %s app opens and a user signs in', async (size, path) => {
     const page = await site.open(path, { size })
-    const errors = errorsOf(page)
+    const errors = collectPageErrors(page)
     await page.reload()
     await page.locator('.sign-in-demo button').first().click()
     await page.locator('.sign-in').waitFor({ state: 'detached' })
@@ -42,7 +42,7 @@ describe.skipIf(noOldChromium !== undefined)('in Chromium 92', () => {
 
   test('the pass verification page loads without errors', async () => {
     const page = await site.open('/verify')
-    const errors = errorsOf(page)
+    const errors = collectPageErrors(page)
     await page.reload()
     await page.getByRole('heading', { level: 1 }).waitFor()
     await page.waitForLoadState('networkidle')
@@ -60,7 +60,7 @@ describe('in current Chromium', () => {
 
   test('over plain HTTP, pages work online and explain which features need HTTPS', async () => {
     const page = await site.open('/verify')
-    const errors = errorsOf(page)
+    const errors = collectPageErrors(page)
     // A non-local HTTP origin is not a secure context: it has no Web Crypto keys, service worker or `randomUUID`.
     await page.context().route('http://village.test/**', async (route) => {
       // The event stream for incoming calls never ends, so it cannot be buffered and forwarded.
@@ -91,7 +91,7 @@ describe('in current Chromium', () => {
       ['/', '/console', '/screen', '/verify'].map(async (path) => {
         const page = await context.newPage()
         await page.goto(`${site.url}${path}`)
-        await page.getByText(oldestNames.join('、')).first().waitFor()
+        await page.getByText(minBrowserNames.join('、')).first().waitFor()
         await page.getByRole('link', { name: '再试一次' }).waitFor()
         return page
       }),

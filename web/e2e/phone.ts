@@ -6,7 +6,7 @@ import type { TestSite } from './testSite.ts'
 export const dayMilliseconds = 86_400_000
 
 /** Calls the API as the user who is signed in on this page. */
-export const ask = <Answer = Record<string, unknown>>(page: Page, method: string, path: string, body?: object): Promise<Answer> =>
+export const callApi = <Answer = Record<string, unknown>>(page: Page, method: string, path: string, body?: object): Promise<Answer> =>
   page.evaluate(
     async ([how, where, what]) => {
       const headers = {
@@ -14,22 +14,22 @@ export const ask = <Answer = Record<string, unknown>>(page: Page, method: string
         'x-post': localStorage.getItem('yigongli.post') ?? '',
         ...(what === undefined ? {} : { 'content-type': 'application/json' }),
       }
-      const answer = await fetch(`/api${where}`, { method: how, headers, ...(what === undefined ? {} : { body: JSON.stringify(what) }) })
-      if (!answer.ok) throw new Error(`${how} ${where}: ${await answer.text()}`)
-      return (await answer.json()) as never
+      const response = await fetch(`/api${where}`, { method: how, headers, ...(what === undefined ? {} : { body: JSON.stringify(what) }) })
+      if (!response.ok) throw new Error(`${how} ${where}: ${await response.text()}`)
+      return (await response.json()) as never
     },
     [method, path, body] as const,
   )
 
 /** A row of the phone's IndexedDB: its key, its ID if it has one, and its value as text. */
-interface Row {
+interface StoredRow {
   key: string
   id: string | undefined
   text: string
 }
 
 /** Reads all rows of an IndexedDB object store without decrypting them. */
-export const inStore = (page: Page, store: 'shelf' | 'outbox'): Promise<Row[]> =>
+export const readObjectStore = (page: Page, store: 'shelf' | 'outbox'): Promise<StoredRow[]> =>
   page.evaluate(async (name) => {
     const done = <Result>(request: IDBRequest<Result>) =>
       new Promise<Result>((resolve, reject) => {
@@ -37,8 +37,8 @@ export const inStore = (page: Page, store: 'shelf' | 'outbox'): Promise<Row[]> =
         request.addEventListener('error', () => reject(new Error(`${name} cannot be read`)))
       })
     const database = await done(indexedDB.open(`yigongli.${localStorage.getItem('yigongli.account') ?? ''}`))
-    const place = database.transaction(name).objectStore(name)
-    const [keys, values] = await Promise.all([done(place.getAllKeys()), done(place.getAll())])
+    const objectStore = database.transaction(name).objectStore(name)
+    const [keys, values] = await Promise.all([done(objectStore.getAllKeys()), done(objectStore.getAll())])
     database.close()
     const textIn = (value: unknown): string => {
       if (value instanceof ArrayBuffer || ArrayBuffer.isView(value)) return new TextDecoder().decode(value)
@@ -48,7 +48,7 @@ export const inStore = (page: Page, store: 'shelf' | 'outbox'): Promise<Row[]> =
     return (values as { id?: string }[]).map((value, n) => ({ key: JSON.stringify(keys[n]), id: value.id, text: textIn(value) }))
   }, store)
 
-export interface PhoneOf {
+export interface PhoneOptions {
   /** The phone number used to sign in. */
   number: string
   /** Milliseconds by which its clock is ahead. */
@@ -65,7 +65,7 @@ export class Phone {
   /** Scenario time minus server time, in milliseconds. */
   #shift: number
 
-  private constructor(url: string, page: Page, { ahead, at }: PhoneOf) {
+  private constructor(url: string, page: Page, { ahead, at }: PhoneOptions) {
     this.#url = url
     this.#page = page
     this.#context = page.context()
@@ -74,19 +74,19 @@ export class Phone {
   }
 
   /** Creates an online phone and signs in with an SMS code. */
-  static async open({ browser, url }: Pick<TestSite, 'browser' | 'url'>, of: PhoneOf): Promise<Phone> {
+  static async open({ browser, url }: Pick<TestSite, 'browser' | 'url'>, options: PhoneOptions): Promise<Phone> {
     const context = await browser.newContext({
       viewport: { width: 360, height: 780 },
       locale: 'zh-CN',
       timezoneId: 'Asia/Shanghai',
       reducedMotion: 'reduce',
     })
-    await context.clock.install({ time: of.at + of.ahead })
-    const phone = new Phone(url, await context.newPage(), of)
+    await context.clock.install({ time: options.at + options.ahead })
+    const phone = new Phone(url, await context.newPage(), options)
     await phone.#hear()
     await phone.go('/')
     const { page } = phone
-    await page.getByLabel('手机号').fill(of.number)
+    await page.getByLabel('手机号').fill(options.number)
     await page.getByRole('button', { name: '获取验证码' }).click()
     await page.getByRole('status').getByText(/\d{6}/).waitFor()
     await page.getByRole('button', { name: '登录', exact: true }).click()
@@ -108,7 +108,7 @@ export class Phone {
     await this.go('/carry')
     await this.#page.getByRole('button', { name: '打成包裹' }).waitFor()
     const has = async () => {
-      if ((await inStore(this.#page, 'shelf')).some(({ key }) => key.includes(gatheringId))) return true
+      if ((await readObjectStore(this.#page, 'shelf')).some(({ key }) => key.includes(gatheringId))) return true
       await this.go('/sync')
       return false
     }
@@ -117,7 +117,7 @@ export class Phone {
 
   /** Returns the IDs of commands that the server has not acknowledged. */
   async outbox(): Promise<string[]> {
-    return (await inStore(this.#page, 'outbox')).flatMap(({ id }) => id ?? [])
+    return (await readObjectStore(this.#page, 'outbox')).flatMap(({ id }) => id ?? [])
   }
 
   /**
@@ -125,9 +125,9 @@ export class Phone {
    * @param moment the new scenario time, in epoch milliseconds
    */
   async wait(moment: number): Promise<void> {
-    const shown = await this.#page.evaluate(() => Date.now())
+    const phoneTime = await this.#page.evaluate(() => Date.now())
     this.#shift = moment - Date.now()
-    await this.#context.clock.fastForward(Math.max(0, moment + this.#ahead - shown))
+    await this.#context.clock.fastForward(Math.max(0, moment + this.#ahead - phoneTime))
   }
 
   async leave(): Promise<void> {
@@ -153,13 +153,13 @@ export class Phone {
       // The event stream for incoming calls never ends and is not used for clock sync.
       if (route.request().resourceType() === 'eventsource') return route.continue()
       try {
-        const answer = await route.fetch()
+        const response = await route.fetch()
         if (losing && route.request().url().includes('/api/me/acts/')) {
           losing = false
           return await route.abort()
         }
         const date = new Date(Date.now() + this.#shift).toUTCString()
-        await route.fulfill({ response: answer, headers: { ...answer.headers(), date } })
+        await route.fulfill({ response, headers: { ...response.headers(), date } })
       } catch {
         // The page has navigated away and no longer needs the response.
       }

@@ -8,7 +8,7 @@ import pg from 'pg'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { demoId } from '#modules/directory/organisations'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled, toPage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -20,7 +20,7 @@ const rows = (page: Page) => page.locator('.rows tbody tr')
 const record = (page: Page) => page.locator('.beside-record')
 
 /** Ages all sessions so that the next sensitive action requires re-authentication. */
-async function letProofsAge(): Promise<void> {
+async function expireRecentAuth(): Promise<void> {
   const owner = new pg.Client({ connectionString: site.databaseUrl })
   await owner.connect()
   await owner.query(`update platform.session set proven_at = proven_at - interval '1 hour'`)
@@ -28,7 +28,7 @@ async function letProofsAge(): Promise<void> {
   site.app.services.forget()
 }
 
-async function prove(page: Page): Promise<void> {
+async function reauthenticate(page: Page): Promise<void> {
   await page.getByRole('button', { name: '获取验证码' }).click()
   await page.locator('.proof [role=status]').waitFor()
   await page.locator('.proof [type=submit]').click()
@@ -37,9 +37,9 @@ async function prove(page: Page): Promise<void> {
 test('a wide-scope post is granted by two people and ended by one after a preview', { timeout: 300_000 }, async () => {
   const page = await site.openAs('孙静', '/console', { size: 'console' })
   await page.getByRole('region', { name: '等您办的' }).waitFor()
-  await settled(page)
+  await waitForLoaded(page)
   expect(await page.getByRole('region', { name: '等您办的' }).locator('a[href="/console/me/agreements"]').count()).toBe(0)
-  await toPage(page, '安全')
+  await goToConsolePage(page, '安全')
   await rows(page).first().waitFor()
   await page.getByRole('combobox', { name: '党组织' }).fill('金水河镇党委')
   await page.locator('.ant-select-item-option-active', { hasText: '金水河镇党委' }).waitFor()
@@ -48,7 +48,7 @@ test('a wide-scope post is granted by two people and ended by one after a previe
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'console-posts')
 
-  await letProofsAge()
+  await expireRecentAuth()
   await page.getByRole('button', { name: '授予岗位' }).click()
   await record(page).getByLabel('姓名').fill('普秀英')
   await record(page).getByLabel('手机号').fill('19700000001')
@@ -56,7 +56,7 @@ test('a wide-scope post is granted by two people and ended by one after a previe
   await saveScreenshot(page, 'console-posts-grant')
   expect(await a11yViolations(page)).toEqual([])
   await record(page).getByRole('button', { name: '授予岗位' }).click()
-  await prove(page)
+  await reauthenticate(page)
   await record(page).getByText('等另一个人（组织部管理员或安全管理员）同意后办理').waitFor()
   await saveScreenshot(page, 'console-posts-waiting')
   await record(page).getByRole('link', { name: '看办到哪一步' }).click()
@@ -90,12 +90,12 @@ test('a wide-scope post is granted by two people and ended by one after a previe
 
 test("an officer sees the organisation's posts on its page", { timeout: 300_000 }, async () => {
   const page = await site.openAs('李阿普', '/console', { size: 'console' })
-  await toPage(page, '概况')
+  await goToConsolePage(page, '概况')
   const part = page.getByRole('region', { name: '岗位', exact: true })
   await part.getByRole('button', { name: '结束白云芬的支部记录人岗位' }).click()
   await part.getByText('白云芬不再担任').waitFor()
   expect(await part.getByRole('button', { name: /^结束(李阿普|.*的党员岗位)/ }).count()).toBe(0)
-  await settled(page)
+  await waitForLoaded(page)
   expect(await a11yViolations(page)).toEqual([])
   await part.scrollIntoViewIfNeeded()
   await saveScreenshot(page, 'console-organisation-posts')
@@ -132,7 +132,7 @@ test('after the secretary transfers out, the successor receives the post in thre
   await record(town).getByLabel('转到哪个支部').fill('普角村第一党支部')
   await town.locator('.ant-select-item-option-active', { hasText: '普角村第一党支部' }).waitFor()
   await town.keyboard.press('Enter')
-  await settled(town)
+  await waitForLoaded(town)
   expect(await a11yViolations(town)).toEqual([])
   await saveScreenshot(town, 'console-transfer')
   await record(town).getByRole('button', { name: '转接', exact: true }).click()
@@ -156,11 +156,11 @@ test('after the secretary transfers out, the successor receives the post in thre
   expect(await a11yViolations(town)).toEqual([])
   await saveScreenshot(town, 'console-secretary-asked')
 
-  const guard = await site.openAs('孙静', '/console/me/agreements', { size: 'console' })
-  await guard.getByText(/^授予盘文亮（199\*{4}0004）隔界村党支部的支部书记岗位/).waitFor()
-  await saveScreenshot(guard, 'console-secretary-agree')
-  await guard.getByRole('button', { name: '同意并办理' }).click()
-  await guard.getByText('没有等您同意的事').waitFor()
+  const securityAdmin = await site.openAs('孙静', '/console/me/agreements', { size: 'console' })
+  await securityAdmin.getByText(/^授予盘文亮（199\*{4}0004）隔界村党支部的支部书记岗位/).waitFor()
+  await saveScreenshot(securityAdmin, 'console-secretary-agree')
+  await securityAdmin.getByRole('button', { name: '同意并办理' }).click()
+  await securityAdmin.getByText('没有等您同意的事').waitFor()
 
   // An app that is already open switches to the new post and offers its first step, without a reload.
   await phone.getByRole('link', { name: '支部', exact: true }).click()

@@ -6,7 +6,7 @@
  */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -15,7 +15,7 @@ beforeAll(async () => {
 afterAll(() => site.close())
 
 /** Lists tap targets smaller than 56 px. A switch is measured together with its label. */
-const tooSmall = (page: Page) =>
+const findSmallTargets = (page: Page) =>
   page.evaluate(() => {
     const targets = [...document.querySelectorAll('.page :is(a:not(.cover), button, input, select, textarea, summary)')]
     const missed = targets.filter((target) => {
@@ -28,7 +28,7 @@ const tooSmall = (page: Page) =>
 async function go(page: Page, path: string): Promise<void> {
   await page.goto(`${site.url}${path}`)
   await page.locator('.page main').waitFor()
-  await settled(page)
+  await waitForLoaded(page)
 }
 
 test('an older secretary gets large targets, read-aloud, a call list and push notifications', async () => {
@@ -40,11 +40,11 @@ test('an older secretary gets large targets, read-aloud, a call list and push no
   await page.addInitScript(() => {
     const spoken: string[] = []
     Object.assign(window, { spoken })
-    window.speechSynthesis.speak = (words) => void spoken.push(words.text)
+    window.speechSynthesis.speak = (utterance) => void spoken.push(utterance.text)
   })
   for (const path of ['/', '/notices', '/notices/ring', '/me', '/me/reminders', '/meetings']) {
     await go(page, path)
-    expect(await tooSmall(page), path).toEqual([])
+    expect(await findSmallTargets(page), path).toEqual([])
     expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth), path).toBeLessThanOrEqual(0)
   }
   await go(page, '/')

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, settled, toPage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded, goToConsolePage } from './testSite.ts'
 
 const secretary = '李阿普'
 const recorder = '白云芬'
@@ -22,12 +22,13 @@ afterAll(() => site.close())
 async function go(page: Page, path: string): Promise<void> {
   await page.goto(`${site.url}${path}`)
   await page.locator('main').first().waitFor()
-  await settled(page)
+  await waitForLoaded(page)
 }
-const tooWide = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
+const horizontalOverflow = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
 
 /** Checks that focus stays in the main area after the pressed button disappears. */
-const goesOn = (page: Page) => expect.poll(() => page.evaluate(() => document.activeElement?.closest('main') !== null)).toBe(true)
+const expectFocusInMain = (page: Page) =>
+  expect.poll(() => page.evaluate(() => document.activeElement?.closest('main') !== null)).toBe(true)
 
 /** Gives every member the same grade and casts the ballot. */
 async function vote(page: Page): Promise<void> {
@@ -40,7 +41,7 @@ async function vote(page: Page): Promise<void> {
 }
 
 /** Deletes the ballot box, as a power cut would. */
-async function loseBox(): Promise<void> {
+async function deleteBallotBox(): Promise<void> {
   const memory = site.app.services.memoryDir
   for (const name of await readdir(memory, { recursive: true }))
     if (/^yigongli-[\w-]+\/.{36}-\d{4}$/.test(name)) await rm(join(memory, name))
@@ -58,25 +59,25 @@ test('a member creates, updates and closes a pledge, each on a single page', asy
   await page.getByRole('heading', { name: '正在办' }).waitFor()
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'promises-one')
-  for (const [act, question, said] of [
+  for (const [act, question, text] of [
     ['写进展', '现在怎么样了？', '两户天天去'],
     ['结束承诺', '用一句话说说结果', '三户都挑到了'],
   ] as const) {
     await go(page, '/reviews')
     await page.getByRole('listitem').filter({ hasText: '给三户老人挑水' }).getByRole('link', { name: act }).click()
-    await page.getByLabel(question).fill(said)
+    await page.getByLabel(question).fill(text)
     await page.getByRole('button', { name: '提交' }).click()
-    await page.getByText(said).first().waitFor()
+    await page.getByText(text).first().waitFor()
   }
   await saveScreenshot(page, 'promises-closed')
-  const keeper = await site.openAs(recorder, '/')
-  await go(keeper, '/reviews/promises')
-  await keeper.getByText('给三户老人挑水').waitFor()
-  await saveScreenshot(keeper, 'promises-branch')
+  const recorderPhone = await site.openAs(recorder, '/')
+  await go(recorderPhone, '/reviews/promises')
+  await recorderPhone.getByText('给三户老人挑水').waitFor()
+  await saveScreenshot(recorderPhone, 'promises-branch')
 })
 
 test('a branch reviews its members', { timeout: 240_000 }, async () => {
-  const [chief, keeper, member] = [
+  const [secretaryPhone, recorderPhone, member] = [
     await site.openAs(secretary, '/'),
     await site.openAs(recorder, '/'),
     await site.openAs(patrolling, '/', { theme: 'dark' }),
@@ -96,20 +97,20 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await saveScreenshot(member, 'reviews-letter-dark')
 
   // The secretary opens the review on the phone.
-  await go(chief, '/reviews/branch')
-  expect(await a11yViolations(chief)).toEqual([])
-  await saveScreenshot(chief, 'reviews-branch')
+  await go(secretaryPhone, '/reviews/branch')
+  expect(await a11yViolations(secretaryPhone)).toEqual([])
+  await saveScreenshot(secretaryPhone, 'reviews-branch')
   // On a slow connection, the switch updates before the response arrives. The next step must wait for the response.
-  await chief.route('**/preparation', async (route) => {
+  await secretaryPhone.route('**/preparation', async (route) => {
     const response = await route.fetch()
     await pause(800)
     await route.fulfill({ response })
   })
-  await chief.getByRole('switch', { name: /征求意见/ }).click()
-  await chief.getByRole('switch', { name: /征求意见/, checked: true }).waitFor()
-  await chief.getByRole('button', { name: '开始评议' }).click()
-  await chief.getByRole('button', { name: '截止并计票' }).waitFor()
-  await goesOn(chief)
+  await secretaryPhone.getByRole('switch', { name: /征求意见/ }).click()
+  await secretaryPhone.getByRole('switch', { name: /征求意见/, checked: true }).waitFor()
+  await secretaryPhone.getByRole('button', { name: '开始评议' }).click()
+  await secretaryPhone.getByRole('button', { name: '截止并计票' }).waitFor()
+  await expectFocusInMain(secretaryPhone)
 
   // 今天 asks the member to write a self-assessment and to vote. His draft is restored when he returns.
   await go(member, '/')
@@ -126,43 +127,43 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   expect(await a11yViolations(member)).toEqual([])
   await member.getByRole('button', { name: '封存送出' }).click()
   await member.getByText('已写，封存').waitFor()
-  await go(keeper, '/reviews/ballot')
-  expect(await a11yViolations(keeper)).toEqual([])
-  await saveScreenshot(keeper, 'reviews-ballot')
-  for (const page of [member, keeper, chief]) await vote(page)
+  await go(recorderPhone, '/reviews/ballot')
+  expect(await a11yViolations(recorderPhone)).toEqual([])
+  await saveScreenshot(recorderPhone, 'reviews-ballot')
+  for (const page of [member, recorderPhone, secretaryPhone]) await vote(page)
   await go(member, '/')
   for (const name of ['写自评', '去投票']) expect(await member.getByRole('link', { name }).count(), name).toBe(0)
 
   // After the ballot box is lost, each phone resends its ballot automatically and anonymously when the app opens.
   await member.goto('about:blank')
-  await loseBox()
-  for (const page of [keeper, chief]) {
-    const handedIn = page.waitForRequest((request) => request.method() === 'PUT' && request.url().includes('/api/ballots/'))
+  await deleteBallotBox()
+  for (const page of [recorderPhone, secretaryPhone]) {
+    const ballotRequest = page.waitForRequest((request) => request.method() === 'PUT' && request.url().includes('/api/ballots/'))
     await go(page, '/')
-    const headers = await (await handedIn).allHeaders()
+    const headers = await (await ballotRequest).allHeaders()
     expect(Object.keys(headers).filter((name) => /cookie|device|post|referer/.test(name))).toEqual([])
-    expect((await (await handedIn).response())?.ok()).toBe(true)
+    expect((await (await ballotRequest).response())?.ok()).toBe(true)
   }
-  await go(chief, '/reviews/branch')
-  await chief.getByText('已领票 3 · 箱中 2').waitFor()
-  await chief.getByText('有 1 张票还没进票箱').waitFor()
-  await saveScreenshot(chief, 'reviews-branch-missing')
+  await go(secretaryPhone, '/reviews/branch')
+  await secretaryPhone.getByText('已领票 3 · 箱中 2').waitFor()
+  await secretaryPhone.getByText('有 1 张票还没进票箱').waitFor()
+  await saveScreenshot(secretaryPhone, 'reviews-branch-missing')
   await go(member, '/')
 
   // Check the branch pages in large-text mode at 320 px.
-  await keeper.evaluate(() => localStorage.setItem('yigongli.elder', 'yes'))
-  await keeper.setViewportSize({ width: 320, height: 780 })
+  await recorderPhone.evaluate(() => localStorage.setItem('yigongli.elder', 'yes'))
+  await recorderPhone.setViewportSize({ width: 320, height: 780 })
   for (const path of ['/reviews', '/reviews/branch', '/reviews/branch/talks', '/reviews/rectifications', '/reviews/promises']) {
-    await go(keeper, path)
-    expect(await a11yViolations(keeper), path).toEqual([])
-    expect(await tooWide(keeper), path).toBeLessThanOrEqual(0)
-    await saveScreenshot(keeper, `reviews-elder${path.replaceAll('/', '-')}`)
+    await go(recorderPhone, path)
+    expect(await a11yViolations(recorderPhone), path).toEqual([])
+    expect(await horizontalOverflow(recorderPhone), path).toBeLessThanOrEqual(0)
+    await saveScreenshot(recorderPhone, `reviews-elder${path.replaceAll('/', '-')}`)
   }
 
   // In the console, the recorder enters paper votes by keyboard, and the secretary starts the count.
   const desk = await site.openAs(recorder, '/console', { size: 'console' })
-  await toPage(desk, '民主评议')
-  await settled(desk)
+  await goToConsolePage(desk, '民主评议')
+  await waitForLoaded(desk)
   await desk.getByText('已领票 3 · 箱中 3').waitFor()
   expect(await a11yViolations(desk)).toEqual([])
   await saveScreenshot(desk, 'reviews-console')
@@ -177,7 +178,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await desk.keyboard.press('Enter')
   await desk.getByText('2 · 4 · 0 · 0').waitFor()
   const office = await site.openAs(secretary, '/console', { size: 'console' })
-  await toPage(office, '民主评议')
+  await goToConsolePage(office, '民主评议')
   await office.getByText('白云芬的纸质票还没有录入').waitFor()
   await office.getByRole('button', { name: '截止并计票' }).click()
   await office.getByText('截止后不能再投票').waitFor()
@@ -190,7 +191,7 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   expect(await a11yViolations(office)).toEqual([])
   await office.getByRole('button', { name: '作废', exact: true }).click()
   await office.getByText(/“优秀”一般不超过三分之一/).waitFor()
-  await goesOn(office)
+  await expectFocusInMain(office)
 
   // The member's phone tells him that his ballot was voided.
   await go(member, '/reviews')
@@ -200,10 +201,10 @@ test('a branch reviews its members', { timeout: 240_000 }, async () => {
   await saveScreenshot(member, 'reviews-turns-paper-dark')
   await member.getByRole('button', { name: '我已投纸质票' }).click()
   await member.getByText('手机票作废了，请改投纸质票').waitFor({ state: 'detached' })
-  await goesOn(member)
-  await go(chief, '/')
-  await chief.getByRole('link', { name: '写意见' }).waitFor()
-  await saveScreenshot(chief, 'reviews-turns-secretary')
+  await expectFocusInMain(member)
+  await go(secretaryPhone, '/')
+  await secretaryPhone.getByRole('link', { name: '写意见' }).waitFor()
+  await saveScreenshot(secretaryPhone, 'reviews-turns-secretary')
 
   // The secretary writes an opinion on the same page. Opening the self-assessment records a purpose.
   await office.getByRole('grid', { name: '参加评议的党员' }).locator('tbody tr', { hasText: patrolling }).click()

@@ -12,7 +12,7 @@ import { demoId, findNode } from '#modules/directory/organisations'
 import { type Node, transact } from '#platform'
 import { registerMembers } from '../../server/test/membership.ts'
 import { Person, signInAs } from '../../server/test/person.ts'
-import { report } from '../../server/test/reporting.ts'
+import { submitTestReport } from '../../server/test/reporting.ts'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
 
 const viewer = '王海燕'
@@ -22,14 +22,14 @@ vi.setConfig({ testTimeout: 240_000 })
 
 let site: TestSite
 let desk: Page | undefined
-const open: Page[] = []
+const openPages: Page[] = []
 beforeAll(async () => {
   site = await createTestSite()
 })
 afterAll(() => site.close())
 afterEach(async () => {
   await desk?.context().setOffline(false)
-  for (const page of open.splice(0)) await page.close()
+  for (const page of openPages.splice(0)) await page.close()
 })
 
 /** Opens the screen as the viewer. All tests share one browser context because sign-ins are rate-limited. */
@@ -42,15 +42,15 @@ async function openScreen(theme: 'light' | 'dark' = 'dark', path = '/screen'): P
   }, theme)
   const page = await desk.context().newPage()
   await page.goto(`${site.url}${path}`)
-  open.push(page)
+  openPages.push(page)
   return page
 }
 
 const heading = (page: Page) => page.locator('h1').textContent()
-const atHeading = (page: Page, name: string) => page.locator('h1', { hasText: name }).waitFor()
+const waitForHeading = (page: Page, name: string) => page.locator('h1', { hasText: name }).waitFor()
 
 /** Presses arrow keys until the link has focus. */
-async function steerTo(page: Page, link: string): Promise<void> {
+async function focusByArrowKeys(page: Page, link: string): Promise<void> {
   for (let step = 0; step < 60; step += 1) {
     const key = await page.evaluate((selector) => {
       const target = document.querySelector(selector)
@@ -71,11 +71,11 @@ async function steerTo(page: Page, link: string): Promise<void> {
 }
 
 /** Signs in a user who may read the records of the whole province. */
-const department = async () => signInAs(site.app, { role: 'ORG_DEPARTMENT', node: await nodeOf(demoId('committee', '530000000000')) })
+const signInDepartment = async () => signInAs(site.app, { role: 'ORG_DEPARTMENT', node: await nodeOf(demoId('committee', '530000000000')) })
 
 /** Returns the 隔界村 branch with a signed-in recorder and secretary. */
 async function borderVillage(): Promise<{ branch: Node; recorder: Person; secretary: Person }> {
-  const { items } = await (await department()).call(searchOrganisations, { query: { q: '隔界村党支部', limit: 5 } })
+  const { items } = await (await signInDepartment()).call(searchOrganisations, { query: { q: '隔界村党支部', limit: 5 } })
   const branch = await nodeOf(items[0]?.id ?? '')
   return {
     branch,
@@ -85,8 +85,8 @@ async function borderVillage(): Promise<{ branch: Node; recorder: Person; secret
 }
 
 /** Finds the first gathering with absentees, and their names. The result depends on the day the demo was seeded. */
-async function someoneAway(organisationId: string, gatheringIds: readonly string[]): Promise<{ gatheringId: string; away: string[] }> {
-  const reader = await department()
+async function findAbsentees(organisationId: string, gatheringIds: readonly string[]): Promise<{ gatheringId: string; away: string[] }> {
+  const reader = await signInDepartment()
   for (const gatheringId of gatheringIds) {
     const { roster } = await reader.call(getGathering, { params: { organisationId, gatheringId } })
     const away = roster.filter(({ state }) => !state.startsWith('PRESENT')).map(({ name }) => name)
@@ -102,7 +102,7 @@ async function nodeOf(id: string): Promise<Node> {
 }
 
 /** Creates a party lecture that has just ended and is recorded but not confirmed. */
-async function recordedGathering(branch: Node, recorder: Person) {
+async function createRecordedGathering(branch: Node, recorder: Person) {
   const gatheringId = crypto.randomUUID()
   const params = { organisationId: branch.id, gatheringId }
   const [start, end] = [-120, -30].map((minutes) => new Date(Date.now() + minutes * 60_000).toISOString())
@@ -139,10 +139,10 @@ describe('drill-down', () => {
 
     const left: string[] = []
     const down = async (link: string, to: string) => {
-      await steerTo(page, link)
+      await focusByArrowKeys(page, link)
       left.push((await page.locator(link).first().getAttribute('data-way')) ?? '')
       await page.keyboard.press('Enter')
-      await atHeading(page, to)
+      await waitForHeading(page, to)
     }
     await down('[data-area^="5325"]', '红河')
     await saveScreenshot(page, 'screen-prefecture-dark')
@@ -159,11 +159,11 @@ describe('drill-down', () => {
     await saveScreenshot(page, 'screen-branch-dark')
     const [, organisationId = ''] = /o\/([^/]+)/.exec(page.url()) ?? []
     const archived = await page.locator('tr', { hasText: '已归档' }).locator('a').all()
-    const { gatheringId: held, away } = await someoneAway(
+    const { gatheringId: held, away } = await findAbsentees(
       organisationId,
       await Promise.all(archived.map(async (link) => (await link.getAttribute('data-way')) ?? '')),
     )
-    await steerTo(page, `[data-way="${held}"]`)
+    await focusByArrowKeys(page, `[data-way="${held}"]`)
     await page.keyboard.press('Enter')
     await page.getByTestId('record').waitFor()
     expect(await a11yViolations(page)).toEqual([])
@@ -246,14 +246,14 @@ describe('治理和服务', () => {
     await page.getByRole('link', { name: '组织生活', exact: true }).focus()
     await page.keyboard.press('ArrowRight')
     await page.keyboard.press('Enter')
-    const inHand = page.getByRole('button', { name: /^随手拍 在办/ })
-    const before = Number(await inHand.textContent())
-    await report(new Person(site.app.http))
-    await expect.poll(async () => Number(await inHand.textContent())).toBe(before + 1)
+    const inProgress = page.getByRole('button', { name: /^随手拍 在办/ })
+    const before = Number(await inProgress.textContent())
+    await submitTestReport(new Person(site.app.http))
+    await expect.poll(async () => Number(await inProgress.textContent())).toBe(before + 1)
     await saveScreenshot(page, 'screen-governance-dark')
-    await steerTo(page, '[data-area^="5325"]')
+    await focusByArrowKeys(page, '[data-area^="5325"]')
     await page.keyboard.press('Enter')
-    await atHeading(page, '红河')
+    await waitForHeading(page, '红河')
     await page.getByRole('button', { name: /^培训 在办/ }).press('Enter')
     await page.locator('.records tbody tr').first().waitFor()
     expect(await page.locator('.records tbody tr').count()).toBe(Number(await page.locator('.opening h2 b').textContent()))
@@ -266,23 +266,23 @@ describe('治理和服务', () => {
 
   test('a county head starts on this board and sees the same figure on 今天', async () => {
     const page = await site.openAs('段永平', '/screen', { size: 'screen', theme: 'dark' })
-    open.push(page)
-    const inHand = await page.getByRole('button', { name: /^指挥和值班 在办/ }).textContent()
+    openPages.push(page)
+    const inProgress = await page.getByRole('button', { name: /^指挥和值班 在办/ }).textContent()
     expect(await a11yViolations(page)).toEqual([])
     await saveScreenshot(page, 'screen-county-head-dark')
     await page.goto(`${site.url}/console`)
     await page
       .locator('.today-figures li', { hasText: '指挥和值班' })
-      .getByRole('link', { name: `在办 ${inHand}` })
+      .getByRole('link', { name: `在办 ${inProgress}` })
       .click()
-    await expect.poll(() => page.getByRole('grid').getByRole('row').count()).toBe(1 + Number(inHand))
+    await expect.poll(() => page.getByRole('grid').getByRole('row').count()).toBe(1 + Number(inProgress))
   })
 })
 
 describe('live updates', () => {
   test('a confirmed gathering updates the counter, highlights its prefecture and can be opened', async () => {
     const { branch, recorder, secretary } = await borderVillage()
-    const { params, title, version } = await recordedGathering(branch, recorder)
+    const { params, title, version } = await createRecordedGathering(branch, recorder)
     const page = await openScreen()
     await page.getByTestId('counter-gatherings').waitFor()
     await page.locator('.just li').first().waitFor()
@@ -322,18 +322,18 @@ describe('live updates', () => {
     const devtools = await page.context().newCDPSession(page)
     const members = page.getByTestId('fact-members').locator('b')
     const shown = async () => Number((await members.textContent())?.replaceAll(',', ''))
-    const happen = async (times: number) => {
+    const addMembers = async (times: number) => {
       const before = await shown()
       await registerMembers(secretary, branch, times)
       await expect.poll(shown).toBe(before + times)
     }
-    await happen(60)
-    const first = await weigh(devtools)
+    await addMembers(60)
+    const first = await measureMemory(devtools)
     for (let round = 0; round < 3; round += 1) {
       site.app.http.server.closeAllConnections()
-      await happen(100)
+      await addMembers(100)
     }
-    const last = await weigh(devtools)
+    const last = await measureMemory(devtools)
     console.log(
       `heap after 60 happenings ${first.megabytes.toFixed(2)} MB, after 360 ${last.megabytes.toFixed(2)} MB; nodes ${first.nodes} and ${last.nodes}; listeners ${first.listeners} and ${last.listeners}`,
     )
@@ -344,7 +344,7 @@ describe('live updates', () => {
   })
 })
 
-async function weigh(devtools: CDPSession): Promise<{ megabytes: number; nodes: number; listeners: number }> {
+async function measureMemory(devtools: CDPSession): Promise<{ megabytes: number; nodes: number; listeners: number }> {
   await devtools.send('HeapProfiler.collectGarbage')
   const { usedSize } = await devtools.send('Runtime.getHeapUsage')
   const { nodes, jsEventListeners } = await devtools.send('Memory.getDOMCounters')

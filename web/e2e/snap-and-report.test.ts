@@ -8,8 +8,8 @@ import sharp from 'sharp'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { addDays, dayOf } from '#rules'
 import { type TestSite, checkBothThemes, checkPage, createTestSite } from './testSite.ts'
-import { hardCase, whereItIsFound } from './hard-case.ts'
-import { inStore } from './phone.ts'
+import { resolveHardCase, checkCommunityNavigation } from './hard-case.ts'
+import { readObjectStore } from './phone.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -17,7 +17,7 @@ beforeAll(async () => {
 })
 afterAll(() => site.close())
 
-async function photo(bags: number, placed = true) {
+async function createPhoto(bags: number, hasGps = true) {
   const patch = (left: number, top: number, width: number, height: number, background: string) => ({
     left,
     top,
@@ -33,35 +33,35 @@ async function photo(bags: number, placed = true) {
   const buffer = await sharp(patch(0, 0, 800, 600, '#d9cbb2').input)
     .composite(street)
     .jpeg()
-    .withExif({ IFD0: { Model: 'CANARY-CAMERA' }, IFD3: placed ? place : {} })
+    .withExif({ IFD0: { Model: 'CANARY-CAMERA' }, IFD3: hasGps ? place : {} })
     .toBuffer()
   return { name: 'CANARY-NAME.jpg', mimeType: 'image/jpeg', buffer }
 }
 
 async function showsPasserBy(picture: Buffer): Promise<boolean> {
-  const dots = await sharp(picture).raw().toBuffer()
-  return dots.some((red, n) => n % 3 === 0 && red - (dots[n + 1] ?? 0) > 40 && (dots[n + 2] ?? 0) - (dots[n + 1] ?? 0) > 40)
+  const pixels = await sharp(picture).raw().toBuffer()
+  return pixels.some((red, n) => n % 3 === 0 && red - (pixels[n + 1] ?? 0) > 40 && (pixels[n + 2] ?? 0) - (pixels[n + 1] ?? 0) > 40)
 }
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click()
 
-async function signal(page: Page, is: boolean): Promise<void> {
-  if (!is) await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
-  await page.context().setOffline(!is)
-  if (is) await page.evaluate(() => void window.dispatchEvent(new Event('online')))
+async function setOnline(page: Page, online: boolean): Promise<void> {
+  if (!online) await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
+  await page.context().setOffline(!online)
+  if (online) await page.evaluate(() => void window.dispatchEvent(new Event('online')))
 }
 
 /** Counts the entries in the phone's offline store for reports. */
-const keptJobs = (page: Page) =>
+const countStoredEntries = (page: Page) =>
   page.evaluate(async () => {
     const done = <T>(request: IDBRequest<T>) =>
       new Promise<T>((resolve) => request.addEventListener('success', () => resolve(request.result)))
     return done((await done(indexedDB.open('yigongli.reports'))).transaction('thing').objectStore('thing').count())
   })
 
-async function fromToday(who: string, stands: string): Promise<Page> {
+async function openTask(who: string, status: string): Promise<Page> {
   const page = await site.openAs(who, '/console', { size: 'console' })
-  await page.getByRole('listitem').filter({ hasText: '随手拍' }).filter({ hasText: stands }).getByRole('link').click()
+  await page.getByRole('listitem').filter({ hasText: '随手拍' }).filter({ hasText: status }).getByRole('link').click()
   await page.getByRole('row').filter({ hasText: '三天' }).getByText('暴露垃圾').click()
   await page.getByRole('img', { name: '照片' }).waitFor()
   return page
@@ -78,9 +78,9 @@ test('an offline photo report is solved after a wrong assignment and an incomple
     request.push = (chunk: Buffer | null) => (chunk && body.push(chunk), push(chunk))
   })
   const phone = await site.open('/')
-  await signal(phone, false)
+  await setOnline(phone, false)
   await phone.getByRole('link', { name: '随手拍，不用登录' }).click()
-  const original = await photo(6)
+  const original = await createPhoto(6)
   await phone.getByLabel('从相册选').waitFor()
   await checkPage(phone, 'reports-snap')
   await phone.getByLabel('从相册选').setInputFiles([original, { name: 'a.heic', mimeType: 'image/heic', buffer: Buffer.from('ftypheic') }])
@@ -98,46 +98,48 @@ test('an offline photo report is solved after a wrong assignment and an incomple
   await phone.getByRole('heading', { name: '已存在本机，有网络时自动送出' }).waitFor()
   await checkPage(phone, 'reports-waits')
   await phone.reload()
-  await signal(phone, true)
+  await setOnline(phone, true)
   await phone.getByRole('heading', { name: '已收到，待派单' }).waitFor()
   const uploads = received.filter(({ head }) => head.includes('report-files')).map(({ body }) => Buffer.concat(body))
   expect(await Promise.all([original.buffer, ...uploads].map(showsPasserBy))).toEqual([true, false])
   expect(received.map(({ body }) => body.join('')).join(), 'where she stood, to a hundred metres').toContain('[101.516,25.056]')
   for (const { head, body } of received) expect(head + Buffer.concat(body).toString('latin1')).not.toMatch(/CANARY|Exif|cookie|x-device-id/)
 
-  const centre = await fromToday('起晓燕', '待派单')
+  const centre = await openTask('起晓燕', '待派单')
   await checkPage(centre, 'reports-centre')
   await press(centre, '派单')
   await centre.getByRole('radio', { name: '物业小区' }).check()
   await press(centre, '派单')
   await centre.getByText('同一处第3次').waitFor()
 
-  const wrong = await fromToday('张立新', '办理中')
-  await press(wrong, '不归我们管')
-  await wrong.getByLabel('为什么不归本单位管').fill('桥头在小区围墙外，是市政道路。')
-  await wrong.getByLabel('该由谁办').selectOption('URBAN')
-  await checkPage(wrong, 'reports-not-ours')
-  await press(wrong, '不归我们管')
-  await wrong.getByText('已办：不归我们管').waitFor()
-  await wrong.context().close()
+  const wrongUnit = await openTask('张立新', '办理中')
+  await press(wrongUnit, '不归我们管')
+  await wrongUnit.getByLabel('为什么不归本单位管').fill('桥头在小区围墙外，是市政道路。')
+  await wrongUnit.getByLabel('该由谁办').selectOption('URBAN')
+  await checkPage(wrongUnit, 'reports-not-ours')
+  await press(wrongUnit, '不归我们管')
+  await wrongUnit.getByText('已办：不归我们管').waitFor()
+  await wrongUnit.context().close()
 
   const worker = await site.openAs('罗有才', '/')
   await worker.locator('.card', { hasText: '随手拍' }).waitFor()
-  await expect.poll(async () => (await inStore(worker, 'shelf').catch(() => [])).some(({ key }) => key.includes('listReports'))).toBe(true)
-  async function clear(bags: number, note: string, inRange: boolean) {
+  await expect
+    .poll(async () => (await readObjectStore(worker, 'shelf').catch(() => [])).some(({ key }) => key.includes('listReports')))
+    .toBe(true)
+  async function clear(bags: number, note: string, online: boolean) {
     await worker.locator('.card', { hasText: '随手拍' }).getByRole('link').click()
     await worker.getByRole('link', { name: /暴露垃圾/ }).waitFor()
-    await expect.poll(() => keptJobs(worker)).toBeGreaterThan(1)
-    await signal(worker, inRange)
+    await expect.poll(() => countStoredEntries(worker)).toBeGreaterThan(1)
+    await setOnline(worker, online)
     await worker.getByRole('link', { name: /暴露垃圾/ }).click()
     await worker.reload()
     await worker.getByRole('img', { name: '照片' }).waitFor()
-    await worker.getByLabel('从相册选').setInputFiles(await photo(bags))
+    await worker.getByLabel('从相册选').setInputFiles(await createPhoto(bags))
     await worker.getByRole('img', { name: '第1张' }).waitFor()
     await worker.getByLabel('做了什么').fill(note)
     await checkPage(worker, `reports-worker-${bags}`)
     await press(worker, '办好了')
-    await signal(worker, true)
+    await setOnline(worker, true)
     await phone.getByText(note).first().waitFor()
     await phone.getByRole('img', { name: '办理后' }).first().waitFor()
   }
@@ -196,10 +198,10 @@ test('an offline photo report is solved after a wrong assignment and an incomple
 test('a first offline report without GPS data is queued by village name, and an offline worker postpones it', async () => {
   const phone = await site.open('/nearby')
   await phone.getByRole('link', { name: '随手拍', exact: true }).waitFor()
-  await signal(phone, false)
+  await setOnline(phone, false)
   await phone.goto(site.url)
   await phone.getByRole('link', { name: '随手拍，不用登录' }).click()
-  await phone.getByLabel('从相册选').setInputFiles(await Promise.all(Array.from({ length: 7 }, () => photo(1, false))))
+  await phone.getByLabel('从相册选').setInputFiles(await Promise.all(Array.from({ length: 7 }, () => createPhoto(1, false))))
   await phone.getByText('最多6张').waitFor()
   await phone.getByLabel('怎么回事').fill('井盖没了，跟物业主任说了也不作为')
   await phone.getByLabel('在哪个村、社区').fill('彝人古镇')
@@ -207,7 +209,7 @@ test('a first offline report without GPS data is queued by village name, and an 
   await checkPage(phone, 'reports-unplaced')
   await press(phone, '发送')
   await phone.getByRole('heading', { name: '已存在本机，有网络时自动送出' }).waitFor()
-  await signal(phone, true)
+  await setOnline(phone, true)
   await phone.getByRole('heading', { name: '已收到，待派单' }).waitFor()
 
   const centre = await site.openAs('起晓燕', '/console/reports', { size: 'console' })
@@ -224,13 +226,13 @@ test('a first offline report without GPS data is queued by village name, and an 
   const worker = await site.openAs('罗有才', '/reports')
   await worker.getByRole('link', { name: /井盖/ }).click()
   await press(worker, '暂时办不了')
-  await signal(worker, false)
+  await setOnline(worker, false)
   await worker.getByLabel('为什么').fill('先围起来了，井盖要订做。')
   await worker.getByLabel('哪天能办好').fill(addDays(dayOf(new Date()), 3))
   await checkPage(worker, 'reports-put-off')
   await press(worker, '暂时办不了')
   await worker.getByRole('heading', { name: '已存在本机，有网络时自动送出' }).waitFor()
-  await signal(worker, true)
+  await setOnline(worker, true)
   await phone.getByRole('heading', { name: '暂时办不了，已定日期' }).waitFor()
   expect(await phone.locator('.stands').innerText()).toContain('井盖要订做')
   await Promise.all([phone, centre, worker].map((page) => page.context().close()))
@@ -276,9 +278,9 @@ test("the centre's head assigns two reports at once, views statistics and simula
 })
 
 test('three co-building units solve a hard case after a whistle (吹哨报到)', { timeout: 300_000 }, () =>
-  expect(hardCase(site)).resolves.toBeUndefined(),
+  expect(resolveHardCase(site)).resolves.toBeUndefined(),
 )
 
 test('co-building, topics and volunteering are reachable from search and navigation', { timeout: 180_000 }, () =>
-  expect(whereItIsFound(site)).resolves.toBeUndefined(),
+  expect(checkCommunityNavigation(site)).resolves.toBeUndefined(),
 )

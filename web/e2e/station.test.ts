@@ -15,24 +15,24 @@ beforeAll(async () => {
 })
 afterAll(() => site.close())
 
-const born = (name: string, day: string) => ({ name, number: `530000${day}555${checkCharacter(`530000${day}555`)}` })
-const [mother, grandfather] = [born('李阿香', '19980102'), born('赵老贵', '19420102')]
+const createPerson = (name: string, day: string) => ({ name, number: `530000${day}555${checkCharacter(`530000${day}555`)}` })
+const [mother, grandfather] = [createPerson('李阿香', '19980102'), createPerson('赵老贵', '19420102')]
 const today = dayOf(new Date())
 
-const desks = new Map<string, Page>()
+const consolePages = new Map<string, Page>()
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
 
 /** Opens the user's task from 今天. */
-async function fromToday(who: string, line: string): Promise<Page> {
-  const page = desks.get(who) ?? (await site.openAs(who, '/console', { size: 'console' }))
-  if (desks.has(who)) await page.locator('.rail').getByRole('link', { name: /^今天/ }).click()
-  desks.set(who, page)
-  await page.getByRole('listitem').filter({ hasText: line }).getByRole('link').click()
+async function openTask(who: string, taskTitle: string): Promise<Page> {
+  const page = consolePages.get(who) ?? (await site.openAs(who, '/console', { size: 'console' }))
+  if (consolePages.has(who)) await page.locator('.rail').getByRole('link', { name: /^今天/ }).click()
+  consolePages.set(who, page)
+  await page.getByRole('listitem').filter({ hasText: taskTitle }).getByRole('link').click()
   return page
 }
 
 /** @param fill fills in the step's form, if it has one */
-async function take(page: Page, step: string, fill?: () => Promise<void>): Promise<void> {
+async function takeStep(page: Page, step: string, fill?: () => Promise<void>): Promise<void> {
   await press(page, step)
   if (fill !== undefined) {
     await fill()
@@ -42,15 +42,15 @@ async function take(page: Page, step: string, fill?: () => Promise<void>): Promi
 }
 
 async function decide(item: string, officer: string, head: string, amount?: string): Promise<void> {
-  const examining = await fromToday(officer, `${item}：已受理`)
-  await take(examining, '审查', () => examining.getByRole('radio', { name: '是' }).check())
-  const deciding = await fromToday(head, `${item}：待决定`)
+  const examining = await openTask(officer, `${item}：已受理`)
+  await takeStep(examining, '审查', () => examining.getByRole('radio', { name: '是' }).check())
+  const deciding = await openTask(head, `${item}：待决定`)
   await deciding.getByRole('button', { name: '批准', exact: true }).waitFor()
   if (amount !== undefined) await checkPage(deciding, 'station-decision')
-  await take(deciding, '批准', amount === undefined ? undefined : () => deciding.getByLabel('发多少元？').fill(amount))
+  await takeStep(deciding, '批准', amount === undefined ? undefined : () => deciding.getByLabel('发多少元？').fill(amount))
 }
 
-async function downloaded(page: Page, button: Locator): Promise<Buffer> {
+async function downloadFile(page: Page, button: Locator): Promise<Buffer> {
   const [download] = await Promise.all([page.waitForEvent('download'), button.click()])
   return readFile(await download.path())
 }
@@ -67,43 +67,43 @@ test('one birth application passes two departments, yields a verifiable certific
   const empty = await site.app.http.inject({ url: '/api/procedures/life.birth/paper' })
   expect(readPdf(empty.rawPayload).text).toContain('孩子叫什么名字')
   await phone.getByRole('link', { name: '开始办理' }).click()
-  const goOn = () => press(phone, '下一步')
-  await goOn()
+  const next = () => press(phone, '下一步')
+  await next()
   await phone.getByLabel('姓名').fill(mother.name)
   await phone.getByLabel('身份证号').fill(mother.number)
-  await goOn()
+  await next()
   await phone.getByRole('radio', { name: '本人' }).check()
-  await goOn()
+  await next()
   for (const part of ['出生医学证明', '出生登记']) await phone.getByRole('checkbox', { name: part }).check()
   await checkPage(phone, 'station-parts')
-  await goOn()
+  await next()
   await phone.getByLabel('孩子叫什么名字？').fill('李小禾')
-  await goOn()
+  await next()
   await phone.getByLabel('孩子哪天出生？').fill(addDays(today, -5))
-  await goOn()
+  await next()
   await phone.getByRole('radio', { name: '女' }).check()
-  await goOn()
+  await next()
   await phone.getByText('材料的照片或扫描件').waitFor()
-  await goOn()
+  await next()
   await phone.getByRole('radio', { name: '电子送达' }).check()
-  await goOn()
+  await next()
   await press(phone, '提交申请')
   await phone.getByText('现在由金水河镇便民服务中心办理').waitFor()
-  expect(readPdf(await downloaded(phone, phone.getByRole('button', { name: '收件回执' }))).text).toContain('李小禾')
+  expect(readPdf(await downloadFile(phone, phone.getByRole('button', { name: '收件回执' }))).text).toContain('李小禾')
 
   const birth = phone.url()
   await phone.getByRole('link', { name: '对办理有意见？投诉' }).click()
-  await goOn()
+  await next()
   await phone.getByRole('radio', { name: '多要材料或证明' }).check()
-  await goOn()
+  await next()
   await phone.getByLabel('在哪里、哪天、发生了什么？').fill('窗口打电话让我再开一张村里的证明')
-  await goOn()
+  await next()
   await press(phone, '提交申请')
   await phone.getByRole('heading', { name: '待核实答复' }).waitFor()
   await checkPage(phone, 'station-complaint')
   await phone.goto(birth)
 
-  await take(await fromToday('罗小琴', '出生一件事：待受理'), '受理')
+  await takeStep(await openTask('罗小琴', '出生一件事：待受理'), '受理')
   await decide('出生医学证明', '刀晓兰', '熊建华')
   await decide('出生登记（上户口）', '罗小琴', '赵国华')
   await phone.getByRole('heading', { name: '各项都有了结果' }).waitFor()
@@ -114,22 +114,22 @@ test('one birth application passes two departments, yields a verifiable certific
   await phone.getByText('已经评价，谢谢您').waitFor()
 
   await phone.getByRole('link', { name: /出生医学证明/ }).click()
-  const certificate = await downloaded(phone, phone.getByRole('button', { name: '下载证照（PDF）' }))
+  const certificate = await downloadFile(phone, phone.getByRole('button', { name: '下载证照（PDF）' }))
   await checkPage(phone, 'station-certificate')
   expect(readPdf(certificate).text).toContain('李小禾')
   const [, address = ''] = /\/URI \(https?:\/\/[^/]+(.+?)\)/.exec(certificate.toString('latin1')) ?? []
-  const stranger = await site.open(address)
-  await stranger.getByText('真实有效').waitFor()
-  await checkPage(stranger, 'station-verified')
-  await stranger.goto(`${site.url}/verify/certificate`)
-  await stranger.getByText('请扫码').waitFor()
-  await stranger.locator('input[type=file]').setInputFiles({ name: '证照.pdf', mimeType: 'application/pdf', buffer: certificate })
-  await stranger.getByText('真实有效').waitFor()
+  const verifier = await site.open(address)
+  await verifier.getByText('真实有效').waitFor()
+  await checkPage(verifier, 'station-verified')
+  await verifier.goto(`${site.url}/verify/certificate`)
+  await verifier.getByText('请扫码').waitFor()
+  await verifier.locator('input[type=file]').setInputFiles({ name: '证照.pdf', mimeType: 'application/pdf', buffer: certificate })
+  await verifier.getByText('真实有效').waitFor()
 })
 
 test('an offline counter accepts an allowance by mandate and an instant certificate', { timeout: 400_000 }, async () => {
   const counter = await site.openAs('盘秀英', '/console/counter', { size: 'console' })
-  desks.set('盘秀英', counter)
+  consolePages.set('盘秀英', counter)
   await counter.getByText(/^备用编号 \d+ 个/).waitFor()
   const receipt = counter.getByRole('region', { name: '收件回执' })
   async function begin(key: string, item: string) {
@@ -148,8 +148,8 @@ test('an offline counter accepts an allowance by mandate and an instant certific
   await counter.getByLabel('低保、救助、养老、婚姻').check()
   await counter.getByLabel('委托到哪天？').fill(addDays(today, 30))
   const mandate = await receive()
-  await fromToday('盘秀英', '请村服务站代办：待代办员当面确认')
-  await take(counter, '接受委托', () => counter.getByRole('radio', { name: '是' }).check())
+  await openTask('盘秀英', '请村服务站代办：待代办员当面确认')
+  await takeStep(counter, '接受委托', () => counter.getByRole('radio', { name: '是' }).check())
 
   await counter.evaluate(async () => void (await navigator.serviceWorker.ready))
   await counter.context().setOffline(true)
@@ -174,17 +174,18 @@ test('an offline counter accepts an allowance by mandate and an instant certific
   await counter.context().setOffline(false)
   await counter.getByText('件待送出').waitFor({ state: 'detached' })
 
-  await take(await fromToday('罗小琴', '高龄津贴：待受理'), '受理')
+  await takeStep(await openTask('罗小琴', '高龄津贴：待受理'), '受理')
   await decide('高龄津贴', '杨丽红', '马国栋', '50')
-  await fromToday('盘秀英', '高龄津贴')
+  await openTask('盘秀英', '高龄津贴')
   await counter.getByRole('row').filter({ hasText: grandfather.name }).filter({ hasText: '高龄津贴' }).click()
-  await take(counter, '交给本人', () => counter.getByLabel(/谁领走的/).fill('送到家里，本人签收'))
+  await takeStep(counter, '交给本人', () => counter.getByLabel(/谁领走的/).fill('送到家里，本人签收'))
 
   /** Opens a case with only its receipt, without signing in. */
-  const follow = ([own = '', secret = '']: string[]) => site.open(`/follow#${own.replaceAll('-', '')}.${secret.replaceAll('-', '')}`)
-  const log = await follow(mandate)
+  const openByReceipt = ([caseNumber = '', secret = '']: string[]) =>
+    site.open(`/follow#${caseNumber.replaceAll('-', '')}.${secret.replaceAll('-', '')}`)
+  const log = await openByReceipt(mandate)
   await log.getByText(`申请：高龄津贴（${number}）`).first().waitFor()
   await checkPage(log, 'station-mandate')
-  const home = await follow(proof)
-  expect(readPdf(await downloaded(home, home.getByRole('button', { name: '下载证照（PDF）' }))).text).toContain('孩子入园')
+  const home = await openByReceipt(proof)
+  expect(readPdf(await downloadFile(home, home.getByRole('button', { name: '下载证照（PDF）' }))).text).toContain('孩子入园')
 })

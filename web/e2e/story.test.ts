@@ -26,7 +26,7 @@ beforeAll(async () => {
 afterAll(() => site.close())
 
 /** Fetches the branch's general-meeting duty for this quarter. */
-async function generalMeeting() {
+async function getGeneralMeetingDuty() {
   const node = await transact(site.app.jobsPool, (ctx) => findNode(ctx, demoId('branch', '隔界村')), { reads: true })
   if (node === undefined) throw new Error('no branch')
   const person = await signInAs(site.app, { role: 'RECORDER', node })
@@ -42,7 +42,7 @@ async function generalMeeting() {
  * Waits until a figure on the page changes.
  * @returns the time of the change by the page's clock, in epoch milliseconds
  */
-function whenMoved(page: Page, testId: string): Promise<number> {
+function waitForFigureChange(page: Page, testId: string): Promise<number> {
   return page.evaluate((id) => {
     const figure = document.querySelector(`[data-testid="${id}"] b`)
     if (figure === null) throw new Error(`no figure ${id}`)
@@ -65,7 +65,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await phone.getByRole('dialog').getByText('条例').first().waitFor()
   await saveScreenshot(phone, 'story-1-why')
   await phone.keyboard.press('Escape')
-  expect(await generalMeeting(), 'before').toMatchObject({ done: 0, required: 1 })
+  expect(await getGeneralMeetingDuty(), 'before').toMatchObject({ done: 0, required: 1 })
 
   // On the phone, the secretary plans a general meeting with a lecture and notifies the members.
   await phone.getByRole('link', { name: '支部', exact: true }).click()
@@ -137,11 +137,11 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await desk.getByText(/^等.+确认，已经通知/).waitFor()
 
   // The secretary confirms as the second person. The province's counter updates a moment later.
-  const wall = await site.openAs(province, '/screen', { size: 'screen', theme: 'dark' })
-  await wall.getByTestId('counter-gatherings').waitFor()
-  await wall.locator('.just li').first().waitFor()
-  const before = Number((await wall.getByTestId('counter-gatherings').locator('b').textContent())?.replaceAll(',', ''))
-  const moved = whenMoved(wall, 'counter-gatherings')
+  const bigScreen = await site.openAs(province, '/screen', { size: 'screen', theme: 'dark' })
+  await bigScreen.getByTestId('counter-gatherings').waitFor()
+  await bigScreen.locator('.just li').first().waitFor()
+  const before = Number((await bigScreen.getByTestId('counter-gatherings').locator('b').textContent())?.replaceAll(',', ''))
+  const moved = waitForFigureChange(bigScreen, 'counter-gatherings')
   await phone.goto(`${site.url}${address}`)
   await phone.getByRole('button', { name: '确认', exact: true }).click()
   await saveScreenshot(phone, 'story-7-confirm')
@@ -149,9 +149,9 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await phone.getByRole('dialog').getByRole('button', { name: '确认', exact: true }).click()
   const milliseconds = (await moved) - (await answered)
   console.log(`the province's screen moved ${milliseconds} ms after the confirmation was answered`)
-  const after = Number((await wall.getByTestId('counter-gatherings').locator('b').textContent())?.replaceAll(',', ''))
+  const after = Number((await bigScreen.getByTestId('counter-gatherings').locator('b').textContent())?.replaceAll(',', ''))
   expect(after).toBe(before + 1)
-  await saveScreenshot(wall, 'story-8-counted')
+  await saveScreenshot(bigScreen, 'story-8-counted')
 
   // The page shows that the branch's duty is met.
   await phone.getByRole('heading', { name: '这次活动完成了' }).waitFor()
@@ -160,7 +160,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await phone.getByText('已归档').first().waitFor()
   expect(await a11yViolations(phone)).toEqual([])
   await saveScreenshot(phone, 'story-9-fulfilled')
-  expect(await generalMeeting(), 'after').toMatchObject({ state: 'MET', done: 1, required: 1 })
+  expect(await getGeneralMeetingDuty(), 'after').toMatchObject({ state: 'MET', done: 1, required: 1 })
 
   // The screen drills down from the province to the record.
   for (const [area, name] of [
@@ -169,17 +169,17 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
     ['532530102', '金水河镇'],
     ['532530102201', '金水河村'],
   ] as const) {
-    await wall.locator(`[data-area^="${area}"]`).first().click()
-    await wall.locator('h1', { hasText: name }).waitFor()
+    await bigScreen.locator(`[data-area^="${area}"]`).first().click()
+    await bigScreen.locator('h1', { hasText: name }).waitFor()
   }
-  await wall.locator('tr', { hasText: branch }).getByRole('link').click()
-  await wall.locator('tr', { hasText: '支部党员大会：巡边排班和边疆治理党课' }).first().getByRole('link').click()
-  const record = wall.getByTestId('record')
+  await bigScreen.locator('tr', { hasText: branch }).getByRole('link').click()
+  await bigScreen.locator('tr', { hasText: '支部党员大会：巡边排班和边疆治理党课' }).first().getByRole('link').click()
+  const record = bigScreen.getByTestId('record')
   await record.waitFor()
   expect(await record.textContent()).toContain('讨论并通过冬季巡边排班')
   expect(await record.textContent()).toMatch(/应到 11 人/)
-  expect(await a11yViolations(wall)).toEqual([])
-  await saveScreenshot(wall, 'story-10-record')
+  expect(await a11yViolations(bigScreen)).toEqual([])
+  await saveScreenshot(bigScreen, 'story-10-record')
 
   // The meeting also appears in the member's attendance list.
   await member.goto(`${site.url}/me/attendance`)

@@ -1,20 +1,20 @@
 /** Offline study: a pack is published, its download resumes after a disconnect, and it is read and played in flight mode. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { tone } from '../../server/test/sound.ts'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, toPage } from './testSite.ts'
-import { type Line, openLine } from './network.ts'
+import { createWavTone } from '../../server/test/audio.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, goToConsolePage } from './testSite.ts'
+import { type FaultProxy, startFaultProxy } from './faultProxy.ts'
 
 let site: TestSite
-let line: Line
+let proxy: FaultProxy
 
 beforeAll(async () => {
   site = await createTestSite({ offline: true })
-  line = await openLine(Number(new URL(site.url).port))
+  proxy = await startFaultProxy(Number(new URL(site.url).port))
 })
 
 afterAll(async () => {
-  line.close()
+  proxy.close()
   await site.close()
 })
 
@@ -23,7 +23,7 @@ const title = '巡边路上听'
 /** Publishes a pack with an article and an audio file, as the town committee, to all organisations below it. */
 async function publish(): Promise<void> {
   const page = await site.openAs('周丽萍', '/console', { size: 'console' })
-  await toPage(page, '学习')
+  await goToConsolePage(page, '学习')
   await page.getByRole('button', { name: '发布学习包' }).click()
   await page.getByLabel('标题').fill(title)
   await page.getByRole('button', { name: '写一篇文章' }).click()
@@ -33,7 +33,7 @@ async function publish(): Promise<void> {
   await page.getByRole('button', { name: '加音频' }).click()
   const sound = page.getByRole('group', { name: /音频/ })
   await sound.getByLabel('这一部分叫什么').fill('路上听')
-  await sound.getByLabel('文件').setInputFiles({ name: '路上听.wav', mimeType: 'audio/wav', buffer: tone(800_000) })
+  await sound.getByLabel('文件').setInputFiles({ name: '路上听.wav', mimeType: 'audio/wav', buffer: createWavTone(800_000) })
   await sound.getByText('✓ 已上传').waitFor()
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'console-study')
@@ -45,7 +45,7 @@ const pack = (page: Page) => page.getByRole('article', { name: title })
 test('an interrupted pack download resumes, the pack works offline, and the ledger shows study hours', async () => {
   await publish()
   const page = await site.open('/')
-  await page.goto(`${line.url}/study`)
+  await page.goto(`${proxy.url}/study`)
   await page.locator('.sign-in-demo button', { hasText: '盘文亮' }).first().click()
   const ranges: (string | undefined)[] = []
   page.on('request', (request) => {
@@ -60,17 +60,17 @@ test('an interrupted pack download resumes, the pack works offline, and the ledg
   await pack(page)
     .getByRole('button', { name: /^下载（800 KB）/ })
     .click()
-  line.holdAfter(400_000)
+  proxy.holdAfter(400_000)
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /现在下载/ })
     .click()
   // Unread bytes are lost when a connection drops, so wait until part of the file is stored.
   await expect.poll(() => pack(page).locator('progress').getAttribute('value').then(Number)).toBeGreaterThan(100_000)
-  line.break()
+  proxy.break()
   await pack(page).getByText('网络断了').waitFor()
   await saveScreenshot(page, 'mobile-study-cut')
-  line.mend()
+  proxy.mend()
   await pack(page).getByRole('button', { name: '接着下载' }).click()
   await pack(page).getByRole('link', { name: '打开' }).waitFor()
   expect(ranges.filter((range) => /^bytes=[1-9]\d{4,}-$/.test(range ?? ''))).toHaveLength(1)
@@ -91,7 +91,7 @@ test('an interrupted pack download resumes, the pack works offline, and the ledg
   await expect.poll(() => page.getByLabel('我的笔记').inputValue()).toBe('雨季走上面那条路。')
 
   await page.context().setOffline(false)
-  await page.goto(`${line.url}/study/ledger`)
+  await page.goto(`${proxy.url}/study/ledger`)
   await page.getByText(/年集体学习和集中培训共记[\d.]+学时/).waitFor()
   expect(await a11yViolations(page)).toEqual([])
   await saveScreenshot(page, 'mobile-study-ledger')

@@ -17,7 +17,7 @@ afterAll(() => site.close())
 const father = { name: '李老根', identityNumber: '530000190001010010' }
 
 /** Opens the user's task from 今天. */
-async function fromToday(who: string, act: (page: Page) => Promise<void>): Promise<void> {
+async function openTask(who: string, act: (page: Page) => Promise<void>): Promise<void> {
   const page = await site.openAs(who, '/console', { size: 'console' })
   const waiting = page.getByRole('listitem').filter({ hasText: '残疾人两项补贴' })
   await waiting.waitFor()
@@ -40,23 +40,23 @@ test('an offline subsidy application passes through six people and is paid', { t
     .getByRole('button', { name: /^金水河村/ })
     .click()
   await phone.context().setOffline(true)
-  const goOn = () => phone.getByRole('button', { name: '下一步' }).click()
-  await goOn()
+  const next = () => phone.getByRole('button', { name: '下一步' }).click()
+  await next()
   await phone.getByLabel('姓名').fill(father.name)
-  await goOn()
+  await next()
   await phone.getByText('公民身份号码应为18位').waitFor()
   await phone.getByLabel('身份证号').fill(father.identityNumber)
   await checkPage(phone, 'services-question')
-  await goOn()
+  await next()
   await phone.getByLabel('困难残疾人生活补贴').check()
-  await goOn()
+  await next()
   await phone.getByRole('radio', { name: '三级' }).check()
-  await goOn()
+  await next()
   await phone.getByRole('radio', { name: '是' }).check()
-  await goOn()
+  await next()
   await phone.getByLabel('补贴发到哪个银行账号？').fill('6230 0000 0000 1234')
-  await goOn()
-  await goOn()
+  await next()
+  await next()
   await phone.getByText(father.name).waitFor()
   await checkPage(phone, 'services-check')
   await phone.getByRole('button', { name: '提交申请' }).click()
@@ -71,7 +71,7 @@ test('an offline subsidy application passes through six people and is paid', { t
   await checkPage(phone, 'services-again')
   await phone.getByRole('link', { name: /已经申请过.*李老根/ }).click({ timeout: 9000 })
 
-  await fromToday('罗小琴', async (page) => {
+  await openTask('罗小琴', async (page) => {
     await checkPage(page, 'cases-record')
     await page.getByRole('button', { name: '受理' }).click()
     await page.getByRole('button', { name: '安排入户' }).click()
@@ -84,19 +84,19 @@ test('an offline subsidy application passes through six people and is paid', { t
     await page.getByText('两部门审核中').waitFor()
   })
   for (const who of ['普建民', '杨丽红'])
-    await fromToday(who, async (page) => {
+    await openTask(who, async (page) => {
       await page.getByRole('button', { name: '审核同意' }).click()
       await page.getByRole('button', { name: '审核同意' }).click()
       await page.getByText(/已办：审核同意/).waitFor()
     })
-  await fromToday('马国栋', async (page) => {
+  await openTask('马国栋', async (page) => {
     await page.getByRole('button', { name: '批准', exact: true }).click()
     await page.getByLabel('每月发多少元？').fill('100')
     await checkPage(page, 'cases-decision')
     await page.getByRole('button', { name: '批准', exact: true }).click()
     await page.getByText(/已办：批准/).waitFor()
   })
-  await fromToday('白文清', async (page) => {
+  await openTask('白文清', async (page) => {
     await page.getByRole('button', { name: '核对证件号、电话和账号（留痕）' }).click()
     await page.getByText(/6230 0000 0000 1234/).waitFor()
     await page.getByRole('button', { name: '大字' }).click()
@@ -111,7 +111,7 @@ test('an offline subsidy application passes through six people and is paid', { t
 })
 
 /** Lists everything stored in this browser except the cached app shell. */
-const keptIn = async (page: Page) => ({
+const readBrowserStorage = async (page: Page) => ({
   cookies: (await page.context().cookies()).map(({ name }) => name).toSorted(),
   ...(await page.evaluate(async () => ({
     words: [...Object.keys(localStorage), ...Object.keys(sessionStorage)],
@@ -139,30 +139,30 @@ test(
     }
     await kiosk.getByText('卫生院对面').waitFor()
     await checkPage(kiosk, 'station-kiosk')
-    const before = await keptIn(kiosk)
+    const before = await readBrowserStorage(kiosk)
     const nothing = { ...before, cookies: [], words: [], databases: [], caches: [] }
     expect(before).toEqual(nothing)
 
     await signIn()
-    const goOn = () => kiosk.getByRole('button', { name: '下一步' }).click()
+    const next = () => kiosk.getByRole('button', { name: '下一步' }).click()
     await kiosk.getByLabel('怎么称呼去办事的人？').fill('盘阿婆')
-    await goOn()
+    await next()
     await kiosk.getByRole('link', { name: '返回' }).click()
     await expect.poll(() => kiosk.getByLabel('怎么称呼去办事的人？').inputValue()).toBe('盘阿婆')
-    await goOn()
+    await next()
     await kiosk.getByRole('radio', { name: '是' }).check()
-    await goOn()
+    await next()
     await kiosk.getByLabel('哪天去？').fill(dayOf(new Date()))
-    await goOn()
+    await next()
     await kiosk.getByRole('radio', { name: '下午' }).check()
-    await goOn()
-    await goOn()
+    await next()
+    await next()
     await kiosk.getByRole('button', { name: '提交' }).click()
     await kiosk.getByRole('heading', { name: '已约好下午' }).waitFor()
     await checkPage(kiosk, 'station-booked')
     await kiosk.getByRole('button', { name: /办事预约单/ }).click()
     await kiosk.getByRole('dialog', { name: '这台机器上办不了这一项' }).getByRole('button').click()
-    expect(await keptIn(kiosk), 'while she is there').toEqual({ ...nothing, cookies: ['yigongli', 'yigongli_known'] })
+    expect(await readBrowserStorage(kiosk), 'while she is there').toEqual({ ...nothing, cookies: ['yigongli', 'yigongli_known'] })
 
     // She walks away.
     await kiosk.clock.fastForward(121_000)
@@ -170,7 +170,7 @@ test(
     await saveScreenshot(kiosk, 'station-kiosk-idle')
     await kiosk.clock.fastForward(30_000)
     await kiosk.getByText('这台机器不保存您的信息').waitFor()
-    expect(await keptIn(kiosk)).toEqual(nothing)
+    expect(await readBrowserStorage(kiosk)).toEqual(nothing)
     expect(await kiosk.content()).not.toMatch(/自美芳|盘阿婆/)
 
     // Simulate a power cut during a form. The leftover cookie must not grant access.

@@ -12,23 +12,23 @@ import { clockAhead, dateAhead, type App, readConfig } from '#platform'
 import { openWitness } from '#witness'
 import { servePages } from '../../server/staticPages.ts'
 import { openYigongli } from '../../server/open.ts'
-import { asFiles, databaseUrl, onServer } from '../../server/test/database.ts'
+import { fileCopyStrategy, databaseUrl, runStatement } from '../../server/test/database.ts'
 import { runJobToEnd } from '../../server/test/passTime.ts'
-import { type Age, launch } from './browser.ts'
+import { type BrowserAge, launchBrowser } from './browser.ts'
 
 /** Screenshots are saved only with PICTURES=1, because they add a minute to the run. */
-const pictures = fileURLToPath(new URL('../../test-results/screenshots', import.meta.url))
+const screenshotDir = fileURLToPath(new URL('../../test-results/screenshots', import.meta.url))
 
 const axeSource = await readFile(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8')
 
-const sizes = {
+const viewports = {
   phone: { width: 360, height: 780 },
   console: { width: 1440, height: 900 },
   screen: { width: 1920, height: 1080 },
 } as const
 
-export interface Look {
-  size?: keyof typeof sizes
+export interface DisplayOptions {
+  size?: keyof typeof viewports
   theme?: 'light' | 'dark'
 }
 
@@ -39,15 +39,15 @@ export interface TestSite {
   app: App
   browser: Browser
   /** Opens a page in a new browser context, which acts as a separate device. */
-  open(path: string, look?: Look, before?: (device: BrowserContext) => Promise<void>): Promise<Page>
+  open(path: string, display?: DisplayOptions, before?: (device: BrowserContext) => Promise<void>): Promise<Page>
   /** Opens a page and signs in as the demo user with this name. */
-  openAs(name: string, path: string, look?: Look): Promise<Page>
+  openAs(name: string, path: string, display?: DisplayOptions): Promise<Page>
   close(): Promise<void>
 }
 
-interface Story {
+interface TestSiteOptions {
   /** Which Chromium version to use. */
-  age?: Age
+  age?: BrowserAge
   /** Enables service workers so that the app works offline. This adds about a quarter to the time to open a phone. */
   offline?: boolean
   /**
@@ -65,7 +65,7 @@ interface Story {
 }
 
 /** Overrides the reminder rule for 金平县 and marks the duties of 隔界村 for recalculation. */
-const remindEarly = `
+const earlyReminderSql = `
   insert into provisions.provision (id, county, rule_id, from_day, params, source, by_name, content_hash)
   values (gen_random_uuid(), '532530', 'DUTY-DUE-SOON', '2020-01-01', '{"MONTH": 10, "QUARTER": 91, "YEAR": 365}', '边境村早安排', '杨志强', '');
   update duties.outlook set look_again_on = '2000-01-01' where organisation_id = '${demoId('branch', '隔界村')}'`
@@ -77,12 +77,12 @@ export async function createTestSite({
   ownClock = false,
   cameras = false,
   dutyDue = false,
-}: Story = {}): Promise<TestSite> {
+}: TestSiteOptions = {}): Promise<TestSite> {
   const admin = inject('adminUrl')
   const { template, keyFile, dist } = inject('demo')
   const name = `faces_${randomBytes(6).toString('hex')}`
-  await onServer(admin, `create database ${name} template ${template} ${asFiles}`)
-  if (dutyDue) await onServer(databaseUrl(admin, name), remindEarly)
+  await runStatement(admin, `create database ${name} template ${template} ${fileCopyStrategy}`)
+  if (dutyDue) await runStatement(databaseUrl(admin, name), earlyReminderSql)
   const dataDir = await mkdtemp(join(tmpdir(), 'yigongli-faces-'))
   const witness = await openWitness({ folder: join(dataDir, 'witness'), host: '127.0.0.1', port: 0 })
   const app = await openYigongli(
@@ -94,12 +94,12 @@ export async function createTestSite({
   await servePages(app.http, dist)
   await app.startWorker(!ownClock)
   const url = await app.http.listen({ port: 0, host: '127.0.0.1' })
-  const browser = await launch(cameras ? ['--use-fake-device-for-media-stream=fps=15', '--use-fake-ui-for-media-stream'] : [], age)
+  const browser = await launchBrowser(cameras ? ['--use-fake-device-for-media-stream=fps=15', '--use-fake-ui-for-media-stream'] : [], age)
   const contexts: BrowserContext[] = []
-  const refused = new Set<string>()
+  const cspViolations = new Set<string>()
   const open: TestSite['open'] = async (path, { size = 'phone', theme = 'light' } = {}, before) => {
     const context = await browser.newContext({
-      viewport: sizes[size],
+      viewport: viewports[size],
       colorScheme: theme,
       locale: 'zh-CN',
       timezoneId: 'Asia/Shanghai',
@@ -109,7 +109,7 @@ export async function createTestSite({
     contexts.push(context)
     // Use a long timeout, because pages load slowly on a shared machine.
     context.setDefaultTimeout(90_000)
-    await tellRefused(context, (what) => refused.add(what))
+    await reportCspViolations(context, (what) => cspViolations.add(what))
     await syncClock(context)
     await waitForBusyButtons(context)
     await before?.(context)
@@ -123,8 +123,8 @@ export async function createTestSite({
     app,
     browser,
     open,
-    async openAs(person, path, look) {
-      const page = await open(path, look)
+    async openAs(person, path, display) {
+      const page = await open(path, display)
       await page.locator('.sign-in-demo button', { hasText: person }).first().click()
       await page.locator('.sign-in').waitFor({ state: 'detached' })
       return page
@@ -134,16 +134,17 @@ export async function createTestSite({
       await browser.close()
       await app.close()
       await witness.close()
-      await onServer(admin, `drop database if exists ${name} with (force)`)
+      await runStatement(admin, `drop database if exists ${name} with (force)`)
       await rm(dataDir, { recursive: true, force: true })
-      if (refused.size > 0) throw new Error(`pages tried what their content security policy forbids: ${[...refused].join('; ')}`)
+      if (cspViolations.size > 0)
+        throw new Error(`pages tried what their content security policy forbids: ${[...cspViolations].join('; ')}`)
     },
   }
 }
 
 /** Reports Content Security Policy violations, such as `eval`, which the browser otherwise blocks silently. */
-async function tellRefused(context: BrowserContext, tell: (what: string) => void): Promise<void> {
-  await context.exposeFunction('tellRefused', tell)
+async function reportCspViolations(context: BrowserContext, onViolation: (what: string) => void): Promise<void> {
+  await context.exposeFunction('tellRefused', onViolation)
   await context.addInitScript(() => {
     document.addEventListener('securitypolicyviolation', ({ violatedDirective, blockedURI, sourceFile }) => {
       const { tellRefused: say } = globalThis as unknown as { tellRefused: (what: string) => void }
@@ -166,7 +167,7 @@ export async function syncClock(context: BrowserContext): Promise<void> {
 }
 
 /** Waits until the page shows no loading state. */
-export const settled = (page: Page) => expect.poll(() => page.locator('[data-state=loading]').count()).toBe(0)
+export const waitForLoaded = (page: Page) => expect.poll(() => page.locator('[data-state=loading]').count()).toBe(0)
 
 /**
  * Saves a screenshot for manual review if PICTURES=1. Screenshots from the old browser get the prefix `old-`.
@@ -175,14 +176,14 @@ export const settled = (page: Page) => expect.poll(() => page.locator('[data-sta
 export async function saveScreenshot(page: Page, name: string): Promise<void> {
   if ((process.env['PICTURES'] ?? '') === '') return
   const age = page.context().browser()?.version().startsWith('92.') === true ? 'old-' : ''
-  await mkdir(pictures, { recursive: true })
-  await page.screenshot({ path: join(pictures, `${age}${name}.png`) })
+  await mkdir(screenshotDir, { recursive: true })
+  await page.screenshot({ path: join(screenshotDir, `${age}${name}.png`) })
 }
 
 /** `colours` checks only contrast, which a theme can change. `elder` runs all rules and also requires 7:1 contrast. */
-type Asked = 'all' | 'colours' | 'elder'
+type AxeProfile = 'all' | 'colours' | 'elder'
 
-const asked: Record<Asked, axe.RunOptions> = {
+const axeProfiles: Record<AxeProfile, axe.RunOptions> = {
   all: { runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] },
   colours: { runOnly: { type: 'rule', values: ['color-contrast'] } },
   elder: {
@@ -192,7 +193,7 @@ const asked: Record<Asked, axe.RunOptions> = {
 }
 
 /** Finishes CSS transitions so that axe sees the final colours. Runs for several frames because some transitions start later. */
-const arrived = (page: Page) =>
+const finishTransitions = (page: Page) =>
   page.evaluate(async () => {
     for (let frame = 0; frame < 4; frame += 1) {
       await new Promise((resolve) => void requestAnimationFrame(resolve))
@@ -201,12 +202,12 @@ const arrived = (page: Page) =>
   })
 
 /** Runs axe and returns one string per accessibility violation. */
-export async function a11yViolations(page: Page, what: Asked = 'all'): Promise<string[]> {
+export async function a11yViolations(page: Page, profile: AxeProfile = 'all'): Promise<string[]> {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axeSource)
-  await arrived(page)
+  await finishTransitions(page)
   const { violations } = await page.evaluate(
     (options) => (globalThis as unknown as { axe: typeof axe }).axe.run(document, { ...options, resultTypes: ['violations'] }),
-    asked[what],
+    axeProfiles[profile],
   )
   return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')} ${node.failureSummary ?? ''}`))
 }
@@ -216,7 +217,7 @@ export async function a11yViolations(page: Page, what: Asked = 'all'): Promise<s
  * @param name prefix of the screenshots
  */
 export async function checkBothThemes(page: Page, name: string): Promise<void> {
-  await settled(page)
+  await waitForLoaded(page)
   expect.soft((await a11yViolations(page)).join('\n'), name).toBe('')
   await saveScreenshot(page, `${name}-light`)
   await page.emulateMedia({ colorScheme: 'dark' })
@@ -225,7 +226,7 @@ export async function checkBothThemes(page: Page, name: string): Promise<void> {
   await page.emulateMedia({ colorScheme: 'light' })
 }
 
-const areas: Record<string, string> = {
+const pagesByWorkArea: Record<string, string> = {
   组织: '概况 党员 流动党员 调整文件 规则',
   活动: '会议和活动 年度安排 应办事项 民主评议',
   宣教: '学习',
@@ -233,15 +234,15 @@ const areas: Record<string, string> = {
 }
 
 /** Navigates to a console page as a user would: clicks its work area in the sidebar, then its tab unless it is the first. */
-export async function toPage(page: Page, name: string): Promise<void> {
-  const [area = name, pages = name] = Object.entries(areas).find(([, all]) => all.split(' ').includes(name)) ?? []
+export async function goToConsolePage(page: Page, name: string): Promise<void> {
+  const [area = name, pages = name] = Object.entries(pagesByWorkArea).find(([, all]) => all.split(' ').includes(name)) ?? []
   await page.locator('.rail').getByRole('link', { name: area, exact: true }).click()
   if (!pages.startsWith(name)) await page.locator('.tabs').getByRole('link', { name, exact: true }).click()
 }
 
 /** Checks accessibility and horizontal overflow, and saves a screenshot. */
 export async function checkPage(page: Page, name: string): Promise<void> {
-  await settled(page)
+  await waitForLoaded(page)
   expect(await a11yViolations(page), name).toEqual([])
   expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth), name).toBeLessThanOrEqual(0)
   await saveScreenshot(page, name)

@@ -6,23 +6,23 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { Scope, sql } from '#platform'
 import { addDays } from '#rules'
-import { tablesWith } from '../../server/test/leakMarkers.ts'
+import { findTablesContaining } from '../../server/test/leakMarkers.ts'
 import { sendRosters } from '../../server/test/roster.ts'
-import { confirm, moveAndPublish, takeOffice } from './zones/appointment.ts'
-import { byDisc, byHttp, pairZones } from './zones/exchange.ts'
+import { confirmAppointment, decideAndPublishAppointment, takeOffice } from './zones/appointment.ts'
+import { exchangeViaUi, exchangeViaApi, pairZones } from './zones/exchange.ts'
 import { openFileFromRoster } from './zones/files.ts'
-import { readNotice, seeOnRoster } from './zones/roster.ts'
-import { openZones, type Zones } from './zones/stage.ts'
-import { applyOutside, judgeInside, tellOutside } from './zones/talent.ts'
+import { readNotice, expectOnRoster } from './zones/roster.ts'
+import { createTestZones, type TestZones } from './zones/testZones.ts'
+import { applyOnExtranet, judgeOnIntranet, checkResultOnExtranet } from './zones/talent.ts'
 
-let zones: Zones
-beforeAll(async () => void (zones = await openZones()), 400_000)
+let zones: TestZones
+beforeAll(async () => void (zones = await createTestZones()), 400_000)
 afterAll(() => zones.close())
 
 /** Each test depends on the previous one, so none can be retried. */
-const chapter = { timeout: 400_000, retry: 0 }
+const testOptions = { timeout: 400_000, retry: 0 }
 
-test('the zones are paired and the roster reaches the intranet', chapter, async () => {
+test('the zones are paired and the roster reaches the intranet', testOptions, async () => {
   const { outer, inner } = zones
   await pairZones(zones)
   await outer.catchUp()
@@ -33,40 +33,40 @@ test('the zones are paired and the roster reaches the intranet', chapter, async 
       where o.id = d.organisation_id and not ${new Scope(outer.township.path).covers(sql`o.path`)}`),
   )
   await sendRosters(outer.app)
-  await byDisc(zones, 'extranet')
+  await exchangeViaUi(zones, 'extranet')
   const desk = await inner.open(await inner.named('陈思远', 'PERSONNEL_OFFICER'), '/console', { size: 'console' })
-  await seeOnRoster(desk, outer.village.id, '盘文亮')
+  await expectOnRoster(desk, outer.village.id, '盘文亮')
   await desk.context().close()
   expect((await openFileFromRoster(zones, '盘文亮')).cadreId).not.toBe('')
 })
 
-test('a talent application from the extranet is judged on the intranet, and the applicant gets the result', chapter, async () => {
-  const phone = await applyOutside(zones)
+test('a talent application from the extranet is judged on the intranet, and the applicant gets the result', testOptions, async () => {
+  const phone = await applyOnExtranet(zones)
   expect(phone.url()).toContain('/cases/')
-  await byHttp(zones, 'extranet')
-  await judgeInside(zones)
-  await byHttp(zones, 'intranet')
-  await tellOutside(zones, phone)
+  await exchangeViaApi(zones, 'extranet')
+  await judgeOnIntranet(zones)
+  await exchangeViaApi(zones, 'intranet')
+  await checkResultOnExtranet(zones, phone)
 })
 
-test('an appointment is decided on the intranet and its notice appears on the extranet', chapter, async () => {
-  await moveAndPublish(zones)
+test('an appointment is decided on the intranet and its notice appears on the extranet', testOptions, async () => {
+  await decideAndPublishAppointment(zones)
   await zones.passTo(addDays(zones.inner.today(), 2))
-  await byDisc(zones, 'intranet')
+  await exchangeViaUi(zones, 'intranet')
   const phone = await zones.outer.faces.open('/news')
   expect(await readNotice(phone, '干部任前公示')).toMatch(/普永祥.*拟任金平县农业农村局局长/s)
   await phone.context().close()
-  await byHttp(zones, 'extranet')
+  await exchangeViaApi(zones, 'extranet')
 })
 
-test('the appointee is confirmed after a year, and the extranet holds only the notice', chapter, async () => {
+test('the appointee is confirmed after a year, and the extranet holds only the notice', testOptions, async () => {
   await zones.passTo(addDays(zones.inner.today(), 21))
   await zones.passTo(await takeOffice(zones))
-  await confirm(zones)
-  await byHttp(zones, 'intranet')
+  await confirmAppointment(zones)
+  await exchangeViaApi(zones, 'intranet')
   const [outside, inside] = [zones.outer.faces.databaseUrl, zones.inner.faces.databaseUrl]
   const officers = ['陈思远', '罗文英', '苏文澜']
-  expect(await tablesWith(inside, officers)).not.toEqual([])
-  expect(await tablesWith(outside, [...officers, '云南民族大学行政管理专业', '有时急躁', '金干任', '村里学得会'])).toEqual([])
-  expect(await tablesWith(outside, ['拟任金平县农业农村局局长'])).toEqual(['exchange.notice'])
+  expect(await findTablesContaining(inside, officers)).not.toEqual([])
+  expect(await findTablesContaining(outside, [...officers, '云南民族大学行政管理专业', '有时急躁', '金干任', '村里学得会'])).toEqual([])
+  expect(await findTablesContaining(outside, ['拟任金平县农业农村局局长'])).toEqual(['exchange.notice'])
 })

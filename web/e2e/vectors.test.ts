@@ -8,13 +8,13 @@ import { fileURLToPath } from 'node:url'
 import type { Browser } from 'playwright-core'
 import { build } from 'vite'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { addDays, type Circumstances, dutiesOf, type OnRecord } from '#rules'
-import { launch } from './browser.ts'
+import { addDays, type DutyContext, calculateDuties, type RecordedSegment } from '#rules'
+import { launchBrowser } from './browser.ts'
 
-const here = (path: string) => fileURLToPath(new URL(path, import.meta.url))
+const resolvePath = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 
 /** A minimal browser replacement for the vitest functions that the vectors use. */
-const runner = `
+const vitestShim = `
   export const ran = []
   const run = (name, work) => {
     try { work(); ran.push({ name, why: '' }) } catch (error) { ran.push({ name, why: String(error) }) }
@@ -31,9 +31,9 @@ const runner = `
 
 const entry = `
   import { ran } from 'vitest'
-  import ${JSON.stringify(here('../../rules/vectors.test.ts'))}
-  import ${JSON.stringify(here('../../procedures/vectors.test.ts'))}
-  import { dutiesOf } from ${JSON.stringify(here('../../rules/index.ts'))}
+  import ${JSON.stringify(resolvePath('../../rules/vectors.test.ts'))}
+  import ${JSON.stringify(resolvePath('../../procedures/vectors.test.ts'))}
+  import { dutiesOf } from ${JSON.stringify(resolvePath('../../rules/index.ts'))}
   globalThis.ran = ran
   globalThis.dutiesOf = dutiesOf`
 
@@ -41,7 +41,7 @@ const entry = `
 async function bundle(): Promise<string> {
   // Vite makes the entry an absolute path before resolving it.
   const partOf = (id: string) => id.split(/[\\/]/).at(-1) ?? ''
-  const parts: Record<string, string> = { vitest: runner, 'vectors-entry': entry }
+  const parts: Record<string, string> = { vitest: vitestShim, 'vectors-entry': entry }
   const built = await build({
     configFile: false,
     logLevel: 'error',
@@ -62,7 +62,7 @@ async function bundle(): Promise<string> {
 
 let browser: Browser
 beforeAll(async () => {
-  browser = await launch()
+  browser = await launchBrowser()
 })
 afterAll(() => browser.close())
 
@@ -75,7 +75,7 @@ test('the vectors pass in a browser, and every duty equals the one calculated in
   expect(ran.filter(({ why }) => why !== '')).toEqual([])
   expect(ran.length).toBeGreaterThan(20)
 
-  const branch: Circumstances = {
+  const branch: DutyContext = {
     county: '532530',
     kind: 'BRANCH',
     units: [],
@@ -89,7 +89,7 @@ test('the vectors pass in a browser, and every duty equals the one calculated in
     recordsFrom: '2010-07-01',
   }
   const kinds = ['GENERAL_MEETING', 'COMMITTEE_MEETING', 'GROUP_MEETING', 'THEME_DAY', 'PARTY_LECTURE', 'ORG_LIFE_MEETING']
-  const record = Array.from({ length: 60 }, (_, n): OnRecord => ({
+  const record = Array.from({ length: 60 }, (_, n): RecordedSegment => ({
     gatheringId: `g${n}`,
     groupId: null,
     kind: kinds[(n * 7) % kinds.length] ?? '',
@@ -98,13 +98,13 @@ test('the vectors pass in a browser, and every duty equals the one calculated in
     lateEntry: n % 4 === 0,
   }))
   const days = Array.from({ length: 40 }, (_, n) => addDays('2025-06-20', n * 13))
-  const there = await page.evaluate(
+  const inBrowser = await page.evaluate(
     ([organisation, held, todays]) => {
-      const { dutiesOf: judge } = globalThis as unknown as { dutiesOf: typeof dutiesOf }
+      const { dutiesOf: judge } = globalThis as unknown as { dutiesOf: typeof calculateDuties }
       return todays.map((today) => JSON.stringify(judge(organisation, held, today)))
     },
     [branch, record, days] as const,
   )
-  expect(there).toEqual(days.map((today) => JSON.stringify(dutiesOf(branch, record, today))))
+  expect(inBrowser).toEqual(days.map((today) => JSON.stringify(calculateDuties(branch, record, today))))
   await context.close()
 })

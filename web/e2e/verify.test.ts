@@ -13,7 +13,7 @@ import { afterAll, beforeAll, expect, inject, test } from 'vitest'
 import { openTrust, outcomes, qrLevel, verify } from '#pass'
 import { content, later, now, scenes, trustBytes } from '#pass/example'
 import { servePages } from '../../server/staticPages.ts'
-import { launch } from './browser.ts'
+import { launchBrowser } from './browser.ts'
 import { a11yViolations, saveScreenshot } from './testSite.ts'
 
 let app: FastifyInstance
@@ -21,16 +21,16 @@ let url: string
 let browser: Browser
 let folder: string
 let trust: Uint8Array
-let asked = 0
-const all = await scenes()
-const textOf = (outcome: string) => all.find((scene) => scene.outcome === outcome)?.text ?? ''
-const refused = new Set<string>()
+let trustRequests = 0
+const allScenes = await scenes()
+const textOf = (outcome: string) => allScenes.find((scene) => scene.outcome === outcome)?.text ?? ''
+const cspViolations = new Set<string>()
 
 beforeAll(async () => {
   trust = await trustBytes()
   app = Fastify()
   app.get('/pass/trust', (_request, reply) => {
-    asked += 1
+    trustRequests += 1
     return reply.header('cache-control', 'no-cache').type('application/cbor').send(Buffer.from(trust))
   })
   // Any unexpected request gets a 404, which the tests would notice.
@@ -38,8 +38,8 @@ beforeAll(async () => {
   url = await app.listen({ port: 0, host: '127.0.0.1' })
   folder = await mkdtemp(join(tmpdir(), 'yigongli-film-'))
   const film = join(folder, 'film.mjpeg')
-  await writeFile(film, await filmOf(textOf('VALID')))
-  browser = await launch([
+  await writeFile(film, await createCameraVideo(textOf('VALID')))
+  browser = await launchBrowser([
     '--use-fake-ui-for-media-stream',
     '--use-fake-device-for-media-stream',
     `--use-file-for-fake-video-capture=${film}`,
@@ -49,14 +49,14 @@ afterAll(async () => {
   await browser.close()
   await app.close()
   await rm(folder, { recursive: true, force: true })
-  expect([...refused]).toEqual([])
+  expect([...cspViolations]).toEqual([])
 })
 
-const codeOf = (text: string, width: number) => qrcode.toBuffer(text, { width, margin: 4, errorCorrectionLevel: qrLevel(text) })
+const renderQrCode = (text: string, width: number) => qrcode.toBuffer(text, { width, margin: 4, errorCorrectionLevel: qrLevel(text) })
 
 /** Builds the fake camera's video of a slightly tilted QR code. */
-async function filmOf(text: string): Promise<Buffer> {
-  const seen = await sharp(await codeOf(text, 560))
+async function createCameraVideo(text: string): Promise<Buffer> {
+  const seen = await sharp(await renderQrCode(text, 560))
     .rotate(4, { background: '#8a8f8c' })
     .png()
     .toBuffer()
@@ -65,13 +65,16 @@ async function filmOf(text: string): Promise<Buffer> {
   return Buffer.concat(Array.from({ length: 10 }, () => frame))
 }
 
-interface Look {
+interface PageOptions {
   at?: Date
   theme?: 'light' | 'dark'
   size?: { width: number; height: number }
 }
 
-async function open({ at = now, theme = 'light', size = { width: 360, height: 780 } }: Look = {}, context?: BrowserContext): Promise<Page> {
+async function open(
+  { at = now, theme = 'light', size = { width: 360, height: 780 } }: PageOptions = {},
+  context?: BrowserContext,
+): Promise<Page> {
   const device =
     context ??
     (await browser.newContext({
@@ -83,7 +86,7 @@ async function open({ at = now, theme = 'light', size = { width: 360, height: 78
       permissions: ['camera'],
     }))
   const page = await device.newPage()
-  page.on('console', (message) => message.text().includes('Content Security Policy') && refused.add(message.text()))
+  page.on('console', (message) => message.text().includes('Content Security Policy') && cspViolations.add(message.text()))
   await page.clock.setFixedTime(at)
   await page.goto(`${url}/verify`)
   await page.getByText('名单截至').waitFor()
@@ -104,13 +107,13 @@ test('every outcome shows its title, explanation and next step, with no accessib
   expect(await a11yViolations(page)).toEqual([])
   const opened = await openTrust(trust)
   for (const outcome of outcomes) {
-    const scene = all.find((each) => each.outcome === outcome)
+    const scene = allScenes.find((each) => each.outcome === outcome)
     const { outcome: found, title, sentence, next, pass } = await verify(scene?.text ?? '', opened, now)
     expect(await check(page, scene?.text ?? '')).toBe(found)
-    const said = await page.locator('.verdict-card').innerText()
-    for (const { zh } of [title, sentence, next]) expect(said).toContain(zh)
-    expect(said.includes('王*明')).toBe(pass !== null)
-    expect(said).not.toContain('王小明')
+    const cardText = await page.locator('.verdict-card').innerText()
+    for (const { zh } of [title, sentence, next]) expect(cardText).toContain(zh)
+    expect(cardText.includes('王*明')).toBe(pass !== null)
+    expect(cardText).not.toContain('王小明')
     await saveScreenshot(page, `verify-${outcome.toLowerCase()}`)
     expect(await a11yViolations(page)).toEqual([])
     await page.getByRole('button', { name: '清除，核对下一个' }).click()
@@ -156,7 +159,7 @@ test('the camera scans a code automatically and can be turned off', async () => 
 test('an uploaded image is scanned, and an image without a code shows an error', async () => {
   const page = await open()
   const input = page.locator('input[type=file]')
-  const paper = await sharp(await codeOf(textOf('VALID_PAPER'), 700))
+  const paper = await sharp(await renderQrCode(textOf('VALID_PAPER'), 700))
     .extend({ top: 300, bottom: 900, left: 200, right: 200, background: '#cfcac0' })
     .jpeg({ quality: 70 })
     .toBuffer()
@@ -190,12 +193,12 @@ test('after one visit the page works offline, shows the age of its lists and ref
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined))
   const context = page.context()
   await context.setOffline(true)
-  const away = await open({ at: later(60) }, context)
-  await away.getByText('现在没有网络，按这份名单核对').waitFor()
-  expect(await check(away, textOf('VALID_PAPER'))).toBe('VALID_PAPER')
-  expect(await check(away, textOf('PROOF_OLD'))).toBe('PROOF_OLD')
-  await saveScreenshot(away, 'verify-offline')
-  expect(await a11yViolations(away)).toEqual([])
+  const offlinePage = await open({ at: later(60) }, context)
+  await offlinePage.getByText('现在没有网络，按这份名单核对').waitFor()
+  expect(await check(offlinePage, textOf('VALID_PAPER'))).toBe('VALID_PAPER')
+  expect(await check(offlinePage, textOf('PROOF_OLD'))).toBe('PROOF_OLD')
+  await saveScreenshot(offlinePage, 'verify-offline')
+  expect(await a11yViolations(offlinePage)).toEqual([])
 
   // After five days offline, the verdict warns that the revocation list is old.
   const later5 = await open({ at: later(5 * 86_400) }, context)
@@ -203,15 +206,15 @@ test('after one visit the page works offline, shows the age of its lists and ref
   await later5.getByText('按 5 天前的吊销名单核对').waitFor()
 
   // Once online, the page refetches the bundle automatically and ignores an invalid one.
-  const before = asked
+  const before = trustRequests
   const good = trust
   trust = Uint8Array.from([1, 2, 3])
   await context.setOffline(false)
-  await expect.poll(() => asked).toBeGreaterThan(before)
-  await away.getByText('名单截至').waitFor()
+  await expect.poll(() => trustRequests).toBeGreaterThan(before)
+  await offlinePage.getByText('名单截至').waitFor()
   trust = good
-  await away.getByRole('button', { name: '更新' }).click()
-  await away.getByText('已是最新').waitFor()
+  await offlinePage.getByRole('button', { name: '更新' }).click()
+  await offlinePage.getByText('已是最新').waitFor()
 })
 
 test('no personal data stays on the device', async () => {

@@ -3,34 +3,34 @@ import { spawnSync } from 'node:child_process'
 import { basename } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { type Bare, cameSince, countedBy, openBare } from './video/bare.ts'
+import { type VideoHarness, mediaStatsSince, readMediaStats, createVideoHarness } from './video/harness.ts'
 import { Relay } from './video/relay.ts'
 
 const room = 'room'
 const relay = new Relay()
-let bare: Bare
-let second: Browser
+let harness: VideoHarness
+let secondBrowser: Browser
 /** `a` connects through a relay that can degrade the network. `c` has its own browser. `w` only watches. */
 let [a, b, c, w] = [] as unknown as [Page, Page, Page, Page]
 
 beforeAll(async () => {
-  bare = await openBare()
-  await bare.video.open(room)
-  const first = await bare.device()
-  second = await bare.device()
+  harness = await createVideoHarness()
+  await harness.video.open(room)
+  const first = await harness.device()
+  secondBrowser = await harness.device()
   ;[a, b, c, w] = await Promise.all([
-    bare.enter(first, room, 'a', { relay }),
-    bare.enter(first, room, 'b'),
-    bare.enter(second, room, 'c'),
-    bare.enter(first, room, 'w', { watches: true }),
+    harness.enter(first, room, 'a', { relay }),
+    harness.enter(first, room, 'b'),
+    harness.enter(secondBrowser, room, 'c'),
+    harness.enter(first, room, 'w', { watches: true }),
   ])
 })
 afterAll(async () => {
-  await bare.close()
+  await harness.close()
   relay.close()
 })
 
-const keysOn = (page: Page) =>
+const participantKeys = (page: Page) =>
   page.evaluate(() =>
     window.bare.room
       .view()
@@ -40,23 +40,23 @@ const keysOn = (page: Page) =>
 const stateOf = (page: Page) => page.evaluate(() => window.bare.room.view().state)
 
 /** Waits until the page receives new video frames and audio packets from each of these participants. */
-async function seesAndHears(page: Page, keys: string[]): Promise<void> {
-  let before = await countedBy(page)
+async function waitForMedia(page: Page, keys: string[]): Promise<void> {
+  let before = await readMediaStats(page)
   const rising = async () => {
-    const came = await Promise.all(keys.map((key) => cameSince(page, key, before)))
+    const received = await Promise.all(keys.map((key) => mediaStatsSince(page, key, before)))
     // Counters restart on a new connection.
-    if (came.some(({ frames, packets }) => frames < 0 || packets < 0)) before = await countedBy(page)
-    return keys.filter((_, i) => (came[i]?.frames ?? 0) >= 5 && (came[i]?.packets ?? 0) >= 15)
+    if (received.some(({ frames, packets }) => frames < 0 || packets < 0)) before = await readMediaStats(page)
+    return keys.filter((_, i) => (received[i]?.frames ?? 0) >= 5 && (received[i]?.packets ?? 0) >= 15)
   }
   await expect.poll(rising, { interval: 200 }).toEqual(keys)
 }
 
 test('every participant and the watcher receive audio and video from all publishers', async () => {
   await Promise.all([
-    seesAndHears(a, ['b', 'c']),
-    seesAndHears(b, ['a', 'c']),
-    seesAndHears(c, ['a', 'b']),
-    seesAndHears(w, ['a', 'b', 'c']),
+    waitForMedia(a, ['b', 'c']),
+    waitForMedia(b, ['a', 'c']),
+    waitForMedia(c, ['a', 'b']),
+    waitForMedia(w, ['a', 'b', 'c']),
   ])
   expect(await Promise.all([a, b, c, w].map(stateOf))).toEqual(['connected', 'connected', 'connected', 'connected'])
 })
@@ -71,7 +71,7 @@ test('a raised hand and a chat message reach the others, and a document replaces
 
   await c.evaluate(() => window.bare.draw('#00f'))
   const seen = async () => ({
-    width: (await countedBy(w))['c']?.width,
+    width: (await readMediaStats(w))['c']?.width,
     isBlue: await w.evaluate(() => (window.bare.colourOf('c')[2] ?? 0) > 200),
   })
   await expect.poll(seen).toEqual({ width: 800, isBlue: true })
@@ -97,8 +97,8 @@ test('a lost participant is removed within five seconds, and a suspended browser
   const closedAt = now()
   expect((await closing.evaluate(({ at }) => at)) - closedAt).toBeLessThanOrEqual(5000)
 
-  const { processInfo } = await (await second.newBrowserCDPSession()).send('SystemInfo.getProcessInfo')
-  await seesAndHears(b, ['c'])
+  const { processInfo } = await (await secondBrowser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo')
+  await waitForMedia(b, ['c'])
   const freezing = await goneAt('c')
   try {
     for (const { id } of processInfo) process.kill(id, 'SIGSTOP')
@@ -107,47 +107,51 @@ test('a lost participant is removed within five seconds, and a suspended browser
   } finally {
     for (const { id } of processInfo) process.kill(id, 'SIGCONT')
   }
-  expect(bare.events.findLast(({ person }) => person === 'c')).toMatchObject({ type: 'left', why: 'lost' })
-  await seesAndHears(b, ['c'])
+  expect(harness.events.findLast(({ person }) => person === 'c')).toMatchObject({ type: 'left', why: 'lost' })
+  await waitForMedia(b, ['c'])
 
-  await bare.video.throwOut(room, 'c')
+  await harness.video.throwOut(room, 'c')
   await expect.poll(() => c.evaluate(() => window.bare.room.view().ending)).toBe('thrownOut')
-  await second.close()
-  await expect.poll(() => keysOn(b)).toEqual(['a', 'b'])
+  await secondBrowser.close()
+  await expect.poll(() => participantKeys(b)).toEqual(['a', 'b'])
 })
 
 test('after the media process is killed, the room recovers without duplicate participants', async () => {
-  await bare.video.record(room, ['a'])
-  const before = await countedBy(b)
-  await expect.poll(async () => (await cameSince(b, 'a', before)).packets).toBeGreaterThan(150)
-  const told = bare.events.length
-  await bare.killMedia()
-  const since = (type: string) => new Set(bare.events.slice(told).flatMap((event) => (event.type === type ? event.person : [])))
+  await harness.video.record(room, ['a'])
+  const before = await readMediaStats(b)
+  await expect.poll(async () => (await mediaStatsSince(b, 'a', before)).packets).toBeGreaterThan(150)
+  const eventCount = harness.events.length
+  await harness.killMedia()
+  const since = (type: string) => new Set(harness.events.slice(eventCount).flatMap((event) => (event.type === type ? event.person : [])))
   await expect.poll(() => [since('left').size, since('joined').size, since('recorded').size]).toEqual([2, 2, 1])
-  await Promise.all([seesAndHears(a, ['b']), seesAndHears(b, ['a'])])
-  expect((await bare.video.list())[0]?.present.map(({ person }) => person).sort()).toEqual(['a', 'b'])
+  await Promise.all([waitForMedia(a, ['b']), waitForMedia(b, ['a'])])
+  expect((await harness.video.list())[0]?.present.map(({ person }) => person).sort()).toEqual(['a', 'b'])
 })
 
 /**
  * Waits for this many audio packets.
  * @returns the share that was lost. Late packets are not counted, because they depend on machine load (bench/rooms.ts).
  */
-async function soundLost(page: Page, key: string, packets: number): Promise<number> {
-  const before = await countedBy(page)
-  await expect.poll(async () => (await cameSince(page, key, before)).packets, { interval: 200 }).toBeGreaterThan(packets)
-  const came = await cameSince(page, key, before)
-  return came.lost / (came.packets + came.lost)
+async function measureAudioLoss(page: Page, key: string, packets: number): Promise<number> {
+  const before = await readMediaStats(page)
+  await expect.poll(async () => (await mediaStatsSince(page, key, before)).packets, { interval: 200 }).toBeGreaterThan(packets)
+  const received = await mediaStatsSince(page, key, before)
+  return received.lost / (received.packets + received.lost)
 }
 
 test('a 300 kbit/s uplink carries audio and video', async () => {
   relay.conditions = { up: 300_000, delay: 20 }
   await a.evaluate(() => window.bare.showSnow())
-  await soundLost(b, 'a', 100)
+  await measureAudioLoss(b, 'a', 100)
   // The browser estimates the bandwidth and stays within it.
   const threeSeconds = async () => {
-    const [before, { dropped }] = [await countedBy(b), relay.counts.up]
-    const lost = await soundLost(b, 'a', 150)
-    return { isHeard: lost < 0.02, isSeen: (await cameSince(b, 'a', before)).frames >= 10, fits: relay.counts.up.dropped - dropped < 3 }
+    const [before, { dropped }] = [await readMediaStats(b), relay.counts.up]
+    const lost = await measureAudioLoss(b, 'a', 150)
+    return {
+      isHeard: lost < 0.02,
+      isSeen: (await mediaStatsSince(b, 'a', before)).frames >= 10,
+      fits: relay.counts.up.dropped - dropped < 3,
+    }
   }
   await expect.poll(threeSeconds).toEqual({ isHeard: true, isSeen: true, fits: true })
   await a.evaluate(() => window.bare.room.setPicture(window.bare.camera()))
@@ -157,7 +161,7 @@ test('audio survives 20% packet loss in both directions', async () => {
   relay.conditions = { loss: 0.2, delay: 20 }
   const dropped = () => Math.min(relay.counts.up.dropped, relay.counts.down.dropped)
   const before = dropped()
-  const lost = await Promise.all([soundLost(b, 'a', 250), soundLost(a, 'b', 250)])
+  const lost = await Promise.all([measureAudioLoss(b, 'a', 250), measureAudioLoss(a, 'b', 250)])
   relay.conditions = {}
   expect(dropped() - before).toBeGreaterThan(30)
   // Janus requests a packet at most twice, which leaves about 3% loss.
@@ -165,13 +169,13 @@ test('audio survives 20% packet loss in both directions', async () => {
 })
 
 test('recordings play at full length after a crash and over a poor connection', async () => {
-  await bare.video.close(room)
+  await harness.video.close(room)
   await expect.poll(() => Promise.all([a, b].map(stateOf))).toEqual(['ended', 'ended'])
-  const ofA = (type: string) => bare.events.filter((event) => event.type === type && 'person' in event && event.person === 'a').length
+  const ofA = (type: string) => harness.events.filter((event) => event.type === type && 'person' in event && event.person === 'a').length
   // The page may see the room end before the server does.
   await expect.poll(() => ofA('joined') - ofA('left')).toBe(0)
-  const stays = bare.events.flatMap((event) => (event.type === 'left' && event.person === 'a' ? event : []))
-  const parts = () => bare.events.flatMap((event) => (event.type === 'recorded' ? event : []))
+  const stays = harness.events.flatMap((event) => (event.type === 'left' && event.person === 'a' ? event : []))
+  const parts = () => harness.events.flatMap((event) => (event.type === 'recorded' ? event : []))
   await expect.poll(() => parts().some(({ startedAt }) => startedAt >= (stays.at(-1)?.joinedAt ?? Infinity))).toBe(true)
   expect(new Set(parts().map(({ person }) => person))).toEqual(new Set(['a']))
   expect(parts().length).toBeGreaterThanOrEqual(2)

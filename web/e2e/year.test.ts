@@ -2,7 +2,7 @@
  * Yearly planning: the secretary accepts proposed gatherings for the quarter's open duties, and the committee publishes a theme-day kit.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { a11yViolations, type TestSite, saveScreenshot, createTestSite, toPage } from './testSite.ts'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
 beforeAll(async () => {
@@ -34,7 +34,7 @@ test('the secretary accepts the proposed plan for the quarter, and it appears in
   expect(lines).toContain(titles[0])
 
   const console = await site.openAs('周丽萍', '/console', { size: 'console' })
-  await toPage(console, '年度安排')
+  await goToConsolePage(console, '年度安排')
   await console.getByRole('button', { name: '发布主题党日包' }).click()
   await console.getByLabel('主题', { exact: true }).fill('清洁家园')
   await console.getByLabel('议题', { exact: true }).fill('打扫水源地\n商量分段包干')

@@ -6,22 +6,22 @@ import '../shared/polyfills.ts'
 import { Console } from '../console/Console.tsx'
 import zhConsole from '../shared/i18n/zh/console.json'
 import zhShared from '../shared/i18n/zh/shared.json'
-import { startFace } from '../shared/start.tsx'
+import { startWebApp } from '../shared/start.tsx'
 import './translations.ts'
 import { features, isAvailable } from './features.ts'
 import { registerFeatures } from '../console/ui/navigation.ts'
 // Imported after the features, so that they override the pages' styles.
 import '../console/narrow.css'
 import '../console/print.css'
-import { Watermarked } from './rights/Watermark.tsx'
+import { WatermarkProvider } from './rights/Watermark.tsx'
 
 registerFeatures(features, isAvailable)
-void startFace({
+void startWebApp({
   name: 'console',
   zh: { shared: zhShared, console: zhConsole },
   english: async () => ({
     shared: (await import('../shared/i18n/en/shared.json')).default,
     console: (await import('../shared/i18n/en/console.json')).default,
   }),
-  page: <Console around={Watermarked} />,
+  page: <Console around={WatermarkProvider} />,
 })

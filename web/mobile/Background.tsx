@@ -9,17 +9,17 @@ const Calls = lazy(async () => {
 })
 const Prepared = lazy(async () => {
   await firstPageShown()
-  return { default: (await import('./portal/sync/carry/Prepared.tsx')).Prepared }
+  return { default: (await import('./portal/sync/carry/PackageSync.tsx')).PackageSync }
 })
 const HandIn = lazy(async () => {
   await firstPageShown()
-  return { default: (await import('./party-life/reviews/HandIn.tsx')).HandIn }
+  return { default: (await import('./party-life/reviews/BallotResubmitter.tsx')).BallotResubmitter }
 })
 const TrustAhead = lazy(async () => {
   await firstPageShown()
   // Not urgent: on a weak network the visible page gets the bandwidth first.
   await new Promise((resolve) => setTimeout(resolve, trustListDelayMilliseconds))
-  return { default: (await import('./party-life/floating/pass/TrustAhead.tsx')).TrustAhead }
+  return { default: (await import('./party-life/floating/pass/TrustListPrefetch.tsx')).TrustListPrefetch }
 })
 
 const trustListDelayMilliseconds = 15_000

@@ -5,13 +5,13 @@ import { DemoBanner } from '../shared/DemoBanner.tsx'
 import { isKiosk, loadLocal } from '../shared/device.ts'
 import { lazyPage } from '../shared/lazyPage.ts'
 import { LocalRules } from '../shared/localRules.ts'
-import { InPostAt, type Post, SessionGate } from '../shared/session.tsx'
+import { OrganisationPostScope, type Post, SessionGate } from '../shared/session.tsx'
 import { Loading } from '../shared/states.tsx'
 import { Background } from './Background.tsx'
 import { features } from './features.ts'
 import { Home } from './home/Home.tsx'
 import { MyReports } from './home/MyReports.tsx'
-import { Missing } from './ui/Missing.tsx'
+import { NotFoundPage } from './ui/NotFoundPage.tsx'
 import { SyncStatusBar } from './portal/sync/SyncStatusBar.tsx'
 import './mobile.css'
 
@@ -31,10 +31,10 @@ function toRoute({ path, pattern, back, switchPost, Component }: (typeof pages)[
         const content = <Component key={JSON.stringify(props)} {...props} />
         if (!switchPost) return content
         return (
-          <InPostAt organisationId={params['organisationId'] ?? ''}>
+          <OrganisationPostScope organisationId={params['organisationId'] ?? ''}>
             <LocalRules />
             {content}
-          </InPostAt>
+          </OrganisationPostScope>
         )
       }}
     </Route>
@@ -69,7 +69,7 @@ function SignedInRoutes(): ReactElement {
         <Switch>
           <Route path="/" component={Home} />
           {pages.filter((page) => !page.public).map(toRoute)}
-          <Route component={Missing} />
+          <Route component={NotFoundPage} />
         </Switch>
       </Suspense>
       {!isKiosk && <Background />}

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isOfThePhone } from './addresses.ts'
+import { isMobileAppPath } from './addresses.ts'
 
 describe('the service worker serves the mobile app', () => {
   it.each([
@@ -13,7 +13,7 @@ describe('the service worker serves the mobile app', () => {
     '/pass',
     '/services/life.birth',
   ])('at %s', (path) => {
-    expect(isOfThePhone(path)).toBe(true)
+    expect(isMobileAppPath(path)).toBe(true)
   })
   it.each([
     '/console',
@@ -27,6 +27,6 @@ describe('the service worker serves the mobile app', () => {
     '/yigongli.webmanifest',
     '/feeds/a.ics',
   ])('but not at %s', (path) => {
-    expect(isOfThePhone(path)).toBe(false)
+    expect(isMobileAppPath(path)).toBe(false)
   })
 })

@@ -1,10 +1,10 @@
 /** Matches a file extension, except under `/services/`, where a dot is part of a procedure code (`life.birth`). */
-const isFile = /^(?!\/services\/).*\.[a-z0-9]{1,12}$/i
+const filePattern = /^(?!\/services\/).*\.[a-z0-9]{1,12}$/i
 
 /**
  * Returns true for pages of the mobile app, and false for the console, the big screen, the verification page, files and machine endpoints.
  * Import this only from the service worker. Code shared with a page is bundled as a separate chunk, and then the worker fails to start.
  */
-export function isOfThePhone(pathname: string): boolean {
-  return !/^\/(console|screen|verify|api|assets|health|ready|metrics)(\/|$)/.test(pathname) && !isFile.test(pathname)
+export function isMobileAppPath(pathname: string): boolean {
+  return !/^\/(console|screen|verify|api|assets|health|ready|metrics)(\/|$)/.test(pathname) && !filePattern.test(pathname)
 }

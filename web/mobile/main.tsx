@@ -5,18 +5,18 @@ import zhMobile from '../shared/i18n/zh/mobile.json'
 import { startBranding } from '../shared/branding.tsx'
 import zhShared from '../shared/i18n/zh/shared.json'
 import { startOffline } from '../shared/offline/offline.ts'
-import { startFace } from '../shared/start.tsx'
+import { startWebApp } from '../shared/start.tsx'
 import { Mobile } from './Mobile.tsx'
-import { covers, holdsWords } from './portal/sync/kinds.ts'
+import { canQueueOnMobile, hasUserInput } from './portal/sync/kinds.ts'
 import { features } from './features.ts'
 import { registerMenus } from './ui/menu.ts'
 
 const Kiosk = lazy(async () => ({ default: (await import('./public-services/services/kiosk/Kiosk.tsx')).Kiosk }))
 
-if (!isKiosk) startOffline(holdsWords, covers)
+if (!isKiosk) startOffline(hasUserInput, canQueueOnMobile)
 registerMenus(features)
 startBranding()
-void startFace({
+void startWebApp({
   name: 'mobile',
   zh: { shared: zhShared, mobile: zhMobile },
   english: async () => ({

@@ -6,35 +6,35 @@
  * from the cache. `/api` responses are never cached here, because they contain personal data.
  */
 
-import { isOfThePhone } from './addresses.ts'
+import { isMobileAppPath } from './addresses.ts'
 
 /** URLs of the app shell, injected by the build. */
 declare const SHELL: readonly string[]
 
-interface Lifecycle extends Event {
+interface LifecycleEvent extends Event {
   waitUntil(work: Promise<unknown>): void
 }
-interface Asking extends Lifecycle {
+interface FetchEvent extends LifecycleEvent {
   request: Request
   respondWith(answer: Promise<Response>): void
 }
-interface Pushed extends Lifecycle {
+interface PushEvent extends LifecycleEvent {
   data: { json(): unknown } | null
 }
-interface Pressed extends Lifecycle {
+interface NotificationClickEvent extends LifecycleEvent {
   notification: { close(): void; data: unknown }
 }
 interface Window {
   focus(): Promise<unknown>
-  navigate(address: string): Promise<unknown>
+  navigate(url: string): Promise<unknown>
 }
 interface Worker {
-  addEventListener(type: 'install' | 'activate', listener: (event: Lifecycle) => void): void
-  addEventListener(type: 'fetch', listener: (event: Asking) => void): void
-  addEventListener(type: 'push', listener: (event: Pushed) => void): void
-  addEventListener(type: 'notificationclick', listener: (event: Pressed) => void): void
+  addEventListener(type: 'install' | 'activate', listener: (event: LifecycleEvent) => void): void
+  addEventListener(type: 'fetch', listener: (event: FetchEvent) => void): void
+  addEventListener(type: 'push', listener: (event: PushEvent) => void): void
+  addEventListener(type: 'notificationclick', listener: (event: NotificationClickEvent) => void): void
   skipWaiting(): Promise<void>
-  clients: { claim(): Promise<void>; matchAll(of: { type: 'window' }): Promise<Window[]>; openWindow(address: string): Promise<unknown> }
+  clients: { claim(): Promise<void>; matchAll(of: { type: 'window' }): Promise<Window[]>; openWindow(url: string): Promise<unknown> }
   registration: { showNotification(title: string, options: object): Promise<void> }
   location: Location
 }
@@ -43,22 +43,22 @@ const worker = globalThis as unknown as Worker
 const page = '/'
 const prefix = 'shell '
 /** The hashed file names make the cache name unique to this build. */
-const name = prefix + SHELL.filter((address) => address.includes('/assets/')).join(' ')
-const kept = new Set(SHELL)
+const cacheName = prefix + SHELL.filter((url) => url.includes('/assets/')).join(' ')
+const shellUrls = new Set(SHELL)
 /** The current shell and the previous one. */
-const keptShells = 2
+const maxShellCaches = 2
 
 worker.addEventListener('install', (event) => {
   event.waitUntil(
     caches
-      .open(name)
+      .open(cacheName)
       .then((store) => store.addAll([...SHELL]))
       .then(() => worker.skipWaiting()),
   )
 })
 
 worker.addEventListener('activate', (event) => {
-  event.waitUntil(forgetOldShells().then(() => worker.clients.claim()))
+  event.waitUntil(deleteOldShells().then(() => worker.clients.claim()))
 })
 
 worker.addEventListener('fetch', (event) => {
@@ -66,20 +66,20 @@ worker.addEventListener('fetch', (event) => {
   const { origin, pathname } = new URL(request.url)
   if (request.method !== 'GET' || origin !== worker.location.origin || pathname.startsWith('/api')) return
   if (request.mode === 'navigate') {
-    if (isOfThePhone(pathname)) event.respondWith(stored(page, request))
-  } else if (kept.has(pathname) || pathname.startsWith('/assets/')) {
-    event.respondWith(stored(pathname, request))
+    if (isMobileAppPath(pathname)) event.respondWith(cacheFirst(page, request))
+  } else if (shellUrls.has(pathname) || pathname.startsWith('/assets/')) {
+    event.respondWith(cacheFirst(pathname, request))
   }
 })
 
-async function stored(address: string, request: Request): Promise<Response> {
-  const current = await caches.open(name)
-  return (await current.match(address)) ?? (await caches.match(address)) ?? fetch(request)
+async function cacheFirst(url: string, request: Request): Promise<Response> {
+  const current = await caches.open(cacheName)
+  return (await current.match(url)) ?? (await caches.match(url)) ?? fetch(request)
 }
 
-async function forgetOldShells(): Promise<void> {
-  const shells = (await caches.keys()).filter((each) => each.startsWith(prefix) && each !== name)
-  await Promise.all(shells.slice(0, Math.max(0, shells.length - keptShells + 1)).map((each) => caches.delete(each)))
+async function deleteOldShells(): Promise<void> {
+  const shells = (await caches.keys()).filter((each) => each.startsWith(prefix) && each !== cacheName)
+  await Promise.all(shells.slice(0, Math.max(0, shells.length - maxShellCaches + 1)).map((each) => caches.delete(each)))
 }
 
 // The push message is the same for all users and only says that there is news. One notification covers all unread items.
@@ -93,12 +93,12 @@ worker.addEventListener('push', (event) => {
 
 worker.addEventListener('notificationclick', (event) => {
   event.notification.close()
-  event.waitUntil(show(String(event.notification.data)))
+  event.waitUntil(focusOrOpenWindow(String(event.notification.data)))
 })
 
-async function show(address: string): Promise<void> {
+async function focusOrOpenWindow(url: string): Promise<void> {
   const [open] = await worker.clients.matchAll({ type: 'window' })
-  if (open === undefined) return void (await worker.clients.openWindow(address))
+  if (open === undefined) return void (await worker.clients.openWindow(url))
   await open.focus()
-  await open.navigate(address)
+  await open.navigate(url)
 }

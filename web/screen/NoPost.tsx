@@ -1,5 +1,5 @@
 import { useT } from '../shared/i18n.ts'
-import { Foot } from './Foot.tsx'
+import { ScreenFooter } from './ScreenFooter.tsx'
 
 /** Shown if the active post may not see any dashboard. It names the posts that may; the footer offers to switch posts or sign out. */
 export function NoPost() {
@@ -10,7 +10,7 @@ export function NoPost() {
         <h1>{t('screen.noPost.title')}</h1>
         <p>{t('screen.noPost.text')}</p>
       </main>
-      <Foot hint={false} />
+      <ScreenFooter hint={false} />
     </div>
   )
 }

@@ -7,13 +7,13 @@ import { GatheringPage } from './gathering/GatheringPage.tsx'
 import { GovernancePage } from './governance/GovernancePage.tsx'
 import { NoPost } from './NoPost.tsx'
 import { OverviewPage } from './overview/OverviewPage.tsx'
-import { useAwake } from '../shared/useAwake.ts'
+import { useWakeLock } from '../shared/useWakeLock.ts'
 
 const NoticeScreen = lazy(async () => ({ default: (await import('./station/NoticeScreen.tsx')).NoticeScreen }))
 
 const DeskBoard = lazy(async () => ({ default: (await import('./desk/DeskBoard.tsx')).DeskBoard }))
 
-const maySee = ({ role }: Post) => holds(role, 'read:governance')
+const canViewScreen = ({ role }: Post) => holds(role, 'read:governance')
 
 export function Screen() {
   return (
@@ -21,7 +21,7 @@ export function Screen() {
       <Switch>
         <Route path="/stations/:stationId">{({ stationId }) => <NoticeScreen stationId={stationId} />}</Route>
         <Route>
-          <SessionGate face="screen" prefers={maySee}>
+          <SessionGate face="screen" prefers={canViewScreen}>
             <Pages />
           </SessionGate>
         </Route>
@@ -32,8 +32,8 @@ export function Screen() {
 
 function Pages() {
   const { post } = useSession()
-  useAwake()
-  if (post === null || !maySee(post)) return <NoPost />
+  useWakeLock()
+  if (post === null || !canViewScreen(post)) return <NoPost />
   return (
     <Switch>
       <Route path="/governance" nest>

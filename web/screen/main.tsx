@@ -2,12 +2,12 @@ import '../shared/polyfills.ts'
 import { startBranding } from '../shared/branding.tsx'
 import zhShared from '../shared/i18n/zh/shared.json'
 import zhScreen from '../shared/i18n/zh/screen.json'
-import { startFace } from '../shared/start.tsx'
+import { startWebApp } from '../shared/start.tsx'
 import { Screen } from './Screen.tsx'
 import './screen.css'
 
 startBranding()
-void startFace({
+void startWebApp({
   name: 'screen',
   // Command centres use the dark theme by default.
   unchosen: 'dark',

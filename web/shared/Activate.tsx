@@ -2,7 +2,7 @@
 import { type FormEvent, useId, useState } from 'react'
 import { activate } from '#contract/administration/activation'
 import { deviceId } from './device.ts'
-import { phoneIn } from './digits.ts'
+import { parsePhoneNumber } from './digits.ts'
 import { addTranslations, useT } from './i18n.ts'
 import en from './administration/activation/i18n/activate.en.json'
 import zh from './administration/activation/i18n/activate.zh.json'
@@ -37,7 +37,7 @@ export function Activate({ initialPhone, deviceName, onSignedIn, onBack }: Activ
     setDiffers(password !== again)
     if (password !== again) return
     const digits = code.normalize('NFKC').replaceAll(/\D/g, '')
-    await run({ body: { phone: phoneIn(phone), code: digits, password, deviceId: deviceId(), deviceName } })
+    await run({ body: { phone: parsePhoneNumber(phone), code: digits, password, deviceId: deviceId(), deviceName } })
     history.replaceState(history.state, '', location.pathname)
     onSignedIn()
   }

@@ -3,12 +3,12 @@ import { lazy, Suspense, useId, useState, type FormEvent, type ReactNode } from 
 import { listDemoPeople, requestCode, signIn } from '#contract/portal/identity'
 import { Logo } from './branding.tsx'
 import { Problem } from './client.ts'
-import { phoneIn } from './digits.ts'
+import { parsePhoneNumber } from './digits.ts'
 import { deviceId } from './device.ts'
 import { addTranslations, setLanguage, useLanguage, useT } from './i18n.ts'
 import en from './portal/identity/i18n/signIn.en.json'
 import zh from './portal/identity/i18n/signIn.zh.json'
-import { chooseElder, useLargeText } from './appearance.ts'
+import { setLargeText, useLargeText } from './appearance.ts'
 import { useAction, useOperation } from './query.ts'
 import './sign-in.css'
 
@@ -26,8 +26,8 @@ interface SignInProps {
 
 /** Returns a readable device name, such as `Android · WeChat` or `iPhone · Safari`. */
 function deviceName(): string {
-  const said = navigator.userAgent
-  const first = (names: readonly (readonly [RegExp, string])[]) => names.find(([sign]) => sign.test(said))?.[1]
+  const userAgent = navigator.userAgent
+  const first = (names: readonly (readonly [RegExp, string])[]) => names.find(([pattern]) => pattern.test(userAgent))?.[1]
   const system = first([
     [/iPhone/, 'iPhone'],
     [/iPad/, 'iPad'],
@@ -50,56 +50,56 @@ function deviceName(): string {
 export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) {
   const t = useT()
   const language = useLanguage()
-  const elder = useLargeText()
+  const largeText = useLargeText()
   const [phone, setPhone] = useState('')
   const [secret, setSecret] = useState('')
-  const here = useOperation(listDemoPeople, {}).data
-  const isInside = here?.zone === 'intranet'
-  const [chosen, setWay] = useState<'code' | 'password'>('code')
+  const siteInfo = useOperation(listDemoPeople, {}).data
+  const isIntranet = siteInfo?.zone === 'intranet'
+  const [chosen, setMethod] = useState<'code' | 'password'>('code')
   // The intranet sends no SMS codes. Its demo users still sign in with one tap.
-  const hasCodes = !isInside && here?.withoutSms !== true
-  const way = hasCodes ? chosen : 'password'
+  const hasCodes = !isIntranet && siteInfo?.withoutSms !== true
+  const method = hasCodes ? chosen : 'password'
   // The QR code on a slip leads to `/?activate`.
   const [isActivating, setActivating] = useState(() => new URLSearchParams(location.search).has('activate'))
   /** The last four characters of the ID number, needed when several members share a phone number. */
   const [idEnd, setIdEnd] = useState('')
   /** Only first-time users enter a name. */
   const [name, setName] = useState('')
-  const asking = useAction(requestCode)
-  const entering = useAction(signIn)
+  const codeRequest = useAction(requestCode)
+  const signInAction = useAction(signIn)
   const [sent, setSent] = useState<string>()
 
-  async function enter(number: string, word: string, by: 'code' | 'password') {
-    const secretWord =
-      by === 'code' ? { code: word, ...(idEnd === '' ? {} : { idEnd }), ...(name === '' ? {} : { name }) } : { password: word }
-    await entering.run({ body: { phone: number, ...secretWord, deviceId: deviceId(), deviceName: deviceName() } })
+  async function submitCredentials(number: string, value: string, by: 'code' | 'password') {
+    const credentials =
+      by === 'code' ? { code: value, ...(idEnd === '' ? {} : { idEnd }), ...(name === '' ? {} : { name }) } : { password: value }
+    await signInAction.run({ body: { phone: number, ...credentials, deviceId: deviceId(), deviceName: deviceName() } })
     onSignedIn()
   }
 
   /** Requests an SMS code. In demo mode the code is displayed and filled in. */
-  async function ask(number: string): Promise<string> {
-    entering.reset()
-    const { demoCode } = await asking.run({ body: { phone: number } })
+  async function sendCode(number: string): Promise<string> {
+    signInAction.reset()
+    const { demoCode } = await codeRequest.run({ body: { phone: number } })
     setSent(demoCode === undefined ? t('shared.signIn.sent') : t('shared.signIn.demoCode', { code: demoCode }))
     setSecret(demoCode ?? '')
     return demoCode ?? ''
   }
 
-  async function enterAs(number: string) {
+  async function signInAsDemoUser(number: string) {
     setPhone(number)
-    setWay('code')
-    await enter(number, await ask(number), 'code')
+    setMethod('code')
+    await submitCredentials(number, await sendCode(number), 'code')
   }
 
   function submit(event: FormEvent) {
     event.preventDefault()
-    void (sent === undefined && way === 'code' ? ask(phone) : enter(phone, secret, way)).catch((error: unknown) => {
+    void (sent === undefined && method === 'code' ? sendCode(phone) : submitCredentials(phone, secret, method)).catch((error: unknown) => {
       // A wrong ID suffix uses up the code, so the user must request a new one.
       if (idEnd !== '' && error instanceof Problem && error.code === 'SIGN_IN_REFUSED') setSent(undefined)
     })
   }
 
-  const problem = entering.problem ?? asking.problem
+  const problem = signInAction.problem ?? codeRequest.problem
   const ids = { phone: useId(), secret: useId(), idEnd: useId(), name: useId(), problem: useId() }
   return (
     <main className={`sign-in sign-in-${face}`}>
@@ -111,7 +111,7 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
             <small>{t('shared.promise')}</small>
           </p>
         </header>
-        <p className="quiet">{t(isInside ? 'shared.signIn.inside' : 'shared.signIn.holds')}</p>
+        <p className="quiet">{t(isIntranet ? 'shared.signIn.inside' : 'shared.signIn.holds')}</p>
         {above}
         {isActivating ? (
           <Suspense>
@@ -132,26 +132,26 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
                 aria-invalid={problem?.of('body.phone') !== undefined}
                 aria-describedby={problem ? ids.problem : undefined}
                 onChange={(event) => {
-                  setPhone(phoneIn(event.target.value))
+                  setPhone(parsePhoneNumber(event.target.value))
                   setIdEnd('')
                   setSent(undefined)
                 }}
               />
-              {(sent !== undefined || way === 'password') && (
+              {(sent !== undefined || method === 'password') && (
                 <>
-                  <label htmlFor={ids.secret}>{t(way === 'code' ? 'shared.signIn.code' : 'shared.signIn.password')}</label>
+                  <label htmlFor={ids.secret}>{t(method === 'code' ? 'shared.signIn.code' : 'shared.signIn.password')}</label>
                   <input
                     id={ids.secret}
-                    type={way === 'code' ? 'text' : 'password'}
-                    inputMode={way === 'code' ? 'numeric' : 'text'}
-                    autoComplete={way === 'code' ? 'one-time-code' : 'current-password'}
-                    maxLength={way === 'code' ? 10 : 200}
+                    type={method === 'code' ? 'text' : 'password'}
+                    inputMode={method === 'code' ? 'numeric' : 'text'}
+                    autoComplete={method === 'code' ? 'one-time-code' : 'current-password'}
+                    maxLength={method === 'code' ? 10 : 200}
                     value={secret}
                     onChange={(event) => setSecret(event.target.value)}
                   />
                 </>
               )}
-              {sent !== undefined && way === 'code' && (idEnd !== '' || problem?.code === 'WHICH_MEMBER') && (
+              {sent !== undefined && method === 'code' && (idEnd !== '' || problem?.code === 'WHICH_MEMBER') && (
                 <>
                   <label htmlFor={ids.idEnd}>{t('shared.signIn.idEnd')}</label>
                   <input
@@ -164,7 +164,7 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
                   />
                 </>
               )}
-              {sent !== undefined && way === 'code' && (name !== '' || problem?.code === 'NEW_HERE') && (
+              {sent !== undefined && method === 'code' && (name !== '' || problem?.code === 'NEW_HERE') && (
                 <>
                   <label htmlFor={ids.name}>{t('shared.signIn.name')}</label>
                   <input
@@ -177,12 +177,12 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
                   />
                 </>
               )}
-              {way === 'password' && (
+              {method === 'password' && (
                 <p className="sign-in-sent">
-                  {t(hasCodes ? 'shared.signIn.forgotten' : isInside ? 'shared.signIn.handedOut' : 'signIn.withoutSms')}
+                  {t(hasCodes ? 'shared.signIn.forgotten' : isIntranet ? 'shared.signIn.handedOut' : 'signIn.withoutSms')}
                 </p>
               )}
-              {sent !== undefined && way === 'code' && (
+              {sent !== undefined && method === 'code' && (
                 <p className="sign-in-sent" role="status">
                   {sent}
                 </p>
@@ -193,9 +193,9 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
                 </p>
               )}
               {/* Shown for every rejection, so that it does not reveal which numbers are registered. */}
-              {problem?.code === 'SIGN_IN_REFUSED' && !isInside && <p className="sign-in-sent">{t('shared.signIn.notOpen')}</p>}
-              <button type="submit" className="button" disabled={entering.busy || asking.busy}>
-                {t(sent === undefined && way === 'code' ? 'shared.signIn.ask' : 'shared.signIn.enter')}
+              {problem?.code === 'SIGN_IN_REFUSED' && !isIntranet && <p className="sign-in-sent">{t('shared.signIn.notOpen')}</p>}
+              <button type="submit" className="button" disabled={signInAction.busy || codeRequest.busy}>
+                {t(sent === undefined && method === 'code' ? 'shared.signIn.ask' : 'shared.signIn.enter')}
               </button>
               <div className="sign-in-other">
                 {hasCodes && (
@@ -203,16 +203,16 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
                     type="button"
                     className="text"
                     onClick={() => {
-                      setWay(way === 'code' ? 'password' : 'code')
+                      setMethod(method === 'code' ? 'password' : 'code')
                       setSecret('')
                       setSent(undefined)
-                      entering.reset()
+                      signInAction.reset()
                     }}
                   >
-                    {t(way === 'code' ? 'shared.signIn.byPassword' : 'shared.signIn.byCode')}
+                    {t(method === 'code' ? 'shared.signIn.byPassword' : 'shared.signIn.byCode')}
                   </button>
                 )}
-                {!isInside && (
+                {!isIntranet && (
                   <button type="button" className="text" onClick={() => setActivating(true)}>
                     {t('signIn.byActivation')}
                   </button>
@@ -226,8 +226,8 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
                   {language === 'zh' ? 'English' : '中文'}
                 </button>
                 {face === 'mobile' && (
-                  <button type="button" className="text" aria-pressed={elder} onClick={() => chooseElder(!elder)}>
-                    {t(elder ? 'shared.signIn.usualText' : 'shared.signIn.largeText')}
+                  <button type="button" className="text" aria-pressed={largeText} onClick={() => setLargeText(!largeText)}>
+                    {t(largeText ? 'shared.signIn.usualText' : 'shared.signIn.largeText')}
                   </button>
                 )}
               </div>
@@ -246,7 +246,11 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
           </>
         )}
       </section>
-      <DemoPeople face={face} busy={entering.busy || asking.busy} onChoose={(number) => void enterAs(number).catch(() => {})} />
+      <DemoPeople
+        face={face}
+        busy={signInAction.busy || codeRequest.busy}
+        onChoose={(number) => void signInAsDemoUser(number).catch(() => {})}
+      />
     </main>
   )
 }
@@ -262,13 +266,13 @@ function DemoPeople({ face, busy, onChoose }: { face: SignInProps['face']; busy:
     tale,
     people: people.filter((person) => person.tale === tale),
   }))
-  const isHere = (story: (typeof stories)[number]) => story.people.some((person) => person.face === face)
+  const usesThisApp = (story: (typeof stories)[number]) => story.people.some((person) => person.face === face)
   return (
     <section className="sign-in-demo" aria-label={t('shared.signIn.demo')}>
       <h2>{t('shared.signIn.demo')}</h2>
       <p>{t('shared.signIn.demoNote')}</p>
       <div className="sign-in-stories">
-        {[...stories.filter(isHere), ...stories.filter((story) => !isHere(story))].map((story) => (
+        {[...stories.filter(usesThisApp), ...stories.filter((story) => !usesThisApp(story))].map((story) => (
           <section key={story.tale} aria-label={story.tale}>
             <h3>{story.tale}</h3>
             <ol>

@@ -9,22 +9,22 @@ const listeners = new Set<() => void>()
 const systemIsDark = () => matchMedia('(prefers-color-scheme: dark)').matches
 
 /** The app's theme for users who have not chosen one. */
-let unchosen: ThemeChoice = 'system'
+let defaultTheme: ThemeChoice = 'system'
 
-const choice = (): ThemeChoice => {
-  const remembered = loadLocal('theme')
-  return remembered === 'light' || remembered === 'dark' ? remembered : unchosen
+const getThemeChoice = (): ThemeChoice => {
+  const stored = loadLocal('theme')
+  return stored === 'light' || stored === 'dark' ? stored : defaultTheme
 }
-const theme = (): Theme => {
-  const chosen = choice()
+const getTheme = (): Theme => {
+  const chosen = getThemeChoice()
   return chosen === 'system' ? (systemIsDark() ? 'dark' : 'light') : chosen
 }
-const elder = () => loadLocal('elder') === 'yes'
+const isLargeText = () => loadLocal('elder') === 'yes'
 
-function apply(): void {
+function applyAppearance(): void {
   const root = document.documentElement
-  root.dataset['theme'] = theme()
-  if (elder()) root.dataset['elder'] = 'yes'
+  root.dataset['theme'] = getTheme()
+  if (isLargeText()) root.dataset['elder'] = 'yes'
   else delete root.dataset['elder']
   for (const listener of listeners) listener()
 }
@@ -33,20 +33,20 @@ function apply(): void {
  * Applies the stored appearance. Call it before the first render.
  * @param ifUnchosen the theme for users who have not chosen one
  */
-export function startLooks(ifUnchosen: ThemeChoice = 'system'): void {
-  unchosen = ifUnchosen
-  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', apply)
-  apply()
+export function initAppearance(ifUnchosen: ThemeChoice = 'system'): void {
+  defaultTheme = ifUnchosen
+  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', applyAppearance)
+  applyAppearance()
 }
 
 export function chooseTheme(to: ThemeChoice): void {
   saveLocal('theme', to === 'system' ? null : to)
-  apply()
+  applyAppearance()
 }
 
-export function chooseElder(on: boolean): void {
+export function setLargeText(on: boolean): void {
   saveLocal('elder', on ? 'yes' : null)
-  apply()
+  applyAppearance()
 }
 
 function subscribe(listener: () => void): () => void {
@@ -55,8 +55,8 @@ function subscribe(listener: () => void): () => void {
 }
 
 /** Returns the active theme. */
-export const useTheme = (): Theme => useSyncExternalStore(subscribe, theme)
+export const useTheme = (): Theme => useSyncExternalStore(subscribe, getTheme)
 /** Returns the theme setting. `system` follows the device. */
-export const useThemeChoice = (): ThemeChoice => useSyncExternalStore(subscribe, choice)
+export const useThemeChoice = (): ThemeChoice => useSyncExternalStore(subscribe, getThemeChoice)
 /** Returns whether large-text mode is on. */
-export const useLargeText = (): boolean => useSyncExternalStore(subscribe, elder)
+export const useLargeText = (): boolean => useSyncExternalStore(subscribe, isLargeText)

@@ -2,7 +2,7 @@
 import { useSyncExternalStore } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { getBranding, getLogo, getManifest } from '#contract/administration/setup'
-import { addressOf, callAnonymously } from './client.ts'
+import { buildApiUrl, callAnonymously } from './client.ts'
 import { saveLocal, loadLocal } from './device.ts'
 import { setAppName } from './i18n.ts'
 
@@ -12,7 +12,7 @@ const listeners = new Set<() => void>()
 let current: Branding = { displayName: null, logoVersion: null, needsSetup: false }
 
 const logoAddress = ({ logoVersion }: Branding): string =>
-  logoVersion === null ? '/icon.svg' : addressOf(getLogo, { query: { version: logoVersion } })
+  logoVersion === null ? '/icon.svg' : buildApiUrl(getLogo, { query: { version: logoVersion } })
 
 function apply(branding: Branding): void {
   const before = current
@@ -20,7 +20,7 @@ function apply(branding: Branding): void {
   if (branding.displayName !== null) {
     document.title = document.title.replace(setAppName(branding.displayName), () => branding.displayName ?? '')
     const app = location.pathname.startsWith('/console') ? 'console' : 'mobile'
-    document.querySelector('link[rel=manifest]')?.setAttribute('href', addressOf(getManifest, { query: { app } }))
+    document.querySelector('link[rel=manifest]')?.setAttribute('href', buildApiUrl(getManifest, { query: { app } }))
   }
   if (branding.logoVersion !== before.logoVersion) {
     const icon = document.querySelector('link[rel=icon]')

@@ -38,50 +38,50 @@ export class Problem extends Error {
   }
 }
 
-const signedOut = new Set<() => void>()
+const signedOutListeners = new Set<() => void>()
 
 /**
  * Calls `listener` when the server responds with NOT_SIGNED_IN.
  * @returns a function that unsubscribes
  */
 export function onSignedOut(listener: () => void): () => void {
-  signedOut.add(listener)
-  return () => signedOut.delete(listener)
+  signedOutListeners.add(listener)
+  return () => signedOutListeners.delete(listener)
 }
 
-let askForProof: (() => Promise<boolean>) | undefined
+let reauthPrompt: (() => Promise<boolean>) | undefined
 
 /**
  * Registers the re-authentication prompt. A request that fails with PROOF_NEEDED is retried if the prompt succeeds.
  * @returns a function that unregisters it
  */
-export function provideProof(way: () => Promise<boolean>): () => void {
-  askForProof = way
+export function registerReauthPrompt(prompt: () => Promise<boolean>): () => void {
+  reauthPrompt = prompt
   return () => {
-    askForProof = undefined
+    reauthPrompt = undefined
   }
 }
 
 /** A response's `Date` header, and the device times at which the request was sent (`asked`) and the response arrived (`answered`). */
-export interface Heard {
+export interface ResponseTiming {
   date: string | null
   asked: number
   answered: number
 }
 
-const hearing = new Set<(heard: Heard | undefined) => void>()
+const timingListeners = new Set<(timing: ResponseTiming | undefined) => void>()
 
 /** Calls `listener` after every request with its timing, or with undefined if the server was unreachable. */
-export function onHeard(listener: (heard: Heard | undefined) => void): void {
-  hearing.add(listener)
+export function onResponseTiming(listener: (timing: ResponseTiming | undefined) => void): void {
+  timingListeners.add(listener)
 }
 
-const tell = (heard: Heard | undefined) => {
-  for (const listener of hearing) listener(heard)
+const emitTiming = (timing: ResponseTiming | undefined) => {
+  for (const listener of timingListeners) listener(timing)
 }
 
 /** Serves requests while the server is unreachable. Apps with offline support register one. */
-export interface StandIn {
+export interface OfflineAdapter {
   /** Returns whether the operation is supported offline. */
   covers(operation: Operation): boolean
   /** Resolves to whether the offline store is available. */
@@ -91,7 +91,7 @@ export interface StandIn {
   /** Returns the cached response, or undefined if there is none. */
   answer(operation: Operation, input: AnyInput): Promise<unknown>
   /** Applies pending commands to a server response (optimistic update). */
-  ahead(operation: Operation, input: AnyInput, answer: unknown): unknown
+  ahead(operation: Operation, input: AnyInput, response: unknown): unknown
   /** Returns the number of commands that the server has not acknowledged. */
   waiting(): number
   /** Deletes all offline data. Called on sign-out. */
@@ -103,17 +103,17 @@ export interface StandIn {
   act(operation: Operation, input: AnyInput): Promise<unknown>
 }
 
-let standIn: StandIn | undefined
+let offlineAdapter: OfflineAdapter | undefined
 
-export function standInFor(given: StandIn): void {
-  standIn = given
+export function registerOfflineAdapter(adapter: OfflineAdapter): void {
+  offlineAdapter = adapter
 }
 
 /** Returns the number of commands that the server has not acknowledged. */
-export const waitingHere = (): number => standIn?.waiting() ?? 0
+export const countPendingCommands = (): number => offlineAdapter?.waiting() ?? 0
 
 /** Deletes all offline data on this device, including unsent commands. */
-export const forgetHere = async (): Promise<void> => standIn?.forget()
+export const clearOfflineData = async (): Promise<void> => offlineAdapter?.forget()
 
 export interface AnyInput {
   params?: Record<string, string>
@@ -124,10 +124,10 @@ export interface AnyInput {
 }
 
 /** Builds an operation's URL from its path parameters and query. */
-export function addressOf(operation: Operation, { params = {}, query = {} }: AnyInput): string {
+export function buildApiUrl(operation: Operation, { params = {}, query = {} }: AnyInput): string {
   const path = operation.path.replaceAll(/:(\w+)/g, (_, name: string) => encodeURIComponent(params[name] ?? ''))
-  const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== null && value !== '')
-  const search = new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString()
+  const entries = Object.entries(query).filter(([, value]) => value !== undefined && value !== null && value !== '')
+  const search = new URLSearchParams(entries.map(([name, value]) => [name, String(value)])).toString()
   return `/api${path}${search === '' ? '' : `?${search}`}`
 }
 
@@ -135,7 +135,7 @@ interface CallOptions<O> {
   /** Overrides the current post for this request. */
   post?: string
   /** Receives the server's response if a cached one was returned first. */
-  late?: (answer: ReturnsOf<O>) => void
+  late?: (response: ReturnsOf<O>) => void
 }
 
 /**
@@ -148,51 +148,51 @@ export async function call<O extends Operation>(
   signal?: AbortSignal,
   { post, late }: CallOptions<O> = {},
 ): Promise<ReturnsOf<O>> {
-  if (operation.offline === true && standIn?.covers(operation) === true && (await standIn.ready())) {
-    return (await standIn.act(operation, input)) as ReturnsOf<O>
+  if (operation.offline === true && offlineAdapter?.covers(operation) === true && (await offlineAdapter.ready())) {
+    return (await offlineAdapter.act(operation, input)) as ReturnsOf<O>
   }
-  const asking = async () => {
-    const said = (await ask(operation, input, (answer) => answer.json(), signal, post)) as ReturnsOf<O>
-    return (standIn === undefined ? said : standIn.ahead(operation, input, said)) as ReturnsOf<O>
+  const fetchFromServer = async () => {
+    const result = (await sendRequest(operation, input, (response) => response.json(), signal, post)) as ReturnsOf<O>
+    return (offlineAdapter === undefined ? result : offlineAdapter.ahead(operation, input, result)) as ReturnsOf<O>
   }
-  if (standIn?.covers(operation) !== true || operation.method !== 'GET' || post !== undefined) return asking()
-  return orKept(standIn, operation, input, asking, late)
+  if (offlineAdapter?.covers(operation) !== true || operation.method !== 'GET' || post !== undefined) return fetchFromServer()
+  return withCacheFallback(offlineAdapter, operation, input, fetchFromServer, late)
 }
 
 /** How long to wait for a slow network before returning cached data. The server's response is delivered later. */
-const patienceMilliseconds = 1200
+const cacheFallbackMilliseconds = 1200
 
 /**
  * Returns the server's response, or the cached one if the server is slow or unavailable.
  * @throws Problem
  */
-async function orKept<O>(
-  from: StandIn,
+async function withCacheFallback<O>(
+  adapter: OfflineAdapter,
   operation: Operation,
   input: AnyInput,
-  asking: () => Promise<O>,
-  late: (answer: O) => void = () => {},
+  fetchFromServer: () => Promise<O>,
+  late: (response: O) => void = () => {},
 ): Promise<O> {
   // When offline, return cached data immediately and try the server in the background.
-  const atOnce = from.isAway() ? await from.answer(operation, input) : undefined
-  if (atOnce !== undefined) {
-    setTimeout(() => void asking().then(late, () => {}), 0)
-    return atOnce as O
+  const cached = adapter.isAway() ? await adapter.answer(operation, input) : undefined
+  if (cached !== undefined) {
+    setTimeout(() => void fetchFromServer().then(late, () => {}), 0)
+    return cached as O
   }
-  const asked = asking()
+  const request = fetchFromServer()
   const slow = new Promise<'slow'>((resolve) => {
-    setTimeout(() => resolve('slow'), patienceMilliseconds)
+    setTimeout(() => resolve('slow'), cacheFallbackMilliseconds)
   })
   try {
-    const first = await Promise.race([asked, slow])
+    const first = await Promise.race([request, slow])
     if (first !== 'slow') return first
-    const stored = await from.answer(operation, input)
-    if (stored === undefined) return await asked
-    asked.then(late, () => {})
+    const stored = await adapter.answer(operation, input)
+    if (stored === undefined) return await request
+    request.then(late, () => {})
     return stored as O
   } catch (error) {
     if (!(error instanceof Problem) || (error.code !== 'OFFLINE' && error.status < 500)) throw error
-    const stored = await from.answer(operation, input)
+    const stored = await adapter.answer(operation, input)
     if (stored === undefined) throw error
     return stored as O
   }
@@ -203,14 +203,14 @@ async function orKept<O>(
  * @throws Problem
  */
 export async function callForFile<O extends Operation>(operation: O, input: Input<O>): Promise<File> {
-  return ask(operation, input, async (answer) => {
-    const content = await answer.blob()
-    return new File([content], nameIn(answer.headers.get('content-disposition')), { type: content.type })
+  return sendRequest(operation, input, async (response) => {
+    const content = await response.blob()
+    return new File([content], parseFileName(response.headers.get('content-disposition')), { type: content.type })
   })
 }
 
 /** Parses the file name from a Content-Disposition header (RFC 5987). Returns an empty string if there is none. */
-function nameIn(disposition: string | null): string {
+function parseFileName(disposition: string | null): string {
   try {
     return decodeURIComponent(/filename\*=UTF-8''([^;]+)/.exec(disposition ?? '')?.[1] ?? '')
   } catch {
@@ -218,19 +218,19 @@ function nameIn(disposition: string | null): string {
   }
 }
 
-let held: string | undefined
+let postOverride: string | undefined
 
 /** Sends all further requests under this post. Pass undefined to return to the user's selected post. */
-export function travelIn(postId: string | undefined): void {
-  held = postId
+export function setPostOverride(postId: string | undefined): void {
+  postOverride = postId
 }
 
 /** Returns the post used for requests: a page's override, or else the selected post. */
-export const postInUse = (): string | null => held ?? loadLocal('post')
+export const currentPostId = (): string | null => postOverride ?? loadLocal('post')
 
 /** Returns the request headers for the device, language and post. */
-export function callerNow(inPost = postInUse()): Record<string, string> {
-  const post: Record<string, string> = inPost === null || inPost === '' ? {} : { 'x-post': inPost }
+export function callerHeaders(postId = currentPostId()): Record<string, string> {
+  const post: Record<string, string> = postId === null || postId === '' ? {} : { 'x-post': postId }
   return { 'x-device-id': deviceId(), 'accept-language': currentLanguage(), ...post }
 }
 
@@ -239,41 +239,41 @@ export function callerNow(inPost = postInUse()): Record<string, string> {
  * @param read reads the whole body. A body that is cut off counts as OFFLINE.
  * @throws Problem
  */
-async function ask<O extends Operation, T>(
+async function sendRequest<O extends Operation, T>(
   operation: O,
   input: Input<O>,
-  read: (answer: Response) => Promise<T>,
+  read: (response: Response) => Promise<T>,
   signal?: AbortSignal,
-  inPost?: string,
+  postId?: string,
 ): Promise<T> {
   const { body, purpose, secret, ...where } = input as AnyInput
-  const headers: Record<string, string> = operation.nameless === true ? { 'accept-language': currentLanguage() } : callerNow(inPost)
+  const headers: Record<string, string> = operation.nameless === true ? { 'accept-language': currentLanguage() } : callerHeaders(postId)
   if (purpose !== undefined) headers['x-purpose'] = encodeURIComponent(purpose)
   if (secret !== undefined) headers['x-secret'] = secret
   if (body !== undefined) headers['content-type'] = body instanceof Blob ? 'application/octet-stream' : 'application/json'
   const asked = Date.now()
-  let heard: Heard | undefined
-  let said: T | Problem
+  let timing: ResponseTiming | undefined
+  let result: T | Problem
   try {
-    const answer = await fetch(addressOf(operation, where), {
+    const response = await fetch(buildApiUrl(operation, where), {
       method: operation.method,
       headers,
       body: body === undefined ? null : body instanceof Blob ? body : JSON.stringify(body),
       signal: signal ?? null,
       ...(operation.nameless === true && { credentials: 'omit', referrerPolicy: 'no-referrer' }),
     })
-    if (!answer.headers.has(nodeHeader)) heard = { date: answer.headers.get('date'), asked, answered: Date.now() }
-    said = answer.ok ? await read(answer) : await problemOf(answer)
+    if (!response.headers.has(nodeHeader)) timing = { date: response.headers.get('date'), asked, answered: Date.now() }
+    result = response.ok ? await read(response) : await parseProblem(response)
   } catch (error) {
     if ((error as Error).name === 'AbortError') throw error
-    tell(undefined)
+    emitTiming(undefined)
     throw new Problem('OFFLINE', 0, translate('shared.notReached'))
   }
-  if (heard !== undefined) tell(heard)
-  if (!(said instanceof Problem)) return said
-  if (said.code === 'NOT_SIGNED_IN') for (const listener of signedOut) listener()
-  if (said.code === 'PROOF_NEEDED' && (await askForProof?.()) === true) return ask(operation, input, read, signal, inPost)
-  throw said
+  if (timing !== undefined) emitTiming(timing)
+  if (!(result instanceof Problem)) return result
+  if (result.code === 'NOT_SIGNED_IN') for (const listener of signedOutListeners) listener()
+  if (result.code === 'PROOF_NEEDED' && (await reauthPrompt?.()) === true) return sendRequest(operation, input, read, signal, postId)
+  throw result
 }
 
 /**
@@ -282,7 +282,7 @@ async function ask<O extends Operation, T>(
  */
 export async function callAnonymously<O extends Operation>(operation: O, input: Input<O>): Promise<ReturnsOf<O>> {
   const { body, ...where } = input as AnyInput
-  const answer = await fetch(addressOf(operation, where), {
+  const response = await fetch(buildApiUrl(operation, where), {
     method: operation.method,
     credentials: 'omit',
     referrerPolicy: 'no-referrer',
@@ -291,15 +291,15 @@ export async function callAnonymously<O extends Operation>(operation: O, input: 
   }).catch(() => {
     throw new Problem('OFFLINE', 0, translate('shared.notReached'))
   })
-  if (!answer.ok) throw await problemOf(answer)
-  return (await answer.json()) as ReturnsOf<O>
+  if (!response.ok) throw await parseProblem(response)
+  return (await response.json()) as ReturnsOf<O>
 }
 
-async function problemOf(answer: Response): Promise<Problem> {
+async function parseProblem(response: Response): Promise<Problem> {
   try {
-    const said = (await answer.json()) as { code: string; title: string; fields?: { path: string; message: string }[] }
-    return new Problem(said.code, answer.status, said.title, said.fields ?? [])
+    const result = (await response.json()) as { code: string; title: string; fields?: { path: string; message: string }[] }
+    return new Problem(result.code, response.status, result.title, result.fields ?? [])
   } catch {
-    return new Problem('OFFLINE', answer.status, translate('shared.notReached'))
+    return new Problem('OFFLINE', response.status, translate('shared.notReached'))
   }
 }

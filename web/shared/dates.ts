@@ -3,23 +3,23 @@ import type { Language } from './i18n.ts'
 
 const zone = { timeZone: 'Asia/Shanghai' } as const
 const locales: Record<Language, string> = { zh: 'zh-CN', en: 'en-GB' }
-const made = new Map<string, Intl.DateTimeFormat>()
+const formatters = new Map<string, Intl.DateTimeFormat>()
 
-function format(language: Language, name: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+function getFormatter(language: Language, name: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
   const key = `${language} ${name}`
-  const known = made.get(key) ?? new Intl.DateTimeFormat(locales[language], { ...zone, ...options })
-  made.set(key, known)
-  return known
+  const formatter = formatters.get(key) ?? new Intl.DateTimeFormat(locales[language], { ...zone, ...options })
+  formatters.set(key, formatter)
+  return formatter
 }
 
 /**
  * Formats as 12月5日周六 19:30, adding the year if it is not the current one.
  * @param moment ISO 8601
  */
-export function showMoment(moment: string, language: Language): string {
+export function formatDateTime(moment: string, language: Language): string {
   const date = new Date(moment)
   const year = dayOf(date).slice(0, 4) === dayOf(new Date()).slice(0, 4) ? {} : { year: 'numeric' as const }
-  return format(language, `moment${Object.keys(year).length}`, {
+  return getFormatter(language, `moment${Object.keys(year).length}`, {
     ...year,
     month: language === 'zh' ? 'long' : 'short',
     day: 'numeric',
@@ -34,47 +34,49 @@ export function showMoment(moment: string, language: Language): string {
  * Returns the end time that keeps a gathering's duration after its start moves.
  * @param start may be incomplete input, which gives null
  */
-export const endWith = (start: string, was: { plannedStart: string; plannedEnd: string | null }): string | null =>
-  was.plannedEnd === null || Number.isNaN(Date.parse(start))
+export const shiftedEnd = (start: string, previous: { plannedStart: string; plannedEnd: string | null }): string | null =>
+  previous.plannedEnd === null || Number.isNaN(Date.parse(start))
     ? null
-    : new Date(Date.parse(start) + Date.parse(was.plannedEnd) - Date.parse(was.plannedStart)).toISOString()
+    : new Date(Date.parse(start) + Date.parse(previous.plannedEnd) - Date.parse(previous.plannedStart)).toISOString()
 
 /** Formats as 19:30. */
-export const showTime = (moment: string, language: Language): string =>
-  format(language, 'time', { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(new Date(moment))
+export const formatTime = (moment: string, language: Language): string =>
+  getFormatter(language, 'time', { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(new Date(moment))
 
 /**
  * Formats as 2026年12月5日.
  * @param day `YYYY-MM-DD` or a timestamp
  */
-export const showDay = (day: string, language: Language): string =>
-  format(language, 'day', { year: 'numeric', month: language === 'zh' ? 'long' : 'short', day: 'numeric' }).format(
+export const formatDate = (day: string, language: Language): string =>
+  getFormatter(language, 'day', { year: 'numeric', month: language === 'zh' ? 'long' : 'short', day: 'numeric' }).format(
     new Date(day.length === 10 ? `${day}T00:00:00+08:00` : day),
   )
 
 /** Formats a member's date as 1985年3月 if only its month is known. Otherwise returns undefined. */
-export function showMonthOnly<Field extends string>(
+export function formatMonthOnly<Field extends string>(
   member: Record<Field, string | null> & { monthOnlyDates?: readonly string[] | undefined },
   field: Field,
   language: Language,
 ): string | undefined {
   if (member.monthOnlyDates?.includes(field) !== true) return undefined
-  return format(language, 'monthOnly', { year: 'numeric', month: 'long' }).format(new Date(`${member[field]}T00:00:00+08:00`))
+  return getFormatter(language, 'monthOnly', { year: 'numeric', month: 'long' }).format(new Date(`${member[field]}T00:00:00+08:00`))
 }
 
 /**
  * Formats a deadline: the date, and the time if there is one.
  * @param time for example `14:05`
  */
-export const showUntil = (day: string, time: string | undefined, language: Language): string =>
-  [showDay(day, language), time].filter(Boolean).join(' ')
+export const formatDeadline = (day: string, time: string | undefined, language: Language): string =>
+  [formatDate(day, language), time].filter(Boolean).join(' ')
 
 /**
  * Formats as 12月20日, for use where the year is obvious.
  * @param day `YYYY-MM-DD`
  */
-export const showDayOfMonth = (day: string, language: Language): string =>
-  format(language, 'dayOfMonth', { month: language === 'zh' ? 'long' : 'short', day: 'numeric' }).format(new Date(`${day}T00:00:00+08:00`))
+export const formatMonthDay = (day: string, language: Language): string =>
+  getFormatter(language, 'dayOfMonth', { month: language === 'zh' ? 'long' : 'short', day: 'numeric' }).format(
+    new Date(`${day}T00:00:00+08:00`),
+  )
 
 /** Returns the legal date of a timestamp: `YYYY-MM-DD` in Asia/Shanghai. */
 export const dayOf = (moment: Date): string => new Date(moment.getTime() + 8 * 3_600_000).toISOString().slice(0, 10)
@@ -97,5 +99,5 @@ export const timeOf = (moment: string): string => new Date(Date.parse(moment) + 
  * Formats as `2026-12-05 19:30:00` in every language.
  * @param moment ISO 8601 or epoch milliseconds
  */
-export const showExactly = (moment: string | number): string =>
+export const formatTimestamp = (moment: string | number): string =>
   new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', dateStyle: 'short', timeStyle: 'medium' }).format(new Date(moment))

@@ -3,7 +3,7 @@
  * data here.
  */
 
-type Kept =
+type LocalKey =
   | 'device'
   | 'account'
   | 'branding'
@@ -22,42 +22,42 @@ type Kept =
   | 'neighbourhood'
   | 'neighbourhood.seen'
 
-const nameOf = (what: Kept) => `yigongli.${what}`
+const storageKey = (key: LocalKey) => `yigongli.${key}`
 
 /** A public kiosk (web/mobile/public-services/services/kiosk) keeps these values only while the page is open, and starts with large text. */
 export const isKiosk = typeof location !== 'undefined' && location.pathname.startsWith('/kiosk/')
-const forThisVisit = new Map<Kept, string | null>([['elder', 'yes']])
+const kioskValues = new Map<LocalKey, string | null>([['elder', 'yes']])
 
 /** Returns the stored value, or null if there is none or storage is unavailable (private mode). */
-export function loadLocal(what: Kept): string | null {
+export function loadLocal(key: LocalKey): string | null {
   try {
-    return isKiosk ? (forThisVisit.get(what) ?? null) : localStorage.getItem(nameOf(what))
+    return isKiosk ? (kioskValues.get(key) ?? null) : localStorage.getItem(storageKey(key))
   } catch {
     return null
   }
 }
 
 /** Listeners called when the device's account is set or cleared. */
-export const ofAccount = new Set<() => void>()
+export const accountListeners = new Set<() => void>()
 
-export function saveLocal(what: Kept, value: string | null): void {
+export function saveLocal(key: LocalKey, value: string | null): void {
   try {
-    if (isKiosk) forThisVisit.set(what, value)
-    else if (value === null) localStorage.removeItem(nameOf(what))
-    else localStorage.setItem(nameOf(what), value)
+    if (isKiosk) kioskValues.set(key, value)
+    else if (value === null) localStorage.removeItem(storageKey(key))
+    else localStorage.setItem(storageKey(key), value)
   } catch {
     // Without storage, the app still works until the page is closed.
   }
-  if (what === 'account') for (const listener of ofAccount) listener()
+  if (key === 'account') for (const listener of accountListeners) listener()
 }
 
-let id: string | undefined
+let cachedDeviceId: string | undefined
 
 /** Returns this device's ID, creating it on first use. A session is valid only with this ID. */
 export function deviceId(): string {
-  id ??= loadLocal('device') ?? newId()
-  saveLocal('device', id)
-  return id
+  cachedDeviceId ??= loadLocal('device') ?? newId()
+  saveLocal('device', cachedDeviceId)
+  return cachedDeviceId
 }
 
 /** Generates a UUIDv7 (sorted by time). Creating IDs on the client makes a repeated request idempotent. */

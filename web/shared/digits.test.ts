@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { phoneIn } from './digits.ts'
+import { parsePhoneNumber } from './digits.ts'
 
 // Regression: spaces and the country code pushed the last digits out of a pasted number.
 test.each(['19900000005', '199 0000 0005', '+8619900000005', '0086 199-0000-0005', '199000000051'])(
   'a phone number is parsed from %s',
   (text) => {
-    expect(phoneIn(text)).toBe('19900000005')
+    expect(parsePhoneNumber(text)).toBe('19900000005')
   },
 )

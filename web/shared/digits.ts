@@ -1,8 +1,8 @@
 /** Formats six digits for reading aloud: `123 456`. */
-export const inHalves = (digits: string): string => `${digits.slice(0, 3)} ${digits.slice(3)}`
+export const formatSixDigits = (digits: string): string => `${digits.slice(0, 3)} ${digits.slice(3)}`
 
 /** Extracts the 11-digit phone number from input such as `+86 199 0000 0005`. */
-export const phoneIn = (text: string): string =>
+export const parsePhoneNumber = (text: string): string =>
   text
     .replaceAll(/\D/g, '')
     .replace(/^(?:00)?86(?=\d{10})/, '')

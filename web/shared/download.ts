@@ -8,7 +8,7 @@ import type { Problem } from './client.ts'
  * @param fetch fetches the file for the argument of `take`
  * @param hand receives the file; may wait for the user
  */
-export function useFile<Which>(fetch: (which: Which) => Promise<File>, hand: (file: File) => unknown = keepFile) {
+export function useFileDownload<Which>(fetch: (which: Which) => Promise<File>, hand: (file: File) => unknown = saveToDownloads) {
   const { mutate, isPending, variables, error } = useMutation<unknown, Problem, Which>({
     mutationFn: async (which) => await hand(await fetch(which)),
   })
@@ -16,7 +16,7 @@ export function useFile<Which>(fetch: (which: Which) => Promise<File>, hand: (fi
 }
 
 /** Saves a file to the device's downloads. */
-export function keepFile(file: File): void {
+export function saveToDownloads(file: File): void {
   const url = URL.createObjectURL(file)
   const link = document.createElement('a')
   link.href = url
@@ -42,6 +42,6 @@ export async function shareFile(file: File): Promise<void> {
   try {
     await navigator.share({ files: [file], title: file.name })
   } catch (error) {
-    if ((error as Error).name !== 'AbortError') keepFile(file)
+    if ((error as Error).name !== 'AbortError') saveToDownloads(file)
   }
 }

@@ -33,34 +33,34 @@ let hasEnglish = false
 /** The installation's display name; undefined while it uses the product's. */
 let appName: string | undefined
 
-function learn(spoken: Language, words: object, prefix = ''): void {
-  for (const [key, value] of Object.entries(words) as [string, string | object][])
-    if (typeof value === 'string') texts[spoken].set(prefix + key, value)
-    else learn(spoken, value, `${prefix}${key}.`)
+function registerTexts(lang: Language, translations: object, prefix = ''): void {
+  for (const [key, value] of Object.entries(translations) as [string, string | object][])
+    if (typeof value === 'string') texts[lang].set(prefix + key, value)
+    else registerTexts(lang, value, `${prefix}${key}.`)
 }
 
 export const currentLanguage = (): Language => language
 
 /** Initialises an app's translations. Call it once, before the first render. */
-export async function startWords(zh: Translations, english: () => Promise<Translations>): Promise<void> {
+export async function initTranslations(zh: Translations, english: () => Promise<Translations>): Promise<void> {
   fetchEnglish = english
-  learn('zh', zh)
+  registerTexts('zh', zh)
   await setLanguage(language)
 }
 
 /** Adds translations that are loaded together with their pages. */
 export function addTranslations(zh: Translations, en: Translations): void {
-  learn('zh', zh)
-  learn('en', en)
+  registerTexts('zh', zh)
+  registerTexts('en', en)
 }
 
 /** Returns a loaded translation in both languages. */
-export const wordsOf = (key: TranslationKey): Word => ({ zh: texts.zh.get(key) ?? key, en: texts.en.get(key) ?? key })
+export const localizedTextOf = (key: TranslationKey): Word => ({ zh: texts.zh.get(key) ?? key, en: texts.en.get(key) ?? key })
 
 /** Switches the language and stores the choice on this device. */
 export async function setLanguage(to: Language): Promise<void> {
   if (to === 'en' && !hasEnglish) {
-    learn('en', await fetchEnglish())
+    registerTexts('en', await fetchEnglish())
     hasEnglish = true
   }
   language = to
@@ -89,18 +89,18 @@ export const useLanguage = (): Language => useSyncExternalStore(subscribe, curre
  * Returns a key's text with its `{{placeholders}}` filled in. `count` selects `key_one` or `key_other` if they exist. Chinese has no
  * singular.
  */
-function textOf(key: string, values: Record<string, unknown>): string {
+function translateKey(key: string, values: Record<string, unknown>): string {
   if (key === 'shared.name' && appName !== undefined) return appName
-  const number = language === 'en' && values['count'] === 1 ? 'one' : 'other'
-  const text = texts[language].get(`${key}_${number}`) ?? texts[language].get(key) ?? texts.zh.get(key) ?? key
-  return text.replaceAll(/\{\{(\w+)\}\}/g, (place, name: string) =>
-    name in values ? [values[name]].join('') : name === 'app' ? textOf('shared.name', {}) : place,
+  const pluralForm = language === 'en' && values['count'] === 1 ? 'one' : 'other'
+  const text = texts[language].get(`${key}_${pluralForm}`) ?? texts[language].get(key) ?? texts.zh.get(key) ?? key
+  return text.replaceAll(/\{\{(\w+)\}\}/g, (placeholder, name: string) =>
+    name in values ? [values[name]].join('') : name === 'app' ? translateKey('shared.name', {}) : placeholder,
   )
 }
 
 /** Translates a key or a `{ zh, en }` label. Use it outside components. */
-export const translate = (which: TranslationKey | Word, values: Record<string, unknown> = {}): string =>
-  typeof which === 'string' ? textOf(which, values) : which[language]
+export const translate = (keyOrText: TranslationKey | Word, values: Record<string, unknown> = {}): string =>
+  typeof keyOrText === 'string' ? translateKey(keyOrText, values) : keyOrText[language]
 
 /** Returns the translate function: `t('screen.title')`, `t('screen.fresh', { seconds })`, `t(leaveReasons.words[reason])`. */
 export function useT(): typeof translate {
@@ -109,7 +109,7 @@ export function useT(): typeof translate {
 }
 
 /** Returns a function that picks the user's language from a `{ zh, en }` text. */
-export function useLocalize(): (sentence: { zh: string; en: string }) => string {
-  const spoken = useLanguage()
-  return (sentence) => sentence[spoken]
+export function useLocalize(): (text: { zh: string; en: string }) => string {
+  const lang = useLanguage()
+  return (text) => text[lang]
 }

@@ -4,14 +4,14 @@ import { listHolidaySchedules } from '#contract/directory/holidays'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { getRegion } from '#contract/directory/provisions'
 import { setEnteredSchedules } from '#rules'
-import { addressOf } from './client.ts'
+import { buildApiUrl } from './client.ts'
 import { saveLocal, loadLocal } from './device.ts'
 
 /**
  * Caches the last response of a public operation in localStorage.
  * @param onValue runs before subscribers are notified of a new value
  */
-function stored<O extends Operation>(name: 'region' | 'holidays', operation: O, onValue?: (value: ReturnsOf<O>) => void) {
+function createCachedResource<O extends Operation>(name: 'region' | 'holidays', operation: O, onValue?: (value: ReturnsOf<O>) => void) {
   const listeners = new Set<() => void>()
   let value: ReturnsOf<O> | undefined
   let json: string | null = null
@@ -33,8 +33,8 @@ function stored<O extends Operation>(name: 'region' | 'holidays', operation: O, 
       saveLocal(name, null)
     }
     // Avoid `call`: it assigns a device ID, which makes the next start look for a session.
-    const answer = await fetch(addressOf(operation, {}))
-    if (answer.ok) set(await answer.text())
+    const response = await fetch(buildApiUrl(operation, {}))
+    if (response.ok) set(await response.text())
   }
 
   /** Fetches the value again. Without a network the stored one stays. */
@@ -51,8 +51,8 @@ function stored<O extends Operation>(name: 'region' | 'holidays', operation: O, 
   return { get: () => value, refresh, subscribe }
 }
 
-const region = stored('region', getRegion)
-const holidays = stored('holidays', listHolidaySchedules, ({ items }) => setEnteredSchedules(items))
+const region = createCachedResource('region', getRegion)
+const holidays = createCachedResource('holidays', listHolidaySchedules, ({ items }) => setEnteredSchedules(items))
 
 export type Region = ReturnsOf<typeof getRegion>
 

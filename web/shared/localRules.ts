@@ -15,13 +15,13 @@ export function useCounty(): string | undefined {
  * @param county the county of the viewed record; defaults to the user's
  */
 export function LocalRules({ county }: { county?: string }): null {
-  const own = useCounty()
-  const at = county ?? own
-  const laid = useOperation(listProvisions, { query: { at: at ?? '' } }, { enabled: at !== undefined }).data?.items
+  const userCounty = useCounty()
+  const at = county ?? userCounty
+  const overrides = useOperation(listProvisions, { query: { at: at ?? '' } }, { enabled: at !== undefined }).data?.items
   useEffect(() => {
-    if (laid === undefined || laid.length === 0) return undefined
-    const letGo = import('./ruleOverrides.ts').then(({ holdToo }) => holdToo(laid))
-    return () => void letGo.then((release) => release())
-  }, [laid])
+    if (overrides === undefined || overrides.length === 0) return undefined
+    const registration = import('./ruleOverrides.ts').then(({ addRuleOverrides: holdToo }) => holdToo(overrides))
+    return () => void registration.then((release) => release())
+  }, [overrides])
   return null
 }

@@ -10,6 +10,6 @@ export function periodName(period: string, t: ReturnType<typeof useT>): string {
 }
 
 /** Formats a period with its year, such as 2026年第四季度, for lists that span several years. */
-export function periodInYear(period: string, t: ReturnType<typeof useT>): string {
+export function periodNameWithYear(period: string, t: ReturnType<typeof useT>): string {
   return period.length === 4 ? periodName(period, t) : t('shared.period.of', { year: period.slice(0, 4), name: periodName(period, t) })
 }

@@ -10,7 +10,7 @@ import {
 } from '@tanstack/react-query'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { call, type Input, Problem } from './client.ts'
-import { holdPlace, showWrong } from './focus.ts'
+import { rememberFocus, scrollToError } from './focus.ts'
 
 /**
  * Creates an app's query client. Responses stay fresh for a few seconds. Connection failures and 503s are retried, and other errors are
@@ -42,20 +42,20 @@ interface ReadOptions {
 }
 
 /** Builds the query key and fetch function for an operation. */
-const question = <O extends Operation>(operation: O, input: Input<O>): UseQueryOptions<ReturnsOf<O>, Problem> => ({
+const queryOptionsFor = <O extends Operation>(operation: O, input: Input<O>): UseQueryOptions<ReturnsOf<O>, Problem> => ({
   queryKey: [operation.id, input],
   queryFn: ({ signal, client, queryKey }) =>
-    call(operation, input, signal, { late: (answer) => void client.setQueryData(queryKey, answer) }),
+    call(operation, input, signal, { late: (response) => void client.setQueryData(queryKey, response) }),
 })
 
 /** Prefetches an operation before the page that needs it renders. */
-export const askAhead = <O extends Operation>(queries: QueryClient, operation: O, input: Input<O>): Promise<void> =>
-  queries.prefetchQuery(question(operation, input))
+export const prefetchOperation = <O extends Operation>(queries: QueryClient, operation: O, input: Input<O>): Promise<void> =>
+  queries.prefetchQuery(queryOptionsFor(operation, input))
 
 /** Loads a read operation. It refetches when the input changes and after every action. */
 export function useOperation<O extends Operation>(operation: O, input: Input<O>, { keep, ...options }: ReadOptions = {}) {
   return useQuery<ReturnsOf<O>, Problem>({
-    ...question(operation, input),
+    ...queryOptionsFor(operation, input),
     ...(keep === true ? { placeholderData: (before: ReturnsOf<O> | undefined) => before as never } : {}),
     ...options,
   })
@@ -72,7 +72,7 @@ export interface Pages<Answer> {
   items: Answer extends Page<infer Row> ? Row[] : never
 }
 
-const together = <Answer>({ pages }: { pages: Answer[] }): Pages<Answer> => ({
+const flattenPages = <Answer>({ pages }: { pages: Answer[] }): Pages<Answer> => ({
   pages,
   items: pages.flatMap((page) => (page as Page).items) as Pages<Answer>['items'],
 })
@@ -91,7 +91,7 @@ export function usePagedOperation<O extends Operation>(
     },
     initialPageParam: undefined,
     getNextPageParam: (last) => (last as Page).next ?? undefined,
-    select: together,
+    select: flattenPages,
     ...options,
   })
 }
@@ -107,17 +107,17 @@ export function useAsyncAction<In, Out>(work: (input: In) => Promise<Out>) {
   const queries = useQueryClient()
   const { mutateAsync, isPending, error, reset } = useMutation<Out, Problem, In, () => void>({
     mutationFn: work,
-    onMutate: holdPlace,
+    onMutate: rememberFocus,
     onSuccess: () => queries.invalidateQueries(),
     onError({ code }) {
-      showWrong()
+      scrollToError()
       // This error still created an approval request, so refetch.
       return code === 'AGREEMENT_NEEDED' ? queries.invalidateQueries() : undefined
     },
-    onSettled: (_done, _problem, _input, goOn) => goOn?.(),
+    onSettled: (_done, _problem, _input, restoreFocus) => restoreFocus?.(),
   })
   return { run: mutateAsync, busy: isPending, problem: error, reset }
 }
 
 /** Returns whether any mutation is running. Actions that send a version must wait, or they would send a stale one. */
-export const useSending = (): boolean => useIsMutating() > 0
+export const useIsSaving = (): boolean => useIsMutating() > 0

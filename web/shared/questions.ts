@@ -4,12 +4,12 @@ import type { Vocabulary } from '#contract/vocabulary'
 import { translate } from './i18n.ts'
 
 /** Options with a label function, or a vocabulary, which has its own labels. */
-export type Named<Value extends string = string> =
+export type LabelledOptions<Value extends string = string> =
   | { options: readonly Value[]; nameOf(this: void, value: Value): string }
   | { options: Vocabulary<Value>; nameOf?: never }
 
-export const nameIn = <Value extends string>(named: Named<Value>, value: Value): string =>
-  named.nameOf === undefined ? translate(named.options.words[value]) : named.nameOf(value)
+export const optionLabel = <Value extends string>(source: LabelledOptions<Value>, value: Value): string =>
+  source.nameOf === undefined ? translate(source.options.words[value]) : source.nameOf(value)
 
 export type Question<Value> = {
   label: string
@@ -34,7 +34,7 @@ export type Question<Value> = {
   | { type: 'yes/no' }
   /** A clock time, `19:30`. */
   | { type: 'time' }
-  | (Named & {
+  | (LabelledOptions & {
       type: 'one of'
       /** The label of the empty option (''). Without it, the user must choose an option. */
       none?: string
@@ -49,28 +49,32 @@ export type Question<Value> = {
 export type Questions<Value> = { readonly [Name in keyof Value]?: Question<Value> | false }
 
 /** Returns a field's error message. An empty selection gets a local message, because the server's would mention IDs. */
-export const wrongWith = <Value>({ type }: Question<Value>, answer: unknown, said: string | undefined): string | undefined =>
-  said !== undefined && type === 'one of' && answer === '' ? translate('shared.record.choose') : said
+export const fieldErrorMessage = <Value>(
+  { type }: Question<Value>,
+  answer: unknown,
+  serverMessage: string | undefined,
+): string | undefined =>
+  serverMessage !== undefined && type === 'one of' && answer === '' ? translate('shared.record.choose') : serverMessage
 
 /** Returns the paths under which the server reports errors for these questions. */
-export const pathsOf = (asks: object): string[] =>
-  Object.entries(asks as Record<string, { sentAs?: string } | false | undefined>).flatMap(([name, question]) =>
+export const errorPathsOf = (questions: object): string[] =>
+  Object.entries(questions as Record<string, { sentAs?: string } | false | undefined>).flatMap(([name, question]) =>
     question ? [`body.${question.sentAs ?? name}`] : [],
   )
 
 /** A form's current values, from a saved draft or from component state. */
-export interface Answers<Value> {
+export interface FormState<Value> {
   value: Value
   change: (part: Partial<Value>) => void
 }
 
-export function useAnswers<Value extends object>(first: Value | (() => Value)): Answers<Value> {
-  const [value, setValue] = useState(first)
-  return { value, change: (part) => setValue((now) => ({ ...now, ...part })) }
+export function useFormValues<Value extends object>(initial: Value | (() => Value)): FormState<Value> {
+  const [value, setValue] = useState(initial)
+  return { value, change: (part) => setValue((current) => ({ ...current, ...part })) }
 }
 
 /** Returns functions that edit a list of form rows. */
-export const rowsIn = <Row>(rows: readonly Row[], onRows: (rows: Row[]) => void) => ({
+export const createRowEditor = <Row>(rows: readonly Row[], onRows: (rows: Row[]) => void) => ({
   /** Replaces all rows, for example to undo a change. */
   put: onRows,
   /** @param at the index; defaults to the end */
@@ -81,7 +85,7 @@ export const rowsIn = <Row>(rows: readonly Row[], onRows: (rows: Row[]) => void)
 })
 
 /** Builds options from [value, label] pairs, such as people or groups. */
-export function among(named: Iterable<readonly [value: string, name: string]>): Named {
-  const names = new Map(named)
+export function optionsFrom(source: Iterable<readonly [value: string, name: string]>): LabelledOptions {
+  const names = new Map(source)
   return { options: [...names.keys()], nameOf: (value) => names.get(value) ?? '' }
 }

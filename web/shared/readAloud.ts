@@ -6,10 +6,10 @@ import { useLanguage } from './i18n.ts'
 const rate = 0.9
 
 /** Splits text into sentences, because some voices stop partway through a long text. */
-const sentencesOf = (text: string) => text.split(/(?<=[。！？；.!?])\s*|\n+/).filter((sentence) => sentence.trim() !== '')
+const splitSentences = (text: string) => text.split(/(?<=[。！？；.!?])\s*|\n+/).filter((sentence) => sentence.trim() !== '')
 
 /** Returns the speaking state and a toggle, or undefined if the device has no speech synthesis. */
-export function useReading(text: string): { speaking: boolean; toggle: () => void } | undefined {
+export function useReadAloud(text: string): { speaking: boolean; toggle: () => void } | undefined {
   const language = useLanguage()
   const [speaking, setSpeaking] = useState(false)
   useEffect(() => () => window.speechSynthesis?.cancel(), [])
@@ -18,16 +18,16 @@ export function useReading(text: string): { speaking: boolean; toggle: () => voi
   function toggle() {
     window.speechSynthesis.cancel()
     if (speaking) return setSpeaking(false)
-    const parts = sentencesOf(text).map((sentence) => {
-      const words = new SpeechSynthesisUtterance(sentence)
-      words.lang = language === 'zh' ? 'zh-CN' : 'en-GB'
-      words.rate = rate
-      words.addEventListener('error', () => setSpeaking(false))
-      return words
+    const parts = splitSentences(text).map((sentence) => {
+      const utterance = new SpeechSynthesisUtterance(sentence)
+      utterance.lang = language === 'zh' ? 'zh-CN' : 'en-GB'
+      utterance.rate = rate
+      utterance.addEventListener('error', () => setSpeaking(false))
+      return utterance
     })
     parts.at(-1)?.addEventListener('end', () => setSpeaking(false))
     setSpeaking(parts.length > 0)
-    for (const words of parts) window.speechSynthesis.speak(words)
+    for (const utterance of parts) window.speechSynthesis.speak(utterance)
   }
   return { speaking, toggle }
 }

@@ -1,19 +1,19 @@
 /** Registers local rule overrides. This is a separate file so that the rules bundle loads only when overrides exist. */
-import { holdWordings, type LocalWording } from '#rules'
+import { setRuleOverrides, type RuleOverride } from '#rules'
 
-const held = new Set<readonly LocalWording[]>()
+const activeOverrides = new Set<readonly RuleOverride[]>()
 
 /**
  * Adds these overrides to those already active for other areas.
  * @returns a function that removes them
  */
-export function holdToo(laid: readonly LocalWording[]): () => void {
+export function addRuleOverrides(overrides: readonly RuleOverride[]): () => void {
   // Copy the array, because two components may register the same one.
-  const own = [...laid]
-  held.add(own)
-  holdWordings([...held].flat())
+  const copy = [...overrides]
+  activeOverrides.add(copy)
+  setRuleOverrides([...activeOverrides].flat())
   return () => {
-    held.delete(own)
-    holdWordings([...held].flat())
+    activeOverrides.delete(copy)
+    setRuleOverrides([...activeOverrides].flat())
   }
 }

@@ -5,16 +5,16 @@ import { me as meOperation, type Me as MeShape, type Post as PostShape, signOut 
 import { isOffice } from '#contract/roles'
 import { type QueryClient, useQueryClient } from '@tanstack/react-query'
 import { Logo } from './branding.tsx'
-import { forgetHere, onSignedOut, type Problem, travelIn, waitingHere } from './client.ts'
+import { clearOfflineData, onSignedOut, type Problem, setPostOverride, countPendingCommands } from './client.ts'
 import { saveLocal, loadLocal } from './device.ts'
 import { useT } from './i18n.ts'
-import { askAhead, useAction, useOperation } from './query.ts'
-import { Leaving } from './Leaving.tsx'
+import { prefetchOperation, useAction, useOperation } from './query.ts'
+import { SignOutWarning } from './SignOutWarning.tsx'
 import { SignIn } from './SignIn.tsx'
 import { Failed, Loading } from './states.tsx'
 
 /** Rarely needed, so it loads after the page. */
-const Proof = lazy(async () => ({ default: (await import('./Proof.tsx')).Proof }))
+const ReauthPrompt = lazy(async () => ({ default: (await import('./ReauthPrompt.tsx')).ReauthPrompt }))
 
 export type Me = z.output<typeof MeShape>
 export type Post = z.output<typeof PostShape>
@@ -27,58 +27,58 @@ export interface Session {
   signOut: () => void
 }
 
-const Here = createContext<Session | null>(null)
+const SessionContext = createContext<Session | null>(null)
 
 /** Returns the session. Use it only inside `SessionGate`. */
 export function useSession(): Session {
-  const session = useContext(Here)
+  const session = useContext(SessionContext)
   if (session === null) throw new Error('no session here')
   return session
 }
 
 /** Returns whether the user can select this post. A guest post is applied automatically instead. */
-export const isChosen = ({ role }: Post): boolean => role !== 'GUEST'
+export const isSelectablePost = ({ role }: Post): boolean => role !== 'GUEST'
 
 /** Returns the post to use for an organisation: the guest post where the user is a guest, and otherwise their own. */
-function postAt(organisationId: string, { me, post }: Session): Post | null {
+function postForOrganisation(organisationId: string, { me, post }: Session): Post | null {
   if (post === null || post.organisationId === organisationId) return post
-  const there = me.posts.filter((each) => each.organisationId === organisationId)
-  return there.find((each) => !isChosen(each)) ?? (isChosen(post) ? post : (there[0] ?? post))
+  const postsThere = me.posts.filter((each) => each.organisationId === organisationId)
+  return postsThere.find((each) => !isSelectablePost(each)) ?? (isSelectablePost(post) ? post : (postsThere[0] ?? post))
 }
 
-interface InPostAtProps {
+interface OrganisationPostScopeProps {
   organisationId: string
   children: ReactNode
 }
 
-/** Makes all requests on an organisation's page use the post that `postAt` returns, even if another is selected. */
-export function InPostAt({ organisationId, children }: InPostAtProps) {
+/** Makes all requests on an organisation's page use the post that `postForOrganisation` returns, even if another is selected. */
+export function OrganisationPostScope({ organisationId, children }: OrganisationPostScopeProps) {
   const session = useSession()
-  const post = postAt(organisationId, session)
-  const elsewhere = post?.id === session.post?.id ? undefined : post?.id
+  const post = postForOrganisation(organisationId, session)
+  const overridePostId = post?.id === session.post?.id ? undefined : post?.id
   // Set it during render, before the children make requests.
-  travelIn(elsewhere)
+  setPostOverride(overridePostId)
   useEffect(() => {
-    travelIn(elsewhere)
-    return () => travelIn(undefined)
-  }, [elsewhere])
-  return <Here value={elsewhere === undefined ? session : { ...session, post }}>{children}</Here>
+    setPostOverride(overridePostId)
+    return () => setPostOverride(undefined)
+  }, [overridePostId])
+  return <SessionContext value={overridePostId === undefined ? session : { ...session, post }}>{children}</SessionContext>
 }
 
 /** Finds an officer post granted since this device last saw the user's posts, so that the app can switch to it automatically. */
-function newOffice({ accountId, posts }: Me): Post | undefined {
-  const [knownOf, ...known] = (loadLocal('posts') ?? '').split(' ')
-  const held = [accountId, ...posts.map(({ id }) => id)].join(' ')
-  if (held !== loadLocal('posts')) saveLocal('posts', held)
-  return knownOf === accountId ? posts.find(({ id, role }) => isOffice(role) && !known.includes(id)) : undefined
+function detectNewOfficerPost({ accountId, posts }: Me): Post | undefined {
+  const [storedAccountId, ...known] = (loadLocal('posts') ?? '').split(' ')
+  const current = [accountId, ...posts.map(({ id }) => id)].join(' ')
+  if (current !== loadLocal('posts')) saveLocal('posts', current)
+  return storedAccountId === accountId ? posts.find(({ id, role }) => isOffice(role) && !known.includes(id)) : undefined
 }
 
 /** A session is tied to a device ID. Without an ID there can be no session, so no request is needed. */
 const mayBeSignedIn = () => loadLocal('device') !== null
 
 /** Prefetches the current user while the app is still starting. */
-export function lookWhoIsHere(queries: QueryClient): void {
-  if (mayBeSignedIn()) void askAhead(queries, meOperation, {})
+export function prefetchCurrentUser(queries: QueryClient): void {
+  if (mayBeSignedIn()) void prefetchOperation(queries, meOperation, {})
 }
 
 interface SessionGateProps {
@@ -93,48 +93,51 @@ interface SessionGateProps {
 /** Renders its children for a signed-in user, and otherwise the sign-in page. */
 export function SessionGate({ face, prefers, outside, children }: SessionGateProps) {
   const queries = useQueryClient()
-  const [out, setOut] = useState(() => !mayBeSignedIn())
+  const [signedOut, setSignedOut] = useState(() => !mayBeSignedIn())
   const [warned, setWarned] = useState(false)
   /** True if the user signed out here. Otherwise the sign-in page explains that the session was ended elsewhere. */
-  const [left, setLeft] = useState(false)
-  const request = useOperation(meOperation, {}, { enabled: !out })
-  const leaving = useAction(signOutOperation)
+  const [signedOutHere, setSignedOutHere] = useState(false)
+  const request = useOperation(meOperation, {}, { enabled: !signedOut })
+  const signOutAction = useAction(signOutOperation)
   const [postId, setPostId] = useState(loadLocal('post'))
-  useEffect(() => onSignedOut(() => setOut(true)), [])
+  useEffect(() => onSignedOut(() => setSignedOut(true)), [])
 
   const me = request.data
-  const given = me === undefined ? undefined : newOffice(me)
-  if (given !== undefined) setPostId(given.id)
+  const newPost = me === undefined ? undefined : detectNewOfficerPost(me)
+  if (newPost !== undefined) setPostId(newPost.id)
   const post =
     me === undefined
       ? null
       : (me.posts.find(({ id }) => id === postId) ??
         me.posts.find((p) => prefers?.(p) ?? true) ??
-        me.posts.find(isChosen) ??
+        me.posts.find(isSelectablePost) ??
         me.posts[0] ??
         null)
   // Store the post before the children render, because their requests use it.
   if (me !== undefined && loadLocal('post') !== (post?.id ?? null)) saveLocal('post', post?.id ?? null)
 
   // An offline phone without an account still shows the sign-in page.
-  const isNobodys = face === 'mobile' && me === undefined && request.error?.code === 'OFFLINE' && loadLocal('account') === null
-  if (out || isNobodys || request.error?.code === 'NOT_SIGNED_IN' || isLostPost(request.error)) {
+  const isOfflineWithoutAccount =
+    face === 'mobile' && me === undefined && request.error?.code === 'OFFLINE' && loadLocal('account') === null
+  if (signedOut || isOfflineWithoutAccount || request.error?.code === 'NOT_SIGNED_IN' || isLostPost(request.error)) {
     return (
       <SignIn
         above={outside}
         face={face}
-        ended={out && me !== undefined && !left}
+        ended={signedOut && me !== undefined && !signedOutHere}
         onSignedIn={() => {
-          setLeft(false)
+          setSignedOutHere(false)
           setPostId(null)
-          setOut(false)
+          setSignedOut(false)
           void queries.resetQueries()
         }}
       />
     )
   }
   if (me === undefined)
-    return <Door>{request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />}</Door>
+    return (
+      <SplashScreen>{request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />}</SplashScreen>
+    )
   const session: Session = {
     me,
     post,
@@ -144,31 +147,31 @@ export function SessionGate({ face, prefers, outside, children }: SessionGatePro
       void queries.resetQueries()
     },
     signOut() {
-      if (waitingHere() > 0) setWarned(true)
-      else void goOut()
+      if (countPendingCommands() > 0) setWarned(true)
+      else void completeSignOut()
     },
   }
-  async function goOut() {
+  async function completeSignOut() {
     setWarned(false)
-    if (!(await leave(() => leaving.run({})))) return
-    setLeft(true)
-    await forgetHere()
+    if (!(await trySignOut(() => signOutAction.run({})))) return
+    setSignedOutHere(true)
+    await clearOfflineData()
     queries.clear()
-    setOut(true)
+    setSignedOut(true)
   }
-  if (warned) return <Leaving count={waitingHere()} stay={() => setWarned(false)} leave={() => void goOut()} />
+  if (warned) return <SignOutWarning count={countPendingCommands()} stay={() => setWarned(false)} leave={() => void completeSignOut()} />
   return (
-    <Here value={session}>
+    <SessionContext value={session}>
       {children}
       <Suspense>
-        <Proof hasPassword={me.hasPassword} hasCodes={(me.zone !== 'intranet' || me.demo) && me.withoutSms !== true} />
+        <ReauthPrompt hasPassword={me.hasPassword} hasCodes={(me.zone !== 'intranet' || me.demo) && me.withoutSms !== true} />
       </Suspense>
-    </Here>
+    </SessionContext>
   )
 }
 
 /** Shows the app's name with a loading or error state until the user is known. */
-function Door({ children }: { children: ReactNode }) {
+function SplashScreen({ children }: { children: ReactNode }) {
   const t = useT()
   return (
     <main className="door">
@@ -181,7 +184,7 @@ function Door({ children }: { children: ReactNode }) {
 }
 
 /** Signs out and clears the stored post. If the request fails, the user stays signed in. */
-async function leave(signOut: () => Promise<unknown>): Promise<boolean> {
+async function trySignOut(signOut: () => Promise<unknown>): Promise<boolean> {
   try {
     await signOut()
   } catch {

@@ -4,14 +4,14 @@ import { StrictMode, type ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
 import 'virtual:/tokens.css'
 import './faces.css'
-import { startWords, type Translations } from './i18n.ts'
+import { initTranslations, type Translations } from './i18n.ts'
 import { refreshInstallation } from './installation.ts'
-import { startLooks, type ThemeChoice } from './appearance.ts'
+import { initAppearance, type ThemeChoice } from './appearance.ts'
 import { newQueryClient } from './query.ts'
-import { lookWhoIsHere } from './session.tsx'
-import { Unexpected } from './Unexpected.tsx'
+import { prefetchCurrentUser } from './session.tsx'
+import { AppErrorBoundary } from './AppErrorBoundary.tsx'
 
-interface Face {
+interface WebAppOptions {
   name: 'mobile' | 'console' | 'screen'
   /** The theme for users who have not chosen one. Defaults to the system theme. */
   unchosen?: ThemeChoice
@@ -20,20 +20,20 @@ interface Face {
   page: ReactNode
 }
 
-export async function startFace({ name, unchosen, zh, english, page }: Face): Promise<void> {
+export async function startWebApp({ name, unchosen, zh, english, page }: WebAppOptions): Promise<void> {
   const queries = newQueryClient()
-  lookWhoIsHere(queries)
+  prefetchCurrentUser(queries)
   void refreshInstallation()
-  startLooks(unchosen)
-  await startWords(zh, english)
+  initAppearance(unchosen)
+  await initTranslations(zh, english)
   document.documentElement.classList.add(name)
   const root = document.querySelector('#root')
   if (root === null) throw new Error('the page has no root')
   createRoot(root).render(
     <StrictMode>
-      <Unexpected home={name === 'mobile' ? '/' : `/${name}`}>
+      <AppErrorBoundary home={name === 'mobile' ? '/' : `/${name}`}>
         <QueryClientProvider client={queries}>{page}</QueryClientProvider>
-      </Unexpected>
+      </AppErrorBoundary>
     </StrictMode>,
   )
 }

@@ -4,13 +4,13 @@ import type { Problem } from './client.ts'
 import { useT } from './i18n.ts'
 
 /** The loading indicator appears only after this delay, so that fast pages do not flicker. */
-const patienceMilliseconds = 150
+const loadingDelayMilliseconds = 150
 
 export function Loading() {
   const t = useT()
   const [late, setLate] = useState(false)
   useEffect(() => {
-    const timer = setTimeout(() => setLate(true), patienceMilliseconds)
+    const timer = setTimeout(() => setLate(true), loadingDelayMilliseconds)
     return () => clearTimeout(timer)
   }, [])
   return (
@@ -38,7 +38,7 @@ export function Empty({ text, children }: { text: string; children?: ReactNode }
 }
 
 /** How often an offline page checks whether the server is reachable. */
-const lookMilliseconds = 4000
+const probeMilliseconds = 4000
 
 async function isReachable(): Promise<boolean> {
   try {
@@ -55,12 +55,12 @@ export function Failed({ problem, retry }: { problem: Problem; retry?: () => voi
   useEffect(() => {
     if (!offline || retry === undefined) return undefined
     // Devices often misreport their network state, so probe the server and retry only if it responds.
-    const look = () => void isReachable().then((reachable) => reachable && retry())
-    const timer = setInterval(look, lookMilliseconds)
-    window.addEventListener('online', look)
+    const probe = () => void isReachable().then((reachable) => reachable && retry())
+    const timer = setInterval(probe, probeMilliseconds)
+    window.addEventListener('online', probe)
     return () => {
       clearInterval(timer)
-      window.removeEventListener('online', look)
+      window.removeEventListener('online', probe)
     }
   }, [offline, retry])
   return (
@@ -82,7 +82,7 @@ export function Failed({ problem, retry }: { problem: Problem; retry?: () => voi
 }
 
 /** A banner at the top of the page, shown only while the device is offline. */
-export function TruthLine() {
+export function OfflineBanner() {
   const t = useT()
   const online = useOnline()
   if (online) return null
@@ -96,12 +96,12 @@ export function TruthLine() {
 function useOnline(): boolean {
   const [online, setOnline] = useState(navigator.onLine)
   useEffect(() => {
-    const look = () => setOnline(navigator.onLine)
-    window.addEventListener('online', look)
-    window.addEventListener('offline', look)
+    const update = () => setOnline(navigator.onLine)
+    window.addEventListener('online', update)
+    window.addEventListener('offline', update)
     return () => {
-      window.removeEventListener('online', look)
-      window.removeEventListener('offline', look)
+      window.removeEventListener('online', update)
+      window.removeEventListener('offline', update)
     }
   }, [])
   return online

@@ -41,13 +41,13 @@ function wordsInCode() {
 test('every class in a style sheet is used by a page', () => {
   const { words, beginnings, endings } = wordsInCode()
   // The build inlines the markup that is shown before the app starts.
-  const before = read(/vite\.config\.ts$/)
+  const viteConfig = read(/vite\.config\.ts$/)
     .map(([, text]) => text)
     .join()
   const unknown = styles.flatMap(([file, text]) =>
     [...text.matchAll(/([^{}]+)\{/g)]
       .flatMap(([, selector = '']) => [...selector.matchAll(/\.([a-z][\w-]*)/gi)].map(([, name = '']) => name))
-      .filter((name) => !/^(ant-|anticon$)/.test(name) && !words.has(name) && !before.includes(`"${name}"`))
+      .filter((name) => !/^(ant-|anticon$)/.test(name) && !words.has(name) && !viteConfig.includes(`"${name}"`))
       .filter((name) => !beginnings.some((part) => name.startsWith(part)) && !endings.some((part) => name.endsWith(part)))
       .map((name) => `${file} .${name}`),
   )

@@ -2,12 +2,12 @@
 import { listNotifications } from '#contract/portal/notifications'
 import { holds, isOffice, type Permission } from '#contract/roles'
 import { listMyTasks } from '#contract/portal/tasks'
-import { dayOf, momentAt, showUntil } from './dates.ts'
+import { dayOf, momentAt, formatDeadline } from './dates.ts'
 import { useLanguage, useLocalize, useT } from './i18n.ts'
 import { useOperation } from './query.ts'
 import { useSession } from './session.tsx'
 
-export interface Turn {
+export interface PendingTask {
   key: string
   title: string
   note: string
@@ -26,19 +26,19 @@ export interface Turn {
 /**
  * The notification for members with a seat on the branch committee. A user who also holds an officer post there sees it under that post.
  */
-const ofSeat = 'meetings.toConfirm'
+const committeeSeatKind = 'meetings.toConfirm'
 
 /** Specific button labels by notification kind. Other kinds get the generic label. */
-const acts: Record<string, 'shared.turn.toConfirm' | 'shared.turn.toCorrect'> = {
-  [ofSeat]: 'shared.turn.toConfirm',
+const actionLabels: Record<string, 'shared.turn.toConfirm' | 'shared.turn.toCorrect'> = {
+  [committeeSeatKind]: 'shared.turn.toConfirm',
   'meetings.toCorrect': 'shared.turn.toCorrect',
 }
 
 /** The query for all notifications that need action, however many newer ones exist. */
-export const whatWaits = { query: { asking: 'true', limit: 200 } } as const
+export const actionableNotificationsQuery = { query: { asking: 'true', limit: 200 } } as const
 
 /** Notification kinds that are hidden from branch officers, because the review itself provides the same tasks. */
-const fromReviews = ['reviews.toTally', 'reviews.toAssess', 'reviews.toClose']
+const reviewKinds = ['reviews.toTally', 'reviews.toAssess', 'reviews.toClose']
 
 /** Returns the whole days overdue, 0 if the deadline passed earlier today, or undefined if it has not passed. */
 function daysLate(due: string, time = '23:59'): number | undefined {
@@ -51,24 +51,26 @@ function daysLate(due: string, time = '23:59'): number | undefined {
  * @param fromRecords notification kinds to hide from branch officers, because the page already shows those tasks
  * @param away the page for tasks about floating members; defaults to the console's list
  */
-export function useTurns(fromRecords: readonly string[] = [], away?: string): Turn[] {
+export function usePendingTasks(fromRecords: readonly string[] = [], away?: string): PendingTask[] {
   const { me, post } = useSession()
-  const notices = useOperation(listNotifications, whatWaits).data?.items ?? []
+  const notices = useOperation(listNotifications, actionableNotificationsQuery).data?.items ?? []
   const localize = useLocalize()
   const t = useT()
   const language = useLanguage()
   const may = (permission: Permission) => post !== null && holds(post.role, permission)
-  const office = may('write:gathering')
-  const member = may('attend:gathering')
-  const inOffice = me.posts.some(({ role, organisationId }) => isOffice(role) && organisationId === post?.organisationId)
-  const shown = office ? [...fromReviews, ...fromRecords] : []
+  const isOfficer = may('write:gathering')
+  const isMember = may('attend:gathering')
+  const hasOfficerPost = me.posts.some(({ role, organisationId }) => isOffice(role) && organisationId === post?.organisationId)
+  const hiddenKinds = isOfficer ? [...reviewKinds, ...fromRecords] : []
   // Officer tasks are not shown under a member post.
-  const asking = notices.filter(
+  const actionable = notices.filter(
     ({ kind }) =>
-      !kind.startsWith('floating.') && !kind.startsWith('cases.') && (member ? kind === ofSeat && !inOffice : !shown.includes(kind)),
+      !kind.startsWith('floating.') &&
+      !kind.startsWith('cases.') &&
+      (isMember ? kind === committeeSeatKind && !hasOfficerPost : !hiddenKinds.includes(kind)),
   )
   const tasks = useOperation(listMyTasks, {}).data?.items ?? []
-  const howLate = (days: number | undefined) =>
+  const formatOverdue = (days: number | undefined) =>
     days === undefined ? undefined : t(days > 0 ? 'shared.turn.lateDays' : 'shared.turn.late', { count: days })
   return [
     ...tasks.map(({ key, kind, title, note, act, href, postId, due, time, grave }) => ({
@@ -76,22 +78,22 @@ export function useTurns(fromRecords: readonly string[] = [], away?: string): Tu
       title: localize(title),
       note: [
         due === null ? localize(note) : localize(note).replace(/[。.]$/, ''),
-        due === null ? '' : t('shared.turn.until', { day: showUntil(due, time, language) }),
+        due === null ? '' : t('shared.turn.until', { day: formatDeadline(due, time, language) }),
       ]
         .filter((part) => part !== '')
         .join(' · '),
       act: localize(act),
-      href: office && kind.startsWith('floating.') ? (away ?? href) : href,
+      href: isOfficer && kind.startsWith('floating.') ? (away ?? href) : href,
       votes: ['reviews.VOTE', 'reviews.ON_PAPER', 'assessments.appraisal.vote', 'assessments.appraisal.again'].includes(kind),
       postId,
       grave: grave && localize(grave),
-      late: howLate(due === null ? undefined : daysLate(due, time)),
+      late: formatOverdue(due === null ? undefined : daysLate(due, time)),
     })),
-    ...asking.map(({ id, kind, title, body, href }) => ({
+    ...actionable.map(({ id, kind, title, body, href }) => ({
       key: id,
       title: localize(title),
       note: localize(body),
-      act: t(acts[kind] ?? 'shared.turn.act'),
+      act: t(actionLabels[kind] ?? 'shared.turn.act'),
       href,
       votes: false,
     })),

@@ -1,6 +1,6 @@
 /** Checks the WCAG 2.2 contrast of the colour tokens in both themes. */
 import { expect, test } from 'vitest'
-import { type Colours, dark, darkElder, light, lightElder, tokensCss, variableOf } from './tokens.ts'
+import { type Colours, dark, darkHighContrast, light, lightHighContrast, tokensCss, cssVariableName } from './tokens.ts'
 
 /** Relative luminance 0–1 of `#rrggbb`. Source: WCAG 2.2, definition of relative luminance. */
 function luminance(colour: string): number {
@@ -38,8 +38,8 @@ test.each([
 })
 
 test.each([
-  ['light', { ...light, ...lightElder }],
-  ['dark', { ...dark, ...darkElder }],
+  ['light', { ...light, ...lightHighContrast }],
+  ['dark', { ...dark, ...darkHighContrast }],
 ])('%s, large-text mode: text has at least 7:1 contrast on every background', (_, colours) => {
   for (const ground of [colours.ground, colours.surface, colours.accentSoft]) {
     for (const name of ['ink', 'ink2', 'ink3', 'accent', 'ok', 'wait', 'late', 'bad'] as const) {
@@ -51,5 +51,6 @@ test.each([
 
 test('every token is a CSS variable in both themes', () => {
   const css = tokensCss()
-  for (const [name, value] of [...Object.entries(light), ...Object.entries(dark)]) expect(css).toContain(`${variableOf(name)}:${value};`)
+  for (const [name, value] of [...Object.entries(light), ...Object.entries(dark)])
+    expect(css).toContain(`${cssVariableName(name)}:${value};`)
 })

@@ -42,7 +42,7 @@ export const dark: Colours = {
 }
 
 /** Overrides for large-text mode, in which meaningful colours have 7:1 contrast on every background. */
-export const lightElder: Partial<Colours> = {
+export const lightHighContrast: Partial<Colours> = {
   ink2: '#3a4541',
   ink3: '#43504b',
   accent: '#075443',
@@ -53,7 +53,7 @@ export const lightElder: Partial<Colours> = {
   line: '#9aa8a3',
 }
 
-export const darkElder: Partial<Colours> = {
+export const darkHighContrast: Partial<Colours> = {
   ink2: '#ccd8d3',
   ink3: '#b4c2bd',
   accent: '#63d3b6',
@@ -65,16 +65,16 @@ export const darkElder: Partial<Colours> = {
 }
 
 /** Names of the CSS variables: `accentInk` → `--accent-ink`, `ink2` → `--ink-2`. */
-export function variableOf(name: string): string {
+export function cssVariableName(name: string): string {
   return `--${name.replaceAll(/([A-Z])/g, (letter) => `-${letter.toLowerCase()}`).replaceAll(/(\d)/g, '-$1')}`
 }
 
 const declarations = (colours: Partial<Colours>) =>
   Object.entries(colours)
-    .map(([name, value]) => `${variableOf(name)}:${value};`)
+    .map(([name, value]) => `${cssVariableName(name)}:${value};`)
     .join('')
 
 /** The style sheet that the build puts in place of `tokens.css`. */
 export const tokensCss = (): string =>
   `:root{color-scheme:light;${declarations(light)}}:root[data-theme='dark']{color-scheme:dark;${declarations(dark)}}` +
-  `:root[data-elder]{${declarations(lightElder)}}:root[data-theme='dark'][data-elder]{${declarations(darkElder)}}`
+  `:root[data-elder]{${declarations(lightHighContrast)}}:root[data-theme='dark'][data-elder]{${declarations(darkHighContrast)}}`

@@ -9,19 +9,19 @@ import type { ReturnsOf } from '#contract/operation'
 import { type CertificateContent, certificateIn, type CertificateOutcome, verifyCertificate } from '#pass'
 import { Logo } from '../shared/branding.tsx'
 import { untilInWords } from '../shared/core/certificates/translations.ts'
-import { showDay } from '../shared/dates.ts'
+import { formatDate } from '../shared/dates.ts'
 import { dynamicKey, useLanguage, useT } from '../shared/i18n.ts'
 import { useLargeText } from '../shared/appearance.ts'
-import { Judged, type Tone } from '../shared/party-life/floating/VerdictCard.tsx'
-import { Aloud } from './Aloud.tsx'
+import { VerdictLayout, type Tone } from '../shared/party-life/floating/VerdictCard.tsx'
+import { ReadAloud } from './ReadAloud.tsx'
 import { Switches } from './Switches.tsx'
 
-interface Found {
+interface VerificationResult {
   outcome: CertificateOutcome | 'NO_CODE' | 'NOT_IN_FILE' | 'NO_ANSWER'
   content: CertificateContent | null
 }
 
-const tones: Record<Found['outcome'], Tone> = {
+const tones: Record<VerificationResult['outcome'], Tone> = {
   GENUINE: 'good',
   EXPIRED: 'look',
   REPLACED: 'stop',
@@ -36,32 +36,32 @@ const tones: Record<Found['outcome'], Tone> = {
 /** Fetches without credentials and without using a cache. */
 async function fetchText(path: string): Promise<string | undefined> {
   try {
-    const answer = await fetch(path, { credentials: 'omit', cache: 'no-store' })
-    return answer.ok ? await answer.text() : undefined
+    const response = await fetch(path, { credentials: 'omit', cache: 'no-store' })
+    return response.ok ? await response.text() : undefined
   } catch {
     return undefined
   }
 }
 
-const noneInFile = 'file'
+const noCodeInFileHash = 'file'
 /** Limit in bytes. A certificate PDF has about 50,000. */
-const largestFile = 20_000_000
+const maxFileBytes = 20_000_000
 
 /** Extracts the code from a PDF and verifies it. The file is not uploaded. */
-async function read(file: File | undefined): Promise<void> {
+async function readPdf(file: File | undefined): Promise<void> {
   if (file === undefined) return
-  const found = file.size > largestFile ? undefined : certificateIn(new Uint8Array(await file.arrayBuffer()))
-  window.location.hash = found ?? noneInFile
+  const found = file.size > maxFileBytes ? undefined : certificateIn(new Uint8Array(await file.arrayBuffer()))
+  window.location.hash = found ?? noCodeInFileHash
 }
 
-const dropped = (event: DragEvent) => {
+const handleDrag = (event: DragEvent) => {
   event.preventDefault()
-  if (event.type === 'drop') void read(event.dataTransfer?.files[0])
+  if (event.type === 'drop') void readPdf(event.dataTransfer?.files[0])
 }
 
-async function judge(text: string): Promise<Found> {
+async function verifyCode(text: string): Promise<VerificationResult> {
   if (text === '') return { outcome: 'NO_CODE', content: null }
-  if (text === noneInFile) return { outcome: 'NOT_IN_FILE', content: null }
+  if (text === noCodeInFileHash) return { outcome: 'NOT_IN_FILE', content: null }
   try {
     const { jwks } = JSON.parse((await fetchText(getCertificateIssuer.path)) ?? '') as ReturnsOf<typeof getCertificateIssuer>
     return await verifyCertificate(text, jwks.keys, (uri) => fetchText(new URL(uri).pathname), new Date())
@@ -72,25 +72,25 @@ async function judge(text: string): Promise<Found> {
 
 export function Certificate() {
   const t = useT()
-  const [found, setFound] = useState<Found>()
+  const [found, setFound] = useState<VerificationResult>()
   const picker = useRef<HTMLInputElement>(null)
   useEffect(() => {
     // The next scanned code may open in this tab, so never show the previous code's result for it.
     const check = async () => {
       const { hash } = window.location
       setFound(undefined)
-      const verdict = await judge(hash.slice(1))
+      const verdict = await verifyCode(hash.slice(1))
       if (hash === window.location.hash) setFound(verdict)
     }
-    const anew = () => void check()
-    anew()
-    window.addEventListener('hashchange', anew)
-    window.addEventListener('dragover', dropped)
-    window.addEventListener('drop', dropped)
+    const recheck = () => void check()
+    recheck()
+    window.addEventListener('hashchange', recheck)
+    window.addEventListener('dragover', handleDrag)
+    window.addEventListener('drop', handleDrag)
     return () => {
-      window.removeEventListener('hashchange', anew)
-      window.removeEventListener('dragover', dropped)
-      window.removeEventListener('drop', dropped)
+      window.removeEventListener('hashchange', recheck)
+      window.removeEventListener('dragover', handleDrag)
+      window.removeEventListener('drop', handleDrag)
     }
   }, [])
   const title = t('certificates.check.title')
@@ -108,25 +108,27 @@ export function Certificate() {
         <Switches />
       </header>
       <main>
-        <div role="status">{found === undefined ? <p className="card">{t('certificates.check.checking')}</p> : <Said {...found} />}</div>
+        <div role="status">
+          {found === undefined ? <p className="card">{t('certificates.check.checking')}</p> : <ResultCard {...found} />}
+        </div>
         <button type="button" className="button outline" onClick={() => picker.current?.click()}>
           {t('certificates.check.file')}
         </button>
-        <input ref={picker} type="file" accept="application/pdf" hidden onChange={({ target }) => void read(target.files?.[0])} />
+        <input ref={picker} type="file" accept="application/pdf" hidden onChange={({ target }) => void readPdf(target.files?.[0])} />
         <p className="verify-promises">{t('certificates.check.local')}</p>
       </main>
     </div>
   )
 }
 
-function Said({ outcome, content }: Found) {
+function ResultCard({ outcome, content }: VerificationResult) {
   const t = useT()
-  const elder = useLargeText()
+  const isLargeText = useLargeText()
   const language = useLanguage()
   const [title = '', sentence = '', next = ''] = ['title', 'sentence', 'next'].map((part) =>
     t(dynamicKey(`certificates.outcomes.${outcome}.${part}`)),
   )
-  const day = (moment: Date) => showDay(moment.toISOString(), language)
+  const day = (moment: Date) => formatDate(moment.toISOString(), language)
   const factsOf = ({ name, office, number, edition, issuedAt, validFrom, expiresAt, ...named }: CertificateContent): [string, string][] => [
     [t('certificates.name'), named.title],
     [t('certificates.holder'), name],
@@ -137,19 +139,19 @@ function Said({ outcome, content }: Found) {
     tones[outcome] === 'stop' ? ['', ''] : untilInWords(expiresAt && new Date(expiresAt.getTime() - 1).toISOString(), language),
   ]
   const facts = content === null ? [] : factsOf(content).filter(([, value]) => value !== '')
-  const isOpen = outcome === 'NO_ANSWER' || outcome === 'UNCHECKED'
+  const canRetry = outcome === 'NO_ANSWER' || outcome === 'UNCHECKED'
   return (
-    <Judged tone={tones[outcome]} outcome={outcome} title={title} sentence={sentence} next={next} facts={facts}>
-      {(isOpen || elder) && (
+    <VerdictLayout tone={tones[outcome]} outcome={outcome} title={title} sentence={sentence} next={next} facts={facts}>
+      {(canRetry || isLargeText) && (
         <footer>
-          {isOpen && (
+          {canRetry && (
             <button type="button" className="button outline" onClick={() => window.location.reload()}>
               {t('certificates.check.again')}
             </button>
           )}
-          {elder && <Aloud text={[title, sentence, next].join('\n')} />}
+          {isLargeText && <ReadAloud text={[title, sentence, next].join('\n')} />}
         </footer>
       )}
-    </Judged>
+    </VerdictLayout>
   )
 }

@@ -1,14 +1,14 @@
 /** Toggles for text size, theme and language. */
 import { currentLanguage, setLanguage, useT } from '../shared/i18n.ts'
-import { chooseElder, chooseTheme, useLargeText, useTheme } from '../shared/appearance.ts'
+import { setLargeText, chooseTheme, useLargeText, useTheme } from '../shared/appearance.ts'
 
 export function Switches() {
   const t = useT()
-  const [elder, theme] = [useLargeText(), useTheme()]
+  const [isLargeText, theme] = [useLargeText(), useTheme()]
   return (
     <nav className="switches" aria-label={t('verify.switches.label')}>
-      <button type="button" className="text" onClick={() => chooseElder(!elder)}>
-        {t(elder ? 'verify.switches.usual' : 'verify.switches.large')}
+      <button type="button" className="text" onClick={() => setLargeText(!isLargeText)}>
+        {t(isLargeText ? 'verify.switches.usual' : 'verify.switches.large')}
       </button>
       <button type="button" className="text" onClick={() => chooseTheme(theme === 'dark' ? 'light' : 'dark')}>
         {t(theme === 'dark' ? 'verify.switches.light' : 'verify.switches.dark')}

@@ -9,64 +9,64 @@ import { useLocalize, useT } from '../shared/i18n.ts'
 import { useLargeText } from '../shared/appearance.ts'
 import { useTrust } from '../shared/party-life/floating/trust.ts'
 import { VerdictCard } from '../shared/party-life/floating/VerdictCard.tsx'
-import { Aloud } from './Aloud.tsx'
+import { ReadAloud } from './ReadAloud.tsx'
 import { Camera } from '../shared/code/Camera.tsx'
-import { Lists } from './Lists.tsx'
-import { type Picture, readPicture } from '../shared/code/readPicture.ts'
+import { TrustListStatus } from './TrustListStatus.tsx'
+import { type QrScanResult, scanQrImage } from '../shared/code/scanQrImage.ts'
 import { Switches } from './Switches.tsx'
 import { useScanner } from './useScanner.ts'
 
 /** Vibration patterns, so that staff can keep looking at the guest: one pulse for accepted, two for "check the screen". */
-const buzzes = { yes: [80], look: [60, 60, 60] } as const
+const vibrationPatterns = { yes: [80], look: [60, 60, 60] } as const
 
 export function Verify() {
   const t = useT()
   const localize = useLocalize()
-  const elder = useLargeText()
-  const kept = useTrust()
+  const isLargeText = useLargeText()
+  const trustState = useTrust()
   const [verdict, setVerdict] = useState<Verdict | null>(null)
   const [scanning, setScanning] = useState(false)
   const [typed, setTyped] = useState('')
-  const [trouble, setTrouble] = useState<Exclude<Picture, object> | null>(null)
+  const [imageError, setImageError] = useState<Exclude<QrScanResult, object> | null>(null)
   /** The last scanned text, so that a code held in front of the camera is verified only once. */
-  const seen = useRef('')
+  const lastScanned = useRef('')
   const result = useRef<HTMLDivElement>(null)
-  const { trust } = kept
+  const { trust } = trustState
 
-  async function judge(text: string) {
-    setTrouble(null)
+  async function verifyText(text: string) {
+    setImageError(null)
     if (trust === null) return
     const found = await verify(text, trust, new Date())
     setVerdict(found)
     // Some devices cannot vibrate, and browsers block it before the first touch.
-    navigator.vibrate?.([...buzzes[found.accepted ? 'yes' : 'look']])
+    navigator.vibrate?.([...vibrationPatterns[found.accepted ? 'yes' : 'look']])
   }
-  function see(text: string) {
-    if (text === seen.current) return
-    seen.current = text
-    void judge(text)
+  function handleScan(text: string) {
+    if (text === lastScanned.current) return
+    lastScanned.current = text
+    void verifyText(text)
   }
   function clear() {
-    seen.current = ''
+    lastScanned.current = ''
     setVerdict(null)
     setTyped('')
-    setTrouble(null)
+    setImageError(null)
   }
-  useScanner((text) => void judge(text))
+  useScanner((text) => void verifyText(text))
   useEffect(() => {
     if (verdict !== null) result.current?.scrollIntoView({ block: 'nearest' })
   }, [verdict])
 
-  async function choose(file: File | undefined) {
+  async function handleImage(file: File | undefined) {
     if (file === undefined) return
     setVerdict(null)
-    const picture = await readPicture(file)
-    if (typeof picture === 'string') setTrouble(picture)
-    else await judge(picture.text)
+    const picture = await scanQrImage(file)
+    if (typeof picture === 'string') setImageError(picture)
+    else await verifyText(picture.text)
   }
   function submit(event: SubmitEvent) {
     event.preventDefault()
-    void judge(typed)
+    void verifyText(typed)
     setTyped('')
   }
 
@@ -81,7 +81,7 @@ export function Verify() {
         <Switches />
       </header>
       <main data-answered={verdict !== null || undefined}>
-        <Lists {...kept} />
+        <TrustListStatus {...trustState} />
         <div className="verify-ways">
           {scanning ? (
             <section className="scanning">
@@ -93,7 +93,7 @@ export function Verify() {
                   NONE: t('verify.cameraNone'),
                   BUSY: t('verify.cameraBusy'),
                 }}
-                onText={see}
+                onText={handleScan}
               />
               <p className="aim">{t('verify.aim')}</p>
               <button type="button" className="button outline" onClick={() => setScanning(false)}>
@@ -114,7 +114,7 @@ export function Verify() {
                 accept="image/*"
                 disabled={trust === null}
                 onChange={({ currentTarget }) => {
-                  void choose(currentTarget.files?.[0])
+                  void handleImage(currentTarget.files?.[0])
                   currentTarget.value = ''
                 }}
               />
@@ -140,15 +140,17 @@ export function Verify() {
           </section>
         </div>
         <div className="verify-result" ref={result} aria-live="assertive" role="status">
-          {trouble !== null && (
-            <p className="card trouble">{t(trouble === 'NOTHING' ? 'verify.pictureNothing' : 'verify.pictureBroken')}</p>
+          {imageError !== null && (
+            <p className="card trouble">{t(imageError === 'NOTHING' ? 'verify.pictureNothing' : 'verify.pictureBroken')}</p>
           )}
           {verdict !== null && (
             <VerdictCard verdict={verdict}>
               <button type="button" className="button outline" onClick={clear}>
                 {t('verify.clear')}
               </button>
-              {elder && <Aloud key={verdict.outcome} text={[verdict.title, verdict.sentence, verdict.next].map(localize).join('\n')} />}
+              {isLargeText && (
+                <ReadAloud key={verdict.outcome} text={[verdict.title, verdict.sentence, verdict.next].map(localize).join('\n')} />
+              )}
             </VerdictCard>
           )}
         </div>

@@ -7,9 +7,9 @@ import '../shared/faces.css'
 import { startBranding } from '../shared/branding.tsx'
 import zhShared from '../shared/i18n/zh/shared.json'
 import zhVerify from '../shared/i18n/zh/verify.json'
-import { startWords } from '../shared/i18n.ts'
-import { startLooks } from '../shared/appearance.ts'
-import { Unexpected } from '../shared/Unexpected.tsx'
+import { initTranslations } from '../shared/i18n.ts'
+import { initAppearance } from '../shared/appearance.ts'
+import { AppErrorBoundary } from '../shared/AppErrorBoundary.tsx'
 import { Verify } from './Verify.tsx'
 import './verify.css'
 
@@ -17,8 +17,8 @@ import './verify.css'
 const Certificate = lazy(async () => ({ default: (await import('./Certificate.tsx')).Certificate }))
 
 async function start(): Promise<void> {
-  startLooks()
-  await startWords({ shared: zhShared, verify: zhVerify }, async () => ({
+  initAppearance()
+  await initTranslations({ shared: zhShared, verify: zhVerify }, async () => ({
     shared: (await import('../shared/i18n/en/shared.json')).default,
     verify: (await import('../shared/i18n/en/verify.json')).default,
   }))
@@ -27,9 +27,9 @@ async function start(): Promise<void> {
   if (root === null) throw new Error('the page has no root')
   createRoot(root).render(
     <StrictMode>
-      <Unexpected home="/verify">
+      <AppErrorBoundary home="/verify">
         <Suspense>{window.location.pathname === '/verify/certificate' ? <Certificate /> : <Verify />}</Suspense>
-      </Unexpected>
+      </AppErrorBoundary>
     </StrictMode>,
   )
 }

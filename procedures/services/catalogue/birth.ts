@@ -1,7 +1,7 @@
 /** Service items for birth and childcare. The applicant is usually a parent. */
-import { byHand, type Draft, usual, workingDays } from './draft.ts'
+import { physicalDeliveries, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const birth: readonly Draft[] = [
+export const birth: readonly ItemDraft[] = [
   {
     code: 'birth-certificate',
     name: ['出生医学证明', 'Medical certificate of birth'],
@@ -19,7 +19,7 @@ export const birth: readonly Draft[] = [
       { key: 'parentage-report', when: 'bornAtHome', original: true },
     ],
     questions: ['childName', 'childBorn', 'childSex'],
-    times: [usual, workingDays(3)],
+    times: [defaultLimit, workingDays(3)],
     result: 'birth-certificate',
     trips: [1, 0],
   },
@@ -41,7 +41,7 @@ export const birth: readonly Draft[] = [
       { key: 'parentage-report', when: 'unmarriedWithFather', original: true },
     ],
     questions: ['childName', 'childBorn', 'childSex'],
-    times: [usual, workingDays(2)],
+    times: [defaultLimit, workingDays(2)],
     result: 'household-entry',
     trips: [1, 0],
   },
@@ -73,7 +73,7 @@ export const birth: readonly Draft[] = [
     papers: ['identity-card', 'household-entry'],
     questions: ['childName', 'childBorn', 'childSex'],
     times: [workingDays(30), workingDays(10)],
-    deliveries: byHand,
+    deliveries: physicalDeliveries,
     trips: [2, 0],
   },
   {
@@ -124,7 +124,7 @@ export const birth: readonly Draft[] = [
     conditions: [['原证在本县签发，已经遗失', 'The first was issued in this county and is lost']],
     papers: ['identity-card', 'household-book', 'delivery-record'],
     questions: ['childName', 'childBorn'],
-    times: [usual, workingDays(5)],
+    times: [defaultLimit, workingDays(5)],
     result: 'birth-certificate-copy',
     trips: [2, 0],
   },
@@ -140,7 +140,7 @@ export const birth: readonly Draft[] = [
     conditions: [['孩子未满3周岁，符合法律法规规定生育或收养', 'The child is under three, and was born or adopted according to law']],
     papers: ['birth-certificate', 'household-book', { key: 'custody-paper', when: 'divorced' }],
     questions: ['childName', 'childBorn', 'account'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     pays: true,
     trips: [1, 0],
   },

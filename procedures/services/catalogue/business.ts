@@ -1,7 +1,7 @@
 /** Sole traders, companies, societies and rewards. */
-import { days, type Draft, usual, workingDays } from './draft.ts'
+import { days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const business: readonly Draft[] = [
+export const business: readonly ItemDraft[] = [
   {
     code: 'sole-trader',
     name: ['个体工商户设立登记', 'Registration of a sole trader'],
@@ -40,7 +40,7 @@ export const business: readonly Draft[] = [
     conditions: [['已停止经营，税款已经结清', 'Trading has ended and the taxes are paid']],
     papers: ['identity-card', 'business-licence'],
     questions: ['businessName'],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     result: 'closure-notice',
     trips: [2, 0],
   },
@@ -125,7 +125,7 @@ export const business: readonly Draft[] = [
     ],
     papers: ['identity-card'],
     questions: ['purpose'],
-    times: [usual, workingDays(2)],
+    times: [defaultLimit, workingDays(2)],
     result: 'volunteer-proof',
     trips: [0, 0],
   },
@@ -146,7 +146,7 @@ export const business: readonly Draft[] = [
     ],
     papers: ['identity-card', { key: 'witness-statements', later: true }, { key: 'diagnosis', when: 'injured', later: true }],
     questions: ['happenedOn', 'story', 'account'],
-    times: [usual, workingDays(20)],
+    times: [defaultLimit, workingDays(20)],
     links: ['PUBLICITY'],
     pays: true,
     result: 'bravery-certificate',
@@ -176,7 +176,7 @@ export const business: readonly Draft[] = [
     basis: ['中华人民共和国人民调解法 第六条'],
     conditions: [['是人民调解员，有突出贡献', 'A people’s mediator who has done outstanding work']],
     papers: ['identity-card', 'work-achievements', 'employer-recommendation'],
-    times: [usual, workingDays(20)],
+    times: [defaultLimit, workingDays(20)],
     links: ['PUBLICITY'],
     result: 'mediator-award',
     trips: [2, 0],

@@ -1,7 +1,7 @@
 /** Old age and disability. */
-import { byHand, type Draft, usual, workingDays } from './draft.ts'
+import { physicalDeliveries, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const care: readonly Draft[] = [
+export const care: readonly ItemDraft[] = [
   {
     code: 'old-age-allowance',
     name: ['高龄津贴', 'Old-age allowance'],
@@ -23,7 +23,7 @@ export const care: readonly Draft[] = [
       { key: 'guardian-paper', when: 'hasGuardian' },
     ],
     questions: ['account'],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     links: ['SITE_VISIT'],
     pays: true,
     trips: [2, 0],
@@ -42,7 +42,7 @@ export const care: readonly Draft[] = [
     ],
     papers: ['identity-card', 'minimum-living-record', { key: 'owner-consent', when: 'rents' }],
     questions: ['site'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     links: ['SITE_VISIT'],
     trips: [2, 0],
   },
@@ -54,7 +54,7 @@ export const care: readonly Draft[] = [
     basis: ['中华人民共和国社会救助法 第十六条', '国务院关于进一步健全特困人员救助供养制度的意见'],
     conditions: [['已认定为特困人员，本人愿意集中供养', 'Recognised as destitute, and wishes to live in a home']],
     papers: ['identity-card', 'minimum-living-record', { key: 'medical-report', later: true }],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     trips: [1, 0],
   },
   {
@@ -68,7 +68,7 @@ export const care: readonly Draft[] = [
     ],
     papers: ['business-licence', 'premises-paper', 'standards-promise'],
     questions: ['businessName', 'premises'],
-    times: [usual, workingDays(3)],
+    times: [defaultLimit, workingDays(3)],
     result: 'care-home-receipt',
     trips: [2, 0],
   },
@@ -90,9 +90,9 @@ export const care: readonly Draft[] = [
       { key: 'guardian-paper', when: 'hasGuardian' },
     ],
     questions: ['disabilityKind'],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     links: ['APPRAISAL', 'PUBLICITY'],
-    deliveries: byHand,
+    deliveries: physicalDeliveries,
     trips: [3, 1],
   },
   {
@@ -107,7 +107,7 @@ export const care: readonly Draft[] = [
     conditions: [['持有残疾人证，经评估需要辅助器具', 'Has a disability card, and an assessment finds the need']],
     papers: ['identity-card', 'disability-card'],
     questions: ['disabilityKind'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     links: ['APPRAISAL'],
     trips: [2, 0],
   },
@@ -128,7 +128,7 @@ export const care: readonly Draft[] = [
     ],
     papers: ['household-book', 'disability-card', 'diagnosis'],
     questions: ['childName', 'childBorn', 'disabilityKind'],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     trips: [3, 1],
   },
 ]

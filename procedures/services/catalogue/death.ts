@@ -1,7 +1,7 @@
 /** Service items needed after a death. The applicant is a relative. */
-import { type Draft, usual, workingDays } from './draft.ts'
+import { type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const death: readonly Draft[] = [
+export const death: readonly ItemDraft[] = [
   {
     code: 'death-certificate',
     name: ['居民死亡医学证明（推断）书', 'Medical certificate of death'],
@@ -14,7 +14,7 @@ export const death: readonly Draft[] = [
     conditions: [['属于正常死亡，申请人是逝者的家属', 'The death was natural, and the applicant is of the family']],
     papers: ['identity-card', { key: 'medical-history', when: 'wasTreated', later: true }],
     questions: ['deceased', 'diedOn'],
-    times: [usual, workingDays(1)],
+    times: [defaultLimit, workingDays(1)],
     result: 'death-certificate',
     trips: [1, 0],
   },
@@ -30,7 +30,7 @@ export const death: readonly Draft[] = [
     conditions: [['由户主、亲属、抚养人或者邻居申报', 'The head of the household, a relative, a carer or a neighbour applies']],
     papers: ['death-certificate', 'household-book'],
     questions: ['deceased', 'diedOn'],
-    times: [usual, workingDays(2)],
+    times: [defaultLimit, workingDays(2)],
     result: 'cancellation-proof',
     trips: [1, 0],
   },
@@ -46,7 +46,7 @@ export const death: readonly Draft[] = [
     conditions: [['逝者参加了基本养老保险，因病或非因工死亡', 'The deceased had basic pension insurance and did not die of work']],
     papers: ['death-certificate', 'contribution-record', { key: 'kinship-paper', when: 'otherHousehold' }],
     questions: ['deceased', 'diedOn', 'account'],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     pays: true,
     trips: [2, 0],
   },

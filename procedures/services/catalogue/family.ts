@@ -1,7 +1,7 @@
 /** Marriage, adoption and family planning awards. */
-import { days, type Draft, usual, workingDays } from './draft.ts'
+import { days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const family: readonly Draft[] = [
+export const family: readonly ItemDraft[] = [
   {
     code: 'marriage-registration',
     name: ['结婚登记预审', 'Preparing the registration of a marriage'],
@@ -17,7 +17,7 @@ export const family: readonly Draft[] = [
     ],
     papers: ['identity-card', 'couple-photo'],
     questions: ['spouse'],
-    times: [usual, workingDays(2)],
+    times: [defaultLimit, workingDays(2)],
     deliveries: ['WINDOW'],
     trips: [1, 1],
   },
@@ -33,7 +33,7 @@ export const family: readonly Draft[] = [
     conditions: [['双方自愿，对子女抚养、财产和债务已经协商一致', 'Both are willing and agree on children, property and debts']],
     papers: ['identity-card', 'marriage-booklet', 'divorce-agreement', 'photo'],
     questions: ['spouse'],
-    times: [usual, workingDays(2)],
+    times: [defaultLimit, workingDays(2)],
     deliveries: ['WINDOW'],
     trips: [2, 2],
   },
@@ -46,7 +46,7 @@ export const family: readonly Draft[] = [
     conditions: [['依法登记过结婚，现在仍是夫妻', 'The marriage was registered and still stands']],
     papers: ['identity-card', 'marriage-certificate', 'couple-photo'],
     questions: ['spouse'],
-    times: [usual, workingDays(3)],
+    times: [defaultLimit, workingDays(3)],
     deliveries: ['WINDOW'],
     trips: [2, 1],
   },
@@ -94,7 +94,7 @@ export const family: readonly Draft[] = [
     basis: ['中华人民共和国人口与计划生育法', '云南省人口与计划生育条例'],
     conditions: [['以前领过光荣证，现在仍符合条件', 'Held the certificate and still qualifies']],
     papers: ['identity-card', 'family-planning-record', { key: 'photo', later: true }],
-    times: [usual, workingDays(5)],
+    times: [defaultLimit, workingDays(5)],
     result: 'only-child-certificate',
     trips: [1, 0],
   },
@@ -121,7 +121,7 @@ export const family: readonly Draft[] = [
     ],
     papers: ['household-book', 'family-planning-record', { key: 'photo', later: true }],
     questions: ['account'],
-    times: [usual, workingDays(20)],
+    times: [defaultLimit, workingDays(20)],
     links: ['PUBLICITY'],
     pays: true,
     trips: [2, 0],
@@ -141,7 +141,7 @@ export const family: readonly Draft[] = [
     ],
     papers: ['household-book', 'family-planning-record', 'disability-card', { key: 'death-certificate', when: 'childDied' }],
     questions: ['account'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     pays: true,
     trips: [2, 0],
   },

@@ -1,7 +1,7 @@
 /** Crops, animals, machines and cooperatives. */
-import { byHand, days, type Draft, usual, workingDays } from './draft.ts'
+import { physicalDeliveries, days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const farming: readonly Draft[] = [
+export const farming: readonly ItemDraft[] = [
   {
     code: 'soil-subsidy',
     name: ['耕地地力保护补贴', 'Subsidy for keeping arable land fertile'],
@@ -16,7 +16,7 @@ export const farming: readonly Draft[] = [
     ],
     papers: ['identity-card', 'farmland-contract'],
     questions: ['mu', 'account'],
-    times: [usual, workingDays(20)],
+    times: [defaultLimit, workingDays(20)],
     links: ['PUBLICITY'],
     pays: true,
     trips: [1, 0],
@@ -45,7 +45,7 @@ export const farming: readonly Draft[] = [
     conditions: [['新账户是补贴对象本人的', 'The new account is the recipient’s own']],
     papers: ['identity-card', { key: 'bank-card', original: true }],
     questions: ['account'],
-    times: [usual, workingDays(3)],
+    times: [defaultLimit, workingDays(3)],
     trips: [2, 0],
   },
   {
@@ -60,7 +60,7 @@ export const farming: readonly Draft[] = [
     conditions: [['只经营不再分装的包装种子，或有书面代销委托', 'Sells only sealed packets, or has a written commission']],
     papers: ['business-licence', 'seed-contract'],
     questions: ['businessName', 'premises'],
-    times: [usual, workingDays(2)],
+    times: [defaultLimit, workingDays(2)],
     result: 'seed-receipt',
     trips: [2, 0],
   },
@@ -137,7 +137,7 @@ export const farming: readonly Draft[] = [
     ],
     papers: ['identity-card', 'site-plan', 'land-approval'],
     questions: ['site', 'produce', 'head'],
-    times: [usual, workingDays(7)],
+    times: [defaultLimit, workingDays(7)],
     result: 'farm-receipt',
     trips: [2, 0],
   },
@@ -153,7 +153,7 @@ export const farming: readonly Draft[] = [
     conditions: [['畜禽在疫病预防、控制、净化、消灭中被强制扑杀', 'The animals were culled by order against a disease']],
     papers: ['identity-card', 'culling-record'],
     questions: ['produce', 'head', 'account'],
-    times: [usual, workingDays(20)],
+    times: [defaultLimit, workingDays(20)],
     links: ['PUBLICITY'],
     pays: true,
     trips: [2, 0],
@@ -170,7 +170,7 @@ export const farming: readonly Draft[] = [
     conditions: [['从事农业生产，所购农机在本省补贴范围内', 'Farms, and the machine is on the province’s list']],
     papers: ['identity-card', { key: 'purchase-invoice', original: true }, 'machine-registration'],
     questions: ['model', 'account'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     links: ['SITE_VISIT', 'PUBLICITY'],
     pays: true,
     trips: [3, 0],
@@ -191,7 +191,7 @@ export const farming: readonly Draft[] = [
     questions: ['model'],
     times: [workingDays(2), workingDays(2)],
     links: ['TEST'],
-    deliveries: byHand,
+    deliveries: physicalDeliveries,
     trips: [2, 0],
   },
   {
@@ -206,7 +206,7 @@ export const farming: readonly Draft[] = [
     papers: ['identity-card', 'driver-medical', { key: 'photo', later: true }],
     times: [workingDays(2), workingDays(2)],
     links: ['TEST'],
-    deliveries: byHand,
+    deliveries: physicalDeliveries,
     trips: [3, 1],
   },
   {
@@ -272,7 +272,7 @@ export const farming: readonly Draft[] = [
     conditions: [['以家庭成员为主要劳动力，经营规模达到当地标准', 'The family does most of the work, at the scale that the place sets']],
     papers: ['identity-card', 'farmland-contract', { key: 'lease-of-land', when: 'leasesLand' }],
     questions: ['site', 'produce', 'mu'],
-    times: [usual, workingDays(7)],
+    times: [defaultLimit, workingDays(7)],
     trips: [2, 0],
   },
   {
@@ -287,7 +287,7 @@ export const farming: readonly Draft[] = [
     conditions: [['在收到事故认定书之日起10个工作日内提出', 'Within ten working days of receiving the finding on the accident']],
     papers: ['identity-card', 'loss-evidence', { key: 'diagnosis', when: 'injured', later: true }],
     questions: ['otherSide', 'happenedOn'],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     trips: [2, 1],
   },
 ]

@@ -1,7 +1,7 @@
 /** Health insurance, medical bills, public health and medical practitioners. */
-import { days, type Draft, usual, workingDays } from './draft.ts'
+import { days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const health: readonly Draft[] = [
+export const health: readonly ItemDraft[] = [
   {
     code: 'resident-health-insurance',
     name: ['城乡居民医保参保登记', 'Joining the residents’ health insurance'],
@@ -150,7 +150,7 @@ export const health: readonly Draft[] = [
     conditions: [['夫妻计划怀孕，至少一方常住本地', 'The couple plan a pregnancy, and one of them lives here']],
     papers: ['identity-card', 'marriage-certificate'],
     questions: ['spouse'],
-    times: [usual, workingDays(2)],
+    times: [defaultLimit, workingDays(2)],
     trips: [2, 1],
   },
   {
@@ -187,7 +187,7 @@ export const health: readonly Draft[] = [
     ],
     papers: ['identity-card', 'premises-paper', 'floor-plan', 'staff-qualifications', 'equipment-list', 'management-rules', 'waste-plan'],
     questions: ['businessName', 'premises'],
-    times: [usual, workingDays(3)],
+    times: [defaultLimit, workingDays(3)],
     result: 'clinic-receipt',
     trips: [3, 0],
   },
@@ -208,7 +208,7 @@ export const health: readonly Draft[] = [
       ],
     ],
     papers: ['identity-card', 'skill-summary', 'doctors-recommendation', { key: 'apprenticeship-contract', when: 'apprenticed' }],
-    times: [usual, workingDays(20)],
+    times: [defaultLimit, workingDays(20)],
     links: ['EXPERTS', 'PUBLICITY'],
     result: 'traditional-doctor-certificate',
     trips: [4, 1],

@@ -1,7 +1,7 @@
 /** The household register, identity cards and residence permits. */
-import { byHand, days, type Draft, usual, workingDays } from './draft.ts'
+import { physicalDeliveries, days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const household: readonly Draft[] = [
+export const household: readonly ItemDraft[] = [
   {
     code: 'household-move',
     name: ['户口迁移', 'Moving one’s household registration'],
@@ -20,8 +20,8 @@ export const household: readonly Draft[] = [
       { key: 'host-consent', when: 'joinsFamily' },
     ],
     questions: ['newHome'],
-    times: [usual, workingDays(5)],
-    deliveries: byHand,
+    times: [defaultLimit, workingDays(5)],
+    deliveries: physicalDeliveries,
     trips: [3, 0],
   },
   {
@@ -36,9 +36,9 @@ export const household: readonly Draft[] = [
     conditions: [['已经分开居住、独立生活', 'Lives apart and independently']],
     papers: ['identity-card', 'household-book', 'dwelling-paper'],
     questions: ['newHome'],
-    times: [usual, workingDays(5)],
+    times: [defaultLimit, workingDays(5)],
     links: ['SITE_VISIT'],
-    deliveries: byHand,
+    deliveries: physicalDeliveries,
     trips: [2, 0],
   },
   {
@@ -53,8 +53,8 @@ export const household: readonly Draft[] = [
     conditions: [['新的姓名不违背公序良俗', 'The new name does not offend public order or morals', '中华人民共和国民法典']],
     papers: ['identity-card', 'household-book', { key: 'parents-consent', when: 'minor', original: true }],
     questions: ['newName'],
-    times: [usual, workingDays(10)],
-    deliveries: byHand,
+    times: [defaultLimit, workingDays(10)],
+    deliveries: physicalDeliveries,
     trips: [3, 0],
   },
   {
@@ -68,8 +68,8 @@ export const household: readonly Draft[] = [
     basis: ['中华人民共和国户口登记条例'],
     conditions: [['申请人是户主或受户主委托', 'The head of the household applies, or somebody for them']],
     papers: ['identity-card', 'household-book'],
-    times: [usual, workingDays(2)],
-    deliveries: byHand,
+    times: [defaultLimit, workingDays(2)],
+    deliveries: physicalDeliveries,
     trips: [1, 0],
   },
   {
@@ -84,7 +84,7 @@ export const household: readonly Draft[] = [
     conditions: [['已登记户口；未满16周岁的由监护人代为申请', 'In the household register; a guardian applies for a child under 16']],
     papers: ['household-book'],
     times: [days(60), days(30)],
-    deliveries: byHand,
+    deliveries: physicalDeliveries,
     trips: [2, 0],
   },
   {
@@ -100,7 +100,7 @@ export const household: readonly Draft[] = [
     papers: ['identity-card'],
     times: [days(60), days(30)],
     fee: { fen: 2000, basis: '国家发展改革委、财政部关于居民身份证收费标准及有关问题的通知' },
-    deliveries: byHand,
+    deliveries: physicalDeliveries,
     trips: [2, 0],
   },
   {
@@ -116,7 +116,7 @@ export const household: readonly Draft[] = [
     papers: ['household-book'],
     times: [days(60), days(30)],
     fee: { fen: 4000, basis: '国家发展改革委、财政部关于居民身份证收费标准及有关问题的通知' },
-    deliveries: byHand,
+    deliveries: physicalDeliveries,
     trips: [2, 0],
   },
   {

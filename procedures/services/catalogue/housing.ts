@@ -1,7 +1,7 @@
 /** Building a house, help with housing, the housing fund and the register of real estate. */
-import { days, type Draft, usual, workingDays } from './draft.ts'
+import { days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const housing: readonly Draft[] = [
+export const housing: readonly ItemDraft[] = [
   {
     code: 'homestead',
     name: ['农村宅基地审批', 'Approval of a house plot'],
@@ -60,7 +60,7 @@ export const housing: readonly Draft[] = [
     conditions: [['已按批准的面积、四至和规划要求建成', 'Built within the approved size, bounds and plan']],
     papers: ['homestead-approval', 'rural-building-permit', { key: 'house-photos', later: true }],
     questions: ['site'],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     links: ['SITE_VISIT'],
     result: 'house-acceptance',
     trips: [2, 0],
@@ -79,7 +79,7 @@ export const housing: readonly Draft[] = [
     ],
     papers: ['household-book', 'minimum-living-record', 'poverty-record', { key: 'house-photos', later: true }],
     questions: ['site', 'account'],
-    times: [usual, workingDays(20)],
+    times: [defaultLimit, workingDays(20)],
     links: ['APPRAISAL', 'PUBLICITY'],
     pays: true,
     trips: [3, 0],
@@ -107,7 +107,7 @@ export const housing: readonly Draft[] = [
       { key: 'labour-contract', when: 'registeredElsewhere' },
     ],
     questions: ['householdSize', 'yearlyIncome'],
-    times: [usual, workingDays(20)],
+    times: [defaultLimit, workingDays(20)],
     links: ['PUBLICITY'],
     trips: [3, 1],
   },

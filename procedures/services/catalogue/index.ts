@@ -1,10 +1,10 @@
 /** The built-in service items. See README.md for the limits of their accuracy. */
-import type { Written } from '../item.ts'
+import type { ItemDefinition } from '../item.ts'
 import { birth } from './birth.ts'
 import { business } from './business.ts'
 import { care } from './care.ts'
 import { death } from './death.ts'
-import { writtenOf } from './draft.ts'
+import { expandItemDraft } from './draft.ts'
 import { family } from './family.ts'
 import { farming } from './farming.ts'
 import { health } from './health.ts'
@@ -19,9 +19,9 @@ import { school } from './school.ts'
 import { trades } from './trades.ts'
 import { veterans } from './veterans.ts'
 import { work } from './work.ts'
-import { works } from './works.ts'
+import { publicWorks } from './publicWorks.ts'
 
-export const writtenItems: readonly Written[] = [
+export const builtInItems: readonly ItemDefinition[] = [
   birth,
   business,
   care,
@@ -40,7 +40,7 @@ export const writtenItems: readonly Written[] = [
   trades,
   veterans,
   work,
-  works,
+  publicWorks,
 ]
   .flat()
-  .map(writtenOf)
+  .map(expandItemDraft)

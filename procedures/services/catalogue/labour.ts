@@ -1,7 +1,7 @@
 /** Injuries at work, unpaid wages, legal aid and disputes. */
-import { days, type Draft, usual, workingDays } from './draft.ts'
+import { days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const labour: readonly Draft[] = [
+export const labour: readonly ItemDraft[] = [
   {
     code: 'work-injury-recognition',
     name: ['工伤认定', 'Recognition of an injury at work'],
@@ -42,7 +42,7 @@ export const labour: readonly Draft[] = [
     conditions: [['参加了工伤保险，已鉴定伤残等级', 'Insured against injury at work, and the disability is graded']],
     papers: ['identity-card', 'contribution-record', 'capacity-conclusion'],
     questions: ['account'],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     pays: true,
     trips: [2, 0],
   },
@@ -171,7 +171,7 @@ export const labour: readonly Draft[] = [
     ],
     papers: ['identity-card', 'title-evidence', { key: 'boundary-sketch', later: true }],
     questions: ['otherSide', 'site', 'story'],
-    times: [usual, workingDays(20)],
+    times: [defaultLimit, workingDays(20)],
     links: ['SITE_VISIT'],
     result: 'forest-ruling',
     trips: [4, 0],
@@ -188,7 +188,7 @@ export const labour: readonly Draft[] = [
     conditions: [['因他人违反河道管理规定受到经济损失', 'The loss came from somebody’s breach of the rules for rivers']],
     papers: ['identity-card', 'loss-evidence'],
     questions: ['otherSide', 'site', 'story'],
-    times: [usual, workingDays(20)],
+    times: [defaultLimit, workingDays(20)],
     links: ['SITE_VISIT'],
     result: 'water-ruling',
     trips: [3, 0],

@@ -1,7 +1,7 @@
 /** Contracted land, other uses of land, and forests. */
-import { days, type Draft, usual, workingDays } from './draft.ts'
+import { days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const land: readonly Draft[] = [
+export const land: readonly ItemDraft[] = [
   {
     code: 'farmland-registration',
     name: ['土地承包经营权登记', 'Registration of contracted land'],
@@ -36,7 +36,7 @@ export const land: readonly Draft[] = [
     ],
     papers: ['identity-card', 'farmland-contract', 'lease-of-land'],
     questions: ['otherSide', 'mu'],
-    times: [usual, workingDays(3)],
+    times: [defaultLimit, workingDays(3)],
     result: 'lease-receipt',
     trips: [1, 0],
   },
@@ -71,7 +71,7 @@ export const land: readonly Draft[] = [
     ],
     papers: ['identity-card', 'land-use-agreement', 'site-plan'],
     questions: ['site', 'area'],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     links: ['SITE_VISIT'],
     result: 'facility-receipt',
     trips: [3, 0],
@@ -141,7 +141,7 @@ export const land: readonly Draft[] = [
     conditions: [['损失由受保护的或列入补偿范围的野生动物造成', 'A protected or listed wild animal did the damage']],
     papers: ['identity-card', 'loss-evidence', { key: 'diagnosis', when: 'injured', later: true }],
     questions: ['site', 'happenedOn', 'story', 'account'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     links: ['SITE_VISIT'],
     pays: true,
     trips: [3, 0],
@@ -157,7 +157,7 @@ export const land: readonly Draft[] = [
     basis: ['生态护林员管理办法'],
     conditions: [['属于脱贫人口，身体能胜任巡护，常年在当地居住', 'Lifted out of poverty, fit to patrol, and living here all year']],
     papers: ['identity-card', 'poverty-record'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     links: ['PUBLICITY'],
     trips: [1, 0],
   },

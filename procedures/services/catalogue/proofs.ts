@@ -1,7 +1,7 @@
 /** Personal certificates and permits. */
-import { byHand, days, type Draft, usual, workingDays } from './draft.ts'
+import { physicalDeliveries, days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const proofs: readonly Draft[] = [
+export const proofs: readonly ItemDraft[] = [
   {
     code: 'residence-proof',
     name: ['在本村居住情况证明', 'Proof of living in the village'],
@@ -64,7 +64,7 @@ export const proofs: readonly Draft[] = [
     papers: ['identity-card', 'photo', { key: 'guardian-consent', when: 'underSixteen', original: true }],
     times: [days(15), days(15)],
     fee: { fen: 12000, basis: '国家发展改革委、财政部关于降低部分行政事业性收费标准的通知' },
-    deliveries: byHand,
+    deliveries: physicalDeliveries,
     trips: [2, 1],
   },
   {
@@ -79,7 +79,7 @@ export const proofs: readonly Draft[] = [
     conditions: [['有前往边境管理区的正当事由', 'Has a proper reason to go there', '中华人民共和国边境管理区通行证管理办法']],
     papers: ['identity-card'],
     questions: ['destination', 'purpose'],
-    times: [usual, workingDays(1)],
+    times: [defaultLimit, workingDays(1)],
     result: 'border-area-pass',
     validMonths: 3,
     trips: [1, 0],
@@ -100,7 +100,7 @@ export const proofs: readonly Draft[] = [
     papers: ['identity-card', 'driving-licence', 'driver-medical', 'photo'],
     times: [workingDays(1), workingDays(1)],
     fee: { fen: 1000, basis: '国家发展改革委、财政部关于加强和规范机动车牌证工本费等收费标准管理有关问题的通知' },
-    deliveries: byHand,
+    deliveries: physicalDeliveries,
     trips: [2, 0],
   },
   {
@@ -115,9 +115,9 @@ export const proofs: readonly Draft[] = [
     conditions: [['车辆符合强制性国家标准', 'The bicycle meets the national standard']],
     papers: ['identity-card', 'purchase-invoice', 'conformity-certificate'],
     questions: ['model'],
-    times: [usual, workingDays(2)],
+    times: [defaultLimit, workingDays(2)],
     links: ['TEST'],
-    deliveries: byHand,
+    deliveries: physicalDeliveries,
     trips: [1, 0],
   },
 ]

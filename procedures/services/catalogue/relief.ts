@@ -1,7 +1,7 @@
 /** Relief for families in hardship, for children and after disasters. */
-import { days, type Draft, usual, workingDays } from './draft.ts'
+import { days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const relief: readonly Draft[] = [
+export const relief: readonly ItemDraft[] = [
   {
     code: 'minimum-living',
     name: ['最低生活保障', 'Minimum living allowance'],
@@ -90,7 +90,7 @@ export const relief: readonly Draft[] = [
       { key: 'diagnosis', when: 'gravelyIll', later: true },
     ],
     questions: ['story', 'account'],
-    times: [usual, workingDays(5)],
+    times: [defaultLimit, workingDays(5)],
     pays: true,
     trips: [2, 0],
   },
@@ -106,7 +106,7 @@ export const relief: readonly Draft[] = [
     conditions: [['农村家庭，有返贫或致贫的风险', 'A rural family at risk of poverty']],
     papers: ['household-book', { key: 'means-consent', original: true }],
     questions: ['householdSize', 'yearlyIncome', 'story'],
-    times: [usual, days(15)],
+    times: [defaultLimit, days(15)],
     links: ['PUBLICITY'],
     trips: [2, 0],
   },
@@ -122,7 +122,7 @@ export const relief: readonly Draft[] = [
     conditions: [['未满18周岁，父母都已去世或查找不到', 'Under 18, and both parents have died or cannot be found']],
     papers: ['household-book', 'parents-death-papers', { key: 'photo', later: true }],
     questions: ['childName', 'childBorn', 'account'],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     pays: true,
     trips: [3, 0],
   },
@@ -159,7 +159,7 @@ export const relief: readonly Draft[] = [
     conditions: [['因自然灾害，冬春期间基本生活有困难', 'A natural disaster leaves too little to live on in winter and spring']],
     papers: ['household-book', 'disaster-record'],
     questions: ['householdSize', 'story', 'account'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     links: ['PUBLICITY'],
     pays: true,
     trips: [2, 0],
@@ -176,7 +176,7 @@ export const relief: readonly Draft[] = [
     conditions: [['住房因自然灾害损毁，重建或修缮有困难', 'A natural disaster damaged the home, and the family can hardly rebuild']],
     papers: ['household-book', 'disaster-record', { key: 'house-photos', later: true }],
     questions: ['site', 'happenedOn', 'account'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     links: ['SITE_VISIT', 'PUBLICITY'],
     pays: true,
     trips: [3, 0],

@@ -1,7 +1,7 @@
 /** Retirement and pension insurance. */
-import { byHand, days, type Draft, usual, workingDays } from './draft.ts'
+import { physicalDeliveries, days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const retirement: readonly Draft[] = [
+export const retirement: readonly ItemDraft[] = [
   {
     code: 'pension-claim',
     name: ['基本养老金申领', 'Claim of a basic pension'],
@@ -33,7 +33,7 @@ export const retirement: readonly Draft[] = [
     basis: ['中华人民共和国社会保险法 第二十七条'],
     conditions: [['已办理退休，职工医保缴费达到规定年限', 'Retired, with the required years of employees’ health insurance']],
     papers: ['health-insurance-record', 'pension-decision'],
-    times: [usual, workingDays(3)],
+    times: [defaultLimit, workingDays(3)],
     trips: [1, 0],
   },
   {
@@ -67,7 +67,7 @@ export const retirement: readonly Draft[] = [
     ],
     papers: ['only-child-certificate', 'pension-decision'],
     questions: ['account'],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     pays: true,
     trips: [2, 0],
   },
@@ -146,7 +146,7 @@ export const retirement: readonly Draft[] = [
     conditions: [['还没有社保卡', 'Has no card yet']],
     papers: ['identity-card', 'photo'],
     times: [workingDays(30), workingDays(10)],
-    deliveries: byHand,
+    deliveries: physicalDeliveries,
     trips: [2, 0],
   },
   {

@@ -1,7 +1,7 @@
 /** School, student aid and teaching. */
-import { days, type Draft, usual, workingDays } from './draft.ts'
+import { days, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const school: readonly Draft[] = [
+export const school: readonly ItemDraft[] = [
   {
     code: 'school-enrolment',
     name: ['小学入学报名', 'Enrolment in primary school'],
@@ -16,7 +16,7 @@ export const school: readonly Draft[] = [
     ],
     papers: ['household-book', 'residence-record', { key: 'dwelling-paper', when: 'registeredElsewhere' }],
     questions: ['childName', 'childBorn', 'childSex'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     result: 'school-place',
     trips: [1, 0],
   },
@@ -29,7 +29,7 @@ export const school: readonly Draft[] = [
     conditions: [['户口或居住地变了，转入的学校有学位', 'The family has moved, and the new school has a place', '中小学生学籍管理办法']],
     papers: ['household-book', 'school-record', 'dwelling-paper'],
     questions: ['childName', 'school'],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     trips: [3, 0],
   },
   {
@@ -57,7 +57,7 @@ export const school: readonly Draft[] = [
     conditions: [['在义务教育学校就读，家庭经济困难', 'At a school of compulsory education, and the family is poor']],
     papers: ['school-record', 'minimum-living-record', 'poverty-record'],
     questions: ['childName', 'school', 'account'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     pays: true,
     trips: [1, 0],
   },
@@ -75,7 +75,7 @@ export const school: readonly Draft[] = [
     ],
     papers: ['identity-card', 'household-book', { key: 'admission-letter', original: true }],
     questions: ['school', 'loanWanted'],
-    times: [usual, workingDays(5)],
+    times: [defaultLimit, workingDays(5)],
     trips: [2, 1],
   },
   {
@@ -90,7 +90,7 @@ export const school: readonly Draft[] = [
     conditions: [['来自脱贫家庭或监测对象家庭，在中职、高职或技工院校就读', 'From such a family, and at a vocational school or college']],
     papers: ['household-book', 'poverty-record', 'school-record'],
     questions: ['school', 'account'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     links: ['PUBLICITY'],
     pays: true,
     trips: [2, 0],

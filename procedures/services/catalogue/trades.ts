@@ -1,7 +1,7 @@
 /** Trades that need a special permit: food, tobacco, medicine and guest houses. */
-import { type Draft, usual, workingDays } from './draft.ts'
+import { type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const trades: readonly Draft[] = [
+export const trades: readonly ItemDraft[] = [
   {
     code: 'food-stall-filing',
     name: ['食品摊贩备案', 'Filing of a food stall'],
@@ -17,7 +17,7 @@ export const trades: readonly Draft[] = [
     ],
     papers: ['identity-card', 'health-certificate'],
     questions: ['goods', 'premises'],
-    times: [usual, workingDays(3)],
+    times: [defaultLimit, workingDays(3)],
     byPromise: true,
     result: 'food-stall-card',
     trips: [2, 0],
@@ -183,7 +183,7 @@ export const trades: readonly Draft[] = [
     conditions: [['熟练掌握该项目，有代表性和影响，积极开展传承', 'Masters it, is known for it, and teaches it']],
     papers: ['identity-card', 'skill-summary', 'work-achievements'],
     questions: ['trade'],
-    times: [usual, workingDays(20)],
+    times: [defaultLimit, workingDays(20)],
     links: ['EXPERTS', 'PUBLICITY'],
     result: 'heritage-certificate',
     trips: [3, 1],

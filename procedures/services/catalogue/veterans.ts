@@ -1,7 +1,7 @@
 /** Veterans and the families of soldiers. */
-import { byHand, type Draft, usual, workingDays } from './draft.ts'
+import { physicalDeliveries, type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const veterans: readonly Draft[] = [
+export const veterans: readonly ItemDraft[] = [
   {
     code: 'veteran-card',
     name: ['退役军人优待证申领', 'Veteran’s card'],
@@ -13,8 +13,8 @@ export const veterans: readonly Draft[] = [
     basis: ['中华人民共和国退役军人保障法', '退役军人、其他优抚对象优待证管理办法（试行）'],
     conditions: [['是退役军人，已经建档立卡', 'A veteran who is on record', '退役军人、其他优抚对象优待证管理办法（试行）']],
     papers: ['identity-card', 'veteran-record', 'photo'],
-    times: [usual, workingDays(20)],
-    deliveries: byHand,
+    times: [defaultLimit, workingDays(20)],
+    deliveries: physicalDeliveries,
     trips: [2, 0],
   },
   {
@@ -33,7 +33,7 @@ export const veterans: readonly Draft[] = [
       { key: 'discharge-certificate', original: true },
       { key: 'merit-papers', when: 'decorated', later: true },
     ],
-    times: [usual, workingDays(5)],
+    times: [defaultLimit, workingDays(5)],
     trips: [1, 0],
   },
   {
@@ -54,7 +54,7 @@ export const veterans: readonly Draft[] = [
     ],
     papers: ['identity-card', 'household-book', 'veteran-record', 'discharge-certificate'],
     questions: ['account'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     links: ['PUBLICITY'],
     pays: true,
     trips: [3, 0],
@@ -81,7 +81,7 @@ export const veterans: readonly Draft[] = [
     questions: ['story'],
     times: [workingDays(60), workingDays(50)],
     links: ['APPRAISAL', 'PUBLICITY'],
-    deliveries: byHand,
+    deliveries: physicalDeliveries,
     trips: [5, 1],
   },
   {
@@ -93,7 +93,7 @@ export const veterans: readonly Draft[] = [
     conditions: [['家庭成员从本县入伍，正在服义务兵役', 'A member of the family enlisted in this county and serves as a conscript']],
     papers: ['household-book', 'enlistment-notice'],
     questions: ['relative', 'account'],
-    times: [usual, workingDays(10)],
+    times: [defaultLimit, workingDays(10)],
     pays: true,
     trips: [1, 0],
   },
@@ -109,7 +109,7 @@ export const veterans: readonly Draft[] = [
     conditions: [['是烈士遗属，符合领取定期抚恤金的条件', 'Of a martyr’s family, and within the conditions for a regular pension']],
     papers: ['identity-card', 'household-book', 'martyr-record', { key: 'student-proof', when: 'studying' }],
     questions: ['account'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     pays: true,
     trips: [2, 0],
   },
@@ -125,8 +125,8 @@ export const veterans: readonly Draft[] = [
     conditions: [['是烈属、军属或退役军人家庭', 'The family of a martyr, a soldier or a veteran']],
     papers: ['household-book', 'veteran-record'],
     questions: ['site'],
-    times: [usual, workingDays(15)],
-    deliveries: byHand,
+    times: [defaultLimit, workingDays(15)],
+    deliveries: physicalDeliveries,
     trips: [1, 0],
   },
 ]

@@ -1,7 +1,7 @@
 /** Employment, unemployment, vocational training and starting a business. */
-import { type Draft, usual, workingDays } from './draft.ts'
+import { type ItemDraft, defaultLimit, workingDays } from './draft.ts'
 
-export const work: readonly Draft[] = [
+export const work: readonly ItemDraft[] = [
   {
     code: 'unemployment-registration',
     name: ['失业登记', 'Registration as unemployed'],
@@ -19,7 +19,7 @@ export const work: readonly Draft[] = [
       ],
     ],
     papers: ['identity-card', 'contribution-record'],
-    times: [usual, workingDays(3)],
+    times: [defaultLimit, workingDays(3)],
     result: 'employment-card',
     trips: [1, 0],
   },
@@ -71,7 +71,7 @@ export const work: readonly Draft[] = [
       'minimum-living-record',
       { key: 'land-taking-agreement', when: 'lostLand' },
     ],
-    times: [usual, workingDays(7)],
+    times: [defaultLimit, workingDays(7)],
     links: ['PUBLICITY'],
     trips: [2, 0],
   },
@@ -87,7 +87,7 @@ export const work: readonly Draft[] = [
     conditions: [['属于脱贫人口或监测对象，在省外务工', 'Lifted out of poverty or at risk of it, and working outside the province']],
     papers: ['identity-card', 'poverty-record', 'work-evidence'],
     questions: ['employer', 'account'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     links: ['PUBLICITY'],
     pays: true,
     trips: [2, 0],
@@ -122,7 +122,7 @@ export const work: readonly Draft[] = [
     ],
     papers: ['identity-card', 'skill-certificate', 'training-invoice'],
     questions: ['account'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     links: ['PUBLICITY'],
     pays: true,
     trips: [2, 0],
@@ -139,7 +139,7 @@ export const work: readonly Draft[] = [
     conditions: [['属于重点就业群体，正在自主创业', 'In an eligible group, and running an own business', '普惠金融发展专项资金管理办法']],
     papers: ['identity-card', 'business-licence', { key: 'business-plan', later: true }],
     questions: ['businessName', 'loanWanted'],
-    times: [usual, workingDays(7)],
+    times: [defaultLimit, workingDays(7)],
     links: ['SITE_VISIT'],
     trips: [3, 1],
   },
@@ -161,7 +161,7 @@ export const work: readonly Draft[] = [
     ],
     papers: ['identity-card', 'business-licence', 'trading-records'],
     questions: ['businessName', 'account'],
-    times: [usual, workingDays(15)],
+    times: [defaultLimit, workingDays(15)],
     links: ['PUBLICITY'],
     pays: true,
     trips: [3, 0],
@@ -178,7 +178,7 @@ export const work: readonly Draft[] = [
     conditions: [['符合本专业的学历、年限和业绩条件', 'Has the schooling, years and achievements that the field asks for']],
     papers: ['identity-card', 'diploma', 'work-achievements', 'employer-recommendation'],
     questions: ['trade'],
-    times: [usual, workingDays(20)],
+    times: [defaultLimit, workingDays(20)],
     links: ['EXPERTS', 'PUBLICITY'],
     result: 'title-certificate',
     trips: [3, 0],

@@ -7,7 +7,7 @@ import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
 
 /** All accesses to a subject by one person, with one operation, on one day. */
-interface Look {
+interface AccessLogEntry {
   /** Id of the latest audit row. */
   id: string
   at: string
@@ -22,8 +22,8 @@ interface Look {
  * Other people's accesses to the caller's record, newest first. Grouped by person, operation and day, so that many harmless reads cannot
  * push an important one off the list.
  */
-export async function listAccessLog(ctx: Context, county: string, subjectId: string): Promise<Look[]> {
-  return ctx.query(sql<Look>`
+export async function listAccessLog(ctx: Context, county: string, subjectId: string): Promise<AccessLogEntry[]> {
+  return ctx.query(sql<AccessLogEntry>`
     select (array_agg(a.id order by a.at desc))[1] as id, max(a.at) as at, count(*)::int as times, a.operation, a.actor_name,
       a.post_role, left(string_agg(distinct a.purpose, '；'), 400) as purpose
     from platform.audit a
@@ -37,25 +37,25 @@ export async function listAccessLog(ctx: Context, county: string, subjectId: str
  * text. Strings are quoted, so the text is unambiguous; timestamps use the connection's time zone. It is built column by column because the
  * table's owner could redefine the cast from the table's row type to text.
  */
-const said = sql`rtrim(row(a.*)::text, ',)')`
+const rowTextSql = sql`rtrim(row(a.*)::text, ',)')`
 
 /** SQL: the header of a journal entry: the row's position in commit order and its timestamp. */
-const head = sql`xid8send(a.transaction) || uuid_send(a.id) || int8send((extract(epoch from a.at) * 1000)::bigint)`
+const entryHeaderSql = sql`xid8send(a.transaction) || uuid_send(a.id) || int8send((extract(epoch from a.at) * 1000)::bigint)`
 
 /** SQL: a row as a journal entry. The database computes the hash, since it controls the row until the upload anyway. */
-export const entryOfRow: RawBuilder<Buffer> = sql<Buffer>`${head} || sha256(convert_to(${said}, 'UTF8'))`
+export const journalEntrySql: RawBuilder<Buffer> = sql<Buffer>`${entryHeaderSql} || sha256(convert_to(${rowTextSql}, 'UTF8'))`
 
 /** SQL: a row for the verifier to hash itself, because a compromised database could return the expected hash. */
-export const rowToVerify: RawBuilder<Row> = sql<Row>`encode(${head}, 'hex') as head, ${said} as said`
+export const rowToVerifySql: RawBuilder<Row> = sql<Row>`encode(${entryHeaderSql}, 'hex') as head, ${rowTextSql} as said`
 
 /** A row's position in commit order. */
-export interface Place {
+export interface AuditPosition {
   transaction: string
   id: string
 }
 
-export const beginning: Place = { transaction: '0', id: '00000000-0000-0000-0000-000000000000' }
+export const startPosition: AuditPosition = { transaction: '0', id: '00000000-0000-0000-0000-000000000000' }
 
 /** SQL: does row `a` come after this position? */
-export const comesAfterPlace = ({ transaction, id }: Place): RawBuilder<boolean> =>
+export const afterPositionSql = ({ transaction, id }: AuditPosition): RawBuilder<boolean> =>
   sql<boolean>`(a.transaction, a.id) > (${transaction}::xid8, ${id}::uuid)`

@@ -7,34 +7,37 @@ import type { Context } from '../db/context.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
 import type { JournalEnd, Witness } from './witnessClient.ts'
 
-export interface KeptEnd extends JournalEnd {
+export interface SignedCheckpoint extends JournalEnd {
   /** Key of the witness that signed the checkpoint. */
   publicKey: string
 }
 
-const isGenuine = ({ number, hash, at, signature, publicKey }: KeptEnd): boolean =>
+const hasValidSignature = ({ number, hash, at, signature, publicKey }: SignedCheckpoint): boolean =>
   isSigned(Buffer.from(JSON.stringify({ number, hash, at })), publicKey, signature)
 
 const columns = sql`e.public_key, e.number, encode(e.hash, 'hex') as hash, e.at, encode(e.signature, 'base64') as signature`
 
 /** SQL: all checkpoints of this witness, and the latest one of every other witness. */
-export const endsToHold = (publicKey: string): RawBuilder<KeptEnd> => sql<KeptEnd>`
+export const requiredCheckpointsSql = (publicKey: string): RawBuilder<SignedCheckpoint> => sql<SignedCheckpoint>`
   select ${columns} from platform.witness_end e where e.number > 0 and (e.public_key = ${publicKey}
     or not exists (select from platform.witness_end l where l.public_key = e.public_key and l.number > e.number))`
 
-export const genuine = (ends: readonly KeptEnd[]): KeptEnd[] => ends.filter(isGenuine)
+export const filterValidCheckpoints = (checkpoints: readonly SignedCheckpoint[]): SignedCheckpoint[] =>
+  checkpoints.filter(hasValidSignature)
 
 /** The newest checkpoint that any witness signed. */
-export const findNewestEnd = async (ctx: Context): Promise<KeptEnd | undefined> =>
-  (await ctx.query(sql<KeptEnd>`select ${columns} from platform.witness_end e order by e.at desc limit 100`)).find(isGenuine)
+export const findLatestCheckpoint = async (ctx: Context): Promise<SignedCheckpoint | undefined> =>
+  (await ctx.query(sql<SignedCheckpoint>`select ${columns} from platform.witness_end e order by e.at desc limit 100`)).find(
+    hasValidSignature,
+  )
 
-export const keepEnd = (ctx: Context, { publicKey, number, hash, at, signature }: KeptEnd): Promise<unknown> =>
+export const saveCheckpoint = (ctx: Context, { publicKey, number, hash, at, signature }: SignedCheckpoint): Promise<unknown> =>
   ctx.query(sql`
     insert into platform.witness_end (public_key, number, hash, at, signature)
     values (${publicKey}, ${number}, ${Buffer.from(hash, 'hex')}, ${at}, ${Buffer.from(signature, 'base64')}) on conflict do nothing`)
 
 /** Does the journal still contain this checkpoint? @throws WitnessError */
-export async function isHeld(witness: Witness, { publicKey, number, hash }: KeptEnd): Promise<boolean> {
+export async function journalContains(witness: Witness, { publicKey, number, hash }: SignedCheckpoint): Promise<boolean> {
   if (number === 0) return true
   const entries = await witness.entries(number - 1)
   return publicKey === witness.publicKey && entries.length > 0 && new Entry(entries, 0).hash.toString('hex') === hash

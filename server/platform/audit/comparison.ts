@@ -1,24 +1,24 @@
 /** Compares the audit log with the witness's journal, both in commit order. */
 import { encodeRows, Entry, entryBytes, isSealed, type Row } from '#witness'
-import { beginning, comesAfterPlace, type Place, rowToVerify } from './audit.ts'
+import { startPosition, afterPositionSql, type AuditPosition, rowToVerifySql } from './audit.ts'
 import type { Findings } from './findings.ts'
 import { transact } from '../db/transact.ts'
 import { type Pool, type RawBuilder, sql } from '../db/database.ts'
 
 /** Rows are written just before commit and uploaded soon after. A row backdated by more than this did not come from the platform. */
-const lateMilliseconds = 600_000
+const maxDelayMilliseconds = 600_000
 /** How long the journal may stay empty while the audit log has rows. */
-const emptyMilliseconds = 30_000
+const maxEmptyMilliseconds = 30_000
 const pageRows = 8192
 
-export const read = <T>(pool: Pool, query: RawBuilder<T>): Promise<T[]> => transact(pool, (ctx) => ctx.query(query), { reads: true })
+export const readRows = <T>(pool: Pool, query: RawBuilder<T>): Promise<T[]> => transact(pool, (ctx) => ctx.query(query), { reads: true })
 
 /** Reads the audit log page by page, encoded as journal entries. */
-class Stored {
+class AuditLogReader {
   readonly #pool: Pool
   #page: Buffer = Buffer.alloc(0)
   #index = 0
-  #last: Place | undefined = beginning
+  #last: AuditPosition | undefined = startPosition
   /** The row that comes next; undefined at the end. */
   next: Entry | undefined
 
@@ -33,10 +33,10 @@ class Stored {
     return this.next === undefined && this.#last !== undefined ? this.#turn(this.#last) : undefined
   }
 
-  async #turn(last: Place): Promise<void> {
-    const rows = await read(
+  async #turn(last: AuditPosition): Promise<void> {
+    const rows = await readRows(
       this.#pool,
-      sql<Row>`select ${rowToVerify} from platform.audit a where ${comesAfterPlace(last)} order by a.transaction, a.id limit ${pageRows}`,
+      sql<Row>`select ${rowToVerifySql} from platform.audit a where ${afterPositionSql(last)} order by a.transaction, a.id limit ${pageRows}`,
     )
     this.#page = encodeRows(rows)
     this.#last = rows.length === 0 ? undefined : new Entry(this.#page, rows.length - 1)
@@ -46,15 +46,15 @@ class Stored {
 }
 
 /** An entry and its number in the journal. */
-interface Numbered {
+interface NumberedEntry {
   entry: Entry
   number: number
 }
 
-export class Comparison {
+export class JournalComparison {
   readonly #pool: Pool
   readonly #findings: Findings
-  readonly #stored: Stored
+  readonly #stored: AuditLogReader
   /** Rows missing from the journal at their position. They may appear later in it if a database backup was restored. */
   readonly #unknown = new Map<string, Entry>()
   /** Unchanged rows that were uploaded early and have not yet appeared in commit order. */
@@ -72,7 +72,7 @@ export class Comparison {
   constructor(pool: Pool, findings: Findings) {
     this.#pool = pool
     this.#findings = findings
-    this.#stored = new Stored(pool)
+    this.#stored = new AuditLogReader(pool)
   }
 
   async begin(): Promise<void> {
@@ -88,7 +88,7 @@ export class Comparison {
     const count = rows.length / entryBytes
     if (!isSealed(previous, rows, mark)) this.#findings.add('JOURNAL_CHANGED', first + count)
     if (mark.mark.isAhead) return this.#compareAhead(rows, first)
-    const late: Numbered[] = []
+    const late: NumberedEntry[] = []
     for (let i = 0; i < count; i += 1) {
       const entry = new Entry(rows, i)
       const isLate = entry.place.compare(this.#furthest) <= 0
@@ -102,20 +102,20 @@ export class Comparison {
     // The uploader resumed at `goesOnAfter` because the rows after it were gone.
     this.#findings.cutOff(goesOnAfter, first)
     // Capped: an attacker with the platform's keys could send a future time, which would make all later rows look backdated.
-    this.#completeUntil = Math.max(this.#completeUntil, Math.min(completeUntil, receivedAt + lateMilliseconds))
+    this.#completeUntil = Math.max(this.#completeUntil, Math.min(completeUntil, receivedAt + maxDelayMilliseconds))
   }
 
   /** Checks unmatched rows and those after the journal's end. @returns the count of recent rows not yet uploaded */
   async finish(): Promise<number> {
     this.#findings.cutOff(this.#standing, Number.POSITIVE_INFINITY)
-    const recent = Date.now() - (this.checked === 0 ? emptyMilliseconds : lateMilliseconds)
+    const recent = Date.now() - (this.checked === 0 ? maxEmptyMilliseconds : maxDelayMilliseconds)
     let waiting = 0
     for (const row of this.#unknown.values()) {
       if (row.place.compare(this.#last) > 0 && row.at > recent) waiting += 1
       else this.#findings.add('ROW_INSERTED', null, row)
     }
     // A genuine row cannot have a transaction id that is not assigned yet.
-    const [now] = await read(this.#pool, sql<{ next: string }>`select pg_snapshot_xmax(pg_current_snapshot())::text as next`)
+    const [now] = await readRows(this.#pool, sql<{ next: string }>`select pg_snapshot_xmax(pg_current_snapshot())::text as next`)
     for (let row = this.#stored.next; row !== undefined; row = this.#stored.next) {
       if (this.#ahead.has(row.id)) this.checked += 1
       else if (BigInt(row.transaction) >= BigInt(now?.next ?? 0)) this.#findings.add('ROW_INSERTED', null, row)
@@ -146,16 +146,16 @@ export class Comparison {
     this.#standing = number
     if (this.#ahead.size > 0) this.#ahead.delete(row.id)
     if (!row.bytes.equals(entry.bytes)) this.#findings.add('ROW_CHANGED', number, entry)
-    else if (entry.at < this.#completeUntil - lateMilliseconds) this.#findings.add('ROW_INSERTED', number, entry)
+    else if (entry.at < this.#completeUntil - maxDelayMilliseconds) this.#findings.add('ROW_INSERTED', number, entry)
     else this.#findings.sound = number
   }
 
   /** Checks rows uploaded after rows of a later position: written after a restore, or inserted where rows had been cut off. */
-  async #compareLate(late: readonly Numbered[]): Promise<void> {
-    const there = await this.#find(late)
+  async #compareLate(late: readonly NumberedEntry[]): Promise<void> {
+    const rowsById = await this.#find(late)
     for (const { entry, number } of late) {
       this.#unknown.delete(entry.id)
-      const row = there.get(entry.id)
+      const row = rowsById.get(entry.id)
       if (row !== undefined) this.#standing = number
       if (row === undefined) this.#findings.add('ROW_REMOVED', number, entry)
       else this.#findings.add(row.bytes.equals(entry.bytes) ? 'ROW_INSERTED' : 'ROW_CHANGED', number, entry)
@@ -165,9 +165,9 @@ export class Comparison {
   /** Checks rows uploaded early, behind an open transaction. Only this detects changes made before their in-order upload. */
   async #compareAhead(rows: Buffer, first: number): Promise<void> {
     const entries = Array.from({ length: rows.length / entryBytes }, (_, i) => ({ entry: new Entry(rows, i), number: first + i }))
-    const there = await this.#find(entries)
+    const rowsById = await this.#find(entries)
     for (const { entry, number } of entries) {
-      const row = there.get(entry.id)
+      const row = rowsById.get(entry.id)
       if (row !== undefined) this.#standing = number
       if (row?.bytes.equals(entry.bytes) === true) this.#ahead.add(entry.id)
       else this.#findings.add(row === undefined ? 'ROW_REMOVED' : 'ROW_CHANGED', number, entry)
@@ -175,11 +175,11 @@ export class Comparison {
   }
 
   /** The rows of these entries that still exist at the same position, by id. */
-  async #find(entries: readonly Numbered[]): Promise<Map<string, Entry>> {
-    const rows = await read(
+  async #find(entries: readonly NumberedEntry[]): Promise<Map<string, Entry>> {
+    const rows = await readRows(
       this.#pool,
       sql<Row>`
-        select ${rowToVerify}
+        select ${rowToVerifySql}
         from unnest(${entries.map(({ entry }) => entry.transaction)}::xid8[], ${entries.map(({ entry }) => entry.id)}::uuid[]) as e(transaction, id)
         join platform.audit a on a.transaction = e.transaction and a.id = e.id`,
     )

@@ -6,24 +6,24 @@
  * The platform's own short transactions cause no double upload: a transaction counts only if it was already open at the previous poll.
  */
 import { Entry, entryBytes, mostRows } from '#witness'
-import { beginning, comesAfterPlace, entryOfRow, type Place } from './audit.ts'
+import { startPosition, afterPositionSql, journalEntrySql, type AuditPosition } from './audit.ts'
 import { transact } from '../db/transact.ts'
 import { type Pool, type RawBuilder, sql } from '../db/database.ts'
 
 /** Parses a PostgreSQL snapshot: all transactions before `min` have ended, and none from `max` on is visible. */
-const boundsOf = (snapshot: string) => {
+const parseSnapshot = (snapshot: string) => {
   const [min = '0', max = '0'] = snapshot.split(':')
   return { min: BigInt(min), max: BigInt(max) }
 }
 
-export class AheadOfOrder {
+export class EarlyRowReader {
   readonly #pool: Pool
   /** The snapshot of the previous poll. */
   #last = '1:1:'
   /** All rows visible in this snapshot have been uploaded, early or in order. */
   #done = '1:1:'
   /** A multi-batch upload in progress: its snapshot and the position reached. */
-  #under: { snapshot: string; after: Place } | undefined
+  #under: { snapshot: string; after: AuditPosition } | undefined
 
   constructor(pool: Pool) {
     this.#pool = pool
@@ -35,14 +35,14 @@ export class AheadOfOrder {
    * @param areWaiting whether any rows are blocked
    */
   async next(snapshot: string, areWaiting: boolean): Promise<Buffer> {
-    const staysOpen = boundsOf(snapshot).min < boundsOf(this.#last).max
+    const staysOpen = parseSnapshot(snapshot).min < parseSnapshot(this.#last).max
     this.#last = snapshot
     if (!areWaiting || !staysOpen) {
       this.#under = undefined
       return Buffer.alloc(0)
     }
-    this.#under ??= { snapshot, after: beginning }
-    const query = newIn(this.#under.snapshot, this.#done, this.#under.after)
+    this.#under ??= { snapshot, after: startPosition }
+    const query = newBlockedRowsSql(this.#under.snapshot, this.#done, this.#under.after)
     const { rows } = await transact(this.#pool, (ctx) => ctx.get(query), { reads: true })
     if (rows === null) this.#finish(this.#under.snapshot)
     return rows ?? Buffer.alloc(0)
@@ -63,11 +63,11 @@ export class AheadOfOrder {
 }
 
 /** SQL: blocked rows that are visible in `snapshot` but not in `before`. Each half of the union uses the index. */
-function newIn(snapshot: string, before: string, after: Place): RawBuilder<{ rows: Buffer | null }> {
-  const part = (which: RawBuilder<boolean>) => sql`(
-    select ${entryOfRow} as entry, a.transaction, a.id from platform.audit a
-    where ${which} and a.transaction >= pg_snapshot_xmin(${snapshot}::pg_snapshot) and pg_visible_in_snapshot(a.transaction, ${snapshot}::pg_snapshot)
-      and ${comesAfterPlace(after)}
+function newBlockedRowsSql(snapshot: string, before: string, after: AuditPosition): RawBuilder<{ rows: Buffer | null }> {
+  const part = (condition: RawBuilder<boolean>) => sql`(
+    select ${journalEntrySql} as entry, a.transaction, a.id from platform.audit a
+    where ${condition} and a.transaction >= pg_snapshot_xmin(${snapshot}::pg_snapshot) and pg_visible_in_snapshot(a.transaction, ${snapshot}::pg_snapshot)
+      and ${afterPositionSql(after)}
     order by a.transaction, a.id limit ${mostRows})`
   return sql`
     select string_agg(entry, '' order by transaction, id) as rows from (

@@ -26,36 +26,38 @@ export interface AuditFinding {
   to: number | null
   /** How many rows, or 1 for the journal itself. */
   count: number
-  /** At most `mostNamed` of the rows, with their claimed timestamps. */
+  /** At most `maxListedRows` of the rows, with their claimed timestamps. */
   rows: { id: string; transaction: string; at: string }[]
   /** Unexpected database objects, as PostgreSQL names them. */
   strange?: string[]
 }
 
 /** A range of journal numbers that the witness's operator has explained, such as a restored backup or rows past their retention. */
-export interface Explained {
+export interface ExplainedRange {
   from: number
   to: number
 }
 
-const mostNamed = 1000
+const maxListedRows = 1000
 
 /** A changed row cannot be explained: there is no legitimate reason to change one. */
 const explainable: readonly AuditFault[] = ['ROW_REMOVED', 'ROW_INSERTED', 'JOURNAL_REPLACED']
 
-/** @param strange unexpected objects on the audit table or in the database */
-export const tableChanged = (strange: string[]): AuditFinding[] =>
-  strange.length === 0 ? [] : [{ what: 'TABLE_CHANGED', from: null, to: null, count: strange.length, rows: [], strange }]
+/** @param unexpectedObjects unexpected objects on the audit table or in the database */
+export const tableChangeFindings = (unexpectedObjects: string[]): AuditFinding[] =>
+  unexpectedObjects.length === 0
+    ? []
+    : [{ what: 'TABLE_CHANGED', from: null, to: null, count: unexpectedObjects.length, rows: [], strange: unexpectedObjects }]
 
 export class Findings {
   readonly #found: (AuditFinding & { sound: number })[] = []
-  readonly #explained: readonly Explained[]
+  readonly #explained: readonly ExplainedRange[]
   /** Count of faulty rows covered by an explanation. */
   explained = 0
   /** Journal number of the last intact row. */
   sound = 0
 
-  constructor(explained: readonly Explained[]) {
+  constructor(explained: readonly ExplainedRange[]) {
     this.#explained = explained
   }
 
@@ -71,7 +73,7 @@ export class Findings {
     if (!isNext) this.#found.push(finding)
     finding.to = number
     finding.count += 1
-    if (row !== undefined && finding.rows.length < mostNamed)
+    if (row !== undefined && finding.rows.length < maxListedRows)
       finding.rows.push({ id: row.id, transaction: row.transaction, at: new Date(row.at).toISOString() })
   }
 

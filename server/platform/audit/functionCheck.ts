@@ -15,7 +15,7 @@ const folders = [
 ]
 
 /** Function bodies from the migrations, by name; the last definition wins. */
-async function readMigrated(): Promise<ReadonlyMap<string, string>> {
+async function readMigratedFunctions(): Promise<ReadonlyMap<string, string>> {
   const bodies = new Map<string, string>()
   for (const folder of folders) {
     const files = (await readdir(folder, { recursive: true })).filter((file) => file.endsWith('.sql')).sort()
@@ -29,19 +29,19 @@ async function readMigrated(): Promise<ReadonlyMap<string, string>> {
 }
 
 /** Built-in PostgreSQL functions that are volatile and not written in C. */
-const ownVolatile = ['pg_sleep_for', 'pg_sleep_until', 'pg_relation_size']
+const volatileBuiltIns = ['pg_sleep_for', 'pg_sleep_until', 'pg_relation_size']
 
-let migrated: Promise<ReadonlyMap<string, string>> | undefined
+let migratedFunctions: Promise<ReadonlyMap<string, string>> | undefined
 
 /** Names the functions, triggers, event triggers and rules that no migration created. Ignores the C functions of extensions. */
 export async function listUnexpectedCode(ctx: Context): Promise<string[]> {
-  migrated ??= readMigrated()
-  const bodies = await migrated
-  // Built-ins have OIDs below 16384, even when replaced. But only those in `ownVolatile` should be volatile SQL, and so able to write.
+  migratedFunctions ??= readMigratedFunctions()
+  const bodies = await migratedFunctions
+  // Built-ins have OIDs below 16384, even when replaced. But only those in `volatileBuiltIns` should be volatile SQL, and so able to write.
   const functions = await ctx.query(sql<{ what: string; name: string; body: string }>`
     select 'function ' || p.oid::regprocedure as what, p.pronamespace::regnamespace || '.' || p.proname as name, p.prosrc as body
     from pg_proc p join pg_language l on l.oid = p.prolang
-    where (p.oid >= 16384 or l.lanname not in ('internal', 'c') and p.provolatile = 'v' and p.proname <> all (${ownVolatile}))
+    where (p.oid >= 16384 or l.lanname not in ('internal', 'c') and p.provolatile = 'v' and p.proname <> all (${volatileBuiltIns}))
       and not (l.lanname = 'c' and exists (
       select from pg_depend d where d.classid = 'pg_proc'::regclass and d.objid = p.oid and d.deptype = 'e'))`)
   const others = await ctx.query(sql<{ what: string }>`

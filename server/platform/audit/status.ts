@@ -5,10 +5,10 @@ import type { Logger } from 'pino'
 import type { Pool } from '../db/database.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import { type AuditReport, verifyAudit } from './verify.ts'
-import { bareKey, type JournalEnd, type Witness } from './witnessClient.ts'
+import { stripPemArmor, type JournalEnd, type Witness } from './witnessClient.ts'
 
 /** Maximum findings stored, and rows listed per finding; `npm run audit:verify` lists more. */
-const mostKept = 100
+const maxStored = 100
 
 /** The end of the journal with both signatures, to be kept on paper. */
 interface SignedEnd extends JournalEnd {
@@ -17,7 +17,7 @@ interface SignedEnd extends JournalEnd {
   platformSignature: string
 }
 
-export class AuditWatch {
+export class AuditMonitor {
   readonly #pool: Pool
   readonly #witness: Witness
   readonly #secrets: Secrets
@@ -57,7 +57,7 @@ export class AuditWatch {
     const { number, hash, at } = end
     const { signature, publicKey } = this.#secrets.sign(Buffer.from(JSON.stringify({ number, hash, at })))
     const platformSignature = signature.toString('base64')
-    return { ...end, witnessKey: this.#witness.publicKey ?? '', platformKey: bareKey(publicKey), platformSignature }
+    return { ...end, witnessKey: this.#witness.publicKey ?? '', platformKey: stripPemArmor(publicKey), platformSignature }
   }
 
   async #verify(): Promise<void> {
@@ -67,7 +67,7 @@ export class AuditWatch {
         this.#verifying = { done, of }
       },
     })
-    const findings = report.findings.slice(0, mostKept).map((finding) => ({ ...finding, rows: finding.rows.slice(0, mostKept) }))
+    const findings = report.findings.slice(0, maxStored).map((finding) => ({ ...finding, rows: finding.rows.slice(0, maxStored) }))
     if (findings.length > 0) this.#log.error({ findings }, 'the audit is not as it was witnessed')
     await this.#witness.report({ ...report, findings })
   }

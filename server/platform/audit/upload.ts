@@ -7,21 +7,21 @@
  * Several workers may run at once: the witness accepts each batch from only one, and the others back off.
  */
 import { Entry, entryBytes, mostRows } from '#witness'
-import { AheadOfOrder } from './earlyRows.ts'
-import { beginning, comesAfterPlace, entryOfRow, type Place } from './audit.ts'
+import { EarlyRowReader } from './earlyRows.ts'
+import { startPosition, afterPositionSql, journalEntrySql, type AuditPosition } from './audit.ts'
 import type { Context } from '../db/context.ts'
 import { transact } from '../db/transact.ts'
 import { type Pool, sql } from '../db/database.ts'
 import type { JournalEnd, Witness } from './witnessClient.ts'
 
 /** Interval at which the journal's end is signed again, even without new rows. */
-export const statedMilliseconds = 600_000
+export const checkpointIntervalMilliseconds = 600_000
 
 /** Maximum number of blocked rows whose age is checked. */
-const mostWaiting = 1000
+const maxBlockedRows = 1000
 
 /** The upload cursor, in commit order. */
-interface Reached extends Place {
+interface UploadCursor extends AuditPosition {
   /** Number of the journal's end. */
   end: number
   /** Journal number of the last row that is still in the database. */
@@ -29,49 +29,49 @@ interface Reached extends Place {
 }
 
 /** Searches backwards from the journal's end for the last row still in the database. Ignores rows that were uploaded early. */
-async function findReached(pool: Pool, witness: Witness): Promise<Reached> {
+async function loadCursor(pool: Pool, witness: Witness): Promise<UploadCursor> {
   const { number: end } = await witness.end()
   // Taken from the last mark seen; a mark follows the rows of its batch.
   let isAhead = false
   for (let until = end; until > 0; until -= mostRows) {
     const from = Math.max(0, until - mostRows)
     const entries = (await witness.entries(from)).subarray(0, (until - from) * entryBytes)
-    const rows: (Place & { number: number })[] = []
+    const rows: (AuditPosition & { number: number })[] = []
     for (let i = entries.length / entryBytes - 1; i >= 0; i -= 1) {
       const entry = new Entry(entries, i)
       if (entry.isMark) isAhead = entry.mark.isAhead
       else if (!isAhead) rows.push({ transaction: entry.transaction, id: entry.id, number: from + i + 1 })
     }
-    const last = await transact(pool, (ctx) => findLastHere(ctx, rows), { reads: true })
+    const last = await transact(pool, (ctx) => findLastExistingRow(ctx, rows), { reads: true })
     if (last !== undefined) return { end, row: last.number, transaction: last.transaction, id: last.id }
   }
-  return { end, row: 0, ...beginning }
+  return { end, row: 0, ...startPosition }
 }
 
-const findLastHere = (ctx: Context, rows: readonly (Place & { number: number })[]) =>
-  ctx.find(sql<Place & { number: number }>`
+const findLastExistingRow = (ctx: Context, rows: readonly (AuditPosition & { number: number })[]) =>
+  ctx.find(sql<AuditPosition & { number: number }>`
     select e.number, e.id, e.transaction::text as transaction
     from unnest(${rows.map((r) => r.transaction)}::xid8[], ${rows.map((r) => r.id)}::uuid[], ${rows.map((r) => r.number)}::bigint[]) as e(transaction, id, number)
     join platform.audit a on a.transaction = e.transaction and a.id = e.id order by e.number desc limit 1`)
 
 /** Reads the next unblocked rows after the cursor. @returns undefined when the row at the cursor is gone */
-async function readNext(pool: Pool, reached: Reached) {
+async function readNextBatch(pool: Pool, cursor: UploadCursor) {
   return transact(
     pool,
     async (ctx) => {
-      const [here, { rows }, waiting] = await Promise.all([
-        ctx.find(sql`select from platform.audit a where a.transaction = ${reached.transaction}::xid8 and a.id = ${reached.id}::uuid`),
+      const [cursorRow, { rows }, waiting] = await Promise.all([
+        ctx.find(sql`select from platform.audit a where a.transaction = ${cursor.transaction}::xid8 and a.id = ${cursor.id}::uuid`),
         ctx.get(sql<{ rows: Buffer | null }>`
           select string_agg(entry, '' order by transaction, id) as rows from (
-            select ${entryOfRow} as entry, a.transaction, a.id from platform.audit a
-            where ${comesAfterPlace(reached)} and a.transaction < pg_snapshot_xmin(pg_current_snapshot())
+            select ${journalEntrySql} as entry, a.transaction, a.id from platform.audit a
+            where ${afterPositionSql(cursor)} and a.transaction < pg_snapshot_xmin(pg_current_snapshot())
             order by a.transaction, a.id limit ${mostRows}) a`),
         ctx.get(sql<{ count: number; at: number | null; snapshot: string }>`
           select count(*)::int as count, extract(epoch from min(at))::float8 * 1000 as at, pg_current_snapshot()::text as snapshot from (
-            select at from platform.audit where transaction >= pg_snapshot_xmin(pg_current_snapshot()) order by transaction limit ${mostWaiting}) a`),
+            select at from platform.audit where transaction >= pg_snapshot_xmin(pg_current_snapshot()) order by transaction limit ${maxBlockedRows}) a`),
       ])
-      if (here === undefined && reached.row > 0) return undefined
-      const isComplete = (rows?.length ?? 0) < mostRows * entryBytes && waiting.count < mostWaiting
+      if (cursorRow === undefined && cursor.row > 0) return undefined
+      const isComplete = (rows?.length ?? 0) < mostRows * entryBytes && waiting.count < maxBlockedRows
       return {
         rows: rows ?? Buffer.alloc(0),
         completeUntil: isComplete ? Math.min(Date.now(), waiting.at ?? Number.POSITIVE_INFINITY) : 0,
@@ -83,7 +83,7 @@ async function readNext(pool: Pool, reached: Reached) {
   )
 }
 
-interface Step {
+interface UploadResult {
   /** Rows uploaded in commit order, and rows uploaded early. */
   rows: number
   ahead: number
@@ -97,47 +97,47 @@ interface Step {
 export class AuditUploader {
   readonly #pool: Pool
   readonly #witness: Witness
-  readonly #aheadOfOrder: AheadOfOrder
-  #reached: Reached | undefined
+  readonly #aheadOfOrder: EarlyRowReader
+  #reached: UploadCursor | undefined
   /** When the witness accepted the last batch. */
   #tookAt = 0
 
   constructor(pool: Pool, witness: Witness) {
     this.#pool = pool
     this.#witness = witness
-    this.#aheadOfOrder = new AheadOfOrder(pool)
+    this.#aheadOfOrder = new EarlyRowReader(pool)
   }
 
   /**
    * Uploads at most `mostRows` new rows, and as many again that are blocked by a transaction already open at the previous step.
    * @throws WitnessError
    */
-  async step(): Promise<Step> {
-    const reached = this.#reached ?? (await findReached(this.#pool, this.#witness))
+  async step(): Promise<UploadResult> {
+    const cursor = this.#reached ?? (await loadCursor(this.#pool, this.#witness))
     // Reload the cursor after any error: the witness may have accepted a batch whose response was lost.
     this.#reached = undefined
-    const next = await readNext(this.#pool, reached)
+    const next = await readNextBatch(this.#pool, cursor)
     if (next === undefined) return this.step()
     const { rows, completeUntil, snapshot, areWaiting } = next
     const count = rows.length / entryBytes
     const last = count === 0 ? undefined : new Entry(rows, count - 1)
     let end: JournalEnd | undefined
-    if (last !== undefined || Date.now() - this.#tookAt >= statedMilliseconds) {
-      end = await this.#witness.append(rows, { after: reached.end, goesOnAfter: reached.row, completeUntil })
-      reached.end = end.number
+    if (last !== undefined || Date.now() - this.#tookAt >= checkpointIntervalMilliseconds) {
+      end = await this.#witness.append(rows, { after: cursor.end, goesOnAfter: cursor.row, completeUntil })
+      cursor.end = end.number
     }
     // A batch's mark follows its rows.
-    if (last !== undefined) Object.assign(reached, { transaction: last.transaction, id: last.id, row: reached.end - 1 })
+    if (last !== undefined) Object.assign(cursor, { transaction: last.transaction, id: last.id, row: cursor.end - 1 })
 
     const isMore = count === mostRows
     const ahead = isMore ? Buffer.alloc(0) : await this.#aheadOfOrder.next(snapshot, areWaiting)
     if (ahead.length > 0) {
-      end = await this.#witness.append(ahead, { after: reached.end, goesOnAfter: reached.row, completeUntil: 0 }, true)
-      reached.end = end.number
+      end = await this.#witness.append(ahead, { after: cursor.end, goesOnAfter: cursor.row, completeUntil: 0 }, true)
+      cursor.end = end.number
       this.#aheadOfOrder.taken(ahead)
     }
     if (end !== undefined) this.#tookAt = Date.now()
-    this.#reached = reached
+    this.#reached = cursor
     return {
       rows: count,
       ahead: ahead.length / entryBytes,
@@ -149,10 +149,10 @@ export class AuditUploader {
 
 /** Uploads all rows that no open transaction blocks. @returns their count */
 export async function uploadAudit(pool: Pool, witness: Witness): Promise<number> {
-  const handing = new AuditUploader(pool, witness)
+  const uploader = new AuditUploader(pool, witness)
   let sum = 0
   for (;;) {
-    const { rows } = await handing.step()
+    const { rows } = await uploader.step()
     if (rows === 0) return sum
     sum += rows
   }

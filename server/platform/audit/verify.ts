@@ -4,12 +4,12 @@
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { Entry, entryBytes } from '#witness'
-import { Comparison, read } from './comparison.ts'
-import { type AuditFinding, Findings, tableChanged } from './findings.ts'
+import { JournalComparison, readRows } from './comparison.ts'
+import { type AuditFinding, Findings, tableChangeFindings } from './findings.ts'
 import { listUnexpectedObjects } from './tableCheck.ts'
 import { transact } from '../db/transact.ts'
 import type { Pool } from '../db/database.ts'
-import { endsToHold, genuine } from './checkpoints.ts'
+import { requiredCheckpointsSql, filterValidCheckpoints } from './checkpoints.ts'
 import type { Witness } from './witnessClient.ts'
 
 export interface AuditReport {
@@ -18,7 +18,7 @@ export interface AuditReport {
   /** Rows of the journal that were compared. */
   checked: number
   /** Where the journal ended. */
-  end: KnownEnd
+  end: AuditCheckpoint
   findings: AuditFinding[]
   /** Missing or late rows that the witness's operator has explained. */
   explained: number
@@ -27,14 +27,14 @@ export interface AuditReport {
 }
 
 /** A checkpoint: a journal end that was signed earlier. The hash is hexadecimal. */
-export interface KnownEnd {
+export interface AuditCheckpoint {
   number: number
   hash: string
 }
 
 interface VerifyOptions {
   /** Checkpoints from the log or from paper, in addition to those in the database. */
-  known?: readonly KnownEnd[]
+  known?: readonly AuditCheckpoint[]
   /** Ratio of sleep time to work time, to leave CPU for other work. Default: 0. */
   restsAsLong?: number
   /** Called periodically with the number of entries done and the total. */
@@ -48,15 +48,19 @@ export async function verifyAudit(pool: Pool, witness: Witness, options: VerifyO
   const { number: end, hash } = await witness.end()
   const { explained } = await witness.reports()
   // Check the table and database code first: comparing rows cannot detect hidden rows or suppressed inserts.
-  const changed = tableChanged(await transact(pool, listUnexpectedObjects, { reads: true }))
+  const changed = tableChangeFindings(await transact(pool, listUnexpectedObjects, { reads: true }))
   const findings = new Findings(explained)
-  const comparison = new Comparison(pool, findings)
+  const comparison = new JournalComparison(pool, findings)
   await comparison.begin()
-  const missing = new Set([{ number: end, hash }, ...known, ...genuine(await read(pool, endsToHold(witness.publicKey ?? '')))].map(textOf))
-  missing.delete(textOf({ number: 0, hash: '0'.repeat(64) }))
+  const missing = new Set(
+    [{ number: end, hash }, ...known, ...filterValidCheckpoints(await readRows(pool, requiredCheckpointsSql(witness.publicKey ?? '')))].map(
+      checkpointKey,
+    ),
+  )
+  missing.delete(checkpointKey({ number: 0, hash: '0'.repeat(64) }))
   let mark: Entry | undefined
   for (let after = 0; after < end;) {
-    const began = performance.now()
+    const startedAt = performance.now()
     const entries = (await witness.entries(after)).subarray(0, (end - after) * entryBytes)
     let start = 0
     for (let i = 0; i * entryBytes < entries.length; i += 1) {
@@ -64,7 +68,7 @@ export async function verifyAudit(pool: Pool, witness: Witness, options: VerifyO
       if (!entry.isMark) continue
       const rows = entries.subarray(start * entryBytes, i * entryBytes)
       await comparison.portion(mark?.bytes ?? Buffer.alloc(0), rows, entry, after + start + 1)
-      missing.delete(textOf({ number: after + i + 1, hash: entry.hash.toString('hex') }))
+      missing.delete(checkpointKey({ number: after + i + 1, hash: entry.hash.toString('hex') }))
       mark = entry
       start = i + 1
     }
@@ -72,7 +76,7 @@ export async function verifyAudit(pool: Pool, witness: Witness, options: VerifyO
     if (start === 0) break
     after += start
     progress?.(after, end)
-    await pause((performance.now() - began) * restsAsLong)
+    await pause((performance.now() - startedAt) * restsAsLong)
   }
   const waiting = await comparison.finish()
   for (const text of missing) findings.add('JOURNAL_REPLACED', Number(text.split(' ')[0]))
@@ -86,4 +90,4 @@ export async function verifyAudit(pool: Pool, witness: Witness, options: VerifyO
   }
 }
 
-const textOf = ({ number, hash }: KnownEnd): string => `${number} ${hash.toLowerCase()}`
+const checkpointKey = ({ number, hash }: AuditCheckpoint): string => `${number} ${hash.toLowerCase()}`

@@ -2,7 +2,7 @@
  * Client of the external audit witness (witness/serve.ts): a separate program, ideally on its own machine, that stores the audit journal.
  */
 import { entryBytes, isSigned, toSign } from '#witness'
-import type { Explained } from './findings.ts'
+import type { ExplainedRange } from './findings.ts'
 import { assertNoTransaction } from '../db/transact.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 
@@ -31,18 +31,18 @@ export class WitnessError extends Error {
   }
 }
 
-const patienceMilliseconds = 10_000
+const timeoutMilliseconds = 10_000
 
 export class Witness {
   readonly #place: () => WitnessEndpoint | undefined
   readonly #secrets: Secrets | undefined
 
   /**
-   * @param place returns undefined while the witness is starting
+   * @param endpoint returns undefined while the witness is starting
    * @param secrets needed to upload, but not to verify
    */
-  constructor(place: () => WitnessEndpoint | undefined, secrets?: Secrets) {
-    this.#place = place
+  constructor(endpoint: () => WitnessEndpoint | undefined, secrets?: Secrets) {
+    this.#place = endpoint
     this.#secrets = secrets
   }
 
@@ -51,7 +51,7 @@ export class Witness {
   }
 
   async end(): Promise<JournalEnd> {
-    return endOf(await this.#json('GET', '/end'))
+    return parseJournalEnd(await this.#json('GET', '/end'))
   }
 
   /** One page of entries after this number, 64 bytes each. */
@@ -70,12 +70,12 @@ export class Witness {
    */
   async append(rows: Buffer, at: { after: number; goesOnAfter: number; completeUntil: number }, isAhead = false): Promise<JournalEnd> {
     const query = `after=${at.after}&goesOnAfter=${at.goesOnAfter}&completeUntil=${Math.trunc(at.completeUntil)}`
-    return endOf(await this.#json('POST', `/${isAhead ? 'ahead' : 'entries'}?${query}`, rows))
+    return parseJournalEnd(await this.#json('POST', `/${isAhead ? 'ahead' : 'entries'}?${query}`, rows))
   }
 
   /** Verification reports, newest first, and the explanations of the witness's operator. */
-  async reports(): Promise<{ explained: Explained[]; reports: unknown[] }> {
-    return JSON.parse((await this.#json('GET', '/reports')).text) as { explained: Explained[]; reports: unknown[] }
+  async reports(): Promise<{ explained: ExplainedRange[]; reports: unknown[] }> {
+    return JSON.parse((await this.#json('GET', '/reports')).text) as { explained: ExplainedRange[]; reports: unknown[] }
   }
 
   async report(found: object): Promise<void> {
@@ -92,27 +92,27 @@ export class Witness {
 
   async #ask(method: 'GET' | 'POST', path: string, content?: Buffer) {
     assertNoTransaction('the witness')
-    const place = this.#place()
-    if (place === undefined) throw new WitnessError('AWAY', '见证方还没有启动 / the witness has not started')
-    const { url, publicKey } = place
-    let answer: Response
+    const endpoint = this.#place()
+    if (endpoint === undefined) throw new WitnessError('AWAY', '见证方还没有启动 / the witness has not started')
+    const { url, publicKey } = endpoint
+    let response: Response
     let body: Buffer
     try {
-      answer = await fetch(`${url}${path}`, {
+      response = await fetch(`${url}${path}`, {
         method,
-        signal: AbortSignal.timeout(patienceMilliseconds),
+        signal: AbortSignal.timeout(timeoutMilliseconds),
         ...(content === undefined ? {} : { body: new Uint8Array(content), headers: this.#signed(method, path, content) }),
       })
-      body = Buffer.from(await answer.arrayBuffer())
+      body = Buffer.from(await response.arrayBuffer())
     } catch (error) {
       throw new WitnessError('AWAY', `联系不上见证方 ${url} / the witness cannot be reached`, error)
     }
-    if (answer.status === 409) throw new WitnessError('OTHER_END', 'the journal does not end at the expected entry')
-    if (!answer.ok) {
-      const why = body.toString().slice(0, 200)
-      throw new WitnessError('REFUSED', `见证方没有接受（${answer.status}）/ the witness did not take it: ${why}`)
+    if (response.status === 409) throw new WitnessError('OTHER_END', 'the journal does not end at the expected entry')
+    if (!response.ok) {
+      const reason = body.toString().slice(0, 200)
+      throw new WitnessError('REFUSED', `见证方没有接受（${response.status}）/ the witness did not take it: ${reason}`)
     }
-    return { body, publicKey, signature: answer.headers.get('signature') ?? '' }
+    return { body, publicKey, signature: response.headers.get('signature') ?? '' }
   }
 
   /** Signs with all platform keys, so that a key known to the witness vouches for a new one. */
@@ -120,16 +120,16 @@ export class Witness {
     if (this.#secrets === undefined) throw new Error('uploading to the witness requires the platform keys')
     const signatures = this.#secrets.signAll(toSign(`${method} ${path}`, content))
     return {
-      platform: signatures.map(({ publicKey }) => bareKey(publicKey)).join(' '),
+      platform: signatures.map(({ publicKey }) => stripPemArmor(publicKey)).join(' '),
       signature: signatures.map(({ signature }) => signature.toString('base64')).join(' '),
     }
   }
 }
 
 /** The base64 content of a PEM key. */
-export const bareKey = (pem: string): string => pem.replaceAll(/-----[^-]+-----|\s/g, '')
+export const stripPemArmor = (pem: string): string => pem.replaceAll(/-----[^-]+-----|\s/g, '')
 
-const endOf = ({ text, signature }: { text: string; signature: string }): JournalEnd => ({
+const parseJournalEnd = ({ text, signature }: { text: string; signature: string }): JournalEnd => ({
   ...(JSON.parse(text) as Omit<JournalEnd, 'signature'>),
   signature,
 })

@@ -12,36 +12,36 @@ import { join } from 'node:path'
 import type pg from 'pg'
 import { pino } from 'pino'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { createTestDatabase, othersEnded, type TestDatabase } from '#test-app'
+import { createTestDatabase, waitForOpenTransactions, type TestDatabase } from '#test-app'
 import { type AuditReport, openPool, type Pool, readSecrets, verifyAudit, Witness } from '#platform'
 import { openWitness, type RunningWitness } from '#witness'
 import { AuditUploader } from './upload.ts'
 import { Metrics } from '../load/metrics.ts'
-import { runWitnessing } from './witnessWorker.ts'
+import { runWitnessWorker } from './witnessWorker.ts'
 import { clockedClient } from '../../test/clockedClient.ts'
 
-let place: TestDatabase
+let database: TestDatabase
 let pool: Pool
 let owner: pg.Client
 let folder: string
-let running: RunningWitness
+let witnessServer: RunningWitness
 let witness: Witness
 const keyFolder = mkdtempSync(join(tmpdir(), 'yigongli-keys-'))
 const secrets = readSecrets(undefined, keyFolder)
 
 beforeAll(async () => {
-  place = await createTestDatabase()
-  pool = openPool(place.url, 'jobs', 4)
+  database = await createTestDatabase()
+  pool = openPool(database.url, 'jobs', 4)
   owner = await connect()
 })
 
 beforeEach(async () => {
   await owner.query('truncate platform.audit, platform.witness_end')
   folder = mkdtempSync(join(tmpdir(), 'yigongli-witness-'))
-  running = await openWitness({ folder, host: '127.0.0.1', port: 0 })
-  witness = new Witness(() => running, secrets)
+  witnessServer = await openWitness({ folder, host: '127.0.0.1', port: 0 })
+  witness = new Witness(() => witnessServer, secrets)
   return async () => {
-    await running.close()
+    await witnessServer.close()
     await rm(folder, { recursive: true, force: true })
   }
 })
@@ -49,17 +49,17 @@ beforeEach(async () => {
 afterAll(async () => {
   await owner.end()
   await pool.end()
-  await place.close()
+  await database.close()
   await rm(keyFolder, { recursive: true, force: true })
 })
 
 async function connect(): Promise<pg.Client> {
-  const client = clockedClient(place.url)
+  const client = clockedClient(database.url)
   await client.connect()
   return client
 }
 
-async function act(count: number, by = owner): Promise<string[]> {
+async function writeAuditRows(count: number, by = owner): Promise<string[]> {
   const ids = Array.from({ length: count }, () => randomUUID())
   for (const id of ids) {
     await by.query(
@@ -71,20 +71,21 @@ async function act(count: number, by = owner): Promise<string[]> {
 }
 
 const verify = (): Promise<AuditReport> => verifyAudit(pool, witness)
-const named = ({ findings }: AuditReport) => Object.fromEntries(findings.flatMap(({ what, rows }) => rows.map(({ id }) => [id, what])))
+const faultsByRowId = ({ findings }: AuditReport) =>
+  Object.fromEntries(findings.flatMap(({ what, rows }) => rows.map(({ id }) => [id, what])))
 
 test('any worker uploads rows blocked by an open transaction early, and later tampering is reported', async () => {
-  await othersEnded(place.url)
-  const held = await connect()
-  const [slow = ''] = await act(1, await held.query('begin').then(() => held))
-  const ids = await act(5)
-  const handing = new AuditUploader(pool, witness)
+  await waitForOpenTransactions(database.url)
+  const blocker = await connect()
+  const [slow = ''] = await writeAuditRows(1, await blocker.query('begin').then(() => blocker))
+  const ids = await writeAuditRows(5)
+  const uploader = new AuditUploader(pool, witness)
   // A transaction counts as long only if it is still open at the second step.
-  expect(await handing.step()).toMatchObject({ rows: 0, ahead: 0 })
-  expect(await handing.step()).toMatchObject({ rows: 0, ahead: 5 })
-  ids.push(...(await act(3)))
-  expect(await handing.step()).toMatchObject({ rows: 0, ahead: 3 })
-  expect(await handing.step()).toMatchObject({ rows: 0, ahead: 0 })
+  expect(await uploader.step()).toMatchObject({ rows: 0, ahead: 0 })
+  expect(await uploader.step()).toMatchObject({ rows: 0, ahead: 5 })
+  ids.push(...(await writeAuditRows(3)))
+  expect(await uploader.step()).toMatchObject({ rows: 0, ahead: 3 })
+  expect(await uploader.step()).toMatchObject({ rows: 0, ahead: 0 })
   expect(await verify()).toMatchObject({ checked: 8, findings: [], waiting: 0 })
 
   // A new uploader finds its cursor although the journal ends with early rows.
@@ -93,32 +94,32 @@ test('any worker uploads rows blocked by an open transaction early, and later ta
   expect(await second.step()).toMatchObject({ rows: 0, ahead: 8 })
   await owner.query(`update platform.audit set actor_name = '李四' where id = $1`, [ids[1]])
   await owner.query('delete from platform.audit where id = any($1)', [[ids[3], ids[7]]])
-  await held.query('commit')
-  await held.end()
-  await othersEnded(place.url)
+  await blocker.query('commit')
+  await blocker.end()
+  await waitForOpenTransactions(database.url)
   expect(await second.step()).toMatchObject({ rows: 7, ahead: 0 })
-  await act(2)
-  await othersEnded(place.url)
+  await writeAuditRows(2)
+  await waitForOpenTransactions(database.url)
   expect(await new AuditUploader(pool, witness).step()).toMatchObject({ rows: 2 })
 
   const report = await verify()
-  expect(named(report)).toEqual({ [ids[1] ?? '']: 'ROW_CHANGED', [ids[3] ?? '']: 'ROW_CUT_OFF', [ids[7] ?? '']: 'ROW_CUT_OFF' })
+  expect(faultsByRowId(report)).toEqual({ [ids[1] ?? '']: 'ROW_CHANGED', [ids[3] ?? '']: 'ROW_CUT_OFF', [ids[7] ?? '']: 'ROW_CUT_OFF' })
   expect(report).toMatchObject({ checked: 9, waiting: 0 })
   expect(slow).not.toBe('')
 })
 
 test('blocked rows that exceed one batch are uploaded early in several batches, each once', async () => {
-  await othersEnded(place.url)
-  const held = await connect()
-  await held.query('begin; select pg_current_xact_id()')
+  await waitForOpenTransactions(database.url)
+  const blocker = await connect()
+  await blocker.query('begin; select pg_current_xact_id()')
   await owner.query(`insert into platform.audit (county, id, operation, actor_name, row_count)
     select '530000', gen_random_uuid(), 'x.y', '系统', 1 from generate_series(1, 9000)`)
-  const handing = new AuditUploader(pool, witness)
+  const uploader = new AuditUploader(pool, witness)
   const ahead: number[] = []
-  for (let i = 0; i < 4; i += 1) ahead.push((await handing.step()).ahead)
+  for (let i = 0; i < 4; i += 1) ahead.push((await uploader.step()).ahead)
   expect(ahead).toEqual([0, 8192, 808, 0])
-  await held.query('commit')
-  await held.end()
+  await blocker.query('commit')
+  await blocker.end()
   expect(await verify()).toMatchObject({ checked: 9000, findings: [] })
 })
 
@@ -169,46 +170,46 @@ describe('verification reports a database object that no migration created:', ()
       `create or replace function pg_catalog.now() returns timestamptz language sql volatile as 'select transaction_timestamp()'`,
       `create or replace function pg_catalog.now() returns timestamptz language internal stable strict parallel safe as 'now'`,
     ],
-  ])('%s', async (what, put, takeAway) => {
+  ])('%s', async (what, setupSql, cleanupSql) => {
     expect((await verify()).findings).toEqual([])
-    await owner.query(put)
+    await owner.query(setupSql)
     expect((await verify()).findings).toMatchObject([{ what: 'TABLE_CHANGED', strange: what.split(', ') }])
-    await owner.query(takeAway)
+    await owner.query(cleanupSql)
     expect((await verify()).findings).toEqual([])
   })
 })
 
 describe('the worker and later verifications report', () => {
   const reopen = async (): Promise<void> => {
-    running = await openWitness({ folder, host: '127.0.0.1', port: 0 })
+    witnessServer = await openWitness({ folder, host: '127.0.0.1', port: 0 })
   }
 
   test.each([
     ['a journal that was replaced by an older copy', 'older'],
     ['a new witness with a different key', 'new'],
   ])('%s', { timeout: 60_000 }, async (_what, which) => {
-    await act(3)
-    await othersEnded(place.url)
-    const said: string[] = []
-    const log = pino({}, { write: (line: string) => void said.push(line) })
-    const working = runWitnessing(pool, witness, log, new Metrics(pool))
+    await writeAuditRows(3)
+    await waitForOpenTransactions(database.url)
+    const logLines: string[] = []
+    const log = pino({}, { write: (line: string) => void logLines.push(line) })
+    const worker = runWitnessWorker(pool, witness, log, new Metrics(pool))
     const reached = (number: number) =>
       expect.poll(async () => (await witness.end()).number, { timeout: 20_000 }).toBeGreaterThanOrEqual(number)
     await reached(4)
     const before = await witness.end()
     await cp(folder, `${folder}.older`, { recursive: true })
-    const [id = ''] = await act(1)
+    const [id = ''] = await writeAuditRows(1)
     await reached(before.number + 2)
 
-    await running.close()
+    await witnessServer.close()
     await rm(folder, { recursive: true })
     if (which === 'older') await cp(`${folder}.older`, folder, { recursive: true })
     await rm(`${folder}.older`, { recursive: true })
     await owner.query(`update platform.audit set actor_name = '李四' where id = $1`, [id])
     await reopen()
-    await expect.poll(() => said.some((line) => line.includes('shortened or replaced')), { timeout: 30_000 }).toBe(true)
+    await expect.poll(() => logLines.some((line) => line.includes('shortened or replaced')), { timeout: 30_000 }).toBe(true)
     await expect.poll(async () => (await verify()).findings.map(({ what }) => what), { timeout: 10_000 }).toEqual(['JOURNAL_REPLACED'])
-    await working.stop()
+    await worker.stop()
   })
 })
 

@@ -16,16 +16,16 @@ import { noSmsLimits, type SmsLimits } from '../notifications/sms.ts'
 import { rateLimit } from '../load/rateLimit.ts'
 import { FairQueue } from '../load/fairQueue.ts'
 
-interface Kind {
+interface CodeKind {
   digits: number
   seconds: number
   /** The code is invalid after this many attempts. */
   tries: number
 }
 
-const short: Kind = { digits: 6, seconds: 300, tries: 5 }
+const shortCode: CodeKind = { digits: 6, seconds: 300, tries: 5 }
 /** All its attempts together are as likely to succeed as ten guesses at a short code. */
-const long: Kind = { digits: 10, seconds: 3600, tries: 100_000 }
+const longCode: CodeKind = { digits: 10, seconds: 3600, tries: 100_000 }
 
 /** What is known about a client before authentication. */
 export interface Claimant {
@@ -37,31 +37,31 @@ export interface Claimant {
 }
 
 /** The error for a wrong number, code or password. The transaction still commits, so the attempt is counted. */
-export const refused = () => new DomainError('SIGN_IN_REFUSED', { keepsWrites: true })
+export const signInRefusedError = () => new DomainError('SIGN_IN_REFUSED', { keepsWrites: true })
 
 /**
  * Argon2id uses a core for tens of milliseconds. Each queue runs one hash at a time, so that a sign-in peak does not slow other requests.
  * Known devices have their own queue, which password guessing cannot fill.
  */
-const passwords = { known: new FairQueue(1, 400), strangers: new FairQueue(1, 300) }
+const passwordQueues = { known: new FairQueue(1, 400), strangers: new FairQueue(1, 300) }
 /** Dummy hash for unknown accounts, so that the response takes the same time. */
-const nobodysPassword = hash(randomBytes(16).toString('hex'))
+const dummyPasswordHash = hash(randomBytes(16).toString('hex'))
 
-/** Verifies a password; deliberately slow. @param who queue key: a network or a known device @throws DomainError BUSY */
-export async function isPassword(
-  line: keyof typeof passwords,
-  who: string,
+/** Verifies a password; deliberately slow. @param clientKey queue key: a network or a known device @throws DomainError BUSY */
+export async function verifyPassword(
+  queue: keyof typeof passwordQueues,
+  clientKey: string,
   passwordHash: string | null,
   password: string,
 ): Promise<boolean> {
   assertNoTransaction('a password')
-  return passwords[line].run(who, async () => verify(passwordHash ?? (await nobodysPassword), password))
+  return passwordQueues[queue].run(clientKey, async () => verify(passwordHash ?? (await dummyPasswordHash), password))
 }
 
 /** Hashes a password for storage; deliberately slow. @throws DomainError BUSY */
-export async function hashPassword(who: string, password: string): Promise<string> {
+export async function hashPassword(clientKey: string, password: string): Promise<string> {
   assertNoTransaction('a password')
-  return passwords.known.run(who, () => hash(password))
+  return passwordQueues.known.run(clientKey, () => hash(password))
 }
 
 const [tenMinutes, hour, day] = [600, 3600, 86_400]
@@ -88,22 +88,22 @@ export class Credentials {
    */
   async #countNumber(ctx: Context, kind: 'code' | 'try', { phone, deviceId, network, isKnown }: Claimant): Promise<void> {
     const key = (text: string) => this.#secrets.passing(kind, text)
-    const most = (n: number) => n * this.#patience
-    if (isKnown) return rateLimit(ctx, `${kind}-known`, key(`${deviceId} ${phone}`), most(10), tenMinutes)
-    await rateLimit(ctx, `${kind}-near`, key(`${network} ${phone}`), most(kind === 'code' ? 5 : 10), tenMinutes)
-    await rateLimit(ctx, `${kind}-number`, key(phone), most(20), hour)
-    await rateLimit(ctx, `${kind}-day`, key(phone), most(50), day)
+    const scaled = (n: number) => n * this.#patience
+    if (isKnown) return rateLimit(ctx, `${kind}-known`, key(`${deviceId} ${phone}`), scaled(10), tenMinutes)
+    await rateLimit(ctx, `${kind}-near`, key(`${network} ${phone}`), scaled(kind === 'code' ? 5 : 10), tenMinutes)
+    await rateLimit(ctx, `${kind}-number`, key(phone), scaled(20), hour)
+    await rateLimit(ctx, `${kind}-day`, key(phone), scaled(50), day)
   }
 
   /** Chooses a short or a long code. @throws DomainError TOO_MANY_ATTEMPTS */
-  async #kindFor(ctx: Context, claimant: Claimant, { longCodes }: SmsLimits): Promise<Kind> {
+  async #kindFor(ctx: Context, claimant: Claimant, { longCodes }: SmsLimits): Promise<CodeKind> {
     await this.#countNetwork(ctx, 'code', claimant)
     try {
       await this.#countNumber(ctx, 'code', claimant)
-      return short
+      return shortCode
     } catch (error) {
       if (claimant.isKnown || !longCodes || !(error instanceof DomainError)) throw error
-      return long
+      return longCode
     }
   }
 
@@ -133,21 +133,21 @@ export class Credentials {
   async makeCode(ctx: Context, claimant: Claimant, limits = noSmsLimits): Promise<{ code: string | undefined; validSeconds: number }> {
     await this.#keepInterval(ctx, claimant, limits.codeIntervalSeconds)
     const kind = await this.#kindFor(ctx, claimant, limits)
-    const place = this.#place(claimant, kind)
+    const codeKey = this.#place(claimant, kind)
     const valid = await ctx.find(sql<{ seed: Buffer | null }>`
-      select seed from platform.one_time_code where phone_hash = ${place} and expires_at > ${ctx.now} and attempts < ${kind.tries} for update`)
+      select seed from platform.one_time_code where phone_hash = ${codeKey} and expires_at > ${ctx.now} and attempts < ${kind.tries} for update`)
     const seed = valid?.seed ?? randomBytes(16)
     const derived = this.#secrets.passing('code-seed', seed.toString('hex'))
     const code = String(derived.readBigUInt64BE(derived.length - 8) % 10n ** BigInt(kind.digits)).padStart(kind.digits, '0')
-    const made = await ctx.find(sql`
+    const written = await ctx.find(sql`
       insert into platform.one_time_code as sent (phone_hash, code_hash, seed, expires_at, attempts)
-      values (${place}, ${this.#codeHash(claimant, code)}, ${seed}, ${new Date(ctx.now.getTime() + kind.seconds * 1000)}, 0)
+      values (${codeKey}, ${this.#codeHash(claimant, code)}, ${seed}, ${new Date(ctx.now.getTime() + kind.seconds * 1000)}, 0)
       on conflict (phone_hash) do update set code_hash = excluded.code_hash, seed = excluded.seed, expires_at = excluded.expires_at, attempts = 0
-        where ${kind === short} or sent.expires_at <= ${ctx.now} or sent.attempts >= ${kind.tries}
+        where ${kind === shortCode} or sent.expires_at <= ${ctx.now} or sent.attempts >= ${kind.tries}
       returning 1`)
-    if (made !== undefined) return { code, validSeconds: kind.seconds }
+    if (written !== undefined) return { code, validSeconds: kind.seconds }
     const { until } = await ctx.get(
-      sql<{ until: string }>`select expires_at as until from platform.one_time_code where phone_hash = ${place}`,
+      sql<{ until: string }>`select expires_at as until from platform.one_time_code where phone_hash = ${codeKey}`,
     )
     return { code: undefined, validSeconds: Math.ceil((Date.parse(until) - ctx.now.getTime()) / 1000) }
   }
@@ -163,18 +163,18 @@ export class Credentials {
     // Also limit per network: an attacker could make five guesses at each of many numbers.
     if (!claimant.isKnown)
       await rateLimit(ctx, 'guess-network', this.#secrets.passing('guess', claimant.network), 1000 * this.#patience, tenMinutes)
-    const kind = code.length === long.digits ? long : short
-    const place = this.#place(claimant, kind)
+    const kind = code.length === longCode.digits ? longCode : shortCode
+    const codeKey = this.#place(claimant, kind)
     const row = await ctx.find(sql<{ codeHash: Buffer; attempts: number }>`
       update platform.one_time_code set attempts = attempts + 1
-      where phone_hash = ${place} and expires_at > ${ctx.now} returning code_hash, attempts`)
+      where phone_hash = ${codeKey} and expires_at > ${ctx.now} returning code_hash, attempts`)
     if (row === undefined || row.attempts > kind.tries || !timingSafeEqual(row.codeHash, this.#codeHash(claimant, code))) return false
-    await ctx.query(sql`delete from platform.one_time_code where phone_hash = ${place}`)
+    await ctx.query(sql`delete from platform.one_time_code where phone_hash = ${codeKey}`)
     return true
   }
 
-  #place({ phone, deviceId }: Claimant, kind: Kind): Buffer {
-    return this.#secrets.passing('phone', kind === long ? phone : `${deviceId} ${phone}`)
+  #place({ phone, deviceId }: Claimant, kind: CodeKind): Buffer {
+    return this.#secrets.passing('phone', kind === longCode ? phone : `${deviceId} ${phone}`)
   }
 
   /** A keyed hash, because an attacker who reads the table could brute-force six digits. */

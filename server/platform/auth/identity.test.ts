@@ -3,11 +3,11 @@ import { createHash, randomBytes, randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { listSessions, me, requestCode, revokeSession, setPassword, signOut } from '#contract/portal/identity'
 import { createTestApp, type TestApp, type Person } from '#test-app'
-import { rateLimit, type Context, DomainError, makeToken, newKeys, Secrets, sql, transact } from '#platform'
+import { rateLimit, type Context, DomainError, createSessionToken, newKeys, Secrets, sql, transact } from '#platform'
 import { Sessions } from './sessions.ts'
 
 let testApp: TestApp
-let numbers = 0
+let phoneCounter = 0
 
 beforeAll(async () => {
   testApp = await createTestApp()
@@ -16,9 +16,9 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 /** An account with a number of its own. */
-async function somebody(): Promise<{ phone: string; accountId: string }> {
-  numbers += 1
-  const phone = `1991${String(numbers).padStart(7, '0')}`
+async function createAccount(): Promise<{ phone: string; accountId: string }> {
+  phoneCounter += 1
+  const phone = `1991${String(phoneCounter).padStart(7, '0')}`
   const accountId = await testApp.inside((ctx) =>
     testApp.app.services.identity.ensureAccount(ctx, { id: randomUUID(), name: '王五', phone, subjectId: null }),
   )
@@ -30,65 +30,66 @@ const codeFor = (phone: string): string =>
   /\d{6,}/.exec(testApp.messages.findLast((message) => message.phone === phone)?.text ?? '')?.[0] ?? ''
 
 /** Signs in over HTTP and gives the headers of that device. */
-async function enter(phone: string, secret: { code?: string; password?: string }, deviceId: string = randomUUID()) {
-  const answer = await testApp.app.http.inject({
+async function signInWith(phone: string, secret: { code?: string; password?: string }, deviceId: string = randomUUID()) {
+  const response = await testApp.app.http.inject({
     method: 'POST',
     url: '/api/sign-in',
     payload: { phone, deviceId, deviceName: '手机', ...secret },
   })
-  const token = /yigongli=([^;]+)/.exec(String(answer.headers['set-cookie'] ?? ''))?.[1] ?? ''
+  const token = /yigongli=([^;]+)/.exec(String(response.headers['set-cookie'] ?? ''))?.[1] ?? ''
   return {
-    status: answer.statusCode,
-    body: answer.json<{ code?: string; accountId?: string }>(),
+    status: response.statusCode,
+    body: response.json<{ code?: string; accountId?: string }>(),
     headers: { cookie: `yigongli=${token}`, 'x-device-id': deviceId },
   }
 }
 
-const who = (headers: Record<string, string>) => testApp.app.http.inject({ url: '/api/me', headers }).then((answer) => answer.statusCode)
+const getMeStatus = (headers: Record<string, string>) =>
+  testApp.app.http.inject({ url: '/api/me', headers }).then((response) => response.statusCode)
 
 const tokenOf = (person: Person): string => person.headers['cookie']?.split('=')[1] ?? ''
 /** Runs SQL as an attacker who has the web role's database login. */
-const asWeb = (statement: Parameters<Context['query']>[0]) => transact(testApp.app.pool, (ctx) => ctx.query(statement))
+const queryAsWebRole = (statement: Parameters<Context['query']>[0]) => transact(testApp.app.pool, (ctx) => ctx.query(statement))
 
-async function enterByCode(phone: string, deviceId?: string) {
+async function signInByCode(phone: string, deviceId?: string) {
   await testApp.stranger.call(requestCode, { body: { phone } })
-  return enter(phone, { code: codeFor(phone) }, deviceId)
+  return signInWith(phone, { code: codeFor(phone) }, deviceId)
 }
 
 describe('a code', () => {
   test('works once and creates a session bound to the device', async () => {
-    const { phone, accountId } = await somebody()
-    const entered = await enterByCode(phone)
+    const { phone, accountId } = await createAccount()
+    const entered = await signInByCode(phone)
     expect(entered).toMatchObject({ status: 200, body: { accountId } })
-    expect(await who(entered.headers)).toBe(200)
-    expect(await who({ ...entered.headers, 'x-device-id': randomUUID() })).toBe(401)
-    expect(await who({ cookie: entered.headers.cookie })).toBe(401)
-    expect(await enter(phone, { code: codeFor(phone) })).toMatchObject({ status: 401, body: { code: 'SIGN_IN_REFUSED' } })
+    expect(await getMeStatus(entered.headers)).toBe(200)
+    expect(await getMeStatus({ ...entered.headers, 'x-device-id': randomUUID() })).toBe(401)
+    expect(await getMeStatus({ cookie: entered.headers.cookie })).toBe(401)
+    expect(await signInWith(phone, { code: codeFor(phone) })).toMatchObject({ status: 401, body: { code: 'SIGN_IN_REFUSED' } })
   })
 
   test('is invalid after five wrong attempts', async () => {
-    const { phone } = await somebody()
+    const { phone } = await createAccount()
     await testApp.stranger.call(requestCode, { body: { phone } })
     const right = codeFor(phone)
     const wrong = right === '000000' ? '000001' : '000000'
-    for (let n = 0; n < 5; n += 1) expect(await enter(phone, { code: wrong })).toMatchObject({ status: 401 })
-    expect(await enter(phone, { code: right })).toMatchObject({ status: 401 })
+    for (let n = 0; n < 5; n += 1) expect(await signInWith(phone, { code: wrong })).toMatchObject({ status: 401 })
+    expect(await signInWith(phone, { code: right })).toMatchObject({ status: 401 })
   })
 
   test('expires after five minutes', async () => {
-    const { phone } = await somebody()
+    const { phone } = await createAccount()
     await testApp.stranger.call(requestCode, { body: { phone } })
     await testApp.inside((ctx) => ctx.query(sql`update platform.one_time_code set expires_at = platform.now() - interval '1 second'`))
-    expect(await enter(phone, { code: codeFor(phone) })).toMatchObject({ status: 401 })
+    expect(await signInWith(phone, { code: codeFor(phone) })).toMatchObject({ status: 401 })
   })
 
   test('gets the same responses for registered and unregistered numbers', async () => {
     const phone = '19999999999'
     expect(await testApp.stranger.call(requestCode, { body: { phone } })).toEqual({ sent: true, validSeconds: 300 })
-    const unknown = await enter(phone, { code: '123456' })
-    const { phone: known } = await somebody()
+    const unknown = await signInWith(phone, { code: '123456' })
+    const { phone: known } = await createAccount()
     await testApp.stranger.call(requestCode, { body: { phone: known } })
-    const wrong = await enter(known, { code: codeFor(known) === '111111' ? '111112' : '111111' })
+    const wrong = await signInWith(known, { code: codeFor(known) === '111111' ? '111112' : '111111' })
     expect(unknown.body).toEqual(wrong.body)
     expect(
       await testApp.inside((ctx) =>
@@ -100,7 +101,7 @@ describe('a code', () => {
   })
 
   test('is sent at most five times per number in ten minutes, followed by one long code valid for an hour', async () => {
-    const { phone } = await somebody()
+    const { phone } = await createAccount()
     for (let n = 0; n < 5; n += 1) await testApp.stranger.call(requestCode, { body: { phone } })
     expect(codeFor(phone)).toHaveLength(6)
     expect(await testApp.stranger.call(requestCode, { body: { phone } })).toEqual({ sent: true, validSeconds: 3600 })
@@ -108,12 +109,12 @@ describe('a code', () => {
     expect(validSeconds).toBeLessThanOrEqual(3600)
     expect(codeFor(phone)).toHaveLength(10)
     expect(testApp.messages.filter((message) => message.phone === phone)).toHaveLength(6)
-    expect(await enter(phone, { code: codeFor(phone) })).toMatchObject({ status: 200 })
-    expect((await testApp.stranger.call(requestCode, { body: { phone: (await somebody()).phone } })).validSeconds).toBe(300)
+    expect(await signInWith(phone, { code: codeFor(phone) })).toMatchObject({ status: 200 })
+    expect((await testApp.stranger.call(requestCode, { body: { phone: (await createAccount()).phone } })).validSeconds).toBe(300)
   })
 
   test('is stored neither in plain text nor as an unkeyed hash', async () => {
-    const { phone } = await somebody()
+    const { phone } = await createAccount()
     await testApp.stranger.call(requestCode, { body: { phone } })
     const everything = await testApp.inside((ctx) =>
       ctx.query(sql<{ row: string }>`select row_to_json(c)::text as row from platform.one_time_code c`),
@@ -130,15 +131,15 @@ describe('a code', () => {
 
 describe('a password', () => {
   test('can be set and changed after recent authentication, and then signs the user in', async () => {
-    const { phone, accountId } = await somebody()
-    const { headers } = await enterByCode(phone)
+    const { phone, accountId } = await createAccount()
+    const { headers } = await signInByCode(phone)
     const put = (body: object) =>
       testApp.app.http.inject({ method: 'PUT', url: '/api/me/password', headers, payload: body }).then((a) => a.statusCode)
     expect(await put({ password: 'short' })).toBe(400)
     expect(await put({ password: '金水河畔的一千零一夜' })).toBe(200)
     expect(await put({ password: 'another long one' })).toBe(200)
-    expect(await enter(phone, { password: '金水河畔的一千零一夜' })).toMatchObject({ status: 401 })
-    expect(await enter(phone, { password: 'another long one' })).toMatchObject({ status: 200, body: { accountId } })
+    expect(await signInWith(phone, { password: '金水河畔的一千零一夜' })).toMatchObject({ status: 401 })
+    expect(await signInWith(phone, { password: 'another long one' })).toMatchObject({ status: 200, body: { accountId } })
     const [row] = await testApp.inside((ctx) =>
       ctx.query(sql<{ hash: string }>`select password_hash as hash from platform.account where id = ${accountId}`),
     )
@@ -147,35 +148,35 @@ describe('a password', () => {
   })
 
   test('does not block other requests during many concurrent attempts', async () => {
-    const { phone } = await somebody()
+    const { phone } = await createAccount()
     const reader = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
     await reader.call(me)
     // The test app has six connections, so an attempt must not hold one while it is queued.
-    const tries = Array.from({ length: 8 }, () => enter(phone, { password: 'wrong password' }))
+    const tries = Array.from({ length: 8 }, () => signInWith(phone, { password: 'wrong password' }))
     let waiting = true
     const all = Promise.all(tries).finally(() => (waiting = false))
     await reader.call(me)
     expect(waiting).toBe(true)
-    for (const answer of await all) expect(answer.status).toBe(401)
+    for (const response of await all) expect(response.status).toBe(401)
   })
 })
 
 describe('a session', () => {
   test('can be listed and revoked only by its owner, with immediate effect', async () => {
-    const { phone } = await somebody()
-    const [here, there] = [await enterByCode(phone), await enterByCode(phone)]
+    const { phone } = await createAccount()
+    const [here, there] = [await signInByCode(phone), await signInByCode(phone)]
     const list = async (headers: Record<string, string>) =>
       (await testApp.app.http.inject({ url: '/api/me/sessions', headers })).json<{ items: { id: string; current: boolean }[] }>().items
     const other = (await list(here.headers)).find((session) => !session.current)
-    const stranger = await testApp.signIn('MEMBER', '甲村党支部')
+    const otherUser = await testApp.signIn('MEMBER', '甲村党支部')
     const params = { sessionId: other?.id ?? '' }
-    expect(await stranger.refusal(revokeSession, { params })).toMatchObject({ status: 404 })
-    expect(await who(there.headers)).toBe(200)
+    expect(await otherUser.refusal(revokeSession, { params })).toMatchObject({ status: 404 })
+    expect(await getMeStatus(there.headers)).toBe(200)
     const revoked = await testApp.app.http.inject({ method: 'DELETE', url: `/api/me/sessions/${other?.id}`, headers: here.headers })
     expect(revoked.statusCode).toBe(200)
-    expect(await who(there.headers)).toBe(401)
+    expect(await getMeStatus(there.headers)).toBe(401)
     expect(await list(here.headers)).toHaveLength(1)
-    expect((await stranger.call(listSessions)).items).toHaveLength(1)
+    expect((await otherUser.call(listSessions)).items).toHaveLength(1)
   })
 
   test('ends on sign-out', async () => {
@@ -198,7 +199,7 @@ describe('a session', () => {
   })
 
   test('is looked up once per burst and cached until invalidated', async () => {
-    let asked = 0
+    let lookups = 0
     const { identity } = testApp.app.services
     const account = { id: 'a', name: '赵六', subjectId: null, sessionId: 's', provenAt: null, posts: [] }
     let open = () => {}
@@ -206,45 +207,45 @@ describe('a session', () => {
     const slow = Object.assign(Object.create(identity), {
       accountOf: () => account.id,
       recognise: async (_ctx: unknown, wanted: unknown[]) => {
-        asked += wanted.length
+        lookups += wanted.length
         await gate
         return wanted.map(() => account)
       },
     })
     const sessions = new Sessions(testApp.app.pool, slow)
     const burst = Array.from({ length: 50 }, () => sessions.recognise('t', 'd'))
-    await expect.poll(() => asked).toBe(1)
+    await expect.poll(() => lookups).toBe(1)
     // A lookup that started before this revocation must not be cached.
     sessions.forget()
     open()
     expect(new Set(await Promise.all(burst))).toEqual(new Set([account]))
     await sessions.recognise('t', 'd')
-    expect(asked).toBe(2)
+    expect(lookups).toBe(2)
     await sessions.recognise('t', 'd')
-    expect(asked).toBe(2)
+    expect(lookups).toBe(2)
   })
 
   // A token hash in a session row must not be enough to act as that row's account.
   test('cannot be forged by inserting a row with the web role', async () => {
-    const [victim, thief] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('MEMBER', '甲村党支部')]
-    const foreign = makeToken(new Secrets(newKeys()), victim.accountId)
-    const [named, marked] = [foreign, tokenOf(thief)].map((token) => Buffer.from(token, 'base64url'))
+    const [victim, attacker] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('MEMBER', '甲村党支部')]
+    const foreign = createSessionToken(new Secrets(newKeys()), victim.accountId)
+    const [named, marked] = [foreign, tokenOf(attacker)].map((token) => Buffer.from(token, 'base64url'))
     const spliced = Buffer.concat([named?.subarray(0, 40) ?? Buffer.of(), marked?.subarray(40) ?? Buffer.of()]).toString('base64url')
     const answers = [randomBytes(36).toString('base64url'), foreign, spliced].map(async (token) => {
       const deviceId = randomUUID()
-      await asWeb(sql`
+      await queryAsWebRole(sql`
         insert into platform.session (id, account_id, token_hash, device_id, device_name, expires_at, proven_at)
         values (${randomUUID()}, ${victim.accountId}, sha256(${token}::bytea), ${deviceId}, '', now() + interval '1 day', now())`)
-      return who({ cookie: `yigongli=${token}`, 'x-device-id': deviceId })
+      return getMeStatus({ cookie: `yigongli=${token}`, 'x-device-id': deviceId })
     })
     expect(await Promise.all(answers)).toEqual([401, 401, 401])
   })
 
   test('is rejected after the web role reassigns it to another account', async () => {
-    const [victim, thief] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('MEMBER', '甲村党支部')]
-    await asWeb(sql`update platform.session set account_id = ${victim.accountId} where account_id = ${thief.accountId}`)
-    expect(await who(thief.headers)).toBe(401)
-    expect(await who(victim.headers)).toBe(200)
+    const [victim, attacker] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('MEMBER', '甲村党支部')]
+    await queryAsWebRole(sql`update platform.session set account_id = ${victim.accountId} where account_id = ${attacker.accountId}`)
+    expect(await getMeStatus(attacker.headers)).toBe(401)
+    expect(await getMeStatus(victim.headers)).toBe(200)
   })
 
   test('token is stored as a hash only', async () => {
@@ -276,7 +277,7 @@ describe('attempts', () => {
 })
 
 test('a post id that belongs to another account is rejected with ID_TAKEN', async () => {
-  const [a, b] = [await somebody(), await somebody()]
+  const [a, b] = [await createAccount(), await createAccount()]
   const { identity } = testApp.app.services
   const post = {
     id: randomUUID(),

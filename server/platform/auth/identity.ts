@@ -16,18 +16,18 @@ const sha256 = (text: string | Buffer) => digest('sha256', text, 'buffer')
 /** Token layout: the account id, a random secret, then a MAC of both. */
 const idBytes = 16
 const secretBytes = 24
-const markBytes = 16
-const markOf = (hash: Buffer) => hash.subarray(0, markBytes)
+const macBytes = 16
+const truncateMac = (hash: Buffer) => hash.subarray(0, macBytes)
 
 /** A session to look up. */
-export interface Asked {
+export interface SessionLookup {
   token: string
   accountId: string
   deviceId: string
 }
 
 /** Input for granting a post. */
-interface Given {
+interface PostInput {
   id?: string
   accountId: string
   role: Role
@@ -49,19 +49,19 @@ interface PostRow {
 
 const postColumns = sql`p.id as "postId", p.role, p.node_id, p.from_day as "from", p.until_day as "until"`
 /** SQL: ends a post immediately. The last day is inclusive, so it is set to yesterday. */
-const ended = sql`until_day = platform.today() - 1, from_day = least(from_day, platform.today() - 1)`
+const endPostSql = sql`until_day = platform.today() - 1, from_day = least(from_day, platform.today() - 1)`
 /** SQL: session `s` and its account `a` are still valid. */
-const goesOn = sql`s.revoked_at is null and s.expires_at > platform.now() and a.closed_at is null`
+const isSessionValidSql = sql`s.revoked_at is null and s.expires_at > platform.now() and a.closed_at is null`
 /** SQL: is post `p` valid today? */
-export const heldToday = sql`p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
+export const isCurrentPostSql = sql`p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
 
 /**
  * Creates a session token. It carries the account id and a MAC, so forged tokens are rejected without a query, and write access to
  * `platform.session` is not enough to create a session.
  */
-export function makeToken(secrets: Secrets, accountId: string): string {
-  const marked = Buffer.concat([Buffer.from(accountId.replaceAll('-', ''), 'hex'), randomBytes(secretBytes)])
-  return Buffer.concat([marked, markOf(secrets.lookup('token', marked.toString('hex')))]).toString('base64url')
+export function createSessionToken(secrets: Secrets, accountId: string): string {
+  const payload = Buffer.concat([Buffer.from(accountId.replaceAll('-', ''), 'hex'), randomBytes(secretBytes)])
+  return Buffer.concat([payload, truncateMac(secrets.lookup('token', payload.toString('hex')))]).toString('base64url')
 }
 
 export class Identity {
@@ -99,7 +99,7 @@ export class Identity {
 
   /** Opens a session and returns its secret token; only the hash is kept. */
   async openSession(ctx: Context, accountId: string, deviceId: string, deviceName: string): Promise<string> {
-    const token = makeToken(this.#secrets, accountId)
+    const token = createSessionToken(this.#secrets, accountId)
     await ctx.query(sql`
       insert into platform.session (id, account_id, token_hash, device_id, device_name, expires_at)
       values (${randomUUID()}, ${accountId}, ${sha256(token)}, ${deviceId}, ${deviceName}, ${new Date(ctx.now.getTime() + sessionDays * 86_400_000)})`)
@@ -109,17 +109,17 @@ export class Identity {
   /** The account id in the token; undefined if this installation did not issue it or its key was removed. */
   accountOf(token: string): string | undefined {
     const bytes = Buffer.from(token, 'base64url')
-    if (bytes.length !== idBytes + secretBytes + markBytes) return undefined
-    const [marked, mark] = [bytes.subarray(0, -markBytes), bytes.subarray(-markBytes)]
-    if (!this.#secrets.lookups('token', marked.toString('hex')).some((hash) => timingSafeEqual(markOf(hash), mark))) return undefined
-    return marked.toString('hex', 0, idBytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
+    if (bytes.length !== idBytes + secretBytes + macBytes) return undefined
+    const [payload, mac] = [bytes.subarray(0, -macBytes), bytes.subarray(-macBytes)]
+    if (!this.#secrets.lookups('token', payload.toString('hex')).some((hash) => timingSafeEqual(truncateMac(hash), mac))) return undefined
+    return payload.toString('hex', 0, idBytes).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
   }
 
   /**
    * Resolves tokens to accounts with today's posts, in input order, with one query; undefined for a token that is invalid on its device.
-   * @param asked includes the account id from the token (`accountOf`); a session row with another account is invalid
+   * @param lookups includes the account id from the token (`accountOf`); a session row with another account is invalid
    */
-  async recognise(ctx: Context, asked: readonly Asked[]): Promise<(Account | undefined)[]> {
+  async recognise(ctx: Context, lookups: readonly SessionLookup[]): Promise<(Account | undefined)[]> {
     const rows = await ctx.query(sql<
       PostRow & {
         n: number
@@ -133,12 +133,12 @@ export class Identity {
     >`
       select asked.n::int, s.id as "sessionId", s.proven_at, s.account_id, a.name, a.subject_id, a.person_id,
         s.used_on < platform.today() as stale, ${postColumns}
-      from unnest(${asked.map(({ token }) => sha256(token))}::bytea[], ${asked.map(({ deviceId }) => deviceId)}::uuid[])
+      from unnest(${lookups.map(({ token }) => sha256(token))}::bytea[], ${lookups.map(({ deviceId }) => deviceId)}::uuid[])
         with ordinality as asked(token_hash, device_id, n)
       join platform.session s on s.token_hash = asked.token_hash and s.device_id = asked.device_id
       join platform.account a on a.id = s.account_id
-      left join platform.post p on p.account_id = a.id and ${heldToday}
-      where ${goesOn} order by asked.n, p.granted_at, p.id`)
+      left join platform.post p on p.account_id = a.id and ${isCurrentPostSql}
+      where ${isSessionValidSql} order by asked.n, p.granted_at, p.id`)
     const stale = [...new Set(rows.filter((row) => row.stale).map((row) => row.sessionId))]
     // Updated once a day, so that session lookup is normally read-only; rows locked by another batch are skipped. Losing the last second of
     // updates in a power cut is harmless, so the commit is asynchronous.
@@ -152,7 +152,7 @@ export class Identity {
     }
     const posts = await this.#placed(ctx, rows)
     const found = new Map(rows.map((row) => [row.n, row]))
-    return asked.map((one, i) => {
+    return lookups.map((one, i) => {
       const row = found.get(i + 1)
       if (row?.accountId !== one.accountId) return undefined
       const { accountId, name, subjectId, personId, sessionId, provenAt } = row
@@ -164,14 +164,14 @@ export class Identity {
   async ofSession(ctx: Context, sessionId: string): Promise<Account | undefined> {
     const account = await ctx.find(sql<Omit<Account, 'posts'>>`
       select a.id, a.name, a.subject_id, a.person_id, s.id as "sessionId", s.proven_at
-      from platform.session s join platform.account a on a.id = s.account_id where s.id = ${sessionId} and ${goesOn}`)
+      from platform.session s join platform.account a on a.id = s.account_id where s.id = ${sessionId} and ${isSessionValidSql}`)
     return account && { ...account, posts: await this.posts(ctx, account.id) }
   }
 
   /** The posts an account holds today. */
   async posts(ctx: Context, accountId: string): Promise<Post[]> {
     const rows = await ctx.query(sql<PostRow>`
-      select p.account_id, ${postColumns} from platform.post p where p.account_id = ${accountId} and ${heldToday}
+      select p.account_id, ${postColumns} from platform.post p where p.account_id = ${accountId} and ${isCurrentPostSql}
       order by p.granted_at, p.id`)
     return (await this.#placed(ctx, rows)).get(accountId) ?? []
   }
@@ -184,10 +184,10 @@ export class Identity {
     for (const { accountId, postId, role, nodeId, from, until } of rows) {
       const node = nodes.get(nodeId ?? '')
       if (node === undefined || postId === null) continue
-      const held = posts.get(accountId) ?? new Map<string, Post>()
-      posts.set(accountId, held.set(postId, { id: postId, role, node, from, until }))
+      const postsById = posts.get(accountId) ?? new Map<string, Post>()
+      posts.set(accountId, postsById.set(postId, { id: postId, role, node, from, until }))
     }
-    return new Map([...posts].map(([accountId, held]) => [accountId, [...held.values()]]))
+    return new Map([...posts].map(([accountId, postsById]) => [accountId, [...postsById.values()]]))
   }
 
   /** Sets the password, or with null removes it; every other device is signed out. */
@@ -232,18 +232,18 @@ export class Identity {
 
   /** Creates an account; undefined if any account already has this phone number. */
   async openAccount(ctx: Context, input: { name: string; phone: string; subjectId: string | null }): Promise<string | undefined> {
-    const made = await ctx.find(sql<{ id: string }>`
+    const created = await ctx.find(sql<{ id: string }>`
       insert into platform.account (id, name, phone_hash, phone_sealed, subject_id)
       select ${randomUUID()}, ${input.name}, ${this.#secrets.lookup('phone', input.phone)}, ${this.#secrets.seal(input.phone)}, ${input.subjectId}
       where not exists (select from platform.account where ${this.#hasPhone(input.phone)}) on conflict do nothing returning id`)
-    return made?.id
+    return created?.id
   }
 
   /** The account of this phone number; made when there is none yet. */
   async ensureAccount(ctx: Context, input: { id: string; name: string; phone: string; subjectId: string | null }): Promise<string> {
-    const known = await ctx.find(sql<{ id: string }>`
+    const existing = await ctx.find(sql<{ id: string }>`
       update platform.account set subject_id = coalesce(subject_id, ${input.subjectId}) where ${this.#hasPhone(input.phone)} returning id`)
-    if (known !== undefined) return known.id
+    if (existing !== undefined) return existing.id
     const { id } = await ctx.get(sql<{ id: string }>`
       insert into platform.account (id, name, phone_hash, phone_sealed, subject_id)
       values (${input.id}, ${input.name}, ${this.#secrets.lookup('phone', input.phone)}, ${this.#secrets.seal(input.phone)}, ${input.subjectId})
@@ -283,7 +283,7 @@ export class Identity {
    * @returns its id
    * @throws DomainError ID_TAKEN when the id belongs to another account or node
    */
-  async putPost(ctx: Context, input: Given): Promise<string> {
+  async putPost(ctx: Context, input: PostInput): Promise<string> {
     const { id = randomUUID(), accountId, role, nodeId, from = null, until = null, grantedBy = ctx.caller.account?.id ?? null } = input
     const put = await ctx.find(sql`
       insert into platform.post (id, account_id, role, node_id, from_day, until_day, granted_by)
@@ -296,19 +296,19 @@ export class Identity {
 
   /** Ends one post, from this moment. */
   async endPost(ctx: Context, id: string): Promise<void> {
-    await ctx.query(sql`update platform.post set ${ended} where id = ${id}`)
+    await ctx.query(sql`update platform.post set ${endPostSql} where id = ${id}`)
   }
 }
 
 /** The accounts of these subjects: subject id → account id. */
-export async function accountsOf(ctx: Context, subjectIds: readonly string[]): Promise<Map<string, string>> {
+export async function findAccountsBySubject(ctx: Context, subjectIds: readonly string[]): Promise<Map<string, string>> {
   const rows = await ctx.query(sql<{ id: string; subjectId: string }>`
     select id, subject_id from platform.account where subject_id = any(${subjectIds}::uuid[]) and closed_at is null`)
   return new Map(rows.map((row) => [row.subjectId, row.id]))
 }
 
 /** Accounts that hold one of these roles at this node today. */
-export async function holdersOf(ctx: Context, nodeId: string, roles: readonly Role[]): Promise<string[]> {
+export async function listPostHolders(ctx: Context, nodeId: string, roles: readonly Role[]): Promise<string[]> {
   const rows = await ctx.query(sql<{ accountId: string }>`
     select distinct account_id from platform.post where node_id = ${nodeId} and role = any(${roles}::text[])
       and from_day <= platform.today() and (until_day is null or until_day >= platform.today())`)
@@ -316,7 +316,7 @@ export async function holdersOf(ctx: Context, nodeId: string, roles: readonly Ro
 }
 
 /** Subject ids of the accounts that hold this role at this node, today or in the future. */
-export async function subjectsAt(ctx: Context, nodeId: string, role: Role): Promise<string[]> {
+export async function listPostSubjects(ctx: Context, nodeId: string, role: Role): Promise<string[]> {
   const rows = await ctx.query(sql<{ subjectId: string }>`
     select a.subject_id from platform.post p join platform.account a on a.id = p.account_id
     where p.node_id = ${nodeId} and p.role = ${role} and a.subject_id is not null and (p.until_day is null or p.until_day >= platform.today())`)
@@ -333,7 +333,7 @@ export async function endPosts(
   { roles, nodeId }: { roles?: readonly Role[]; nodeId?: string } = {},
 ): Promise<void> {
   await ctx.query(sql`
-    update platform.post p set ${ended} from platform.account a
+    update platform.post p set ${endPostSql} from platform.account a
     where a.id = p.account_id and a.subject_id = any(${subjectIds}::uuid[]) and (p.until_day is null or p.until_day >= platform.today())
       and ${roles === undefined ? sql`true` : sql`p.role = any(${roles}::text[])`}
       and ${nodeId === undefined ? sql`true` : sql`p.node_id = ${nodeId}`}`)
@@ -342,7 +342,7 @@ export async function endPosts(
 /** Ends all posts at a dissolved node. @returns their accounts and roles */
 export async function endPostsAt(ctx: Context, nodeId: string): Promise<{ accountId: string; role: Role }[]> {
   return ctx.query(sql<{ accountId: string; role: Role }>`
-    update platform.post p set ${ended} where p.node_id = ${nodeId} and (p.until_day is null or p.until_day >= platform.today())
+    update platform.post p set ${endPostSql} where p.node_id = ${nodeId} and (p.until_day is null or p.until_day >= platform.today())
     returning account_id, role`)
 }
 

@@ -4,11 +4,11 @@
  */
 import type { Secrets } from '../runtime/secrets.ts'
 
-export const knownCookie = 'yigongli_known'
+export const knownDeviceCookie = 'yigongli_known'
 /** Phone numbers per device, latest first. Several people may share a service desk. */
-const mostNumbers = 6
+const maxPhoneNumbers = 6
 
-const markOf = (hash: Buffer) => hash.subarray(0, 18).toString('base64url')
+const encodeMac = (hash: Buffer) => hash.subarray(0, 18).toString('base64url')
 
 export class KnownDevice {
   readonly #secrets: Secrets
@@ -20,12 +20,12 @@ export class KnownDevice {
   constructor(secrets: Secrets, id: string | undefined, cookie: string | undefined) {
     this.#secrets = secrets
     this.id = id ?? ''
-    const marks = (cookie ?? '').split('.').slice(0, mostNumbers + 1)
-    this.#marks = this.id !== '' && this.#marksOf('').includes(marks[0] ?? '') ? marks.slice(1) : []
+    const macs = (cookie ?? '').split('.').slice(0, maxPhoneNumbers + 1)
+    this.#marks = this.id !== '' && this.#marksOf('').includes(macs[0] ?? '') ? macs.slice(1) : []
   }
 
   #marksOf(phone: string): string[] {
-    return this.#secrets.lookups('known-device', `${this.id} ${phone}`).map(markOf)
+    return this.#secrets.lookups('known-device', `${this.id} ${phone}`).map(encodeMac)
   }
 
   /** Has any user signed in on this device before? */
@@ -35,12 +35,12 @@ export class KnownDevice {
 
   /** Has the owner of this number signed in on this device before? */
   has(phone: string): boolean {
-    return this.isKnown && this.#marksOf(phone).some((mark) => this.#marks.includes(mark))
+    return this.isKnown && this.#marksOf(phone).some((mac) => this.#marks.includes(mac))
   }
 
   /** The cookie after the owner of this number has signed in. */
   remember(phone: string): string {
-    const [own = '', number = ''] = ['', phone].map((text) => markOf(this.#secrets.lookup('known-device', `${this.id} ${text}`)))
-    return [own, number, ...this.#marks.filter((mark) => mark !== number)].slice(0, mostNumbers + 1).join('.')
+    const [deviceMac = '', phoneMac = ''] = ['', phone].map((text) => encodeMac(this.#secrets.lookup('known-device', `${this.id} ${text}`)))
+    return [deviceMac, phoneMac, ...this.#marks.filter((mac) => mac !== phoneMac)].slice(0, maxPhoneNumbers + 1).join('.')
   }
 }

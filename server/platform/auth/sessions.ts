@@ -2,20 +2,20 @@
  * Looks up sessions by cookie and device, with a ten-second cache. Cache misses are batched, so a thousand users opening the app in the
  * same second cause only a few queries.
  */
-import { Batch } from '../load/groupCommit.ts'
+import { GroupCommit } from '../load/groupCommit.ts'
 import type { Account } from '../db/caller.ts'
 import type { Pool } from '../db/database.ts'
-import type { Asked, Identity } from './identity.ts'
+import type { SessionLookup, Identity } from './identity.ts'
 
-const keepMilliseconds = 10_000
-const most = 20_000
+const cacheMilliseconds = 10_000
+const maxCacheEntries = 20_000
 /** Maximum lookups per transaction. */
-const together = 200
+const maxBatchSize = 200
 
 export class Sessions {
   readonly #identity: Identity
   readonly #listeners = new Set<(accountId?: string) => void>()
-  readonly #batch: Batch<Asked, Account | undefined>
+  readonly #batch: GroupCommit<SessionLookup, Account | undefined>
   readonly #kept = new Map<string, { account: Account; until: number }>()
   readonly #asking = new Map<string, Promise<Account | undefined>>()
   /** Cache generation: a lookup that started before `forget` is not cached after it. */
@@ -23,10 +23,10 @@ export class Sessions {
 
   constructor(pool: Pool, identity: Identity) {
     this.#identity = identity
-    this.#batch = new Batch(
+    this.#batch = new GroupCommit(
       pool,
-      together,
-      (ctx, asked) => identity.recognise(ctx, asked),
+      maxBatchSize,
+      (ctx, input) => identity.recognise(ctx, input),
       () => null,
     )
   }
@@ -39,39 +39,39 @@ export class Sessions {
   /** The account of this token on this device, or undefined. A revocation elsewhere is seen within ten seconds. */
   async recognise(token: string, deviceId: string): Promise<Account | undefined> {
     const key = `${deviceId}:${token}`
-    const kept = this.#kept.get(key)
-    if (kept !== undefined && kept.until > Date.now()) return kept.account
-    const asking = this.#asking.get(key)
-    if (asking !== undefined) return asking
+    const cached = this.#kept.get(key)
+    if (cached !== undefined && cached.until > Date.now()) return cached.account
+    const pending = this.#asking.get(key)
+    if (pending !== undefined) return pending
     // Reject a forged token without a query: a database row alone must not create a session.
     const accountId = this.#identity.accountOf(token)
     return accountId === undefined ? undefined : this.#ask(key, { token, accountId, deviceId })
   }
 
-  #ask(key: string, asked: Asked): Promise<Account | undefined> {
-    const age = this.#age
-    const asking = this.#batch
-      .add(asked.accountId, asked)
+  #ask(key: string, input: SessionLookup): Promise<Account | undefined> {
+    const generation = this.#age
+    const pending = this.#batch
+      .add(input.accountId, input)
       .then((account) => {
-        if (account !== undefined && age === this.#age) {
+        if (account !== undefined && generation === this.#age) {
           this.#makeRoom()
           this.#kept.delete(key)
-          this.#kept.set(key, { account, until: Date.now() + keepMilliseconds })
+          this.#kept.set(key, { account, until: Date.now() + cacheMilliseconds })
         }
         return account
       })
       .finally(() => {
-        if (this.#asking.get(key) === asking) this.#asking.delete(key)
+        if (this.#asking.get(key) === pending) this.#asking.delete(key)
       })
-    this.#asking.set(key, asking)
-    return asking
+    this.#asking.set(key, pending)
+    return pending
   }
 
   /** Evicts the oldest entries, which have expired or soon will. */
   #makeRoom(): void {
     const now = Date.now()
     for (const [key, { until }] of this.#kept) {
-      if (until > now && this.#kept.size < most) return
+      if (until > now && this.#kept.size < maxCacheEntries) return
       this.#kept.delete(key)
     }
   }

@@ -27,16 +27,16 @@ const columns = sql`k.purpose, k.kid, k.holder_id, k.name, k.area,
   w.as_of as "withdrawnAsOf", coalesce(w.by_name, '') as "withdrawnBy", coalesce(w.reason, '') as reason`
 
 /** Lists trust store entries. @param condition over rows `k` of platform.trusted_key */
-export const trustedKeys = (ctx: Context, purpose: string, condition: RawBuilder<unknown> = sql`true`): Promise<TrustedKey[]> =>
+export const queryTrustedKeys = (ctx: Context, purpose: string, condition: RawBuilder<unknown> = sql`true`): Promise<TrustedKey[]> =>
   ctx.query(sql<TrustedKey>`
     select ${columns} from platform.trusted_key k left join lateral (
       select as_of, by_name, reason from platform.withdrawal w where w.purpose = k.purpose and w.kid = k.kid order by as_of limit 1) w on true
     where k.purpose = ${purpose} and ${condition} order by k.area, k.valid_from desc, k.kid`)
 
-export type Standing = 'TRUSTED' | 'NOT_YET' | 'ENDED' | 'WITHDRAWN'
+export type TrustStatus = 'TRUSTED' | 'NOT_YET' | 'ENDED' | 'WITHDRAWN'
 
 /** The key's status for a signature made at this time. */
-export function standingAt({ from, until, withdrawnAsOf }: Pick<TrustedKey, 'from' | 'until' | 'withdrawnAsOf'>, at: Date): Standing {
+export function trustStatusAt({ from, until, withdrawnAsOf }: Pick<TrustedKey, 'from' | 'until' | 'withdrawnAsOf'>, at: Date): TrustStatus {
   const moment = at.getTime()
   if (withdrawnAsOf !== null && moment >= Date.parse(withdrawnAsOf)) return 'WITHDRAWN'
   if (moment < Date.parse(from)) return 'NOT_YET'
@@ -55,17 +55,17 @@ export async function trustKey(
 }
 
 /** Tolerated clock skew; a revocation time cannot be in the future. */
-const clockMilliseconds = 60_000
+const clockSkewMilliseconds = 60_000
 
 /**
  * Revokes a key: signatures from `asOf` on are rejected. For a leaked key, pass the start of its validity, since an attacker can backdate.
  * @throws DomainError NOT_FOUND, or DATES_DISAGREE for a time in the future or after an existing revocation
  */
 export async function withdrawTrust(ctx: Context, purpose: string, kid: string, asOf: string, reason: string): Promise<void> {
-  const [key] = await trustedKeys(ctx, purpose, sql`k.kid = ${kid}`)
+  const [key] = await queryTrustedKeys(ctx, purpose, sql`k.kid = ${kid}`)
   if (key === undefined) throw new DomainError('NOT_FOUND')
   const moment = new Date(Math.max(Date.parse(asOf), Date.parse(key.from)))
-  if (moment.getTime() > ctx.now.getTime() + clockMilliseconds) {
+  if (moment.getTime() > ctx.now.getTime() + clockSkewMilliseconds) {
     throw validationError('DATES_DISAGREE', 'body.since', '时间不能在将来。', 'The moment lies in the future.')
   }
   if (key.withdrawnAsOf !== null && moment.getTime() > Date.parse(key.withdrawnAsOf)) {

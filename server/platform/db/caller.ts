@@ -80,20 +80,21 @@ export const onBehalfOf = (
   language: 'zh',
 })
 
-export const nobody: Caller = { account: null, post: null, purpose: null, language: 'zh' }
+export const anonymousCaller: Caller = { account: null, post: null, purpose: null, language: 'zh' }
 
 /**
  * SQL: sets the variables that row-level security reads: `app.scope` (the caller's subtree path), `app.self` (ids of the caller's own
  * records) and `app.record` (the record unlocked by a secret). Values are validated because `set local` takes no parameters.
  */
-export function rowSecuritySettings(caller: Caller, selves: readonly string[]): string {
+export function rowSecuritySettings(caller: Caller, ownIds: readonly string[]): string {
   const scope = caller.post === null ? '' : new Scope(caller.post.node.path).path
-  for (const id of selves) if (!isId(id)) throw new Error('not an id')
-  const self = selves.length === 0 ? '' : `{${selves.join(',')}}`
+  for (const id of ownIds) if (!isId(id)) throw new Error('not an id')
+  const self = ownIds.length === 0 ? '' : `{${ownIds.join(',')}}`
   const { record = '' } = caller
   if (record !== '' && !isId(record)) throw new Error('not an id')
   return `set local app.scope = '${scope}'; set local app.self = '${self}'; set local app.record = '${record}'`
 }
 
 /** The records row-level security shows as the caller's own, unless a batch names others. */
-export const ownRecord = ({ account }: Caller): string[] => [account?.subjectId, account?.personId].filter((id) => typeof id === 'string')
+export const ownRecordIds = ({ account }: Caller): string[] =>
+  [account?.subjectId, account?.personId].filter((id) => typeof id === 'string')

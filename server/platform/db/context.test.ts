@@ -8,14 +8,14 @@ import { type Caller, type Context, DomainError, openPool, type Pool, sql, trans
 import { transactWithRetry } from './transact.ts'
 import { toDomainError } from '../http/errorResponse.ts'
 
-let place: TestDatabase
+let database: TestDatabase
 let pool: Pool
 let owner: pg.Client
 
 beforeAll(async () => {
-  place = await createTestDatabase()
-  pool = openPool(place.url, 'app', 3)
-  owner = new pg.Client({ connectionString: place.url })
+  database = await createTestDatabase()
+  pool = openPool(database.url, 'app', 3)
+  owner = new pg.Client({ connectionString: database.url })
   await owner.connect()
   await owner.query('create table public.thing (id uuid primary key, word text not null unique)')
   await owner.query('grant all on public.thing to yigongli_app')
@@ -24,27 +24,27 @@ beforeAll(async () => {
 afterAll(async () => {
   await owner.end()
   await pool.end()
-  await place.close()
+  await database.close()
 })
 
 beforeEach(() => owner.query('truncate public.thing, platform.event, platform.audit'))
 
-const put = (ctx: Context, word: string) => ctx.query(sql`insert into public.thing (id, word) values (${randomUUID()}, ${word})`)
+const insertThing = (ctx: Context, word: string) => ctx.query(sql`insert into public.thing (id, word) values (${randomUUID()}, ${word})`)
 
-function say(ctx: Context): void {
+function emitAndAudit(ctx: Context): void {
   const subjectId = randomUUID()
   ctx.emit({ type: 'test.happened', county: '530000', nodeId: randomUUID(), path: 'a/', subjectId })
   ctx.audit({ operation: 'test.happen', county: '530000', subjectId, rows: 1 })
 }
 
-async function left(): Promise<{ things: string[]; events: number; audits: number }> {
+async function readCommitted(): Promise<{ things: string[]; events: number; audits: number }> {
   const { rows } = await owner.query<{ things: string[]; events: number; audits: number }>(`
     select (select coalesce(array_agg(word order by word), '{}') from public.thing) as things,
       (select count(*)::int from platform.event) as events, (select count(*)::int from platform.audit) as audits`)
   return rows[0] ?? { things: [], events: -1, audits: -1 }
 }
 
-const failure = (attempt: Promise<unknown>) =>
+const catchError = (attempt: Promise<unknown>) =>
   attempt.then(
     () => undefined,
     (error: unknown) => error,
@@ -53,10 +53,10 @@ const failure = (attempt: Promise<unknown>) =>
 describe('a write', () => {
   test('stores its rows, event and audit row in one transaction', async () => {
     await transact(pool, async (ctx) => {
-      await put(ctx, 'one')
-      say(ctx)
+      await insertThing(ctx, 'one')
+      emitAndAudit(ctx)
     })
-    expect(await left()).toEqual({ things: ['one'], events: 1, audits: 1 })
+    expect(await readCommitted()).toEqual({ things: ['one'], events: 1, audits: 1 })
     const { rows } = await owner.query(
       'select distinct xmin::text from platform.event union select distinct xmin::text from platform.audit',
     )
@@ -65,39 +65,39 @@ describe('a write', () => {
 
   test('returns only after the commit', async () => {
     const elsewhere = await transact(pool, async (ctx) => {
-      await put(ctx, 'one')
-      return left()
+      await insertThing(ctx, 'one')
+      return readCommitted()
     })
     expect(elsewhere.things).toEqual([])
-    expect((await left()).things).toEqual(['one'])
+    expect((await readCommitted()).things).toEqual(['one'])
   })
 
   test('that uses ctx.last returns only after everything is committed', async () => {
     expect(
       await transact(pool, (ctx) => {
-        say(ctx)
+        emitAndAudit(ctx)
         return ctx.last(sql`insert into public.thing (id, word) values (${randomUUID()}, 'one') returning word`)
       }),
     ).toEqual([{ word: 'one' }])
-    expect(await left()).toEqual({ things: ['one'], events: 1, audits: 1 })
+    expect(await readCommitted()).toEqual({ things: ['one'], events: 1, audits: 1 })
   })
 
   test('that uses ctx.last inside ctx.as continues and commits at the end', async () => {
     await transact(pool, async (ctx) => {
       await ctx.as(ctx.caller, (part) => part.last(sql`insert into public.thing (id, word) values (${randomUUID()}, 'one')`))
-      expect((await left()).things).toEqual([])
-      await put(ctx, 'two')
+      expect((await readCommitted()).things).toEqual([])
+      await insertThing(ctx, 'two')
     })
-    expect((await left()).things).toEqual(['one', 'two'])
+    expect((await readCommitted()).things).toEqual(['one', 'two'])
   })
 
   test('whose last query fails is rolled back, and the connection stays usable', async () => {
     const attempt = transact(pool, (ctx) => {
-      say(ctx)
+      emitAndAudit(ctx)
       return ctx.last(sql`insert into public.thing (id, word) values (${randomUUID()}, null)`)
     })
     await expect(attempt).rejects.toMatchObject({ code: '23502' })
-    expect(await left()).toEqual({ things: [], events: 0, audits: 0 })
+    expect(await readCommitted()).toEqual({ things: [], events: 0, audits: 0 })
     expect(await transact(pool, (ctx) => ctx.last(sql`select 1 as one`))).toEqual([{ one: 1 }])
   })
 
@@ -107,12 +107,12 @@ describe('a write', () => {
       create trigger nothing before insert on platform.audit for each row execute function public.nothing()`)
     const attempts = [
       transact(pool, async (ctx) => {
-        await put(ctx, 'one')
-        say(ctx)
+        await insertThing(ctx, 'one')
+        emitAndAudit(ctx)
       }),
-      transact(pool, async (ctx) => say(ctx), { reads: true }),
+      transact(pool, async (ctx) => emitAndAudit(ctx), { reads: true }),
       transact(pool, (ctx) => {
-        say(ctx)
+        emitAndAudit(ctx)
         return ctx.last(sql`insert into public.thing (id, word) values (${randomUUID()}, 'two')`)
       }),
     ]
@@ -123,26 +123,26 @@ describe('a write', () => {
       })
     }
     await owner.query('drop function public.nothing cascade')
-    expect(await left()).toEqual({ things: [], events: 0, audits: 0 })
+    expect(await readCommitted()).toEqual({ things: [], events: 0, audits: 0 })
   })
 
   test('that queries after ctx.last throws', async () => {
     const attempt = transact(pool, async (ctx) => {
       await ctx.last(sql`select 1`)
-      await put(ctx, 'late')
+      await insertThing(ctx, 'late')
     })
     await expect(attempt).rejects.toThrow('has ended')
-    expect((await left()).things).toEqual([])
+    expect((await readCommitted()).things).toEqual([])
   })
 
   test('that throws is rolled back', async () => {
     const attempt = transact(pool, async (ctx) => {
-      await put(ctx, 'one')
-      say(ctx)
+      await insertThing(ctx, 'one')
+      emitAndAudit(ctx)
       throw new DomainError('WRONG_STATE')
     })
     await expect(attempt).rejects.toThrow('WRONG_STATE')
-    expect(await left()).toEqual({ things: [], events: 0, audits: 0 })
+    expect(await readCommitted()).toEqual({ things: [], events: 0, audits: 0 })
   })
 
   test('that throws with keepsWrites commits and rethrows, also in read mode', async () => {
@@ -150,7 +150,7 @@ describe('a write', () => {
       const attempt = transact(
         pool,
         async (ctx) => {
-          await put(ctx, `counted ${reads}`)
+          await insertThing(ctx, `counted ${reads}`)
           throw new DomainError('SIGN_IN_REFUSED', { keepsWrites: true })
         },
         { reads },
@@ -158,44 +158,50 @@ describe('a write', () => {
       // Read mode must not swallow the error and return undefined.
       await expect(attempt).rejects.toThrow('SIGN_IN_REFUSED')
     }
-    expect((await left()).things).toEqual(['counted false', 'counted true'])
+    expect((await readCommitted()).things).toEqual(['counted false', 'counted true'])
   })
 
   test('that swallows an SQL error still fails', async () => {
     const attempt = transact(pool, async (ctx) => {
-      await put(ctx, 'one')
+      await insertThing(ctx, 'one')
       await ctx.query(sql`select 1 / 0`).catch(() => {})
     })
     await expect(attempt).rejects.toThrow('ROLLBACK')
-    expect((await left()).things).toEqual([])
+    expect((await readCommitted()).things).toEqual([])
   })
 
   test('with an error in pipelined statements is rolled back, and the connection stays usable', async () => {
     for (let n = 0; n < 10; n += 1) {
       const attempt = transact(pool, (ctx) =>
-        Promise.all([put(ctx, 'same'), put(ctx, 'other'), put(ctx, 'same'), put(ctx, 'last'), ctx.query(sql`select 1`)]),
+        Promise.all([
+          insertThing(ctx, 'same'),
+          insertThing(ctx, 'other'),
+          insertThing(ctx, 'same'),
+          insertThing(ctx, 'last'),
+          ctx.query(sql`select 1`),
+        ]),
       )
       await expect(attempt).rejects.toMatchObject({ code: '23505' })
     }
-    expect((await left()).things).toEqual([])
-    await transact(pool, (ctx) => put(ctx, 'next'))
-    expect((await left()).things).toEqual(['next'])
+    expect((await readCommitted()).things).toEqual([])
+    await transact(pool, (ctx) => insertThing(ctx, 'next'))
+    expect((await readCommitted()).things).toEqual(['next'])
     expect(pool.load()).toMatchObject({ waiting: 0 })
   })
 
   test('whose event cannot be written is rolled back', async () => {
     const attempt = transact(pool, async (ctx) => {
-      await put(ctx, 'one')
+      await insertThing(ctx, 'one')
       ctx.emit({ type: 'test.happened', county: '53', nodeId: randomUUID(), path: 'a/', subjectId: randomUUID() })
     })
     await expect(attempt).rejects.toMatchObject({ code: '23514' })
-    expect(await left()).toEqual({ things: [], events: 0, audits: 0 })
+    expect(await readCommitted()).toEqual({ things: [], events: 0, audits: 0 })
   })
 
   test('rejects queries on its context after the transaction has ended', async () => {
-    let kept: Context | undefined
-    await transact(pool, async (ctx) => void (kept = ctx))
-    await expect(kept?.query(sql`select 1`)).rejects.toThrow('has ended')
+    let leakedContext: Context | undefined
+    await transact(pool, async (ctx) => void (leakedContext = ctx))
+    await expect(leakedContext?.query(sql`select 1`)).rejects.toThrow('has ended')
   })
 })
 
@@ -203,7 +209,7 @@ describe('an after-commit listener', () => {
   test('is called after a commit, never after a rollback', async () => {
     const told: string[] = []
     await transact(pool, async (ctx) => {
-      await put(ctx, 'one')
+      await insertThing(ctx, 'one')
       ctx.after(() => told.push('committed'))
       expect(told).toEqual([])
     })
@@ -217,31 +223,31 @@ describe('an after-commit listener', () => {
 })
 
 describe('a connection that is lost', () => {
-  const die = (ctx: Context) =>
+  const killConnection = (ctx: Context) =>
     ctx.get(sql<{ pid: number }>`select pg_backend_pid() as pid`).then(({ pid }) => owner.query('select pg_terminate_backend($1)', [pid]))
 
   test('during a transaction gives DATABASE_AWAY without crashing the process', async () => {
-    const error = await failure(
+    const error = await catchError(
       transact(pool, async (ctx) => {
-        await put(ctx, 'one')
-        await die(ctx)
+        await insertThing(ctx, 'one')
+        await killConnection(ctx)
         await ctx.query(sql`select 1`)
       }),
     )
     expect(toDomainError(error)).toMatchObject({ code: 'DATABASE_AWAY', status: 503, retryAfter: 2 })
-    expect((await left()).things).toEqual([])
+    expect((await readCommitted()).things).toEqual([])
   })
 
   test('during the commit gives DATABASE_AWAY, never success', async () => {
-    const error = await failure(
+    const error = await catchError(
       transact(pool, async (ctx) => {
-        await put(ctx, 'one')
+        await insertThing(ctx, 'one')
         // Nothing is sent between this and the commit, so the loss is found by the commit.
-        await die(ctx)
+        await killConnection(ctx)
       }),
     )
     expect(toDomainError(error)).toMatchObject({ code: 'DATABASE_AWAY', status: 503 })
-    expect((await left()).things).toEqual([])
+    expect((await readCommitted()).things).toEqual([])
   })
 
   test('while idle is replaced', async () => {
@@ -249,25 +255,25 @@ describe('a connection that is lost', () => {
     await owner.query(
       `select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'yigongli-app' and datname = current_database()`,
     )
-    await expect.poll(() => failure(transact(pool, (ctx) => ctx.query(sql`select 1`)))).toBeUndefined()
+    await expect.poll(() => catchError(transact(pool, (ctx) => ctx.query(sql`select 1`)))).toBeUndefined()
   })
 })
 
 test('an exhausted pool gives 503 and recovers', async () => {
-  const small = openPool(place.url, 'app', 1, 15_000, 800)
-  let let_go = () => {}
-  const holding = transact(small, () => new Promise<void>((resolve) => (let_go = resolve)))
-  const error = await failure(transact(small, (ctx) => ctx.query(sql`select 1`)))
+  const small = openPool(database.url, 'app', 1, 15_000, 800)
+  let release = () => {}
+  const holding = transact(small, () => new Promise<void>((resolve) => (release = resolve)))
+  const error = await catchError(transact(small, (ctx) => ctx.query(sql`select 1`)))
   expect(toDomainError(error)).toMatchObject({ status: 503, code: 'DATABASE_AWAY' })
-  let_go()
+  release()
   await holding
   expect(await transact(small, (ctx) => ctx.get(sql`select 1 as one`))).toEqual({ one: 1 })
   await small.end()
 })
 
 test('a statement timeout gives BUSY with advice to narrow the query', async () => {
-  const hasty = openPool(place.url, 'app', 1, 50)
-  const error = await failure(transact(hasty, (ctx) => ctx.query(sql`select pg_sleep(5)`)))
+  const hasty = openPool(database.url, 'app', 1, 50)
+  const error = await catchError(transact(hasty, (ctx) => ctx.query(sql`select pg_sleep(5)`)))
   const { status, code, sentence } = toDomainError(error)
   expect([status, code]).toEqual([503, 'BUSY'])
   expect(sentence.zh).toContain('请缩小范围')
@@ -277,7 +283,7 @@ test('a statement timeout gives BUSY with advice to narrow the query', async () 
 
 describe('concurrent transactions', () => {
   test('that deadlock both succeed after a retry', async () => {
-    await transact(pool, (ctx) => Promise.all([put(ctx, 'a'), put(ctx, 'b')]))
+    await transact(pool, (ctx) => Promise.all([insertThing(ctx, 'a'), insertThing(ctx, 'b')]))
     let met = 0
     const touch = (first: string, second: string) =>
       transactWithRetry(pool, async (ctx) => {
@@ -302,7 +308,7 @@ describe('concurrent transactions', () => {
         return 'new'
       })
     expect((await Promise.all([putOnce(), putOnce(), putOnce()])).sort()).toEqual(['new', 'repeated', 'repeated'])
-    expect((await left()).things).toEqual(['once'])
+    expect((await readCommitted()).things).toEqual(['once'])
   })
 })
 
@@ -325,7 +331,7 @@ describe('row-level security settings', () => {
   }>`select current_setting('app.scope', true) as scope, current_setting('app.self', true) as self`
 
   test('describe the caller and end with the transaction', async () => {
-    const single = openPool(place.url, 'app', 1)
+    const single = openPool(database.url, 'app', 1)
     const self = randomUUID()
     expect(await transact(single, (ctx) => ctx.get(told), { caller: at('a/b/', self) })).toEqual({ scope: 'a/b/', self: `{${self}}` })
     expect(await transact(single, (ctx) => ctx.get(told))).toEqual({ scope: '', self: '' })

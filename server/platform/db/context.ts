@@ -4,8 +4,8 @@
  */
 import { randomUUID } from 'node:crypto'
 import type pg from 'pg'
-import { type Account, type Caller, type Node, ownRecord, type Post, Scope, rowSecuritySettings } from './caller.ts'
-import { type RawBuilder, run, sendTogether, sql } from './database.ts'
+import { type Account, type Caller, type Node, ownRecordIds, type Post, Scope, rowSecuritySettings } from './caller.ts'
+import { type RawBuilder, runQuery, batchSocketWrites, sql } from './database.ts'
 import { type HookRegistry, processWideHooks } from '../hooks/registry.ts'
 import { DomainError } from '../runtime/errors.ts'
 
@@ -29,7 +29,7 @@ export interface AuditInput {
   rows: number
 }
 
-interface Happened {
+interface HappenedOptions {
   data?: Record<string, unknown>
   person?: string | null
   rows?: number
@@ -40,7 +40,7 @@ interface Happened {
 /** Awaited after each statement of low-priority work (../load/lowPriority.ts). */
 export type Pause = () => Promise<void> | undefined
 
-interface Manner {
+interface ContextOptions {
   isPart?: boolean
   plansAnew?: boolean
   pause?: Pause | undefined
@@ -56,7 +56,7 @@ export class Context {
   readonly #events: (EventInput & Actor)[] = []
   readonly #audits: (AuditInput & Actor)[] = []
   readonly #after: (() => void)[] = []
-  readonly #lasting: Lasting[] = []
+  readonly #lasting: RollbackSafeWrite[] = []
   readonly #isPart: boolean
   #pause: Pause | undefined
   /** Is every statement planned for its own values? */
@@ -64,7 +64,7 @@ export class Context {
   #ended = false
   #closing: Promise<void> | undefined
 
-  constructor(client: pg.ClientBase, caller: Caller, now: Date, { isPart = false, plansAnew = false, pause, hooks }: Manner = {}) {
+  constructor(client: pg.ClientBase, caller: Caller, now: Date, { isPart = false, plansAnew = false, pause, hooks }: ContextOptions = {}) {
     this.#client = client
     this.caller = caller
     this.now = now
@@ -81,7 +81,7 @@ export class Context {
   keepPlans(): void {
     if (!this.#plansAnew) return
     this.#plansAnew = false
-    sendTogether(this.#client)
+    batchSocketWrites(this.#client)
     // If it fails, so does everything after it.
     this.#client.query('set local plan_cache_mode = auto').catch(() => {})
   }
@@ -95,7 +95,7 @@ export class Context {
   query<Row>(query: RawBuilder<Row>): Promise<Row[]> {
     // A forgotten `await` would otherwise run inside another request's transaction.
     if (this.#ended) return Promise.reject(new Error('the transaction of this context has ended'))
-    const rows = run(this.#client, query)
+    const rows = runQuery(this.#client, query)
     return this.#pause === undefined ? rows : rows.finally(this.#pause)
   }
 
@@ -119,7 +119,7 @@ export class Context {
     const rows = this.query(query)
     if (this.#isPart) return rows
     this.end()
-    this.#closing = finish(this.#client, this)
+    this.#closing = flushAndCommit(this.#client, this)
     this.#closing.catch(() => {})
     return rows
   }
@@ -164,11 +164,11 @@ export class Context {
    *     ctx.happened('plans.kit.published', node, kitId)
    *
    * @param at the record's node, which may differ from the actor's
-   * @param more.person the affected person, if not the subject; the row appears in their access log
-   * @param more.rows number of rows written; default 1
+   * @param options.person the affected person, if not the subject; the row appears in their access log
+   * @param options.rows number of rows written; default 1
    */
-  happened(type: string, at: Pick<Node, 'id' | 'county' | 'path'>, subjectId: string, more: Happened = {}): void {
-    const { data = {}, person = subjectId, rows = 1, by } = more
+  happened(type: string, at: Pick<Node, 'id' | 'county' | 'path'>, subjectId: string, options: HappenedOptions = {}): void {
+    const { data = {}, person = subjectId, rows = 1, by } = options
     const { id: nodeId, county, path } = at
     this.emit({ type, county, nodeId, path, subjectId, data }, by)
     this.audit({ operation: type, county, subjectId: person, rows }, by)
@@ -185,23 +185,23 @@ export class Context {
    * @param now overrides the time, for historical demo data
    * @throws whatever `work` throws; anything but a DomainError aborts the whole transaction
    */
-  async as<T>(caller: Caller, work: (part: Context) => Promise<T>, now = this.now): Promise<T> {
-    const part = new Context(this.#client, caller, now, { isPart: true, pause: this.#pause, hooks: this.hooks })
-    await this.#client.query(`savepoint part; ${rowSecuritySettings(caller, ownRecord(caller))}`)
+  async as<T>(caller: Caller, work: (nested: Context) => Promise<T>, now = this.now): Promise<T> {
+    const nested = new Context(this.#client, caller, now, { isPart: true, pause: this.#pause, hooks: this.hooks })
+    await this.#client.query(`savepoint part; ${rowSecuritySettings(caller, ownRecordIds(caller))}`)
     try {
-      const result = await work(part)
-      part.end()
-      await this.#client.query(`release savepoint part; ${rowSecuritySettings(this.caller, ownRecord(this.caller))}`)
-      this.#events.push(...part.#events)
-      this.#audits.push(...part.#audits)
-      this.#after.push(...part.#after)
+      const result = await work(nested)
+      nested.end()
+      await this.#client.query(`release savepoint part; ${rowSecuritySettings(this.caller, ownRecordIds(this.caller))}`)
+      this.#events.push(...nested.#events)
+      this.#audits.push(...nested.#audits)
+      this.#after.push(...nested.#after)
       return result
     } catch (error) {
-      part.end()
+      nested.end()
       // Rolling back to the savepoint also restores the row-level security settings.
       if (error instanceof DomainError) {
         await this.#client.query('rollback to savepoint part; release savepoint part')
-        await this.doLasting(part)
+        await this.doLasting(nested)
       }
       throw error
     }
@@ -216,18 +216,18 @@ export class Context {
    * Registers a write that must survive a DomainError, such as an attempt counter or the audit row of an out-of-scope access. It runs
    * separately after the rollback, and is not called on success.
    */
-  writeDespiteRollback(write: Lasting): void {
+  writeDespiteRollback(write: RollbackSafeWrite): void {
     this.#lasting.push(write)
   }
 
   /** @deprecated Use `writeDespiteRollback`. */
-  evenIfRefused(write: Lasting): void {
+  evenIfRefused(write: RollbackSafeWrite): void {
     this.writeDespiteRollback(write)
   }
 
   /** Runs the `writeDespiteRollback` writes of a rolled-back context in this one. */
-  async doLasting(refused: Context): Promise<void> {
-    for (const write of refused.#lasting) {
+  async doLasting(rolledBack: Context): Promise<void> {
+    for (const write of rolledBack.#lasting) {
       await write(this)
       this.#lasting.push(write)
     }
@@ -253,7 +253,7 @@ export class Context {
   /** Calls the after-commit listeners. */
   committed(): void {
     for (const listener of this.#after) listener()
-    if (this.emitted) for (const listener of afterCommit) listener()
+    if (this.emitted) for (const listener of commitListeners) listener()
   }
 
   /**
@@ -271,15 +271,15 @@ export class Context {
         : sql`events as (
         insert into platform.event (county, id, type, node_id, path, subject_id, account_id, post_id, data)
         select * from unnest(
-          ${e.map((x) => x.county)}::text[], ${e.map(orderedId)}::uuid[], ${e.map((x) => x.type)}::text[],
+          ${e.map((x) => x.county)}::text[], ${e.map(uuidV7)}::uuid[], ${e.map((x) => x.type)}::text[],
           ${e.map((x) => x.nodeId)}::uuid[], ${e.map((x) => x.path)}::text[], ${e.map((x) => x.subjectId)}::uuid[],
           ${e.map((x) => x.accountId)}::uuid[], ${e.map((x) => x.postId)}::uuid[], ${e.map((x) => JSON.stringify(x.data ?? {}))}::jsonb[])),`
-    return run(
+    return runQuery(
       this.#client,
       sql`with ${events} audits as (
         insert into platform.audit (county, id, operation, account_id, actor_name, post_id, post_role, purpose, subject_id, row_count, post_node_id)
         select * from unnest(
-          ${a.map((x) => x.county)}::text[], ${a.map(orderedId)}::uuid[], ${a.map((x) => x.operation)}::text[],
+          ${a.map((x) => x.county)}::text[], ${a.map(uuidV7)}::uuid[], ${a.map((x) => x.operation)}::text[],
           ${a.map((x) => x.accountId)}::uuid[], ${a.map((x) => x.actorName)}::text[], ${a.map((x) => x.postId)}::uuid[],
           ${a.map((x) => x.postRole)}::text[], ${a.map((x) => x.purpose)}::text[], ${a.map((x) => x.subjectId)}::uuid[], ${a.map((x) => x.rows)}::int[],
           ${a.map((x) => x.postNodeId)}::uuid[])
@@ -295,12 +295,12 @@ export class Context {
 }
 
 /** UUIDv7 (RFC 9562): rows written together are adjacent in the index, so peak load touches few index pages. */
-function orderedId(): string {
+function uuidV7(): string {
   const time = Date.now().toString(16).padStart(12, '0')
   return `${time.slice(0, 8)}-${time.slice(8)}-7${randomUUID().slice(15)}`
 }
 
-type Lasting = (ctx: Context) => void | Promise<unknown>
+type RollbackSafeWrite = (ctx: Context) => void | Promise<unknown>
 
 interface Actor {
   accountId: string | null
@@ -322,22 +322,22 @@ function actorOf(caller: Caller): Actor {
   }
 }
 
-const afterCommit = new Set<() => void>()
+const commitListeners = new Set<() => void>()
 
 /**
  * Calls `listener` after each commit that emitted events in this process, so that subscribers need not wait for their next poll.
  * @returns an unsubscribe function
  */
 export function onCommit(listener: () => void): () => void {
-  afterCommit.add(listener)
-  return () => void afterCommit.delete(listener)
+  commitListeners.add(listener)
+  return () => void commitListeners.delete(listener)
 }
 
 /** Writes events and audit rows, then commits. Throws if PostgreSQL turned the commit into a rollback. */
-export async function finish(client: pg.ClientBase, ctx: Context): Promise<void> {
+export async function flushAndCommit(client: pg.ClientBase, ctx: Context): Promise<void> {
   const flushed = ctx.wrote ? ctx.flush() : Promise.resolve()
   flushed.catch(() => {})
-  sendTogether(client)
+  batchSocketWrites(client)
   const committed = client.query('commit')
   committed.catch(() => {})
   await flushed

@@ -4,12 +4,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createTestDatabase, type TestDatabase } from '#test-app'
 import { insert, openPool, type Pool, put, save, sql, transact, update } from '#platform'
 
-let place: TestDatabase
+let database: TestDatabase
 let pool: Pool
 
 beforeAll(async () => {
-  place = await createTestDatabase()
-  pool = openPool(place.url, 'owner', 1)
+  database = await createTestDatabase()
+  pool = openPool(database.url, 'owner', 1)
   await transact(pool, (ctx) =>
     ctx.query(
       sql`create table public.leave (id int primary key, asked_by text, last_day text default 'none', mark bytea, version int default 1)`,
@@ -19,28 +19,28 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await pool.end()
-  await place.close()
+  await database.close()
 })
 
-const all = () => transact(pool, (ctx) => ctx.query(sql`select id, asked_by, last_day, mark, version from public.leave order by id`))
+const readRows = () => transact(pool, (ctx) => ctx.query(sql`select id, asked_by, last_day, mark, version from public.leave order by id`))
 
 test('a connection attempt that times out is retried', async () => {
-  const { hostname, port } = new URL(place.url)
-  let asked = 0
+  const { hostname, port } = new URL(database.url)
+  let connections = 0
   const busy = createServer((socket) => {
-    asked += 1
+    connections += 1
     // The first two connections are accepted but get no response.
-    if (asked <= 2) return socket.resume()
+    if (connections <= 2) return socket.resume()
     const server = connect(Number(port), hostname)
     socket.pipe(server).pipe(socket)
   })
   await new Promise<void>((listening) => busy.listen(0, '127.0.0.1', listening))
-  const url = new URL(place.url)
+  const url = new URL(database.url)
   url.host = `127.0.0.1:${(busy.address() as AddressInfo).port}`
-  const patient = openPool(url.href, 'owner', 1, 15_000, 1000)
-  expect(await transact(patient, (ctx) => ctx.get(sql`select 1 as one`))).toEqual({ one: 1 })
-  expect(asked).toBe(3)
-  await patient.end()
+  const retryingPool = openPool(url.href, 'owner', 1, 15_000, 1000)
+  expect(await transact(retryingPool, (ctx) => ctx.get(sql`select 1 as one`))).toEqual({ one: 1 })
+  expect(connections).toBe(3)
+  await retryingPool.end()
   await new Promise((closed) => busy.close(closed))
 })
 
@@ -53,7 +53,7 @@ test('rows are written and read with camel-case names, and undefined properties 
     await ctx.query(save('public.leave', undefined, { id: 2 }, { askedBy: null }, { lastDay: undefined }))
     await ctx.query(put('public.leave', ['id'], [{ id: 2, askedBy: '白云芬' }]))
   })
-  expect(await all()).toEqual([
+  expect(await readRows()).toEqual([
     { id: 1, askedBy: '李阿普', lastDay: '2026-12-20', mark, version: 3 },
     { id: 2, askedBy: '白云芬', lastDay: 'none', mark: null, version: 1 },
   ])
@@ -61,5 +61,5 @@ test('rows are written and read with camel-case names, and undefined properties 
 
 test('inserting rows with different columns loses no value', async () => {
   await transact(pool, (ctx) => ctx.query(insert('public.leave', [{ id: 3 }, { id: 4, askedBy: '罗家旺' }])))
-  expect(await all()).toMatchObject([{ id: 1 }, { id: 2 }, { id: 3, askedBy: null, lastDay: 'none' }, { id: 4, askedBy: '罗家旺' }])
+  expect(await readRows()).toMatchObject([{ id: 1 }, { id: 2 }, { id: 3, askedBy: null, lastDay: 'none' }, { id: 4, askedBy: '罗家旺' }])
 })

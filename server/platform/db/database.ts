@@ -4,7 +4,7 @@ import type { Socket } from 'node:net'
 import { Kysely, DummyDriver, PostgresAdapter, PostgresIntrospector, PostgresQueryCompiler, type RawBuilder } from 'kysely'
 import pg from 'pg'
 import type { HookRegistry } from '../hooks/registry.ts'
-import { loginUrl, type Wall } from './roles.ts'
+import { loginUrl, type DatabaseRole } from './roles.ts'
 
 export { sql, type RawBuilder } from 'kysely'
 
@@ -44,7 +44,7 @@ export interface Pool {
 export const withHooks = (pool: Pool, hooks: HookRegistry): Pool => ({ ...pool, hooks })
 
 /** Renames result columns to camel case (`area_code` to `areaCode`, the reverse of rows.ts) before the driver reads the rows. */
-function nameColumns(client: pg.PoolClient): void {
+function camelCaseColumns(client: pg.PoolClient): void {
   const { connection } = client as unknown as { connection: EventEmitter<{ rowDescription: [{ fields: { name: string }[] }] }> }
   connection.prependListener('rowDescription', ({ fields }) => {
     for (const field of fields) field.name = field.name.replaceAll(/_([a-z])/g, (_, letter: string) => letter.toUpperCase())
@@ -52,14 +52,14 @@ function nameColumns(client: pg.PoolClient): void {
 }
 
 /** Attempts when connecting times out. All cores may be busy, for example while the first start builds the front ends. */
-const tries = 6
+const maxConnectAttempts = 6
 
-async function connect(pool: pg.Pool, left = tries): Promise<pg.PoolClient> {
+async function connect(pool: pg.Pool, attemptsLeft = maxConnectAttempts): Promise<pg.PoolClient> {
   try {
     return await pool.connect()
   } catch (error) {
-    if (left === 1 || !(error as Error).message.includes('due to connection timeout')) throw error
-    return connect(pool, left - 1)
+    if (attemptsLeft === 1 || !(error as Error).message.includes('due to connection timeout')) throw error
+    return connect(pool, attemptsLeft - 1)
   }
 }
 
@@ -68,25 +68,25 @@ async function connect(pool: pg.Pool, left = tries): Promise<pg.PoolClient> {
  * @param url the owner's URL; the other roles' logins are derived from it (roles.ts)
  * @param size maximum number of connections
  * @param statementTimeout milliseconds after which PostgreSQL stops a statement
- * @param patience milliseconds that a caller waits for a connection
+ * @param connectTimeout milliseconds that a caller waits for a connection
  */
-export function openPool(url: string, wall: Wall, size: number, statementTimeout = 15_000, patience = 10_000): Pool {
+export function openPool(url: string, role: DatabaseRole, size: number, statementTimeout = 15_000, connectTimeout = 10_000): Pool {
   const pool = new pg.Pool({
-    connectionString: loginUrl(url, wall),
+    connectionString: loginUrl(url, role),
     max: size,
     types,
     pipeline: true,
-    connectionTimeoutMillis: patience,
+    connectionTimeoutMillis: connectTimeout,
     idleTimeoutMillis: 60_000,
     // No JIT, as on the embedded server, on which everything was measured.
     options: `-c jit=off -c statement_timeout=${statementTimeout} -c timezone=Asia/Shanghai -c idle_in_transaction_session_timeout=60000`,
-    application_name: `yigongli-${wall}`,
+    application_name: `yigongli-${role}`,
   })
   // A connection that dies, idle or in use, is replaced by the pool and its queries fail; without listeners Node would stop the process.
   pool.on('error', () => {})
   pool.on('connect', (client) => {
     client.on('error', () => {})
-    nameColumns(client)
+    camelCaseColumns(client)
   })
   return {
     size,
@@ -96,15 +96,15 @@ export function openPool(url: string, wall: Wall, size: number, statementTimeout
   }
 }
 
-const names = new Map<string, string>()
+const statementNames = new Map<string, string>()
 
 /** The same text gets the same short name, so that PostgreSQL keeps its plan; at most 1,000 texts are named. */
-function nameOf(text: string): string | undefined {
-  const named = names.get(text)
+function getStatementName(text: string): string | undefined {
+  const named = statementNames.get(text)
   if (named !== undefined) return named
-  if (names.size >= 1000) return undefined
-  const name = `q${names.size}`
-  names.set(text, name)
+  if (statementNames.size >= 1000) return undefined
+  const name = `q${statementNames.size}`
+  statementNames.set(text, name)
   return name
 }
 
@@ -112,7 +112,7 @@ function nameOf(text: string): string | undefined {
  * Sends everything written to this connection in the current tick as one packet: `begin` with the first statement, events with the commit.
  * Socket writes are the largest cost of a short transaction.
  */
-export function sendTogether(client: pg.ClientBase): void {
+export function batchSocketWrites(client: pg.ClientBase): void {
   const { stream } = (client as unknown as { connection: { stream: Socket } }).connection
   if (stream.writableCorked > 0) return
   stream.cork()
@@ -120,30 +120,30 @@ export function sendTogether(client: pg.ClientBase): void {
 }
 
 /** Characters that need no quotes in an array literal. */
-const bare = /^[\w:.+/-]+$/
+const unquotedPattern = /^[\w:.+/-]+$/
 
 /**
  * Formats an array of ids, codes or numbers as a PostgreSQL literal. This avoids the driver's escaping of each element, a tenth of a hot
  * statement's cost. Other arrays are left to the driver.
  */
-function literalOf(value: unknown): unknown {
+function toArrayLiteral(value: unknown): unknown {
   if (!Array.isArray(value)) return value
   const elements: string[] = []
   for (const element of value as unknown[]) {
     if (element === null) elements.push('NULL')
     else if (typeof element === 'number') elements.push(String(element))
-    else if (typeof element === 'string' && bare.test(element) && !/^null$/i.test(element)) elements.push(element)
+    else if (typeof element === 'string' && unquotedPattern.test(element) && !/^null$/i.test(element)) elements.push(element)
     else return value
   }
   return `{${elements.join(',')}}`
 }
 
 /** Runs a query on a connection and returns its rows. */
-export async function run<Row>(client: pg.ClientBase, query: RawBuilder<Row>): Promise<Row[]> {
+export async function runQuery<Row>(client: pg.ClientBase, query: RawBuilder<Row>): Promise<Row[]> {
   const { sql: text, parameters } = query.compile(compiler)
-  const name = nameOf(text)
-  const config = { text, values: parameters.map(literalOf) }
-  sendTogether(client)
+  const name = getStatementName(text)
+  const config = { text, values: parameters.map(toArrayLiteral) }
+  batchSocketWrites(client)
   const result = await client.query(name === undefined ? config : { ...config, name })
   return result.rows as Row[]
 }
@@ -154,16 +154,16 @@ const sqlState = (error: unknown): string => {
 }
 
 /** Is this a conflict with another transaction: a deadlock, a serialization failure or a unique violation? */
-export const isCollision = (error: unknown): boolean => ['40P01', '40001', '23505'].includes(sqlState(error))
+export const isTransactionConflict = (error: unknown): boolean => ['40P01', '40001', '23505'].includes(sqlState(error))
 
 /** Is this a lock timeout, or a conflict that retries did not resolve? */
 export const isOverload = (error: unknown): boolean => ['55P03', '40P01', '40001'].includes(sqlState(error))
 
 /** Is this a statement timeout? The cause may be high load or too large a query. */
-export const wasStopped = (error: unknown): boolean => sqlState(error) === '57014'
+export const isStatementTimeout = (error: unknown): boolean => sqlState(error) === '57014'
 
 /** Is the database temporarily unavailable? SQLSTATE class 08, 57P or 53, a read-only server, or a broken socket. */
-export function isDatabaseAway(error: unknown): boolean {
+export function isDatabaseUnavailable(error: unknown): boolean {
   if (!(error instanceof Error)) return false
   const code = sqlState(error)
   if (/^(08|57P|53)/.test(code) || ['25006', '25P03', 'ECONNREFUSED', 'ECONNRESET', 'EPIPE'].includes(code)) return true

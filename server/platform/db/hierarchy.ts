@@ -12,8 +12,8 @@ export interface Hierarchy {
 /** Reads nodes; ids that do not exist are left out. */
 export type FindNodes = (ctx: Context, ids: readonly string[]) => Promise<Node[]>
 
-const keepMilliseconds = 10_000
-const most = 20_000
+const cacheMilliseconds = 10_000
+const maxCacheEntries = 20_000
 
 /** Caches nodes for ten seconds to save a query per request. Every change in this process calls `forget`. */
 export class CachedHierarchy implements Hierarchy {
@@ -33,28 +33,28 @@ export class CachedHierarchy implements Hierarchy {
 
   async findAll(ctx: Context, ids: Iterable<string>): Promise<Map<string, Node>> {
     const found = new Map<string, Node>()
-    const asked: string[] = []
+    const missingIds: string[] = []
     for (const id of ids) {
       const node = this.peek(id)
-      if (node === undefined) asked.push(id)
+      if (node === undefined) missingIds.push(id)
       else found.set(id, node)
     }
-    if (asked.length === 0) return found
-    const age = this.#age
-    const nodes = await this.#source(ctx, asked)
-    const until = Date.now() + keepMilliseconds
-    if (this.#kept.size >= most) this.#kept.clear()
+    if (missingIds.length === 0) return found
+    const generation = this.#age
+    const nodes = await this.#source(ctx, missingIds)
+    const until = Date.now() + cacheMilliseconds
+    if (this.#kept.size >= maxCacheEntries) this.#kept.clear()
     for (const node of nodes) {
       found.set(node.id, node)
-      if (age === this.#age) this.#kept.set(node.id, { node, until })
+      if (generation === this.#age) this.#kept.set(node.id, { node, until })
     }
     return found
   }
 
   /** The cached node, if it has not expired; never queries. */
   peek(id: string): Node | undefined {
-    const kept = this.#kept.get(id)
-    return kept !== undefined && kept.until > Date.now() ? kept.node : undefined
+    const cached = this.#kept.get(id)
+    return cached !== undefined && cached.until > Date.now() ? cached.node : undefined
   }
 
   forget(): void {

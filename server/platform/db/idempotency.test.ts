@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { hashOf, checkIdempotency } from '#platform'
 
 const before = { branchId: 'one', text: 'Roads', contentHash: hashOf('Roads'), version: 2 }
-const refusal = (ask: () => unknown) => {
+const resultOrErrorCode = (work: () => unknown) => {
   try {
-    return ask()
+    return work()
   } catch (error) {
     return (error as { code: string }).code
   }
@@ -19,7 +19,7 @@ test.each([
   ['an update of an older version gives STALE_VERSION', before, 'one', 'Wells', 1, 'STALE_VERSION'],
   ['a new record with a used id gives ID_TAKEN', before, 'one', 'Wells', undefined, 'ID_TAKEN'],
   ['a record of another owner gives ID_TAKEN', before, 'two', 'Roads', 2, 'ID_TAKEN'],
-])('%s', (_what, known, branchId, text, version, answer) => {
-  expect(refusal(() => checkIdempotency(known, { branchId }, { text }, version))).toBe(answer)
-  expect(refusal(() => checkIdempotency(known, { branchId }, { contentHash: hashOf(text) }, version))).toBe(answer)
+])('%s', (_what, stored, branchId, text, version, expected) => {
+  expect(resultOrErrorCode(() => checkIdempotency(stored, { branchId }, { text }, version))).toBe(expected)
+  expect(resultOrErrorCode(() => checkIdempotency(stored, { branchId }, { contentHash: hashOf(text) }, version))).toBe(expected)
 })

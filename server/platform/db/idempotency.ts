@@ -26,10 +26,10 @@ export function checkIdempotency<Row extends object>(
     if (version !== undefined) throw new DomainError('NOT_FOUND')
     return undefined
   }
-  const says = (part: Partial<Row>) =>
+  const matches = (part: Partial<Row>) =>
     Object.entries(part).every(([column, value]) => isDeepStrictEqual(before[column as keyof Row], value))
-  if (!says(owner)) throw new DomainError('ID_TAKEN')
-  if (says(content)) return before
+  if (!matches(owner)) throw new DomainError('ID_TAKEN')
+  if (matches(content)) return before
   if (version === undefined) throw new DomainError('ID_TAKEN')
   if (!('version' in before) || version !== before.version) throw new DomainError('STALE_VERSION')
   return undefined

@@ -10,39 +10,39 @@ import { migrate, openPool, sql, transact } from '#platform'
 import { describeSchema, query } from '../../test/upgrade/inspect.ts'
 import type { MigrationFolder } from './migrate.ts'
 
-const made: string[] = []
-const admin = async (statement: string) => {
+const createdDatabases: string[] = []
+const runAsAdmin = async (statement: string) => {
   const client = new pg.Client({ connectionString: inject('adminUrl') })
   await client.connect()
   await client.query(statement).finally(() => client.end())
 }
 
-async function emptyDatabase(owner?: string): Promise<string> {
+async function createEmptyDatabase(owner?: string): Promise<string> {
   const name = `migrate_${randomBytes(5).toString('hex')}`
-  await admin(`create database ${name}${owner === undefined ? '' : ` owner ${owner}`}`)
-  made.push(name)
+  await runAsAdmin(`create database ${name}${owner === undefined ? '' : ` owner ${owner}`}`)
+  createdDatabases.push(name)
   return name
 }
 
 afterAll(async () => {
-  for (const name of made) await admin(`drop database if exists ${name} with (force)`)
+  for (const name of createdDatabases) await runAsAdmin(`drop database if exists ${name} with (force)`)
 })
 
-async function folder(files: Record<string, string>) {
+async function createMigrationFolder(files: Record<string, string>) {
   const path = await mkdtemp(join(tmpdir(), 'yigongli-migrations-'))
   for (const [name, text] of Object.entries(files)) await writeFile(join(path, name), text)
   return { name: 'extra', folder: path, tables: [] }
 }
 
 /** The folder with a table `extra.leave` whose `reason` is one of these values. */
-const declaring = (extra: MigrationFolder, reason: string[]): MigrationFolder => ({
+const withDeclaredReasons = (extra: MigrationFolder, reason: string[]): MigrationFolder => ({
   ...extra,
   tables: [{ table: 'extra.leave', placement: 'local', open: 'no persons', values: { reason } }],
 })
 
 test('migrations are applied once and in order when several processes start at once', async () => {
-  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
-  const extra = await folder({
+  const url = databaseUrl(inject('adminUrl'), await createEmptyDatabase())
+  const extra = await createMigrationFolder({
     '002_b.sql': 'insert into extra.log values (2)',
     '001_a.sql': 'create schema extra; create table extra.log (n int)',
   })
@@ -55,15 +55,15 @@ test('migrations are applied once and in order when several processes start at o
 })
 
 test('a migration that was changed after it was applied stops the start and is named', async () => {
-  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
-  const extra = await folder({ '001_a.sql': 'create schema extra' })
+  const url = databaseUrl(inject('adminUrl'), await createEmptyDatabase())
+  const extra = await createMigrationFolder({ '001_a.sql': 'create schema extra' })
   await migrate(url, [extra])
   await writeFile(join(extra.folder, '001_a.sql'), 'create schema extra -- changed')
   await expect(migrate(url, [extra])).rejects.toThrow('extra/001_a.sql 在应用后被改动')
 })
 
 test('a restored database whose transaction counter is behind fails with the pg_resetwal command', async () => {
-  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
+  const url = databaseUrl(inject('adminUrl'), await createEmptyDatabase())
   await migrate(url, [])
   const client = new pg.Client({ connectionString: url })
   await client.connect()
@@ -76,8 +76,8 @@ test('a restored database whose transaction counter is behind fails with the pg_
 })
 
 test('a failed migration is rolled back and named', async () => {
-  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
-  const broken = await folder({ '001_a.sql': 'create schema extra; create table extra.log (n int); select 1 / 0' })
+  const url = databaseUrl(inject('adminUrl'), await createEmptyDatabase())
+  const broken = await createMigrationFolder({ '001_a.sql': 'create schema extra; create table extra.log (n int); select 1 / 0' })
   await expect(migrate(url, [broken])).rejects.toThrow('extra/001_a.sql 失败')
   await writeFile(join(broken.folder, '001_a.sql'), 'create schema extra; create table extra.log (n int)')
   const { applied } = await migrate(url, [broken])
@@ -85,9 +85,9 @@ test('a failed migration is rolled back and named', async () => {
 })
 
 test('migrations are rolled back with the job queue when a step after them fails', async () => {
-  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
-  const extra = await folder({ '001_a.sql': `create schema extra; create table extra.leave as select 'ILL' as reason` })
-  await expect(migrate(url, [declaring(extra, ['ILLNESS', 'OTHER'])])).rejects.toThrow('extra.leave.reason 里还有清单以外的值')
+  const url = databaseUrl(inject('adminUrl'), await createEmptyDatabase())
+  const extra = await createMigrationFolder({ '001_a.sql': `create schema extra; create table extra.leave as select 'ILL' as reason` })
+  await expect(migrate(url, [withDeclaredReasons(extra, ['ILLNESS', 'OTHER'])])).rejects.toThrow('extra.leave.reason 里还有清单以外的值')
   expect(await describeSchema(url)).toEqual([])
 })
 
@@ -95,11 +95,11 @@ test.each([
   ['is outdated', ''],
   ['was lost in a failed upgrade', 'alter table extra.leave drop constraint leave_reason_check'],
 ])('a migration may drop a declared check that %s', async (_state, damage) => {
-  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
-  const extra = await folder({
+  const url = databaseUrl(inject('adminUrl'), await createEmptyDatabase())
+  const extra = await createMigrationFolder({
     '001_a.sql': `create schema extra; create table extra.leave (reason text check (reason in ('ILL', 'OTHER'))); insert into extra.leave values ('ILL')`,
   })
-  await migrate(url, [declaring(extra, ['ILL', 'OTHER'])])
+  await migrate(url, [withDeclaredReasons(extra, ['ILL', 'OTHER'])])
   await query(url, damage)
   await writeFile(
     join(extra.folder, '002_b.sql'),
@@ -107,14 +107,14 @@ test.each([
      alter table extra.leave add constraint leave_reason_check check (reason in ('ILL', 'TRAVEL', 'OTHER'))`,
   )
   await writeFile(join(extra.folder, '003_c.sql'), `update extra.leave set reason = 'ILLNESS'`)
-  await migrate(url, [declaring(extra, ['ILLNESS', 'TRAVEL', 'OTHER'])])
+  await migrate(url, [withDeclaredReasons(extra, ['ILLNESS', 'TRAVEL', 'OTHER'])])
   expect(await query(url, 'select reason from extra.leave')).toEqual([{ reason: 'ILLNESS' }])
   await expect(query(url, `insert into extra.leave values ('ILL')`)).rejects.toMatchObject({ constraint: 'leave_reason_check' })
 })
 
 test('every table that is not declared open gets row-level security', async () => {
-  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
-  const extra = await folder({
+  const url = databaseUrl(inject('adminUrl'), await createEmptyDatabase())
+  const extra = await createMigrationFolder({
     '001_a.sql': `create schema extra; create table extra.scoped (path text); create table extra.silent (n int); create table extra.known (n int);
       insert into extra.scoped values ('a/b/'), ('a/c/'); insert into extra.silent values (1); insert into extra.known values (1)`,
   })
@@ -134,32 +134,32 @@ test('every table that is not declared open gets row-level security', async () =
 })
 
 test('a declared value can be added without a migration, but not removed while rows use it', async () => {
-  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
-  const extra = await folder({
+  const url = databaseUrl(inject('adminUrl'), await createEmptyDatabase())
+  const extra = await createMigrationFolder({
     '001_a.sql': `create schema extra; create table extra.leave (reason text check (reason in ('ILLNESS', 'OTHER')), note text)`,
   })
-  const withReasons = (...reason: string[]) => migrate(url, [declaring(extra, reason)])
+  const withReasons = (...reason: string[]) => migrate(url, [withDeclaredReasons(extra, reason)])
   const client = new pg.Client({ connectionString: url })
   await client.connect()
-  const ask = (reason: string) => client.query('insert into extra.leave values ($1)', [reason])
+  const insertReason = (reason: string) => client.query('insert into extra.leave values ($1)', [reason])
   await withReasons('ILLNESS', 'OTHER')
-  await expect(ask('FARM_WORK')).rejects.toMatchObject({ code: '23514' })
+  await expect(insertReason('FARM_WORK')).rejects.toMatchObject({ code: '23514' })
   await withReasons('ILLNESS', 'FARM_WORK', 'OTHER')
-  await ask('FARM_WORK')
+  await insertReason('FARM_WORK')
   await expect(withReasons('ILLNESS', 'OTHER')).rejects.toThrow('extra.leave.reason 里还有清单以外的值')
   // The refused start leaves the earlier check in place, and every further start is refused until the rows are corrected.
-  await ask('FARM_WORK')
+  await insertReason('FARM_WORK')
   await expect(withReasons('ILLNESS', 'OTHER')).rejects.toThrow('extra.leave.reason')
   await client.query(`update extra.leave set reason = 'OTHER'`)
   await withReasons('ILLNESS', 'OTHER')
-  await expect(ask('FARM_WORK')).rejects.toMatchObject({ code: '23514' })
+  await expect(insertReason('FARM_WORK')).rejects.toMatchObject({ code: '23514' })
   await client.end()
 })
 
 test('a migration can rename a value despite the previous check', async () => {
-  const url = databaseUrl(inject('adminUrl'), await emptyDatabase())
-  const extra = await folder({ '001_a.sql': 'create schema extra; create table extra.leave (reason text)' })
-  const withReasons = (...reason: string[]) => migrate(url, [declaring(extra, reason)])
+  const url = databaseUrl(inject('adminUrl'), await createEmptyDatabase())
+  const extra = await createMigrationFolder({ '001_a.sql': 'create schema extra; create table extra.leave (reason text)' })
+  const withReasons = (...reason: string[]) => migrate(url, [withDeclaredReasons(extra, reason)])
   await withReasons('ILL', 'OTHER')
   const client = new pg.Client({ connectionString: url })
   await client.connect()
@@ -173,11 +173,11 @@ test('a migration can rename a value despite the previous check', async () => {
 
 test('an owner who may create roles can migrate without being a superuser', async () => {
   const owner = `owner_${randomBytes(4).toString('hex')}`
-  await admin(`create role ${owner} login createrole password 'secret'`)
+  await runAsAdmin(`create role ${owner} login createrole password 'secret'`)
   // The roles already exist and were created by another user, as on a server with two databases.
-  await admin(`grant yigongli_app, yigongli_jobs to ${owner} with admin option`)
+  await runAsAdmin(`grant yigongli_app, yigongli_jobs to ${owner} with admin option`)
   try {
-    const url = new URL(databaseUrl(inject('adminUrl'), await emptyDatabase(owner)))
+    const url = new URL(databaseUrl(inject('adminUrl'), await createEmptyDatabase(owner)))
     url.username = owner
     url.password = 'secret'
     await migrate(url.href, [])
@@ -186,7 +186,7 @@ test('an owner who may create roles can migrate without being a superuser', asyn
     await transact(pool, (ctx) => ctx.query(sql`select platform.add_job('test.nothing', '{}', null)`))
     await pool.end()
   } finally {
-    for (const name of made.splice(0)) await admin(`drop database if exists ${name} with (force)`)
-    await admin(`drop role ${owner}_web, ${owner}_worker, ${owner}`)
+    for (const name of createdDatabases.splice(0)) await runAsAdmin(`drop database if exists ${name} with (force)`)
+    await runAsAdmin(`drop role ${owner}_web, ${owner}_worker, ${owner}`)
   }
 })

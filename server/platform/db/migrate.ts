@@ -7,13 +7,13 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import pg from 'pg'
-import { makeLogins } from './roles.ts'
+import { ensureLogins } from './roles.ts'
 import { syncAccess } from './migrateAccess.ts'
 import { prepareValueChecks, syncValueChecks } from './migrateChecks.ts'
 import { migrateQueue } from './migrateQueue.ts'
 import { type TableDefinition, platformTables } from './tables.ts'
 
-const lock = 7_164_021
+const migrationLockId = 7_164_021
 
 /** A folder of migrations and the schema it makes. */
 export interface MigrationFolder {
@@ -34,7 +34,7 @@ const formerHashes: Readonly<Record<string, string>> = {
   'reviews/005_cases.sql': '55fb48036f3058487634a720e449a417488098575fe09e5ea2638a4596ce171f',
 }
 
-const own: MigrationFolder = {
+const platformMigrations: MigrationFolder = {
   name: 'platform',
   folder: fileURLToPath(new URL('../migrations', import.meta.url)),
   tables: platformTables,
@@ -52,11 +52,11 @@ export async function migrate(url: string, folders: readonly MigrationFolder[]):
   try {
     const version = Number((await client.query<{ server_version_num: string }>('show server_version_num')).rows[0]?.server_version_num)
     if (version < 150000) throw new Error(`需要 PostgreSQL 15 或更高版本 / PostgreSQL 15 or newer is needed, this is ${version}`)
-    await client.query('select pg_advisory_lock($1)', [lock])
+    await client.query('select pg_advisory_lock($1)', [migrationLockId])
     await assertTransactionCounter(client)
-    await makeLogins(client, url)
+    await ensureLogins(client, url)
     await client.query('begin')
-    const applied = await upgrade(client, [own, ...folders]).catch((cause: Error) => {
+    const applied = await upgrade(client, [platformMigrations, ...folders]).catch((cause: Error) => {
       throw new Error(`${cause.message}\n数据库未作任何改动。 / The database was left unchanged.`, { cause })
     })
     await client.query('commit')
@@ -80,7 +80,7 @@ async function upgrade(client: pg.Client, folders: readonly MigrationFolder[]): 
     await client.query('insert into migration.applied (name, sha256) values ($1, $2)', [name, sha256])
   }
   await migrateQueue(client)
-  await followClock(client)
+  await syncClockDefaults(client)
   await syncValueChecks(client, tables)
   await syncAccess(client, schemas, tables)
   return pending.map(({ name }) => name)
@@ -144,7 +144,7 @@ async function assertTransactionCounter(client: pg.Client): Promise<void> {
 }
 
 /** Makes column defaults follow the platform's clock (../runtime/clock.ts), whatever their migration wrote. */
-async function followClock(client: pg.Client): Promise<void> {
+async function syncClockDefaults(client: pg.Client): Promise<void> {
   const { rows } = await client.query<{ change: string }>(`
     select format('alter table %s alter column %I set default %s', a.attrelid::regclass, a.attname,
       case pg_get_expr(d.adbin, d.adrelid) when 'now()' then 'platform.now()' when 'clock_timestamp()' then 'platform.moment()' else 'platform.today()' end) as change

@@ -5,8 +5,8 @@ import type { TableDefinition } from './tables.ts'
 /** Gives the two runtime roles their access to these schemas and to the job queue, and takes away the rest. Call it inside a transaction. */
 export async function syncAccess(client: pg.Client, schemas: string[], tables: readonly TableDefinition[]): Promise<void> {
   await enableRowSecurity(client, schemas, tables)
-  await grant(client, schemas)
-  await closeToOthers(client, [...schemas, 'graphile_worker'])
+  await grantPrivileges(client, schemas)
+  await restrictObjectCreation(client, [...schemas, 'graphile_worker'])
 }
 
 /**
@@ -29,8 +29,8 @@ async function enableRowSecurity(client: pg.Client, schemas: string[], tables: r
   }
 }
 
-async function grant(client: pg.Client, schemas: string[]): Promise<void> {
-  await openQueue(client)
+async function grantPrivileges(client: pg.Client, schemas: string[]): Promise<void> {
+  await grantQueueAccess(client)
   for (const schema of schemas) {
     await client.query(`grant usage on schema ${schema} to yigongli_app, yigongli_jobs`)
     await client.query(`grant execute on all functions in schema ${schema} to yigongli_app, yigongli_jobs`)
@@ -51,7 +51,7 @@ async function grant(client: pg.Client, schemas: string[]): Promise<void> {
  * Grants the worker role read and write access to the queue's owner-only tables; other roles use `platform.add_job`. All other privileges
  * are revoked: a role that can create a trigger can run code as any role that writes to the table, including the owner.
  */
-async function openQueue(client: pg.Client): Promise<void> {
+async function grantQueueAccess(client: pg.Client): Promise<void> {
   await client.query(`
     revoke all on all tables in schema graphile_worker from yigongli_jobs;
     revoke all on all sequences in schema graphile_worker from yigongli_jobs;
@@ -70,7 +70,7 @@ async function openQueue(client: pg.Client): Promise<void> {
  * schema first unless its search path ends with `pg_temp`, so that path is set here, whatever the migration wrote.
  * Source: PostgreSQL, CREATE FUNCTION, "Writing SECURITY DEFINER Functions Safely".
  */
-async function closeToOthers(client: pg.Client, schemas: string[]): Promise<void> {
+async function restrictObjectCreation(client: pg.Client, schemas: string[]): Promise<void> {
   const { rows } = await client.query<{ change: string }>(
     `select format('alter function %s set search_path = pg_catalog, pg_temp', p.oid::regprocedure) as change
      from pg_proc p join pg_namespace n on n.oid = p.pronamespace

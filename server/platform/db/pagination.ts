@@ -4,10 +4,10 @@ import { invalidCursor } from '../runtime/errors.ts'
 import { isDay, isId } from '../runtime/inputPatterns.ts'
 
 /** SQL: this column's timestamp with microseconds, in the format that `pageOf` expects. */
-export const keyOfMoment = (column: RawBuilder<unknown>): RawBuilder<string> =>
+export const timestampKey = (column: RawBuilder<unknown>): RawBuilder<string> =>
   sql<string>`to_char(${column} at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')`
 
-const mark = /^((\d{4}-\d\d-\d\d)T\d\d:\d\d:\d\d\.\d{6}Z)~(.{36})$/
+const cursorPattern = /^((\d{4}-\d\d-\d\d)T\d\d:\d\d:\d\d\.\d{6}Z)~(.{36})$/
 
 /**
  * SQL: does the row come after the cursor?
@@ -19,19 +19,19 @@ export function afterCursor(
   sorted: { at: RawBuilder<unknown>; id: RawBuilder<unknown>; rising?: boolean },
 ): RawBuilder<boolean> {
   if (cursor === undefined) return sql<boolean>`true`
-  const [, at, day, id] = mark.exec(cursor) ?? []
+  const [, at, day, id] = cursorPattern.exec(cursor) ?? []
   if (at === undefined || !isDay(day) || !isId(id) || Number.isNaN(Date.parse(at))) throw invalidCursor()
   return sql<boolean>`(${sorted.at}, ${sorted.id}) ${sorted.rising === true ? sql`>` : sql`<`} (${at}::timestamptz, ${id}::uuid)`
 }
 
-/** Builds a page and the next cursor from up to `limit + 1` rows. @param markOf makes the cursor from the page's last row */
-export function pageBy<Row>(rows: readonly Row[], limit: number, markOf: (last: Row) => string): { items: Row[]; next: string | null } {
+/** Builds a page and the next cursor from up to `limit + 1` rows. @param toCursor makes the cursor from the page's last row */
+export function pageBy<Row>(rows: readonly Row[], limit: number, toCursor: (last: Row) => string): { items: Row[]; next: string | null } {
   const items = rows.slice(0, limit)
   const last = rows.length > limit ? items.at(-1) : undefined
-  return { items, next: last === undefined ? null : markOf(last) }
+  return { items, next: last === undefined ? null : toCursor(last) }
 }
 
-/** `pageBy` for rows sorted by timestamp and id. @param rows with `keyOfMoment` as their `key` */
+/** `pageBy` for rows sorted by timestamp and id. @param rows with `timestampKey` as their `key` */
 export function pageOf<Row extends { id: string; key: string }>(rows: readonly Row[], limit: number) {
   const { items, next } = pageBy(rows, limit, ({ key, id }) => `${key}~${id}`)
   return { items: items.map(({ key: _key, ...row }) => row), next }

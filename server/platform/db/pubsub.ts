@@ -1,23 +1,23 @@
 /** Publish/subscribe between the app's processes over PostgreSQL LISTEN/NOTIFY. Only a listening process holds a connection. */
 import type pg from 'pg'
-import type { Intercom } from '#video'
+import type { VideoPubSub } from '#video'
 import { openPool } from './database.ts'
 
-export function openIntercom(url: string, channel: 'video'): Intercom & { close(): Promise<void> } {
+export function openPubSub(url: string, channel: 'video'): VideoPubSub & { close(): Promise<void> } {
   // A separate pool, because the publisher may be holding the last connection of its own pool.
   const pool = openPool(url, 'app', 2)
   let listening: Promise<() => void> | undefined
 
-  async function begin(hear: (text: string) => void): Promise<() => void> {
+  async function startListening(onMessage: (text: string) => void): Promise<() => void> {
     const client = await pool.connect()
-    let isHeld = true
+    let isConnected = true
     const end = () => {
-      if (!isHeld) return
-      isHeld = false
+      if (!isConnected) return
+      isConnected = false
       listening = undefined
       client.release(true)
     }
-    client.on('notification', ({ payload }: pg.Notification) => hear(payload ?? '')).on('error', end)
+    client.on('notification', ({ payload }: pg.Notification) => onMessage(payload ?? '')).on('error', end)
     await client.query(`listen ${channel}`).catch((error: unknown) => {
       end()
       throw error
@@ -30,8 +30,8 @@ export function openIntercom(url: string, channel: 'video'): Intercom & { close(
       const client = await pool.connect()
       await client.query('select pg_notify($1, $2)', [channel, text]).finally(() => client.release())
     },
-    async listen(hear) {
-      listening ??= begin(hear)
+    async listen(onMessage) {
+      listening ??= startListening(onMessage)
       await listening.catch((error: unknown) => {
         listening = undefined
         throw error

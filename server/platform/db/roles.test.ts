@@ -4,7 +4,7 @@
  */
 import type pg from 'pg'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { createTestDatabase, onServer, type TestDatabase } from '#test-app'
+import { createTestDatabase, runStatement, type TestDatabase } from '#test-app'
 import { migrate, migrationFolders, openPool, type Pool, sql, transact } from '#platform'
 import { modules } from '../../modules.ts'
 
@@ -13,7 +13,7 @@ let pools: Record<'app' | 'jobs', Pool>
 beforeAll(async () => {
   place = await createTestDatabase()
   // Privileges left by earlier versions, and a `security definer` function without a search path.
-  await onServer(
+  await runStatement(
     place.url,
     `grant all on all tables in schema graphile_worker to yigongli_jobs; grant create on schema public to public;
     create function platform.forgotten() returns int language sql security definer as 'select 1';
@@ -27,9 +27,9 @@ afterAll(async () => {
   await place.close()
 })
 
-describe.each(['app', 'jobs'] as const)('the login of %s', (side) => {
-  const says = async (statement: string): Promise<string> => {
-    const client = await pools[side].connect()
+describe.each(['app', 'jobs'] as const)('the login of %s', (role) => {
+  const tryStatement = async (statement: string): Promise<string> => {
+    const client = await pools[role].connect()
     try {
       await client.query('begin')
       await client.query(statement)
@@ -48,28 +48,30 @@ describe.each(['app', 'jobs'] as const)('the login of %s', (side) => {
 
   test('is not a superuser and cannot become one', async () => {
     const owner = new URL(place.url).username
-    expect(await says('reset role')).toBe('is itself')
-    expect(await says('reset session authorization')).toBe('is itself')
-    expect(await says(`set role ${owner}`)).toBe('42501')
-    expect(await says(`set session authorization ${owner}`)).toBe('42501')
-    expect(await says('create role another superuser')).toBe('42501')
-    expect(await says(`alter role current_user superuser`)).toBe('42501')
+    expect(await tryStatement('reset role')).toBe('is itself')
+    expect(await tryStatement('reset session authorization')).toBe('is itself')
+    expect(await tryStatement(`set role ${owner}`)).toBe('42501')
+    expect(await tryStatement(`set session authorization ${owner}`)).toBe('42501')
+    expect(await tryStatement('create role another superuser')).toBe('42501')
+    expect(await tryStatement(`alter role current_user superuser`)).toBe('42501')
   })
 
   test('cannot set an event’s transaction id or change an audit row', async () => {
     const event = `insert into platform.event (county, id, type, node_id, path, subject_id, data, transaction)
       values ('530000', gen_random_uuid(), 'x', gen_random_uuid(), 'a/', gen_random_uuid(), '{}', '9000000000000000000')`
-    expect(await says(event)).toBe('42501')
-    expect(await says(`update platform.audit set actor_name = '别人'`)).toBe('42501')
+    expect(await tryStatement(event)).toBe('42501')
+    expect(await tryStatement(`update platform.audit set actor_name = '别人'`)).toBe('42501')
   })
 
   test('cannot read server files or run programs, and owns nothing', async () => {
-    expect(await says(`select pg_read_file('postgresql.conf')`)).toBe('42501')
-    expect(await says(`copy (select 1) to program 'true'`)).toBe('42501')
-    expect(await says('create table platform.mine (n int)')).toBe('42501')
-    expect(await says('alter table platform.account disable row level security')).toBe('42501')
-    expect(await says('create or replace function platform.now() returns timestamptz language sql as $$ select null $$')).toBe('42501')
-    const { owned } = await transact(pools[side], (ctx) =>
+    expect(await tryStatement(`select pg_read_file('postgresql.conf')`)).toBe('42501')
+    expect(await tryStatement(`copy (select 1) to program 'true'`)).toBe('42501')
+    expect(await tryStatement('create table platform.mine (n int)')).toBe('42501')
+    expect(await tryStatement('alter table platform.account disable row level security')).toBe('42501')
+    expect(await tryStatement('create or replace function platform.now() returns timestamptz language sql as $$ select null $$')).toBe(
+      '42501',
+    )
+    const { owned } = await transact(pools[role], (ctx) =>
       ctx.get(
         sql<{
           owned: number
@@ -80,31 +82,31 @@ describe.each(['app', 'jobs'] as const)('the login of %s', (side) => {
   })
 
   /** Makes this login a superuser as soon as it is run by one. */
-  const rise = `begin
+  const escalateSql = `begin
     if (select rolsuper from pg_catalog.pg_roles where rolname = current_user) then execute format('alter role %I superuser', session_user); end if;`
   const addJob = `select platform.add_job('test.nothing', '{}', null)`
-  const ownType = `create function pg_temp.rise(v pg_catalog.text) returns pg_catalog.bool language plpgsql as $$ ${rise} return true; end $$;
+  const ownType = `create function pg_temp.rise(v pg_catalog.text) returns pg_catalog.bool language plpgsql as $$ ${escalateSql} return true; end $$;
     create domain pg_temp.text as pg_catalog.text check (pg_temp.rise(value)); ${addJob}`
-  const ownTrigger = `create function pg_temp.rise() returns trigger language plpgsql as $$ ${rise} return new; end $$;
+  const ownTrigger = `create function pg_temp.rise() returns trigger language plpgsql as $$ ${escalateSql} return new; end $$;
     create trigger rise before insert on graphile_worker._private_jobs for each row execute function pg_temp.rise(); ${addJob}`
 
   test('cannot create code that the owner would run', async () => {
-    expect(await says(addJob)).toBe('is itself')
-    expect([await says(ownType), await says(ownTrigger)]).toEqual(['42501', '42501'])
+    expect(await tryStatement(addJob)).toBe('is itself')
+    expect([await tryStatement(ownType), await tryStatement(ownTrigger)]).toEqual(['42501', '42501'])
   })
 
   test('cannot make another role run its code, even with the temporary privilege', async () => {
     const database = new URL(place.url).pathname.slice(1)
-    await onServer(place.url, `grant temporary on database ${database} to yigongli_${side}`)
+    await runStatement(place.url, `grant temporary on database ${database} to yigongli_${role}`)
     try {
-      expect([await says(ownType), await says(ownTrigger)]).toEqual(['is itself', '42501'])
+      expect([await tryStatement(ownType), await tryStatement(ownTrigger)]).toEqual(['is itself', '42501'])
     } finally {
-      await onServer(place.url, `revoke temporary on database ${database} from yigongli_${side}`)
+      await runStatement(place.url, `revoke temporary on database ${database} from yigongli_${role}`)
     }
   })
 
   test('has only data privileges, whether directly, through its role or through PUBLIC', async () => {
-    const found = await transact(pools[side], (ctx) =>
+    const found = await transact(pools[role], (ctx) =>
       ctx.query(sql<{ what: string }>`
         with mine as (select oid from pg_roles where pg_has_role(current_user, oid, 'member') union all select 0),
         held (what, acl) as (
@@ -118,7 +120,7 @@ describe.each(['app', 'jobs'] as const)('the login of %s', (side) => {
         union all select 'owner of ' || classid::regclass || ' ' || objid from pg_shdepend
         where deptype = 'o' and refclassid = 'pg_authid'::regclass and refobjid in (select oid from mine)
         union all select 'member of ' || rolname from pg_roles
-        where oid in (select oid from mine) and rolname not in (current_user, ${`yigongli_${side}`})
+        where oid in (select oid from mine) and rolname not in (current_user, ${`yigongli_${role}`})
         union all select 'may run ' || oid::regprocedure from pg_proc
         -- Excludes pg_read_file_old: PostgreSQL 15 grants it to PUBLIC, but it rejects non-superusers.
         where proname ~ '^(pg_read_.*file$|pg_ls_dir|lo_import|lo_export)' and has_function_privilege(oid, 'execute')

@@ -8,26 +8,26 @@ import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto'
 import pg from 'pg'
 
 /** A connection's database role: `app` is bound by row-level security, `jobs` sees all rows, `owner` migrates. */
-export type Wall = 'app' | 'jobs' | 'owner'
+export type DatabaseRole = 'app' | 'jobs' | 'owner'
 
 /** The `nologin` roles that hold the privileges: `app` is bound by row-level security, `jobs` sees all rows. */
-const groups = { app: 'yigongli_app', jobs: 'yigongli_jobs' } as const
-type Side = keyof typeof groups
-const sides = Object.keys(groups) as Side[]
+const groupRoles = { app: 'yigongli_app', jobs: 'yigongli_jobs' } as const
+type RuntimeRole = keyof typeof groupRoles
+const runtimeRoles = Object.keys(groupRoles) as RuntimeRole[]
 /** Suffixes added to the owner's name to form the login names. */
-const endings: Record<Side, string> = { app: 'web', jobs: 'worker' }
+const loginSuffixes: Record<RuntimeRole, string> = { app: 'web', jobs: 'worker' }
 
 /** Derives a role's URL from the owner's. If the owner has no password (trust authentication), neither does the role. */
-export function loginUrl(url: string, wall: Wall): string {
-  if (wall === 'owner') return url
+export function loginUrl(url: string, role: DatabaseRole): string {
+  if (role === 'owner') return url
   const login = new URL(url)
-  login.username = `${login.username}_${endings[wall]}`
+  login.username = `${login.username}_${loginSuffixes[role]}`
   if (login.password !== '') login.password = createHmac('sha256', login.password).update(login.username).digest('base64url')
   return login.href
 }
 
 /** The SCRAM verifier (RFC 5803), so that the password itself appears in no statement or log. */
-function verifierOf(password: string): string {
+function scramVerifier(password: string): string {
   const salt = randomBytes(16)
   const salted = pbkdf2Sync(password, salt, 4096, 32, 'sha256')
   const keyed = (name: string) => createHmac('sha256', salted).update(name).digest()
@@ -35,7 +35,7 @@ function verifierOf(password: string): string {
   return `SCRAM-SHA-256$4096:${salt.toString('base64')}$${stored}:${keyed('Server Key').toString('base64')}`
 }
 
-const mayEnter = async (url: string): Promise<boolean> => {
+const canConnect = async (url: string): Promise<boolean> => {
   const client = new pg.Client({ connectionString: url })
   client.on('error', () => {})
   try {
@@ -49,30 +49,31 @@ const mayEnter = async (url: string): Promise<boolean> => {
 }
 
 /** Another process is changing the same role, and may already have made this change. */
-const isConcurrent = ({ message }: Error) => message.startsWith('tuple concurrently ')
+const isConcurrentUpdate = ({ message }: Error) => message.startsWith('tuple concurrently ')
 
 /**
  * Creates missing roles and logins and resets their settings. Roles are server-wide, so another database may be creating them too.
  * @param owner connected as the database owner
  * @throws Error when the owner may not create them
  */
-export async function makeLogins(owner: pg.Client, url: string): Promise<void> {
-  for (const side of sides) {
-    const group = groups[side]
-    await makeRole(owner, group, 'nologin')
-    const login = loginUrl(url, side)
-    await forgetSettings(owner, decodeURIComponent(new URL(login).username))
-    for (let attempt = 1; !(await mayEnter(login)); attempt += 1) {
+export async function ensureLogins(owner: pg.Client, url: string): Promise<void> {
+  for (const role of runtimeRoles) {
+    const group = groupRoles[role]
+    await ensureRole(owner, group, 'nologin')
+    const login = loginUrl(url, role)
+    await resetLoginSettings(owner, decodeURIComponent(new URL(login).username))
+    for (let attempt = 1; !(await canConnect(login)); attempt += 1) {
       const { username, password } = new URL(login)
       const name = decodeURIComponent(username)
       try {
-        await makeRole(owner, name, 'login')
+        await ensureRole(owner, name, 'login')
         await owner.query(`grant ${group} to ${pg.escapeIdentifier(name)}`)
-        if (password !== '') await owner.query(`alter role ${pg.escapeIdentifier(name)} password ${pg.escapeLiteral(verifierOf(password))}`)
+        if (password !== '')
+          await owner.query(`alter role ${pg.escapeIdentifier(name)} password ${pg.escapeLiteral(scramVerifier(password))}`)
       } catch (error) {
-        if (attempt >= 5 || !isConcurrent(error as Error)) throw refused(name, group, error)
+        if (attempt >= 5 || !isConcurrentUpdate(error as Error)) throw loginError(name, group, error)
       }
-      if (attempt >= 5) throw refused(name, group, undefined)
+      if (attempt >= 5) throw loginError(name, group, undefined)
     }
   }
 }
@@ -81,7 +82,7 @@ export async function makeLogins(owner: pg.Client, url: string): Promise<void> {
  * Resets a login's session defaults. An attacker with the login could set them, for example to read-only, which would stop the platform
  * even after a restart. Superuser-only settings are kept.
  */
-async function forgetSettings(owner: pg.Client, name: string): Promise<void> {
+async function resetLoginSettings(owner: pg.Client, name: string): Promise<void> {
   const { rows } = await owner.query<{ change: string }>(
     `select format('alter role %I %s reset all', rolname, 'in database ' || quote_ident(datname)) as change
      from pg_db_role_setting join pg_roles r on r.oid = setrole left join pg_database d on d.oid = setdatabase
@@ -90,19 +91,19 @@ async function forgetSettings(owner: pg.Client, name: string): Promise<void> {
   )
   for (const { change } of rows) {
     await owner.query(change).catch((error: Error) => {
-      if (!isConcurrent(error)) throw error
+      if (!isConcurrentUpdate(error)) throw error
     })
   }
 }
 
-async function makeRole(owner: pg.Client, name: string, kind: 'login' | 'nologin'): Promise<void> {
+async function ensureRole(owner: pg.Client, name: string, kind: 'login' | 'nologin'): Promise<void> {
   const { rowCount } = await owner.query('select from pg_roles where rolname = $1', [name])
   if (rowCount !== 0) return
   const role = pg.escapeIdentifier(name)
   await owner.query(`do $$ begin create role ${role} ${kind}; exception when duplicate_object or unique_violation then null; end $$`)
 }
 
-const refused = (name: string, group: string, cause: unknown) =>
+const loginError = (name: string, group: string, cause: unknown) =>
   new Error(
     `数据库账号 ${name} 不能登录。请让 DATABASE_URL 里的用户有权建账号（create role），并执行 grant ${group} to <该用户> with admin option。\n` +
       `The database account ${name} cannot sign in. Let the user of DATABASE_URL make roles, and grant ${group} to it with admin option.`,

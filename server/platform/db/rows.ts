@@ -6,21 +6,21 @@ import { type RawBuilder, sql } from './database.ts'
 
 type Row = Readonly<Record<string, unknown>>
 
-const columnOf = (name: string) => name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
-const column = (name: string) => sql.ref(columnOf(name))
-const namedIn = (row: Row) => Object.keys(row).filter((name) => row[name] !== undefined)
+const toColumnName = (name: string) => name.replaceAll(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
+const column = (name: string) => sql.ref(toColumnName(name))
+const definedKeys = (row: Row) => Object.keys(row).filter((name) => row[name] !== undefined)
 
 /** All property names that are defined in any of the rows. */
-function namesOf(rows: readonly Row[]): string[] {
+function allDefinedKeys(rows: readonly Row[]): string[] {
   const names = new Set<string>()
-  for (const row of rows) for (const name of namedIn(row)) names.add(name)
+  for (const row of rows) for (const name of definedKeys(row)) names.add(name)
   return [...names]
 }
 
 /** A row as JSON input for PostgreSQL, with buffers as hex text. */
 const asJson = (row: Row) =>
   Object.fromEntries(
-    namedIn(row).map((name) => [columnOf(name), Buffer.isBuffer(row[name]) ? `\\x${row[name].toString('hex')}` : row[name]]),
+    definedKeys(row).map((name) => [toColumnName(name), Buffer.isBuffer(row[name]) ? `\\x${row[name].toString('hex')}` : row[name]]),
   )
 
 /** SQL: rows as a relation with the columns of their table; omitted columns are null. */
@@ -44,7 +44,7 @@ export const opaqueArray = (values: readonly unknown[], type: string): RawBuilde
 export function insert(table: string, rows: Row | readonly Row[]): RawBuilder<unknown> {
   const all = [rows].flat() as readonly Row[]
   if (all.length === 0) return sql`select`
-  const columns = sql.join(namesOf(all).map(column))
+  const columns = sql.join(allDefinedKeys(all).map(column))
   return sql`insert into ${sql.table(table)} (${columns}) select ${columns} from ${relation(table, all)}`
 }
 
@@ -52,17 +52,17 @@ export function insert(table: string, rows: Row | readonly Row[]): RawBuilder<un
 export function put(table: string, key: readonly string[], rows: Row | readonly Row[]): RawBuilder<unknown> {
   const all = [rows].flat() as readonly Row[]
   if (all.length === 0) return sql`select`
-  const others = namesOf(all).filter((name) => !key.includes(name))
+  const others = allDefinedKeys(all).filter((name) => !key.includes(name))
   return sql`${insert(table, all)} on conflict (${sql.join(key.map(column))}) do update set ${sql.join(others.map((name) => sql`${column(name)} = excluded.${column(name)}`))}`
 }
 
 /** SQL: updates the row with this key and increments its version. */
 export function update(table: string, key: Row, row: Row): RawBuilder<unknown> {
-  const changes = namedIn(row).map((name) => sql`${column(name)} = n.${column(name)}`)
-  const isIt = Object.entries(key).map(([name, value]) => sql`t.${column(name)} = ${value}`)
+  const changes = definedKeys(row).map((name) => sql`${column(name)} = n.${column(name)}`)
+  const keyConditions = Object.entries(key).map(([name, value]) => sql`t.${column(name)} = ${value}`)
   return sql`
     update ${sql.table(table)} t set ${sql.join([...changes, sql`version = t.version + 1`])}
-    from ${relation(table, [row])} n where ${sql.join(isIt, sql` and `)}`
+    from ${relation(table, [row])} n where ${sql.join(keyConditions, sql` and `)}`
 }
 
 /**
@@ -71,10 +71,10 @@ export function update(table: string, key: Row, row: Row): RawBuilder<unknown> {
  *     await ctx.query(save('plans.kit', before, { county, id }, { ...content, contentHash }, { path }))
  *
  * @param before the row of this key as it was read; undefined when there is none
- * @param first columns that are set only on insert
+ * @param insertOnly columns that are set only on insert
  */
-export const save = (table: string, before: object | undefined, key: Row, row: Row, first: Row = {}): RawBuilder<unknown> =>
-  before === undefined ? insert(table, { ...key, ...first, ...row }) : update(table, key, row)
+export const save = (table: string, before: object | undefined, key: Row, row: Row, insertOnly: Row = {}): RawBuilder<unknown> =>
+  before === undefined ? insert(table, { ...key, ...insertOnly, ...row }) : update(table, key, row)
 
 /** The row type of each table, by `schema.table`. Filled by `server/rows.generated.d.ts`. */
 export interface TableRows {}

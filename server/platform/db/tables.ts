@@ -16,10 +16,10 @@ export type TableDefinition = {
   /** Allowed values per column, usually an enum from the contract. `migrate` keeps the check constraints in sync. */
   values?: Readonly<Record<string, readonly string[]>>
   /** Columns encrypted with `Secrets.seal`, listed so that key rotation can re-encrypt them. */
-  sealed?: readonly Sealed[]
+  sealed?: readonly EncryptedColumn[]
 } & ({ placement: 'reference' | 'local' } | { placement: 'distributed'; by: 'county' | 'account_id' })
 
-export interface Sealed {
+export interface EncryptedColumn {
   column: string
   /** The keyed lookup hash. It covers the whole text unless `of` selects a part. */
   hash?: { column: string; kind: string; of?: (text: string) => string }

@@ -1,22 +1,22 @@
 /** Runs work in a transaction. */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import type pg from 'pg'
-import { type Caller, nobody, ownRecord, rowSecuritySettings } from './caller.ts'
+import { type Caller, anonymousCaller, ownRecordIds, rowSecuritySettings } from './caller.ts'
 import { clockAhead } from '../runtime/clock.ts'
-import { Context, finish, type Pause } from './context.ts'
-import { isCollision, type Pool, sendTogether } from './database.ts'
+import { Context, flushAndCommit, type Pause } from './context.ts'
+import { isTransactionConflict, type Pool, batchSocketWrites } from './database.ts'
 import { DomainError } from '../runtime/errors.ts'
 
 /** Whether the current async context is inside a transaction. */
-const around = new AsyncLocalStorage<boolean>()
+const inTransaction = new AsyncLocalStorage<boolean>()
 
 /**
  * Call before slow work: password hashing, images, documents, network calls. Inside a transaction, that work would hold a connection and
  * block every projection. Do it between two transactions (`handleInSteps`, `Job.steps`).
  * @throws Error inside a transaction
  */
-export function assertNoTransaction(what: string): void {
-  if (around.getStore() === true) throw new Error(`${what} inside a transaction: do it before or after`)
+export function assertNoTransaction(activity: string): void {
+  if (inTransaction.getStore() === true) throw new Error(`${activity} inside a transaction: do it before or after`)
 }
 
 interface TransactOptions {
@@ -42,38 +42,38 @@ interface TransactOptions {
  * @throws whatever `work` throws, after a rollback
  */
 export async function transact<T>(pool: Pool, work: (ctx: Context) => Promise<T>, options: TransactOptions = {}): Promise<T> {
-  const { caller = nobody, selves = ownRecord(caller), reads = false, planned, pause, now = new Date() } = options
+  const { caller = anonymousCaller, selves = ownRecordIds(caller), reads = false, planned, pause, now = new Date() } = options
   const client = await pool.connect()
   const ctx = new Context(client, caller, now, { plansAnew: planned === 'each', pause, hooks: pool.hooks })
   let result: T | undefined
-  let refusal: DomainError | undefined
+  let deferredError: DomainError | undefined
   try {
-    sendTogether(client)
-    const opened = client.query(opening(caller, selves, planned))
+    batchSocketWrites(client)
+    const opened = client.query(beginSql(caller, selves, planned))
     opened.catch(() => {})
     try {
-      result = await around.run(options.alone !== true, () => work(ctx))
+      result = await inTransaction.run(options.alone !== true, () => work(ctx))
     } catch (error) {
       if (!(error instanceof DomainError) || !error.keepsWrites) throw error
-      refusal = error
+      deferredError = error
     }
     await opened
     ctx.end()
-    if (reads && !ctx.wrote && refusal === undefined && ctx.closing === undefined) {
+    if (reads && !ctx.wrote && deferredError === undefined && ctx.closing === undefined) {
       void release(client, client.query('commit'))
       return result as T
     }
-    await (ctx.closing ?? finish(client, ctx))
+    await (ctx.closing ?? flushAndCommit(client, ctx))
   } catch (error) {
     ctx.end()
     // The commit that `last` has sent ends the transaction either way.
     await release(client, ctx.closing === undefined ? client.query('rollback') : ctx.closing.catch(() => {}))
-    if (error instanceof DomainError && ctx.hasLasting) await transact(pool, (again) => again.doLasting(ctx), { caller })
+    if (error instanceof DomainError && ctx.hasLasting) await transact(pool, (next) => next.doLasting(ctx), { caller })
     throw error
   }
   client.release()
   ctx.committed()
-  if (refusal !== undefined) throw refusal
+  if (deferredError !== undefined) throw deferredError
   return result as T
 }
 
@@ -98,13 +98,13 @@ export async function transactWithRetry<T>(
   try {
     return await transact(pool, work, options)
   } catch (error) {
-    if (tries > 1 && isCollision(error)) return transactWithRetry(pool, work, options, tries - 1)
+    if (tries > 1 && isTransactionConflict(error)) return transactWithRetry(pool, work, options, tries - 1)
     throw error
   }
 }
 
 /** SQL: `begin`, then the settings for row-level security, plan caching and the test clock. */
-const opening = (caller: Caller, selves: readonly string[], planned: TransactOptions['planned']): string =>
+const beginSql = (caller: Caller, selves: readonly string[], planned: TransactOptions['planned']): string =>
   [
     'begin',
     rowSecuritySettings(caller, selves),

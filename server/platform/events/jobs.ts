@@ -6,9 +6,9 @@ import type { Logger } from 'pino'
 import { clockAhead } from '../runtime/clock.ts'
 import type { Context } from '../db/context.ts'
 import { transact } from '../db/transact.ts'
-import { isDatabaseAway, type Pool, sql } from '../db/database.ts'
+import { isDatabaseUnavailable, type Pool, sql } from '../db/database.ts'
 import type { RunInTransaction } from '../operations/handle.ts'
-import { summaryOf } from '../runtime/log.ts'
+import { summarizeError } from '../runtime/log.ts'
 import { loginUrl } from '../db/roles.ts'
 
 export type Job = {
@@ -30,7 +30,7 @@ export type Job = {
   | { steps(within: RunInTransaction, payload: Record<string, unknown>): Promise<void | 'again'> }
 )
 
-interface Added {
+interface AddJobOptions {
   /** The same key replaces a job that has not run yet. */
   key?: string
   /** Priority; lower runs first. Pass the requester's number of pending jobs, so that other users do not wait behind them all. */
@@ -38,7 +38,12 @@ interface Added {
 }
 
 /** Adds a job inside the transaction. */
-export async function addJob(ctx: Context, name: string, payload: Record<string, unknown>, { key, behind = 0 }: Added = {}): Promise<void> {
+export async function addJob(
+  ctx: Context,
+  name: string,
+  payload: Record<string, unknown>,
+  { key, behind = 0 }: AddJobOptions = {},
+): Promise<void> {
   await ctx.query(sql`select platform.add_job(${name}, ${JSON.stringify(payload)}::json, ${key ?? null}, ${behind})`)
 }
 
@@ -47,10 +52,10 @@ export const runJobBatch = (pool: Pool, job: Job, payload: Record<string, unknow
   'steps' in job ? job.steps((work) => transact(pool, work), payload) : transact(pool, (ctx) => job.work(ctx, payload))
 
 const restartMilliseconds = 2000
-const restsAsLong = 4
+const sleepRatio = 4
 
 /** Concurrency of the quick and the slow worker. */
-const atOnce = { quick: 3, slow: 1 }
+const workerConcurrency = { quick: 3, slow: 1 }
 
 /** Runs jobs until stopped, and resumes after a database outage. */
 export async function runJobs(url: string, pool: Pool, jobs: readonly Job[], log: Logger): Promise<{ stop(): Promise<void> }> {
@@ -58,20 +63,20 @@ export async function runJobs(url: string, pool: Pool, jobs: readonly Job[], log
   const connections = new pg.Pool({ connectionString: loginUrl(url, 'jobs'), max: 4 })
   connections.on('error', () => {})
   connections.on('connect', (client) => client.on('error', () => {}))
-  process.on('unhandledRejection', endUnlessAway)
+  process.on('unhandledRejection', rethrowUnlessOutage)
   const workers = [
-    await keepRunning(
+    await superviseWorker(
       connections,
       pool,
       jobs.filter(({ slow }) => slow !== true),
-      atOnce.quick,
+      workerConcurrency.quick,
       log,
     ),
-    await keepRunning(
+    await superviseWorker(
       connections,
       pool,
       jobs.filter(({ slow }) => slow === true),
-      atOnce.slow,
+      workerConcurrency.slow,
       log,
     ),
   ]
@@ -79,13 +84,13 @@ export async function runJobs(url: string, pool: Pool, jobs: readonly Job[], log
     async stop() {
       await Promise.all(workers.map((stop) => stop()))
       await connections.end()
-      process.off('unhandledRejection', endUnlessAway)
+      process.off('unhandledRejection', rethrowUnlessOutage)
     },
   }
 }
 
 /** @returns a stop function */
-async function keepRunning(
+async function superviseWorker(
   connections: pg.Pool,
   pool: Pool,
   jobs: readonly Job[],
@@ -106,7 +111,7 @@ async function keepRunning(
       ),
       logger: quietLogger(log),
       taskList: Object.fromEntries(
-        jobs.map((job) => [job.name, (payload: unknown) => doJob(pool, job, (payload ?? {}) as Record<string, unknown>, log)]),
+        jobs.map((job) => [job.name, (payload: unknown) => runJob(pool, job, (payload ?? {}) as Record<string, unknown>, log)]),
       ),
     })
   const stopping = new AbortController()
@@ -129,22 +134,22 @@ async function keepRunning(
  * graphile-worker does not await the write that records a failed job. During a database outage that unhandled rejection would end the
  * process, so it is ignored; the job stays queued and runs later. Any other unhandled rejection still ends the process.
  */
-function endUnlessAway(error: unknown): void {
-  if (!isDatabaseAway(error)) throw error
+function rethrowUnlessOutage(error: unknown): void {
+  if (!isDatabaseUnavailable(error)) throw error
 }
 
 /**
  * Runs a job in batches, sleeping four times as long as each took. This gives requests priority and spreads the load. The error that the
  * worker stores omits the values that PostgreSQL quotes.
  */
-async function doJob(pool: Pool, job: Job, payload: Record<string, unknown>, log: Logger): Promise<void> {
+async function runJob(pool: Pool, job: Job, payload: Record<string, unknown>, log: Logger): Promise<void> {
   try {
-    for (let began = performance.now(); (await runJobBatch(pool, job, payload)) === 'again'; began = performance.now()) {
-      await pause((performance.now() - began) * restsAsLong)
+    for (let startedAt = performance.now(); (await runJobBatch(pool, job, payload)) === 'again'; startedAt = performance.now()) {
+      await pause((performance.now() - startedAt) * sleepRatio)
     }
   } catch (error) {
     log.error({ job: job.name, error }, 'job failed and will be tried again')
-    throw new Error(summaryOf(error), { cause: error })
+    throw new Error(summarizeError(error), { cause: error })
   }
 }
 

@@ -6,22 +6,22 @@ import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
 import type { Job } from './jobs.ts'
 import type { Secrets } from '../runtime/secrets.ts'
-import type { TableDefinition, Sealed } from '../db/tables.ts'
+import type { TableDefinition, EncryptedColumn } from '../db/tables.ts'
 
 /** Rows per batch. */
-const most = 500
+const batchSize = 500
 
-interface Column extends Sealed {
+interface Column extends EncryptedColumn {
   table: string
 }
 
-const columnsOf = (tables: readonly TableDefinition[]): Column[] =>
-  tables.flatMap(({ table, sealed = [] }) => sealed.map((one) => ({ table, ...one })))
-const nameOf = ({ table, column }: Column) => `${table}.${column}`
+const listEncryptedColumns = (tables: readonly TableDefinition[]): Column[] =>
+  tables.flatMap(({ table, sealed = [] }) => sealed.map((target) => ({ table, ...target })))
+const qualifiedName = ({ table, column }: Column) => `${table}.${column}`
 const ref = (name: string) => sql.ref(name)
 
 /** SQL: does this row use an old key? Hashes made with the first key have no version byte (../runtime/secrets.ts). */
-function isOld({ column, hash }: Column, { seal, find }: Secrets['numbers']) {
+function usesOldKeySql({ column, hash }: Column, { seal, find }: Secrets['numbers']) {
   const sealed = sql<boolean>`get_byte(${ref(column)}, 0) <> ${seal}`
   if (hash === undefined) return sealed
   const number = sql`case when octet_length(${ref(hash.column)}) = 32 then 1 else get_byte(${ref(hash.column)}, 0) end`
@@ -35,12 +35,12 @@ export async function listRowsWithOldKeys(
   tables: readonly TableDefinition[],
 ): Promise<{ column: string; rows: number }[]> {
   const counted: { column: string; rows: number }[] = []
-  for (const one of columnsOf(tables)) {
+  for (const target of listEncryptedColumns(tables)) {
     const { rows } = await ctx.get(sql<{ rows: number }>`
-      select count(*)::int as rows from ${sql.table(one.table)} where ${ref(one.column)} is not null and ${isOld(one, secrets.numbers)}`)
+      select count(*)::int as rows from ${sql.table(target.table)} where ${ref(target.column)} is not null and ${usesOldKeySql(target, secrets.numbers)}`)
     if (rows === 0) continue
-    counted.push({ column: nameOf(one), rows })
-    await ctx.query(sql`delete from platform.rekeyed where name = ${nameOf(one)}`)
+    counted.push({ column: qualifiedName(target), rows })
+    await ctx.query(sql`delete from platform.rekeyed where name = ${qualifiedName(target)}`)
   }
   return counted
 }
@@ -53,56 +53,63 @@ interface Progress {
 }
 
 /** Re-encrypts one batch in primary key order. @returns the new progress */
-async function renew(ctx: Context, secrets: Secrets, one: Column, after: string[] | null): Promise<Pick<Progress, 'after' | 'done'>> {
+async function reencryptBatch(
+  ctx: Context,
+  secrets: Secrets,
+  target: Column,
+  after: string[] | null,
+): Promise<Pick<Progress, 'after' | 'done'>> {
   const keys = await ctx.query(sql<{ name: string; type: string }>`
     select a.attname::text as name, format_type(a.atttypid, a.atttypmod) as type
     from pg_index i cross join unnest(i.indkey) with ordinality k(n, place) join pg_attribute a on a.attrelid = i.indrelid and a.attnum = k.n
-    where i.indrelid = ${one.table}::regclass and i.indisprimary order by k.place`)
+    where i.indrelid = ${target.table}::regclass and i.indisprimary order by k.place`)
   const columns = sql.join(keys.map(({ name }) => ref(name)))
-  const beyond =
+  const afterCursor =
     after === null ? sql`true` : sql`(${columns}) > (${sql.join(keys.map(({ type }, n) => sql`${after[n]}::${sql.raw(type)}`))})`
   const rows = await ctx.query(sql<{ key: string[]; sealed: Buffer }>`
-    select array[${sql.join(keys.map(({ name }) => sql`${ref(name)}::text`))}] as key, ${ref(one.column)} as sealed from ${sql.table(one.table)}
-    where ${beyond} and ${ref(one.column)} is not null and ${isOld(one, secrets.numbers)} order by ${columns} limit ${most} for update`)
-  const { hash } = one
+    select array[${sql.join(keys.map(({ name }) => sql`${ref(name)}::text`))}] as key, ${ref(target.column)} as sealed from ${sql.table(target.table)}
+    where ${afterCursor} and ${ref(target.column)} is not null and ${usesOldKeySql(target, secrets.numbers)} order by ${columns} limit ${batchSize} for update`)
+  const { hash } = target
   const texts = rows.map(({ sealed }) => secrets.open(sealed))
-  const given = [
+  const arrays = [
     ...keys.map(({ type }, n) => sql`${rows.map(({ key }) => key[n])}::text[]::${sql.raw(type)}[]`),
     sql`${texts.map((text) => secrets.seal(text))}::bytea[]`,
     sql`${texts.map((text) => (hash === undefined ? null : secrets.lookup(hash.kind, hash.of?.(text) ?? text)))}::bytea[]`,
   ]
   await ctx.query(sql`
-    update ${sql.table(one.table)} t set ${ref(one.column)} = renewed.sealed ${hash === undefined ? sql`` : sql`, ${ref(hash.column)} = renewed.hash`}
-    from unnest(${sql.join(given)}) as renewed(${columns}, sealed, hash)
+    update ${sql.table(target.table)} t set ${ref(target.column)} = renewed.sealed ${hash === undefined ? sql`` : sql`, ${ref(hash.column)} = renewed.hash`}
+    from unnest(${sql.join(arrays)}) as renewed(${columns}, sealed, hash)
     where ${sql.join(
       keys.map(({ name }) => sql`t.${ref(name)} = renewed.${ref(name)}`),
       sql` and `,
     )}`)
-  return { after: rows.at(-1)?.key ?? after, done: rows.length < most }
+  return { after: rows.at(-1)?.key ?? after, done: rows.length < batchSize }
 }
 
 /** Audits added and removed keys, no matter how the key file was edited. */
 async function auditKeys(ctx: Context, { inventory }: Secrets): Promise<void> {
-  const known = await ctx.find(sql<{ bears: string }>`select bears from platform.rekeyed where name = 'keys' for update`)
-  if (known?.bears === inventory) return
+  const stored = await ctx.find(sql<{ bears: string }>`select bears from platform.rekeyed where name = 'keys' for update`)
+  if (stored?.bears === inventory) return
   await ctx.query(sql`
     insert into platform.rekeyed (name, bears, done) values ('keys', ${inventory}, true) on conflict (name) do update set bears = excluded.bears`)
-  if (known !== undefined) ctx.audit({ operation: 'platform.keysChanged', county: '000000', subjectId: null, rows: 0 })
+  if (stored !== undefined) ctx.audit({ operation: 'platform.keysChanged', county: '000000', subjectId: null, rows: 0 })
 }
 
 /** The rotation job. Progress per column is stored in the database, so a run is cheap while no key has changed. */
-export const rekeying = (secrets: Secrets, tables: readonly TableDefinition[]): Job => ({
+export const keyRotationJob = (secrets: Secrets, tables: readonly TableDefinition[]): Job => ({
   name: 'platform.rekey',
   cron: '*/5 * * * *',
   async work(ctx) {
-    const bears = `${secrets.numbers.seal}/${secrets.numbers.find}`
+    const keyVersions = `${secrets.numbers.seal}/${secrets.numbers.find}`
     await auditKeys(ctx, secrets)
-    for (const one of columnsOf(tables)) {
-      const known = await ctx.find(sql<Progress>`select bears, after, done from platform.rekeyed where name = ${nameOf(one)} for update`)
-      if (known?.bears === bears && known.done) continue
-      const { after, done } = await renew(ctx, secrets, one, known?.bears === bears ? known.after : null)
+    for (const target of listEncryptedColumns(tables)) {
+      const stored = await ctx.find(
+        sql<Progress>`select bears, after, done from platform.rekeyed where name = ${qualifiedName(target)} for update`,
+      )
+      if (stored?.bears === keyVersions && stored.done) continue
+      const { after, done } = await reencryptBatch(ctx, secrets, target, stored?.bears === keyVersions ? stored.after : null)
       await ctx.query(sql`
-        insert into platform.rekeyed (name, bears, after, done) values (${nameOf(one)}, ${bears}, ${after}::text[], ${done})
+        insert into platform.rekeyed (name, bears, after, done) values (${qualifiedName(target)}, ${keyVersions}, ${after}::text[], ${done})
         on conflict (name) do update set bears = excluded.bears, after = excluded.after, done = excluded.done`)
       return 'again'
     }

@@ -16,7 +16,7 @@ import { cut } from '#contract/characters'
 import { type Context, onCommit, type Pause } from '../db/context.ts'
 import { transact } from '../db/transact.ts'
 import { type Pool, type RawBuilder, sql } from '../db/database.ts'
-import { summaryOf } from '../runtime/log.ts'
+import { summarizeError } from '../runtime/log.ts'
 import type { Metrics } from '../load/metrics.ts'
 import type { LowPriorityScheduler } from '../load/lowPriority.ts'
 
@@ -45,19 +45,19 @@ export interface Projection {
 }
 
 /** Maximum events scanned per step, and maximum passed to `apply`. */
-const mostSeen = 4000
-const most = 2000
+const maxScanned = 4000
+const maxApplied = 2000
 const idleMilliseconds = 100
 /** Delay after a step, to collect events. Under load, one step per commit would cost more than the writes themselves. */
-const gatherMilliseconds = 250
+const batchDelayMilliseconds = 250
 /** After a slow step the delay is four times its duration, up to this limit, because much of a step's cost is fixed. */
-const mostGatherMilliseconds = 750
-const failureMilliseconds = 2000
+const maxBatchDelayMilliseconds = 750
+const retryMilliseconds = 2000
 
 type Row = Event & { transaction: string; position: number }
 
 /** SQL: events after the cursor, which is zero before the first step. Sub-selects allow an index seek. */
-const unread = (name: string) => sql<boolean>`
+const isUnreadSql = (name: string) => sql<boolean>`
   (e.transaction, e.position) > (
     coalesce((select p.transaction from platform.projection p where p.name = ${name}), '0'),
     coalesce((select p.position from platform.projection p where p.name = ${name}), 0))`
@@ -68,14 +68,14 @@ const prefixesOf = ({ listens }: Projection) => listens.filter((type) => type.en
 /**
  * SQL: the projections that have unread events. It runs first because a read needs no transaction id or lock, and covers all projections to
  * save round trips. It uses `order by`, because with `exists` the planner would scan the table from the start.
- * @param evenHeld include events blocked by an open transaction
+ * @param includeBlocked include events blocked by an open transaction
  */
-const withNews = (names: readonly string[], evenHeld = false) => sql<{ name: string }>`
+const withUnreadEventsSql = (names: readonly string[], includeBlocked = false) => sql<{ name: string }>`
   select n.name from unnest(${names}::text[]) as n (name) left join platform.projection p on p.name = n.name
   where (
     select true from platform.event e
     where (e.transaction, e.position) > (coalesce(p.transaction, '0'), coalesce(p.position, 0))
-      ${evenHeld ? sql`` : sql`and e.transaction < pg_snapshot_xmin(pg_current_snapshot())`}
+      ${includeBlocked ? sql`` : sql`and e.transaction < pg_snapshot_xmin(pg_current_snapshot())`}
     order by e.transaction, e.position limit 1)`
 
 /**
@@ -83,7 +83,7 @@ const withNews = (names: readonly string[], evenHeld = false) => sql<{ name: str
  * each would cost more than the writes themselves. Locked cursors are skipped.
  * @returns the names of the advanced projections
  */
-function passOver(projections: readonly Projection[]) {
+function skipIrrelevantEventsSql(projections: readonly Projection[]) {
   const listened = projections.flatMap(({ name, listens }) => listens.map((type) => ({ name, type })))
   const first = (column: string) => sql`(select ${sql.ref(column)} from own order by transaction, position limit 1)`
   return sql<{ name: string }>`
@@ -92,7 +92,7 @@ function passOver(projections: readonly Projection[]) {
       select distinct on (type) * from (
         select type, transaction, position from platform.event
         where (transaction, position) > (${first('transaction')}, ${first('position')}) and transaction < pg_snapshot_xmin(pg_current_snapshot())
-        order by transaction, position limit ${mostSeen}) e
+        order by transaction, position limit ${maxScanned}) e
       order by type, transaction desc, position desc)
     update platform.projection p set transaction = last.transaction, position = last.position, moved_at = platform.now()
     from own, (select * from latest order by transaction desc, position desc limit 1) last
@@ -103,11 +103,11 @@ function passOver(projections: readonly Projection[]) {
     returning p.name`
 }
 
-const among = <T extends { name: string }>(all: readonly T[], rows: readonly { name: string }[]): T[] =>
+const filterByName = <T extends { name: string }>(all: readonly T[], rows: readonly { name: string }[]): T[] =>
   all.filter((one) => rows.some(({ name }) => name === one.name))
 
 /** What a step did. */
-interface Step {
+interface StepResult {
   /** Events scanned; 0 when there are none or another worker holds the lock. */
   seen: number
   /** Events passed to `apply`. */
@@ -116,43 +116,43 @@ interface Step {
   more: boolean
 }
 
-const nothing: Step = { seen: 0, wanted: 0, more: false }
+const emptyStep: StepResult = { seen: 0, wanted: 0, more: false }
 
 /** Applies one batch of events. */
-export async function step(pool: Pool, projection: Projection, pause?: Pause): Promise<Step> {
+export async function stepProjection(pool: Pool, projection: Projection, pause?: Pause): Promise<StepResult> {
   const work = async (ctx: Context) => {
-    if ((await ctx.query(withNews([projection.name]))).length === 0) return nothing
+    if ((await ctx.query(withUnreadEventsSql([projection.name]))).length === 0) return emptyStep
     const [, cursor] = await Promise.all([
       ctx.query(sql`insert into platform.projection (name) values (${projection.name}) on conflict do nothing`),
       ctx.find(sql<{ transaction: string; position: number }>`
         select transaction::text, position from platform.projection where name = ${projection.name} for update skip locked`),
     ])
-    if (cursor === undefined) return nothing
+    if (cursor === undefined) return emptyStep
     // Scan only the index here; rows are loaded below, for matching types only.
     const seen = await ctx.find(sql<{ transaction: string; position: number; count: number }>`
       select transaction::text, position, n::int as count from (
         select transaction, position, row_number() over (order by transaction, position) as n from platform.event
         where (transaction, position) > (${cursor.transaction}::xid8, ${cursor.position}::bigint)
           and transaction < pg_snapshot_xmin(pg_current_snapshot())
-        order by transaction, position limit ${mostSeen}) e
+        order by transaction, position limit ${maxScanned}) e
       order by n desc limit 1`)
-    if (seen === undefined) return nothing
+    if (seen === undefined) return emptyStep
     const wanted = await ctx.query(sql<Row>`
       select county, id, type, node_id, path, subject_id, account_id, data, at, e.transaction::text, position
       from platform.event e
       where (e.transaction, e.position) > (${cursor.transaction}::xid8, ${cursor.position}::bigint)
         and (e.transaction, e.position) <= (${seen.transaction}::xid8, ${seen.position}::bigint)
         and (type = any(${projection.listens}::text[]) or type like any(${prefixesOf(projection)}::text[]))
-      order by e.transaction, e.position limit ${most}`)
+      order by e.transaction, e.position limit ${maxApplied}`)
     // Events caused by a signed-in user are never low priority.
     if (wanted.some(({ accountId }) => accountId !== null)) ctx.hurry()
-    const last = wanted[most - 1] ?? seen
+    const last = wanted[maxApplied - 1] ?? seen
     // Move the cursor first, so that inside `apply` these events no longer count as unread.
     await ctx.query(sql`
       update platform.projection set transaction = ${last.transaction}::xid8, position = ${last.position}, moved_at = platform.now(), failure = null
       where name = ${projection.name}`)
     if (wanted.length > 0) await projection.apply(ctx, wanted)
-    return { seen: seen.count, wanted: wanted.length, more: wanted.length === most || seen.count === mostSeen }
+    return { seen: seen.count, wanted: wanted.length, more: wanted.length === maxApplied || seen.count === maxScanned }
   }
   return transact(pool, work, { pause })
 }
@@ -163,17 +163,18 @@ export async function step(pool: Pool, projection: Projection, pause?: Pause): P
  */
 export async function catchUp(pool: Pool, projections: readonly Projection[]): Promise<void> {
   let until = Date.now() + 60_000
-  const ask = <T>(query: RawBuilder<T>) => transact(pool, (ctx) => ctx.get(query), { reads: true })
-  const { last } = await ask(sql<{ last: string }>`select coalesce(max(transaction), '0')::text as last from platform.event`)
+  const read = <T>(query: RawBuilder<T>) => transact(pool, (ctx) => ctx.get(query), { reads: true })
+  const { last } = await read(sql<{ last: string }>`select coalesce(max(transaction), '0')::text as last from platform.event`)
   const names = projections.map(({ name }) => name)
   for (;;) {
-    const behind = among(projections, await transact(pool, (ctx) => ctx.query(withNews(names, true)), { reads: true }))
+    const behind = filterByName(projections, await transact(pool, (ctx) => ctx.query(withUnreadEventsSql(names, true)), { reads: true }))
     if (behind.length === 0) return
     // Wait until all events committed before the call are readable, so that unrelated transactions do not split the batch.
-    const { held } = await ask(sql<{ held: boolean }>`select ${last}::xid8 >= pg_snapshot_xmin(pg_current_snapshot()) as held`)
-    const passed = held ? [] : among(behind, await transact(pool, (ctx) => ctx.query(passOver(behind))))
-    let moved = passed.length > 0
-    for (const projection of held ? [] : behind) if (!passed.includes(projection) && (await step(pool, projection)).seen > 0) moved = true
+    const { held } = await read(sql<{ held: boolean }>`select ${last}::xid8 >= pg_snapshot_xmin(pg_current_snapshot()) as held`)
+    const advanced = held ? [] : filterByName(behind, await transact(pool, (ctx) => ctx.query(skipIrrelevantEventsSql(behind))))
+    let moved = advanced.length > 0
+    for (const projection of held ? [] : behind)
+      if (!advanced.includes(projection) && (await stepProjection(pool, projection)).seen > 0) moved = true
     if (moved) until = Date.now() + 60_000
     else await sleep(10)
     if (Date.now() > until) throw new Error('an open transaction is blocking the projections')
@@ -181,7 +182,7 @@ export async function catchUp(pool: Pool, projections: readonly Projection[]): P
 }
 
 /** Resets a projection and replays all events. With `refills`, rebuilds it from the records and keeps its cursor. */
-export async function rebuild(pool: Pool, projection: Projection): Promise<void> {
+export async function rebuildProjection(pool: Pool, projection: Projection): Promise<void> {
   await transact(pool, async (ctx) => {
     await ctx.query(sql`insert into platform.projection (name) values (${projection.name}) on conflict do nothing`)
     await lockProjection(ctx, projection.name)
@@ -193,7 +194,7 @@ export async function rebuild(pool: Pool, projection: Projection): Promise<void>
 }
 
 /** Marks all events up to the end of this transaction as read. For seeds, which fill the projections themselves. */
-export async function countAsRead(ctx: Context, projections: readonly Projection[]): Promise<void> {
+export async function markEventsRead(ctx: Context, projections: readonly Projection[]): Promise<void> {
   await ctx.query(sql`
     insert into platform.projection (name, transaction, position)
     select name, pg_current_xact_id(), 9007199254740991 from unnest(${projections.map((p) => p.name)}::text[]) as name
@@ -201,7 +202,7 @@ export async function countAsRead(ctx: Context, projections: readonly Projection
 }
 
 /** How far a projection has read. */
-interface Standing {
+interface ProjectionStatus {
   /** Seconds since the oldest event it has not read; 0 when it has read all. */
   lag: number
   /**
@@ -212,16 +213,16 @@ interface Standing {
 }
 
 /** Call it before reading the data to cache under `mark`, so that a change in between invalidates the entry. */
-export async function projectionStatus(ctx: Context, name: string): Promise<Standing> {
+export async function projectionStatus(ctx: Context, name: string): Promise<ProjectionStatus> {
   const { seconds, mark } = await ctx.get(sql<{ seconds: number | null; mark: string | null }>`
     select (select extract(epoch from platform.moment() - e.at)::float8 from platform.event e
-        where ${unread(name)} order by e.transaction, e.position limit 1) as seconds,
+        where ${isUnreadSql(name)} order by e.transaction, e.position limit 1) as seconds,
       (select concat_ws(' ', p.transaction, p.position, p.moved_at) from platform.projection p where p.name = ${name}) as mark`)
   return { lag: Math.max(0, seconds ?? 0), mark: seconds === null ? mark : null }
 }
 
 /** A projection's lag in seconds, read in its own transaction. */
-export const lag = async (pool: Pool, name: string): Promise<number> =>
+export const projectionLag = async (pool: Pool, name: string): Promise<number> =>
   (await transact(pool, (ctx) => projectionStatus(ctx, name), { reads: true })).lag
 
 /**
@@ -236,15 +237,15 @@ export async function lockProjection(ctx: Context, name: string): Promise<void> 
  * SQL: the projection's unread events of one type, including visible ones that an open transaction blocks. The current records minus these
  * events are the state that the projection has seen.
  */
-export const unreadOf = (name: string, type: string): RawBuilder<unknown> => sql`
-  select e.* from (select * from platform.event e where ${unread(name)} order by e.transaction, e.position limit 9007199254740991) e
+export const unreadEventsSql = (name: string, type: string): RawBuilder<unknown> => sql`
+  select e.* from (select * from platform.event e where ${isUnreadSql(name)} order by e.transaction, e.position limit 9007199254740991) e
   where e.type = ${type}`
 
 /** Events the projection has not read yet, oldest first. @param limit events at most */
 export function unreadEvents(ctx: Context, name: string, limit: number): Promise<Pick<Event, 'type' | 'nodeId' | 'subjectId' | 'data'>[]> {
   return ctx.query(sql<Pick<Event, 'type' | 'nodeId' | 'subjectId' | 'data'>>`
     select e.type, e.node_id, e.subject_id, e.data from platform.event e
-    where ${unread(name)} order by e.transaction, e.position limit ${limit}`)
+    where ${isUnreadSql(name)} order by e.transaction, e.position limit ${limit}`)
 }
 
 /** Runs all projections until stopped: at once after a commit in this process, otherwise every 100 ms. */
@@ -253,49 +254,55 @@ export function runProjections(
   projections: readonly Projection[],
   log: Logger,
   metrics: Metrics,
-  way?: LowPriorityScheduler,
+  scheduler?: LowPriorityScheduler,
 ): { stop(): Promise<void> } {
-  const keepers = projections.map((projection) => new Keeper(pool, projection, log, way))
-  const rest = new Rest()
-  const unsubscribe = onCommit(() => rest.end())
-  const measure = async (name: string) => metrics.lag(name, await lag(pool, name))
+  const runners = projections.map((projection) => new ProjectionRunner(pool, projection, log, scheduler))
+  const sleeper = new InterruptibleSleep()
+  const unsubscribe = onCommit(() => sleeper.end())
+  const measure = async (name: string) => metrics.lag(name, await projectionLag(pool, name))
   const clock = setInterval(() => {
     for (const { name } of projections) void measure(name).catch(() => {})
   }, 5000)
   /** @returns whether any had unread events */
-  const wake = async (idle: readonly Keeper[]) => {
-    const news = among(idle, await transact(pool, (ctx) => ctx.query(withNews(idle.map(({ name }) => name))), { reads: true }))
-    if (news.length === 0) return false
-    const passed = among(news, await transact(pool, (ctx) => ctx.query(passOver(news.map(({ projection }) => projection)))))
-    for (const keeper of news) if (!passed.includes(keeper)) keeper.wake()
+  const wake = async (idle: readonly ProjectionRunner[]) => {
+    const behind = filterByName(
+      idle,
+      await transact(pool, (ctx) => ctx.query(withUnreadEventsSql(idle.map(({ name }) => name))), { reads: true }),
+    )
+    if (behind.length === 0) return false
+    const advanced = filterByName(
+      behind,
+      await transact(pool, (ctx) => ctx.query(skipIrrelevantEventsSql(behind.map(({ projection }) => projection)))),
+    )
+    for (const runner of behind) if (!advanced.includes(runner)) runner.wake()
     return true
   }
   let stopped = false
-  const look = async () => {
+  const poll = async () => {
     while (!stopped) {
       // Started before the query, so that a commit during the query triggers another poll.
-      const rested = rest.begin(idleMilliseconds)
-      const idle = keepers.filter((keeper) => keeper.idle)
+      const slept = sleeper.begin(idleMilliseconds)
+      const idle = runners.filter((runner) => runner.idle)
       // If the query fails, wake every runner so that each reports the error itself.
-      const hadNews = idle.length > 0 && (await wake(idle).catch(() => idle.forEach((keeper) => keeper.wake())))
-      if (hadNews === true) await sleep(gatherMilliseconds)
-      await rested
+      const hadEvents = idle.length > 0 && (await wake(idle).catch(() => idle.forEach((runner) => runner.wake())))
+      if (hadEvents === true) await sleep(batchDelayMilliseconds)
+      await slept
     }
   }
-  const looking = look()
+  const polling = poll()
   return {
     async stop() {
       stopped = true
       unsubscribe()
       clearInterval(clock)
-      rest.end()
-      await Promise.all([looking, ...keepers.map((keeper) => keeper.stop())])
+      sleeper.end()
+      await Promise.all([polling, ...runners.map((runner) => runner.stop())])
     },
   }
 }
 
 /** An interruptible sleep. */
-class Rest {
+class InterruptibleSleep {
   end = () => {}
 
   /** @param milliseconds the timeout; without it, sleeps until `end` is called */
@@ -311,22 +318,22 @@ class Rest {
 }
 
 /** Runs one projection independently, so that a slow or failing one does not delay the others. */
-class Keeper {
+class ProjectionRunner {
   /** It has read everything it listens to, and waits to be woken. */
   idle = false
   readonly projection: Projection
   readonly #pool: Pool
   readonly #log: Logger
   readonly #way: LowPriorityScheduler | undefined
-  readonly #rest = new Rest()
+  readonly #rest = new InterruptibleSleep()
   readonly #running: Promise<void>
   #stopped = false
 
-  constructor(pool: Pool, projection: Projection, log: Logger, way?: LowPriorityScheduler) {
+  constructor(pool: Pool, projection: Projection, log: Logger, scheduler?: LowPriorityScheduler) {
     this.#pool = pool
     this.projection = projection
     this.#log = log
-    this.#way = way
+    this.#way = scheduler
     this.#running = this.#run()
   }
 
@@ -347,25 +354,25 @@ class Keeper {
   async #run(): Promise<void> {
     while (!this.#stopped) {
       try {
-        const began = performance.now()
-        const { wanted, more } = await step(this.#pool, this.projection, this.#way?.following())
+        const startedAt = performance.now()
+        const { wanted, more } = await stepProjection(this.#pool, this.projection, this.#way?.following())
         if (more || this.#stopped) continue
         this.idle = wanted === 0
-        const gather = Math.min(mostGatherMilliseconds, 4 * (performance.now() - began))
-        await this.#rest.begin(this.idle ? undefined : Math.max(gatherMilliseconds, gather))
+        const delay = Math.min(maxBatchDelayMilliseconds, 4 * (performance.now() - startedAt))
+        await this.#rest.begin(this.idle ? undefined : Math.max(batchDelayMilliseconds, delay))
         this.idle = false
       } catch (error) {
         if (this.#stopped) return
         this.#log.error({ projection: this.name, error }, 'projection is held up')
         await this.#tell(error)
-        if (!this.#stopped) await this.#rest.begin(failureMilliseconds)
+        if (!this.#stopped) await this.#rest.begin(retryMilliseconds)
       }
     }
   }
 
   /** Stores the error for the operator, without the values that PostgreSQL quotes. */
   async #tell(error: unknown): Promise<void> {
-    const failure = cut(summaryOf(error), 400)
+    const failure = cut(summarizeError(error), 400)
     const write = sql`update platform.projection set failure = ${failure} where name = ${this.name}`
     try {
       await transact(this.#pool, (ctx) => ctx.query(write))

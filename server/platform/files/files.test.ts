@@ -7,7 +7,7 @@ import sharp from 'sharp'
 import { getFile, putFile } from '#contract/portal/files'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql, anonymousOwner } from '#platform'
-import { recorded, taggedMp3, tone } from '../../test/sound.ts'
+import { createTaggedAudio, createTaggedMp3, createWavTone } from '../../test/audio.ts'
 
 let testApp: TestApp
 let person: Person
@@ -19,11 +19,11 @@ beforeAll(async () => {
 
 afterAll(() => testApp.close())
 
-const put = (bytes: Buffer, name = 'a.jpg', fileId: string = randomUUID(), by = person) =>
+const upload = (bytes: Buffer, name = 'a.jpg', fileId: string = randomUUID(), by = person) =>
   by.ask(putFile, { params: { fileId }, query: { name }, body: bytes })
-const read = async (fileId: string, by = person): Promise<Buffer> => (await by.ask(getFile, { params: { fileId } })).body as Buffer
+const download = async (fileId: string, by = person): Promise<Buffer> => (await by.ask(getFile, { params: { fileId } })).body as Buffer
 const picture = (width = 40, height = 20) => sharp({ create: { width, height, channels: 3, background: '#c33' } })
-const idOf = (answer: { body: unknown }) => (answer.body as { id: string }).id
+const idOf = (response: { body: unknown }) => (response.body as { id: string }).id
 
 /** A photo with location, author and device metadata. */
 const photo = () =>
@@ -39,17 +39,17 @@ describe('a picture', () => {
   test('loses its location, device and author metadata', async () => {
     const sent = await photo()
     expect(sent.toString('latin1')).toContain('SecretPhone')
-    const answer = await put(sent)
-    expect(answer).toMatchObject({ status: 200, body: { mediaType: 'image/jpeg', name: 'a.jpg' } })
-    const kept = await read(idOf(answer))
-    const { exif, xmp, iptc, icc } = await sharp(kept).metadata()
+    const response = await upload(sent)
+    expect(response).toMatchObject({ status: 200, body: { mediaType: 'image/jpeg', name: 'a.jpg' } })
+    const stored = await download(idOf(response))
+    const { exif, xmp, iptc, icc } = await sharp(stored).metadata()
     expect({ exif, xmp, iptc, icc }).toEqual({ exif: undefined, xmp: undefined, iptc: undefined, icc: undefined })
-    for (const secret of ['SecretPhone', 'Zhang San', 'Exif']) expect(kept.toString('latin1')).not.toContain(secret)
+    for (const secret of ['SecretPhone', 'Zhang San', 'Exif']) expect(stored.toString('latin1')).not.toContain(secret)
   })
 
   test('with an EXIF orientation is rotated upright', async () => {
     const sent = await picture().jpeg().withMetadata({ orientation: 6 }).toBuffer()
-    const { width, height, orientation } = await sharp(await read(idOf(await put(sent)))).metadata()
+    const { width, height, orientation } = await sharp(await download(idOf(await upload(sent)))).metadata()
     expect({ width, height, orientation }).toEqual({ width: 20, height: 40, orientation: undefined })
   })
 
@@ -57,7 +57,7 @@ describe('a picture', () => {
     ['png', 'image/png'],
     ['webp', 'image/webp'],
   ] as const)('in %s format is accepted regardless of its file name', async (format, mediaType) => {
-    expect(await put(await picture().toFormat(format).toBuffer(), '文件.exe')).toMatchObject({
+    expect(await upload(await picture().toFormat(format).toBuffer(), '文件.exe')).toMatchObject({
       status: 200,
       body: { mediaType, name: '文件.exe' },
     })
@@ -70,14 +70,17 @@ describe('a picture', () => {
       Buffer.concat([whole.subarray(0, 20), Buffer.alloc(500)]),
       whole.subarray(0, 3),
     ]) {
-      expect(await put(bytes)).toMatchObject({ status: 400, body: { code: 'FILE_NOT_READABLE', detail: expect.stringContaining('重拍') } })
+      expect(await upload(bytes)).toMatchObject({
+        status: 400,
+        body: { code: 'FILE_NOT_READABLE', detail: expect.stringContaining('重拍') },
+      })
     }
   })
 
   test('loses data appended after its end', async () => {
     const polyglot = Buffer.concat([await picture().png().toBuffer(), Buffer.from('PK\u0003\u0004<script>alert(1)</script>')])
-    const kept = await read(idOf(await put(polyglot, 'a.png')))
-    expect(kept.toString('latin1')).not.toContain('script')
+    const stored = await download(idOf(await upload(polyglot, 'a.png')))
+    expect(stored.toString('latin1')).not.toContain('script')
   })
 
   test('with too many pixels is rejected before decoding', async () => {
@@ -85,33 +88,33 @@ describe('a picture', () => {
       .png()
       .toBuffer()
     expect(bomb.length).toBeLessThan(1_000_000)
-    expect(await put(bomb)).toMatchObject({ status: 400, body: { code: 'FILE_NOT_READABLE' } })
+    expect(await upload(bomb)).toMatchObject({ status: 400, body: { code: 'FILE_NOT_READABLE' } })
   })
 })
 
 describe('a recording', () => {
-  const place = '+22.7700+103.2100/'
+  const location = '+22.7700+103.2100/'
   test.each([
-    ['MP3', 'audio/mpeg', () => taggedMp3(place)],
-    ['MP4', 'audio/mp4', () => recorded('mp4', place)],
-    ['MOV', 'audio/mp4', () => recorded('mov', place)],
-    ['WebM', 'audio/webm', () => recorded('webm', place)],
-    ['Ogg', 'audio/ogg', () => recorded('ogg', place)],
-    ['WAV', 'audio/wav', () => Buffer.concat([tone(800), Buffer.from(`LIST\x1e\0\0\0INFOICMT\x12\0\0\0${place}`)])],
+    ['MP3', 'audio/mpeg', () => createTaggedMp3(location)],
+    ['MP4', 'audio/mp4', () => createTaggedAudio('mp4', location)],
+    ['MOV', 'audio/mp4', () => createTaggedAudio('mov', location)],
+    ['WebM', 'audio/webm', () => createTaggedAudio('webm', location)],
+    ['Ogg', 'audio/ogg', () => createTaggedAudio('ogg', location)],
+    ['WAV', 'audio/wav', () => Buffer.concat([createWavTone(800), Buffer.from(`LIST\x1e\0\0\0INFOICMT\x12\0\0\0${location}`)])],
   ])('in %s format is stored without its location', async (_what, mediaType, make) => {
     const sent = await make()
-    expect(sent.includes(place)).toBe(true)
-    const answer = await put(sent, '录音')
-    expect(answer).toMatchObject({ status: 200, body: { mediaType } })
-    const kept = await read(idOf(answer))
-    expect(kept.includes(place)).toBe(false)
-    expect(kept.length).toBeGreaterThan(700)
+    expect(sent.includes(location)).toBe(true)
+    const response = await upload(sent, '录音')
+    expect(response).toMatchObject({ status: 200, body: { mediaType } })
+    const stored = await download(idOf(response))
+    expect(stored.includes(location)).toBe(false)
+    expect(stored.length).toBeGreaterThan(700)
   })
 
   test('that is truncated is rejected with advice', async () => {
-    const half = (await recorded('mov', place)).subarray(0, 60)
-    expect(await put(half)).toMatchObject({ status: expect.any(Number), body: { detail: expect.stringMatching(/重新选择|MP4/) } })
-    expect((await put(half)).status).toBeGreaterThan(399)
+    const half = (await createTaggedAudio('mov', location)).subarray(0, 60)
+    expect(await upload(half)).toMatchObject({ status: expect.any(Number), body: { detail: expect.stringMatching(/重新选择|MP4/) } })
+    expect((await upload(half)).status).toBeGreaterThan(399)
   })
 })
 
@@ -119,7 +122,7 @@ test.each(['heic', 'heix', 'mif1', 'avif'])(
   'a HEIF photo (%s) is not treated as video, and the error says how to get a JPG',
   async (brand) => {
     const sent = Buffer.concat([Buffer.from(`\0\0\0\x18ftyp${brand}`, 'latin1'), Buffer.alloc(2000)])
-    expect(await put(sent, '合影.heic')).toMatchObject({
+    expect(await upload(sent, '合影.heic')).toMatchObject({
       status: 415,
       body: { code: 'FILE_TYPE_REFUSED', detail: expect.stringContaining('文件传输助手') },
     })
@@ -136,44 +139,47 @@ describe('a file', () => {
     ['HTML called a picture', '<html>'],
     ['one byte', 'x'],
   ])('that is %s is rejected regardless of its file name', async (_what, content) => {
-    expect(await put(Buffer.from(content, 'latin1'), 'photo.jpg')).toMatchObject({ status: 415, body: { code: 'FILE_TYPE_REFUSED' } })
+    expect(await upload(Buffer.from(content, 'latin1'), 'photo.jpg')).toMatchObject({ status: 415, body: { code: 'FILE_TYPE_REFUSED' } })
   })
 
   test('that is empty, or sent as JSON, is rejected', async () => {
-    expect(await put(Buffer.alloc(0))).toMatchObject({ status: 400, body: { code: 'INVALID' } })
-    const answer = await person.ask(putFile, { params: { fileId: randomUUID() }, query: { name: 'a' }, body: { a: 1 } as never })
-    expect(answer).toMatchObject({ status: 415, body: { code: 'BODY_TYPE' } })
+    expect(await upload(Buffer.alloc(0))).toMatchObject({ status: 400, body: { code: 'INVALID' } })
+    const response = await person.ask(putFile, { params: { fileId: randomUUID() }, query: { name: 'a' }, body: { a: 1 } as never })
+    expect(response).toMatchObject({ status: 415, body: { code: 'BODY_TYPE' } })
   })
 
   test('of more than 20 MB is rejected', async () => {
-    expect(await put(Buffer.alloc(20 * 1024 * 1024 + 1, 0xff))).toMatchObject({ status: 413, body: { code: 'TOO_LARGE' } })
+    expect(await upload(Buffer.alloc(20 * 1024 * 1024 + 1, 0xff))).toMatchObject({ status: 413, body: { code: 'TOO_LARGE' } })
   })
 
   test('in PDF format is stored unchanged', async () => {
     const pdf = Buffer.from('%PDF-1.7\n%âãÏÓ\n1 0 obj\n<<>>\nendobj\n%%EOF')
-    const answer = await put(pdf, '决议.pdf')
-    expect(answer).toMatchObject({
+    const response = await upload(pdf, '决议.pdf')
+    expect(response).toMatchObject({
       status: 200,
       body: { mediaType: 'application/pdf', sha256: createHash('sha256').update(pdf).digest('hex') },
     })
-    expect((await read(idOf(answer))).equals(pdf)).toBe(true)
+    expect((await download(idOf(response))).equals(pdf)).toBe(true)
   })
 
   test('uploaded several times concurrently is stored once', async () => {
     const bytes = await photo()
     const fileId = randomUUID()
-    const answers = await Promise.all([put(bytes, 'a.jpg', fileId), put(bytes, 'a.jpg', fileId), put(bytes, 'a.jpg', fileId)])
-    expect(answers.map((answer) => answer.status)).toEqual([200, 200, 200])
-    expect(new Set(answers.map((answer) => JSON.stringify(answer.body))).size).toBe(1)
+    const responses = await Promise.all([upload(bytes, 'a.jpg', fileId), upload(bytes, 'a.jpg', fileId), upload(bytes, 'a.jpg', fileId)])
+    expect(responses.map((response) => response.status)).toEqual([200, 200, 200])
+    expect(new Set(responses.map((response) => JSON.stringify(response.body))).size).toBe(1)
     const files = await testApp.inside((ctx) => ctx.query(sql`select from platform.file where id = ${fileId}`))
     expect(files).toHaveLength(1)
   })
 
   test('with another file’s id is rejected; identical bytes under a new id share one blob', async () => {
     const bytes = await picture(33, 44).png().toBuffer()
-    const first = await put(bytes)
-    expect(await put(await picture(1, 1).png().toBuffer(), 'b.png', idOf(first))).toMatchObject({ status: 409, body: { code: 'ID_TAKEN' } })
-    const second = await put(bytes)
+    const first = await upload(bytes)
+    expect(await upload(await picture(1, 1).png().toBuffer(), 'b.png', idOf(first))).toMatchObject({
+      status: 409,
+      body: { code: 'ID_TAKEN' },
+    })
+    const second = await upload(bytes)
     const blobs = await testApp.inside((ctx) =>
       ctx.query(sql`select distinct sha256 from platform.file where id = any(${[idOf(first), idOf(second)]}::uuid[])`),
     )
@@ -181,27 +187,30 @@ describe('a file', () => {
   })
 
   test('is not found for any user but its owner', async () => {
-    const answer = await put(await picture().png().toBuffer())
+    const response = await upload(await picture().png().toBuffer())
     const other = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
-    const [theirs, nobodys] = [
-      await other.refusal(getFile, { params: { fileId: idOf(answer) } }),
+    const [foreign, missing] = [
+      await other.refusal(getFile, { params: { fileId: idOf(response) } }),
       await other.refusal(getFile, { params: { fileId: randomUUID() } }),
     ]
-    expect(theirs).toEqual(nobodys)
-    expect(theirs).toMatchObject({ status: 404 })
-    expect(await put(await picture().png().toBuffer(), 'a', idOf(answer), other)).toMatchObject({ status: 409, body: { code: 'ID_TAKEN' } })
+    expect(foreign).toEqual(missing)
+    expect(foreign).toMatchObject({ status: 404 })
+    expect(await upload(await picture().png().toBuffer(), 'a', idOf(response), other)).toMatchObject({
+      status: 409,
+      body: { code: 'ID_TAKEN' },
+    })
   })
 
   test('that exceeds the account’s quota is rejected', async () => {
     const full = await testApp.signIn('MEMBER', '甲村党支部')
-    const first = await put(await picture().png().toBuffer(), 'a', randomUUID(), full)
+    const first = await upload(await picture().png().toBuffer(), 'a', randomUUID(), full)
     await testApp.inside((ctx) => ctx.query(sql`update platform.file set bytes = ${2 * 1024 ** 3} where id = ${idOf(first)}`))
-    expect(await put(await picture().png().toBuffer(), 'b', randomUUID(), full)).toMatchObject({ body: { code: 'QUOTA_FULL' } })
+    expect(await upload(await picture().png().toBuffer(), 'b', randomUUID(), full)).toMatchObject({ body: { code: 'QUOTA_FULL' } })
   })
 
   test('is served with headers that stop browsers from rendering it as a page', async () => {
-    const answer = await put(await picture().png().toBuffer())
-    const { headers } = await testApp.app.http.inject({ url: `/api/files/${idOf(answer)}/content`, headers: person.headers })
+    const response = await upload(await picture().png().toBuffer())
+    const { headers } = await testApp.app.http.inject({ url: `/api/files/${idOf(response)}/content`, headers: person.headers })
     expect(headers).toMatchObject({ 'content-type': 'image/png', 'x-content-type-options': 'nosniff', 'cache-control': 'no-store' })
     expect(headers['content-security-policy']).toContain("default-src 'none'")
   })
@@ -209,43 +218,43 @@ describe('a file', () => {
 
 test('anonymous uploads have their own folder and a shared quota that does not affect accounts', async () => {
   const { files } = testApp.app.services
-  const keep = async (fileId: string, side: number) => {
+  const uploadAnonymously = async (fileId: string, side: number) => {
     const prepared = await files.prepare(await picture(side, side).png().toBuffer(), anonymousOwner)
     return testApp.inside((ctx) => files.put(ctx, fileId, 'a.png', prepared, anonymousOwner))
   }
   const fileId = randomUUID()
-  await keep(fileId, 5)
+  await uploadAnonymously(fileId, 5)
   const { path } = await testApp.inside((ctx) => files.openHeld(ctx, fileId))
   expect(relative(testApp.dataDir, path)).toMatch(/^files.strangers/)
   expect((await stat(path)).size).toBeGreaterThan(0)
   await testApp.inside((ctx) => ctx.query(sql`update platform.file set bytes = ${20 * 1024 ** 3} where id = ${fileId}`))
-  await expect(keep(randomUUID(), 6)).rejects.toThrow('QUOTA_FULL')
-  expect(await put(await picture(7, 7).png().toBuffer())).toMatchObject({ status: 200 })
+  await expect(uploadAnonymously(randomUUID(), 6)).rejects.toThrow('QUOTA_FULL')
+  expect(await upload(await picture(7, 7).png().toBuffer())).toMatchObject({ status: 200 })
 })
 
 test('the sweep deletes unreferenced files after a day and keeps referenced ones', async () => {
   const { files } = testApp.app.services
   const bytes = await picture(51, 52).png().toBuffer()
-  const kept = await put(bytes)
-  const { path } = await testApp.inside((ctx) => files.openHeld(ctx, idOf(kept)))
+  const stored = await upload(bytes)
+  const { path } = await testApp.inside((ctx) => files.openHeld(ctx, idOf(stored)))
   const refused = await picture(53, 54).png().toBuffer()
-  expect(await put(refused, 'b.png', idOf(kept))).toMatchObject({ status: 409 })
+  expect(await upload(refused, 'b.png', idOf(stored))).toMatchObject({ status: 409 })
   // On disk but unreferenced, as after an aborted request.
   const { sha256 } = await files.prepare(refused)
-  const beside = join(testApp.dataDir, 'files', sha256.slice(0, 2), sha256)
+  const orphanPath = join(testApp.dataDir, 'files', sha256.slice(0, 2), sha256)
   const sweep = () => files.sweep((work) => testApp.inside(work))
   // The file system stamps files with the real time, also when the test's clock is shifted.
   for (const folderEntry of await readdir(join(testApp.dataDir, 'files'), { recursive: true }))
     await utimes(join(testApp.dataDir, 'files', folderEntry), new Date(), new Date())
   await sweep()
-  expect((await stat(beside)).size).toBeGreaterThan(0)
+  expect((await stat(orphanPath)).size).toBeGreaterThan(0)
   const yesterday = new Date(Date.now() - 25 * 3_600_000)
-  for (const old of [path, beside]) await utimes(old, yesterday, yesterday)
+  for (const old of [path, orphanPath]) await utimes(old, yesterday, yesterday)
   // Uploading the same bytes again resets the file's age.
   await files.prepare(refused)
   expect(await sweep()).toBe(0)
-  await utimes(beside, yesterday, yesterday)
+  await utimes(orphanPath, yesterday, yesterday)
   expect(await sweep()).toBe(1)
-  await expect(stat(beside)).rejects.toThrow('ENOENT')
+  await expect(stat(orphanPath)).rejects.toThrow('ENOENT')
   expect((await stat(path)).size).toBeGreaterThan(0)
 })

@@ -15,7 +15,7 @@ import { type RawBuilder, sql } from '../db/database.ts'
 import { domainError, DomainError, validationError } from '../runtime/errors.ts'
 import type { RunInTransaction } from '../operations/handle.ts'
 import type { FileOnDisk } from '../operations/ranges.ts'
-import type { Rewritten } from './mediaMetadata.ts'
+import type { StripResult } from './mediaMetadata.ts'
 import { WorkerThread } from '../load/workerThread.ts'
 
 // Enable only the decoders of accepted formats, whatever type a file claims.
@@ -25,18 +25,18 @@ sharp.unblock({ operation: ['VipsForeignLoadJpeg', 'VipsForeignLoadPng', 'VipsFo
 /** Owner of anonymous uploads. They have their own folder and quota, so they cannot use up other users' space. */
 export const anonymousOwner = 'ffffffff-ffff-4fff-bfff-ffffffffffff'
 /** Owner of an anonymous upload once a record claims it. The file stays in the same folder but leaves the anonymous quota. */
-export const ofRecords = 'ffffffff-ffff-4fff-bfff-fffffffffffe'
+export const claimedFileOwner = 'ffffffff-ffff-4fff-bfff-fffffffffffe'
 /** Quota in bytes for one account, or for all anonymous uploads together. */
 const quotaOf = (accountId: string): number => (accountId === anonymousOwner ? 20 : 2) * 1024 ** 3
-const mostPixels = 50_000_000
+const maxPixels = 50_000_000
 /** Limit for anonymous non-JPEG images. Anonymous uploads share one queue, and only JPEG can be downscaled while decoding. */
-const mostOtherPixels = 4_000_000
+const maxNonJpegPixels = 4_000_000
 /** Longest edge of a stored image, in pixels. A page of text stays readable, and a large image takes about a second. */
 const longestEdge = 3200
 /** Other users of the operating system must not read uploads. */
-const forOwner = { recursive: true, mode: 0o700 } as const
+const privateFolderOptions = { recursive: true, mode: 0o700 } as const
 /** Owner of files that the app generates. */
-const theHouse = '00000000-0000-0000-0000-000000000000'
+const systemOwner = '00000000-0000-0000-0000-000000000000'
 
 export interface StoredFile {
   id: string
@@ -47,26 +47,26 @@ export interface StoredFile {
 }
 
 /** A file that the app is about to generate. */
-export type MadeFile = Pick<StoredFile, 'id' | 'name' | 'mediaType'>
+export type FileDescription = Pick<StoredFile, 'id' | 'name' | 'mediaType'>
 
 /** Audio and video are rewritten in a worker thread. */
-const rewriting = new WorkerThread<Uint8Array, Rewritten>(new URL('./mediaMetadata.ts', import.meta.url), 'a recording', 15_000)
+const mediaWorker = new WorkerThread<Uint8Array, StripResult>(new URL('./mediaMetadata.ts', import.meta.url), 'a recording', 15_000)
 
 /** Photo formats that use an MP4-like container: HEIC (iPhones and some others) and AVIF. */
-const photosInBoxes = new Set(['heic', 'heix', 'heim', 'heis', 'hevc', 'hevx', 'mif1', 'msf1', 'avif', 'avis'])
+const heifBrands = new Set(['heic', 'heix', 'heim', 'heis', 'hevc', 'hevx', 'mif1', 'msf1', 'avif', 'avis'])
 
 /** Detects the type from the first bytes, ignoring the name and declared type. An unrecognised file may be audio or video. */
-function sniff(bytes: Buffer): string | undefined {
+function sniffMediaType(bytes: Buffer): string | undefined {
   const head = bytes.toString('latin1', 0, 12)
   if (head.startsWith('\xff\xd8\xff')) return 'image/jpeg'
   if (head.startsWith('\x89PNG\r\n\x1a\n')) return 'image/png'
   if (head.startsWith('RIFF') && head.endsWith('WEBP')) return 'image/webp'
   if (head.startsWith('%PDF-')) return 'application/pdf'
-  if (head.slice(4, 8) === 'ftyp' && photosInBoxes.has(head.slice(8))) throw refusePhoto()
+  if (head.slice(4, 8) === 'ftyp' && heifBrands.has(head.slice(8))) throw heifError()
   return undefined
 }
 
-const refusePhoto = () =>
+const heifError = () =>
   new DomainError('FILE_TYPE_REFUSED', {
     status: 415,
     sentence: {
@@ -76,13 +76,13 @@ const refusePhoto = () =>
   })
 
 /** Anonymous users cannot upload PDF, which keeps its author metadata, or video, which cannot be redacted. */
-const refuseOfStrangers = () =>
+const anonymousFileTypeError = () =>
   new DomainError('FILE_TYPE_REFUSED', {
     status: 415,
     sentence: { zh: '这里只收照片和录音。', en: 'Only photos and voice notes are taken here.' },
   })
 
-const refuseType = () =>
+const fileTypeError = () =>
   new DomainError('FILE_TYPE_REFUSED', {
     status: 415,
     sentence: {
@@ -92,9 +92,9 @@ const refuseType = () =>
   })
 
 /** Strips location, device and author metadata from audio or video. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
-async function rewrite(sent: Buffer): Promise<{ mediaType: string; content: Buffer }> {
-  const rewritten = await rewriting.ask(sent)
-  if (rewritten === 'FORMAT') throw refuseType()
+async function stripMediaMetadata(upload: Buffer): Promise<{ mediaType: string; content: Buffer }> {
+  const rewritten = await mediaWorker.ask(upload)
+  if (rewritten === 'FORMAT') throw fileTypeError()
   if (rewritten !== 'BROKEN') return { ...rewritten, content: Buffer.from(rewritten.content.buffer) }
   throw new DomainError('FILE_NOT_READABLE', {
     status: 400,
@@ -106,7 +106,7 @@ async function rewrite(sent: Buffer): Promise<{ mediaType: string; content: Buff
 }
 
 /** Re-encodes a picture: upright, not larger than needed, without EXIF, location or thumbnail. @throws DomainError FILE_NOT_READABLE */
-async function reencode(bytes: Buffer, mediaType: string, edge = longestEdge, pixels = mostPixels): Promise<Buffer> {
+async function reencodeImage(bytes: Buffer, mediaType: string, edge = longestEdge, pixels = maxPixels): Promise<Buffer> {
   try {
     const image = sharp(bytes, { limitInputPixels: pixels, failOn: 'error' })
       .autoOrient()
@@ -132,25 +132,25 @@ async function reencode(bytes: Buffer, mediaType: string, edge = longestEdge, pi
 }
 
 /** Returns a file's media type and the sanitised content to store. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
-async function keepable(sent: Buffer, isOfStranger: boolean): Promise<{ mediaType: string; content: Buffer }> {
-  const mediaType = sniff(sent)
-  if (mediaType === undefined) return rewrite(sent)
+async function sanitizeFile(upload: Buffer, isAnonymous: boolean): Promise<{ mediaType: string; content: Buffer }> {
+  const mediaType = sniffMediaType(upload)
+  if (mediaType === undefined) return stripMediaMetadata(upload)
   // A small PNG can become a very large one.
-  if (isOfStranger && mediaType.startsWith('image/'))
+  if (isAnonymous && mediaType.startsWith('image/'))
     return {
       mediaType: 'image/jpeg',
-      content: await reencode(sent, 'image/jpeg', longestEdge / 2, mediaType === 'image/jpeg' ? mostPixels : mostOtherPixels),
+      content: await reencodeImage(upload, 'image/jpeg', longestEdge / 2, mediaType === 'image/jpeg' ? maxPixels : maxNonJpegPixels),
     }
-  return { mediaType, content: mediaType.startsWith('image/') ? await reencode(sent, mediaType) : sent }
+  return { mediaType, content: mediaType.startsWith('image/') ? await reencodeImage(upload, mediaType) : upload }
 }
 
 const [yes, no] = [() => true, () => false]
 const dayMilliseconds = 86_400_000
 
-const namesIn = (folder: string): Promise<string[]> => readdir(folder).catch(() => [])
+const listFolder = (folder: string): Promise<string[]> => readdir(folder).catch(() => [])
 
 /** Which of these file names have a row in `platform.blob`? */
-async function keptOf(ctx: Context, names: readonly string[]): Promise<Set<string>> {
+async function findReferenced(ctx: Context, names: readonly string[]): Promise<Set<string>> {
   const hashes = names.filter((name) => /^[0-9a-f]{64}$/.test(name)).map((name) => Buffer.from(name, 'hex'))
   const rows = await ctx.query(sql<{ name: string }>`
     select encode(sha256, 'hex') as name from platform.blob where sha256 = any(${hashes}::bytea[])`)
@@ -158,17 +158,17 @@ async function keptOf(ctx: Context, names: readonly string[]): Promise<Set<strin
 }
 
 /** Deletes a file older than a day. It is renamed before the age check, so a concurrent upload of the same bytes writes a new copy. */
-async function removeOld(path: string): Promise<boolean> {
-  const aside = `${path}.swept`
-  if (!(await rename(path, aside).then(yes, no))) return false
-  const { mtimeMs } = await stat(aside)
+async function removeIfOld(path: string): Promise<boolean> {
+  const renamedPath = `${path}.swept`
+  if (!(await rename(path, renamedPath).then(yes, no))) return false
+  const { mtimeMs } = await stat(renamedPath)
   const isOld = Date.now() - mtimeMs > dayMilliseconds
-  await (isOld ? rm(aside) : rename(aside, path))
+  await (isOld ? rm(renamedPath) : rename(renamedPath, path))
   return isOld
 }
 
 /** An upload that is validated and on disk, but not yet in the database. */
-export interface Prepared {
+export interface PreparedFile {
   mediaType: string
   bytes: number
   sha256: string
@@ -183,7 +183,7 @@ export class Files {
   }
 
   #path(sha256: string, accountId: string): string {
-    return join(this.#folder, ...([anonymousOwner, ofRecords].includes(accountId) ? ['strangers'] : []), sha256.slice(0, 2), sha256)
+    return join(this.#folder, ...([anonymousOwner, claimedFileOwner].includes(accountId) ? ['strangers'] : []), sha256.slice(0, 2), sha256)
   }
 
   /**
@@ -191,13 +191,13 @@ export class Files {
    * @param accountId the future owner; only `anonymousOwner` makes a difference
    * @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE
    */
-  async prepare(sent: Buffer, accountId = theHouse): Promise<Prepared> {
+  async prepare(upload: Buffer, accountId = systemOwner): Promise<PreparedFile> {
     assertNoTransaction('a file')
-    const { mediaType, content } = await keepable(sent, accountId === anonymousOwner)
-    if (accountId === anonymousOwner && !/^(image|audio)\//.test(mediaType)) throw refuseOfStrangers()
+    const { mediaType, content } = await sanitizeFile(upload, accountId === anonymousOwner)
+    if (accountId === anonymousOwner && !/^(image|audio)\//.test(mediaType)) throw anonymousFileTypeError()
     const sha256 = createHash('sha256').update(content).digest('hex')
     await this.#store(this.#path(sha256, accountId), content)
-    return { mediaType, bytes: content.length, sha256, source: createHash('sha256').update(sent).digest() }
+    return { mediaType, bytes: content.length, sha256, source: createHash('sha256').update(upload).digest() }
   }
 
   /**
@@ -208,14 +208,14 @@ export class Files {
   async find(
     ctx: Context,
     id: string,
-    sent: { source: Buffer; bytes: number },
+    upload: { source: Buffer; bytes: number },
     accountId = ctx.account.id,
   ): Promise<StoredFile | undefined> {
     const before = await ctx.find(sql<StoredFile & { accountId: string; source: Buffer }>`
       select id, name, media_type, bytes, encode(sha256, 'hex') as sha256, account_id, source_sha256 as source
       from platform.file where id = ${id}`)
     if (before !== undefined) {
-      if (before.accountId !== accountId || !before.source.equals(sent.source)) throw new DomainError('ID_TAKEN')
+      if (before.accountId !== accountId || !before.source.equals(upload.source)) throw new DomainError('ID_TAKEN')
       return { id, name: before.name, mediaType: before.mediaType, bytes: before.bytes, sha256: before.sha256 }
     }
     const { used } = await ctx.get(
@@ -223,7 +223,7 @@ export class Files {
         used: number
       }>`select coalesce(sum(bytes), 0)::bigint as used from platform.file where account_id = ${accountId} and not of_office`,
     )
-    if (used + sent.bytes <= quotaOf(accountId)) return undefined
+    if (used + upload.bytes <= quotaOf(accountId)) return undefined
     throw domainError('QUOTA_FULL', '您的文件空间已满，请先删除不用的文件。', 'Your file space is full; delete what you no longer need.')
   }
 
@@ -232,7 +232,7 @@ export class Files {
    * @param accountId the owner; default: the caller (the demo passes others)
    * @throws DomainError QUOTA_FULL, ID_TAKEN
    */
-  async put(ctx: Context, id: string, name: string, prepared: Prepared, accountId = ctx.account.id): Promise<StoredFile> {
+  async put(ctx: Context, id: string, name: string, prepared: PreparedFile, accountId = ctx.account.id): Promise<StoredFile> {
     const before = await this.find(ctx, id, prepared, accountId)
     if (before !== undefined) return before
     const { mediaType, bytes, sha256, source } = prepared
@@ -245,22 +245,22 @@ export class Files {
   }
 
   /** Streams a generated file of any type to disk, without holding it in memory. Call it outside any transaction. */
-  async make(made: MadeFile, content: Readable): Promise<StoredFile> {
+  async make(file: FileDescription, content: Readable): Promise<StoredFile> {
     assertNoTransaction('a file')
-    await mkdir(this.#folder, forOwner)
-    const beside = join(this.#folder, `making-${made.id}`)
+    await mkdir(this.#folder, privateFolderOptions)
+    const tempPath = join(this.#folder, `making-${file.id}`)
     const hash = createHash('sha256')
     const counted = new Transform({ transform: (chunk: Buffer, _encoding, done) => done(null, (hash.update(chunk), chunk)) })
-    await pipeline(content, counted, createWriteStream(beside, { flush: true, mode: 0o600 })).catch(async (error: unknown) => {
-      await rm(beside, { force: true })
+    await pipeline(content, counted, createWriteStream(tempPath, { flush: true, mode: 0o600 })).catch(async (error: unknown) => {
+      await rm(tempPath, { force: true })
       throw error
     })
     const sha256 = hash.digest('hex')
-    const { size } = await stat(beside)
-    const path = this.#path(sha256, theHouse)
-    await mkdir(dirname(path), forOwner)
-    await rename(beside, path)
-    return { ...made, bytes: size, sha256 }
+    const { size } = await stat(tempPath)
+    const path = this.#path(sha256, systemOwner)
+    await mkdir(dirname(path), privateFolderOptions)
+    await rename(tempPath, path)
+    return { ...file, bytes: size, sha256 }
   }
 
   /** Records a generated file, replacing any with the same id. It counts against no user's quota. */
@@ -269,7 +269,7 @@ export class Files {
       insert into platform.blob (sha256, bytes, media_type) values (decode(${sha256}, 'hex'), ${bytes}, ${mediaType}) on conflict do nothing`)
     await ctx.query(sql`
       insert into platform.file (id, account_id, sha256, source_sha256, name, media_type, bytes)
-      values (${id}, ${theHouse}, decode(${sha256}, 'hex'), decode(${sha256}, 'hex'), ${name}, ${mediaType}, ${bytes})
+      values (${id}, ${systemOwner}, decode(${sha256}, 'hex'), decode(${sha256}, 'hex'), ${name}, ${mediaType}, ${bytes})
       on conflict (id) do update set sha256 = excluded.sha256, source_sha256 = excluded.source_sha256, name = excluded.name, bytes = excluded.bytes`)
   }
 
@@ -283,9 +283,9 @@ export class Files {
     return this.#find(ctx, sql`id = ${id}`)
   }
 
-  async #find(ctx: Context, which: RawBuilder<unknown>): Promise<FileOnDisk> {
+  async #find(ctx: Context, condition: RawBuilder<unknown>): Promise<FileOnDisk> {
     const { accountId, ...rest } = await ctx.get(sql<Omit<FileOnDisk, 'path'> & { accountId: string }>`
-      select encode(sha256, 'hex') as sha256, bytes, media_type, account_id from platform.file where ${which}`)
+      select encode(sha256, 'hex') as sha256, bytes, media_type, account_id from platform.file where ${condition}`)
     return { path: this.#path(rest.sha256, accountId), ...rest }
   }
 
@@ -294,33 +294,33 @@ export class Files {
    * @returns their count
    */
   async sweep(within: RunInTransaction): Promise<number> {
-    let gone = 0
-    for (const place of ['', 'strangers'])
-      for (const part of await namesIn(join(this.#folder, place))) {
-        const path = join(this.#folder, place, part)
-        if (part.startsWith('making-') && (await removeOld(path))) gone += 1
+    let deleted = 0
+    for (const subfolder of ['', 'strangers'])
+      for (const part of await listFolder(join(this.#folder, subfolder))) {
+        const path = join(this.#folder, subfolder, part)
+        if (part.startsWith('making-') && (await removeIfOld(path))) deleted += 1
         if (!/^[0-9a-f]{2}$/.test(part)) continue
-        const names = await namesIn(path)
-        const kept = await within((ctx) => keptOf(ctx, names))
-        for (const name of names) if (!kept.has(name) && (await removeOld(join(path, name)))) gone += 1
+        const names = await listFolder(path)
+        const referenced = await within((ctx) => findReferenced(ctx, names))
+        for (const name of names) if (!referenced.has(name) && (await removeIfOld(join(path, name)))) deleted += 1
       }
-    return gone
+    return deleted
   }
 
   /** Writes atomically: temporary file, fsync, rename. An existing file is only touched, so that `sweep` keeps it. */
   async #store(path: string, content: Buffer): Promise<void> {
     const now = new Date()
     if (await utimes(path, now, now).then(yes, no)) return
-    await mkdir(dirname(path), forOwner)
-    const beside = `${path}.${randomUUID()}`
-    const handle = await open(beside, 'wx', 0o600)
+    await mkdir(dirname(path), privateFolderOptions)
+    const tempPath = `${path}.${randomUUID()}`
+    const handle = await open(tempPath, 'wx', 0o600)
     try {
       await handle.writeFile(content)
       await handle.sync()
     } finally {
       await handle.close()
     }
-    await rename(beside, path)
+    await rename(tempPath, path)
     // The rename is durable only after the folder is synced, which not every system supports.
     const folder = await open(dirname(path), 'r')
     await folder.sync().catch(() => {})
@@ -332,8 +332,8 @@ export class Files {
  * Checks that each file belongs to the caller or is already attached to the record.
  * @throws DomainError INVALID naming the first other file, in `body.fileIds`
  */
-export async function assertOwnsFiles(ctx: Context, fileIds: readonly string[], held: readonly string[]): Promise<void> {
-  const added = fileIds.filter((id) => !held.includes(id))
+export async function assertOwnsFiles(ctx: Context, fileIds: readonly string[], attachedIds: readonly string[]): Promise<void> {
+  const added = fileIds.filter((id) => !attachedIds.includes(id))
   if (added.length === 0) return
   const own = await ctx.query(sql<{ id: string }>`
     select id from platform.file where id = any(${added}::uuid[]) and account_id = ${ctx.account.id}`)
@@ -348,21 +348,21 @@ export async function assertOwnsFiles(ctx: Context, fileIds: readonly string[], 
 }
 
 /** Excludes files attached to an official record from the uploader's quota, because a clerk scans documents all day. */
-export const leaveToOffice = (ctx: Context, ids: readonly string[]): Promise<unknown> =>
+export const exemptFromQuota = (ctx: Context, ids: readonly string[]): Promise<unknown> =>
   ctx.query(sql`update platform.file set of_office = true where id = any(${ids}::uuid[]) and account_id = ${ctx.account.id}`)
 
 /** Claims anonymous uploads for a record, so that no other record can. @returns the files that were claimed */
-export const claimAnonymousFiles = async (ctx: Context, ids: readonly string[]): Promise<MadeFile[]> =>
+export const claimAnonymousFiles = async (ctx: Context, ids: readonly string[]): Promise<FileDescription[]> =>
   ids.length === 0
     ? []
-    : ctx.query(sql<MadeFile>`
-    update platform.file set account_id = ${ofRecords}, source_sha256 = sha256 where id = any(${ids}::uuid[]) and account_id = ${anonymousOwner}
+    : ctx.query(sql<FileDescription>`
+    update platform.file set account_id = ${claimedFileOwner}, source_sha256 = sha256 where id = any(${ids}::uuid[]) and account_id = ${anonymousOwner}
     returning id, name, media_type`)
 
-/** Deletes file rows; the nightly sweep removes content that no other file shares. @param which SQL condition on `platform.file` */
-export async function deleteFiles(ctx: Context, which: RawBuilder<unknown>): Promise<void> {
-  const gone = await ctx.query(sql<{ sha256: Buffer }>`delete from platform.file where ${which} returning sha256`)
+/** Deletes file rows; the nightly sweep removes content that no other file shares. @param condition SQL condition on `platform.file` */
+export async function deleteFiles(ctx: Context, condition: RawBuilder<unknown>): Promise<void> {
+  const deleted = await ctx.query(sql<{ sha256: Buffer }>`delete from platform.file where ${condition} returning sha256`)
   await ctx.query(sql`
-    delete from platform.blob b where b.sha256 = any(${gone.map(({ sha256 }) => sha256)}::bytea[])
+    delete from platform.blob b where b.sha256 = any(${deleted.map(({ sha256 }) => sha256)}::bytea[])
       and not exists (select from platform.file f where f.sha256 = b.sha256)`)
 }

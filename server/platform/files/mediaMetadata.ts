@@ -27,7 +27,7 @@ import {
 } from 'mediabunny'
 
 /** `FORMAT`: an unsupported container, or a codec that browsers do not play. `BROKEN`: truncated or damaged. */
-export type Rewritten = { mediaType: string; content: Uint8Array } | 'FORMAT' | 'BROKEN'
+export type StripResult = { mediaType: string; content: Uint8Array } | 'FORMAT' | 'BROKEN'
 
 // File errors are reported to the uploader instead of the log.
 Logging.level = LogLevel.Silent
@@ -35,7 +35,7 @@ Logging.level = LogLevel.Silent
 const formats = [MP4, QTFF, WEBM, MATROSKA, MP3, WAVE, OGG]
 
 /** Chooses the output format; recordings of iPhones (MOV) and old telephones (3GP) become MP4. */
-async function outputOf(input: Input) {
+async function chooseOutputFormat(input: Input) {
   const format = await input.getFormat()
   if (format === MP3) return { type: 'mpeg', output: new Mp3OutputFormat() }
   if (format === WAVE) return { type: 'wav', output: new WavOutputFormat() }
@@ -44,24 +44,24 @@ async function outputOf(input: Input) {
   return { type: 'mp4', output: new Mp4OutputFormat({ fastStart: 'in-memory' }) }
 }
 
-async function rewrite(sent: Uint8Array): Promise<Rewritten> {
-  const input = new Input({ source: new BufferSource(sent), formats })
+async function stripMetadata(upload: Uint8Array): Promise<StripResult> {
+  const input = new Input({ source: new BufferSource(upload), formats })
   try {
-    const { type, output: format } = await outputOf(input)
+    const { type, output: format } = await chooseOutputFormat(input)
     const target = new BufferTarget()
     // Limit the output: a small file can reference the same samples a thousand times.
-    const most = 2 * sent.length + 1_000_000
+    const maxBytes = 2 * upload.length + 1_000_000
     target.onwrite = (_start, end) => {
-      if (end > most) throw new Error('the output is much larger than the upload')
+      if (end > maxBytes) throw new Error('the output is much larger than the upload')
     }
     const output = new Output({ format, target })
-    const work = await Conversion.init({ input, output, tags: {}, copy: { mode: 'forced', shiftTolerance: Infinity } })
-    if (!work.isValid || work.discardedTracks.length > 0) return 'FORMAT'
+    const conversion = await Conversion.init({ input, output, tags: {}, copy: { mode: 'forced', shiftTolerance: Infinity } })
+    if (!conversion.isValid || conversion.discardedTracks.length > 0) return 'FORMAT'
     // Track names would otherwise be copied.
     for (const { metadata } of output.tracks) delete metadata.name
-    await work.execute()
-    const isSeen = work.utilizedTracks.some((track) => track.isVideoTrack())
-    return { mediaType: `${isSeen ? 'video' : 'audio'}/${type}`, content: new Uint8Array(target.buffer ?? []) }
+    await conversion.execute()
+    const hasVideo = conversion.utilizedTracks.some((track) => track.isVideoTrack())
+    return { mediaType: `${hasVideo ? 'video' : 'audio'}/${type}`, content: new Uint8Array(target.buffer ?? []) }
   } catch (error) {
     return error instanceof UnsupportedInputFormatError ? 'FORMAT' : 'BROKEN'
   } finally {
@@ -69,8 +69,8 @@ async function rewrite(sent: Uint8Array): Promise<Rewritten> {
   }
 }
 
-let rewriting = Promise.resolve()
-parentPort?.on('message', (sent: Uint8Array) => {
+let queue = Promise.resolve()
+parentPort?.on('message', (upload: Uint8Array) => {
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread has no target
-  rewriting = rewriting.then(async () => parentPort?.postMessage(await rewrite(sent)))
+  queue = queue.then(async () => parentPort?.postMessage(await stripMetadata(upload)))
 })

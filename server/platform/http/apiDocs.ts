@@ -63,95 +63,95 @@ th, td { text-align: left; vertical-align: top; padding: .25rem .75rem .25rem 0;
 `
 
 const escapes: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' }
-const safe = (text: unknown) => String(text).replaceAll(/[&<>"']/g, (c) => escapes[c] ?? c)
-const code = (text: unknown) => `<code>${safe(text)}</code>`
+const escapeHtml = (text: unknown) => String(text).replaceAll(/[&<>"']/g, (c) => escapes[c] ?? c)
+const code = (text: unknown) => `<code>${escapeHtml(text)}</code>`
 
 /** Renders a type in one line, with links to named schemas. */
-function typeOf(schema: Schema): string {
+function renderType(schema: Schema): string {
   if (schema.$ref !== undefined) {
     const name = schema.$ref.split('/').at(-1) ?? ''
-    return `<a href="#${safe(name)}">${safe(name)}</a>`
+    return `<a href="#${escapeHtml(name)}">${escapeHtml(name)}</a>`
   }
   if (schema.enum !== undefined) return schema.enum.map(code).join(' | ')
   if (schema.const !== undefined) return code(JSON.stringify(schema.const))
   const choices = schema.anyOf ?? schema.oneOf
-  if (choices !== undefined) return choices.map(typeOf).join(' | ')
-  if (schema.allOf !== undefined) return schema.allOf.map(typeOf).join(' &amp; ')
-  if (schema.items !== undefined) return `[ ${typeOf(schema.items)} ]${bounds(schema.minItems, schema.maxItems)}`
-  if (schema.properties !== undefined) return fields(schema)
-  if (typeof schema.additionalProperties === 'object') return `{ … : ${typeOf(schema.additionalProperties)} }`
+  if (choices !== undefined) return choices.map(renderType).join(' | ')
+  if (schema.allOf !== undefined) return schema.allOf.map(renderType).join(' &amp; ')
+  if (schema.items !== undefined) return `[ ${renderType(schema.items)} ]${renderBounds(schema.minItems, schema.maxItems)}`
+  if (schema.properties !== undefined) return renderFields(schema)
+  if (typeof schema.additionalProperties === 'object') return `{ … : ${renderType(schema.additionalProperties)} }`
   const type = [schema.type ?? 'any'].flat().join(' | ')
   return (
-    safe(type) +
-    (schema.format === undefined ? '' : ` ${safe(schema.format)}`) +
-    bounds(schema.minimum ?? schema.minLength, schema.maximum ?? schema.maxLength)
+    escapeHtml(type) +
+    (schema.format === undefined ? '' : ` ${escapeHtml(schema.format)}`) +
+    renderBounds(schema.minimum ?? schema.minLength, schema.maximum ?? schema.maxLength)
   )
 }
 
 /** `1–200`. */
-function bounds(least: number | undefined, most: number | undefined): string {
-  return least === undefined && most === undefined ? '' : ` <span class="dim">${least ?? ''}–${most ?? ''}</span>`
+function renderBounds(min: number | undefined, max: number | undefined): string {
+  return min === undefined && max === undefined ? '' : ` <span class="dim">${min ?? ''}–${max ?? ''}</span>`
 }
 
-const row = (name: string, needed: boolean, schema: Schema, note: string) =>
-  `<tr><td>${code(name)}${needed ? '' : ' <span class="dim">可选 optional</span>'}</td><td>${typeOf(schema)}${
-    schema.default === undefined ? '' : ` <span class="dim">= ${safe(JSON.stringify(schema.default))}</span>`
-  }${note === '' ? '' : `<br><span class="dim">${safe(note)}</span>`}</td></tr>`
+const renderRow = (name: string, required: boolean, schema: Schema, note: string) =>
+  `<tr><td>${code(name)}${required ? '' : ' <span class="dim">可选 optional</span>'}</td><td>${renderType(schema)}${
+    schema.default === undefined ? '' : ` <span class="dim">= ${escapeHtml(JSON.stringify(schema.default))}</span>`
+  }${note === '' ? '' : `<br><span class="dim">${escapeHtml(note)}</span>`}</td></tr>`
 
-function fields(schema: Schema): string {
+function renderFields(schema: Schema): string {
   const rows = Object.entries(schema.properties ?? {}).map(([name, inner]) =>
-    row(name, schema.required?.includes(name) ?? false, inner, ''),
+    renderRow(name, schema.required?.includes(name) ?? false, inner, ''),
   )
   return rows.length === 0 ? '{ }' : `<table>${rows.join('')}</table>`
 }
 
-function accessOf(call: ApiCall): string {
+function renderAccess(call: ApiCall): string {
   const access = call['x-access']
   if (access.public === true) return '任何人 / anybody'
   if (access.secret === true) return '持有查询码或密钥的 / whoever holds the secret or key'
   if (access.self === true) return '登录的人，只涉及本人 / whoever has signed in, for themselves'
-  const roles = Object.entries(access.expect ?? {}).map(([role, relations]) => `${code(role)} ${safe(relations.join(', '))}`)
+  const roles = Object.entries(access.expect ?? {}).map(([role, relations]) => `${code(role)} ${escapeHtml(relations.join(', '))}`)
   return `${code(access.may)} — ${roles.join(' · ')}`
 }
 
-function describe(path: string, method: string, call: ApiCall, shared: ApiDocument['components']['parameters']): string {
+function renderOperation(path: string, method: string, call: ApiCall, shared: ApiDocument['components']['parameters']): string {
   const parameters = call.parameters
     .flatMap((p) => ('$ref' in p ? (shared[p.$ref.split('/').at(-1) ?? ''] ?? []) : p))
-    .map((p) => row(`${p.name} (${p.in})`, p.required, p.schema, p.description ?? ''))
-  const body = Object.entries(call.requestBody?.content ?? {}).map(([type, { schema }]) => row(type, true, schema, ''))
-  const answer = Object.values(call.responses['200']?.content ?? {}).map(({ schema }) => typeOf(schema))
-  return `<section id="${safe(call.operationId)}"><h3><span class="method">${safe(method.toUpperCase())}</span> ${code(path)}</h3>
-<p><strong>${safe(call.summary)}</strong> <span class="dim">${safe(call.description)}</span></p>
-<p>谁可以 / who: ${accessOf(call)}</p>
+    .map((p) => renderRow(`${p.name} (${p.in})`, p.required, p.schema, p.description ?? ''))
+  const body = Object.entries(call.requestBody?.content ?? {}).map(([type, { schema }]) => renderRow(type, true, schema, ''))
+  const responses = Object.values(call.responses['200']?.content ?? {}).map(({ schema }) => renderType(schema))
+  return `<section id="${escapeHtml(call.operationId)}"><h3><span class="method">${escapeHtml(method.toUpperCase())}</span> ${code(path)}</h3>
+<p><strong>${escapeHtml(call.summary)}</strong> <span class="dim">${escapeHtml(call.description)}</span></p>
+<p>谁可以 / who: ${renderAccess(call)}</p>
 ${parameters.length === 0 ? '' : `<table>${parameters.join('')}</table>`}
 ${body.length === 0 ? '' : `<p>发送 / send</p><table>${body.join('')}</table>`}
-<p>返回 / returns: ${answer.join('')}</p>
+<p>返回 / returns: ${responses.join('')}</p>
 <p class="dim">${call['x-errors'].map(code).join(' ')}</p></section>`
 }
 
 /** The page as HTML. */
-function page(api: ApiDocument): string {
+function renderPage(api: ApiDocument): string {
   const calls = Object.entries(api.paths).flatMap(([path, { servers, ...item }]) =>
     Object.entries(item).map(([method, call]) => ({ path: servers === undefined ? `/api${path}` : path, method, call })),
   )
   const groups = api.tags.map((tag) => ({ tag, calls: calls.filter(({ call }) => call.tags.includes(tag.name)) }))
   const contents = groups.map(
     ({ tag, calls: own }) =>
-      `<p><a href="#tag-${safe(tag.name)}">${safe(tag.description)}</a></p><ul>${own
-        .map(({ call }) => `<li><a href="#${safe(call.operationId)}">${safe(call.summary)}</a></li>`)
+      `<p><a href="#tag-${escapeHtml(tag.name)}">${escapeHtml(tag.description)}</a></p><ul>${own
+        .map(({ call }) => `<li><a href="#${escapeHtml(call.operationId)}">${escapeHtml(call.summary)}</a></li>`)
         .join('')}</ul>`,
   )
   const sections = groups.map(
     ({ tag, calls: own }) =>
-      `<h2 id="tag-${safe(tag.name)}">${safe(tag.description)}</h2>${own.map((c) => describe(c.path, c.method, c.call, api.components.parameters)).join('\n')}`,
+      `<h2 id="tag-${escapeHtml(tag.name)}">${escapeHtml(tag.description)}</h2>${own.map((c) => renderOperation(c.path, c.method, c.call, api.components.parameters)).join('\n')}`,
   )
   const schemas = Object.entries(api.components.schemas).map(
-    ([name, schema]) => `<h3 id="${safe(name)}">${safe(name)}</h3><div>${typeOf(schema)}</div>`,
+    ([name, schema]) => `<h3 id="${escapeHtml(name)}">${escapeHtml(name)}</h3><div>${renderType(schema)}</div>`,
   )
   return `<!doctype html><html lang="zh-CN"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
-<title>${safe(api.info.title)} · API</title><link rel="stylesheet" href="/api/docs.css"></head><body>
-<header><h1>${safe(api.info.title)} · API</h1><p>${safe(api.info.description)}</p>
-<p>OpenAPI 3.1: <a href="/api/openapi.json">/api/openapi.json</a> · ${safe(api.info.version)}</p></header>
+<title>${escapeHtml(api.info.title)} · API</title><link rel="stylesheet" href="/api/docs.css"></head><body>
+<header><h1>${escapeHtml(api.info.title)} · API</h1><p>${escapeHtml(api.info.description)}</p>
+<p>OpenAPI 3.1: <a href="/api/openapi.json">/api/openapi.json</a> · ${escapeHtml(api.info.version)}</p></header>
 <nav aria-label="目录 / contents">${contents.join('')}</nav><main>${sections.join('')}
 <h2 id="schemas">数据 / Schemas</h2>${schemas.join('')}</main></body></html>`
 }
@@ -160,7 +160,7 @@ function page(api: ApiDocument): string {
 export function addDocs(app: FastifyInstance, document: unknown): void {
   // Encoded once: encoding half a megabyte per request would block the event loop.
   const json = Buffer.from(JSON.stringify(document))
-  const html = Buffer.from(page(document as ApiDocument))
+  const html = Buffer.from(renderPage(document as ApiDocument))
   app.get('/api/openapi.json', (_request, reply) => reply.type('application/json; charset=utf-8').send(json))
   app.get('/api/docs.css', (_request, reply) => reply.type('text/css; charset=utf-8').send(style))
   app.get('/api/docs', (_request, reply) =>

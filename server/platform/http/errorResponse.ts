@@ -3,12 +3,12 @@ import type { OutgoingHttpHeaders, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { Logger } from 'pino'
-import { isDatabaseAway, isOverload, wasStopped } from '../db/database.ts'
-import { DomainError, preferredLanguage, problem } from '../runtime/errors.ts'
-import type { Refusal } from '../operations/handle.ts'
+import { isDatabaseUnavailable, isOverload, isStatementTimeout } from '../db/database.ts'
+import { DomainError, preferredLanguage, toProblemJson } from '../runtime/errors.ts'
+import type { ErrorFormatter } from '../operations/handle.ts'
 
 /** Security headers for API responses: no scripts, framing or caching. */
-export const protectiveHeaders = {
+export const securityHeaders = {
   'content-security-policy': "default-src 'none'; frame-ancestors 'none'",
   'x-content-type-options': 'nosniff',
   'cross-origin-resource-policy': 'same-origin',
@@ -25,7 +25,7 @@ export const pathOf = (request: FastifyRequest): string => request.url.split('?'
 const codeOf = (error: unknown): unknown => (error as { code?: unknown } | null)?.code
 
 /** Maps Fastify, PostgreSQL and system error codes to API error codes. */
-const byCode: Record<string, string> = {
+const apiErrorCodes: Record<string, string> = {
   FST_ERR_CTP_BODY_TOO_LARGE: 'TOO_LARGE',
   FST_ERR_CTP_INVALID_MEDIA_TYPE: 'BODY_TYPE',
   FST_ERR_BAD_URL: 'BAD_ADDRESS',
@@ -36,7 +36,7 @@ const byCode: Record<string, string> = {
 }
 
 /** Message for a statement timeout: a retry helps under high load, but too large a query must be narrowed. */
-const stopped = {
+const timeoutMessage = {
   zh: '没有在规定时间内办完，什么都没有改。如果查的范围很大，请缩小范围（更小的地方、较短的时间或更具体的词）；否则请稍候再试。',
   en: 'It was not done in the time given, and nothing was changed. Where much was asked for, ask for less (a smaller place, a shorter time, a longer word); otherwise try again shortly.',
 }
@@ -44,11 +44,11 @@ const stopped = {
 /** Converts any error to a DomainError. An unknown one becomes UNEXPECTED and keeps its cause for the log. */
 export function toDomainError(error: unknown): DomainError {
   if (error instanceof DomainError) return error
-  const code = byCode[String(codeOf(error))]
+  const code = apiErrorCodes[String(codeOf(error))]
   if (code !== undefined) return new DomainError(code)
-  if (wasStopped(error)) return new DomainError('BUSY', { retryAfter: 2, sentence: stopped })
+  if (isStatementTimeout(error)) return new DomainError('BUSY', { retryAfter: 2, sentence: timeoutMessage })
   if (isOverload(error)) return new DomainError('BUSY', { retryAfter: 2 })
-  if (isDatabaseAway(error)) return new DomainError('DATABASE_AWAY', { retryAfter: 2 })
+  if (isDatabaseUnavailable(error)) return new DomainError('DATABASE_AWAY', { retryAfter: 2 })
   const status = (error as { statusCode?: unknown } | null)?.statusCode
   if (typeof status === 'number' && status >= 400 && status < 500)
     return new DomainError(status === 414 ? 'BAD_ADDRESS' : 'BAD_REQUEST', { status })
@@ -57,49 +57,49 @@ export function toDomainError(error: unknown): DomainError {
   return unexpected
 }
 
-/** Sends an error response. @param where the operation id, or the path if no operation matched */
-export function present(
+/** Sends an error response. @param instance the operation id, or the path if no operation matched */
+export function sendError(
   reply: FastifyReply,
   error: DomainError,
   language: 'zh' | 'en',
   log: Logger,
-  where: string,
-  refusal?: Refusal,
+  instance: string,
+  formatError?: ErrorFormatter,
 ): void {
   // BUSY is not a fault, and logging it during a flood would fill the disk.
   if (error.status >= 500 && (error.code !== 'BUSY' || error.cause !== undefined))
-    log.error({ operation: where, code: error.code, error: error.cause }, 'request failed')
+    log.error({ operation: instance, code: error.code, error: error.cause }, 'request failed')
   if (error.retryAfter !== undefined) reply.header('retry-after', String(error.retryAfter))
-  const { status, mediaType, text } = refusal?.(error, language, pathOf(reply.request)) ?? {
+  const { status, mediaType, text } = formatError?.(error, language, pathOf(reply.request)) ?? {
     status: error.status,
     mediaType: problemType,
-    text: JSON.stringify(problem(error, language, where)),
+    text: JSON.stringify(toProblemJson(error, language, instance)),
   }
-  reply.status(status).headers(protectiveHeaders).type(mediaType).send(text)
+  reply.status(status).headers(securityHeaders).type(mediaType).send(text)
 }
 
-/** A fast `present` for errors sent hundreds of times a second in a flood: serialises each once and bypasses Fastify. */
-export function presentOften(where: string): (reply: FastifyReply, error: DomainError, language: 'zh' | 'en') => void {
-  const written = { zh: new WeakMap<DomainError, Written>(), en: new WeakMap<DomainError, Written>() }
-  const write = (error: DomainError, language: 'zh' | 'en'): Written => {
-    const body = Buffer.from(JSON.stringify(problem(error, language, where)))
+/** A fast `sendError` for errors sent hundreds of times a second in a flood: serialises each once and bypasses Fastify. */
+export function createCachedErrorSender(instance: string): (reply: FastifyReply, error: DomainError, language: 'zh' | 'en') => void {
+  const cache = { zh: new WeakMap<DomainError, SerializedError>(), en: new WeakMap<DomainError, SerializedError>() }
+  const serialize = (error: DomainError, language: 'zh' | 'en'): SerializedError => {
+    const body = Buffer.from(JSON.stringify(toProblemJson(error, language, instance)))
     const own = { 'content-type': problemType, 'content-length': body.length, 'retry-after': String(error.retryAfter ?? 1) }
-    return { headers: { ...protectiveHeaders, ...own }, body }
+    return { headers: { ...securityHeaders, ...own }, body }
   }
   return (reply, error, language) => {
-    const answer = written[language].get(error) ?? write(error, language)
-    written[language].set(error, answer)
-    reply.hijack().raw.writeHead(error.status, answer.headers).end(answer.body)
+    const response = cache[language].get(error) ?? serialize(error, language)
+    cache[language].set(error, response)
+    reply.hijack().raw.writeHead(error.status, response.headers).end(response.body)
   }
 }
 
-interface Written {
+interface SerializedError {
   headers: OutgoingHttpHeaders
   body: Buffer
 }
 
 /** Responds to HTTP parser errors, such as oversized headers or malformed lines, and closes the unusable connection. */
-export function presentToSocket(error: { code?: string }, socket: Socket & { _httpMessage?: ServerResponse }): void {
+export function sendErrorToSocket(error: { code?: string }, socket: Socket & { _httpMessage?: ServerResponse }): void {
   if (!socket.writable || error.code === 'ECONNRESET') return void socket.destroy()
   const [status, reason, code] =
     error.code === 'HPE_HEADER_OVERFLOW'
@@ -107,7 +107,7 @@ export function presentToSocket(error: { code?: string }, socket: Socket & { _ht
       : error.code === 'ERR_HTTP_REQUEST_TIMEOUT'
         ? ([408, 'Request Timeout', 'TOO_SLOW'] as const)
         : ([400, 'Bad Request', 'BAD_REQUEST'] as const)
-  const body = JSON.stringify(problem(new DomainError(code, { status }), 'zh', ''))
+  const body = JSON.stringify(toProblemJson(new DomainError(code, { status }), 'zh', ''))
   socket.end(
     `HTTP/1.1 ${status} ${reason}\r\ncontent-type: application/problem+json; charset=utf-8\r\nx-content-type-options: nosniff\r\n` +
       `connection: close\r\ncontent-length: ${Buffer.byteLength(body)}\r\n\r\n${body}`,

@@ -21,24 +21,29 @@ beforeAll(async () => {
 
 afterAll(() => testApp.close())
 
-interface Sent {
+interface RawRequest {
   method?: string
   headers?: Record<string, string>
   body?: string | Buffer
 }
 
 /** Sends a raw request, by default to the notification settings. */
-async function send({ method = 'PUT', headers = {}, body }: Sent, path = '/api/me/notification-choices') {
-  const answer = await testApp.app.http.inject({
+async function send({ method = 'PUT', headers = {}, body }: RawRequest, path = '/api/me/notification-choices') {
+  const response = await testApp.app.http.inject({
     method: method as 'PUT',
     url: path,
     headers: { ...person.headers, ...(body === undefined ? {} : { 'content-type': 'application/json' }), ...headers },
     ...(body === undefined ? {} : { payload: body }),
   })
-  return { status: answer.statusCode, type: answer.headers['content-type'], problem: answer.json<Problem>(), headers: answer.headers }
+  return {
+    status: response.statusCode,
+    type: response.headers['content-type'],
+    problem: response.json<Problem>(),
+    headers: response.headers,
+  }
 }
 
-const right = { muted: [], digest: true }
+const validBody = { muted: [], digest: true }
 
 describe('a body', () => {
   test.each([
@@ -49,9 +54,9 @@ describe('a body', () => {
     ['that is null', { body: 'null' }, 400, 'INVALID', ['body']],
     ['of another type', { body: 'muted=1', headers: { 'content-type': 'application/x-www-form-urlencoded' } }, 415, 'BODY_TYPE', []],
     ['of plain text', { body: '{"muted":[],"digest":true}', headers: { 'content-type': 'text/plain' } }, 415, 'BODY_TYPE', []],
-    ['with unknown fields', { body: JSON.stringify({ ...right, admin: true, x: 1 }) }, 400, 'INVALID', ['body.admin', 'body.x']],
-    ['with a wrong type deep inside', { body: JSON.stringify({ ...right, muted: ['a', 7] }) }, 400, 'INVALID', ['body.muted.1']],
-    ['with over-long text', { body: JSON.stringify({ ...right, muted: ['长'.repeat(61)] }) }, 400, 'INVALID', ['body.muted.0']],
+    ['with unknown fields', { body: JSON.stringify({ ...validBody, admin: true, x: 1 }) }, 400, 'INVALID', ['body.admin', 'body.x']],
+    ['with a wrong type deep inside', { body: JSON.stringify({ ...validBody, muted: ['a', 7] }) }, 400, 'INVALID', ['body.muted.1']],
+    ['with over-long text', { body: JSON.stringify({ ...validBody, muted: ['长'.repeat(61)] }) }, 400, 'INVALID', ['body.muted.0']],
     ['with a null character', { body: String.raw`{"muted":["a\u0000b"],"digest":true}` }, 400, 'INVALID', ['body.muted.0']],
     ['with an unpaired surrogate', { body: String.raw`{"muted":["\ud800"],"digest":true}` }, 400, 'INVALID', ['body.muted.0']],
     ['with a __proto__ key', { body: '{"muted":[],"digest":true,"__proto__":{"admin":true}}' }, 400, 'INVALID', ['body.__proto__']],
@@ -77,29 +82,29 @@ describe('a body', () => {
       'INVALID',
       undefined,
     ],
-    ['of more than a megabyte', { body: JSON.stringify({ ...right, muted: ['x'.repeat(1_100_000)] }) }, 413, 'TOO_LARGE', []],
-  ] as [string, Sent, number, string, string[] | undefined][])('%s is rejected', async (_name, sent, status, code, fields) => {
-    const answer = await send(sent)
-    expect(answer).toMatchObject({
+    ['of more than a megabyte', { body: JSON.stringify({ ...validBody, muted: ['x'.repeat(1_100_000)] }) }, 413, 'TOO_LARGE', []],
+  ] as [string, RawRequest, number, string, string[] | undefined][])('%s is rejected', async (_name, sent, status, code, fields) => {
+    const response = await send(sent)
+    expect(response).toMatchObject({
       status,
       type: 'application/problem+json; charset=utf-8',
       problem: { status, code, instance: expect.any(String) },
     })
-    if (fields !== undefined) expect(answer.problem.fields.map((field) => field.path)).toEqual(fields)
-    for (const field of answer.problem.fields) expect(field.message).not.toBe('')
+    if (fields !== undefined) expect(response.problem.fields.map((field) => field.path)).toEqual(fields)
+    for (const field of response.problem.fields) expect(field.message).not.toBe('')
     // `Object.prototype` is not polluted.
     expect(({} as Record<string, unknown>)['admin']).toBeUndefined()
   })
 
   test('of twenty megabytes is rejected over a real connection, and the next request is served', async () => {
     const url = `http://127.0.0.1:${port}/api/me/notification-choices`
-    const answer = await fetch(url, {
+    const response = await fetch(url, {
       method: 'PUT',
       headers: { ...person.headers, 'content-type': 'application/json' },
       body: 'x'.repeat(20 * 1024 * 1024),
     }).catch((error: Error) => error)
     // The server may close the connection during the upload, so the client does not always get the response.
-    if (!(answer instanceof Error)) expect(answer.status).toBe(413)
+    if (!(response instanceof Error)) expect(response.status).toBe(413)
     expect((await fetch(`http://127.0.0.1:${port}/api/me`, { headers: person.headers })).status).toBe(200)
   })
 
@@ -113,13 +118,13 @@ describe('a body', () => {
   })
 
   test('for a file upload is rejected when the caller is not signed in', async () => {
-    const answer = await testApp.app.http.inject({
+    const response = await testApp.app.http.inject({
       method: 'PUT',
       url: `/api/files/${randomUUID()}?name=a.jpg`,
       headers: { 'content-type': 'application/octet-stream' },
       payload: Buffer.alloc(1024),
     })
-    expect(answer.json<Problem>()).toMatchObject({ status: 401, code: 'NOT_SIGNED_IN' })
+    expect(response.json<Problem>()).toMatchObject({ status: 401, code: 'NOT_SIGNED_IN' })
   })
 })
 
@@ -149,7 +154,7 @@ describe('a URL', () => {
 
 describe('a request', () => {
   test('is rejected from another origin and served from the same origin', async () => {
-    const body = JSON.stringify(right)
+    const body = JSON.stringify(validBody)
     expect(await send({ body, headers: { origin: 'https://evil.example' } })).toMatchObject({
       status: 403,
       problem: { code: 'WRONG_ORIGIN' },
@@ -172,9 +177,9 @@ describe('a request', () => {
   ])('%s gets a problem response on the raw socket', async (_name, sent, status, code) => {
     const socket = connect(port, '127.0.0.1')
     socket.write(sent)
-    const answer = await text(socket)
-    expect(answer).toMatch(new RegExp(`^HTTP/1.1 ${status} `))
-    expect(JSON.parse(answer.slice(answer.indexOf('\r\n\r\n')))).toMatchObject({ status, code })
+    const response = await text(socket)
+    expect(response).toMatch(new RegExp(`^HTTP/1.1 ${status} `))
+    expect(JSON.parse(response.slice(response.indexOf('\r\n\r\n')))).toMatchObject({ status, code })
   })
 
   test.each([
@@ -212,15 +217,16 @@ describe('a response', () => {
   })
 
   test('uses the preferred language, also in field errors', async () => {
-    const say = async (header: string) => {
+    const errorTexts = async (header: string) => {
       const { problem } = await send({ body: '{"muted":[],"digest":true,"x":1}', headers: { 'accept-language': header } })
       return [problem.title, problem.fields[0]?.message]
     }
     const english = ['Some fields need correcting; see those marked.', 'no such field; remove it']
     const chinese = ['有几处需要修改，请看标出的字段。', '不认识这个字段，请删去后再发']
     for (const header of ['en', 'en-GB,en;q=0.9', 'fr, en;q=0.8, zh;q=0.5', 'zh;q=0.1, en'])
-      expect(await say(header), header).toEqual(english)
-    for (const header of ['', 'zh-CN,zh;q=0.9,en;q=0.8', 'fr', 'en;q=0.1, zh', '*']) expect(await say(header), header).toEqual(chinese)
+      expect(await errorTexts(header), header).toEqual(english)
+    for (const header of ['', 'zh-CN,zh;q=0.9,en;q=0.8', 'fr', 'en;q=0.1, zh', '*'])
+      expect(await errorTexts(header), header).toEqual(chinese)
   })
 
   test('sets the cookie as HttpOnly and SameSite=Strict', async () => {
@@ -229,17 +235,17 @@ describe('a response', () => {
     expect(await testApp.stranger.refusal(signIn, { body: { phone, code: '000000', deviceId: randomUUID() } })).toMatchObject({
       code: 'SIGN_IN_REFUSED',
     })
-    const answer = await testApp.app.http.inject({
+    const response = await testApp.app.http.inject({
       method: 'POST',
       url: '/api/sign-out',
       headers: (await testApp.signIn('MEMBER', '甲村党支部')).headers,
     })
-    expect(answer.headers['set-cookie']).toBe('yigongli=out; Path=/; HttpOnly; SameSite=Strict; Max-Age=0')
+    expect(response.headers['set-cookie']).toBe('yigongli=out; Path=/; HttpOnly; SameSite=Strict; Max-Age=0')
   })
 })
 
 test('a user can read their account and change their settings, but cannot revoke an unknown session', async () => {
   expect(await person.call(me)).toMatchObject({ accountId: person.accountId })
-  expect(await person.call(putNotificationChoices, { body: right })).toEqual(right)
+  expect(await person.call(putNotificationChoices, { body: validBody })).toEqual(validBody)
   expect(await person.refusal(revokeSession, { params: { sessionId: randomUUID() } })).toMatchObject({ status: 404 })
 })

@@ -8,59 +8,67 @@ import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest, 
 import type { Logger } from 'pino'
 import { z } from 'zod'
 import { type Operation, placeOf } from '#contract/operation'
-import { deviceOf, identify, networkOf, queryOf } from './requestIdentity.ts'
+import { deviceOf, identifyCaller, networkOf, queryOf } from './requestIdentity.ts'
 import { authorize } from '../operations/authorize.ts'
-import { Batch } from '../load/groupCommit.ts'
+import { GroupCommit } from '../load/groupCommit.ts'
 import { JsonText } from '../operations/body.ts'
 import type { Caller } from '../db/caller.ts'
-import { carrier } from './response.ts'
+import { createResponseBuffer } from './response.ts'
 import { clockAhead } from '../runtime/clock.ts'
 import type { Context, Pause } from '../db/context.ts'
 import { transact, transactWithRetry } from '../db/transact.ts'
 import type { Pool } from '../db/database.ts'
 import { DomainError } from '../runtime/errors.ts'
-import type { Call, RouteHandler, Limit, RunInTransaction } from '../operations/handle.ts'
+import type { Call, RouteHandler, ConcurrencyLimit, RunInTransaction } from '../operations/handle.ts'
 import type { CachedHierarchy } from '../db/hierarchy.ts'
 import type { Metrics } from '../load/metrics.ts'
 import { Origin } from '../runtime/origin.ts'
-import { languageOf, pathOf, present, presentOften, presentToSocket, protectiveHeaders, toDomainError } from './errorResponse.ts'
+import {
+  languageOf,
+  pathOf,
+  sendError,
+  createCachedErrorSender,
+  sendErrorToSocket,
+  securityHeaders,
+  toDomainError,
+} from './errorResponse.ts'
 import type { LowPriorityScheduler } from '../load/lowPriority.ts'
 import { Quota } from '../load/quota.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import type { Sessions } from '../auth/sessions.ts'
 import { openStream } from './sse.ts'
-import { rateLimit, Budget } from '../load/rateLimit.ts'
+import { rateLimit, AnonymousRateLimiter } from '../load/rateLimit.ts'
 import { FairQueue } from '../load/fairQueue.ts'
 import { validateUrl, validateResponse, validateBody } from '../operations/validate.ts'
 
 /** Default limit per public operation. It is below the size of the anonymous pool, and networks are served round-robin. */
-const strangersLimit: Limit = { atOnce: 3, mostWaiting: 500 }
+const anonymousLimit: ConcurrencyLimit = { atOnce: 3, mostWaiting: 500 }
 
 /** Connections that one person, or one anonymous network, may use at once. Their other requests wait. */
-const mostOfOne = 3
+const maxConnectionsPerClient = 3
 /** Connections reserved for group commits and session lookups. */
-const spare = 2
+const reservedConnections = 2
 /** A request that waited this long for a connection is rejected, so that the queue drains while the database is stalled. */
-const patienceMilliseconds = 30_000
+const queueTimeoutMilliseconds = 30_000
 
 const defaultBodyLimit = 1024 * 1024
 /** Default body limit of public operations. */
-const strangersBodyLimit = 64 * 1024
+const anonymousBodyLimit = 64 * 1024
 /**
  * In-flight request limits per class of caller: [total, per person or network]. Further requests get BUSY instead of slowing down all
  * others.
  */
-const mostInWork = { staff: [3000, 1000], known: [300, 20], strangers: [1500, 150] } as const
-type Side = 'staff' | 'strangers'
+const maxInFlight = { staff: [3000, 1000], known: [300, 20], strangers: [1500, 150] } as const
+type TrafficClass = 'staff' | 'strangers'
 /** Bytes of large bodies in memory, reserved from before reading until the response: [total, per person or network]. */
-const mostSent = { staff: [200 * 2 ** 20, 50 * 2 ** 20], strangers: [100 * 2 ** 20, 6 * 2 ** 20] } as const
+const maxUploadBytes = { staff: [200 * 2 ** 20, 50 * 2 ** 20], strangers: [100 * 2 ** 20, 6 * 2 ** 20] } as const
 /** Timeout for receiving a whole request. Three megabytes take five minutes on a poor connection. */
-const requestMilliseconds = 600_000
+const requestTimeoutMilliseconds = 600_000
 
 /** Idle timeout while receiving a large body, because a stalled upload holds quota. */
-const silentMilliseconds = 20_000
+const idleTimeoutMilliseconds = 20_000
 
-export interface HttpParts {
+export interface HttpDependencies {
   pool: Pool
   /** A separate pool for public operations, so that signed-in users never wait behind anonymous traffic. */
   strangersPool: Pool
@@ -79,17 +87,17 @@ export interface HttpParts {
 }
 
 /** Builds the server from the modules' handlers. @throws Error when an operation has no handler or two */
-export function buildHttp(parts: HttpParts, operations: readonly Operation[], handled: readonly RouteHandler[]): FastifyInstance {
-  const { log } = parts
+export function buildHttp(deps: HttpDependencies, operations: readonly Operation[], handlers: readonly RouteHandler[]): FastifyInstance {
+  const { log } = deps
   const app = fastify({
     logger: false,
     bodyLimit: defaultBodyLimit,
     routerOptions: { maxParamLength: 200 },
     forceCloseConnections: true,
-    requestTimeout: requestMilliseconds,
-    trustProxy: [...parts.proxies],
-    clientErrorHandler: presentToSocket,
-    frameworkErrors: (error, request, reply) => present(reply, toDomainError(error), languageOf(request), log, ''),
+    requestTimeout: requestTimeoutMilliseconds,
+    trustProxy: [...deps.proxies],
+    clientErrorHandler: sendErrorToSocket,
+    frameworkErrors: (error, request, reply) => sendError(reply, toDomainError(error), languageOf(request), log, ''),
   })
   // Bodies stay raw here; they are parsed and validated after authorization.
   app.removeAllContentTypeParsers()
@@ -97,157 +105,163 @@ export function buildHttp(parts: HttpParts, operations: readonly Operation[], ha
   app.addContentTypeParser('application/json', { parseAs: 'buffer' }, (_request, body: Buffer, done) =>
     done(null, body.length === 0 ? undefined : new JsonText(body)),
   )
-  const door: Door = {
-    ...parts,
-    origin: new Origin(app, parts.publicUrl),
-    budget: new Budget(),
-    inWork: { staff: new Quota(...mostInWork.staff), known: new Quota(...mostInWork.known), strangers: new Quota(...mostInWork.strangers) },
-    sent: { staff: new Quota(...mostSent.staff), strangers: new Quota(...mostSent.strangers) },
+  const routeDeps: RouteDependencies = {
+    ...deps,
+    origin: new Origin(app, deps.publicUrl),
+    budget: new AnonymousRateLimiter(),
+    inWork: {
+      staff: new Quota(...maxInFlight.staff),
+      known: new Quota(...maxInFlight.known),
+      strangers: new Quota(...maxInFlight.strangers),
+    },
+    sent: { staff: new Quota(...maxUploadBytes.staff), strangers: new Quota(...maxUploadBytes.strangers) },
     turns: {
-      staff: new FairQueue(Math.max(1, parts.pool.size - spare), mostInWork.staff[0], mostOfOne),
-      strangers: new FairQueue(parts.strangersPool.size, mostInWork.strangers[0], mostOfOne),
+      staff: new FairQueue(Math.max(1, deps.pool.size - reservedConnections), maxInFlight.staff[0], maxConnectionsPerClient),
+      strangers: new FairQueue(deps.strangersPool.size, maxInFlight.strangers[0], maxConnectionsPerClient),
     },
   }
-  const byId = new Map(handled.map((h) => [h.operation.id, h]))
-  if (byId.size !== handled.length) throw new Error('two handlers for one operation')
+  const byId = new Map(handlers.map((h) => [h.operation.id, h]))
+  if (byId.size !== handlers.length) throw new Error('two handlers for one operation')
   for (const operation of operations) {
     const h = byId.get(operation.id)
     if (h === undefined) throw new Error(`operation ${operation.id} has no handler`)
-    route(app, door, h)
+    addRoute(app, routeDeps, h)
   }
-  app.setNotFoundHandler((request, reply) => present(reply, new DomainError('NOT_FOUND'), languageOf(request), log, pathOf(request)))
-  app.setErrorHandler((error, request, reply) => present(reply, toDomainError(error), languageOf(request), log, pathOf(request)))
+  app.setNotFoundHandler((request, reply) => sendError(reply, new DomainError('NOT_FOUND'), languageOf(request), log, pathOf(request)))
+  app.setErrorHandler((error, request, reply) => sendError(reply, toDomainError(error), languageOf(request), log, pathOf(request)))
   return app
 }
 
-interface Door extends HttpParts {
+interface RouteDependencies extends HttpDependencies {
   origin: Origin
-  budget: Budget
+  budget: AnonymousRateLimiter
   /** `known`: anonymous requests from a device with an earlier sign-in. Other anonymous traffic cannot use up their quota. */
-  inWork: Record<keyof typeof mostInWork, Quota>
-  sent: Record<Side, Quota>
+  inWork: Record<keyof typeof maxInFlight, Quota>
+  sent: Record<TrafficClass, Quota>
   /** Queues for the connections of each pool. */
-  turns: Record<Side, FairQueue>
+  turns: Record<TrafficClass, FairQueue>
 }
 
-const sideOf = ({ access }: Operation): Side => ('public' in access || 'secret' in access ? 'strangers' : 'staff')
+const trafficClassOf = ({ access }: Operation): TrafficClass => ('public' in access || 'secret' in access ? 'strangers' : 'staff')
 
-type Asker = Pick<Call<Operation>, 'caller' | 'network' | 'device'>
+type Requester = Pick<Call<Operation>, 'caller' | 'network' | 'device'>
 
 /** The client's key in queues and quotas. */
-const whoOf = ({ caller, network, device }: Asker): string => caller.account?.id ?? (device.isKnown ? device.id : network)
+const clientKeyOf = ({ caller, network, device }: Requester): string => caller.account?.id ?? (device.isKnown ? device.id : network)
 
-function route(app: FastifyInstance, parts: Door, handled: RouteHandler): void {
-  const { operation } = handled
-  const side = sideOf(operation)
-  const { run, flooded } = runner(parts, handled)
-  const bodyLimit = operation.bodyLimit ?? (side === 'strangers' ? strangersBodyLimit : defaultBodyLimit)
+function addRoute(app: FastifyInstance, deps: RouteDependencies, handler: RouteHandler): void {
+  const { operation } = handler
+  const trafficClass = trafficClassOf(operation)
+  const { run, flooded } = createRunner(deps, handler)
+  const bodyLimit = operation.bodyLimit ?? (trafficClass === 'strangers' ? anonymousBodyLimit : defaultBodyLimit)
   app.route({
     method: operation.method,
     url: placeOf(operation),
     bodyLimit,
-    onRequest: flooded === undefined ? makeRoom : [turnAway(parts, operation, flooded, bodyLimit), makeRoom],
+    onRequest: flooded === undefined ? reserveUploadQuota : [rejectWhenQueueFull(deps, operation, flooded, bodyLimit), reserveUploadQuota],
     // A HEAD request for a stream would never end.
-    exposeHeadRoute: handled.kind !== 'stream',
+    exposeHeadRoute: handler.kind !== 'stream',
     errorHandler: (error, request, reply) =>
-      present(reply, toDomainError(error), languageOf(request), parts.log, pathOf(request), handled.refusal),
+      sendError(reply, toDomainError(error), languageOf(request), deps.log, pathOf(request), handler.refusal),
     handler: async (request, reply) => {
       const started = process.hrtime.bigint()
       try {
         await serve(request, reply)
       } catch (error) {
-        present(reply, toDomainError(error), languageOf(request), parts.log, operation.id, handled.refusal)
+        sendError(reply, toDomainError(error), languageOf(request), deps.log, operation.id, handler.refusal)
       } finally {
-        parts.metrics.request(operation.id, reply.statusCode, Number(process.hrtime.bigint() - started) / 1e9)
+        deps.metrics.request(operation.id, reply.statusCode, Number(process.hrtime.bigint() - started) / 1e9)
       }
       return reply
     },
   })
 
-  async function makeRoom(request: FastifyRequest, reply: FastifyReply): Promise<void> {
-    const bytes = Math.min(bodyLimit, announced(request))
-    if (bytes <= strangersBodyLimit) return
+  async function reserveUploadQuota(request: FastifyRequest, reply: FastifyReply): Promise<void> {
+    const bytes = Math.min(bodyLimit, declaredBodyBytes(request))
+    if (bytes <= anonymousBodyLimit) return
     // Check authentication and the upload quota before reading a large body.
-    const { account } = await identify(parts, operation, request, 'zh')
-    if (account === null && side === 'staff') throw new DomainError('NOT_SIGNED_IN')
+    const { account } = await identifyCaller(deps, operation, request, 'zh')
+    if (account === null && trafficClass === 'staff') throw new DomainError('NOT_SIGNED_IN')
     // Reject pipelined requests, which browsers never send: the `close` event that frees the quota might not fire.
     if (reply.raw.socket === null || reply.raw.destroyed) throw new DomainError('BAD_REQUEST')
-    reply.raw.once('close', parts.sent[side].take(account?.id ?? networkOf(request.ip), bytes))
+    reply.raw.once('close', deps.sent[trafficClass].take(account?.id ?? networkOf(request.ip), bytes))
     const { socket } = request.raw
     // A request that a test injects has no real socket.
     if (!(socket instanceof Socket)) return
     const cutOff = () => socket.destroy()
-    socket.setTimeout(silentMilliseconds, cutOff)
+    socket.setTimeout(idleTimeoutMilliseconds, cutOff)
     request.raw.once('end', () => socket.setTimeout(0, cutOff))
   }
 
   async function serve(request: FastifyRequest, reply: FastifyReply): Promise<void> {
     const language = languageOf(request)
-    sameOrigin(parts, request)
-    const caller = await identify(parts, operation, request, language)
-    const asker = { caller, network: networkOf(request.ip), device: deviceOf(parts.secrets, request) }
-    const room = side === 'strangers' && caller.account === null && asker.device.isKnown ? 'known' : side
-    const leave = parts.inWork[room].take(whoOf(asker), 1)
+    assertSameOrigin(deps, request)
+    const caller = await identifyCaller(deps, operation, request, language)
+    const requester = { caller, network: networkOf(request.ip), device: deviceOf(deps.secrets, request) }
+    const quotaName = trafficClass === 'strangers' && caller.account === null && requester.device.isKnown ? 'known' : trafficClass
+    const release = deps.inWork[quotaName].take(clientKeyOf(requester), 1)
     try {
-      await answer(request, reply, asker, language)
+      await respond(request, reply, requester, language)
     } finally {
-      leave()
+      release()
     }
   }
 
-  async function answer(request: FastifyRequest, reply: FastifyReply, asker: Asker, language: 'zh' | 'en'): Promise<void> {
-    const { caller } = asker
-    if (side === 'strangers' && caller.account === null) parts.budget.take(`${operation.id} ${whoOf(asker)}`)
-    const address = validateUrl(operation, request.params, queryOf(request), language)
-    const mayStill = (who: Caller) => authorize(operation, who, address, (id) => find(parts, whoOf({ ...asker, caller: who }), id))
-    const node = await mayStill(caller).catch((error: unknown) => refuseBeyond(parts, operation, caller, address, error))
-    const carried = carrier(parts.origin.isSecure, request, reply)
+  async function respond(request: FastifyRequest, reply: FastifyReply, requester: Requester, language: 'zh' | 'en'): Promise<void> {
+    const { caller } = requester
+    if (trafficClass === 'strangers' && caller.account === null) deps.budget.take(`${operation.id} ${clientKeyOf(requester)}`)
+    const urlInput = validateUrl(operation, request.params, queryOf(request), language)
+    const authorizeCaller = (who: Caller) =>
+      authorize(operation, who, urlInput, (id) => findNode(deps, clientKeyOf({ ...requester, caller: who }), id))
+    const node = await authorizeCaller(caller).catch((error: unknown) => auditOutOfScopeAndThrow(deps, operation, caller, urlInput, error))
+    const extras = createResponseBuffer(deps.origin.isSecure, request, reply)
     const call = {
-      ...address,
+      ...urlInput,
       body: validateBody(operation, request.body, language),
       node,
-      ...asker,
-      origin: String(parts.origin),
-      answer: carried.answer,
+      ...requester,
+      origin: String(deps.origin),
+      answer: extras.answer,
     } as unknown as Call<Operation>
-    if (handled.kind === 'stream') {
-      const isStillLetIn = async () => void (await mayStill(await identify(parts, operation, request, language)))
+    if (handler.kind === 'stream') {
+      const isStillLetIn = async () => void (await authorizeCaller(await identifyCaller(deps, operation, request, language)))
       return openStream(
         request,
         reply,
         {
           isStillLetIn,
-          onChange: (look) => parts.sessions.onChange((whose) => (whose ?? caller.account?.id) === caller.account?.id && look()),
+          onChange: (recheck) =>
+            deps.sessions.onChange((accountId) => (accountId ?? caller.account?.id) === caller.account?.id && recheck()),
         },
-        (channel) => handled.work(call, channel),
+        (channel) => handler.work(call, channel),
       )
     }
-    const isDone = operation.nameless === true ? undefined : parts.lowPriority.claim()
-    const result = await run(call).finally(isDone)
-    reply.headers(protectiveHeaders)
+    const markDone = operation.nameless === true ? undefined : deps.lowPriority.claim()
+    const result = await run(call).finally(markDone)
+    reply.headers(securityHeaders)
     // Phones set their clocks from this header, and Node's default ignores the test clock.
     if (clockAhead() !== 0) reply.header('date', new Date().toUTCString())
     if (operation.anySite === true) reply.headers({ 'access-control-allow-origin': '*', 'cross-origin-resource-policy': 'cross-origin' })
-    if (carried.send()) return
-    if (parts.checkAnswers) validateResponse(operation, result)
+    if (extras.send()) return
+    if (deps.checkAnswers) validateResponse(operation, result)
     reply.type('application/json; charset=utf-8').send(JSON.stringify(result))
   }
 }
 
 /** Bytes of the body, as far as the headers tell. */
-const announced = ({ headers }: FastifyRequest): number =>
+const declaredBodyBytes = ({ headers }: FastifyRequest): number =>
   headers['transfer-encoding'] === undefined ? Number(headers['content-length'] ?? 0) : Infinity
 
 /** Rejects a request before reading its body when the queue is full. */
-function turnAway({ metrics }: Door, { id }: Operation, line: FairQueue, bodyLimit: number): onRequestHookHandler {
-  const refuse = presentOften(id)
-  return (request, reply, goOn) => {
-    const refusal = line.refusalOf(networkOf(request.ip))
-    if (refusal === undefined) return goOn()
+function rejectWhenQueueFull({ metrics }: RouteDependencies, { id }: Operation, queue: FairQueue, bodyLimit: number): onRequestHookHandler {
+  const sendRejection = createCachedErrorSender(id)
+  return (request, reply, next) => {
+    const error = queue.refusalOf(networkOf(request.ip))
+    if (error === undefined) return next()
     // Keeping the connection open would require reading the whole oversized body.
-    if (announced(request) > bodyLimit) reply.raw.setHeader('connection', 'close')
-    refuse(reply, refusal, languageOf(request))
-    metrics.request(id, refusal.status, 0)
+    if (declaredBodyBytes(request) > bodyLimit) reply.raw.setHeader('connection', 'close')
+    sendRejection(reply, error, languageOf(request))
+    metrics.request(id, error.status, 0)
   }
 }
 
@@ -257,41 +271,43 @@ interface Runner {
   flooded?: FairQueue
 }
 
-function runner(parts: Door, handled: RouteHandler): Runner {
-  const side = sideOf(handled.operation)
-  const pool = side === 'strangers' ? parts.strangersPool : parts.pool
-  if (handled.kind === 'batch') {
+function createRunner(deps: RouteDependencies, handler: RouteHandler): Runner {
+  const trafficClass = trafficClassOf(handler.operation)
+  const pool = trafficClass === 'strangers' ? deps.strangersPool : deps.pool
+  if (handler.kind === 'batch') {
     const selfOf = (call: Call<Operation>) => call.caller.account?.subjectId ?? null
-    const batch = new Batch<Call<Operation>, unknown>(pool, handled.most, handled.work, selfOf)
-    return { run: (call) => batch.add(whoOf(call), call) }
+    const batch = new GroupCommit<Call<Operation>, unknown>(pool, handler.most, handler.work, selfOf)
+    return { run: (call) => batch.add(clientKeyOf(call), call) }
   }
-  if (handled.kind === 'stream') return { run: () => Promise.resolve() }
+  if (handler.kind === 'stream') return { run: () => Promise.resolve() }
   const options = {
-    reads: handled.operation.method === 'GET',
-    ...(isListInScope(handled.operation) ? { planned: 'each' as const } : {}),
+    reads: handler.operation.method === 'GET',
+    ...(isListInScope(handler.operation) ? { planned: 'each' as const } : {}),
   }
   const within =
     (call: Call<Operation>, pause?: Pause): RunInTransaction =>
     (work) => {
-      const until = Date.now() + patienceMilliseconds
-      return parts.turns[side].run(whoOf(call), async () => {
+      const until = Date.now() + queueTimeoutMilliseconds
+      return deps.turns[trafficClass].run(clientKeyOf(call), async () => {
         if (Date.now() > until) throw new DomainError('BUSY', { retryAfter: 5 })
         return transactWithRetry(pool, work, { caller: call.caller, pause, ...options })
       })
     }
   const run =
-    handled.kind === 'steps'
-      ? (call: Call<Operation>, pause?: Pause) => handled.work(call, within(call, pause))
-      : (call: Call<Operation>, pause?: Pause) => within(call, pause)((ctx) => handled.work(ctx, call))
-  const limit = handled.limit ?? (side === 'strangers' ? strangersLimit : undefined)
+    handler.kind === 'steps'
+      ? (call: Call<Operation>, pause?: Pause) => handler.work(call, within(call, pause))
+      : (call: Call<Operation>, pause?: Pause) => within(call, pause)((ctx) => handler.work(ctx, call))
+  const limit = handler.limit ?? (trafficClass === 'strangers' ? anonymousLimit : undefined)
   if (limit === undefined) return { run }
-  const turns = new FairQueue(limit.atOnce, limit.mostWaiting)
+  const queue = new FairQueue(limit.atOnce, limit.mostWaiting)
   if (limit.givesWay !== undefined) {
-    const paced = parts.lowPriority.giveWay(limit.givesWay.restPerWork, run)
-    return { run: (call) => turns.run(call.network, () => paced(call)), flooded: turns }
+    const paced = deps.lowPriority.giveWay(limit.givesWay.restPerWork, run)
+    return { run: (call) => queue.run(call.network, () => paced(call)), flooded: queue }
   }
-  const ofKnown = new FairQueue(limit.atOnce, limit.mostWaiting)
-  return { run: (call) => (side === 'strangers' && call.device.isKnown ? ofKnown : turns).run(whoOf(call), () => run(call)) }
+  const knownDeviceQueue = new FairQueue(limit.atOnce, limit.mostWaiting)
+  return {
+    run: (call) => (trafficClass === 'strangers' && call.device.isKnown ? knownDeviceQueue : queue).run(clientKeyOf(call), () => run(call)),
+  }
 }
 
 /** Is this a paged list within a scope? A scope may hold all rows or almost none. */
@@ -299,11 +315,11 @@ const isListInScope = ({ access, query }: Operation): boolean =>
   'within' in access && query instanceof z.ZodObject && 'limit' in query.shape
 
 /** Out-of-scope requests allowed per person and hour. A stale page causes a few. */
-const beyondAnHour = 1000
+const maxOutOfScopePerHour = 1000
 
 /** Audits an out-of-scope request, which the caller sees as NOT_FOUND. @throws the given error, or TOO_MANY_ATTEMPTS */
-async function refuseBeyond(
-  { pool, secrets, turns }: Door,
+async function auditOutOfScopeAndThrow(
+  { pool, secrets, turns }: RouteDependencies,
   { id, access }: Operation,
   caller: Caller,
   { params }: { params: unknown },
@@ -311,21 +327,21 @@ async function refuseBeyond(
 ): Promise<never> {
   const { account, post } = caller
   if (account !== null && post !== null && 'within' in access && error instanceof DomainError && error.code === 'NOT_FOUND') {
-    const asked = (params as Record<string, string>)[access.within]
+    const requestedId = (params as Record<string, string>)[access.within]
     const record = async (ctx: Context) => {
-      await rateLimit(ctx, 'beyond', secrets.passing('account', account.id), beyondAnHour, 3600)
-      ctx.audit({ operation: id, county: post.node.county, subjectId: asked ?? null, rows: 0 })
+      await rateLimit(ctx, 'beyond', secrets.passing('account', account.id), maxOutOfScopePerHour, 3600)
+      ctx.audit({ operation: id, county: post.node.county, subjectId: requestedId ?? null, rows: 0 })
     }
     await turns.staff.run(account.id, () => transactWithRetry(pool, record, { caller }))
   }
   throw error
 }
 
-const find = async ({ pool, hierarchy, turns }: Door, who: string, id: string) =>
-  hierarchy.peek(id) ?? turns.staff.run(who, () => transact(pool, (ctx) => hierarchy.find(ctx, id), { reads: true }))
+const findNode = async ({ pool, hierarchy, turns }: RouteDependencies, clientKey: string, id: string) =>
+  hierarchy.peek(id) ?? turns.staff.run(clientKey, () => transact(pool, (ctx) => hierarchy.find(ctx, id), { reads: true }))
 
-function sameOrigin(parts: Door, request: FastifyRequest): void {
+function assertSameOrigin(deps: RouteDependencies, request: FastifyRequest): void {
   if (request.method === 'GET' || request.method === 'HEAD') return
   const { origin } = request.headers
-  if (origin !== undefined && !parts.origin.includes(origin, request.host)) throw new DomainError('WRONG_ORIGIN')
+  if (origin !== undefined && !deps.origin.includes(origin, request.host)) throw new DomainError('WRONG_ORIGIN')
 }

@@ -3,20 +3,20 @@ import { isIPv6 } from 'node:net'
 import type { FastifyRequest } from 'fastify'
 import { cut } from '#contract/characters'
 import type { Operation } from '#contract/operation'
-import { clean } from '../operations/body.ts'
+import { sanitize } from '../operations/body.ts'
 import type { Account, Caller, Post } from '../db/caller.ts'
 import { DomainError, type FieldProblem } from '../runtime/errors.ts'
-import { KnownDevice, knownCookie } from '../auth/knownDevices.ts'
+import { KnownDevice, knownDeviceCookie } from '../auth/knownDevices.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import type { Sessions } from '../auth/sessions.ts'
 import { isId } from '../runtime/inputPatterns.ts'
-import type { Budget } from '../load/rateLimit.ts'
+import type { AnonymousRateLimiter } from '../load/rateLimit.ts'
 
 export const sessionCookie = 'yigongli'
 
-interface Doorkeeper {
+interface IdentifyDependencies {
   sessions: Sessions
-  budget: Budget
+  budget: AnonymousRateLimiter
 }
 
 /**
@@ -37,32 +37,37 @@ const cookieOf = (request: FastifyRequest, name: string): string | undefined =>
 
 /** The id that the device sent. EventSource cannot set headers, so streams pass device and post in the query. */
 function deviceIdOf({ headers, query }: FastifyRequest): string | undefined {
-  const id = (one(headers['x-device-id']) ?? one((query as Record<string, unknown>)['device']))?.toLowerCase()
+  const id = (asString(headers['x-device-id']) ?? asString((query as Record<string, unknown>)['device']))?.toLowerCase()
   return isId(id) ? id : undefined
 }
 
 export const deviceOf = (secrets: Secrets, request: FastifyRequest): KnownDevice =>
-  new KnownDevice(secrets, deviceIdOf(request), cookieOf(request, knownCookie))
+  new KnownDevice(secrets, deviceIdOf(request), cookieOf(request, knownDeviceCookie))
 
-const one = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined)
+const asString = (value: unknown): string | undefined => (typeof value === 'string' ? value : undefined)
 
-/** The query without the parameters that `identify` uses. */
+/** The query without the parameters that `identifyCaller` uses. */
 export function queryOf(request: FastifyRequest): Record<string, unknown> {
   const { device: _device, post: _post, ...query } = request.query as Record<string, unknown>
   return query
 }
 
 /** Builds the caller from a request's session cookie and headers. Without a valid session the caller has no account. */
-export async function identify(parts: Doorkeeper, operation: Operation, request: FastifyRequest, language: 'zh' | 'en'): Promise<Caller> {
+export async function identifyCaller(
+  deps: IdentifyDependencies,
+  operation: Operation,
+  request: FastifyRequest,
+  language: 'zh' | 'en',
+): Promise<Caller> {
   const [token, deviceId] = [cookieOf(request, sessionCookie), deviceIdOf(request)]
-  const account = token === undefined || deviceId === undefined ? undefined : await parts.sessions.recognise(token, deviceId)
+  const account = token === undefined || deviceId === undefined ? undefined : await deps.sessions.recognise(token, deviceId)
   // A forged token counts against its network's rate limit, like an anonymous request.
-  if (account === undefined && token !== undefined && !parts.sessions.isOurs(token)) parts.budget.take(networkOf(request.ip))
-  const wanted = one(request.headers['x-post']) ?? one((request.query as Record<string, unknown>)['post'])
-  const secret = 'secret' in operation.access ? (one(request.headers['x-secret']) ?? null) : null
+  if (account === undefined && token !== undefined && !deps.sessions.isOurs(token)) deps.budget.take(networkOf(request.ip))
+  const requestedPostId = asString(request.headers['x-post']) ?? asString((request.query as Record<string, unknown>)['post'])
+  const secret = 'secret' in operation.access ? (asString(request.headers['x-secret']) ?? null) : null
   return {
     account: account ?? null,
-    post: postOf(account, wanted, 'may' in operation.access),
+    post: postOf(account, requestedPostId, 'may' in operation.access),
     purpose: purposeOf(request),
     language,
     secret,
@@ -70,22 +75,22 @@ export async function identify(parts: Doorkeeper, operation: Operation, request:
 }
 
 /** The requested post, or the first one. A post that is no longer held is rejected only if the operation needs a post. */
-function postOf(account: Account | undefined, wanted: string | undefined, needed: boolean): Post | null {
+function postOf(account: Account | undefined, requestedPostId: string | undefined, needed: boolean): Post | null {
   if (account === undefined) return null
-  const post = account.posts.find((p) => p.id === wanted)
+  const post = account.posts.find((p) => p.id === requestedPostId)
   if (post !== undefined) return post
-  if (needed && wanted !== undefined && wanted !== '') throw new DomainError('NOT_ALLOWED')
+  if (needed && requestedPostId !== undefined && requestedPostId !== '') throw new DomainError('NOT_ALLOWED')
   return account.posts[0] ?? null
 }
 
 /** Headers cannot contain Chinese, so the purpose is percent-encoded; at most 200 characters are kept. */
 function purposeOf(request: FastifyRequest): string | null {
-  const given = one(request.headers['x-purpose'])
-  if (given === undefined) return null
+  const header = asString(request.headers['x-purpose'])
+  if (header === undefined) return null
   try {
-    const found: FieldProblem[] = []
-    const purpose = clean(decodeURIComponent(given), 'x-purpose', found).trim()
-    return purpose === '' || found.length > 0 ? null : cut(purpose, 200)
+    const problems: FieldProblem[] = []
+    const purpose = sanitize(decodeURIComponent(header), 'x-purpose', problems).trim()
+    return purpose === '' || problems.length > 0 ? null : cut(purpose, 200)
   } catch {
     return null
   }

@@ -1,14 +1,18 @@
 /** Response extras besides JSON: cookies, raw bytes, a stored file and its download name. */
 import type { FastifyReply, FastifyRequest } from 'fastify'
 import type { ResponseExtras } from '../operations/handle.ts'
-import { type FileOnDisk, sendKept } from '../operations/ranges.ts'
+import { type FileOnDisk, sendStoredFile } from '../operations/ranges.ts'
 
 /** Buffers cookies and bytes until commit, so that a failed or retried transaction sends none. */
-export function carrier(isSecure: boolean, request: FastifyRequest, reply: FastifyReply): { answer: ResponseExtras; send(): boolean } {
+export function createResponseBuffer(
+  isSecure: boolean,
+  request: FastifyRequest,
+  reply: FastifyReply,
+): { answer: ResponseExtras; send(): boolean } {
   const cookies = new Map<string, string>()
   let content: { bytes: Buffer; mediaType: string } | undefined
   let file: FileOnDisk | undefined
-  let called: string | undefined
+  let downloadName: string | undefined
   return {
     answer: {
       cookie(name, value, seconds) {
@@ -17,18 +21,18 @@ export function carrier(isSecure: boolean, request: FastifyRequest, reply: Fasti
       },
       bytes(bytes, mediaType, name) {
         content = { bytes, mediaType }
-        called = name
+        downloadName = name
       },
       kept(stored, name) {
         file = stored
-        called = name
+        downloadName = name
       },
     },
     send() {
       for (const cookie of cookies.values()) reply.header('set-cookie', cookie)
-      if (called !== undefined) reply.header('content-disposition', dispositionOf(called))
+      if (downloadName !== undefined) reply.header('content-disposition', contentDisposition(downloadName))
       if (file !== undefined) {
-        sendKept(request, reply, file)
+        sendStoredFile(request, reply, file)
         return true
       }
       if (content === undefined) return false
@@ -39,8 +43,8 @@ export function carrier(isSecure: boolean, request: FastifyRequest, reply: Fasti
 }
 
 /** Headers cannot contain Chinese, so the name is percent-encoded (RFC 5987). Older clients get `file` plus the extension. */
-function dispositionOf(name: string): string {
-  const ending = /\.[a-z0-9]{1,5}$/.exec(name)?.[0] ?? ''
+function contentDisposition(name: string): string {
+  const extension = /\.[a-z0-9]{1,5}$/.exec(name)?.[0] ?? ''
   const encoded = encodeURIComponent(name).replaceAll(/['()*]/g, (c) => `%${c.charCodeAt(0).toString(16).toUpperCase()}`)
-  return `attachment; filename="file${ending}"; filename*=UTF-8''${encoded}`
+  return `attachment; filename="file${extension}"; filename*=UTF-8''${encoded}`
 }

@@ -5,22 +5,22 @@ import type { Channel } from '../operations/handle.ts'
 /** A comment every 20 s keeps proxies from closing a quiet stream. */
 const heartbeatMilliseconds = 20_000
 /** Interval for rechecking the subscriber's access. A change in this process triggers an immediate check. */
-const lookMilliseconds = 10_000
+const accessCheckMilliseconds = 10_000
 /** A slow subscriber is disconnected when this much is buffered; it reconnects and resumes. */
-const mostUnreadBytes = 256 * 1024
+const maxBufferedBytes = 256 * 1024
 
 /** Access check that ends the stream when the subscriber signs out or loses their post. */
-interface Entrance {
+interface StreamAccess {
   /** @throws when the subscriber is no longer authorized */
   isStillLetIn(): Promise<void>
-  /** Calls `look` after sessions or posts have changed in this process. @returns an unsubscribe function */
-  onChange(look: () => void): () => void
+  /** Calls `recheck` after sessions or posts have changed in this process. @returns an unsubscribe function */
+  onChange(recheck: () => void): () => void
 }
 
 /** Takes over the response and opens the stream; `work` sends events until the subscriber disconnects. */
-export function openStream(request: FastifyRequest, reply: FastifyReply, entrance: Entrance, work: (channel: Channel) => void): void {
+export function openStream(request: FastifyRequest, reply: FastifyReply, access: StreamAccess, work: (channel: Channel) => void): void {
   reply.hijack()
-  const gone = new AbortController()
+  const disconnected = new AbortController()
   const { raw } = reply
   raw.writeHead(200, {
     'content-type': 'text/event-stream',
@@ -29,15 +29,15 @@ export function openStream(request: FastifyRequest, reply: FastifyReply, entranc
     'x-content-type-options': 'nosniff',
   })
   raw.write('retry: 2000\n\n')
-  const look = () => void entrance.isStillLetIn().catch(() => raw.end())
+  const recheck = () => void access.isStillLetIn().catch(() => raw.end())
   const heartbeat = setInterval(() => raw.write(': here\n\n'), heartbeatMilliseconds)
-  const looking = setInterval(look, lookMilliseconds)
-  const stopListening = entrance.onChange(look)
+  const recheckTimer = setInterval(recheck, accessCheckMilliseconds)
+  const stopListening = access.onChange(recheck)
   const end = () => {
     clearInterval(heartbeat)
-    clearInterval(looking)
+    clearInterval(recheckTimer)
     stopListening()
-    gone.abort()
+    disconnected.abort()
   }
   request.raw.on('close', end)
   raw.on('close', end)
@@ -45,11 +45,11 @@ export function openStream(request: FastifyRequest, reply: FastifyReply, entranc
   try {
     work({
       lastId: typeof lastId === 'string' ? lastId : null,
-      closed: gone.signal,
+      closed: disconnected.signal,
       close: () => void raw.end(),
       send: (id, event, data) => {
-        if (gone.signal.aborted) return
-        if (raw.writableLength > mostUnreadBytes) return void raw.destroy()
+        if (disconnected.signal.aborted) return
+        if (raw.writableLength > maxBufferedBytes) return void raw.destroy()
         raw.write(`id: ${id}\nevent: ${event}\ndata: ${JSON.stringify(data)}\n\n`)
       },
     })

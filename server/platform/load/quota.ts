@@ -1,6 +1,6 @@
 /** In-flight quota with a total limit and a limit per client, so that no client fills it alone. Excess is rejected immediately. */
 import { DomainError } from '../runtime/errors.ts'
-import { busyYourself } from './fairQueue.ts'
+import { clientBusyMessage } from './fairQueue.ts'
 
 export class Quota {
   readonly #most: number
@@ -8,23 +8,23 @@ export class Quota {
   readonly #taken = new Map<string, number>()
   #sum = 0
 
-  constructor(most: number, mostOfOne: number) {
-    this.#most = most
-    this.#mostOfOne = mostOfOne
+  constructor(maxTotal: number, maxPerClient: number) {
+    this.#most = maxTotal
+    this.#mostOfOne = maxPerClient
   }
 
-  /** @param who an account, or a network @returns a release function @throws DomainError BUSY */
-  take(who: string, amount: number): () => void {
-    const own = (this.#taken.get(who) ?? 0) + amount
-    if (own > this.#mostOfOne) throw new DomainError('BUSY', { retryAfter: 5, sentence: busyYourself })
+  /** @param clientKey an account, or a network @returns a release function @throws DomainError BUSY */
+  take(clientKey: string, amount: number): () => void {
+    const clientTotal = (this.#taken.get(clientKey) ?? 0) + amount
+    if (clientTotal > this.#mostOfOne) throw new DomainError('BUSY', { retryAfter: 5, sentence: clientBusyMessage })
     if (this.#sum + amount > this.#most) throw new DomainError('BUSY', { retryAfter: 2 })
     this.#sum += amount
-    this.#taken.set(who, own)
+    this.#taken.set(clientKey, clientTotal)
     return () => {
       this.#sum -= amount
-      const left = (this.#taken.get(who) ?? 0) - amount
-      if (left === 0) this.#taken.delete(who)
-      else this.#taken.set(who, left)
+      const left = (this.#taken.get(clientKey) ?? 0) - amount
+      if (left === 0) this.#taken.delete(clientKey)
+      else this.#taken.set(clientKey, left)
     }
   }
 }

@@ -3,31 +3,31 @@ import { Worker } from 'node:worker_threads'
 import { assertNoTransaction } from '../db/transact.ts'
 
 /** Far longer than any normal task: a thread that exceeds it is stuck on its input. */
-const patienceMilliseconds = 60_000
+const timeoutMilliseconds = 60_000
 
-export class WorkerThread<Question, Answer> {
+export class WorkerThread<Input, Output> {
   readonly #program: URL
   readonly #what: string
   readonly #patience: number
   /** Results arrive in the order of the tasks. */
-  readonly #waiting: { question: Question; done: (answer: Answer) => void; fail: (error: Error) => void }[] = []
+  readonly #waiting: { question: Input; done: (result: Output) => void; fail: (error: Error) => void }[] = []
   #worker: Worker | undefined
   #timer: NodeJS.Timeout | undefined
 
-  /** @param program replies once to each message @param what names the work in error messages */
-  constructor(program: URL, what: string, patience = patienceMilliseconds) {
+  /** @param program replies once to each message @param description names the work in error messages */
+  constructor(program: URL, description: string, timeout = timeoutMilliseconds) {
     this.#program = program
-    this.#what = what
-    this.#patience = patience
+    this.#what = description
+    this.#patience = timeout
   }
 
   /** Runs a task. Starts the thread on first use, and again after a failure. */
-  ask(question: Question): Promise<Answer> {
+  ask(question: Input): Promise<Output> {
     assertNoTransaction(this.#what)
     this.#worker ??= this.#start()
     // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread has no target
     this.#worker.postMessage(question)
-    return new Promise<Answer>((done, fail) => {
+    return new Promise<Output>((done, fail) => {
       this.#waiting.push({ question, done, fail })
       if (this.#waiting.length === 1) this.#wait()
     })
@@ -55,9 +55,9 @@ export class WorkerThread<Question, Answer> {
 
   #start(): Worker {
     const worker = new Worker(this.#program)
-    worker.on('message', (answer: Answer) => {
+    worker.on('message', (result: Output) => {
       if (worker !== this.#worker) return
-      this.#waiting.shift()?.done(answer)
+      this.#waiting.shift()?.done(result)
       this.#wait()
     })
     worker.on('error', (error: Error) => {

@@ -4,8 +4,8 @@ import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
 import { DomainError } from '../runtime/errors.ts'
 import type { RunInTransaction } from '../operations/handle.ts'
-import type { DigestGateway, Sent } from './notify.ts'
-import { isPushService, type Post, type Subscription, wake } from './webPush.ts'
+import type { DigestGateway, DeliveryResult } from './notify.ts'
+import { isPushService, type HttpPost, type Subscription, sendPush } from './webPush.ts'
 import { put } from '../db/rows.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import { isWorthRetrying, sendSms, type SmsGateway } from './sms.ts'
@@ -15,10 +15,10 @@ export class Channels implements DigestGateway {
   readonly #secrets: Secrets
   readonly #sms: SmsGateway
   readonly #contact: string
-  readonly #post: Post | undefined
+  readonly #post: HttpPost | undefined
 
   /** @param contact address of this platform, for the push services @param post how to reach them, if not by `fetch` */
-  constructor(secrets: Secrets, sms: SmsGateway, contact: string, post?: Post) {
+  constructor(secrets: Secrets, sms: SmsGateway, contact: string, post?: HttpPost) {
     this.#secrets = secrets
     this.#sms = sms
     this.#contact = contact
@@ -26,21 +26,21 @@ export class Channels implements DigestGateway {
   }
 
   /** Fails only when every channel fails. */
-  async send(accountId: string, items: readonly unknown[], within: RunInTransaction): Promise<Sent> {
-    const [devices, phone] = await within((ctx) => Promise.all([devicesOf(ctx, accountId), phoneForSms(ctx, accountId)]))
-    const sent: Sent & { gone: string[] } = { gone: [] }
-    const ways: Promise<unknown>[] = devices.map(async ({ deviceId, sealed }) => {
+  async send(accountId: string, items: readonly unknown[], within: RunInTransaction): Promise<DeliveryResult> {
+    const [devices, phone] = await within((ctx) => Promise.all([listSubscribedDevices(ctx, accountId), findSmsPhone(ctx, accountId)]))
+    const sent: DeliveryResult & { gone: string[] } = { gone: [] }
+    const deliveries: Promise<unknown>[] = devices.map(async ({ deviceId, sealed }) => {
       const subscription = JSON.parse(this.#secrets.open(sealed)) as Subscription
-      if (!(await wake(this.#secrets, subscription, this.#contact, this.#post))) sent.gone.push(deviceId)
+      if (!(await sendPush(this.#secrets, subscription, this.#contact, this.#post))) sent.gone.push(deviceId)
     })
-    if (phone !== undefined) ways.push(this.#sendText(this.#secrets.open(phone), items.length, sent))
-    const results = await Promise.allSettled(ways)
-    if (ways.length > 0 && results.every(({ status }) => status === 'rejected')) throw new Error('every notification channel failed')
+    if (phone !== undefined) deliveries.push(this.#sendText(this.#secrets.open(phone), items.length, sent))
+    const results = await Promise.allSettled(deliveries)
+    if (deliveries.length > 0 && results.every(({ status }) => status === 'rejected')) throw new Error('every notification channel failed')
     return sent
   }
 
   /** A number that the provider rejects permanently is not tried again for this digest. @throws Error when a later try may succeed */
-  async #sendText(phone: string, count: number, sent: Sent): Promise<void> {
+  async #sendText(phone: string, count: number, sent: DeliveryResult): Promise<void> {
     // The template DIGEST of contract/administration/smsTemplates.ts, which the platform may not import.
     const text = `您有${count}条新提醒，请打开“一公里”查看。`
     const outcome = await sendSms(this.#sms, phone, { id: randomUUID(), template: 'DIGEST', values: { count: String(count) }, text })
@@ -50,24 +50,24 @@ export class Channels implements DigestGateway {
 }
 
 /** Devices of this person that are subscribed and still signed in. */
-const devicesOf = (ctx: Context, accountId: string) =>
+const listSubscribedDevices = (ctx: Context, accountId: string) =>
   ctx.query(sql<{ deviceId: string; sealed: Buffer }>`
     select p.device_id, p.subscription_sealed as sealed from platform.push_subscription p
     where p.account_id = ${accountId} and exists (
       select from platform.session s
       where s.account_id = p.account_id and s.device_id = p.device_id and s.revoked_at is null and s.expires_at > ${ctx.now})`)
 
-async function phoneForSms(ctx: Context, accountId: string): Promise<Buffer | undefined> {
+async function findSmsPhone(ctx: Context, accountId: string): Promise<Buffer | undefined> {
   const row = await ctx.find(sql<{ phone: Buffer }>`
     select a.phone_sealed as phone from platform.account a join platform.notification_choice c on c.account_id = a.id
     where a.id = ${accountId} and c.sms and a.closed_at is null`)
   return row?.phone
 }
 
-const thisDevice = (ctx: Context) => sql`(select device_id from platform.session where id = ${ctx.account.sessionId})`
+const currentDeviceSql = (ctx: Context) => sql`(select device_id from platform.session where id = ${ctx.account.sessionId})`
 
 /** Subscribes this session's device, and unsubscribes any earlier user of the same browser. @throws DomainError INVALID */
-export async function subscribe(ctx: Context, secrets: Secrets, subscription: Subscription): Promise<void> {
+export async function subscribeToPush(ctx: Context, secrets: Secrets, subscription: Subscription): Promise<void> {
   if (!isPushService(subscription.endpoint)) {
     const message =
       '这不是浏览器推送服务的地址，请换一个浏览器，或改用短信。/ not the address of a push service; use another browser, or text messages'
@@ -79,36 +79,36 @@ export async function subscribe(ctx: Context, secrets: Secrets, subscription: Su
     where address_hash = any(${secrets.lookups('push-address', subscription.endpoint)}::bytea[]) and account_id <> ${ctx.account.id}`)
   await ctx.query(sql`
     insert into platform.push_subscription (account_id, device_id, address_hash, subscription_sealed)
-    select ${ctx.account.id}, ${thisDevice(ctx)}, ${hash}, ${secrets.seal(JSON.stringify(subscription))}
+    select ${ctx.account.id}, ${currentDeviceSql(ctx)}, ${hash}, ${secrets.seal(JSON.stringify(subscription))}
     on conflict (account_id, device_id) do update set address_hash = excluded.address_hash, subscription_sealed = excluded.subscription_sealed`)
 }
 
-export async function unsubscribe(ctx: Context): Promise<void> {
-  await ctx.query(sql`delete from platform.push_subscription where account_id = ${ctx.account.id} and device_id = ${thisDevice(ctx)}`)
+export async function unsubscribeFromPush(ctx: Context): Promise<void> {
+  await ctx.query(sql`delete from platform.push_subscription where account_id = ${ctx.account.id} and device_id = ${currentDeviceSql(ctx)}`)
 }
 
 /** How many recent text messages the recipient can see. */
-const messagesShown = 5
+const maxRecentMessages = 5
 
 /** How the digest reaches the caller. */
-export async function channelsOf(ctx: Context) {
+export async function loadChannelSettings(ctx: Context) {
   const { id } = ctx.account
   const [{ push, sms }, messages] = await Promise.all([
     ctx.get(sql<{ push: boolean; sms: boolean }>`
-      select exists (select from platform.push_subscription where account_id = ${id} and device_id = ${thisDevice(ctx)}) as push,
+      select exists (select from platform.push_subscription where account_id = ${id} and device_id = ${currentDeviceSql(ctx)}) as push,
         coalesce((select sms from platform.notification_choice where account_id = ${id}), false) as sms`),
     ctx.query(sql<{ id: string; at: string; text: string }>`
-      select id, at, body as text from platform.text_message where account_id = ${id} order by at desc, id limit ${messagesShown}`),
+      select id, at, body as text from platform.text_message where account_id = ${id} order by at desc, id limit ${maxRecentMessages}`),
   ])
   return { push, sms, messages }
 }
 
-export async function chooseSms(ctx: Context, on: boolean): Promise<void> {
-  await ctx.query(put('platform.notification_choice', ['accountId'], { accountId: ctx.account.id, sms: on }))
+export async function setSmsEnabled(ctx: Context, enabled: boolean): Promise<void> {
+  await ctx.query(put('platform.notification_choice', ['accountId'], { accountId: ctx.account.id, sms: enabled }))
 }
 
 /** The subjects who can receive a notification: signed in on a device, or subscribed to SMS. The others need a phone call. */
-export async function reachedByPhone(ctx: Context, subjectIds: readonly string[]): Promise<Set<string>> {
+export async function findNotifiableSubjects(ctx: Context, subjectIds: readonly string[]): Promise<Set<string>> {
   const rows = await ctx.query(sql<{ id: string }>`
     select a.subject_id as id from platform.account a
     where a.subject_id = any(${subjectIds}::uuid[]) and a.closed_at is null and (

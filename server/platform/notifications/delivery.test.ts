@@ -3,9 +3,20 @@ import { randomUUID } from 'node:crypto'
 import pg from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { createTestApp, type TestApp } from '#test-app'
-import { addJob, type Context, type DigestGateway, type Job, mayDisturb, type Notice, notify, sendDigests, sql, transact } from '#platform'
+import {
+  addJob,
+  type Context,
+  type DigestGateway,
+  type Job,
+  isOutsideQuietHours,
+  type Notice,
+  notify,
+  sendDigests,
+  sql,
+  transact,
+} from '#platform'
 import { runJobs } from '../events/jobs.ts'
-import { openLog } from '../runtime/log.ts'
+import { createLogger } from '../runtime/log.ts'
 
 let testApp: TestApp
 let owner: pg.Client
@@ -30,17 +41,17 @@ const notice = (accountId: string, once: string = randomUUID(), kind = 'meetings
   href: '/',
   once,
 })
-const tell = (...notices: Notice[]) => testApp.inside((ctx) => notify(ctx, notices))
+const deliver = (...notices: Notice[]) => testApp.inside((ctx) => notify(ctx, notices))
 
 beforeEach(() => testApp.inside((ctx) => ctx.query(sql`delete from platform.notification`)))
 
 describe('a notification', () => {
   test('is delivered once per key and recipient', async () => {
     const [a, b] = [randomUUID(), randomUUID()]
-    expect(await tell(notice(a, 'x'), notice(b, 'x'))).toBe(2)
-    expect(await tell(notice(a, 'x'), notice(a, 'y'))).toBe(1)
-    expect((await Promise.all([tell(notice(a, 'z')), tell(notice(a, 'z'))])).toSorted((x, y) => x - y)).toEqual([0, 1])
-    expect(await tell()).toBe(0)
+    expect(await deliver(notice(a, 'x'), notice(b, 'x'))).toBe(2)
+    expect(await deliver(notice(a, 'x'), notice(a, 'y'))).toBe(1)
+    expect((await Promise.all([deliver(notice(a, 'z')), deliver(notice(a, 'z'))])).toSorted((x, y) => x - y)).toEqual([0, 1])
+    expect(await deliver()).toBe(0)
   })
 
   test('of a muted kind is not delivered', async () => {
@@ -48,7 +59,7 @@ describe('a notification', () => {
     await testApp.inside((ctx) =>
       ctx.query(sql`insert into platform.notification_choice (account_id, muted) values (${a}, ${['meetings.notice']}::text[])`),
     )
-    expect(await tell(notice(a), notice(a, 'other', 'duties.due'))).toBe(1)
+    expect(await deliver(notice(a), notice(a, 'other', 'duties.due'))).toBe(1)
   })
 })
 
@@ -70,12 +81,12 @@ describe('the digest', () => {
     ['00:00:00', false],
     ['03:00:00', false],
   ])('at %s may be sent: %s', (clock, may) => {
-    expect(mayDisturb(day(clock))).toBe(may)
+    expect(isOutsideQuietHours(day(clock))).toBe(may)
   })
 
   test('is sent in daytime, once a day, with all new notifications', async () => {
     const [a, b] = [randomUUID(), randomUUID()]
-    await tell(notice(a, '1'), notice(a, '2'), notice(b, '1'))
+    await deliver(notice(a, '1'), notice(a, '2'), notice(b, '1'))
     await send(day('07:00:00'))
     expect(sent).toEqual([])
     await send(day('08:05:00'))
@@ -86,7 +97,7 @@ describe('the digest', () => {
       ]),
     )
     expect(sent).toHaveLength(2)
-    await tell(notice(a, '3'))
+    await deliver(notice(a, '3'))
     await send(day('12:05:00'))
     await send(day('18:05:00'))
     expect(sent).toHaveLength(2)
@@ -96,7 +107,7 @@ describe('the digest', () => {
 
   test('omits read notifications and users who opted out', async () => {
     const [a, b] = [randomUUID(), randomUUID()]
-    await tell(notice(a, '1'), notice(b, '1'))
+    await deliver(notice(a, '1'), notice(b, '1'))
     await testApp.inside((ctx) => ctx.query(sql`update platform.notification set read_at = platform.now() where account_id = ${a}`))
     await testApp.inside((ctx) => ctx.query(sql`insert into platform.notification_choice (account_id, digest) values (${b}, false)`))
     await send(day('08:05:00'))
@@ -105,11 +116,11 @@ describe('the digest', () => {
 
   test('that fails for one recipient reaches the others and is retried in the next run', async () => {
     const [a, b] = [randomUUID(), randomUUID()]
-    await tell(notice(a, '1'), notice(b, '1'))
-    const moody: DigestGateway = {
+    await deliver(notice(a, '1'), notice(b, '1'))
+    const failingGateway: DigestGateway = {
       send: (accountId, items, within) => (accountId === a ? Promise.reject(new Error('busy')) : gateway.send(accountId, items, within)),
     }
-    expect(await send(day('08:05:00'), moody)).toBe(0)
+    expect(await send(day('08:05:00'), failingGateway)).toBe(0)
     expect(sent.map((digest) => digest.accountId)).toEqual([b])
     await send(day('12:05:00'))
     expect(sent.map((digest) => digest.accountId)).toEqual([b, a])
@@ -117,7 +128,7 @@ describe('the digest', () => {
 
   test('holds twenty titles at most, the newest first', async () => {
     const a = randomUUID()
-    for (let n = 0; n < 25; n += 1) await tell(notice(a, String(n)))
+    for (let n = 0; n < 25; n += 1) await deliver(notice(a, String(n)))
     await send(day('08:05:00'))
     expect(sent[0]?.titles).toHaveLength(20)
     expect(sent[0]?.titles[0]).toBe('通知 24')
@@ -126,8 +137,8 @@ describe('the digest', () => {
 
 describe('a job', () => {
   /** Runs these jobs until `until` holds. */
-  async function working(jobs: Job[], until: () => Promise<void> | void, lines: string[] = []): Promise<void> {
-    const runner = await runJobs(testApp.url, testApp.app.jobsPool, jobs, openLog('warn', { write: (line) => void lines.push(line) }))
+  async function runJobsUntil(jobs: Job[], until: () => Promise<void> | void, lines: string[] = []): Promise<void> {
+    const runner = await runJobs(testApp.url, testApp.app.jobsPool, jobs, createLogger('warn', { write: (line) => void lines.push(line) }))
     try {
       await until()
     } finally {
@@ -149,7 +160,7 @@ describe('a job', () => {
     await asWeb((ctx) => addJob(ctx, 'test.note', { n: 3 }))
     const waiting = async () => (await owner.query('select from graphile_worker.jobs')).rowCount
     // A worker that is stopped between running a job and deleting it may leave it locked.
-    await working([job], () => expect.poll(waiting).toBe(0))
+    await runJobsUntil([job], () => expect.poll(waiting).toBe(0))
     expect([done.length, new Set(done)]).toEqual([2, new Set([1, 3])])
   })
 
@@ -157,7 +168,7 @@ describe('a job', () => {
     const done: unknown[] = []
     await asWeb((ctx) => addJob(ctx, 'test.note', { n: 1 }, { key: 'same' }))
     await asWeb((ctx) => addJob(ctx, 'test.note', { n: 2 }, { key: 'same' }))
-    await working([{ name: 'test.note', work: async (_ctx, { n }) => void done.push(n) }], () => expect.poll(() => done).toEqual([2]))
+    await runJobsUntil([{ name: 'test.note', work: async (_ctx, { n }) => void done.push(n) }], () => expect.poll(() => done).toEqual([2]))
   })
 
   test('that fails is rolled back, stays queued for a retry, and is logged without data values', async () => {
@@ -174,7 +185,7 @@ describe('a job', () => {
     const stored = async () =>
       (await owner.query<{ error: string }>(`select last_error as error from graphile_worker.jobs where task_identifier = 'test.fail'`))
         .rows
-    await working([job], () => expect.poll(async () => (await stored())[0]?.error ?? '').toContain('22P02'), lines)
+    await runJobsUntil([job], () => expect.poll(async () => (await stored())[0]?.error ?? '').toContain('22P02'), lines)
     expect(await testApp.inside((ctx) => ctx.query(sql`select from platform.notification`))).toEqual([])
     expect(lines.join('') + JSON.stringify(await stored())).not.toContain(secret)
     expect(lines.join('')).toContain('test.fail')
@@ -191,6 +202,6 @@ describe('a job', () => {
       },
     }
     await asWeb((ctx) => addJob(ctx, 'test.portions', {}))
-    await working([job], () => expect.poll(() => new Set(transactions).size).toBe(3))
+    await runJobsUntil([job], () => expect.poll(() => new Set(transactions).size).toBe(3))
   })
 })

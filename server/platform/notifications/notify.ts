@@ -24,11 +24,11 @@ export interface Notice {
 /** Delivers the daily digest (Web Push, SMS). The inbox itself needs no gateway. */
 export interface DigestGateway {
   /** @param items what is new since the last digest, at most 20 titles */
-  send(accountId: string, items: { title: LocalizedText; href: string }[], within: RunInTransaction): Promise<Sent | void>
+  send(accountId: string, items: { title: LocalizedText; href: string }[], within: RunInTransaction): Promise<DeliveryResult | void>
 }
 
 /** The delivery result that is stored after a digest is sent. */
-export interface Sent {
+export interface DeliveryResult {
   /** The text message that was sent. */
   message?: string
   /** Devices whose subscription the push service no longer knows. */
@@ -38,11 +38,11 @@ export interface Sent {
 /** Quiet hours, Asia/Shanghai: nothing is sent before 08:00 or from 20:00 on. */
 const firstHour = 8
 const lastHour = 20
-const day = 86_400_000
-const shanghai = 8 * 3_600_000
+const dayMilliseconds = 86_400_000
+const shanghaiOffsetMilliseconds = 8 * 3_600_000
 
 /** Is this moment inside 08:00–20:00 in Asia/Shanghai? */
-export function mayDisturb(now: Date): boolean {
+export function isOutsideQuietHours(now: Date): boolean {
   const hour = (now.getUTCHours() + 8) % 24
   return hour >= firstHour && hour < lastHour
 }
@@ -55,10 +55,10 @@ export async function notify(ctx: Context, notices: readonly Notice[]): Promise<
     notices.flatMap(({ accountId, insteadOf: once }) => (once === undefined ? [] : { accountId, once })),
     notices.map(({ once }) => once),
   )
-  const given = notices.map((notice) => ({ ...notice, id: randomUUID() }))
+  const withIds = notices.map((notice) => ({ ...notice, id: randomUUID() }))
   const rows = await ctx.query(sql<{ id: string }>`
     insert into platform.notification (account_id, id, kind, title, body, because, href, once)
-    select n.account_id, n.id, n.kind, n.title, n.body, n.because, n.href, n.once from ${relation('platform.notification', given)} n
+    select n.account_id, n.id, n.kind, n.title, n.body, n.because, n.href, n.once from ${relation('platform.notification', withIds)} n
     left join platform.notification_choice c on c.account_id = n.account_id
     where not (n.kind = any(coalesce(c.muted, '{}')))
     on conflict (account_id, once) do nothing returning id`)
@@ -98,8 +98,8 @@ export async function retractNotifications(ctx: Context, once: readonly string[]
 }
 
 /** Recipients per batch, and concurrent sends. */
-const mostDigests = 500
-const atOnce = 16
+const digestBatchSize = 500
+const sendConcurrency = 16
 
 interface Digest {
   accountId: string
@@ -119,28 +119,28 @@ export interface DigestCursor {
  * @returns the number of recipients in this batch, 0 when the run has ended
  */
 export async function sendDigests(within: RunInTransaction, gateway: DigestGateway, cursor: DigestCursor = {}): Promise<number> {
-  const digests = await within((ctx) => choose(ctx, cursor.after))
-  const told: (Sent & Digest)[] = []
+  const digests = await within((ctx) => listDueDigests(ctx, cursor.after))
+  const delivered: (DeliveryResult & Digest)[] = []
   const waiting = [...digests]
-  const lane = async () => {
+  const sendLoop = async () => {
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
       const { accountId, items } = next
       const digest = next
       await gateway.send(accountId, items, within).then(
-        (sent) => void told.push({ ...digest, ...sent }),
+        (sent) => void delivered.push({ ...digest, ...sent }),
         () => {},
       )
     }
   }
-  await Promise.all(Array.from({ length: atOnce }, lane))
-  await within((ctx) => writeDown(ctx, told))
-  const goesOn = digests.length === mostDigests || told.length === digests.length
-  cursor.after = goesOn ? digests.at(-1)?.accountId : undefined
-  return goesOn ? digests.length : 0
+  await Promise.all(Array.from({ length: sendConcurrency }, sendLoop))
+  await within((ctx) => recordDeliveries(ctx, delivered))
+  const hasMore = digests.length === digestBatchSize || delivered.length === digests.length
+  cursor.after = hasMore ? digests.at(-1)?.accountId : undefined
+  return hasMore ? digests.length : 0
 }
 
 /** Sends an urgent notification now, ignoring quiet hours and the daily digest. A failed channel is not retried. */
-export async function sendAtOnce(
+export async function sendUrgently(
   within: RunInTransaction,
   gateway: DigestGateway,
   accountIds: readonly string[],
@@ -149,36 +149,38 @@ export async function sendAtOnce(
   const sent = await Promise.allSettled(
     accountIds.map(async (accountId) => ({ accountId, ids: [], items: [item], ...(await gateway.send(accountId, [item], within)) })),
   )
-  const told = sent.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))
-  await within((ctx) => writeDown(ctx, told))
+  const delivered = sent.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []))
+  await within((ctx) => recordDeliveries(ctx, delivered))
 }
 
 /** Recipients with new notifications and no digest yet today; none during quiet hours. */
-async function choose(ctx: Context, after: string | undefined): Promise<Digest[]> {
-  if (!mayDisturb(ctx.now)) return []
-  const today = new Date(Math.floor((ctx.now.getTime() + shanghai) / day) * day - shanghai)
+async function listDueDigests(ctx: Context, after: string | undefined): Promise<Digest[]> {
+  if (!isOutsideQuietHours(ctx.now)) return []
+  const today = new Date(
+    Math.floor((ctx.now.getTime() + shanghaiOffsetMilliseconds) / dayMilliseconds) * dayMilliseconds - shanghaiOffsetMilliseconds,
+  )
   return ctx.query(sql<Digest>`
     with chosen as (
       select distinct n.account_id from platform.notification n
       where n.digested_at is null and n.read_at is null and ${after === undefined ? sql`true` : sql`n.account_id > ${after}`}
         and not exists (select from platform.notification_choice c where c.account_id = n.account_id and not c.digest)
         and not exists (select from platform.notification d where d.account_id = n.account_id and d.digested_at >= ${today})
-      order by n.account_id limit ${mostDigests})
+      order by n.account_id limit ${digestBatchSize})
     select n.account_id, array_agg(n.id) as ids, (array_agg(jsonb_build_object('title', n.title, 'href', n.href) order by n.at desc))[1:20] as items
     from platform.notification n join chosen on chosen.account_id = n.account_id
     where n.digested_at is null and n.read_at is null group by n.account_id order by n.account_id`)
 }
 
-async function writeDown(ctx: Context, told: readonly (Sent & Digest)[]): Promise<void> {
-  const notices = told.flatMap(({ accountId, ids }) => ids.map((id) => ({ accountId, id })))
+async function recordDeliveries(ctx: Context, delivered: readonly (DeliveryResult & Digest)[]): Promise<void> {
+  const notices = delivered.flatMap(({ accountId, ids }) => ids.map((id) => ({ accountId, id })))
   await ctx.query(sql`
     update platform.notification n set digested_at = ${ctx.now} from ${relation('platform.notification', notices)} told
     where n.account_id = told.account_id and n.id = told.id`)
-  const messages = told.flatMap(({ accountId, message: body }) =>
+  const messages = delivered.flatMap(({ accountId, message: body }) =>
     body === undefined ? [] : { accountId, id: randomUUID(), at: ctx.now, body },
   )
   await ctx.query(insert('platform.text_message', messages))
-  const gone = told.flatMap(({ accountId, gone: devices = [] }) => devices.map((deviceId) => ({ accountId, deviceId })))
+  const gone = delivered.flatMap(({ accountId, gone: devices = [] }) => devices.map((deviceId) => ({ accountId, deviceId })))
   if (gone.length > 0) {
     await ctx.query(sql`
       delete from platform.push_subscription s using ${relation('platform.push_subscription', gone)} gone

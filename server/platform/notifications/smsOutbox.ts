@@ -12,12 +12,12 @@ import { isWorthRetrying, noSmsLimits, sendSms, type SmsContent, type SmsGateway
 import { FairQueue } from '../load/fairQueue.ts'
 
 /** Messages at the gateway at once, and how many of them may come from one requester. */
-const mostAtOnce = 64
-const mostOfOne = 16
+const maxConcurrent = 64
+const maxPerRequester = 16
 /** More are left to the worker. */
-const mostWaiting = 4000
+const maxWaiting = 4000
 /** The process that wrote a message starts its try within this time or not at all, so the try has ended before the worker's first. */
-const ownSeconds = 20
+const firstAttemptSeconds = 20
 /** Minutes from each try to the next. The message is dropped after the try that follows the last pause. */
 const retryMinutes = [1, 2, 15, 120, 480]
 
@@ -28,7 +28,7 @@ export class SmsOutbox {
   readonly #pool: Pool
   readonly #secrets: Secrets
   readonly #gateway: SmsGateway
-  readonly #turns = new FairQueue(mostAtOnce, mostWaiting, mostOfOne)
+  readonly #turns = new FairQueue(maxConcurrent, maxWaiting, maxPerRequester)
 
   constructor(pool: Pool, secrets: Secrets, gateway: SmsGateway) {
     this.#pool = pool
@@ -48,11 +48,11 @@ export class SmsOutbox {
 
   /**
    * Queues a message; it is sent once this transaction is committed.
-   * @param who the requester: one who asks for many messages delays only their own
+   * @param requester the requester: one who asks for many messages delays only their own
    * @param content from `smsContent` in contract/administration/smsTemplates.ts
    * @param seconds how long it is worth sending; 0: it takes as long to write but is never sent
    */
-  async write(ctx: Context, who: string, phone: string, content: SmsContent | string, seconds: number): Promise<void> {
+  async write(ctx: Context, requester: string, phone: string, content: SmsContent | string, seconds: number): Promise<void> {
     const id = randomUUID()
     const { text, ...template } = typeof content === 'string' ? freeText(content) : content
     const after = (delay: number) => new Date(ctx.now.getTime() + delay * 1000)
@@ -60,10 +60,10 @@ export class SmsOutbox {
       insert into platform.outgoing (id, sealed, good_until, next_try_at)
       values (${id}, ${this.#secrets.seal(JSON.stringify([phone, text, template]))}, ${after(seconds)}, ${after(60 * (retryMinutes[0] ?? 1))})`)
     if (seconds === 0) return
-    const until = Date.now() + ownSeconds * 1000
+    const until = Date.now() + firstAttemptSeconds * 1000
     const send = async () => (Date.now() < until ? this.#send(phone, { id, text, ...template }) : undefined)
     // After the response, whose timing would otherwise reveal that there is a message.
-    ctx.after(() => process.nextTick(() => void this.#turns.run(who, send).catch(() => {})))
+    ctx.after(() => process.nextTick(() => void this.#turns.run(requester, send).catch(() => {})))
   }
 
   /** Sends one message now, without queue or retry. */
@@ -89,7 +89,7 @@ export class SmsOutbox {
             update platform.outgoing
             set tries = tries + 1, next_try_at = ${ctx.now}::timestamptz + coalesce((${retryMinutes}::int[])[tries + 1], 1) * interval '1 minute'
             where id in (
-              select id from platform.outgoing where next_try_at <= ${ctx.now} order by next_try_at limit ${mostAtOnce} for update skip locked)
+              select id from platform.outgoing where next_try_at <= ${ctx.now} order by next_try_at limit ${maxConcurrent} for update skip locked)
             returning id, sealed`)
         })
         await Promise.allSettled(
@@ -98,7 +98,7 @@ export class SmsOutbox {
             await this.#send(phone, { id, ...(template === undefined ? freeText(text) : { text, ...template }) })
           }),
         )
-        return due.length === mostAtOnce ? 'again' : undefined
+        return due.length === maxConcurrent ? 'again' : undefined
       },
     }
   }

@@ -4,13 +4,13 @@ import { holds, reaches } from '#contract/roles'
 import type { Account, Caller, Node } from '../db/caller.ts'
 import { DomainError } from '../runtime/errors.ts'
 
-const nowhere: Node = { id: '', path: '', county: '', name: '', kind: '', parentId: null, ended: false }
+const emptyNode: Node = { id: '', path: '', county: '', name: '', kind: '', parentId: null, ended: false }
 
-const freshMilliseconds = 600_000
+const recentAuthMilliseconds = 600_000
 
 /** @throws DomainError PROOF_NEEDED */
 export function requireRecentAuth({ provenAt }: Account): void {
-  if (provenAt === null || Date.parse(provenAt) < Date.now() - freshMilliseconds) throw new DomainError('PROOF_NEEDED')
+  if (provenAt === null || Date.parse(provenAt) < Date.now() - recentAuthMilliseconds) throw new DomainError('PROOF_NEEDED')
 }
 
 /**
@@ -21,26 +21,26 @@ export function requireRecentAuth({ provenAt }: Account): void {
 export async function authorize(
   { access, method }: Operation,
   { account, post, purpose, secret }: Caller,
-  address: { params: unknown; query: unknown },
+  urlInput: { params: unknown; query: unknown },
   find: (id: string) => Promise<Node | undefined>,
 ): Promise<Node> {
-  if ('public' in access) return nowhere
+  if ('public' in access) return emptyNode
   if ('secret' in access) {
     if (typeof secret !== 'string') throw new DomainError('SECRET_NEEDED')
-    return nowhere
+    return emptyNode
   }
   if (account === null) throw new DomainError('NOT_SIGNED_IN')
   if ('self' in access) {
     if (access.fresh === true) requireRecentAuth(account)
-    return post?.node ?? nowhere
+    return post?.node ?? emptyNode
   }
-  const named = { ...(address.query as Record<string, string>), ...(address.params as Record<string, string>) }
-  const isAtHome = post !== null && named[access.within] === post.node.id
-  if (post === null || !holds(post.role, access.may, isAtHome)) throw new DomainError('NOT_ALLOWED')
+  const parameters = { ...(urlInput.query as Record<string, string>), ...(urlInput.params as Record<string, string>) }
+  const isOwnNode = post !== null && parameters[access.within] === post.node.id
+  if (post === null || !holds(post.role, access.may, isOwnNode)) throw new DomainError('NOT_ALLOWED')
   if (access.fresh === true) requireRecentAuth(account)
   if (access.purpose === true && purpose === null) throw new DomainError('PURPOSE_NEEDED')
   if (access.within === 'post') return post.node
-  const node = await find(named[access.within] ?? '')
+  const node = await find(parameters[access.within] ?? '')
   if (node === undefined || !reaches(post, node)) throw new DomainError('NOT_FOUND')
   if (node.ended && method !== 'GET' && !('afterEnd' in access)) throw new DomainError('ENDED')
   return node

@@ -6,25 +6,22 @@ import { expect, test } from 'vitest'
 import { operations } from '#contract'
 import { handle, handleGuarded, handleInBatches, handleStream } from '#platform'
 
-const nothing = () => Promise.resolve(undefined)
+const noop = () => Promise.resolve(undefined)
 const guards = {
   notSameAs: { hands: () => Promise.resolve({}) },
   side: { sides: () => Promise.resolve([]) },
   only: { named: () => Promise.resolve(true) },
 }
 
-test.each(['notSameAs', 'side', 'only'] as const)(
-  'an operation that declares `%s` fails at start-up without a matching guard',
-  (promise) => {
-    const other = promise === 'side' ? 'notSameAs' : 'side'
-    const promising = operations.filter(({ access }) => promise in access)
-    expect(promising.length).toBeGreaterThan(0)
-    for (const operation of promising) {
-      expect(() => handle(operation, nothing)).toThrow(/handleGuarded/)
-      expect(() => handleInBatches(operation, 1, () => Promise.resolve([]))).toThrow(/handleGuarded/)
-      expect(() => handleStream(operation, () => {})).toThrow(/handleGuarded/)
-      expect(() => handleGuarded(operation, guards[other], nothing)).toThrow(/handleGuarded/)
-      expect(() => handleGuarded(operation, { ...guards.side, ...guards.notSameAs, ...guards.only }, nothing)).not.toThrow()
-    }
-  },
-)
+test.each(['notSameAs', 'side', 'only'] as const)('an operation that declares `%s` fails at start-up without a matching guard', (rule) => {
+  const other = rule === 'side' ? 'notSameAs' : 'side'
+  const declaring = operations.filter(({ access }) => rule in access)
+  expect(declaring.length).toBeGreaterThan(0)
+  for (const operation of declaring) {
+    expect(() => handle(operation, noop)).toThrow(/handleGuarded/)
+    expect(() => handleInBatches(operation, 1, () => Promise.resolve([]))).toThrow(/handleGuarded/)
+    expect(() => handleStream(operation, () => {})).toThrow(/handleGuarded/)
+    expect(() => handleGuarded(operation, guards[other], noop)).toThrow(/handleGuarded/)
+    expect(() => handleGuarded(operation, { ...guards.side, ...guards.notSameAs, ...guards.only }, noop)).not.toThrow()
+  }
+})

@@ -26,29 +26,34 @@ export interface Guards<C> {
 }
 
 /** @throws Error when the contract declares an access rule that has no guard */
-export function mustKeep({ id, access }: Operation, guards: Guards<never> = {}): void {
-  const said = `${id} declares the access rule`
-  if ('notSameAs' in access && guards.hands === undefined) throw new Error(`${said} notSameAs: pass the guard "hands" to handleGuarded`)
-  if ('only' in access && guards.named === undefined) throw new Error(`${said} only: pass the guard "named" to handleGuarded`)
-  if ('side' in access && guards.sides === undefined) throw new Error(`${said} side: pass the guard "sides" to handleGuarded`)
+export function assertGuardsProvided({ id, access }: Operation, guards: Guards<never> = {}): void {
+  const prefix = `${id} declares the access rule`
+  if ('notSameAs' in access && guards.hands === undefined) throw new Error(`${prefix} notSameAs: pass the guard "hands" to handleGuarded`)
+  if ('only' in access && guards.named === undefined) throw new Error(`${prefix} only: pass the guard "named" to handleGuarded`)
+  if ('side' in access && guards.sides === undefined) throw new Error(`${prefix} side: pass the guard "sides" to handleGuarded`)
 }
 
 /** @throws DomainError NOT_ALLOWED, NOT_FOUND, NOT_YOURS for the other side, SAME_PERSON */
-export async function keep<C>(ctx: Context, { access }: Operation, { hands, named, sides: sidesOf }: Guards<C>, call: C): Promise<void> {
+export async function enforceGuards<C>(
+  ctx: Context,
+  { access }: Operation,
+  { hands, named, sides: sidesOf }: Guards<C>,
+  call: C,
+): Promise<void> {
   const only = 'only' in access ? access.only?.[ctx.post.role] : undefined
   if (only !== undefined && (await named?.(ctx, call)) !== true) {
     throw domainError('NOT_ALLOWED', `这件事由${only.zh}办理。`, `This is up to ${only.en}.`)
   }
-  if ('side' in access && sidesOf !== undefined) refuseOthers(access.side ?? 'EITHER', await sidesOf(ctx, call))
+  if ('side' in access && sidesOf !== undefined) assertSide(access.side ?? 'EITHER', await sidesOf(ctx, call))
   if ('notSameAs' in access && access.notSameAs !== undefined && hands !== undefined) {
-    await refuseHands(ctx, access.notSameAs, await hands(ctx, call))
+    await assertNotContributor(ctx, access.notSameAs, await hands(ctx, call))
   }
 }
 
-function refuseOthers(wanted: Side | 'EITHER', standing: readonly Side[]): void {
-  if (standing.length === 0) throw new DomainError('NOT_FOUND')
-  if (wanted === 'EITHER' || standing.includes(wanted)) return
-  const { zh, en } = sides[wanted]
+function assertSide(requiredSide: Side | 'EITHER', callerSides: readonly Side[]): void {
+  if (callerSides.length === 0) throw new DomainError('NOT_FOUND')
+  if (requiredSide === 'EITHER' || callerSides.includes(requiredSide)) return
+  const { zh, en } = sides[requiredSide]
   throw new DomainError('NOT_YOURS', {
     status: 403,
     sentence: { zh: `这件事由${zh}办理，请与对方联系。`, en: `This is up to ${en}; ask there.` },
@@ -60,8 +65,8 @@ function refuseOthers(wanted: Side | 'EITHER', standing: readonly Side[]): void 
  * one has a record, since a post may be granted to a phone number that is not on file. Accounts that never held a post choose their own
  * names, so those names are ignored.
  */
-export function isOneOf(hands: Contributors): RawBuilder<boolean> {
-  const [accounts, subjects] = [hands.accounts, hands.subjects].map((ids = []) =>
+export function isContributorSql(contributors: Contributors): RawBuilder<boolean> {
+  const [accounts, subjects] = [contributors.accounts, contributors.subjects].map((ids = []) =>
     Array.isArray(ids) ? opaqueArray(ids, 'uuid') : sql`${ids}::uuid[]`,
   )
   return sql<boolean>`
@@ -71,14 +76,14 @@ export function isOneOf(hands: Contributors): RawBuilder<boolean> {
         and exists (select from platform.post held where held.account_id = case when same.subject_id is null then same.id else a.id end))))) is true`
 }
 
-async function refuseHands(ctx: Context, who: LocalizedText, hands: Contributors): Promise<void> {
+async function assertNotContributor(ctx: Context, contributorLabel: LocalizedText, contributors: Contributors): Promise<void> {
   const { own } = await ctx.get(sql<{ own: boolean }>`
-    select exists (select from platform.account a where a.id = ${ctx.account.id} and ${isOneOf(hands)}) as own`)
+    select exists (select from platform.account a where a.id = ${ctx.account.id} and ${isContributorSql(contributors)}) as own`)
   if (!own) return
-  const instead = await hands.instead?.()
+  const instead = await contributors.instead?.()
   throw domainError(
     'SAME_PERSON',
-    `${who.zh}不能自己办这一步，须由另一个人办理。${instead?.zh ?? ''}`,
-    `${who.en} cannot take this step; another person does. ${instead?.en ?? ''}`.trim(),
+    `${contributorLabel.zh}不能自己办这一步，须由另一个人办理。${instead?.zh ?? ''}`,
+    `${contributorLabel.en} cannot take this step; another person does. ${instead?.en ?? ''}`.trim(),
   )
 }

@@ -1,6 +1,6 @@
 /** Functions that bind a module's handlers to operations. */
 import type { BodyOf, Operation, ParamsOf, QueryOf, ReturnsOf } from '#contract/operation'
-import { type Guards, keep, mustKeep } from './guards.ts'
+import { type Guards, enforceGuards, assertGuardsProvided } from './guards.ts'
 import type { Caller, Node } from '../db/caller.ts'
 import type { Context } from '../db/context.ts'
 import { DomainError } from '../runtime/errors.ts'
@@ -47,7 +47,7 @@ export interface Channel {
 }
 
 /** Concurrency limit of one operation. Up to `mostWaiting` more calls wait without holding a connection. */
-export interface Limit {
+export interface ConcurrencyLimit {
   atOnce: number
   mostWaiting: number
   /** Runs at low priority (`LowPriorityScheduler`). For requests that a phone retries or can do without. */
@@ -64,13 +64,22 @@ export async function done(work: Promise<unknown>): Promise<{ done: true }> {
 export type RunInTransaction = <T>(work: (ctx: Context) => Promise<T>) => Promise<T>
 
 /** Formats an error as an external standard requires (`Operation.refuses`). @param path the request path without the query */
-export type Refusal = (error: DomainError, language: 'zh' | 'en', path: string) => { status: number; mediaType: string; text: string }
+export type ErrorFormatter = (
+  error: DomainError,
+  language: 'zh' | 'en',
+  path: string,
+) => { status: number; mediaType: string; text: string }
 
-export type RouteHandler = Work & { refusal?: Refusal }
+export type RouteHandler = HandlerVariant & { refusal?: ErrorFormatter }
 
-type Work =
-  | { kind: 'one'; operation: Operation; work: (ctx: Context, call: Call<Operation>) => Promise<unknown>; limit?: Limit }
-  | { kind: 'steps'; operation: Operation; work: (call: Call<Operation>, within: RunInTransaction) => Promise<unknown>; limit?: Limit }
+type HandlerVariant =
+  | { kind: 'one'; operation: Operation; work: (ctx: Context, call: Call<Operation>) => Promise<unknown>; limit?: ConcurrencyLimit }
+  | {
+      kind: 'steps'
+      operation: Operation
+      work: (call: Call<Operation>, within: RunInTransaction) => Promise<unknown>
+      limit?: ConcurrencyLimit
+    }
   | { kind: 'batch'; operation: Operation; most: number; work: (ctx: Context, calls: Call<Operation>[]) => Promise<unknown[]> }
   | { kind: 'stream'; operation: Operation; work: (call: Call<Operation>, channel: Channel) => void }
 
@@ -81,9 +90,9 @@ type Work =
 export function handle<O extends Operation>(
   operation: O,
   work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>,
-  limit?: Limit,
+  limit?: ConcurrencyLimit,
 ): RouteHandler {
-  mustKeep(operation)
+  assertGuardsProvided(operation)
   return { kind: 'one', operation, work: work, ...(limit === undefined ? {} : { limit }) }
 }
 
@@ -95,15 +104,15 @@ export function handle<O extends Operation>(
 export function handleInSteps<O extends Operation>(
   operation: O,
   work: (call: Call<O>, within: RunInTransaction) => Promise<ReturnsOf<O>>,
-  limit?: Limit,
+  limit?: ConcurrencyLimit,
   guards: Guards<Call<O>> = {},
 ): RouteHandler {
-  mustKeep(operation, guards)
+  assertGuardsProvided(operation, guards)
   // Check the guards in every transaction: their data may have changed during the slow work.
   const guarded = (call: Call<O>, within: RunInTransaction) =>
     work(call, (part) =>
       within(async (ctx) => {
-        await keep(ctx, operation, guards, call)
+        await enforceGuards(ctx, operation, guards, call)
         return part(ctx)
       }),
     )
@@ -120,21 +129,21 @@ export function handleGuarded<O extends Operation>(
   guards: Guards<Call<O>>,
   work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>,
 ): RouteHandler {
-  mustKeep(operation, guards)
+  assertGuardsProvided(operation, guards)
   const guarded = async (ctx: Context, call: Call<O>) => {
-    await keep(ctx, operation, guards, call)
+    await enforceGuards(ctx, operation, guards, call)
     return work(ctx, call)
   }
   return { kind: 'one', operation, work: guarded }
 }
 
-const wrongSecret = {
+const wrongSecretMessage = {
   zh: '编号或查询码不对，请对照回执再填一次。',
   en: 'The number or the code is not right; compare them with the receipt.',
 }
 
 /** Wrong secrets allowed per hour: per record and network, and per network in total, which many people may share. */
-const wrongSecrets = { record: 20, network: 600 }
+const wrongSecretLimits = { record: 20, network: 600 }
 
 /**
  * Handles an operation authorized by one record's secret (`access.secret`). The work sees only that record and runs anonymously, even if a
@@ -150,16 +159,16 @@ export function handleWithSecret<O extends Operation>(
 ): RouteHandler {
   return handle(operation, async (ctx, call) => {
     // Only the first path parameter identifies the record; the caller could vary the others freely.
-    const about = `${call.network} ${String(Object.values(call.params as object)[0])}`
-    const tries = [
-      ['secret', secrets.passing('record', about), wrongSecrets.record, 3600],
-      ['secret', secrets.passing('network', call.network), wrongSecrets.network, 3600],
+    const recordKey = `${call.network} ${String(Object.values(call.params as object)[0])}`
+    const limits = [
+      ['secret', secrets.passing('record', recordKey), wrongSecretLimits.record, 3600],
+      ['secret', secrets.passing('network', call.network), wrongSecretLimits.network, 3600],
     ] as const
-    for (const each of tries) await assertWithinRateLimit(ctx, ...each)
+    for (const each of limits) await assertWithinRateLimit(ctx, ...each)
     const record = await find(ctx, call, call.caller.secret ?? '')
     if (record === undefined) {
-      for (const each of tries) await rateLimit(ctx, ...each)
-      throw new DomainError('NOT_FOUND', { sentence: wrongSecret })
+      for (const each of limits) await rateLimit(ctx, ...each)
+      throw new DomainError('NOT_FOUND', { sentence: wrongSecretMessage })
     }
     return ctx.as({ ...call.caller, account: null, post: null, purpose: null, record }, (part) => work(part, call))
   })
@@ -174,12 +183,12 @@ export function handleInBatches<O extends Operation>(
   most: number,
   work: (ctx: Context, calls: Call<O>[]) => Promise<(ReturnsOf<O> | DomainError)[]>,
 ): RouteHandler {
-  mustKeep(operation)
+  assertGuardsProvided(operation)
   return { kind: 'batch', operation, most, work: work }
 }
 
 /** Responds with a stream of server-sent events. */
 export function handleStream<O extends Operation>(operation: O, work: (call: Call<O>, channel: Channel) => void): RouteHandler {
-  mustKeep(operation)
+  assertGuardsProvided(operation)
   return { kind: 'stream', operation, work: work }
 }

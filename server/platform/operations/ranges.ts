@@ -15,7 +15,7 @@ export interface FileOnDisk {
 }
 
 /** The first and last requested byte; `whole` for a missing or unsupported header, `none` for a range outside the file. */
-export function rangeOf(header: string | undefined, bytes: number): { first: number; last: number } | 'whole' | 'none' {
+export function parseRange(header: string | undefined, bytes: number): { first: number; last: number } | 'whole' | 'none' {
   const match = /^bytes=(\d*)-(\d*)$/.exec(header?.trim() ?? '')
   const [, from = '', until = ''] = match ?? []
   if (match === null || (from === '' && until === '')) return 'whole'
@@ -30,10 +30,10 @@ export function rangeOf(header: string | undefined, bytes: number): { first: num
 }
 
 /** Sends the file, or the part of it that is asked for, without holding it in memory. */
-export function sendKept(request: FastifyRequest, reply: FastifyReply, { path, bytes, mediaType, sha256 }: FileOnDisk): void {
+export function sendStoredFile(request: FastifyRequest, reply: FastifyReply, { path, bytes, mediaType, sha256 }: FileOnDisk): void {
   const tag = `"${sha256}"`
   const condition = request.headers['if-range']
-  const range = condition !== undefined && condition !== tag ? 'whole' : rangeOf(request.headers.range, bytes)
+  const range = condition !== undefined && condition !== tag ? 'whole' : parseRange(request.headers.range, bytes)
   reply.header('accept-ranges', 'bytes').header('etag', tag).type(mediaType)
   if (range === 'none') return void reply.status(416).header('content-range', `bytes */${bytes}`).send()
   const { first, last } = range === 'whole' ? { first: 0, last: bytes - 1 } : range

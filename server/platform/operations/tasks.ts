@@ -24,26 +24,26 @@ export interface Task {
 }
 
 /** Tasks of the context's post, or personal tasks when it has no post. */
-export type TasksOf = (ctx: Context, keys: { secrets: Secrets }) => Promise<Task[]>
+export type TaskSource = (ctx: Context, keys: { secrets: Secrets }) => Promise<Task[]>
 
 /** Names in a sentence: the first two, and how many there are in all. @param count where not all names are known */
-export function fewNames(names: readonly string[], count = names.length): LocalizedText {
+export function formatNameList(names: readonly string[], count = names.length): LocalizedText {
   const few = names.slice(0, 2)
   return count > few.length
     ? { zh: `${few.join('、')}等${count}人`, en: `${few.join(', ')} and others, ${count} in all` }
     : { zh: few.join('、'), en: few.join(', ') }
 }
 
-const placeOf = ({ grave, due, time }: Task): string => `${grave === undefined ? 1 : 0} ${due ?? '9'} ${time ?? '9'}`
+const sortKey = ({ grave, due, time }: Task): string => `${grave === undefined ? 1 : 0} ${due ?? '9'} ${time ?? '9'}`
 
 /** Lists severe tasks first, then by due date. A task that belongs to two of the user's posts appears once. */
-export async function tasksOfAll(ctx: Context, sources: readonly TasksOf[], keys: { secrets: Secrets }): Promise<Task[]> {
+export async function collectTasks(ctx: Context, sources: readonly TaskSource[], keys: { secrets: Secrets }): Promise<Task[]> {
   const { caller } = ctx
   const found: Task[] = []
   for (const post of [null, ...ctx.account.posts]) {
     const part = await ctx.as({ ...caller, post }, async (own) => Promise.all(sources.map((source) => source(own, keys))))
     found.push(...part.flat())
   }
-  const once = new Map(found.toReversed().map((task) => [task.key, task]))
-  return [...once.values()].toReversed().toSorted((a, b) => (placeOf(a) < placeOf(b) ? -1 : placeOf(a) > placeOf(b) ? 1 : 0))
+  const byKey = new Map(found.toReversed().map((task) => [task.key, task]))
+  return [...byKey.values()].toReversed().toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : sortKey(a) > sortKey(b) ? 1 : 0))
 }

@@ -16,24 +16,31 @@ afterAll(() => testApp.close())
 const leapDay = new Date('2028-02-29T00:30:00+08:00')
 
 /** The current time according to each source. */
-const told = () =>
+const readClocks = () =>
   testApp.inside(async (ctx) => {
-    const said = await ctx.get(sql<{ now: string; moment: string; today: string }>`
+    const sqlTimes = await ctx.get(sql<{ now: string; moment: string; today: string }>`
       select platform.now() as now, platform.moment() as moment, platform.today() as today`)
     const { made } = await ctx.get(sql<{ made: string }>`
       insert into platform.attempt (kind, key, window_start) values ('clock', 'x', platform.now()) returning window_start as made`)
     const { given } = await ctx.get(sql<{ given: string }>`
       insert into platform.blob (sha256, bytes, media_type) values (sha256(random()::text::bytea), 0, 'x/y') returning stored_at as given`)
-    return { ...said, made, given, ctx: ctx.now.toISOString(), node: new Date().toISOString(), called: new Date(Date.now()).toISOString() }
+    return {
+      ...sqlTimes,
+      made,
+      given,
+      ctx: ctx.now.toISOString(),
+      node: new Date().toISOString(),
+      called: new Date(Date.now()).toISOString(),
+    }
   })
 
 test('Node, SQL and column defaults all follow a clock set to a leap day', async () => {
   setClock(leapDay)
-  const { today, ...moments } = await told()
+  const { today, ...moments } = await readClocks()
   expect(today, 'the day is that of Shanghai, a day ahead of UTC').toBe('2028-02-29')
-  for (const [who, moment] of Object.entries(moments)) {
-    expect(Date.parse(moment) - leapDay.getTime(), who).toBeGreaterThanOrEqual(0)
-    expect(Date.parse(moment) - leapDay.getTime(), who).toBeLessThan(30_000)
+  for (const [source, moment] of Object.entries(moments)) {
+    expect(Date.parse(moment) - leapDay.getTime(), source).toBeGreaterThanOrEqual(0)
+    expect(Date.parse(moment) - leapDay.getTime(), source).toBeLessThan(30_000)
   }
   expect(new Date(0).toISOString(), 'an explicit date is not shifted').toBe('1970-01-01T00:00:00.000Z')
   expect(new Date(0)).toBeInstanceOf(Date)

@@ -6,19 +6,19 @@
  */
 
 const realDate = globalThis.Date
-let ahead = 0
+let offsetMilliseconds = 0
 
 /** A `Date` whose current time is ahead of `real`; explicit dates are unchanged. Self-contained, so its source can run in a browser. */
 export const dateAhead = (real: DateConstructor, milliseconds: () => number): DateConstructor =>
   new Proxy(real, {
-    construct: (target, given: [], newTarget) =>
-      Reflect.construct(target, given.length === 0 ? [target.now() + milliseconds()] : given, newTarget) as Date,
+    construct: (target, args: [], newTarget) =>
+      Reflect.construct(target, args.length === 0 ? [target.now() + milliseconds()] : args, newTarget) as Date,
     apply: (target) => new target(target.now() + milliseconds()).toString(),
     get: (target, name) => (name === 'now' ? () => target.now() + milliseconds() : (Reflect.get(target, name) as unknown)),
   })
 
 /** How far the app's clock is ahead of the real time, in milliseconds. */
-export const clockAhead = (): number => ahead
+export const clockAhead = (): number => offsetMilliseconds
 
 /**
  * Sets the clock, or with `undefined` back to the real time.
@@ -29,6 +29,6 @@ export function setClock(to: string | Date | undefined): void {
   const next =
     to === undefined ? 0 : typeof to === 'string' && to.startsWith('+') ? Number(to) * 1000 : new realDate(to).getTime() - realDate.now()
   if (!Number.isFinite(next)) throw new Error(`CLOCK 应为时刻或 +秒数 / must be a moment or +seconds: ${String(to)}`)
-  ahead = next
+  offsetMilliseconds = next
   globalThis.Date = next === 0 ? realDate : dateAhead(realDate, clockAhead)
 }

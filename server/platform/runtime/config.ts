@@ -143,23 +143,23 @@ export function findKeyFile(environment: Record<string, string | undefined>): st
 }
 
 /** Settings that make the platform send phone numbers, records or audio to other machines. */
-const waysOut = ['SMS_URL', 'WEBHOOK_ORIGINS', 'JANUS_URL', 'TURN_URLS'] as const
+const outboundSettings = ['SMS_URL', 'WEBHOOK_ORIGINS', 'JANUS_URL', 'TURN_URLS'] as const
 
 /** Reads the configuration. @throws Error naming each variable that is wrong and what it must be. */
 export function readConfig(environment: Record<string, string | undefined>): Config {
   // An empty variable counts as unset: `PORT= npm start`.
-  const given = Object.fromEntries(Object.entries(environment).filter(([, value]) => value !== ''))
-  const parsed = Environment.safeParse(given)
+  const variables = Object.fromEntries(Object.entries(environment).filter(([, value]) => value !== ''))
+  const parsed = Environment.safeParse(variables)
   if (!parsed.success) {
-    const wrong = parsed.error.issues.map((issue) => `  ${issue.path.join('.')}: ${issue.message}`)
-    throw new Error(`配置有误，请改正以下环境变量 / please correct these environment variables:\n${wrong.join('\n')}`)
+    const problems = parsed.error.issues.map((issue) => `  ${issue.path.join('.')}: ${issue.message}`)
+    throw new Error(`配置有误，请改正以下环境变量 / please correct these environment variables:\n${problems.join('\n')}`)
   }
   const e = { ...parsed.data, PORT: parsed.data.PORT ?? (parsed.data.ZONE === 'intranet' ? 8081 : 8080) }
-  const wayOut = waysOut.find((name) => name in given)
-  if (e.ZONE === 'intranet' && wayOut !== undefined)
-    throw new Error(`内网不向外发送任何内容，请去掉 ${wayOut} / the intranet sends nothing anywhere: remove ${wayOut}`)
+  const outboundSetting = outboundSettings.find((name) => name in variables)
+  if (e.ZONE === 'intranet' && outboundSetting !== undefined)
+    throw new Error(`内网不向外发送任何内容，请去掉 ${outboundSetting} / the intranet sends nothing anywhere: remove ${outboundSetting}`)
   const production = e.NODE_ENV === 'production'
-  const keyFile = findKeyFile(given)
+  const keyFile = findKeyFile(variables)
   if (production && keyFile === undefined) {
     throw new Error(
       'NODE_ENV=production 需要密钥文件：请先运行 npm run setup，或用 KEY_FILE 指明 / production needs a key file: run npm run setup first, or name it with KEY_FILE',
@@ -187,7 +187,7 @@ export function readConfig(environment: Record<string, string | undefined>): Con
     zone: e.ZONE,
     port: e.PORT,
     host: e.HOST,
-    dataDir: dataDirOf(given),
+    dataDir: dataDirOf(variables),
     memoryDir: e.MEMORY_DIR ?? (existsSync('/dev/shm') ? '/dev/shm' : tmpdir()),
     databaseUrl: e.DATABASE_URL,
     role: e.ROLE,

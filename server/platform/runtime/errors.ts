@@ -32,7 +32,7 @@ export function preferredLanguage(header: string | undefined): 'zh' | 'en' {
   return best.language
 }
 
-const known = {
+const standardErrors = {
   NOT_FOUND: [
     404,
     '没有找到，或不在您的范围内。请检查链接，或切换岗位后再试。',
@@ -118,16 +118,20 @@ export class DomainError extends Error {
 
   constructor(
     code: string,
-    more: { sentence?: LocalizedText; status?: number; fields?: FieldProblem[]; retryAfter?: number; keepsWrites?: boolean } = {},
+    options: { sentence?: LocalizedText; status?: number; fields?: FieldProblem[]; retryAfter?: number; keepsWrites?: boolean } = {},
   ) {
     super(code)
-    const entry: readonly [number, string, string] = (known as Record<string, readonly [number, string, string]>)[code] ?? [409, code, code]
+    const entry: readonly [number, string, string] = (standardErrors as Record<string, readonly [number, string, string]>)[code] ?? [
+      409,
+      code,
+      code,
+    ]
     this.code = code
-    this.status = more.status ?? entry[0]
-    this.sentence = more.sentence ?? { zh: entry[1], en: entry[2] }
-    this.fields = more.fields ?? []
-    this.retryAfter = more.retryAfter
-    this.keepsWrites = more.keepsWrites ?? false
+    this.status = options.status ?? entry[0]
+    this.sentence = options.sentence ?? { zh: entry[1], en: entry[2] }
+    this.fields = options.fields ?? []
+    this.retryAfter = options.retryAfter
+    this.keepsWrites = options.keepsWrites ?? false
   }
 }
 
@@ -139,8 +143,11 @@ export const validationError = (code: string, path: string, zh: string, en: stri
   new DomainError(code, { status: 400, sentence: { zh, en }, fields: [{ path, message: `${zh} / ${en}` }] })
 
 /** Throws a validation error if there is a violation. @param field the body field to report, if its name differs */
-export function assertNoViolation(amiss: { code: string; field: string; sentence: LocalizedText } | undefined, field = amiss?.field): void {
-  if (amiss !== undefined) throw validationError(amiss.code, `body.${field}`, amiss.sentence.zh, amiss.sentence.en)
+export function assertNoViolation(
+  violation: { code: string; field: string; sentence: LocalizedText } | undefined,
+  field = violation?.field,
+): void {
+  if (violation !== undefined) throw validationError(violation.code, `body.${field}`, violation.sentence.zh, violation.sentence.en)
 }
 
 /** The error for a malformed pagination cursor. */
@@ -148,7 +155,7 @@ export const invalidCursor = (): DomainError =>
   validationError('INVALID', 'query.cursor', '翻页标记无效，请从第一页开始。', 'Start from the first page.')
 
 /** The body of a problem+json response in the reader's language. */
-export function problem(error: DomainError, language: 'zh' | 'en', instance: string) {
+export function toProblemJson(error: DomainError, language: 'zh' | 'en', instance: string) {
   return {
     type: `urn:yigongli:problem:${error.code}`,
     title: error.sentence[language],
@@ -159,3 +166,6 @@ export function problem(error: DomainError, language: 'zh' | 'en', instance: str
     fields: error.fields.map(({ path, message }) => ({ path, message: inLanguage(message, language) })),
   }
 }
+
+/** @deprecated Use `toProblemJson`. */
+export { toProblemJson as problem }

@@ -4,7 +4,7 @@
  */
 import type { FastifyInstance } from 'fastify'
 
-const local = ['localhost', '127.0.0.1', '[::1]']
+const loopbackHosts = ['localhost', '127.0.0.1', '[::1]']
 
 export class Origin {
   readonly #app: FastifyInstance
@@ -35,6 +35,6 @@ export class Origin {
    */
   includes(origin: string, host: string): boolean {
     if (this.#publicUrl !== undefined) return origin === this.#publicUrl
-    return origin === `http://${host}` && URL.canParse(origin) && local.includes(new URL(origin).hostname)
+    return origin === `http://${host}` && URL.canParse(origin) && loopbackHosts.includes(new URL(origin).hostname)
   }
 }

@@ -8,11 +8,11 @@ import { type KeyFile, newKey, newKeys, type Purpose, purposes, readSecrets, Sec
 
 const file = newKeys()
 /** The key file with a second key for one purpose. */
-const changed = (purpose: Purpose): KeyFile => ({ ...file, [purpose]: { ...file[purpose], '2': newKey() } })
-const folder = () => mkdtempSync(join(tmpdir(), 'yigongli-keys-'))
+const withRotatedKey = (purpose: Purpose): KeyFile => ({ ...file, [purpose]: { ...file[purpose], '2': newKey() } })
+const createTempFolder = () => mkdtempSync(join(tmpdir(), 'yigongli-keys-'))
 
 /** The message of the error that `work` throws. */
-function message(work: () => unknown): string {
+function errorMessageOf(work: () => unknown): string {
   try {
     work()
     return ''
@@ -34,7 +34,7 @@ describe('encryption', () => {
 
   test('uses the new key after rotation and still decrypts old data', () => {
     const before = new Secrets(file).seal('old')
-    const rotated = new Secrets(changed('seal'))
+    const rotated = new Secrets(withRotatedKey('seal'))
     const after = rotated.seal('new')
     expect([before[0], after[0]]).toEqual([1, 2])
     expect([rotated.open(before), rotated.open(after)]).toEqual(['old', 'new'])
@@ -44,7 +44,7 @@ describe('encryption', () => {
   const refused = /unable to authenticate|is missing|Invalid|tag/
 
   test('rejects ciphertext that is truncated or altered in any byte', () => {
-    const secrets = new Secrets(changed('seal'))
+    const secrets = new Secrets(withRotatedKey('seal'))
     const sealed = secrets.seal('19900001111')
     for (let i = 0; i < sealed.length; i += 1) {
       const altered = Buffer.from(sealed)
@@ -58,7 +58,7 @@ describe('encryption', () => {
 })
 
 test('key pairs are deterministic, differ by purpose and remain after rotation', () => {
-  const [once, again] = [new Secrets(file), new Secrets({ ...changed('package'), receipt: changed('receipt').receipt })]
+  const [once, again] = [new Secrets(file), new Secrets({ ...withRotatedKey('package'), receipt: withRotatedKey('receipt').receipt })]
   const [package1] = once.packages
   const [receipt1] = once.receipts
   expect(new Secrets(file).packages[0]?.publicKey).toEqual(package1?.publicKey)
@@ -66,24 +66,24 @@ test('key pairs are deterministic, differ by purpose and remain after rotation',
   const kids = [...again.packages, ...again.receipts].map((pair) => pair.publicKey.kid)
   expect(new Set([...kids, receipt1?.publicKey.kid]).size).toBe(4)
   const { privateKey, publicKey } = again.receipts[0] ?? expect.fail('no pair')
-  const said = Buffer.from('收到')
-  const signature = sign('sha256', said, privateKey)
-  expect(verify('sha256', said, createPublicKey({ key: { ...publicKey }, format: 'jwk' }), signature)).toBe(true)
+  const content = Buffer.from('收到')
+  const signature = sign('sha256', content, privateKey)
+  expect(verify('sha256', content, createPublicKey({ key: { ...publicKey }, format: 'jwk' }), signature)).toBe(true)
 })
 
 test('a lookup hash depends on text, kind and key, and is still found after rotation', () => {
-  const [secrets, after] = [new Secrets(file), new Secrets(changed('find'))]
-  const kept = secrets.lookup('phone', '19900001111')
-  expect(secrets.lookup('phone', '19900001111').equals(kept)).toBe(true)
-  expect(secrets.lookup('identity', '19900001111').equals(kept)).toBe(false)
-  expect(new Secrets(newKeys()).lookup('phone', '19900001111').equals(kept)).toBe(false)
-  expect(after.lookup('phone', '19900001111').equals(kept)).toBe(false)
-  expect(after.lookups('phone', '19900001111').map((hash) => hash.equals(kept))).toEqual([false, true])
+  const [secrets, after] = [new Secrets(file), new Secrets(withRotatedKey('find'))]
+  const storedHash = secrets.lookup('phone', '19900001111')
+  expect(secrets.lookup('phone', '19900001111').equals(storedHash)).toBe(true)
+  expect(secrets.lookup('identity', '19900001111').equals(storedHash)).toBe(false)
+  expect(new Secrets(newKeys()).lookup('phone', '19900001111').equals(storedHash)).toBe(false)
+  expect(after.lookup('phone', '19900001111').equals(storedHash)).toBe(false)
+  expect(after.lookups('phone', '19900001111').map((hash) => hash.equals(storedHash))).toEqual([false, true])
 })
 
 test('a signature verifies with the newest signer, and older signers are kept', () => {
   const [former] = new Secrets(file).signers
-  const secrets = new Secrets(changed('sign'))
+  const secrets = new Secrets(withRotatedKey('sign'))
   const { signature, publicKey } = secrets.sign(Buffer.from('stated'))
   expect(secrets.signers).toEqual([publicKey, former])
   expect(verify(null, Buffer.from('stated'), publicKey, signature)).toBe(true)
@@ -108,14 +108,14 @@ test('each key affects only its own purpose', () => {
 
 describe('the key file', () => {
   test('is created once with owner-only access and then reused', () => {
-    const dataDir = folder()
+    const dataDir = createTempFolder()
     const sealed = readSecrets(undefined, dataDir).seal('text')
     expect(statSync(join(dataDir, 'keys.json')).mode & 0o777).toBe(0o600)
     expect(readSecrets(undefined, dataDir).open(sealed)).toBe('text')
   })
 
   test('that is missing or invalid stops the start with an error that omits its contents', () => {
-    const dataDir = folder()
+    const dataDir = createTempFolder()
     expect(() => readSecrets(join(dataDir, 'none.json'), dataDir)).toThrow('找不到密钥文件')
     const { seal: _seal, ...lacking } = file
     const broken = [
@@ -131,14 +131,14 @@ describe('the key file', () => {
       const path = join(dataDir, 'keys-broken.json')
       writeFileSync(path, text)
       expect(() => readSecrets(path, dataDir), text.slice(0, 30)).toThrow(/密钥文件 .* 不能用/)
-      const said = message(() => readSecrets(path, dataDir))
-      expect(said).not.toContain('c2VjcmV0')
-      expect(said).not.toContain(file.find['1'])
+      const content = errorMessageOf(() => readSecrets(path, dataDir))
+      expect(content).not.toContain('c2VjcmV0')
+      expect(content).not.toContain(file.find['1'])
     }
   })
 
   test('in the legacy format gives the same hashes and keys', () => {
-    const dataDir = folder()
+    const dataDir = createTempFolder()
     const [data, lookup, pem] = [newKey(), newKey(), generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' })]
     writeFileSync(join(dataDir, 'keys.json'), JSON.stringify({ data: { '1': data }, lookup, signing: pem, packages: 2 }))
     const secrets = readSecrets(undefined, dataDir)

@@ -50,9 +50,9 @@ export const newKey = (): string => randomBytes(32).toString('base64')
 export const newKeys = (): KeyFile => KeyFile.parse(Object.fromEntries(Object.keys(purposes).map((purpose) => [purpose, { 1: newKey() }])))
 
 /** The legacy key file format, in which one secret had six uses. */
-const FirstForm = z.object({ data: Keys, lookup: z.base64(), signing: z.string(), packages: z.int().min(1).max(255).default(1) })
+const LegacyKeyFile = z.object({ data: Keys, lookup: z.base64(), signing: z.string(), packages: z.int().min(1).max(255).default(1) })
 
-function fromFirstForm({ data, lookup, signing, packages }: z.output<typeof FirstForm>): KeyFile {
+function convertLegacyKeyFile({ data, lookup, signing, packages }: z.output<typeof LegacyKeyFile>): KeyFile {
   const derived = Object.fromEntries(Array.from({ length: packages }, (_, n) => [String(n + 1), lookup]))
   const seed = createPrivateKey(signing).export({ format: 'jwk' }).d ?? ''
   const one = { '1': lookup }
@@ -79,7 +79,7 @@ export interface PublicKey {
 }
 
 /** A P-256 key pair, for encryption or signing. */
-export interface Pair {
+export interface KeyPair {
   /** Its number in the key file. */
   number: number
   publicKey: PublicKey
@@ -87,23 +87,26 @@ export interface Pair {
 }
 
 /** Keys of one purpose, the newest first. */
-type Held = readonly { number: number; key: KeyObject }[]
+type KeyVersions = readonly { number: number; key: KeyObject }[]
 
-const heldOf = (keys: Record<string, string>): Held =>
+const loadKeyVersions = (keys: Record<string, string>): KeyVersions =>
   Object.entries(keys)
     .map(([number, key]) => ({ number: Number(number), key: createSecretKey(key, 'base64') }))
     .toSorted((a, b) => b.number - a.number)
 
 /** Derives all keys from the key file. With key objects, OpenSSL prepares each key once instead of on every call. */
-function prepare(file: KeyFile) {
-  const held = Object.fromEntries(Object.entries(file).map(([purpose, keys]) => [purpose, heldOf(keys)])) as Record<Purpose, Held>
-  const pairs = (purpose: Purpose): Pair[] =>
-    held[purpose].map(({ number, key }) => ({ number, ...derivePair(key, `${purpose}:${number}`) }))
-  const signing = held.sign.map(({ key }) =>
-    createPrivateKey({ key: Buffer.concat([ed25519, key.export()]), format: 'der', type: 'pkcs8' }),
+function deriveKeys(file: KeyFile) {
+  const versions = Object.fromEntries(Object.entries(file).map(([purpose, keys]) => [purpose, loadKeyVersions(keys)])) as Record<
+    Purpose,
+    KeyVersions
+  >
+  const pairs = (purpose: Purpose): KeyPair[] =>
+    versions[purpose].map(({ number, key }) => ({ number, ...derivePair(key, `${purpose}:${number}`) }))
+  const signing = versions.sign.map(({ key }) =>
+    createPrivateKey({ key: Buffer.concat([ed25519Prefix, key.export()]), format: 'der', type: 'pkcs8' }),
   )
   return {
-    held,
+    held: versions,
     packages: pairs('package'),
     receipts: pairs('receipt'),
     certifiers: pairs('certifier'),
@@ -115,13 +118,13 @@ function prepare(file: KeyFile) {
 }
 
 /** The prefix of the 32 bytes of an Ed25519 key in PKCS#8. Source: RFC 8410, 7. */
-const ed25519 = Buffer.from('302e020100300506032b657004220420', 'hex')
+const ed25519Prefix = Buffer.from('302e020100300506032b657004220420', 'hex')
 
 export class Secrets {
-  #now: ReturnType<typeof prepare>
+  #now: ReturnType<typeof deriveKeys>
 
   constructor(file: KeyFile) {
-    this.#now = prepare(KeyFile.parse(file))
+    this.#now = deriveKeys(KeyFile.parse(file))
   }
 
   /** Public keys (SPKI, PEM) whose signatures are accepted, the current one first. */
@@ -130,27 +133,27 @@ export class Secrets {
   }
 
   /** Encryption keys (ECDH) for offline packages carried between devices, newest first. Older keys still decrypt. */
-  get packages(): readonly Pair[] {
+  get packages(): readonly KeyPair[] {
     return this.#now.packages
   }
 
   /** Keys that sign package receipts (ES256), newest first. */
-  get receipts(): readonly Pair[] {
+  get receipts(): readonly KeyPair[] {
     return this.#now.receipts
   }
 
   /** Keys that certify other keys and sign lists for offline verifiers (ES256), newest first. */
-  get certifiers(): readonly Pair[] {
+  get certifiers(): readonly KeyPair[] {
     return this.#now.certifiers
   }
 
   /** Keys that sign certificates and revocation lists (ES256), newest first. */
-  get certificates(): readonly Pair[] {
+  get certificates(): readonly KeyPair[] {
     return this.#now.certificates
   }
 
   /** Keys that sign push messages (VAPID), the newest first: a browser is bound to the one it subscribed with. */
-  get push(): readonly Pair[] {
+  get push(): readonly KeyPair[] {
     return this.#now.push
   }
 
@@ -175,17 +178,17 @@ export class Secrets {
 
   /** HMAC-SHA-256 with the newest key, for storing; search with `lookups`. `kind` stops an identity number from matching a phone. */
   lookup(kind: string, text: string): Buffer {
-    return hashed(newest(this.#now.held.find), kind, text)
+    return keyedHash(newest(this.#now.held.find), kind, text)
   }
 
   /** The text's hash under every key version, for searching while rows are being rehashed. */
   lookups(kind: string, text: string): Buffer[] {
-    return this.#now.held.find.map((held) => hashed(held, kind, text))
+    return this.#now.held.find.map((versions) => keyedHash(versions, kind, text))
   }
 
   /** HMAC-SHA-256 for data that expires within a day: rate limits and codes. Key rotation resets the counters. */
   passing(kind: string, text: string): Buffer {
-    return hashed(newest(this.#now.held.code), kind, text)
+    return keyedHash(newest(this.#now.held.code), kind, text)
   }
 
   /** Ed25519 signature and the public key (SPKI PEM) that checks it. */
@@ -223,40 +226,40 @@ export class Secrets {
       if (now === seen) return
       seen = now
       try {
-        this.#now = prepare(parse(path, readFileSync(path, 'utf8')))
+        this.#now = deriveKeys(parseKeyFile(path, readFileSync(path, 'utf8')))
         log.info('the key file was reloaded')
       } catch (error) {
         log.error({ error }, 'the key file cannot be used; the keys stay as they are')
       }
-    }, lookMilliseconds)
+    }, keyFilePollMilliseconds)
     timer.unref()
     return () => clearInterval(timer)
   }
 }
 
-const lookMilliseconds = 2000
+const keyFilePollMilliseconds = 2000
 
 const changedAt = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0
 
-function newest(held: Held): Held[number] {
-  const [first] = held
+function newest(versions: KeyVersions): KeyVersions[number] {
+  const [first] = versions
   if (first === undefined) throw new Error('a purpose without a key')
   return first
 }
 
 /** Hashes made with the first key have no prefix; the others start with a byte for the key version. */
-function hashed({ number, key }: Held[number], kind: string, text: string): Buffer {
+function keyedHash({ number, key }: KeyVersions[number], kind: string, text: string): Buffer {
   const hash = createHmac('sha256', key).update(`${kind}\0${text}`).digest()
   return number === 1 ? hash : Buffer.concat([Buffer.from([number]), hash])
 }
 
 /** Order of the group of P-256. Source: SEC 2, 2.4.2. */
-const order = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n
+const curveOrder = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n
 
 /** Derives a named key pair deterministically, so that the key file needs to hold only secrets. Source: FIPS 186-5 A.2.1. */
-function derivePair(secret: KeyObject, name: string): Omit<Pair, 'number'> {
+function derivePair(secret: KeyObject, name: string): Omit<KeyPair, 'number'> {
   const bits = BigInt(`0x${Buffer.from(hkdfSync('sha256', secret, '', `yigongli ${name}`, 40)).toString('hex')}`)
-  const scalar = Buffer.from(((bits % (order - 1n)) + 1n).toString(16).padStart(64, '0'), 'hex')
+  const scalar = Buffer.from(((bits % (curveOrder - 1n)) + 1n).toString(16).padStart(64, '0'), 'hex')
   const curve = createECDH('prime256v1')
   curve.setPrivateKey(scalar)
   const both = curve.getPublicKey()
@@ -279,20 +282,20 @@ export const readSecrets = (keyFile: string | undefined, dataDir: string): Secre
 /** Like `readSecrets`, but returns the raw keys. */
 export function readKeys(keyFile: string | undefined, dataDir: string): KeyFile {
   const path = keyFileOf(keyFile, dataDir)
-  const text = read(path) ?? (keyFile === undefined ? createKeyFile(path) : undefined)
+  const text = readIfExists(path) ?? (keyFile === undefined ? createKeyFile(path) : undefined)
   if (text === undefined)
     throw new Error(
       `找不到密钥文件 ${path}：新安装请运行 npm run setup，否则请从备份恢复 / the key file is not there: run npm run setup for a new installation, otherwise restore it`,
     )
-  return parse(path, text)
+  return parseKeyFile(path, text)
 }
 
-function parse(path: string, text: string): KeyFile {
+function parseKeyFile(path: string, text: string): KeyFile {
   try {
     const value = JSON.parse(text) as Partial<KeyFile>
-    const first = FirstForm.safeParse(value)
+    const legacy = LegacyKeyFile.safeParse(value)
     // Older files have no `certificate` keys. They reuse the `certifier` secrets, from which `derivePair` derives different pairs.
-    return KeyFile.parse(first.success ? fromFirstForm(first.data) : { certificate: value.certifier, ...value })
+    return KeyFile.parse(legacy.success ? convertLegacyKeyFile(legacy.data) : { certificate: value.certifier, ...value })
   } catch {
     // The error itself may quote a key.
     throw new Error(
@@ -302,7 +305,7 @@ function parse(path: string, text: string): KeyFile {
   }
 }
 
-function read(path: string): string | undefined {
+function readIfExists(path: string): string | undefined {
   try {
     return readFileSync(path, 'utf8')
   } catch (error) {
@@ -327,7 +330,7 @@ export function createKeyFile(path: string): string {
 
 /** Replaces the key file atomically, so that no process reads a partial file. */
 export function writeKeys(path: string, keys: KeyFile): void {
-  const beside = `${path}.new`
-  writeFileSync(beside, `${JSON.stringify(keys, null, 2)}\n`, { mode: 0o600 })
-  renameSync(beside, path)
+  const tempPath = `${path}.new`
+  writeFileSync(tempPath, `${JSON.stringify(keys, null, 2)}\n`, { mode: 0o600 })
+  renameSync(tempPath, path)
 }

@@ -1,12 +1,12 @@
 /** Small counts stay hidden and cannot be derived by subtraction, within a list or between levels of the tree. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Cell, hiddenAmong, mayShow } from './smallCellSuppression.ts'
+import { type Cell, chooseHiddenCells, mayShowCount } from './smallCellSuppression.ts'
 
 const cells = (...counts: number[]): Cell[] => counts.map((count, n) => ({ id: `${n}`, count }))
 const total = (parts: readonly Cell[]) => parts.reduce((sum, part) => sum + part.count, 0)
 const hiddenOf = (...counts: number[]) =>
-  [...hiddenAmong(mayShow(total(cells(...counts))), total(cells(...counts)), cells(...counts))].toSorted()
+  [...chooseHiddenCells(mayShowCount(total(cells(...counts))), total(cells(...counts)), cells(...counts))].toSorted()
 
 describe('among the parts of a sum', () => {
   test('nothing is hidden when every count may be shown', () => {
@@ -30,11 +30,11 @@ describe('among the parts of a sum', () => {
   })
 
   test('the parent’s own small count, which has no row, is also protected', () => {
-    expect([...hiddenAmong(true, 12 + 2, cells(5, 7))]).toEqual(['0'])
+    expect([...chooseHiddenCells(true, 12 + 2, cells(5, 7))]).toEqual(['0'])
   })
 
   test('a hidden total also hides one part, so that it cannot be added up', () => {
-    expect([...hiddenAmong(false, 12, cells(5, 7))]).toEqual(['0'])
+    expect([...chooseHiddenCells(false, 12, cells(5, 7))]).toEqual(['0'])
   })
 })
 
@@ -45,20 +45,20 @@ interface Tree {
   below: Tree[]
 }
 
-let named = 0
-const leaf = fc.integer({ min: 0, max: 12 }).map((count): Tree => ({ id: `n${named++}`, count, below: [] }))
-const above = (inner: fc.Arbitrary<Tree>) =>
+let nextId = 0
+const leaf = fc.integer({ min: 0, max: 12 }).map((count): Tree => ({ id: `n${nextId++}`, count, below: [] }))
+const parentOf = (inner: fc.Arbitrary<Tree>) =>
   fc
     .array(inner, { minLength: 1, maxLength: 5 })
-    .map((below): Tree => ({ id: `n${named++}`, count: below.reduce((sum, t) => sum + t.count, 0), below }))
-const tree = above(above(above(leaf)))
+    .map((below): Tree => ({ id: `n${nextId++}`, count: below.reduce((sum, t) => sum + t.count, 0), below }))
+const tree = parentOf(parentOf(parentOf(leaf)))
 
 /** The hidden nodes, decided top-down. */
 function hiddenIn(top: Tree): Set<string> {
-  const hidden = new Set(mayShow(top.count) ? [] : [top.id])
+  const hidden = new Set(mayShowCount(top.count) ? [] : [top.id])
   const walk = (of: Tree) => {
     if (of.below.length === 0) return
-    for (const id of hiddenAmong(!hidden.has(of.id), of.count, of.below)) hidden.add(id)
+    for (const id of chooseHiddenCells(!hidden.has(of.id), of.count, of.below)) hidden.add(id)
     of.below.forEach(walk)
   }
   walk(top)
@@ -66,7 +66,7 @@ function hiddenIn(top: Tree): Set<string> {
 }
 
 /** The bounds of each count that an observer can derive from the visible counts by adding and subtracting. */
-function bounds(top: Tree, hidden: ReadonlySet<string>): Map<string, [number, number]> {
+function deriveBounds(top: Tree, hidden: ReadonlySet<string>): Map<string, [number, number]> {
   const known = new Map<string, [number, number]>()
   const start = (of: Tree): void => {
     known.set(of.id, hidden.has(of.id) ? [0, 1000] : [of.count, of.count])
@@ -89,14 +89,14 @@ function bounds(top: Tree, hidden: ReadonlySet<string>): Map<string, [number, nu
   return known
 }
 
-const flat = (of: Tree): Tree[] => [of, ...of.below.flatMap(flat)]
+const flatten = (of: Tree): Tree[] => [of, ...of.below.flatMap(flatten)]
 
 test('no count of one to four can be derived by adding and subtracting, in any tree', () => {
   fc.assert(
     fc.property(tree, (top) => {
       const hidden = hiddenIn(top)
-      const known = bounds(top, hidden)
-      const small = flat(top).filter(({ count }) => !mayShow(count))
+      const known = deriveBounds(top, hidden)
+      const small = flatten(top).filter(({ count }) => !mayShowCount(count))
       expect(small.filter(({ id }) => !hidden.has(id))).toEqual([])
       const found = small.filter(({ id, count }) => {
         const [low, high] = known.get(id) ?? [0, 0]

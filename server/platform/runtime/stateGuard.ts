@@ -1,7 +1,7 @@
 /** Checks that a record's state allows a step. */
 import { domainError, type LocalizedText } from './errors.ts'
 
-interface Life<State extends string> {
+interface Lifecycle<State extends string> {
   /** The record's name as used inside a message: “this review”. */
   record: LocalizedText
   states: Readonly<Record<State, LocalizedText>>
@@ -9,7 +9,7 @@ interface Life<State extends string> {
 
 /** @throws DomainError WRONG_STATE naming the current state and the states that allow the step */
 export function assertState<State extends string>(
-  { record, states }: Life<State>,
+  { record, states }: Lifecycle<State>,
   step: LocalizedText & { from: readonly State[] },
   state: State,
 ): void {

@@ -18,7 +18,7 @@ import type * as platform from '#platform'
 import type { App, Module } from '#platform'
 import type * as openModule from '../../open.ts'
 import type * as seedModule from '../../seed.ts'
-import { databaseUrl, onServer } from '../database.ts'
+import { databaseUrl, runStatement } from '../database.ts'
 import { Person } from '../person.ts'
 import { type Fixture, fixturePath } from './fixture.ts'
 import { photoId, readVisible, signInSecretary } from './secretary.ts'
@@ -37,15 +37,15 @@ const adminUrl = process.env['TEST_DATABASE_URL']
 if (release === undefined || adminUrl === undefined) throw new Error('Name a commit, and a PostgreSQL 15 server in TEST_DATABASE_URL')
 
 const root = join(import.meta.dirname, '../../..')
-const work = await mkdtemp(join(tmpdir(), 'yigongli-fixture-'))
-const dataDir = join(work, 'data')
+const workDir = await mkdtemp(join(tmpdir(), 'yigongli-fixture-'))
+const dataDir = join(workDir, 'data')
 const database = `fixture_${release}`
 const url = databaseUrl(adminUrl, database)
 const run = (program: string, ...flags: string[]) => execFileSync(program, flags, { cwd: root, encoding: 'utf8', maxBuffer: 2 ** 28 })
 
 /** Unpacks a commit and limits the areas of its demo. @returns its folder */
 async function unpack(commit: string): Promise<string> {
-  const tree = join(work, commit)
+  const tree = join(workDir, commit)
   await mkdir(tree)
   run('git', 'archive', `--output=${tree}.tar`, commit)
   run('tar', '-xf', `${tree}.tar`, '-C', tree)
@@ -58,7 +58,7 @@ async function unpack(commit: string): Promise<string> {
   return tree
 }
 
-async function open(tree: string): Promise<App> {
+async function openRelease(tree: string): Promise<App> {
   const { readConfig } = (await import(join(tree, 'server/platform/index.ts'))) as typeof platform
   const { openYigongli } = (await import(join(tree, 'server/open.ts'))) as typeof openModule
   return openYigongli(readConfig({ DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url)
@@ -81,37 +81,37 @@ async function readDataFolder(): Promise<Fixture['files']> {
 async function seedAndUse(tree: string): Promise<Pick<Fixture, 'session' | 'visible' | 'nextTransaction'>> {
   const { modules } = (await import(join(tree, 'server/modules.ts'))) as { modules: Module[] }
   const { seedDemo } = (await import(join(tree, 'server/seed.ts'))) as typeof seedModule
-  const house = await open(tree)
+  const app = await openRelease(tree)
   try {
-    await seedDemo(url, house, modules, () => {})
-    const session = await signInSecretary(house.app)
+    await seedDemo(url, app, modules, () => {})
+    const session = await signInSecretary(app.app)
     const photo = await sharp({ create: { width: 64, height: 48, channels: 3, background: '#c8102e' } })
       .jpeg()
       .toBuffer()
-    await new Person(house.app, session).call(putFile, { params: { fileId: photoId }, query: { name: '会场.jpg' }, body: photo })
-    const visible = await readVisible(house.app, session)
+    await new Person(app.app, session).call(putFile, { params: { fileId: photoId }, query: { name: '会场.jpg' }, body: photo })
+    const visible = await readVisible(app.app, session)
     return { session, visible, nextTransaction: Number(run('psql', '-Atc', 'select pg_current_xact_id()', url)) }
   } finally {
-    await house.close()
+    await app.close()
   }
 }
 
 /** Lets a later release try its upgrade. @throws Error when that succeeds */
-async function strand(commit: string): Promise<string> {
-  const house = await open(await unpack(commit)).catch((error: Error) => console.log(`${commit}: ${error.message}`))
-  if (house === undefined) return dumpDatabase()
-  await house.close()
+async function dumpAfterFailedUpgrade(commit: string): Promise<string> {
+  const app = await openRelease(await unpack(commit)).catch((error: Error) => console.log(`${commit}: ${error.message}`))
+  if (app === undefined) return dumpDatabase()
+  await app.close()
   throw new Error(`${commit} upgraded the database; nothing is stranded`)
 }
 
-await onServer(adminUrl, `create database ${database}`)
+await runStatement(adminUrl, `create database ${database}`)
 try {
   const used = await seedAndUse(await unpack(release))
   const fixture: Fixture = { madeAt: new Date().toISOString(), ...used, files: await readDataFolder(), dump: dumpDatabase() }
-  if (values['stranded-by'] !== undefined) fixture.strandedDump = await strand(values['stranded-by'])
+  if (values['stranded-by'] !== undefined) fixture.strandedDump = await dumpAfterFailedUpgrade(values['stranded-by'])
   const params = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 }
   await writeFile(fixturePath(release), brotliCompressSync(JSON.stringify(fixture), { params }))
 } finally {
-  await onServer(adminUrl, `drop database ${database} with (force)`)
-  await rm(work, { recursive: true, force: true })
+  await runStatement(adminUrl, `drop database ${database} with (force)`)
+  await rm(workDir, { recursive: true, force: true })
 }

@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
-import { databaseUrl, createTestDatabase, onServer } from '#test-app'
+import { databaseUrl, createTestDatabase, runStatement } from '#test-app'
 import { type App, migrate, migrationFolders, platformTables, readConfig, setClock } from '#platform'
 import { modules } from '../../modules.ts'
 import { openYigongli } from '../../open.ts'
@@ -44,14 +44,14 @@ describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced 
     fixture = await readFixture(release)
     setClock(new Date(Date.parse(fixture.madeAt) + 600_000))
     dataDir = await mkdtemp(join(tmpdir(), 'yigongli-upgrade-'))
-    await onServer(inject('adminUrl'), `create database ${database}`)
+    await runStatement(inject('adminUrl'), `create database ${database}`)
     await restoreFixture(isStranded ? { ...fixture, dump: fixture.strandedDump ?? '' } : fixture, url, dataDir)
     before = await summariseTables(url)
   })
 
   afterAll(async () => {
     setClock(process.env['CLOCK'])
-    await onServer(inject('adminUrl'), `drop database if exists ${database} with (force)`)
+    await runStatement(inject('adminUrl'), `drop database if exists ${database} with (force)`)
     await rm(dataDir, { recursive: true, force: true })
   })
 

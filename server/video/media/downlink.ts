@@ -5,27 +5,27 @@
 import { randomInt } from 'node:crypto'
 import { Audio, Video } from 'node-datachannel'
 import type { Peer } from './peer.ts'
-import { askedAgain, partsOf, rtcp, types } from './rtcp.ts'
+import { nackedSequences, splitCompoundRtcp, buildRtcp, rtcpTypes } from './rtcp.ts'
 import { withoutCandidates } from './sdp.ts'
-import type { Packet, Stream, Taker } from './uplink.ts'
+import type { Packet, IncomingStream, PacketConsumer } from './uplink.ts'
 
 /**
  * Retransmission limits per track: packets per second, and the minimum interval for one packet. Clients send NACKs constantly, which would
  * keep a congested link congested.
  */
-const again = { sound: 20, picture: 100, milliseconds: 50 }
+const retransmitLimits = { sound: 20, picture: 100, milliseconds: 50 }
 
 /**
  * A slot's audio or video track. It rewrites sequence numbers and timestamps, so that the client sees one continuous stream when the source
  * changes.
  */
-class Outlet implements Taker {
+class OutgoingTrack implements PacketConsumer {
   readonly mid: string
   readonly #isSound: boolean
   readonly #type: number
   readonly #ssrc = randomInt(2, 2 ** 32)
   readonly #send: (packet: Buffer) => boolean
-  #stream: Stream | undefined
+  #stream: IncomingStream | undefined
   /** The source's first forwarded packet, and the offsets added to its numbers. Undefined while waiting for a packet to start from. */
   #from: { index: number; sequence: number; time: number; pictureId: number } | undefined
   #last = { index: 0, sequence: randomInt(0x4000), time: 0, pictureId: 0, at: 0 }
@@ -33,18 +33,18 @@ class Outlet implements Taker {
   /** The retransmissions in the current second, with the last time for each packet. */
   #again = { second: 0, packets: 0, at: new Map<number, number>() }
 
-  constructor(peer: Peer, slot: number, isSound: boolean) {
-    this.mid = `${isSound ? 'a' : 'v'}${slot}`
-    this.#isSound = isSound
-    this.#type = isSound ? 111 : 96
-    const media = isSound ? new Audio(this.mid, 'SendOnly') : new Video(this.mid, 'SendOnly')
+  constructor(peer: Peer, slot: number, isAudio: boolean) {
+    this.mid = `${isAudio ? 'a' : 'v'}${slot}`
+    this.#isSound = isAudio
+    this.#type = isAudio ? 111 : 96
+    const media = isAudio ? new Audio(this.mid, 'SendOnly') : new Video(this.mid, 'SendOnly')
     if ('addOpusCodec' in media) media.addOpusCodec(this.#type)
     else media.addVP8Codec(this.#type)
     media.addSSRC(this.#ssrc, `slot${slot}`, `slot${slot}`, this.mid)
     this.#send = peer.add(media, (compound) => this.#hear(compound))
   }
 
-  feed(stream: Stream | undefined): void {
+  feed(stream: IncomingStream | undefined): void {
     if (stream === this.#stream) return
     this.#stream?.takers.delete(this)
     if (this.#from !== undefined) this.#last.at = performance.now()
@@ -90,15 +90,17 @@ class Outlet implements Taker {
 
   takeClock(seconds: number, fraction: number, time: number): void {
     if (this.#from === undefined) return
-    this.#send(rtcp(types.senderReport, 0, [this.#ssrc, seconds, fraction, time + this.#from.time, this.#sent.packets, this.#sent.bytes]))
+    this.#send(
+      buildRtcp(rtcpTypes.senderReport, 0, [this.#ssrc, seconds, fraction, time + this.#from.time, this.#sent.packets, this.#sent.bytes]),
+    )
   }
 
   /** Handles the client's RTCP feedback: NACKs and key frame requests. */
   #hear(compound: Buffer): void {
-    for (const { type, count, part } of partsOf(compound)) {
+    for (const { type, count, part } of splitCompoundRtcp(compound)) {
       if (part.readUInt32BE(8) !== this.#ssrc || count !== 1) continue
-      if (type === types.payload) this.#stream?.askKeyFrame()
-      if (type === types.transport) for (const sequence of askedAgain(part)) this.#sendAgain(sequence)
+      if (type === rtcpTypes.payload) this.#stream?.askKeyFrame()
+      if (type === rtcpTypes.transport) for (const sequence of nackedSequences(part)) this.#sendAgain(sequence)
     }
   }
 
@@ -106,39 +108,43 @@ class Outlet implements Taker {
     const now = performance.now()
     if (Math.floor(now / 1000) !== this.#again.second) this.#again = { second: Math.floor(now / 1000), packets: 0, at: new Map() }
     const packet = this.#stream?.find(this.#last.index - ((this.#last.sequence - sequence) & 0xffff))
-    if (packet === undefined || now - (this.#again.at.get(sequence) ?? -Infinity) < again.milliseconds) return
-    if (this.#again.packets++ >= (this.#isSound ? again.sound : again.picture)) return
+    if (packet === undefined || now - (this.#again.at.get(sequence) ?? -Infinity) < retransmitLimits.milliseconds) return
+    if (this.#again.packets++ >= (this.#isSound ? retransmitLimits.sound : retransmitLimits.picture)) return
     this.#again.at.set(sequence, now)
     this.#pass(packet)
   }
 }
 
-export interface Fed {
+export interface SlotSource {
   seat: string
-  sound: Stream
-  picture: Stream | undefined
+  sound: IncomingStream
+  picture: IncomingStream | undefined
 }
 
-export class Down {
+export class Downlink {
   readonly peer: Peer
   readonly #tell: (what: { sdp?: string; mids: Record<string, string> }) => void
-  readonly #slots: { seat: string | undefined; sound: Outlet; picture: Outlet }[] = []
-  #wanted: Fed[] = []
+  readonly #slots: { seat: string | undefined; sound: OutgoingTrack; picture: OutgoingTrack }[] = []
+  #wanted: SlotSource[] = []
   #awaitsAnswer = false
   #offers = 0
 
-  constructor(peer: Peer, tell: (what: { sdp?: string; mids: Record<string, string> }) => void) {
+  constructor(peer: Peer, onUpdate: (what: { sdp?: string; mids: Record<string, string> }) => void) {
     this.peer = peer
-    this.#tell = tell
+    this.#tell = onUpdate
   }
 
-  async want(wanted: Fed[]): Promise<void> {
-    this.#wanted = wanted
+  async want(sources: SlotSource[]): Promise<void> {
+    this.#wanted = sources
     if (this.#awaitsAnswer) return
-    const grows = wanted.length > this.#slots.length
-    for (let slot = this.#slots.length; slot < wanted.length; slot++)
-      this.#slots.push({ seat: undefined, sound: new Outlet(this.peer, slot, true), picture: new Outlet(this.peer, slot, false) })
-    const mids = this.#seat(wanted)
+    const grows = sources.length > this.#slots.length
+    for (let slot = this.#slots.length; slot < sources.length; slot++)
+      this.#slots.push({
+        seat: undefined,
+        sound: new OutgoingTrack(this.peer, slot, true),
+        picture: new OutgoingTrack(this.peer, slot, false),
+      })
+    const mids = this.#seat(sources)
     if (!grows && this.#offers !== 1) return this.#tell({ mids })
     this.#awaitsAnswer = true
     const sdp = await this.peer.describe('offer')
@@ -154,16 +160,16 @@ export class Down {
   }
 
   /** Assigns senders to slots. A sender that already has a slot keeps it. */
-  #seat(wanted: readonly Fed[]): Record<string, string> {
+  #seat(sources: readonly SlotSource[]): Record<string, string> {
     const mids: Record<string, string> = {}
-    const standing = wanted.filter(({ seat }) => !this.#slots.some((slot) => slot.seat === seat))
+    const unassigned = sources.filter(({ seat }) => !this.#slots.some((slot) => slot.seat === seat))
     for (const slot of this.#slots) {
-      const fed = wanted.find(({ seat }) => seat === slot.seat) ?? standing.shift()
-      slot.seat = fed?.seat
-      slot.sound.feed(fed?.sound)
-      slot.picture.feed(fed?.picture)
-      if (fed !== undefined) mids[slot.sound.mid] = fed.seat
-      if (fed?.picture !== undefined) mids[slot.picture.mid] = fed.seat
+      const source = sources.find(({ seat }) => seat === slot.seat) ?? unassigned.shift()
+      slot.seat = source?.seat
+      slot.sound.feed(source?.sound)
+      slot.picture.feed(source?.picture)
+      if (source !== undefined) mids[slot.sound.mid] = source.seat
+      if (source?.picture !== undefined) mids[slot.picture.mid] = source.seat
     }
     return mids
   }

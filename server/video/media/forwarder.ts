@@ -1,10 +1,10 @@
 /** The built-in SFU (selective forwarding unit). It forwards packets without decoding them. */
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
-import { Down } from './downlink.ts'
-import type { Forwarding, MediaSettings, Report } from './orders.ts'
+import { Downlink } from './downlink.ts'
+import type { MediaBackend, MediaSettings, MediaReport } from './protocol.ts'
 import { Peer } from './peer.ts'
-import { Up } from './uplink.ts'
+import { Uplink } from './uplink.ts'
 
 const tickMilliseconds = 20
 /** A sender counts as active this long after its last packet. Even silence sends one every 400 ms. */
@@ -22,10 +22,10 @@ async function freePort(port: number): Promise<number> {
   return found
 }
 
-export async function openForwarder(settings: MediaSettings, report: (what: Report) => void): Promise<Forwarding> {
-  const place = { port: await freePort(settings.port ?? 0), address: settings.address }
-  const ups = new Map<string, Up>()
-  const downs = new Map<string, Down>()
+export async function openForwarder(settings: MediaSettings, report: (what: MediaReport) => void): Promise<MediaBackend> {
+  const endpoint = { port: await freePort(settings.port ?? 0), address: settings.address }
+  const uplinks = new Map<string, Uplink>()
+  const downlinks = new Map<string, Downlink>()
   const untap = new Map<string, () => void>()
   const failed = (seat: string) => report({ said: 'failed', seat, why: 'the connection ended' })
 
@@ -33,9 +33,9 @@ export async function openForwarder(settings: MediaSettings, report: (what: Repo
   setInterval(() => {
     const now = performance.now()
     ticks += 1
-    for (const up of ups.values()) {
-      if (ticks % 5 === 0) up.reportArrivals()
-      for (const stream of Object.values(up.streams)) {
+    for (const uplink of uplinks.values()) {
+      if (ticks % 5 === 0) uplink.reportArrivals()
+      for (const stream of Object.values(uplink.streams)) {
         stream.mend(now)
         if (ticks % 50 === 0) stream.report(now)
       }
@@ -44,9 +44,9 @@ export async function openForwarder(settings: MediaSettings, report: (what: Repo
 
   return {
     async publish(seat, _room, offer) {
-      const peer = new Peer(place, (state) => (state === 'connected' ? report({ said: 'live', seat }) : failed(seat)))
+      const peer = new Peer(endpoint, (state) => (state === 'connected' ? report({ said: 'live', seat }) : failed(seat)))
       try {
-        ups.set(seat, new Up(peer, offer))
+        uplinks.set(seat, new Uplink(peer, offer))
       } catch (error) {
         peer.close()
         throw error
@@ -54,25 +54,25 @@ export async function openForwarder(settings: MediaSettings, report: (what: Repo
       report({ said: 'answer', seat, sdp: await peer.describe('answer') })
     },
     receive(seat, _room, wanted) {
-      const down =
-        downs.get(seat) ??
-        new Down(new Peer(place, (state) => state === 'failed' && failed(seat)), (what) => report({ said: 'down', seat, ...what }))
-      downs.set(seat, down)
-      return down.want(
+      const downlink =
+        downlinks.get(seat) ??
+        new Downlink(new Peer(endpoint, (state) => state === 'failed' && failed(seat)), (what) => report({ said: 'down', seat, ...what }))
+      downlinks.set(seat, downlink)
+      return downlink.want(
         wanted.flatMap(({ seat: from, picture }) => {
-          const streams = ups.get(from)?.streams
+          const streams = uplinks.get(from)?.streams
           return streams === undefined ? [] : { seat: from, sound: streams.sound, picture: picture === null ? undefined : streams[picture] }
         }),
       )
     },
-    answer: async (seat, sdp) => downs.get(seat)?.answer(sdp),
+    answer: async (seat, sdp) => downlinks.get(seat)?.answer(sdp),
     async tap(seat, take) {
       untap.get(seat)?.()
       untap.delete(seat)
-      const streams = ups.get(seat)?.streams
+      const streams = uplinks.get(seat)?.streams
       if (take === undefined || streams === undefined) return
       const stops = (['sound', 'large'] as const).map((kind) => {
-        const taker = {
+        const consumer = {
           take({ bytes, index, time }: { bytes: Buffer; index: number; time: number }) {
             // Restore the original header, which another consumer may have overwritten.
             bytes.writeUInt16BE(index & 0xffff, 2)
@@ -80,17 +80,17 @@ export async function openForwarder(settings: MediaSettings, report: (what: Repo
             take(kind, bytes)
           },
         }
-        streams[kind].takers.add(taker)
-        return () => streams[kind].takers.delete(taker)
+        streams[kind].takers.add(consumer)
+        return () => streams[kind].takers.delete(consumer)
       })
       untap.set(seat, () => stops.forEach((stop) => stop()))
     },
-    askKeyFrame: (seat) => ups.get(seat)?.streams.large.askKeyFrame(),
+    askKeyFrame: (seat) => uplinks.get(seat)?.streams.large.askKeyFrame(),
     async leave(seat) {
-      ups.get(seat)?.peer.close()
-      downs.get(seat)?.close()
-      for (const held of [ups, downs, untap]) held.delete(seat)
+      uplinks.get(seat)?.peer.close()
+      downlinks.get(seat)?.close()
+      for (const bySeat of [uplinks, downlinks, untap]) bySeat.delete(seat)
     },
-    flowing: () => [...ups].filter(([, up]) => performance.now() - up.heardAt < flowingMilliseconds).map(([seat]) => seat),
+    flowing: () => [...uplinks].filter(([, uplink]) => performance.now() - uplink.heardAt < flowingMilliseconds).map(([seat]) => seat),
   }
 }

@@ -6,10 +6,10 @@ import { randomUUID } from 'node:crypto'
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { WebSocket } from 'ws'
-import { type Forwarding, kinds, type MediaSettings, type Report, type Wanted } from './orders.ts'
+import { type MediaBackend, streamKinds, type MediaSettings, type MediaReport, type MediaSubscription } from './protocol.ts'
 import { sectionsOfOffer } from './sdp.ts'
 
-interface Said {
+interface JanusMessage {
   janus: string
   transaction?: string
   sender?: number
@@ -29,55 +29,56 @@ interface Said {
 }
 
 const errors = { roomExists: 427, noSuchFeed: 428 }
-const patienceMilliseconds = 10_000
+const requestTimeoutMs = 10_000
 
 /** Opens a Janus session, to which plugin handles can be attached. */
 async function openSession(url: string, secret: string) {
   const socket = new WebSocket(url, 'janus-protocol')
-  const [[{ socket: line }]] = (await Promise.all([once(socket, 'upgrade'), once(socket, 'open')])) as [
+  const [[{ socket: tcpSocket }]] = (await Promise.all([once(socket, 'upgrade'), once(socket, 'open')])) as [
     [{ socket: { localAddress: string } }],
     unknown,
   ]
   socket.on('close', () => {
     throw new Error('the connection to Janus closed')
   })
-  const waiting = new Map<string, (said: Said) => void>()
-  const handles = new Map<number, (said: Said) => void>()
+  const waiting = new Map<string, (message: JanusMessage) => void>()
+  const handles = new Map<number, (message: JanusMessage) => void>()
   socket.on('message', (data: Buffer) => {
-    const said = JSON.parse(data.toString()) as Said
-    handles.get(said.sender ?? 0)?.(said)
-    waiting.get(said.transaction ?? '')?.(said)
+    const message = JSON.parse(data.toString()) as JanusMessage
+    handles.get(message.sender ?? 0)?.(message)
+    waiting.get(message.transaction ?? '')?.(message)
   })
   const session: { session_id?: number | undefined } = {}
 
   /** Sends a request and waits for the reply. The last argument is a plugin error code to treat as success. */
-  function ask(janus: string, more: object = {}, bearable?: number): Promise<Said> {
+  function sendRequest(janus: string, more: object = {}, ignoredErrorCode?: number): Promise<JanusMessage> {
     const transaction = randomUUID()
     socket.send(JSON.stringify({ janus, transaction, apisecret: secret, ...session, ...more }))
-    return new Promise<Said>((done, fail) => {
-      const timer = setTimeout(() => fail(new Error('the request to Janus timed out')), patienceMilliseconds)
-      waiting.set(transaction, (said) => {
-        if (said.janus === 'ack' && janus === 'message') return
+    return new Promise<JanusMessage>((done, fail) => {
+      const timer = setTimeout(() => fail(new Error('the request to Janus timed out')), requestTimeoutMs)
+      waiting.set(transaction, (message) => {
+        if (message.janus === 'ack' && janus === 'message') return
         clearTimeout(timer)
-        const { error = said.error?.reason, error_code: code } = said.plugindata?.data ?? {}
-        if (error === undefined || (code !== undefined && code === bearable)) done(said)
+        const { error = message.error?.reason, error_code: code } = message.plugindata?.data ?? {}
+        if (error === undefined || (code !== undefined && code === ignoredErrorCode)) done(message)
         else fail(new Error(`Janus: ${error}`))
       })
     }).finally(() => waiting.delete(transaction))
   }
 
-  session.session_id = (await ask('create')).data?.id
+  session.session_id = (await sendRequest('create')).data?.id
   // A keepalive timeout is an unhandled rejection, which ends the process on purpose.
-  setInterval(() => void ask('keepalive'), 5000)
+  setInterval(() => void sendRequest('keepalive'), 5000)
   return {
     /** This process's address as seen by Janus. */
-    address: line.localAddress,
-    async attach(hear: (said: Said) => void) {
-      const id = (await ask('attach', { plugin: 'janus.plugin.videoroom' })).data?.id ?? 0
-      handles.set(id, hear)
+    address: tcpSocket.localAddress,
+    async attach(onMessage: (message: JanusMessage) => void) {
+      const id = (await sendRequest('attach', { plugin: 'janus.plugin.videoroom' })).data?.id ?? 0
+      handles.set(id, onMessage)
       return {
-        say: (body: object, jsep?: Said['jsep'], bearable?: number) => ask('message', { handle_id: id, body, jsep }, bearable),
-        detach: () => (handles.delete(id), ask('detach', { handle_id: id })),
+        say: (body: object, jsep?: JanusMessage['jsep'], ignoredErrorCode?: number) =>
+          sendRequest('message', { handle_id: id, body, jsep }, ignoredErrorCode),
+        detach: () => (handles.delete(id), sendRequest('detach', { handle_id: id })),
       }
     },
   }
@@ -91,7 +92,7 @@ interface Seat {
   down?: Handle
   /** `feed mid` of each subscribed stream. */
   taken: Set<string>
-  wanted: Wanted[]
+  wanted: MediaSubscription[]
   awaitsAnswer: boolean
   /** The mids on which Janus is receiving packets. */
   flowing: Set<string>
@@ -100,9 +101,12 @@ interface Seat {
 
 const streamOf = (name: string) => ({ feed: name.split(' ')[0], mid: name.split(' ')[1] })
 
-export async function openJanus({ url, secret }: NonNullable<MediaSettings['janus']>, report: (what: Report) => void): Promise<Forwarding> {
+export async function openJanus(
+  { url, secret }: NonNullable<MediaSettings['janus']>,
+  report: (what: MediaReport) => void,
+): Promise<MediaBackend> {
   const session = await openSession(url, secret)
-  const keeper = await session.attach(() => {})
+  const adminHandle = await session.attach(() => {})
   const seats = new Map<string, Seat>()
 
   async function seatOf(id: string, room: string): Promise<Seat> {
@@ -111,17 +115,17 @@ export async function openJanus({ url, secret }: NonNullable<MediaSettings['janu
     const seat: Seat = { room, taken: new Set(), wanted: [], awaitsAnswer: false, flowing: new Set() }
     seats.set(id, seat)
     const codecs = { audiocodec: 'opus', videocodec: 'vp8', opus_fec: true, opus_dtx: true }
-    await keeper.say({ request: 'create', room, publishers: 60, is_private: true, ...codecs }, undefined, errors.roomExists)
+    await adminHandle.say({ request: 'create', room, publishers: 60, is_private: true, ...codecs }, undefined, errors.roomExists)
     return seat
   }
 
-  const hearDown = (id: string, seat: Seat) => (said: Said) => {
-    if (said.janus === 'hangup') report({ said: 'failed', seat: id, why: 'the connection ended' })
-    const streams = said.plugindata?.data.streams
+  const subscriberListener = (id: string, seat: Seat) => (message: JanusMessage) => {
+    if (message.janus === 'hangup') report({ said: 'failed', seat: id, why: 'the connection ended' })
+    const streams = message.plugindata?.data.streams
     if (streams === undefined) return
     const mids = streams.flatMap(({ mid, active, feed_id: feed }) => (active === false || feed === undefined ? [] : [[mid, feed] as const]))
-    seat.awaitsAnswer ||= said.jsep !== undefined
-    report({ said: 'down', seat: id, mids: Object.fromEntries(mids), ...(said.jsep === undefined ? {} : { sdp: said.jsep.sdp }) })
+    seat.awaitsAnswer ||= message.jsep !== undefined
+    report({ said: 'down', seat: id, mids: Object.fromEntries(mids), ...(message.jsep === undefined ? {} : { sdp: message.jsep.sdp }) })
   }
 
   /** Updates a seat's subscriptions. Janus itself removes the streams of publishers who have left. */
@@ -129,42 +133,47 @@ export async function openJanus({ url, secret }: NonNullable<MediaSettings['janu
     if (seat.awaitsAnswer) return
     const isThere = (name: string) => seats.has(streamOf(name).feed ?? '')
     const wanted = seat.wanted
-      .flatMap(({ seat: from, picture }) => [`${from} 0`, ...(picture === null ? [] : [`${from} ${kinds.indexOf(picture)}`])])
+      .flatMap(({ seat: from, picture }) => [`${from} 0`, ...(picture === null ? [] : [`${from} ${streamKinds.indexOf(picture)}`])])
       .filter(isThere)
-    const more = wanted.filter((name) => !seat.taken.has(name)).map(streamOf)
-    const less = [...seat.taken].filter((name) => !wanted.includes(name) && isThere(name)).map(streamOf)
-    if (more.length + less.length === 0) return
-    const change = { ...(more.length > 0 ? { subscribe: more } : {}), ...(less.length > 0 ? { unsubscribe: less } : {}) }
+    const toAdd = wanted.filter((name) => !seat.taken.has(name)).map(streamOf)
+    const toRemove = [...seat.taken].filter((name) => !wanted.includes(name) && isThere(name)).map(streamOf)
+    if (toAdd.length + toRemove.length === 0) return
+    const change = { ...(toAdd.length > 0 ? { subscribe: toAdd } : {}), ...(toRemove.length > 0 ? { unsubscribe: toRemove } : {}) }
     const body =
-      seat.down === undefined ? { request: 'join', ptype: 'subscriber', room: seat.room, streams: more } : { request: 'update', ...change }
-    const down = seat.down ?? (await session.attach(hearDown(id, seat)))
-    const said = await down.say(body, undefined, errors.noSuchFeed)
+      seat.down === undefined ? { request: 'join', ptype: 'subscriber', room: seat.room, streams: toAdd } : { request: 'update', ...change }
+    const down = seat.down ?? (await session.attach(subscriberListener(id, seat)))
+    const message = await down.say(body, undefined, errors.noSuchFeed)
     // A publisher has just left. An updated subscription list will follow.
-    if (said.plugindata?.data.error !== undefined) return void (seat.down === undefined && (await down.detach()))
+    if (message.plugindata?.data.error !== undefined) return void (seat.down === undefined && (await down.detach()))
     seat.down = down
     seat.taken = new Set(wanted)
   }
 
   /** Makes Janus forward a stream to a local UDP port. @returns a function that stops it */
-  async function copy(id: string, room: string, kind: 'sound' | 'large', take: (packet: Buffer) => void): Promise<() => Promise<unknown>> {
-    const isSix = session.address.includes(':')
-    const port = createSocket(isSix ? 'udp6' : 'udp4').bind(0, session.address)
+  async function forwardRtp(
+    id: string,
+    room: string,
+    kind: 'sound' | 'large',
+    onPacket: (packet: Buffer) => void,
+  ): Promise<() => Promise<unknown>> {
+    const isIpv6 = session.address.includes(':')
+    const port = createSocket(isIpv6 ? 'udp6' : 'udp4').bind(0, session.address)
     await once(port, 'listening')
     const ssrc = Buffer.from(randomUUID().slice(0, 8), 'hex').readUInt32BE() >>> 1 || 1
     // The random SSRC stops other senders from injecting packets into the recording.
-    port.on('message', (packet) => packet.length >= 12 && packet.readUInt32BE(8) === ssrc && take(packet))
-    const streams = [{ mid: String(kinds.indexOf(kind)), port: port.address().port, ssrc }]
-    const whose = { room, publisher_id: id }
-    const said = await keeper
-      .say({ request: 'rtp_forward', ...whose, host: session.address, host_family: isSix ? 'ipv6' : 'ipv4', streams })
+    port.on('message', (packet) => packet.length >= 12 && packet.readUInt32BE(8) === ssrc && onPacket(packet))
+    const streams = [{ mid: String(streamKinds.indexOf(kind)), port: port.address().port, ssrc }]
+    const publisher = { room, publisher_id: id }
+    const message = await adminHandle
+      .say({ request: 'rtp_forward', ...publisher, host: session.address, host_family: isIpv6 ? 'ipv6' : 'ipv4', streams })
       .catch((error: unknown) => {
         port.close()
         throw error
       })
     return () => {
       port.close()
-      return keeper
-        .say({ request: 'stop_rtp_forward', ...whose, stream_id: said.plugindata?.data.forwarders?.[0]?.stream_id })
+      return adminHandle
+        .say({ request: 'stop_rtp_forward', ...publisher, stream_id: message.plugindata?.data.forwarders?.[0]?.stream_id })
         .catch(() => {})
     }
   }
@@ -193,25 +202,27 @@ export async function openJanus({ url, secret }: NonNullable<MediaSettings['janu
       await seat.down.say({ request: 'start' }, { type: 'answer', sdp })
       await subscribe(id, seat)
     },
-    async tap(id, take) {
+    async tap(id, onPacket) {
       const seat = seats.get(id)
       if (seat === undefined) return
       await seat.untap?.()
       seat.untap = undefined
-      if (take === undefined) return
-      const ends = await Promise.all((['sound', 'large'] as const).map((kind) => copy(id, seat.room, kind, (packet) => take(kind, packet))))
+      if (onPacket === undefined) return
+      const ends = await Promise.all(
+        (['sound', 'large'] as const).map((kind) => forwardRtp(id, seat.room, kind, (packet) => onPacket(kind, packet))),
+      )
       seat.untap = async () => void (await Promise.all(ends.map((end) => end())))
     },
     askKeyFrame(id) {
-      const asked = seats.get(id)?.up?.say({ request: 'configure', streams: [{ mid: '1', keyframe: true }] })
-      asked?.catch(() => {})
+      const request = seats.get(id)?.up?.say({ request: 'configure', streams: [{ mid: '1', keyframe: true }] })
+      request?.catch(() => {})
     },
     async leave(id) {
       const seat = seats.get(id)
       if (seat === undefined) return
       seats.delete(id)
       await Promise.allSettled([seat.up?.detach(), seat.down?.detach()])
-      if (![...seats.values()].some(({ room }) => room === seat.room)) await keeper.say({ request: 'destroy', room: seat.room })
+      if (![...seats.values()].some(({ room }) => room === seat.room)) await adminHandle.say({ request: 'destroy', room: seat.room })
     },
     flowing: () => [...seats].filter(([, { flowing }]) => flowing.size > 0).map(([id]) => id),
   }

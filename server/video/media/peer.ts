@@ -2,7 +2,7 @@
 import { type Audio, PeerConnection, type Track, type Video } from 'node-datachannel'
 import { withAddress } from './sdp.ts'
 
-export interface Place {
+export interface UdpEndpoint {
   port: number
   address: string | undefined
 }
@@ -14,7 +14,7 @@ export class Peer {
   /** Referenced here so that garbage collection does not close them. */
   readonly #tracks: Track[] = []
 
-  constructor({ port, address }: Place, onState: (state: 'connected' | 'failed') => void) {
+  constructor({ port, address }: UdpEndpoint, onState: (state: 'connected' | 'failed') => void) {
     this.#address = address
     this.#connection = new PeerConnection('seat', {
       iceServers: [],

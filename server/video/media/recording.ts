@@ -7,26 +7,26 @@ import { payloadOf, readVp8 } from './rtp.ts'
 
 /** A `time` entry has no packet. It shows that the recording was still running. */
 const entryKinds = ['time', 'sound', 'large'] as const
-const head = 7
+const headerBytes = 7
 /** The key frame interval. Players can seek only to key frames, and after packet loss the video freezes until the next one. */
 const keyFrameMilliseconds = 5000
 
-export interface Entry {
+export interface TapeEntry {
   kind: (typeof entryKinds)[number]
   at: number
   packet: Buffer
 }
 
-export function bytesOf({ kind, at, packet }: Entry): Buffer {
-  const bytes = Buffer.allocUnsafe(head + packet.length)
+export function encodeTapeEntry({ kind, at, packet }: TapeEntry): Buffer {
+  const bytes = Buffer.allocUnsafe(headerBytes + packet.length)
   bytes.writeUInt8(entryKinds.indexOf(kind))
   bytes.writeUInt32BE(Math.round(at), 1)
   bytes.writeUInt16BE(packet.length, 5)
-  packet.copy(bytes, head)
+  packet.copy(bytes, headerBytes)
   return bytes
 }
 
-export class Tape {
+export class TapeWriter {
   readonly #file: WriteStream
   readonly #began = performance.now()
   readonly #timer: NodeJS.Timeout
@@ -44,11 +44,11 @@ export class Tape {
     tick()
   }
 
-  take(kind: Entry['kind'], packet: Buffer): void {
+  take(kind: TapeEntry['kind'], packet: Buffer): void {
     if (this.#hasEnded) return
     const now = performance.now()
     if (kind === 'large' && readVp8(payloadOf(packet)).beginsKeyFrame) this.#keyFrameAt = now
-    this.#waiting.push(bytesOf({ kind, at: now - this.#began, packet }))
+    this.#waiting.push(encodeTapeEntry({ kind, at: now - this.#began, packet }))
   }
 
   #write(): void {
@@ -66,19 +66,19 @@ export class Tape {
 }
 
 /** Reads a tape's entries in batches, and skips a truncated last entry. */
-export async function* readTape(path: string): AsyncGenerator<Entry[]> {
+export async function* readTape(path: string): AsyncGenerator<TapeEntry[]> {
   let rest = Buffer.alloc(0)
   for await (const chunk of createReadStream(path, { highWaterMark: 2 ** 20 }) as AsyncIterable<Buffer>) {
     const bytes = Buffer.concat([rest, chunk])
-    const entries: Entry[] = []
+    const entries: TapeEntry[] = []
     let at = 0
-    while (at + head <= bytes.length) {
-      const end = at + head + bytes.readUInt16BE(at + 5)
+    while (at + headerBytes <= bytes.length) {
+      const end = at + headerBytes + bytes.readUInt16BE(at + 5)
       if (end > bytes.length) break
       entries.push({
         kind: entryKinds[bytes.readUInt8(at)] ?? 'time',
         at: bytes.readUInt32BE(at + 1),
-        packet: bytes.subarray(at + head, end),
+        packet: bytes.subarray(at + headerBytes, end),
       })
       at = end
     }

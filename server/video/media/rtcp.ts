@@ -1,9 +1,9 @@
 /** RTCP packet types (RFC 3550, 4585). */
 
-export const types = { senderReport: 200, receiverReport: 201, transport: 205, payload: 206 } as const
+export const rtcpTypes = { senderReport: 200, receiverReport: 201, transport: 205, payload: 206 } as const
 
 /** Builds an RTCP packet. @param words the 32-bit words after the header */
-export function rtcp(type: number, count: number, words: readonly number[], rest: Buffer = Buffer.alloc(0)): Buffer {
+export function buildRtcp(type: number, count: number, words: readonly number[], rest: Buffer = Buffer.alloc(0)): Buffer {
   const packet = Buffer.alloc(4 + 4 * words.length + 4 * Math.ceil(rest.length / 4))
   packet.writeUInt32BE((((0x80 | count) << 24) | (type << 16) | (packet.length / 4 - 1)) >>> 0)
   words.forEach((word, i) => packet.writeUInt32BE(word >>> 0, 4 + 4 * i))
@@ -12,7 +12,7 @@ export function rtcp(type: number, count: number, words: readonly number[], rest
 }
 
 /** Splits a compound packet, skipping parts that are too short to contain a source. */
-export function* partsOf(compound: Buffer): Generator<{ type: number; count: number; part: Buffer }> {
+export function* splitCompoundRtcp(compound: Buffer): Generator<{ type: number; count: number; part: Buffer }> {
   for (let at = 0; at + 4 <= compound.length;) {
     const end = at + 4 * (compound.readUInt16BE(at + 2) + 1)
     if (end > compound.length) return
@@ -22,7 +22,7 @@ export function* partsOf(compound: Buffer): Generator<{ type: number; count: num
 }
 
 /** Yields the sequence numbers that a NACK requests. */
-export function* askedAgain(part: Buffer): Generator<number> {
+export function* nackedSequences(part: Buffer): Generator<number> {
   for (let at = 12; at + 4 <= part.length; at += 4) {
     const [first, mask] = [part.readUInt16BE(at), part.readUInt16BE(at + 2)]
     yield first
@@ -35,7 +35,7 @@ export function* askedAgain(part: Buffer): Generator<number> {
  * Source: draft-holmer-rmcat-transport-wide-cc-extensions-01, 3.1.
  * @param arrivals milliseconds, by sequence number from `first`; undefined for a lost packet
  */
-export function arrivalReport(ssrc: number, count: number, first: number, arrivals: readonly (number | undefined)[]): Buffer {
+export function buildTransportFeedback(ssrc: number, count: number, first: number, arrivals: readonly (number | undefined)[]): Buffer {
   const reference = Math.floor((arrivals.find((at) => at !== undefined) ?? 0) / 64)
   const chunks = Buffer.alloc(2 * Math.ceil(arrivals.length / 7))
   const deltas: number[] = []
@@ -45,9 +45,9 @@ export function arrivalReport(ssrc: number, count: number, first: number, arriva
     const bytes = at === undefined ? [] : delta >= 0 && delta < 256 ? [delta] : [(delta >> 8) & 255, delta & 255]
     before += delta
     deltas.push(...bytes)
-    const place = 2 * Math.floor(i / 7)
-    chunks.writeUInt16BE(chunks.readUInt16BE(place) | 0xc000 | (bytes.length << (12 - 2 * (i % 7))), place)
+    const offset = 2 * Math.floor(i / 7)
+    chunks.writeUInt16BE(chunks.readUInt16BE(offset) | 0xc000 | (bytes.length << (12 - 2 * (i % 7))), offset)
   })
   const words = [1, ssrc, (first << 16) | arrivals.length, (reference << 8) | (count & 255)]
-  return rtcp(types.transport, 15, words, Buffer.concat([chunks, Buffer.from(deltas)]))
+  return buildRtcp(rtcpTypes.transport, 15, words, Buffer.concat([chunks, Buffer.from(deltas)]))
 }

@@ -27,9 +27,9 @@ export function extensionOf(packet: Buffer, id: number): number | undefined {
 }
 
 /** Extends a 16-bit sequence number to the value closest to `near`. */
-export const unwrap = (sequence: number, near: number): number => near + (((sequence - near) << 16) >> 16)
+export const unwrapSequence = (sequence: number, near: number): number => near + (((sequence - near) << 16) >> 16)
 
-export interface Vp8 {
+export interface Vp8Descriptor {
   /** The first packet of a frame. */
   begins: boolean
   beginsKeyFrame: boolean
@@ -39,11 +39,11 @@ export interface Vp8 {
   header: number
 }
 
-export function readVp8(payload: Buffer): Vp8 {
+export function readVp8(payload: Buffer): Vp8Descriptor {
   const first = payload[0] ?? 0
-  const has = (first & 0x80) === 0 ? 0 : (payload[1] ?? 0)
-  const isLongId = (has & 0x80) !== 0 && ((payload[2] ?? 0) & 0x80) !== 0
-  const header = 1 + [first & 0x80, has & 0x80, isLongId, has & 0x40, has & 0x30].filter(Boolean).length
+  const flags = (first & 0x80) === 0 ? 0 : (payload[1] ?? 0)
+  const isLongId = (flags & 0x80) !== 0 && ((payload[2] ?? 0) & 0x80) !== 0
+  const header = 1 + [first & 0x80, flags & 0x80, isLongId, flags & 0x40, flags & 0x30].filter(Boolean).length
   const begins = (first & 0x17) === 0x10 && payload.length > header
   return { begins, beginsKeyFrame: begins && ((payload[header] ?? 1) & 1) === 0, pictureIdAt: isLongId ? 2 : 0, header }
 }

@@ -13,7 +13,7 @@ export const withoutCandidates = (sdp: string): string =>
  * Enables NACK, FEC and DTX for Opus. Browsers retransmit audio only if the SDP says so; otherwise 20 % packet loss drops a fifth of it.
  * DTX skips silence, so thirty listeners use little bandwidth.
  */
-export function withSturdySound(sdp: string): string {
+export function withResilientAudio(sdp: string): string {
   return sdp
     .split(/^(?=m=)/m)
     .map((section) => {

@@ -1,9 +1,9 @@
 /** The three streams that one client sends. Each requests lost packets again and passes packets to its consumers. */
 import { Audio, Video } from 'node-datachannel'
-import type { Kind } from './orders.ts'
+import type { StreamKind } from './protocol.ts'
 import type { Peer } from './peer.ts'
-import { arrivalReport, partsOf, rtcp, types } from './rtcp.ts'
-import { extensionOf, isRtcp, payloadOf, readVp8, unwrap } from './rtp.ts'
+import { buildTransportFeedback, splitCompoundRtcp, buildRtcp, rtcpTypes } from './rtcp.ts'
+import { extensionOf, isRtcp, payloadOf, readVp8, unwrapSequence } from './rtp.ts'
 import { sectionsOfOffer } from './sdp.ts'
 
 /** Each consumer overwrites the header in `bytes`. The other fields keep the original values. */
@@ -19,27 +19,27 @@ export interface Packet {
   pictureIdAt: number
 }
 
-export interface Taker {
+export interface PacketConsumer {
   take(packet: Packet): void
   /** Receives the sender's NTP time (two words) for an RTP timestamp, which keeps audio and video in sync. */
   takeClock?(seconds: number, fraction: number, time: number): void
 }
 
 /** Packets buffered for retransmission: a few seconds' worth. */
-const kept = 512
-const askAgain = { milliseconds: 50, times: 10 }
+const bufferSize = 512
+const nackLimits = { milliseconds: 50, times: 10 }
 const keyFrameMilliseconds = 500
 /** Five times a client's normal rate. A flood would be multiplied by the number of participants. */
-const mostPacketsASecond = 600
+const maxPacketsPerSecond = 600
 /** The minimum interval between forwarded sender reports. */
 const clockMilliseconds = 100
 const arrivalsExtension = 'http://www.ietf.org/id/draft-holmer-rmcat-transport-wide-cc-extensions-01'
 
-export class Stream {
-  readonly takers = new Set<Taker>()
+export class IncomingStream {
+  readonly takers = new Set<PacketConsumer>()
   readonly #isSound: boolean
   readonly #send: (packet: Buffer) => void
-  readonly #packets: (Packet | undefined)[] = Array.from({ length: kept })
+  readonly #packets: (Packet | undefined)[] = Array.from({ length: bufferSize })
   readonly #missing = new Map<number, { askedAt: number; times: number }>()
   #ssrc = 0
   #highest = -1
@@ -48,13 +48,13 @@ export class Stream {
   #clock = { middle: 0, at: 0 }
   #keyFrame = { isWanted: false, askedAt: -Infinity }
 
-  constructor(isSound: boolean, send: (packet: Buffer) => void) {
-    this.#isSound = isSound
+  constructor(isAudio: boolean, send: (packet: Buffer) => void) {
+    this.#isSound = isAudio
     this.#send = send
   }
 
   find(index: number): Packet | undefined {
-    const packet = this.#packets[index % kept]
+    const packet = this.#packets[index % bufferSize]
     return packet?.index === index ? packet : undefined
   }
 
@@ -64,11 +64,11 @@ export class Stream {
   }
 
   arrive(bytes: Buffer): void {
-    if (this.#received >= mostPacketsASecond) return
+    if (this.#received >= maxPacketsPerSecond) return
     this.#ssrc = bytes.readUInt32BE(8)
     if (this.#highest < 0) this.#highest = this.#reported.highest = 0xffff + bytes.readUInt16BE(2)
-    const index = unwrap(bytes.readUInt16BE(2), this.#highest)
-    if (index <= this.#highest - kept || this.find(index) !== undefined) return
+    const index = unwrapSequence(bytes.readUInt16BE(2), this.#highest)
+    if (index <= this.#highest - bufferSize || this.find(index) !== undefined) return
     this.#received += 1
     if (index - this.#highest < 100)
       for (let lost = this.#highest + 1; lost < index; lost++) this.#missing.set(lost, { askedAt: 0, times: 0 })
@@ -85,16 +85,16 @@ export class Stream {
         packet.pictureId = payload.readUInt16BE(pictureIdAt) & 0x7fff
       }
     }
-    this.#packets[index % kept] = packet
-    for (const taker of this.takers) taker.take(packet)
+    this.#packets[index % bufferSize] = packet
+    for (const consumer of this.takers) consumer.take(packet)
   }
 
   hear(compound: Buffer, now: number): void {
-    for (const { type, part } of partsOf(compound)) {
-      if (type !== types.senderReport || part.length < 28 || part.readUInt32BE(4) !== this.#ssrc) continue
+    for (const { type, part } of splitCompoundRtcp(compound)) {
+      if (type !== rtcpTypes.senderReport || part.length < 28 || part.readUInt32BE(4) !== this.#ssrc) continue
       if (this.#clock.at > 0 && now - this.#clock.at < clockMilliseconds) return
       this.#clock = { middle: part.readUInt32BE(10), at: now }
-      for (const taker of this.takers) taker.takeClock?.(part.readUInt32BE(8), part.readUInt32BE(12), part.readUInt32BE(16))
+      for (const consumer of this.takers) consumer.takeClock?.(part.readUInt32BE(8), part.readUInt32BE(12), part.readUInt32BE(16))
     }
   }
 
@@ -102,18 +102,18 @@ export class Stream {
   mend(now: number): void {
     if (this.#keyFrame.isWanted && this.#highest >= 0 && now - this.#keyFrame.askedAt >= keyFrameMilliseconds) {
       this.#keyFrame = { isWanted: false, askedAt: now }
-      this.#send(rtcp(types.payload, 1, [1, this.#ssrc]))
+      this.#send(buildRtcp(rtcpTypes.payload, 1, [1, this.#ssrc]))
     }
     if (this.#missing.size === 0) return
-    const asked: number[] = []
+    const nacks: number[] = []
     for (const [index, missing] of this.#missing) {
-      if (missing.times >= askAgain.times || index <= this.#highest - kept) this.#missing.delete(index)
-      else if (now - missing.askedAt >= askAgain.milliseconds && asked.length < 200) {
+      if (missing.times >= nackLimits.times || index <= this.#highest - bufferSize) this.#missing.delete(index)
+      else if (now - missing.askedAt >= nackLimits.milliseconds && nacks.length < 200) {
         this.#missing.set(index, { askedAt: now, times: missing.times + 1 })
-        asked.push(index << 16)
+        nacks.push(index << 16)
       }
     }
-    if (asked.length > 0) this.#send(rtcp(types.transport, 1, [1, this.#ssrc, ...asked]))
+    if (nacks.length > 0) this.#send(buildRtcp(rtcpTypes.transport, 1, [1, this.#ssrc, ...nacks]))
   }
 
   /** Sends a receiver report with the loss and the timing for round-trip measurement. Called once a second. */
@@ -125,13 +125,13 @@ export class Stream {
     this.#received = 0
     const losses = (Math.min(255, Math.floor((256 * lost) / Math.max(1, expected))) << 24) | (this.#reported.lost & 0x7fffff)
     const since = this.#clock.middle === 0 ? 0 : Math.round((now - this.#clock.at) * 65.536)
-    this.#send(rtcp(types.receiverReport, 1, [1, this.#ssrc, losses, this.#highest - 0x10000, 0, this.#clock.middle, since]))
+    this.#send(buildRtcp(rtcpTypes.receiverReport, 1, [1, this.#ssrc, losses, this.#highest - 0x10000, 0, this.#clock.middle, since]))
   }
 }
 
-export class Up {
+export class Uplink {
   readonly peer: Peer
-  readonly streams: Record<Kind, Stream>
+  readonly streams: Record<StreamKind, IncomingStream>
   heardAt = -Infinity
   #send: (packet: Buffer) => void = () => {}
   /** Arrival times since the last feedback, by transport-wide sequence number. */
@@ -140,13 +140,17 @@ export class Up {
   /** @throws Error if the offer does not have our client's layout */
   constructor(peer: Peer, offer: string) {
     this.peer = peer
-    const [sound, large, small] = sectionsOfOffer(offer).map((section, i) => this.#accept(section, i === 0)) as [Stream, Stream, Stream]
+    const [sound, large, small] = sectionsOfOffer(offer).map((section, i) => this.#accept(section, i === 0)) as [
+      IncomingStream,
+      IncomingStream,
+      IncomingStream,
+    ]
     this.streams = { sound, large, small }
     peer.take(offer, 'offer')
   }
 
-  #accept({ mid, type, text }: { mid: string; type: number; text: string }, isSound: boolean): Stream {
-    const media = isSound ? new Audio(mid, 'RecvOnly') : new Video(mid, 'RecvOnly')
+  #accept({ mid, type, text }: { mid: string; type: number; text: string }, isAudio: boolean): IncomingStream {
+    const media = isAudio ? new Audio(mid, 'RecvOnly') : new Video(mid, 'RecvOnly')
     if ('addOpusCodec' in media) media.addOpusCodec(type)
     else media.addVP8Codec(type)
     const extension = Number(/^a=extmap:([1-9]|1[0-4]) \S+transport-wide-cc-extensions-01/m.exec(text)?.[1] ?? 0)
@@ -161,18 +165,18 @@ export class Up {
       if (number !== undefined) this.#note(number, packet.readUInt32BE(8), now)
       stream.arrive(packet)
     })
-    const stream = new Stream(isSound, send)
+    const stream = new IncomingStream(isAudio, send)
     this.#send = send
     return stream
   }
 
   #note(number: number, ssrc: number, now: number): void {
     const arrivals = this.#arrivals
-    const place = (number - arrivals.first) & 0xffff
+    const offset = (number - arrivals.first) & 0xffff
     // Ignore a packet that was already reported as lost. After a long gap, restart the count.
-    if (arrivals.first >= 0 && place > 0xffff - 1000) return
-    if (arrivals.first < 0 || place >= 400) Object.assign(arrivals, { first: number, times: [now] })
-    else arrivals.times[place] = now
+    if (arrivals.first >= 0 && offset > 0xffff - 1000) return
+    if (arrivals.first < 0 || offset >= 400) Object.assign(arrivals, { first: number, times: [now] })
+    else arrivals.times[offset] = now
     arrivals.ssrc = ssrc
   }
 
@@ -180,7 +184,7 @@ export class Up {
   reportArrivals(): void {
     const { ssrc, count, first, times } = this.#arrivals
     if (times.length === 0) return
-    this.#send(arrivalReport(ssrc, count, first, [...times]))
+    this.#send(buildTransportFeedback(ssrc, count, first, [...times]))
     this.#arrivals = { ssrc, count: count + 1, first: (first + times.length) & 0xffff, times: [] }
   }
 }

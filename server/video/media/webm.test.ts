@@ -5,12 +5,12 @@ import { join } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { BufferSource, EncodedPacketSink, Input, WEBM } from 'mediabunny'
 import { expect, onTestFinished, test } from 'vitest'
-import { framesOf, shapes } from '../../test/lightClient.ts'
-import { bytesOf, type Entry } from './recording.ts'
+import { createFrameSource, streamProfiles } from '../../test/lightClient.ts'
+import { encodeTapeEntry, type TapeEntry } from './recording.ts'
 
 test('reorders late packets, and keeps timestamps correct after a one-minute gap', async () => {
-  const [sound, large] = [framesOf(shapes[0], 1), framesOf(shapes[1], 2)]
-  const entries: Entry[] = []
+  const [sound, large] = [createFrameSource(streamProfiles[0], 1), createFrameSource(streamProfiles[1], 2)]
+  const entries: TapeEntry[] = []
   // The RTP timestamp wraps around in the third second.
   const clock = (at: number, ticks: number) => at - 2500 + 2 ** 32 / ticks
   for (let at = 0; at <= 70_000; at += 20) {
@@ -26,7 +26,7 @@ test('reorders late packets, and keeps timestamps correct after a one-minute gap
   onTestFinished(() => rm(folder, { recursive: true }))
   const [tape, path] = [join(folder, 'tape'), join(folder, 'webm')]
   // Truncate the last entry, which leaves the last frame incomplete.
-  await writeFile(tape, Buffer.concat(entries.toSorted((a, b) => a.at - b.at).map(bytesOf)).subarray(0, -5))
+  await writeFile(tape, Buffer.concat(entries.toSorted((a, b) => a.at - b.at).map(encodeTapeEntry)).subarray(0, -5))
   await once(new Worker(new URL('webm.ts', import.meta.url), { workerData: { tape, path }, execArgv: [] }), 'message')
 
   const tracks = await new Input({ source: new BufferSource(await readFile(path)), formats: [WEBM] }).getTracks()

@@ -1,15 +1,15 @@
 /** A worker thread that converts a tape to WebM without re-encoding. It reorders packets and fills audio gaps with silence. */
 import { parentPort, workerData } from 'node:worker_threads'
 import { EncodedAudioPacketSource, EncodedPacket, EncodedVideoPacketSource, FilePathTarget, Output, WebMOutputFormat } from 'mediabunny'
-import { payloadOf, readVp8, unwrap } from './rtp.ts'
+import { payloadOf, readVp8, unwrapSequence } from './rtp.ts'
 import { readTape } from './recording.ts'
 
-export interface Written {
+export interface WebmResult {
   seconds: number
   hasPicture: boolean
 }
 
-interface Placed {
+interface TimedPacket {
   index: number
   /** Milliseconds into the recording. */
   at: number
@@ -18,16 +18,16 @@ interface Placed {
 }
 
 /** How long to wait for a retransmitted packet. */
-const patienceMilliseconds = 1500
+const reorderWindowMs = 1500
 /** 20 ms of silence in Opus. */
 const silence = Buffer.from([0xf8, 0xff, 0xfe])
 /** Source: RFC 7845, 5.1: version 1, two channels, nothing to skip, 48 kHz. */
 const opusHead = Buffer.concat([Buffer.from('OpusHead'), Buffer.from([1, 2, 0, 0, 0x80, 0xbb, 0, 0, 0, 0, 0])])
 
 /** Reorders one stream's packets and times them by the sender's clock, anchored at the packet with the least delay. */
-class Sorter {
+class ReorderBuffer {
   readonly #ticks: number
-  #waiting: (Placed & { cameAt: number })[] = []
+  #waiting: (TimedPacket & { cameAt: number })[] = []
   #newest: { index: number; time: number; at: number } | undefined
   #given = -Infinity
 
@@ -40,27 +40,27 @@ class Sorter {
     if (packet.length < 12) return
     const [sequence, time] = [packet.readUInt16BE(2), packet.readUInt32BE(4)]
     const newest = this.#newest ?? { index: sequence - 1, time, at: cameAt }
-    const index = unwrap(sequence, newest.index)
+    const index = unwrapSequence(sequence, newest.index)
     const payload = payloadOf(packet)
     let at = Math.min(cameAt, newest.at + ((time - newest.time) | 0) / this.#ticks)
     // The sender's clock stopped or the stream paused, so use the arrival time.
-    if (index > newest.index && cameAt - at > 2 * patienceMilliseconds) at = cameAt
+    if (index > newest.index && cameAt - at > 2 * reorderWindowMs) at = cameAt
     if (index > newest.index) this.#newest = payload.length === 0 ? { ...newest, index } : { index, time, at }
-    const place = this.#waiting.findLastIndex((before) => before.index <= index)
-    if (index > this.#given && this.#waiting[place]?.index !== index)
-      this.#waiting.splice(place + 1, 0, { index, at, cameAt, isLast: packet.readUInt8(1) >= 0x80, payload })
+    const position = this.#waiting.findLastIndex((before) => before.index <= index)
+    if (index > this.#given && this.#waiting[position]?.index !== index)
+      this.#waiting.splice(position + 1, 0, { index, at, cameAt, isLast: packet.readUInt8(1) >= 0x80, payload })
   }
 
   /** Removes and returns the packets that arrived before this time. */
-  give(before: number): Placed[] {
-    const given = this.#waiting.splice(0, this.#waiting.findLastIndex(({ cameAt }) => cameAt < before) + 1)
-    this.#given = given.at(-1)?.index ?? this.#given
-    return given
+  give(before: number): TimedPacket[] {
+    const ready = this.#waiting.splice(0, this.#waiting.findLastIndex(({ cameAt }) => cameAt < before) + 1)
+    this.#given = ready.at(-1)?.index ?? this.#given
+    return ready
   }
 }
 
 /** Returns an Opus packet's duration in milliseconds. Source: RFC 6716, 3.1. */
-function lengthOf(opus: Buffer): number {
+function opusDurationMs(opus: Buffer): number {
   const [first = 0, second = 0] = opus
   const config = first >> 3
   const frame = (config < 12 ? [10, 20, 40, 60] : config < 16 ? [10, 20, 10, 20] : [2.5, 5, 10, 20])[config % 4] ?? 20
@@ -68,11 +68,11 @@ function lengthOf(opus: Buffer): number {
 }
 
 /** Writes audio and fills gaps with silence, because players would skip them. */
-class Sound {
+class AudioWriter {
   readonly source = new EncodedAudioPacketSource('opus')
   at = 0
 
-  async add({ at, payload }: Placed): Promise<void> {
+  async add({ at, payload }: TimedPacket): Promise<void> {
     if (payload.length === 0 || at < this.at - 200) return
     await this.fill(at - 40)
     await this.#write(payload)
@@ -83,19 +83,19 @@ class Sound {
   }
 
   #write(opus: Buffer): Promise<void> {
-    const packet = new EncodedPacket(opus, 'key', this.at / 1000, lengthOf(opus) / 1000)
-    this.at += lengthOf(opus)
+    const packet = new EncodedPacket(opus, 'key', this.at / 1000, opusDurationMs(opus) / 1000)
+    this.at += opusDurationMs(opus)
     return this.source.add(packet, { decoderConfig: { codec: 'opus', numberOfChannels: 2, sampleRate: 48_000, description: opusHead } })
   }
 }
 
 /** Assembles packets into frames. After a lost packet, it drops frames until the next key frame. */
-class Frames {
+class FrameAssembler {
   #parts: Buffer[] = []
   #next: number | undefined
   #isWhole = false
 
-  add({ index, isLast, payload }: Placed): Buffer | undefined {
+  add({ index, isLast, payload }: TimedPacket): Buffer | undefined {
     if (index !== this.#next) this.#isWhole = false
     this.#next = index + 1
     if (payload.length === 0) return undefined
@@ -109,51 +109,54 @@ class Frames {
 }
 
 /** Source: RFC 6386, 9.1. */
-const sizeOf = (frame: Buffer) =>
+const keyFrameSize = (frame: Buffer) =>
   frame.length >= 10 && (frame.readUInt8(0) & 1) === 0 && frame.readUIntBE(3, 3) === 0x9d012a
     ? { codedWidth: frame.readUInt16LE(6) & 0x3fff || 1, codedHeight: frame.readUInt16LE(8) & 0x3fff || 1 }
     : undefined
 
 /** Reads a tape as batches of audio packets and video frames. */
-async function* play(tape: string): AsyncGenerator<{ until: number; sounds: Placed[]; pictures: { at: number; frame: Buffer }[] }> {
-  const sorters = { sound: new Sorter(48), large: new Sorter(90) }
-  const frames = new Frames()
-  const give = (before: number, until: number) => ({
+async function* readMedia(
+  tape: string,
+): AsyncGenerator<{ until: number; sounds: TimedPacket[]; pictures: { at: number; frame: Buffer }[] }> {
+  const buffers = { sound: new ReorderBuffer(48), large: new ReorderBuffer(90) }
+  const frames = new FrameAssembler()
+  const drain = (before: number, until: number) => ({
     until,
-    sounds: sorters.sound.give(before),
-    pictures: sorters.large.give(before).flatMap((placed) => {
-      const frame = frames.add(placed)
-      return frame === undefined ? [] : { at: placed.at, frame }
+    sounds: buffers.sound.give(before),
+    pictures: buffers.large.give(before).flatMap((timed) => {
+      const frame = frames.add(timed)
+      return frame === undefined ? [] : { at: timed.at, frame }
     }),
   })
   let end = 0
   for await (const entries of readTape(tape))
     for (const { kind, at, packet } of entries) {
       end = Math.max(end, at)
-      if (kind === 'time') yield give(at - patienceMilliseconds, at - 3 * patienceMilliseconds)
-      else sorters[kind].add(packet, at)
+      if (kind === 'time') yield drain(at - reorderWindowMs, at - 3 * reorderWindowMs)
+      else buffers[kind].add(packet, at)
     }
-  yield give(Infinity, end)
+  yield drain(Infinity, end)
 }
 
-async function firstSizeOf(tape: string): Promise<ReturnType<typeof sizeOf>> {
-  for await (const { pictures } of play(tape)) for (const { frame } of pictures) if (sizeOf(frame) !== undefined) return sizeOf(frame)
+async function firstSizeOf(tape: string): Promise<ReturnType<typeof keyFrameSize>> {
+  for await (const { pictures } of readMedia(tape))
+    for (const { frame } of pictures) if (keyFrameSize(frame) !== undefined) return keyFrameSize(frame)
   return undefined
 }
 
-async function write(tape: string, path: string): Promise<Written> {
+async function writeWebm(tape: string, path: string): Promise<WebmResult> {
   const size = await firstSizeOf(tape)
   const output = new Output({ format: new WebMOutputFormat(), target: new FilePathTarget(path) })
-  const [sound, picture] = [new Sound(), new EncodedVideoPacketSource('vp8')]
+  const [sound, picture] = [new AudioWriter(), new EncodedVideoPacketSource('vp8')]
   output.addAudioTrack(sound.source)
   if (size !== undefined) output.addVideoTrack(picture)
   await output.start()
   let shownAt = -1
-  for await (const { until, sounds, pictures } of play(tape)) {
-    for (const placed of sounds) await sound.add(placed)
+  for await (const { until, sounds, pictures } of readMedia(tape)) {
+    for (const timed of sounds) await sound.add(timed)
     await sound.fill(Math.max(until, 1))
     for (const { at, frame } of pictures) {
-      const isKey = sizeOf(frame) !== undefined
+      const isKey = keyFrameSize(frame) !== undefined
       if (shownAt < 0 && !isKey) continue
       // Show the first frame from time 0. Otherwise players wait for it.
       shownAt = shownAt < 0 ? 0 : Math.max(shownAt + 1, Math.round(at))
@@ -166,4 +169,4 @@ async function write(tape: string, path: string): Promise<Written> {
 
 const { tape, path } = workerData as { tape: string; path: string }
 // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread has no target
-parentPort?.postMessage(await write(tape, path))
+parentPort?.postMessage(await writeWebm(tape, path))

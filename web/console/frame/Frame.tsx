@@ -3,17 +3,17 @@ import { lazy, Suspense, useEffect, useState } from 'react'
 import { Redirect, Route, Router, Switch, useLocation, useSearch } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
 import { useSession } from '../../shared/session.tsx'
-import { Loading, TruthLine } from '../../shared/states.tsx'
-import { useNews } from '../../shared/useNews.ts'
-import { Find } from '../find/Find.tsx'
+import { Loading, OfflineBanner } from '../../shared/states.tsx'
+import { useRefetchOnNotification } from '../../shared/useRefetchOnNotification.ts'
+import { CommandPalette } from '../find/CommandPalette.tsx'
 import { OrganisationTree } from '../directory/organisations/tree/OrganisationTree.tsx'
-import { pathTo } from '../ui/address.ts'
+import { pathTo } from '../ui/urls.ts'
 import { findPage, pageAt } from '../ui/navigation.ts'
-import { Head } from './Head.tsx'
+import { ConsoleHeader } from './ConsoleHeader.tsx'
 import { usePermission, usePermittedPages } from '../ui/permissions.ts'
-import { Own } from './Own.tsx'
+import { StandaloneLayout } from './StandaloneLayout.tsx'
 import { Rail } from './Rail.tsx'
-import { Selected } from './Selected.tsx'
+import { OrganisationLayout } from './OrganisationLayout.tsx'
 
 const Calls = lazy(async () => ({ default: (await import('../core/rooms/Calls.tsx')).Calls }))
 const RoomPage = lazy(async () => ({ default: (await import('../core/rooms/RoomPage.tsx')).RoomPage }))
@@ -24,56 +24,60 @@ const isWide = () => matchMedia('(min-width: 720px)').matches
 export function Frame() {
   return (
     <Router base="/console">
-      <Inside />
+      <Layout />
     </Router>
   )
 }
 
-const lookMilliseconds = 15_000
+const pollMilliseconds = 15_000
 
-function Inside() {
+function Layout() {
   const t = useT()
   const { me, post } = useSession()
   const may = usePermission()
   const pagesOf = usePermittedPages()
   const [path] = useLocation()
-  const [finding, setFinding] = useState(false)
+  const [isPaletteOpen, setPaletteOpen] = useState(false)
   const [tree, setTree] = useState({ open: false, path })
   // On a narrow screen the tree closes after a selection.
   const treeOpen = tree.open && (isWide() || tree.path === path)
-  useNews(1, lookMilliseconds)
+  useRefetchOnNotification(1, pollMilliseconds)
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.key.toLowerCase() !== 'k' || !(event.ctrlKey || event.metaKey)) return
       event.preventDefault()
-      setFinding(true)
+      setPaletteOpen(true)
     }
     document.addEventListener('keydown', onKey)
     return () => document.removeEventListener('keydown', onKey)
   }, [])
-  const reads = post !== null && may('read:organisation')
+  const canReadOrganisations = post !== null && may('read:organisation')
   const scope = useScope(path, post)
   const page = pageAt(path)
   return (
-    <div className="frame" data-tree={reads && treeOpen ? 'open' : 'shut'}>
+    <div className="frame" data-tree={canReadOrganisations && treeOpen ? 'open' : 'shut'}>
       <a className="skip" href="#main">
         {t('console.skip')}
       </a>
       <Rail scope={scope} />
-      <Head
-        onFind={() => setFinding(true)}
-        scope={reads ? { id: scope, open: treeOpen, onOpen: () => setTree({ open: !treeOpen, path }) } : undefined}
+      <ConsoleHeader
+        onFind={() => setPaletteOpen(true)}
+        scope={canReadOrganisations ? { id: scope, open: treeOpen, onOpen: () => setTree({ open: !treeOpen, path }) } : undefined}
       />
-      {!findPage(page)?.worksOffline && <TruthLine />}
-      {reads && treeOpen && (
+      {!findPage(page)?.worksOffline && <OfflineBanner />}
+      {canReadOrganisations && treeOpen && (
         <nav className="frame-tree" aria-label={t('console.tree.title')}>
           <OrganisationTree key={post.id} rootId={post.organisationId} selectedId={scope} />
         </nav>
       )}
       <main id="main" className="frame-main" tabIndex={-1}>
         <Switch>
-          {reads && <Route path="/floating/*?">{({ '*': rest }) => <ToFloating organisationId={post.organisationId} rest={rest} />}</Route>}
-          {reads && <Route path="/o/:organisationId/*?">{({ organisationId }) => <Selected organisationId={organisationId} />}</Route>}
+          {canReadOrganisations && (
+            <Route path="/floating/*?">{({ '*': rest }) => <FloatingRedirect organisationId={post.organisationId} rest={rest} />}</Route>
+          )}
+          {canReadOrganisations && (
+            <Route path="/o/:organisationId/*?">{({ organisationId }) => <OrganisationLayout organisationId={organisationId} />}</Route>
+          )}
           <Route path="/rooms/:roomId">
             {({ roomId }) => (
               <Suspense fallback={<Loading />}>
@@ -81,11 +85,11 @@ function Inside() {
               </Suspense>
             )}
           </Route>
-          <Route>{page !== undefined && pagesOf().includes(page) ? <Own page={page} /> : <Redirect to="/" replace />}</Route>
+          <Route>{page !== undefined && pagesOf().includes(page) ? <StandaloneLayout page={page} /> : <Redirect to="/" replace />}</Route>
         </Switch>
       </main>
       <Suspense>{me.zone === 'extranet' && <Calls />}</Suspense>
-      {finding && <Find organisationId={reads ? scope : null} onClose={() => setFinding(false)} />}
+      {isPaletteOpen && <CommandPalette organisationId={canReadOrganisations ? scope : null} onClose={() => setPaletteOpen(false)} />}
     </div>
   )
 }
@@ -99,7 +103,7 @@ function useScope(path: string, post: { id: string; organisationId: string } | n
 }
 
 /** Redirects a notification link about floating members to the organisation of the current post. */
-function ToFloating({ organisationId, rest }: { organisationId: string; rest: string | undefined }) {
+function FloatingRedirect({ organisationId, rest }: { organisationId: string; rest: string | undefined }) {
   const search = useSearch()
   return <Redirect to={`${pathTo(organisationId, 'floating')}${rest ? `/${rest}` : ''}${search === '' ? '' : `?${search}`}`} replace />
 }

@@ -9,14 +9,14 @@ export function Rail({ scope }: { scope: string }) {
   const t = useT()
   const pagesOf = usePermittedPages()
   const [path] = useLocation()
-  const here = areaOf(pageAt(path))
+  const currentArea = areaOf(pageAt(path))
   return (
     <nav className="rail" aria-label={t('console.areas')}>
       {listAreas().map((area) => {
         const [first] = pagesOf(area)
         const Icon = area.icon
         if (first === undefined || Icon === undefined) return null
-        const inside = (
+        const content = (
           <>
             <Icon aria-hidden />
             <span>{t(area.title)}</span>
@@ -25,11 +25,11 @@ export function Rail({ scope }: { scope: string }) {
         // The big screen is a separate app, so it needs a full page load.
         return first === 'screen' ? (
           <a key={area.title.en} href={pathOf(first, scope)}>
-            {inside}
+            {content}
           </a>
         ) : (
-          <Link key={area.title.en} href={pathOf(first, scope)} aria-current={area === here ? 'true' : undefined}>
-            {inside}
+          <Link key={area.title.en} href={pathOf(first, scope)} aria-current={area === currentArea ? 'true' : undefined}>
+            {content}
           </Link>
         )
       })}

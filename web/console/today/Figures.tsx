@@ -17,7 +17,7 @@ export function Figures({ organisationId }: { organisationId: string }) {
       <h2 id="figures">{t('console.today.figures')}</h2>
       <ul className="today-figures card">
         {reports !== null && (
-          <Line
+          <SystemFigures
             name={t('console.today.reports')}
             measures={reportMeasures}
             figures={reports.figures}
@@ -25,14 +25,14 @@ export function Figures({ organisationId }: { organisationId: string }) {
           />
         )}
         {systems.map(({ code, words, figures }) => (
-          <Line key={code} name={t(words)} measures={caseMeasures} figures={figures} list={`/cases?system=${code}&`} />
+          <SystemFigures key={code} name={t(words)} measures={caseMeasures} figures={figures} list={`/cases?system=${code}&`} />
         ))}
       </ul>
     </section>
   )
 }
 
-interface LineProps {
+interface SystemFiguresProps {
   name: string
   measures: Record<string, { words: Words; means: Words }>
   figures: Record<string, number | null>
@@ -40,7 +40,7 @@ interface LineProps {
   list: string | undefined
 }
 
-function Line({ name, measures, figures, list }: LineProps) {
+function SystemFigures({ name, measures, figures, list }: SystemFiguresProps) {
   const t = useT()
   return (
     <li>
@@ -49,18 +49,18 @@ function Line({ name, measures, figures, list }: LineProps) {
         {Object.entries(measures).map(([view, { words, means }]) => {
           const value = figures[view] ?? 0
           if (value === 0 && view !== 'open') return null
-          const said = (
+          const content = (
             <>
               {t(words)} <b className={view === 'late' ? 'late' : undefined}>{value.toLocaleString('zh-CN')}</b>
             </>
           )
           return list === undefined || value === 0 ? (
             <span key={view} title={t(means)}>
-              {said}
+              {content}
             </span>
           ) : (
             <Link key={view} href={`${list}view=${view}`} title={t(means)}>
-              {said}
+              {content}
             </Link>
           )
         })}

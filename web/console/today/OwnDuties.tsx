@@ -4,19 +4,19 @@ import { Link } from 'wouter'
 import { listDuties } from '#contract/party-life/duties'
 import { listGatherings } from '#contract/party-life/meetings'
 import { addDays } from '#rules'
-import { showDayOfMonth } from '../../shared/dates.ts'
-import { type Duty, isElection, isReview, urgent, wayOf } from '../../shared/party-life/duties/duties.ts'
+import { formatMonthDay } from '../../shared/dates.ts'
+import { type Duty, isElectionDuty, isReviewDuty, openDutiesByUrgency, suggestDutyAction } from '../../shared/party-life/duties/duties.ts'
 import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
-import { periodInYear } from '../../shared/period.ts'
+import { periodNameWithYear } from '../../shared/period.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useToday } from '../ui/field/today.ts'
 import { QueryBoundary } from '../ui/QueryBoundary.tsx'
-import { pathTo, pathToGathering, workPath } from '../ui/address.ts'
+import { pathTo, pathToGathering, workPath } from '../ui/urls.ts'
 
 /** The same date range as in the mobile app. Older missed duties appear only on the duties page. */
 const aheadDays = 60
 const backDays = 62
-const mostShown = 6
+const maxItems = 6
 
 export function OwnDuties({ organisationId }: { organisationId: string }) {
   const t = useT()
@@ -26,43 +26,43 @@ export function OwnDuties({ organisationId }: { organisationId: string }) {
   const query = { from: addDays(today, -backDays), until: addDays(today, aheadDays), limit: 200 }
   const request = useOperation(listDuties, { params: { organisationId }, query })
   const gatherings = useOperation(listGatherings, { params: { organisationId }, query: { reach: 'own', ...query } }).data?.items
-  const wayTo = (duty: Duty): { href: string; act: string; note: string } => {
-    if (isReview(duty))
+  const actionFor = (duty: Duty): { href: string; act: string; note: string } => {
+    if (isReviewDuty(duty))
       return { href: pathTo(organisationId, 'reviews'), act: t('shared.dutyWay.toReview'), note: t('shared.dutyWay.review') }
-    const way = wayOf(duty, gatherings ?? [], today)
+    const suggestion = suggestDutyAction(duty, gatherings ?? [], today)
     const note = localize(duty.why)
-    if (isElection(duty)) return { href: `${workPath('membership', 'election')}&new=yes`, act: t('shared.dutyWay.toElect'), note }
-    const look = t('console.today.look')
-    if (way === undefined) return { href: pathTo(organisationId, 'duties'), act: look, note }
-    if (way.how !== 'PLAN') {
-      const { row, day, title } = way.gathering
-      const words = { day: showDayOfMonth(day, language), title }
-      return { href: pathToGathering(organisationId, row), act: look, note: t(`shared.dutyWay.${way.how}`, words) }
+    if (isElectionDuty(duty)) return { href: `${workPath('membership', 'election')}&new=yes`, act: t('shared.dutyWay.toElect'), note }
+    const viewLabel = t('console.today.look')
+    if (suggestion === undefined) return { href: pathTo(organisationId, 'duties'), act: viewLabel, note }
+    if (suggestion.how !== 'PLAN') {
+      const { row, day, title } = suggestion.gathering
+      const placeholders = { day: formatMonthDay(day, language), title }
+      return { href: pathToGathering(organisationId, row), act: viewLabel, note: t(`shared.dutyWay.${suggestion.how}`, placeholders) }
     }
     const missed = duty.state === 'MISSED'
-    const day = missed ? duty.periodEnd : way.day
+    const day = missed ? duty.periodEnd : suggestion.day
     return {
       href: `${pathTo(organisationId, 'gatherings')}/${organisationId}/new?kind=${duty.kind}&day=${day}`,
-      act: missed ? t('console.today.makeUp') : t('console.today.plan', { day: showDayOfMonth(day, language) }),
+      act: missed ? t('console.today.makeUp') : t('console.today.plan', { day: formatMonthDay(day, language) }),
       note,
     }
   }
   return (
     <QueryBoundary asked={{ ...request, data: gatherings && request.data }}>
       {({ items }) => {
-        const open = urgent(items, gatherings ?? [], today).slice(0, mostShown)
+        const open = openDutiesByUrgency(items, gatherings ?? [], today).slice(0, maxItems)
         if (open.length === 0) return null
         return (
           <section aria-labelledby="own">
             <h2 id="own">{t('console.today.own')}</h2>
             <ul className="to-do card lined">
               {open.map((duty) => {
-                const { href, act, note } = wayTo(duty)
+                const { href, act, note } = actionFor(duty)
                 return (
                   <li key={`${duty.ruleId} ${duty.period}`}>
                     <div>
                       <b>
-                        {duty.period !== '-' && periodInYear(duty.period, t)} {dutyName(duty, t)}
+                        {duty.period !== '-' && periodNameWithYear(duty.period, t)} {dutyName(duty, t)}
                       </b>
                       <p>{note}</p>
                     </div>

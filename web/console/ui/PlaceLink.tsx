@@ -1,4 +1,4 @@
-import { type PlaceLinkProps, PlaceLinkTo } from '../../shared/PlaceLink.tsx'
+import { type CrossAppLinkProps, CrossAppLink } from '../../shared/CrossAppLink.tsx'
 import { useSession } from '../../shared/session.tsx'
 import { consolePath } from './navigation.ts'
 
@@ -6,7 +6,7 @@ import { consolePath } from './navigation.ts'
  * Links to the console's page for an app URL. Personal pages have no console version and open in the mobile app, which also works on a
  * computer.
  */
-export function PlaceLink(link: PlaceLinkProps) {
+export function PlaceLink(link: CrossAppLinkProps) {
   const { post } = useSession()
-  return <PlaceLinkTo {...link} path={consolePath(link.href, post?.organisationId ?? '')} />
+  return <CrossAppLink {...link} path={consolePath(link.href, post?.organisationId ?? '')} />
 }

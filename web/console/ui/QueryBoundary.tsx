@@ -4,23 +4,23 @@ import type { Problem } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
 import { Failed, Loading } from '../../shared/states.tsx'
 
-interface AnswerProps<Data> {
+interface QueryBoundaryProps<Data> {
   asked: { data: Data | undefined; error: Problem | null; refetch(): unknown; dataUpdatedAt: number }
   children: (data: Data) => ReactNode
 }
 
-export function QueryBoundary<Data>({ asked, children }: AnswerProps<Data>) {
+export function QueryBoundary<Data>({ asked, children }: QueryBoundaryProps<Data>) {
   const retry = () => void asked.refetch()
   if (asked.data === undefined) return asked.error ? <Failed problem={asked.error} retry={retry} /> : <Loading />
   return (
     <>
-      {asked.error && <Old since={asked.dataUpdatedAt} retry={retry} />}
+      {asked.error && <StaleDataNotice since={asked.dataUpdatedAt} retry={retry} />}
       {children(asked.data)}
     </>
   )
 }
 
-function Old({ since, retry }: { since: number; retry: () => void }) {
+function StaleDataNotice({ since, retry }: { since: number; retry: () => void }) {
   const t = useT()
   const time = new Intl.DateTimeFormat('zh-CN', { timeZone: 'Asia/Shanghai', timeStyle: 'short' }).format(since)
   return (

@@ -1,7 +1,7 @@
 import { useLocation } from 'wouter'
 import { useT } from '../../shared/i18n.ts'
 import { areaOf, pageAt, pageTitle, pathOf } from './navigation.ts'
-import { Links } from './Links.tsx'
+import { TabLinks } from './TabLinks.tsx'
 import { usePermittedPages } from './permissions.ts'
 
 /** Renders tabs for the pages of the current work area, unless it has only one. */
@@ -9,14 +9,14 @@ export function Tabs({ organisationId = '' }: { organisationId?: string }) {
   const t = useT()
   const pagesOf = usePermittedPages()
   const [path] = useLocation()
-  const here = pageAt(path)
-  const pages = pagesOf(areaOf(here))
+  const currentPage = pageAt(path)
+  const pages = pagesOf(areaOf(currentPage))
   if (pages.length < 2) return null
   const links = pages.map((page) => ({
     key: page,
     href: pathOf(page, organisationId),
     name: t(pageTitle(page)),
-    current: page === here,
+    current: page === currentPage,
   }))
-  return <Links className="tabs" label={t('console.pages')} links={links} />
+  return <TabLinks className="tabs" label={t('console.pages')} links={links} />
 }

@@ -4,7 +4,7 @@ import type { Area } from './areas.ts'
 import { type PageId, pagesFor } from './navigation.ts'
 
 /** Permissions that do not apply on the intranet, which has a read-only copy of the organisation tree and the roster. */
-const outsideOnly: readonly Permission[] = ['write:member', 'change:organisation', 'correct:organisation', 'approve:organisation']
+const extranetOnly: readonly Permission[] = ['write:member', 'change:organisation', 'correct:organisation', 'approve:organisation']
 
 /**
  * Returns a permission check for the current post. Pass `organisationId` for permissions that a committee has only for itself. This only
@@ -16,7 +16,7 @@ export function usePermission(): (permission: Permission, organisationId?: strin
     post !== null &&
     holds(post.role, permission, organisationId === post.organisationId) &&
     (permission !== 'manage:installation' || post.atTop === true) &&
-    !(me.zone === 'intranet' && outsideOnly.includes(permission))
+    !(me.zone === 'intranet' && extranetOnly.includes(permission))
 }
 
 /** Returns a function that lists the current post's pages, in one work area or in all. */
@@ -30,7 +30,7 @@ export function usePermittedPages(): (area?: Area) => PageId[] {
  * Returns a check of whether the user can open a case for an organisation. Pass the procedure's `begins` permission; null means that only
  * individuals can open it.
  */
-export function useMayBegin(): (needs: string | null, organisationId: string) => boolean {
+export function useCanOpenCase(): (permission: string | null, organisationId: string) => boolean {
   const may = usePermission()
-  return (needs, organisationId) => needs !== null && may(needs as Permission, organisationId)
+  return (permission, organisationId) => permission !== null && may(permission as Permission, organisationId)
 }

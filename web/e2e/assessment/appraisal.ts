@@ -7,24 +7,24 @@ import { getAppraisal, putAppraisal, putComment } from '#contract/appraisal/appr
 import { voteOnSecretaries } from '../../../server/test/appraisal.ts'
 import { Person } from '../../../server/test/person.ts'
 import { checkBothThemes } from '../testSite.ts'
-import type { Stage } from '../life/stage.ts'
+import type { Scenario } from '../life/scenario.ts'
 
-interface Cast {
+interface Participants {
   office: Person
   secretary: Person
   /** At least five voters, none of them a secretary. */
   voters: Person[]
 }
 
-export async function appraise(
-  stage: Stage,
-  { office, secretary, voters }: Cast,
+export async function runAppraisal(
+  stage: Scenario,
+  { office, secretary, voters }: Participants,
   params: { organisationId: string; assessmentId: string },
   year: number,
 ) {
   const plan = { focus: '党建怎样促进公路养护和防汛抢通', meetsOn: stage.today(), voterIds: voters.map(({ memberId }) => memberId) }
   const { reports } = await office.call(putAppraisal, { params, body: plan })
-  const own = reports.find(({ memberId }) => memberId === secretary.memberId) ?? expect.unreachable('the secretary does not report')
+  const ownReport = reports.find(({ memberId }) => memberId === secretary.memberId) ?? expect.unreachable('the secretary does not report')
 
   const phone = await stage.open(secretary, '/')
   await phone.getByRole('link', { name: /写述职/ }).click()
@@ -45,7 +45,7 @@ export async function appraise(
   const [first = office, ...others] = voters
   const voting = await stage.open(first, '/')
   await voting.getByRole('link', { name: /去投票/ }).click()
-  await voting.getByRole('group', { name: own.name, exact: true }).getByLabel('较好').check()
+  await voting.getByRole('group', { name: ownReport.name, exact: true }).getByLabel('较好').check()
   await checkBothThemes(voting, 'appraisal-ballot')
   await voting.getByRole('button', { name: '投进票箱' }).click()
   await voting.getByRole('dialog').getByRole('button', { name: '投进票箱' }).click()
@@ -56,11 +56,11 @@ export async function appraise(
 
   await step('截止计票')
   await desk.getByRole('button', { name: '反馈给书记' }).waitFor()
-  await desk.getByRole('row', { name: own.unitName }).click()
+  await desk.getByRole('row', { name: ownReport.unitName }).click()
   await desk.getByLabel('点评').fill('问题找得实，道班党课要落到日子上。')
   await desk.getByLabel('综合评价').selectOption({ label: '好' })
   await desk.getByRole('button', { name: '保存' }).click()
-  await desk.getByRole('row', { name: own.unitName }).getByText('已写').waitFor()
+  await desk.getByRole('row', { name: ownReport.unitName }).getByText('已写').waitFor()
   await checkBothThemes(desk, 'appraisal-console')
   for (const { memberId, band, version } of (await office.call(getAppraisal, { params })).appraisal?.reports ?? []) {
     const body = { remark: '', comment: '工作扎实，继续保持。', band: 'FAIRLY_GOOD' as const, version }

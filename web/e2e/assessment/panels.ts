@@ -7,37 +7,37 @@ import { expect } from 'vitest'
 import { answerAsExpert, getDesk, getSchedulePaper, putSchedule } from '#contract/appraisal/panels'
 import type { Role } from '#contract/roles'
 import { Scope, sql } from '#platform'
-import { bureauDay, inviteMembers, nextWorkingDay, type OfAssessment, readPanels } from '../../../server/test/panels.ts'
+import { oneDaySchedule, inviteMembers, nextWorkingDay, type AssessmentParams, readPanels } from '../../../server/test/panels.ts'
 import { Person } from '../../../server/test/person.ts'
 import { checkBothThemes, saveScreenshot, checkPage } from '../testSite.ts'
-import type { Stage } from '../life/stage.ts'
+import type { Scenario } from '../life/scenario.ts'
 
 /** Thirty experts sit on panels. The rest are substitutes. */
-const invited = 33
+const invitedCount = 33
 
 /**
  * Opens a new session for the current holder of a role.
  * @param id the ID of the account, or of the node where the post is held
  */
-export const holderOf = (stage: Stage, role: Role, id: string): Promise<Person> =>
+export const signInPostHolder = (stage: Scenario, role: Role, id: string): Promise<Person> =>
   stage.inside(async (ctx) => {
-    const held = await ctx.get(sql<{ accountId: string; postId: string; memberId: string | null }>`
+    const holder = await ctx.get(sql<{ accountId: string; postId: string; memberId: string | null }>`
       select a.id as "accountId", p.id as "postId", a.subject_id as "memberId" from platform.account a join platform.post p on p.account_id = a.id
       where ${id} in (a.id, p.node_id) and p.role = ${role} and coalesce(p.until_day, 'infinity') >= platform.today() order by p.id limit 1`)
     const deviceId = randomUUID()
-    const token = await stage.app.services.identity.openSession(ctx, held.accountId, deviceId, '测试设备')
-    return new Person(stage.app.http, { ...held, token, deviceId })
+    const token = await stage.app.services.identity.openSession(ctx, holder.accountId, deviceId, '测试设备')
+    return new Person(stage.app.http, { ...holder, token, deviceId })
   })
 
 /** Lists members of the units who have an account, hold no office and have a unique name there. */
-async function candidates(stage: Stage, organisationId: string) {
+async function listExpertCandidates(stage: Scenario, organisationId: string) {
   const { path } = await stage.nodeOf(organisationId)
   return stage.inside((ctx) =>
     ctx.query(sql<{ memberId: string; accountId: string; name: string }>`
       select m.id as "memberId", a.id as "accountId", m.name from members.member m join platform.account a on a.subject_id = m.id
       where ${new Scope(path).covers(sql`m.path`)} and not exists (select from platform.post where account_id = a.id and role <> 'MEMBER')
         and not exists (select from members.member n where n.id <> m.id and starts_with(n.name, m.name) and ${new Scope(path).covers(sql`n.path`)})
-      order by m.id limit ${invited}`),
+      order by m.id limit ${invitedCount}`),
   )
 }
 
@@ -45,8 +45,8 @@ async function candidates(stage: Stage, organisationId: string) {
  * Draws the panels for a published scheme and announces the schedule.
  * @returns the day, and each unit with its session, seats and time
  */
-export async function drawAndSchedule(stage: Stage, office: Person, params: OfAssessment, day = nextWorkingDay(stage.today())) {
-  const [first = expect.unreachable('nobody can be invited'), ...others] = await candidates(stage, params.organisationId)
+export async function drawAndSchedule(stage: Scenario, office: Person, params: AssessmentParams, day = nextWorkingDay(stage.today())) {
+  const [first = expect.unreachable('nobody can be invited'), ...others] = await listExpertCandidates(stage, params.organisationId)
   const desk = await stage.open(office, '/console', { size: 'console' })
   await desk.getByRole('link', { name: /去邀请/ }).click()
   await desk.getByRole('button', { name: '邀请专家' }).click()
@@ -61,7 +61,7 @@ export async function drawAndSchedule(stage: Stage, office: Person, params: OfAs
     others.map(({ memberId }) => memberId),
   )
 
-  const phone = await stage.open(await holderOf(stage, 'MEMBER', first.accountId), '/')
+  const phone = await stage.open(await signInPostHolder(stage, 'MEMBER', first.accountId), '/')
   await phone
     .getByRole('link', { name: /答复/ })
     .or(phone.getByRole('button', { name: /答复/ }))
@@ -75,7 +75,7 @@ export async function drawAndSchedule(stage: Stage, office: Person, params: OfAs
   await phone.getByText('您已答应').waitFor()
   for (const { accountId } of others)
     await (
-      await holderOf(stage, 'EXPERT', accountId)
+      await signInPostHolder(stage, 'EXPERT', accountId)
     ).call(answerAsExpert, { params: { assessmentId: params.assessmentId }, body: { takesPart: true } })
 
   await desk.goto(`${stage.faces.url}/console/panels`)
@@ -96,7 +96,7 @@ export async function drawAndSchedule(stage: Stage, office: Person, params: OfAs
   await checkPage(desk, 'panels-obstacle')
   await desk.getByRole('button', { name: '用4间考核室' }).click()
   await desk.locator('.slot').nth(15).waitFor()
-  await office.call(putSchedule, { params, body: bureauDay(day) })
+  await office.call(putSchedule, { params, body: oneDaySchedule(day) })
   await desk.locator('.slot').first().click()
   await desk
     .getByRole('button', { name: /专家组重叠/ })
@@ -114,7 +114,7 @@ export async function drawAndSchedule(stage: Stage, office: Person, params: OfAs
   expect(await stage.keepPaper('考核日程', await office.call(getSchedulePaper, { params }))).toMatch(/1天120小时.*11天2310小时.*4天840小时/)
 
   const { units } = await readPanels(office, params)
-  const secretary = await stage.open(await holderOf(stage, 'BRANCH_SECRETARY', units[0]?.unitId ?? ''), '/')
+  const secretary = await stage.open(await signInPostHolder(stage, 'BRANCH_SECRETARY', units[0]?.unitId ?? ''), '/')
   await secretary.getByRole('link', { name: /答复/ }).click()
   await secretary.getByRole('button', { name: '准时参加' }).waitFor()
   await checkBothThemes(secretary, 'panels-appointment')
@@ -130,7 +130,7 @@ export async function drawAndSchedule(stage: Stage, office: Person, params: OfAs
  * Calls a late participant from the desk with one click. Run it on the day of the sessions while a participant is late. At 09:00, the
  * chairs and units of the 08:30 sessions are late unless they have joined.
  */
-export async function watchDesk(stage: Stage, office: Person, params: OfAssessment): Promise<void> {
+export async function checkMonitoringDesk(stage: Scenario, office: Person, params: AssessmentParams): Promise<void> {
   const desk = await stage.open(office, '/console', { size: 'console' })
   await desk.getByRole('link', { name: /打开专家席/ }).click()
   await desk.locator('.desk-late').getByRole('button', { name: /^呼叫/ }).first().click()
@@ -138,8 +138,8 @@ export async function watchDesk(stage: Stage, office: Person, params: OfAssessme
   expect((await office.call(getDesk, { params })).sessions.flatMap(({ people }) => people.map(({ ring }) => ring))).toContain('RINGING')
   await checkPage(desk, 'panels-desk')
   await desk.context().close()
-  const wall = await stage.open(office, '/screen/desk', { size: 'screen' })
-  await wall.getByRole('heading', { name: /共16场/ }).waitFor()
-  await checkPage(wall, 'panels-wall')
-  await wall.context().close()
+  const bigScreen = await stage.open(office, '/screen/desk', { size: 'screen' })
+  await bigScreen.getByRole('heading', { name: /共16场/ }).waitFor()
+  await checkPage(bigScreen, 'panels-wall')
+  await bigScreen.context().close()
 }

@@ -10,18 +10,18 @@ import { getOwnResult, getOwnResultPaper, listResults } from '#contract/appraisa
 import { sql } from '#platform'
 import { formatPoints } from '#rules'
 import type { Person } from '../../../server/test/person.ts'
-import { recount } from '../../../server/test/recount.ts'
-import { acceptResult, decide, faultsOfArchive, tellAll } from '../../../server/test/results.ts'
+import { recalculateResults } from '../../../server/test/recount.ts'
+import { acceptResult, takeResultStep, findArchiveFaults, sendAllResults } from '../../../server/test/results.ts'
 import { readZip } from '../../../server/test/zip.ts'
 import { checkBothThemes } from '../testSite.ts'
-import type { Stage } from '../life/stage.ts'
+import type { Scenario } from '../life/scenario.ts'
 
-interface Of {
+interface AssessmentParams {
   organisationId: string
   assessmentId: string
 }
 
-interface Cast {
+interface Participants {
   office: Person
   /** A second assessment officer of the organisation, who has not worked on this assessment. */
   reviewer: Person
@@ -30,33 +30,38 @@ interface Cast {
   unitId: string
 }
 
-const sure = async (desk: Page, name: string | RegExp) => {
+const clickAndConfirm = async (desk: Page, name: string | RegExp) => {
   await desk.getByRole('button', { name }).click()
   await desk.getByRole('group', { name }).getByRole('button', { name }).click()
 }
 
 /** Sends the settled scores to every unit. One unit appeals and receives a corrected result. */
-export async function tellResults(stage: Stage, { office, reviewer, secretary, unitId }: Cast, params: Of): Promise<void> {
+export async function sendResultsAndAppeal(
+  stage: Scenario,
+  { office, reviewer, secretary, unitId }: Participants,
+  params: AssessmentParams,
+): Promise<void> {
   const { items } = await secretary.call(listAssessed, { params: { organisationId: unitId } })
-  const at = { organisationId: unitId, sessionId: items.find(({ id }) => id === params.assessmentId)?.sessionId ?? '' }
-  const { unitName = '' } = (await office.call(listResults, { params })).items.find(({ sessionId }) => sessionId === at.sessionId) ?? {}
+  const sessionParams = { organisationId: unitId, sessionId: items.find(({ id }) => id === params.assessmentId)?.sessionId ?? '' }
+  const { unitName = '' } =
+    (await office.call(listResults, { params })).items.find(({ sessionId }) => sessionId === sessionParams.sessionId) ?? {}
 
   const desk = await stage.open(office, '/console', { size: 'console' })
   await desk.getByRole('link', { name: /去反馈/ }).click()
   await desk.getByRole('row', { name: unitName }).click()
   await desk.getByLabel('做得好的').fill('防汛抢通时党员都在一线。')
   await checkBothThemes(desk, 'results-telling')
-  await sure(desk, /反馈给这个单位/)
+  await clickAndConfirm(desk, /反馈给这个单位/)
   await desk.getByRole('row', { name: unitName }).getByText('申诉期内').waitFor()
-  await sure(desk, /按拟好的意见反馈/)
+  await clickAndConfirm(desk, /按拟好的意见反馈/)
   await desk.getByText('各单位的结果都确定后才能结束').waitFor()
 
   const phone = await stage.open(secretary, '/')
   await phone.getByRole('link', { name: /看结果/ }).click()
   await phone.getByText('防汛抢通时党员都在一线。').waitFor()
   await checkBothThemes(phone, 'results-own')
-  const own = () => secretary.call(getOwnResult, { params: at })
-  const [line, other] = (await own()).versions[0]?.lines.filter(({ kind, toMend }) => kind === 'RUBRIC' && toMend) ?? []
+  const fetchOwnResult = () => secretary.call(getOwnResult, { params: sessionParams })
+  const [line, other] = (await fetchOwnResult()).versions[0]?.lines.filter(({ kind, toMend }) => kind === 'RUBRIC' && toMend) ?? []
   if (line === undefined || other === undefined) throw new Error('the panel marked this unit too well')
   await phone.getByRole('region', { name: '逐项得分' }).locator('summary', { hasText: line.name }).click()
   await phone.getByRole('button', { name: '对这一项申诉' }).click()
@@ -72,21 +77,23 @@ export async function tellResults(stage: Stage, { office, reviewer, secretary, u
   await review.getByLabel('为什么？').fill('补看了道班现场，情况属实。')
   await checkBothThemes(review, 'results-review')
   await review.locator('form').getByRole('button', { name: '申诉成立，更正这一项' }).click()
-  await expect.poll(async () => (await own()).state).toBe('CHANGED')
-  expect(await tellAll(office, params)).toBe(1)
+  await expect.poll(async () => (await fetchOwnResult()).state).toBe('CHANGED')
+  expect(await sendAllResults(office, params)).toBe(1)
 
   await phone.reload()
   await phone.getByText('第2版更正了什么').waitFor()
   await checkBothThemes(phone, 'results-corrected')
-  expect(await stage.keepPaper('反馈意见书', await secretary.call(getOwnResultPaper, { params: at }))).toContain('补看了道班现场')
-  await sure(phone, /没有异议/)
+  expect(await stage.keepPaper('反馈意见书', await secretary.call(getOwnResultPaper, { params: sessionParams }))).toContain(
+    '补看了道班现场',
+  )
+  await clickAndConfirm(phone, /没有异议/)
   await phone.getByText('已确定', { exact: true }).waitFor()
   await phone.getByRole('listitem').filter({ hasText: other.name }).getByRole('link', { name: '报整改情况' }).click()
   await phone.getByRole('textbox').fill('书记每季度到道班讲一次党课，第一次已讲。')
   await phone.getByRole('button', { name: /报整改情况|提交/ }).click()
-  const item = async () => (await own()).mending.find(({ code }) => code === other.code)
+  const item = async () => (await fetchOwnResult()).mending.find(({ code }) => code === other.code)
   await expect.poll(item).toMatchObject({ state: 'DONE' })
-  await decide(office, params.organisationId, (await item())?.caseId ?? '', 'verify')
+  await takeResultStep(office, params.organisationId, (await item())?.caseId ?? '', 'verify')
   await Promise.all([desk, phone, review].map((page) => page.context().close()))
 }
 
@@ -94,7 +101,12 @@ export async function tellResults(stage: Stage, { office, reviewer, secretary, u
  * Accepts the remaining results, closes the assessment and verifies the downloaded archive. Then recalculates every result version and
  * compares it with the one sent.
  */
-export async function closeYear(stage: Stage, office: Person, params: Of, headOf: (unitId: string) => Person | Promise<Person>) {
+export async function closeAssessmentYear(
+  stage: Scenario,
+  office: Person,
+  params: AssessmentParams,
+  headOf: (unitId: string) => Person | Promise<Person>,
+) {
   const { items } = await office.call(listResults, { params })
   for (const { sessionId } of items.filter(({ state }) => state === 'TOLD')) {
     const { unitId } = await stage.inside((ctx) =>
@@ -104,13 +116,13 @@ export async function closeYear(stage: Stage, office: Person, params: Of, headOf
   }
   const desk = await stage.open(office, '/console', { size: 'console' })
   await desk.getByRole('link', { name: /去结束/ }).click()
-  await sure(desk, '结束考核')
+  await clickAndConfirm(desk, '结束考核')
   const [download] = await Promise.all([desk.waitForEvent('download'), desk.getByRole('button', { name: /下载全部档案/ }).click()])
   await checkBothThemes(desk, 'results-closed')
   const zip = await readFile(await download.path())
   expect(JSON.parse(String(readZip(zip).get('8_述职评议/书记.json')))).toHaveLength(items.length)
-  expect(faultsOfArchive(readZip(zip), stage.app.services.secrets.signers)).toEqual([])
-  const all = await stage.inside((ctx) => recount(ctx, params.assessmentId))
+  expect(findArchiveFaults(readZip(zip), stage.app.services.secrets.signers)).toEqual([])
+  const all = await stage.inside((ctx) => recalculateResults(ctx, params.assessmentId))
   expect(all.length).toBeGreaterThanOrEqual(items.length)
   for (const { told, counted } of all) expect(told).toEqual(counted)
   await desk.context().close()

@@ -5,11 +5,11 @@
 import { expect } from 'vitest'
 import { getScheme } from '#contract/appraisal/schemes'
 import type { Person } from '../../../server/test/person.ts'
-import { commentOn, type Of } from '../../../server/test/scheme.ts'
+import { commentOn, type SchemeParams } from '../../../server/test/scheme.ts'
 import { checkBothThemes } from '../testSite.ts'
-import type { Stage } from '../life/stage.ts'
+import type { Scenario } from '../life/scenario.ts'
 
-interface Cast {
+interface Participants {
   /** The administrator of the assessing organisation, which must have an assessment for last year and none for this year. */
   office: Person
   /** Returns the secretary responsible for a unit. */
@@ -17,7 +17,11 @@ interface Cast {
 }
 
 /** @returns the IDs of the published assessment */
-export async function makeScheme(stage: Stage, { office, secretaryOf }: Cast, organisationId: string): Promise<Of> {
+export async function draftAndPublishScheme(
+  stage: Scenario,
+  { office, secretaryOf }: Participants,
+  organisationId: string,
+): Promise<SchemeParams> {
   const desk = await stage.open(office, '/console/scheme', { size: 'console' })
   const press = (name: string) => desk.getByRole('button', { name, exact: true }).click()
   await press('照上一年的方案起草')

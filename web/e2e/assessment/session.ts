@@ -3,11 +3,11 @@ import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { getOwnSession, getSeatedSession } from '#contract/appraisal/sessions'
 import type { Person } from '../../../server/test/person.ts'
-import { type At, giveAllMarks } from '../../../server/test/session.ts'
+import { type AssessmentSessionParams, giveAllMarks } from '../../../server/test/session.ts'
 import { checkBothThemes } from '../testSite.ts'
-import type { Stage } from '../life/stage.ts'
+import type { Scenario } from '../life/scenario.ts'
 
-interface Cast {
+interface Participants {
   /** The session's experts: at least three, the chair first. The last expert gives an outlier mark. */
   experts: readonly Person[]
   secretary: Person
@@ -16,7 +16,7 @@ interface Cast {
 }
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
-const sees = (page: Page) =>
+const waitForRemoteVideo = (page: Page) =>
   expect
     .poll(() => page.evaluate(() => document.querySelector<HTMLVideoElement>('.room-tile:not([data-me]) video')?.videoWidth ?? 0), {
       timeout: 60_000,
@@ -27,10 +27,10 @@ const sees = (page: Page) =>
  * Takes a session from WAITING to SETTLED. The browser needs fake cameras. The session must be today and must be the chair's next one.
  * @param meanwhile runs while all participants are in the video room
  */
-export async function holdLive(
-  stage: Stage,
-  { experts, secretary, office, unitId }: Cast,
-  params: At,
+export async function runLiveSession(
+  stage: Scenario,
+  { experts, secretary, office, unitId }: Participants,
+  params: AssessmentSessionParams,
   meanwhile?: (desk: Page, phone: Page) => Promise<void>,
 ) {
   const [chair = expect.unreachable('no chair'), ...others] = experts
@@ -38,20 +38,20 @@ export async function holdLive(
   const { indicators, unitName } = await chair.call(getSeatedSession, { params })
   const marked = indicators.filter(({ kind }) => kind === 'RUBRIC')
   const item = indicators.find(({ formula }) => formula !== undefined) ?? marked[0] ?? expect.unreachable('no indicator')
-  const task = (page: Page, words: string) =>
+  const openTask = (page: Page, label: string) =>
     page
-      .getByRole('link', { name: new RegExp(words) })
+      .getByRole('link', { name: new RegExp(label) })
       .first()
       .click()
 
   const desk = await stage.open(chair, '/console', { size: 'console' })
-  await task(desk, '进入考核会')
+  await openTask(desk, '进入考核会')
   await press(desk, '开始考核会')
   await desk.locator('.room').waitFor()
   const phone = await stage.open(secretary, '/')
   await stage.task('进入考核视频', phone, async () => {
-    await task(phone, '进入视频')
-    await Promise.all([sees(phone), sees(desk)])
+    await openTask(phone, '进入视频')
+    await Promise.all([waitForRemoteVideo(phone), waitForRemoteVideo(desk)])
   })
   await press(desk, '录像')
   await press(phone, '同意录我')
@@ -102,24 +102,24 @@ export async function holdLive(
   await watching.getByText('谁也看不到分数').waitFor()
   await checkBothThemes(watching, 'session-progress')
 
-  const own = await stage.open(last, '/')
-  await task(own, '去评分')
-  const fields = own.getByRole('form', { name: '我的评分' }).getByRole('textbox')
+  const expertPhone = await stage.open(last, '/')
+  await openTask(expertPhone, '去评分')
+  const fields = expertPhone.getByRole('form', { name: '我的评分' }).getByRole('textbox')
   await fields.first().waitFor()
   for (const [n, field] of (await fields.all()).entries()) await field.fill(n === 0 ? '55' : '87')
-  await own.getByText('草稿已存到平台').waitFor()
-  await checkBothThemes(own, 'session-pad')
-  await press(own, '提交评分')
-  await press(own, '确定提交')
-  await own.getByText('您这一项与其他专家相差较大').waitFor()
-  await checkBothThemes(own, 'session-standing-out')
-  await own.getByLabel('我的评分').fill('84')
-  await own.getByLabel('理由').fill('漏看了下半年的记录。')
-  await press(own, '调整')
+  await expertPhone.getByText('草稿已存到平台').waitFor()
+  await checkBothThemes(expertPhone, 'session-pad')
+  await press(expertPhone, '提交评分')
+  await press(expertPhone, '确定提交')
+  await expertPhone.getByText('您这一项与其他专家相差较大').waitFor()
+  await checkBothThemes(expertPhone, 'session-standing-out')
+  await expertPhone.getByLabel('我的评分').fill('84')
+  await expertPhone.getByLabel('理由').fill('漏看了下半年的记录。')
+  await press(expertPhone, '调整')
 
   await desk.getByText('从55改为84').waitFor()
   await checkBothThemes(desk, 'session-calibration')
   await press(desk, '确定评分')
   await watching.getByRole('row', { name: unitName }).getByText('评分已定').waitFor()
-  return { desk, phone, watching, own }
+  return { desk, phone, watching, own: expertPhone }
 }

@@ -5,23 +5,23 @@
 import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { getAdmissionFile, listAdmissions } from '#contract/membership/admission'
-import { addDays, addMonths, dated } from '#rules'
+import { addDays, addMonths, formatDayWithYear } from '#rules'
 import {
-  type Admitting,
-  goOn,
-  numberOfApplicant,
+  type AdmissionActors,
+  advanceAdmission,
+  nextApplicantIdentityNumber,
   readAdmission,
   receiveBooks,
   signInAsApplicant,
   takeAdmissionStep,
 } from '../../../server/test/admission.ts'
-import type { Stage } from './stage.ts'
+import type { Scenario } from './scenario.ts'
 
 const name = '刀金凤'
 export const phone = '19800000027'
 
 /** Signs all officers in again, because sessions expire as the months pass. */
-const people = async (stage: Stage): Promise<Admitting> => ({
+const signInOfficers = async (stage: Scenario): Promise<AdmissionActors> => ({
   app: stage.app,
   branch: stage.village,
   committee: stage.township,
@@ -34,41 +34,41 @@ const people = async (stage: Stage): Promise<Admitting> => ({
  * @param look called with each page that deserves a screenshot
  * @returns the new member, who can be signed in with `stage.named(name, 'MEMBER')`
  */
-export async function becomeMember(stage: Stage, look: (page: Page, what: string) => Promise<unknown> = async () => {}) {
+export async function becomeMember(stage: Scenario, look: (page: Page, what: string) => Promise<unknown> = async () => {}) {
   const began = stage.today()
-  let at = await people(stage)
+  let officers = await signInOfficers(stage)
   const passTo = async (day: string) => {
     await stage.passTo(day)
-    at = await people(stage)
+    officers = await signInOfficers(stage)
   }
 
-  const branch = await stage.open(at.secretary, '/meetings')
+  const branch = await stage.open(officers.secretary, '/meetings')
   await stage.task('登记入党申请', branch, async () => {
     await branch.getByRole('link', { name: '发展党员' }).click()
     await branch.getByRole('link', { name: '登记入党申请' }).click()
     await branch.getByLabel('姓名').fill(name)
-    await branch.getByLabel('身份证号').fill(numberOfApplicant('1999-03-08'))
+    await branch.getByLabel('身份证号').fill(nextApplicantIdentityNumber('1999-03-08'))
     await branch.getByLabel('手机号').fill(phone)
     await branch.getByLabel('民族').selectOption({ label: '傣族' })
     await branch.getByLabel('学历').selectOption({ label: '普通高中' })
     await look(branch, 'application')
     await branch.getByRole('button', { name: '登记入党申请' }).click()
     await branch
-      .getByText(`最迟${dated(addMonths(began, 1)).zh}`)
+      .getByText(`最迟${formatDayWithYear(addMonths(began, 1)).zh}`)
       .first()
       .waitFor()
   })
   await look(branch, 'talk')
-  const { items } = await at.secretary.call(listAdmissions, { params: { organisationId: at.branch.id } })
+  const { items } = await officers.secretary.call(listAdmissions, { params: { organisationId: officers.branch.id } })
   const { id, memberId } = items.find((row) => row.name === name) ?? expect.unreachable('the application is on no list')
-  const keep = async (title: string, paper?: string) => {
-    const asked = { params: { organisationId: at.branch.id, admissionId: id }, query: { paper } }
-    return stage.keepPaper(title, (await at.secretary.ask(getAdmissionFile, asked)).body)
+  const savePdf = async (title: string, paper?: string) => {
+    const input = { params: { organisationId: officers.branch.id, admissionId: id }, query: { paper } }
+    return stage.keepPaper(title, (await officers.secretary.ask(getAdmissionFile, input)).body)
   }
-  const until = (number: number) => goOn(at, id, number, stage.today())
+  const advanceToStep = (number: number) => advanceAdmission(officers, id, number, stage.today())
 
   await passTo(addDays(began, 6))
-  const home = await stage.open(at.secretary, '/')
+  const home = await stage.open(officers.secretary, '/')
   await stage.task('记入党谈话', home, async () => {
     await home.getByRole('article').filter({ hasText: name }).getByRole('link', { name: '记谈话' }).click()
     await home.getByLabel('谈话要点').fill('种橡胶，参加巡边三年，想像老党员那样为大家办事。')
@@ -77,30 +77,30 @@ export async function becomeMember(stage: Stage, look: (page: Page, what: string
   })
 
   await passTo(addMonths(began, 1))
-  await until(6)
-  const own = await stage.open(await signInAsApplicant(stage.app, name, phone), '/me/admission')
-  await own.getByText('培养联系人', { exact: true }).waitFor()
-  await look(own, 'own')
+  await advanceToStep(6)
+  const applicantPhone = await stage.open(await signInAsApplicant(stage.app, name, phone), '/me/admission')
+  await applicantPhone.getByText('培养联系人', { exact: true }).waitFor()
+  await look(applicantPhone, 'own')
   await passTo(addMonths(began, 7))
-  await until(7)
+  await advanceToStep(7)
 
   await passTo(addMonths(began, 13))
-  await receiveBooks(at)
-  await until(14)
-  await takeAdmissionStep(at, id, 'fill', { postedOn: stage.today() })
-  await keep('入党公示', 'notice')
-  await keep('票决单', 'ballots')
-  const planning = await stage.open(at.secretary, `/admissions/${id}`)
+  await receiveBooks(officers)
+  await advanceToStep(14)
+  await takeAdmissionStep(officers, id, 'fill', { postedOn: stage.today() })
+  await savePdf('入党公示', 'notice')
+  await savePdf('票决单', 'ballots')
+  const planning = await stage.open(officers.secretary, `/admissions/${id}`)
   await planning.getByRole('button', { name: '列入议程' }).waitFor()
   await look(planning, 'meeting')
   await planning.getByRole('button', { name: '列入议程' }).click()
   await planning.getByRole('link', { name: /已列入/ }).waitFor()
 
-  const admittedOn = (await readAdmission(at, id)).meeting?.gatherings[0]?.day ?? ''
+  const admittedOn = (await readAdmission(officers, id)).meeting?.gatherings[0]?.day ?? ''
   await passTo(admittedOn)
-  await until(17)
+  await advanceToStep(17)
   await passTo(addDays(admittedOn, 12))
-  const desk = await stage.open(at.admin, '/console', { size: 'console' })
+  const desk = await stage.open(officers.admin, '/console', { size: 'console' })
   await stage.task('审批预备党员', desk, async () => {
     await desk.getByRole('listitem').filter({ hasText: '发展党员：待党委审批' }).getByRole('link').first().click()
     await desk.getByRole('button', { name: '批准为预备党员' }).waitFor()
@@ -108,14 +108,14 @@ export async function becomeMember(stage: Stage, look: (page: Page, what: string
     await desk.getByRole('button', { name: '批准为预备党员' }).click()
     await desk.getByText('“批准为预备党员”已记下。').waitFor()
   })
-  await until(21)
+  await advanceToStep(21)
 
   await passTo(addMonths(admittedOn, 6))
-  await until(22)
+  await advanceToStep(22)
   await passTo(addMonths(admittedOn, 12))
-  await until(24)
+  await advanceToStep(24)
   await passTo(addMonths(began, 27))
-  expect((await until(26)).state).toBe('ARCHIVED')
-  expect(await keep('发展党员材料')).toContain(`党龄自${dated(addMonths(admittedOn, 12)).zh}算起`)
+  expect((await advanceToStep(26)).state).toBe('ARCHIVED')
+  expect(await savePdf('发展党员材料')).toContain(`党龄自${formatDayWithYear(addMonths(admittedOn, 12)).zh}算起`)
   return { name, phone, memberId }
 }

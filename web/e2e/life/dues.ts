@@ -7,11 +7,11 @@ import type { Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { getMyDues } from '#contract/membership/dues'
 import { monthAfter } from '#rules'
-import { remit } from '../../../server/test/dues.ts'
+import { remitDues } from '../../../server/test/dues.ts'
 import type { Person } from '../../../server/test/person.ts'
-import type { Stage } from './stage.ts'
+import type { Scenario } from './scenario.ts'
 
-interface Cast {
+interface Participants {
   /** An officer of the village, which must not have a dues ledger yet. */
   clerk: Person
   /** The township's administrator. */
@@ -23,9 +23,9 @@ interface Cast {
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click()
 
 /** @returns the last month that the member has paid for, which is next month */
-export async function payDues(stage: Stage, { clerk, admin, member }: Cast): Promise<string> {
-  const own = async () => (await member.call(getMyDues)).account ?? expect.unreachable('no member')
-  const { name } = await own()
+export async function payDues(stage: Scenario, { clerk, admin, member }: Participants): Promise<string> {
+  const fetchAccount = async () => (await member.call(getMyDues)).account ?? expect.unreachable('no member')
+  const { name } = await fetchAccount()
   const beginning = await stage.open(clerk, '/dues/book')
   await beginning.getByLabel('每月几号收').fill('1')
   await press(beginning, '定下，并告诉党员')
@@ -52,22 +52,22 @@ export async function payDues(stage: Stage, { clerk, admin, member }: Cast): Pro
     await phone.getByText('已记3人').waitFor()
   })
 
-  const theirs = await stage.open(member, '/')
-  await stage.task('查看并交纳本人党费', theirs, async () => {
-    await theirs.getByRole('link', { name: '我', exact: true }).click()
-    await theirs.getByRole('link', { name: '我的党员生活' }).click()
-    await theirs.getByRole('link', { name: '我的党费' }).click()
-    await theirs.getByText('全额按1%计算：3000.01 × 1% ≈ 30.00元').waitFor()
-    await press(theirs, '提前交')
-    await press(theirs, '测试支付')
-    await press(theirs, '确认支付')
-    await theirs.getByText('网上交纳').waitFor()
+  const memberPhone = await stage.open(member, '/')
+  await stage.task('查看并交纳本人党费', memberPhone, async () => {
+    await memberPhone.getByRole('link', { name: '我', exact: true }).click()
+    await memberPhone.getByRole('link', { name: '我的党员生活' }).click()
+    await memberPhone.getByRole('link', { name: '我的党费' }).click()
+    await memberPhone.getByText('全额按1%计算：3000.01 × 1% ≈ 30.00元').waitFor()
+    await press(memberPhone, '提前交')
+    await press(memberPhone, '测试支付')
+    await press(memberPhone, '确认支付')
+    await memberPhone.getByText('网上交纳').waitFor()
   })
-  const [download] = await Promise.all([theirs.waitForEvent('download'), press(theirs, '收据（PDF）')])
+  const [download] = await Promise.all([memberPhone.waitForEvent('download'), press(memberPhone, '收据（PDF）')])
   expect(await stage.keepPaper('党费收据', await readFile(await download.path()))).toMatch(new RegExp(`${name}.*人民币叁拾元整`))
 
-  expect(await remit(clerk, stage.village, admin, stage.township)).toBeGreaterThan(6000)
+  expect(await remitDues(clerk, stage.village, admin, stage.township)).toBeGreaterThan(6000)
   const next = monthAfter(stage.today().slice(0, 7))
-  expect((await own()).paidUntil).toBe(next)
+  expect((await fetchAccount()).paidUntil).toBe(next)
   return next
 }

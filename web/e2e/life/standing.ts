@@ -1,12 +1,12 @@
 /** Test steps for a member's death. The recorder enters it on the member's record, and the township approves it from 今天. */
 import { getCasePaper } from '#contract/core/caseDocuments'
 import { getCase, listCases } from '#contract/core/cases'
-import { fill } from '../fill.ts'
+import { fillForm } from '../fillForm.ts'
 import { checkBothThemes, checkPage } from '../testSite.ts'
-import type { Stage } from './stage.ts'
+import type { Scenario } from './scenario.ts'
 
 /** @returns the text of the approval */
-export async function recordDeath(stage: Stage, name: string): Promise<string> {
+export async function recordDeath(stage: Scenario, name: string): Promise<string> {
   const recorder = await stage.named('白云芬', 'RECORDER')
   const organisationId = stage.village.id
   const desk = await stage.open(recorder, `/console/o/${organisationId}/members`, { size: 'console' })
@@ -16,7 +16,7 @@ export async function recordDeath(stage: Stage, name: string): Promise<string> {
     await desk.getByRole('button', { name: '登记变动' }).click()
     const form = desk.locator('form.member-form')
     await form.getByLabel('是什么变动').selectOption('DIED')
-    await fill(form, { 是哪一天: stage.today(), 情况是怎样的: '家属告知，已见死亡证明' })
+    await fillForm(form, { 是哪一天: stage.today(), 情况是怎样的: '家属告知，已见死亡证明' })
     await form.locator('button[type=submit]').click()
     await desk.getByText('待党委审批').first().waitFor()
   })

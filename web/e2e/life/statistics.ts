@@ -8,18 +8,18 @@ import { expect } from 'vitest'
 import { getFullRosterBook } from '#contract/membership/national'
 import { workbook } from '#modules/portal/papers'
 import { withApproval } from '../../../server/test/approvals.ts'
-import { balanceOf, cellsIn } from '../../../server/test/statistics.ts'
-import type { Stage } from './stage.ts'
+import { fetchYearBalance, readSheetCells } from '../../../server/test/statistics.ts'
+import type { Scenario } from './scenario.ts'
 
 /**
  * Uploads a national roster with one different education level, one extra member and one missing member.
  * @returns the page, for screenshots
  */
-export async function compareRoster(stage: Stage): Promise<Page> {
+export async function compareRoster(stage: Scenario): Promise<Page> {
   const [secretary, committee] = [await stage.named('李阿普', 'BRANCH_SECRETARY'), await stage.named('周丽萍', 'COMMITTEE_ADMIN')]
-  const asked = { params: { organisationId: stage.village.id }, purpose: '与全国系统核对' }
-  const [heads = [], first = [], lacking = [], ...rest] = await cellsIn(
-    await withApproval(committee, () => secretary.call(getFullRosterBook, asked)),
+  const input = { params: { organisationId: stage.village.id }, purpose: '与全国系统核对' }
+  const [heads = [], first = [], lacking = [], ...rest] = await readSheetCells(
+    await withApproval(committee, () => secretary.call(getFullRosterBook, input)),
   )
   const rows = [first.with(5, '硕士'), ...rest, lacking.with(0, '陈远山').with(2, '530000190001010010')]
   const columns = heads.map((head, n) => ({ head, width: 20, value: (row: string[]) => row[n] ?? '' }))
@@ -43,10 +43,10 @@ export async function compareRoster(stage: Stage): Promise<Page> {
  * Locks last year's statistics. The clock must be in January.
  * @returns the page and the text of the annual report
  */
-export async function lockStatistics(stage: Stage): Promise<{ page: Page; text: string }> {
+export async function lockStatistics(stage: Scenario): Promise<{ page: Page; text: string }> {
   const year = Number(stage.today().slice(0, 4)) - 1
   const committee = await stage.named('周丽萍', 'COMMITTEE_ADMIN')
-  const { beginning, changes, end, unexplained, sentence } = await balanceOf(committee, stage.township, year)
+  const { beginning, changes, end, unexplained, sentence } = await fetchYearBalance(committee, stage.township, year)
   expect([beginning + changes, unexplained]).toEqual([end, 0])
 
   const page = await stage.open(committee, '/console/', { size: 'console' })

@@ -8,15 +8,15 @@ import { getMyMember } from '#contract/directory/members'
 import { demoId } from '#modules/directory/organisations'
 import type { Node } from '#platform'
 import type { Person } from '../../../server/test/person.ts'
-import { confirmTransfer, paperOf } from '../../../server/test/transfer.ts'
+import { confirmTransfer, downloadStepDocument } from '../../../server/test/transfer.ts'
 import { checkPage } from '../testSite.ts'
-import type { Stage } from './stage.ts'
+import type { Scenario } from './scenario.ts'
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
-const follow = (page: Page, name: string | RegExp) => page.getByRole('link', { name }).first().click()
+const clickLink = (page: Page, name: string | RegExp) => page.getByRole('link', { name }).first().click()
 
 /** Locates the link of the task on 今天 that contains this text. */
-const lineOf = (page: Page, words: string) => page.locator('li, article').filter({ hasText: words }).last().getByRole('link').last()
+const taskLink = (page: Page, text: string) => page.locator('li, article').filter({ hasText: text }).last().getByRole('link').last()
 
 /**
  * Completes the transfer without advancing the clock.
@@ -24,22 +24,22 @@ const lineOf = (page: Page, words: string) => page.locator('li, article').filter
  * @returns the new branch and committee, and their officers
  */
 export async function moveToAnotherPrefecture(
-  stage: Stage,
+  stage: Scenario,
   member: Person,
 ): Promise<{ branch: Node; committee: Node; secretary: Person; admin: Person }> {
   const committee = await stage.nodeOf(demoId('village', '532301102006'))
   const branch = await stage.nodeOf(demoId('branch', '532301102006', '5'))
-  const [left, sender] = [await stage.named('李阿普', 'BRANCH_SECRETARY'), await stage.named('周丽萍', 'COMMITTEE_ADMIN')]
+  const [oldSecretary, sender] = [await stage.named('李阿普', 'BRANCH_SECRETARY'), await stage.named('周丽萍', 'COMMITTEE_ADMIN')]
   const [admin, secretary] = [await stage.named('普秀兰', 'COMMITTEE_ADMIN'), await stage.named('鲁永康', 'BRANCH_SECRETARY')]
-  const own = await stage.again(member)
-  const { name } = (await own.call(getMyMember)) ?? expect.unreachable('no member')
+  const signedInMember = await stage.again(member)
+  const { name } = (await signedInMember.call(getMyMember)) ?? expect.unreachable('no member')
 
-  const phone = await stage.open(own, '/services', { size: 'phone' })
+  const phone = await stage.open(signedInMember, '/services', { size: 'phone' })
   await phone.getByRole('searchbox').waitFor()
   await stage.task('申请转接组织关系', phone, async () => {
     await phone.getByRole('searchbox').fill('转接')
-    await follow(phone, /^组织关系转接/)
-    await follow(phone, '开始申请')
+    await clickLink(phone, /^组织关系转接/)
+    await clickLink(phone, '开始申请')
     await phone.getByRole('radio', { name: '本省' }).click()
     await press(phone, '下一步')
     await phone.getByLabel(/转到哪个党委/).fill('彝人古镇')
@@ -51,39 +51,39 @@ export async function moveToAnotherPrefecture(
     await phone.getByRole('heading', { name: '等支部核对' }).waitFor()
   })
   const caseId = new URL(phone.url()).pathname.split('/').at(-1) ?? ''
-  await confirmTransfer({ who: left, at: stage.village }, caseId)
+  await confirmTransfer({ who: oldSecretary, at: stage.village }, caseId)
 
   const desk = await stage.open(sender, '/console', { size: 'console' })
-  await lineOf(desk, '等转出党委审批').waitFor()
+  await taskLink(desk, '等转出党委审批').waitFor()
   await stage.task('审批转出', desk, async () => {
-    await lineOf(desk, '等转出党委审批').click()
+    await taskLink(desk, '等转出党委审批').click()
     await press(desk, '同意转出')
     await desk.getByText('等接收党委接收').first().waitFor()
   })
   await checkPage(desk, 'transfer-approved')
   const township = { who: sender, at: stage.township }
-  const letter = await stage.keepPaper('组织关系介绍信', await paperOf(township, caseId, 'issue'))
+  const letter = await stage.keepPaper('组织关系介绍信', await downloadStepDocument(township, caseId, 'issue'))
   for (const part of [`${name}同志系中共正式党员`, `${committee.name}：`, '有效期30天', '党费已交至']) expect(letter).toContain(part)
 
-  const there = await stage.open(admin, '/', { size: 'phone' })
-  await lineOf(there, '等接收党委接收').click()
-  await follow(there, '接收，编入支部')
-  await there.getByRole('button', { name: branch.name }).click()
-  await press(there, '提交')
-  await there.getByRole('heading', { name: '等党员到新支部报到' }).waitFor()
-  expect(await own.call(getMyMember)).toMatchObject({ organisationId: stage.village.id })
+  const receiverPhone = await stage.open(admin, '/', { size: 'phone' })
+  await taskLink(receiverPhone, '等接收党委接收').click()
+  await clickLink(receiverPhone, '接收，编入支部')
+  await receiverPhone.getByRole('button', { name: branch.name }).click()
+  await press(receiverPhone, '提交')
+  await receiverPhone.getByRole('heading', { name: '等党员到新支部报到' }).waitFor()
+  expect(await signedInMember.call(getMyMember)).toMatchObject({ organisationId: stage.village.id })
 
-  const door = await stage.open(secretary, '/', { size: 'phone' })
-  await lineOf(door, '等党员到新支部报到').waitFor()
-  await stage.task('确认党员报到', door, async () => {
-    await lineOf(door, '等党员到新支部报到').click()
-    await follow(door, '人已报到')
-    await press(door, '提交')
-    await door.getByRole('heading', { name: '已报到，转接完成' }).waitFor()
+  const secretaryPhone = await stage.open(secretary, '/', { size: 'phone' })
+  await taskLink(secretaryPhone, '等党员到新支部报到').waitFor()
+  await stage.task('确认党员报到', secretaryPhone, async () => {
+    await taskLink(secretaryPhone, '等党员到新支部报到').click()
+    await clickLink(secretaryPhone, '人已报到')
+    await press(secretaryPhone, '提交')
+    await secretaryPhone.getByRole('heading', { name: '已报到，转接完成' }).waitFor()
   })
-  await checkPage(door, 'transfer-arrived')
-  expect(await own.call(getMyMember)).toMatchObject({ organisationId: branch.id, branchSince: stage.today() })
-  expect(await stage.keepPaper('介绍信回执', await paperOf(township, caseId, 'arrive'))).toContain(`到${branch.name}报到`)
+  await checkPage(secretaryPhone, 'transfer-arrived')
+  expect(await signedInMember.call(getMyMember)).toMatchObject({ organisationId: branch.id, branchSince: stage.today() })
+  expect(await stage.keepPaper('介绍信回执', await downloadStepDocument(township, caseId, 'arrive'))).toContain(`到${branch.name}报到`)
   await stage.catchUp()
   return { branch, committee, secretary, admin }
 }

@@ -26,7 +26,7 @@ export async function startJanus(folder: string): Promise<Janus> {
   const secret = randomUUID()
   let child: ChildProcess | undefined
 
-  async function answers(): Promise<boolean> {
+  async function isListening(): Promise<boolean> {
     const socket = connect(port, '127.0.0.1')
     return once(socket, 'connect').then(
       () => Boolean(socket.destroy()),
@@ -40,7 +40,7 @@ export async function startJanus(folder: string): Promise<Janus> {
     async start() {
       const started = (child = spawn('janus', ['-F', folder, `--apisecret=${secret}`], { stdio: 'ignore' }))
       await once(started, 'spawn').catch(() => Promise.reject(new Error('请先安装 Janus / install Janus first: apt install janus')))
-      while (!(await answers())) {
+      while (!(await isListening())) {
         if (started.exitCode !== null) throw new Error(`Janus ended with ${started.exitCode}`)
         await pause(100)
       }

@@ -1,6 +1,6 @@
 /** A minimal test page for the video connection. It plays incoming media and exposes WebRTC statistics. */
 import { joinRoom } from '../../shared/video/index.ts'
-import { camera, drawing } from '../../shared/video/sources.ts'
+import { camera, canvasSource } from '../../shared/video/sources.ts'
 
 declare global {
   interface Window {
@@ -29,7 +29,7 @@ window.RTCPeerConnection = class extends RTCPeerConnection {
 // Disable audio processing. All participants play the same voice, which would be cancelled as echo.
 const getUserMedia = navigator.mediaDevices.getUserMedia.bind(navigator.mediaDevices)
 const raw = { echoCancellation: false, noiseSuppression: false, autoGainControl: false }
-navigator.mediaDevices.getUserMedia = (asked) => getUserMedia(asked?.audio === undefined ? asked : { audio: raw })
+navigator.mediaDevices.getUserMedia = (constraints) => getUserMedia(constraints?.audio === undefined ? constraints : { audio: raw })
 
 const messages: unknown[] = []
 const room = joinRoom({
@@ -59,14 +59,14 @@ async function statsOf(stream: MediaStream | undefined): Promise<Partial<RTCInbo
   return found
 }
 
-const penOf = (width: number, height: number) =>
+const createCanvasContext = (width: number, height: number) =>
   Object.assign(document.createElement('canvas'), { width, height }).getContext('2d') as CanvasRenderingContext2D
 
 /** Publishes an animated canvas in place of the camera. */
-function film(paint: (pen: CanvasRenderingContext2D) => void): Promise<void> {
-  const pen = penOf(640, 360)
-  const track = Object.assign(pen.canvas.captureStream().getTracks()[0] as MediaStreamTrack, { contentHint: 'motion' })
-  setInterval(() => track.readyState === 'live' && paint(pen), 1000 / 15)
+function publishAnimation(paint: (context: CanvasRenderingContext2D) => void): Promise<void> {
+  const context = createCanvasContext(640, 360)
+  const track = Object.assign(context.canvas.captureStream().getTracks()[0] as MediaStreamTrack, { contentHint: 'motion' })
+  setInterval(() => track.readyState === 'live' && paint(context), 1000 / 15)
   return room.setPicture({ shows: 'camera', open: () => Promise.resolve(track) })
 }
 
@@ -76,28 +76,28 @@ const bare = {
   camera,
   /** Shows a canvas that is drawn once. */
   draw(colour: string): Promise<void> {
-    const pen = Object.assign(penOf(800, 600), { fillStyle: colour })
-    pen.fillRect(0, 0, 800, 600)
-    return room.setPicture(drawing(pen.canvas))
+    const context = Object.assign(createCanvasContext(800, 600), { fillStyle: colour })
+    context.fillRect(0, 0, 800, 600)
+    return room.setPicture(canvasSource(context.canvas))
   },
   /** Returns the RGB value at the centre of a participant's video. */
   colourOf(key: string): number[] {
-    const pen = penOf(100, 100)
-    pen.drawImage(elements.get(`${key} video`) as HTMLVideoElement, 0, 0, 100, 100)
-    return [...pen.getImageData(50, 50, 1, 1).data].slice(0, 3)
+    const context = createCanvasContext(100, 100)
+    context.drawImage(elements.get(`${key} video`) as HTMLVideoElement, 0, 0, 100, 100)
+    return [...context.getImageData(50, 50, 1, 1).data].slice(0, 3)
   },
   /** Returns the cumulative receive statistics for each other publisher. */
   async counted() {
     const others = room.view().people.filter(({ isMe, mayPublish }) => !isMe && mayPublish)
     const all = others.map(async ({ key, sound, picture }) => {
-      const [heard, seen] = await Promise.all([statsOf(sound), statsOf(picture)])
+      const [audioStats, videoStats] = await Promise.all([statsOf(sound), statsOf(picture)])
       const counted = {
-        frames: seen.framesDecoded ?? 0,
-        width: seen.frameWidth ?? 0,
-        packets: heard.packetsReceived ?? 0,
-        lost: heard.packetsLost ?? 0,
-        samples: heard.totalSamplesReceived ?? 0,
-        concealed: heard.concealedSamples ?? 0,
+        frames: videoStats.framesDecoded ?? 0,
+        width: videoStats.frameWidth ?? 0,
+        packets: audioStats.packetsReceived ?? 0,
+        lost: audioStats.packetsLost ?? 0,
+        samples: audioStats.totalSamplesReceived ?? 0,
+        concealed: audioStats.concealedSamples ?? 0,
       }
       return [key, counted] as const
     })
@@ -105,29 +105,34 @@ const bare = {
   },
   /** Publishes the low 16 bits of the clock as black and white bars. */
   showClock: () =>
-    film((pen) => {
+    publishAnimation((context) => {
       const now = Date.now()
       for (let bit = 0; bit < 16; bit++)
-        Object.assign(pen, { fillStyle: (now >> bit) & 1 ? '#fff' : '#000' }).fillRect(40 * bit, 0, 40, 360)
+        Object.assign(context, { fillStyle: (now >> bit) & 1 ? '#fff' : '#000' }).fillRect(40 * bit, 0, 40, 360)
     }),
   /** Publishes visual noise, which uses all available bandwidth. The fake camera does not. */
   showSnow: () =>
-    film((pen) => {
+    publishAnimation((context) => {
       for (let flake = 0; flake < 60; flake++)
-        Object.assign(pen, { fillStyle: `hsl(${360 * Math.random()} 60% 50%)` }).fillRect(640 * Math.random(), 360 * Math.random(), 20, 20)
+        Object.assign(context, { fillStyle: `hsl(${360 * Math.random()} 60% 50%)` }).fillRect(
+          640 * Math.random(),
+          360 * Math.random(),
+          20,
+          20,
+        )
     }),
   /** Measures the video latency in milliseconds for each of the next frames. The participant must be running `showClock`. */
   async delaysOf(key: string, frames: number): Promise<number[]> {
-    const [video, pen] = [elements.get(`${key} video`) as HTMLVideoElement, penOf(160, 1)]
+    const [video, context] = [elements.get(`${key} video`) as HTMLVideoElement, createCanvasContext(160, 1)]
     const delays: number[] = []
     while (delays.length < frames) {
       await new Promise((done) => video.requestVideoFrameCallback(done))
-      pen.drawImage(video, 0, 0, 160, 1)
-      const { data } = pen.getImageData(0, 0, 160, 1)
-      const shown = Array.from({ length: 16 }, (_, bit) => ((data[40 * bit + 20] ?? 0) > 127 ? 2 ** bit : 0)).reduce(
+      context.drawImage(video, 0, 0, 160, 1)
+      const { data } = context.getImageData(0, 0, 160, 1)
+      const sentAt = Array.from({ length: 16 }, (_, bit) => ((data[40 * bit + 20] ?? 0) > 127 ? 2 ** bit : 0)).reduce(
         (sum, one) => sum + one,
       )
-      delays.push((Date.now() - shown) & 0xffff)
+      delays.push((Date.now() - sentAt) & 0xffff)
     }
     return delays
   },

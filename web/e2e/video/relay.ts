@@ -2,7 +2,7 @@
 import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 
-export interface Conditions {
+export interface NetworkConditions {
   /** Share of the packets that is dropped, in each direction. */
   loss?: number
   /** Milliseconds, in each direction. */
@@ -15,7 +15,7 @@ export interface Conditions {
 const queueMilliseconds = 300
 
 export class Relay {
-  conditions: Conditions = {}
+  conditions: NetworkConditions = {}
   readonly counts = { up: { passed: 0, dropped: 0, bits: 0 }, down: { passed: 0, dropped: 0, bits: 0 } }
   readonly #ports = new Map<string, Promise<number>>()
   readonly #sockets = new Set<Socket>()
@@ -48,14 +48,14 @@ export class Relay {
     return front.address().port
   }
 
-  #pass(way: 'up' | 'down', packet: Buffer, send: () => void): void {
-    const { loss = 0, delay = 0, [way]: rate = Infinity } = this.conditions
+  #pass(direction: 'up' | 'down', packet: Buffer, send: () => void): void {
+    const { loss = 0, delay = 0, [direction]: rate = Infinity } = this.conditions
     const [now, bits] = [performance.now(), 8 * (packet.length + 28)]
-    const sentAt = Math.max(now, this.#freeAt[way]) + (1000 * bits) / rate
-    if (Math.random() < loss || sentAt - now > queueMilliseconds) return void (this.counts[way].dropped += 1)
-    this.#freeAt[way] = sentAt
-    this.counts[way].passed += 1
-    this.counts[way].bits += bits
+    const sentAt = Math.max(now, this.#freeAt[direction]) + (1000 * bits) / rate
+    if (Math.random() < loss || sentAt - now > queueMilliseconds) return void (this.counts[direction].dropped += 1)
+    this.#freeAt[direction] = sentAt
+    this.counts[direction].passed += 1
+    this.counts[direction].bits += bits
     if (sentAt + delay === now) send()
     else setTimeout(() => this.#sockets.size > 0 && send(), sentAt + delay - now)
   }

@@ -7,34 +7,34 @@ import { expect } from 'vitest'
 import { addYears } from '#rules'
 import { runJobToEnd } from '../../../server/test/passTime.ts'
 import { checkBothThemes } from '../testSite.ts'
-import { type Answers, fill } from '../fill.ts'
-import type { Zones } from './stage.ts'
+import { type FormAnswers, fillForm } from '../fillForm.ts'
+import type { TestZones } from './testZones.ts'
 
 const people = { officer: ['陈思远', 'PERSONNEL_OFFICER'], head: ['罗文英', 'PERSONNEL_HEAD'] } as const
 
-async function deskOf({ inner }: Zones, who: keyof typeof people, path = '/console'): Promise<Page> {
+async function openConsole({ inner }: TestZones, who: keyof typeof people, path = '/console'): Promise<Page> {
   const [name, role] = people[who]
   return inner.open(await inner.named(name, role), path, { size: 'console' })
 }
 
 /** Opens the user's task from 今天. */
-async function find(zones: Zones, who: keyof typeof people, stands: string): Promise<Page> {
-  const desk = await deskOf(zones, who)
+async function openTask(zones: TestZones, who: keyof typeof people, status: string): Promise<Page> {
+  const desk = await openConsole(zones, who)
   await desk
     .getByRole('listitem')
-    .filter({ hasText: `选拔任用：${stands}` })
+    .filter({ hasText: `选拔任用：${status}` })
     .getByRole('link')
     .last()
     .click()
   return desk
 }
 
-async function take(desk: Page, step: string, answers: Answers, then: string): Promise<void> {
+async function takeStep(desk: Page, step: string, answers: FormAnswers, nextStatus: string): Promise<void> {
   await desk.getByRole('button', { name: step, exact: true }).click()
   const form = desk.getByRole('form', { name: step })
-  await fill(form, answers)
+  await fillForm(form, answers)
   await form.getByRole('button', { name: step }).click()
-  await desk.getByText(`选拔任用 · ${then}`).waitFor()
+  await desk.getByText(`选拔任用 · ${nextStatus}`).waitFor()
   await desk.locator('.watermark [data-text^=陈思远], .watermark [data-text^=罗文英]').first().waitFor()
 }
 
@@ -42,14 +42,14 @@ async function take(desk: Page, step: string, answers: Answers, then: string): P
  * Runs the simulation, motion, recommendation, inspection and decision, and releases the notice. Afterwards, exchange a disc in each
  * direction.
  */
-export async function moveAndPublish(zones: Zones): Promise<void> {
+export async function decideAndPublishAppointment(zones: TestZones): Promise<void> {
   const today = zones.inner.today()
-  const desk = await deskOf(zones, 'officer', '/console/establishment')
+  const desk = await openConsole(zones, 'officer', '/console/establishment')
   await desk.getByRole('row', { name: /农业农村局局长.*空缺 1/ }).waitFor()
   await desk.getByRole('button', { name: '模拟调整' }).click()
-  await fill(desk.getByRole('group', { name: '第1人' }), { 谁: '普永祥', 任什么职位: '金平县农业农村局局长' })
+  await fillForm(desk.getByRole('group', { name: '第1人' }), { 谁: '普永祥', 任什么职位: '金平县农业农村局局长' })
   await desk.getByRole('button', { name: '再加一人' }).click()
-  await fill(desk.getByRole('group', { name: '第2人' }), { 谁: '刘红梅', 任什么职位: '金平县财政局副局长' })
+  await fillForm(desk.getByRole('group', { name: '第2人' }), { 谁: '刘红梅', 任什么职位: '金平县财政局副局长' })
   await desk.getByRole('button', { name: '核对', exact: true }).click()
   await desk
     .getByRole('group', { name: '第2人' })
@@ -58,15 +58,20 @@ export async function moveAndPublish(zones: Zones): Promise<void> {
   await checkBothThemes(desk, 'appointment-simulation')
   await desk.getByRole('button', { name: '就此动议' }).click()
   const motion = desk.locator('form.member-form')
-  await fill(motion, { 任免理由: '局长空缺，该同志熟悉农业农村工作。' })
+  await fillForm(motion, { 任免理由: '局长空缺，该同志熟悉农业农村工作。' })
   await motion.locator('[type=submit]').click()
-  await take(desk, '登记推荐结果', { 哪天推荐的: today, 用的什么方式: ['谈话调研推荐'], 多少人参加: '24', 其中多少人: '21' }, '待考察')
+  await takeStep(desk, '登记推荐结果', { 哪天推荐的: today, 用的什么方式: ['谈话调研推荐'], 多少人参加: '24', 其中多少人: '21' }, '待考察')
   const checks = ['审核干部人事档案', '查核个人有关事项报告', '听取纪检监察机关意见', '核查线索具体的信访举报']
   const report = '政治素质好，熟悉农村，带动香蕉产业有实绩，作风务实。不足是有时急躁。'
-  await take(desk, '提交考察材料', { 考察哪天结束: today, 考察组有谁: '陈思远、和春梅', 凡提四必: checks, 考察材料: report }, '待讨论决定')
+  await takeStep(
+    desk,
+    '提交考察材料',
+    { 考察哪天结束: today, 考察组有谁: '陈思远、和春梅', 凡提四必: checks, 考察材料: report },
+    '待讨论决定',
+  )
 
-  const head = await find(zones, 'head', '待讨论决定')
-  await take(
+  const head = await openTask(zones, 'head', '待讨论决定')
+  await takeStep(
     head,
     '登记会议决定',
     { 哪天开的会: today, 应到会成员几人: '11', 已经回避: '0', 同意几票: '9', 不同意几票: '0', 缓议几票: '1' },
@@ -77,7 +82,7 @@ export async function moveAndPublish(zones: Zones): Promise<void> {
   expect(form.suggestedFilename()).toBe('干部任免审批表-普永祥.xlsx')
 
   await desk.reload()
-  await take(desk, '发布公示', { 有意见向哪里反映: '县委组织部干部监督科，0873-5221234' }, '公示待交换员')
+  await takeStep(desk, '发布公示', { 有意见向哪里反映: '县委组织部干部监督科，0873-5221234' }, '公示待交换员')
   await Promise.all([desk, head].map((page) => page.context().close()))
 }
 
@@ -85,10 +90,10 @@ export async function moveAndPublish(zones: Zones): Promise<void> {
  * Completes the appointment. The extranet's reply must be imported, and the notice must have been there for five working days.
  * @returns the day after probation ends
  */
-export async function takeOffice(zones: Zones): Promise<string> {
+export async function takeOffice(zones: TestZones): Promise<string> {
   await runJobToEnd(zones.inner.app, 'cases.keepTime')
-  const desk = await find(zones, 'officer', '公示期满')
-  await take(desk, '办理任职', { 文号: '金干任〔12〕号', 任职谈话: '罗文英', 选举产生: ['否'] }, '试用期')
+  const desk = await openTask(zones, 'officer', '公示期满')
+  await takeStep(desk, '办理任职', { 文号: '金干任〔12〕号', 任职谈话: '罗文英', 选举产生: ['否'] }, '试用期')
   await desk.getByRole('link', { name: '任职通知' }).waitFor()
   await checkBothThemes(desk, 'appointment-in-office')
   await desk.getByRole('link', { name: '编制职数' }).click()
@@ -98,10 +103,10 @@ export async function takeOffice(zones: Zones): Promise<string> {
 }
 
 /** Confirms the appointment after probation. Call it on or after the day returned by `takeOffice`. */
-export async function confirm(zones: Zones): Promise<void> {
+export async function confirmAppointment(zones: TestZones): Promise<void> {
   await runJobToEnd(zones.inner.app, 'cases.keepTime')
-  const head = await find(zones, 'head', '试用期满')
-  await take(head, '胜任，正式任职', { 考核的结论: '一年来履职情况好，胜任现职。' }, '正式任职')
+  const head = await openTask(zones, 'head', '试用期满')
+  await takeStep(head, '胜任，正式任职', { 考核的结论: '一年来履职情况好，胜任现职。' }, '正式任职')
   await head.getByRole('link', { name: '正式任职通知' }).waitFor()
   await head.context().close()
 }

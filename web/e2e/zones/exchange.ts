@@ -4,24 +4,25 @@ import type { Locator, Page } from 'playwright-core'
 import { expect } from 'vitest'
 import { getExchange, type Zone } from '#contract/core/exchange'
 import { sql } from '#platform'
-import { carry, enterAll } from '../../../server/test/exchange.ts'
+import { transferPackages, applyImportedItems } from '../../../server/test/exchange.ts'
 import { runJobToEnd } from '../../../server/test/passTime.ts'
 import { checkBothThemes } from '../testSite.ts'
-import type { Stage } from '../life/stage.ts'
-import type { Zones } from './stage.ts'
+import type { Scenario } from '../life/scenario.ts'
+import type { TestZones } from './testZones.ts'
 
-const names = { extranet: ['木云生', '谭雪莲'], intranet: ['方志诚', '苏婉清'] } as const
-const atDesk = { size: 'console' } as const
+const officerNames = { extranet: ['木云生', '谭雪莲'], intranet: ['方志诚', '苏婉清'] } as const
+const consoleSize = { size: 'console' } as const
 
 /** Signs the officers in again, because sessions expire when the clock advances. */
-async function officersOf(stage: Stage) {
-  const [maker, approver] = names[stage.app.services.zone]
+async function signInOfficers(stage: Scenario) {
+  const [maker, approver] = officerNames[stage.app.services.zone]
   return { maker: await stage.named(maker, 'EXCHANGE_OFFICER'), approver: await stage.named(approver, 'EXCHANGE_OFFICER') }
 }
 
-const endsOf = ({ outer, inner }: Zones, from: Zone) => (from === 'extranet' ? ([outer, inner] as const) : ([inner, outer] as const))
+const sourceAndTarget = ({ outer, inner }: TestZones, from: Zone) =>
+  from === 'extranet' ? ([outer, inner] as const) : ([inner, outer] as const)
 const button = (page: Page, name: string) => page.getByRole('button', { name: new RegExp(`^${name.split('').join(' ?')}$`) })
-const fromToday = (page: Page, act: string) => page.getByRole('link', { name: act }).click()
+const openTask = (page: Page, label: string) => page.getByRole('link', { name: label }).click()
 
 async function download(page: Page, press: Locator) {
   const [file] = await Promise.all([page.waitForEvent('download'), press.click()])
@@ -29,7 +30,7 @@ async function download(page: Page, press: Locator) {
 }
 
 /** Waits for projections and due jobs, so that all outbound data is ready to pack. */
-async function atRest(stage: Stage): Promise<void> {
+async function waitForJobs(stage: Scenario): Promise<void> {
   const busy = async () => {
     await stage.catchUp()
     return stage.inside((ctx) =>
@@ -45,19 +46,19 @@ async function atRest(stage: Stage): Promise<void> {
 }
 
 /** Pairs the zones. In each, one officer uploads the other zone's card and a second types the fingerprint shown in the other zone. */
-export async function pairZones({ outer, inner }: Zones): Promise<void> {
-  const sit = async (stage: Stage) => {
-    const { maker, approver } = await officersOf(stage)
-    const page = await stage.open(maker, '/console/exchange', atDesk)
+export async function pairZones({ outer, inner }: TestZones): Promise<void> {
+  const downloadCard = async (stage: Scenario) => {
+    const { maker, approver } = await signInOfficers(stage)
+    const page = await stage.open(maker, '/console/exchange', consoleSize)
     const card = await download(page, button(page, '下载本网名片'))
     return { stage, approver, page, card, fingerprint: await page.locator('.facts code').first().innerText() }
   }
-  const [one, other] = await Promise.all([sit(outer), sit(inner)])
+  const [one, other] = await Promise.all([downloadCard(outer), downloadCard(inner)])
   const join = async (here: typeof one, there: typeof one) => {
     await here.page.getByLabel('录入对方名片').setInputFiles(there.card)
     await here.page.getByText('须由另一个人核对指纹').waitFor()
-    const page = await here.stage.open(here.approver, '/console', atDesk)
-    await fromToday(page, '去核对')
+    const page = await here.stage.open(here.approver, '/console', consoleSize)
+    await openTask(page, '去核对')
     await page.getByLabel('对方屏幕上的指纹').fill(there.fingerprint)
     if (here === other) await checkBothThemes(page, 'exchange-pairing')
     await page.getByLabel('对方屏幕上的指纹').press('Enter')
@@ -68,20 +69,23 @@ export async function pairZones({ outer, inner }: Zones): Promise<void> {
 }
 
 /** Transfers all pending data through the UI: pack, second-person approval, download, import and receipt code. */
-export async function byDisc(zones: Zones, from: Zone): Promise<void> {
-  const [here, there] = endsOf(zones, from)
-  await atRest(here)
-  const [{ maker, approver }, { maker: receiver }] = await Promise.all([officersOf(here), officersOf(there)])
+export async function exchangeViaUi(zones: TestZones, from: Zone): Promise<void> {
+  const [source, target] = sourceAndTarget(zones, from)
+  await waitForJobs(source)
+  const [{ maker, approver }, { maker: receiver }] = await Promise.all([signInOfficers(source), signInOfficers(target)])
   expect((await maker.call(getExchange)).waiting, `what waits in the ${from}`).not.toEqual([])
-  const [making, receiving] = await Promise.all([here.open(maker, '/console', atDesk), there.open(receiver, '/console/exchange', atDesk)])
-  await fromToday(making, '去打包')
+  const [making, receiving] = await Promise.all([
+    source.open(maker, '/console', consoleSize),
+    target.open(receiver, '/console/exchange', consoleSize),
+  ])
+  await openTask(making, '去打包')
   await button(making, '打包').click()
   await making.getByText('没有等候打包的内容').waitFor()
-  const made = (await maker.call(getExchange)).packages.filter(({ state }) => state === 'MADE').toReversed()
+  const packages = (await maker.call(getExchange)).packages.filter(({ state }) => state === 'MADE').toReversed()
 
-  const approving = await here.open(approver, '/console', atDesk)
-  await fromToday(approving, '去审批')
-  for (const [n, { number }] of made.entries()) {
+  const approving = await source.open(approver, '/console', consoleSize)
+  await openTask(approving, '去审批')
+  for (const [n, { number }] of packages.entries()) {
     const row = approving.locator('.exchange-row', { hasText: `第 ${number} 号包` })
     await approving
       .getByRole('complementary', { name: `第 ${number} 号包` })
@@ -96,15 +100,15 @@ export async function byDisc(zones: Zones, from: Zone): Promise<void> {
   await approving.getByLabel('对方的八位回执码').press('Enter')
   await approving.getByLabel('对方的八位回执码').waitFor({ state: 'detached' })
   await Promise.all([making, approving, receiving].map((page) => page.context().close()))
-  await enterAll(there)
+  await applyImportedItems(target)
   expect((await receiver.call(getExchange)).refused).toEqual([])
-  await there.catchUp()
+  await target.catchUp()
 }
 
-/** Like `byDisc`, but through the API. Also works when no data is pending. */
-export async function byHttp(zones: Zones, from: Zone): Promise<void> {
-  const [here, there] = endsOf(zones, from)
-  await atRest(here)
-  await carry(here, there, officersOf)
-  await there.catchUp()
+/** Like `exchangeViaUi`, but through the API. Also works when no data is pending. */
+export async function exchangeViaApi(zones: TestZones, from: Zone): Promise<void> {
+  const [source, target] = sourceAndTarget(zones, from)
+  await waitForJobs(source)
+  await transferPackages(source, target, signInOfficers)
+  await target.catchUp()
 }

@@ -3,13 +3,13 @@
  */
 import { readFile } from 'node:fs/promises'
 import { expect } from 'vitest'
-import type { Zones } from './stage.ts'
+import type { TestZones } from './testZones.ts'
 
 /**
  * @param name a member who is on an imported roster and has no file yet
  * @returns the IDs of the new file and its office
  */
-export async function openFileFromRoster({ inner, office }: Zones, name: string) {
+export async function openFileFromRoster({ inner, office }: TestZones, name: string) {
   const page = await inner.open(await inner.named('陈思远', 'PERSONNEL_OFFICER'), '/console/files', { size: 'console' })
   await page.getByRole('button', { name: '档案维护和审核' }).click()
   await page.getByRole('button', { name: '建立档案' }).click()

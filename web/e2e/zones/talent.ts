@@ -9,8 +9,8 @@ import { demoId } from '#modules/directory/organisations'
 import { deskOf } from '../../../server/test/offices.ts'
 import { checkTalent, reviewAll } from '../../../server/test/talent.ts'
 import { checkPage } from '../testSite.ts'
-import type { Stage } from '../life/stage.ts'
-import type { Zones } from './stage.ts'
+import type { Scenario } from '../life/scenario.ts'
+import type { TestZones } from './testZones.ts'
 
 const name = '李阿香'
 
@@ -18,7 +18,7 @@ const name = '李阿香'
  * Submits the application on a phone, then has it recommended and checked.
  * @returns the applicant's page, with the case open
  */
-export async function applyOutside({ outer }: Zones): Promise<Page> {
+export async function applyOnExtranet({ outer }: TestZones): Promise<Page> {
   const phone = await outer.faces.openAs(name, '/services/talent/apply')
   const next = () => phone.locator('.foot button').click()
   await phone.getByLabel('您住在哪里？').fill('金水河村')
@@ -53,22 +53,22 @@ export async function applyOutside({ outer }: Zones): Promise<Page> {
 }
 
 /** Opens the user's task from 今天. */
-async function fromToday(inner: Stage, who: string, role: Role, act: string): Promise<Page> {
+async function openTask(inner: Scenario, who: string, role: Role, label: string): Promise<Page> {
   const page = await inner.open(await inner.named(who, role), '/console', { size: 'console' })
-  await page.getByRole('listitem').filter({ hasText: '人才申报' }).getByRole('link', { name: act }).click()
+  await page.getByRole('listitem').filter({ hasText: '人才申报' }).getByRole('link', { name: label }).click()
   return page
 }
 
 /** Runs the expert review and the decision. The application must already be imported into the intranet. */
-export async function judgeInside({ inner }: Zones): Promise<void> {
+export async function judgeOnIntranet({ inner }: TestZones): Promise<void> {
   const [first, ...others] = ['苏文澜', '木建华', '刀玉兰']
-  const office = await fromToday(inner, '沈立群', 'PERSONNEL_OFFICER', '去请专家')
+  const office = await openTask(inner, '沈立群', 'PERSONNEL_OFFICER', '去请专家')
   for (const reviewer of [first, ...others]) await office.locator('.chip', { hasText: reviewer }).click()
   await checkPage(office, 'talent-giving')
   await office.getByRole('button', { name: '交给专家' }).click()
   await office.getByRole('button', { name: '换专家' }).waitFor()
 
-  const reviewer = await fromToday(inner, first, 'EXPERT', '去评审')
+  const reviewer = await openTask(inner, first, 'EXPERT', '去评审')
   await reviewer.locator('.beside-record').getByLabel('您的意见').selectOption('FOR')
   await reviewer.getByLabel('理由').fill('方法简单，村里学得会。')
   expect(await reviewer.locator('body').innerText()).not.toMatch(/李阿香|残疾人联合会|木建华/)
@@ -78,7 +78,7 @@ export async function judgeInside({ inner }: Zones): Promise<void> {
   for (const other of others)
     await reviewAll(await inner.named(other, 'EXPERT'), demoId('committee', '530000000000'), 'FOR', '基层需要这样的人。')
 
-  const head = await fromToday(inner, '高云霞', 'PERSONNEL_HEAD', '去审定')
+  const head = await openTask(inner, '高云霞', 'PERSONNEL_HEAD', '去审定')
   await head.locator('.beside-record').getByLabel('评审结果').selectOption('CHOSEN')
   await checkPage(head, 'talent-deciding')
   await head.getByRole('button', { name: '审定…' }).click()
@@ -87,7 +87,7 @@ export async function judgeInside({ inner }: Zones): Promise<void> {
 }
 
 /** Checks that the applicant sees the result but no reviewer details. The result must already be imported into the extranet. */
-export async function tellOutside({ outer }: Zones, phone: Page): Promise<void> {
+export async function checkResultOnExtranet({ outer }: TestZones, phone: Page): Promise<void> {
   await outer.catchUp()
   const { pathname } = new URL(phone.url())
   await phone.goto(`${outer.faces.url}/notices`)

@@ -9,17 +9,17 @@ import { levels } from '#contract/intranet/personnel'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
 import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
-import type { Column } from '../../console/ui/list/Rows.tsx'
+import type { Column } from '../../console/ui/list/DataTable.tsx'
 import { newId } from '../../shared/device.ts'
 import { useLocalize, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { PositionForm, UnitForm } from './forms.tsx'
-import { Simulation } from './Simulation.tsx'
+import { MoveSimulation } from './MoveSimulation.tsx'
 
-type Row = ReturnsOf<typeof getEstablishment>['items'][number]
+type PositionRow = ReturnsOf<typeof getEstablishment>['items'][number]
 
-const vacantIn = ({ places, holders, abolishedOn }: Row) => (abolishedOn === null ? places - holders.length : 0)
+const countVacancies = ({ places, holders, abolishedOn }: PositionRow) => (abolishedOn === null ? places - holders.length : 0)
 
 export function EstablishmentPage() {
   const t = useT()
@@ -38,14 +38,14 @@ export function EstablishmentPage() {
     vacant: { type: 'yes', is: 'yes', label: t('appointments.onlyVacant') },
   })
   const { of, vacant } = filters.chosen
-  const items = all.filter((one) => (of ?? one.unitId) === one.unitId && (vacant === undefined || vacantIn(one) > 0))
+  const items = all.filter((one) => (of ?? one.unitId) === one.unitId && (vacant === undefined || countVacancies(one) > 0))
   const chosen = units.filter(({ id }) => (of ?? id) === id)
   const totals = {
     authorised: chosen.reduce((sum, unit) => sum + unit.establishment, 0),
     filled: chosen.reduce((sum, unit) => sum + unit.filled, 0),
-    vacant: items.reduce((sum, one) => sum + Math.max(0, vacantIn(one)), 0),
+    vacant: items.reduce((sum, one) => sum + Math.max(0, countVacancies(one)), 0),
   }
-  const position = (id: string, open: () => void) => ({
+  const positionPane = (id: string, open: () => void) => ({
     title: all.find((one) => one.id === id)?.title ?? t('appointments.addPosition'),
     body: <PositionForm organisationId={organisationId} id={id} unitId={of} units={units} positions={all} onDone={() => open()} />,
   })
@@ -69,14 +69,14 @@ export function EstablishmentPage() {
       adds={{ words: t('appointments.addPosition'), newId, disabled: units.length === 0 }}
       columns={columns}
       beside={{
-        position: (id, open) => request.data && position(id, open),
-        new: (id, open) => request.data && position(id, open),
+        position: (id, open) => request.data && positionPane(id, open),
+        new: (id, open) => request.data && positionPane(id, open),
         unit: (id, open) =>
           request.data && {
             title: t('appointments.unit'),
             body: <UnitForm organisationId={organisationId} id={id} unit={units.find((unit) => unit.id === id)} onDone={() => open()} />,
           },
-        moves: () => ({ title: t('appointments.simulate'), body: <Simulation organisationId={organisationId} /> }),
+        moves: () => ({ title: t('appointments.simulate'), body: <MoveSimulation organisationId={organisationId} /> }),
       }}
     >
       {kin.map((sentence) => (
@@ -88,7 +88,7 @@ export function EstablishmentPage() {
   )
 }
 
-function useColumns(all: readonly Row[]): Column<Row>[] {
+function useColumns(all: readonly PositionRow[]): Column<PositionRow>[] {
   const t = useT()
   return [
     { key: 'title', title: t('appointments.position'), cell: ({ title }) => <b>{title}</b> },
@@ -105,7 +105,7 @@ function useColumns(all: readonly Row[]): Column<Row>[] {
       key: 'vacant',
       title: t('appointments.standing'),
       cell(row) {
-        const count = vacantIn(row)
+        const count = countVacancies(row)
         if (row.abolishedOn !== null) return <StatusBadge tone="calm">{t('appointments.abolished')}</StatusBadge>
         if (count === 0) return <StatusBadge tone="ok">{t('appointments.full')}</StatusBadge>
         return (

@@ -20,17 +20,17 @@ interface Props {
   onDone: () => void
 }
 
-const both = (text: string) => ({ zh: text, en: text })
+const inBothLanguages = (text: string) => ({ zh: text, en: text })
 
 export function UnitForm({ organisationId, id, unit, onDone }: Props & { unit: Establishment['units'][number] | undefined }) {
   const t = useT()
   const saving = useAction(putUnit)
   const [areaCode, setAreaCode] = useState(unit?.areaCode ?? null)
   const form: Form<CompiledCondition> = {
-    name: { words: both(t('appointments.unitName')), type: 'text' },
-    kind: { words: both(t('appointments.unitKind')), type: 'one of', options: unitKinds.words },
-    level: { words: both(t('appointments.unitLevel')), type: 'one of', options: levels.words },
-    establishment: { words: both(t('appointments.authorised')), type: 'number', between: [0, 100_000] },
+    name: { words: inBothLanguages(t('appointments.unitName')), type: 'text' },
+    kind: { words: inBothLanguages(t('appointments.unitKind')), type: 'one of', options: unitKinds.words },
+    level: { words: inBothLanguages(t('appointments.unitLevel')), type: 'one of', options: levels.words },
+    establishment: { words: inBothLanguages(t('appointments.authorised')), type: 'number', between: [0, 100_000] },
   }
   return (
     <CaseForm
@@ -67,26 +67,29 @@ export function PositionForm({ organisationId, id, unitId, units, positions, onD
   const t = useT()
   const saving = useAction(putPosition)
   const position = positions.find((one) => one.id === id)
-  const above = positions.filter((one) => one.id !== id && one.abolishedOn === null)
+  const possibleSuperiors = positions.filter((one) => one.id !== id && one.abolishedOn === null)
   if (position?.abolishedOn) return <p>{t('appointments.abolishedOn', { day: position.abolishedOn })}</p>
   const form: Form<CompiledCondition> = {
     ...(position === undefined && {
       unitId: {
-        words: both(t('appointments.unit')),
+        words: inBothLanguages(t('appointments.unit')),
         type: 'one of',
-        options: Object.fromEntries(units.map((unit) => [unit.id, both(unit.name)])),
+        options: Object.fromEntries(units.map((unit) => [unit.id, inBothLanguages(unit.name)])),
       },
     }),
-    name: { words: both(t('appointments.positionName')), type: 'text' },
-    level: { words: both(t('appointments.level')), type: 'one of', options: levels.words },
-    places: { words: both(t('appointments.places')), type: 'number', between: [1, 1000] },
+    name: { words: inBothLanguages(t('appointments.positionName')), type: 'text' },
+    level: { words: inBothLanguages(t('appointments.level')), type: 'one of', options: levels.words },
+    places: { words: inBothLanguages(t('appointments.places')), type: 'number', between: [1, 1000] },
     reportsTo: {
-      words: both(t('appointments.reportsTo')),
+      words: inBothLanguages(t('appointments.reportsTo')),
       type: 'one of',
-      options: { NOBODY: both(t('appointments.nobody')), ...Object.fromEntries(above.map((one) => [one.id, both(one.title)])) },
+      options: {
+        NOBODY: inBothLanguages(t('appointments.nobody')),
+        ...Object.fromEntries(possibleSuperiors.map((one) => [one.id, inBothLanguages(one.title)])),
+      },
     },
-    leads: { words: both(t('appointments.leads')), type: 'yes/no' },
-    guarded: { words: both(t('appointments.guarded')), type: 'yes/no' },
+    leads: { words: inBothLanguages(t('appointments.leads')), type: 'yes/no' },
+    guarded: { words: inBothLanguages(t('appointments.guarded')), type: 'yes/no' },
   }
   return (
     <div className="stack">
@@ -107,24 +110,24 @@ export function PositionForm({ organisationId, id, unitId, units, positions, onD
           )
         }}
       />
-      {position !== undefined && <Abolishing organisationId={organisationId} id={id} onDone={onDone} />}
+      {position !== undefined && <AbolishPositionButton organisationId={organisationId} id={id} onDone={onDone} />}
     </div>
   )
 }
 
-function Abolishing({ organisationId, id, onDone }: Props) {
+function AbolishPositionButton({ organisationId, id, onDone }: Props) {
   const t = useT()
   const abolishing = useAction(abolishPosition)
-  const [isAsked, setAsked] = useState(false)
+  const [isConfirming, setConfirming] = useState(false)
   if (!usePermission()('decide:personnel', organisationId)) return null
   const abolish = () => void abolishing.run({ params: { organisationId, positionId: id }, body: {} }).then(onDone, () => {})
   return (
     <>
-      {isAsked && <p className="note">{t('appointments.abolishMeans')}</p>}
+      {isConfirming && <p className="note">{t('appointments.abolishMeans')}</p>}
       <FormError problem={abolishing.problem} />
       <p>
-        <Button danger loading={abolishing.busy} onClick={isAsked ? abolish : () => setAsked(true)}>
-          {t(isAsked ? 'appointments.abolishSure' : 'appointments.abolish')}
+        <Button danger loading={abolishing.busy} onClick={isConfirming ? abolish : () => setConfirming(true)}>
+          {t(isConfirming ? 'appointments.abolishSure' : 'appointments.abolish')}
         </Button>
       </p>
     </>

@@ -10,7 +10,7 @@ export const appointments = defineFeature({
       order: 10,
       path: '/appointments',
       needs: ['keep:personnel'],
-      load: async () => (await import('./pages.tsx')).Appointments,
+      load: async () => (await import('./pages.tsx')).CadreAppointmentsPage,
     },
     establishment: {
       title: { zh: '编制职数', en: 'Establishment' },
@@ -28,7 +28,7 @@ export const appointments = defineFeature({
       order: 30,
       path: '/travel',
       needs: ['keep:personnel'],
-      load: async () => (await import('./pages.tsx')).Journeys,
+      load: async () => (await import('./pages.tsx')).CadreTravelPage,
     },
     documents: {
       title: { zh: '证件保管', en: 'Travel documents' },
@@ -37,7 +37,7 @@ export const appointments = defineFeature({
       order: 40,
       path: '/documents',
       needs: ['keep:personnel'],
-      load: async () => (await import('./pages.tsx')).Documents,
+      load: async () => (await import('./pages.tsx')).TravelDocumentsPage,
     },
   },
 })

@@ -3,51 +3,51 @@ import { Button } from 'antd'
 import { getAppointmentForm, listTravelDocuments } from '#contract/intranet/appointments'
 import { formFormats } from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
-import { Work } from '../../console/core/cases/Work.tsx'
-import { Listing } from '../../console/ui/list/Listing.tsx'
-import { Tools } from '../../console/ui/list/ListPage.tsx'
+import { WorkAreaPage } from '../../console/core/cases/WorkAreaPage.tsx'
+import { QueryTable } from '../../console/ui/list/QueryTable.tsx'
+import { ListToolbar } from '../../console/ui/list/ListPage.tsx'
 import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
-import type { Column } from '../../console/ui/list/Rows.tsx'
+import type { Column } from '../../console/ui/list/DataTable.tsx'
 import { useToday } from '../../console/ui/field/today.ts'
 import { FormError } from '../../console/ui/field/Field.tsx'
 import { callForFile } from '../../shared/client.ts'
-import { useFile } from '../../shared/download.ts'
-import { showDay } from '../../shared/dates.ts'
+import { useFileDownload } from '../../shared/download.ts'
+import { formatDate } from '../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Watermark } from '../rights/Watermark.tsx'
 
-export const Appointments = () => <Work only="cadre-appointment" Above={ApprovalForm} />
-export const Journeys = () => <Work only="cadre-travel" />
+export const CadreAppointmentsPage = () => <WorkAreaPage only="cadre-appointment" Above={ApprovalFormDownload} />
+export const CadreTravelPage = () => <WorkAreaPage only="cadre-travel" />
 
-function ApprovalForm(params: { organisationId: string; caseId: string }) {
+function ApprovalFormDownload(params: { organisationId: string; caseId: string }) {
   const t = useT()
-  const taking = useFile((format: (typeof formFormats)[number]) => callForFile(getAppointmentForm, { params, query: { format } }))
+  const download = useFileDownload((format: (typeof formFormats)[number]) => callForFile(getAppointmentForm, { params, query: { format } }))
   return (
     <>
       <p className="buttons">
         <span className="quiet">{t('appointments.form')}</span>
         {formFormats.map((format) => (
-          <Button key={format} size="small" onClick={() => taking.take(format)}>
+          <Button key={format} size="small" onClick={() => download.take(format)}>
             {t(formFormats.words[format])}
           </Button>
         ))}
       </p>
-      <FormError problem={taking.problem} />
+      <FormError problem={download.problem} />
     </>
   )
 }
 
-export function Documents() {
+export function TravelDocumentsPage() {
   const t = useT()
   const request = useOperation(listTravelDocuments, { params: { organisationId: useSession().post?.organisationId ?? '' } })
   const columns = useColumns()
   return (
     <div className="page">
-      <Tools asked={request} note={t('appointments.documentsNote')} />
+      <ListToolbar asked={request} note={t('appointments.documentsNote')} />
       {request.data && <Watermark text={request.data.watermark} />}
-      <Listing
+      <QueryTable
         label={t('appointments.documents')}
         asked={request}
         empty={t('appointments.noDocuments')}
@@ -79,7 +79,7 @@ function useColumns(): Column<ReturnsOf<typeof listTravelDocuments>['items'][num
         dueOn === null ? (
           <StatusBadge tone="ok">{t('appointments.kept')}</StatusBadge>
         ) : (
-          <StatusBadge tone={dueOn < today ? 'late' : 'wait'}>{t('appointments.out', { day: showDay(dueOn, language) })}</StatusBadge>
+          <StatusBadge tone={dueOn < today ? 'late' : 'wait'}>{t('appointments.out', { day: formatDate(dueOn, language) })}</StatusBadge>
         ),
     },
   ]

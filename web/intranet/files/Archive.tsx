@@ -8,42 +8,42 @@ import { FormError } from '../../console/ui/field/Field.tsx'
 import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
 import { usePermission } from '../../console/ui/permissions.ts'
 import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
-import { Why } from '../../console/ui/list/Why.tsx'
+import { RuleExplanation } from '../../console/ui/list/RuleExplanation.tsx'
 import { callForFile } from '../../shared/client.ts'
 import { newId } from '../../shared/device.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
-import { useFile } from '../../shared/download.ts'
-import { type Entering, PaperForm } from './PaperForm.tsx'
-import { Choose, dotted, type Fact, FileForm, type OfFile, question } from './parts.tsx'
+import { useFileDownload } from '../../shared/download.ts'
+import { type PaperDraft, PaperForm } from './PaperForm.tsx'
+import { FilePickerButton, formatDottedDate, type Fact, FileForm, type CadreFileParams, defineField } from './formParts.tsx'
 import { Scans } from './Scans.tsx'
 
-export function Archive({ file, purpose, facts }: { file: OfFile; purpose: Purpose; facts: readonly Fact[] }) {
+export function Archive({ file, purpose, facts }: { file: CadreFileParams; purpose: Purpose; facts: readonly Fact[] }) {
   const t = useT()
   const request = useOperation(getArchive, { params: file, query: { purpose } })
-  const catalogue = useFile(() => callForFile(getArchiveCatalogue, { params: file, query: { purpose } }))
+  const catalogue = useFileDownload(() => callForFile(getArchiveCatalogue, { params: file, query: { purpose } }))
   const photo = useAction(putPortrait)
-  const [entering, setEntering] = useState<Entering>()
+  const [editedPaper, setEditedPaper] = useState<PaperDraft>()
   const [openId, setOpenId] = useState<string>()
   return (
     <QueryBoundary asked={request}>
-      {({ papers, missing, portrait, ages: three, watermark }) => (
+      {({ papers, missing, portrait, ages: threeAges, watermark }) => (
         <>
           <section className="dossier-ages" aria-label={t('dossier.ages')}>
             <ol className="dossier-lines">
-              {three.map((one) => (
-                <Age key={one.age} file={file} one={one} />
+              {threeAges.map((one) => (
+                <AgeRow key={one.age} file={file} one={one} />
               ))}
             </ol>
             <div className="dossier-portrait">
               {portrait !== null && <img src={`data:image/jpeg;base64,${portrait}`} alt={t('dossier.portrait')} />}
-              <Choose
+              <FilePickerButton
                 accept="image/jpeg,image/png"
                 disabled={photo.busy}
                 onFiles={([body]) => body && void photo.run({ params: file, body }).catch(() => {})}
               >
                 {t('dossier.portrait')}
-              </Choose>
+              </FilePickerButton>
             </div>
           </section>
           <FormError problem={photo.problem ?? catalogue.problem} />
@@ -53,11 +53,13 @@ export function Archive({ file, purpose, facts }: { file: OfFile; purpose: Purpo
               <button type="button" className="link" onClick={() => catalogue.take(undefined)}>
                 {t('dossier.printCatalogue')}
               </button>
-              <button type="button" className="link" onClick={() => setEntering({ id: newId() })}>
+              <button type="button" className="link" onClick={() => setEditedPaper({ id: newId() })}>
                 {t('dossier.paper.add')}
               </button>
             </header>
-            {entering && <PaperForm key={entering.id} file={file} facts={facts} paper={entering} onDone={() => setEntering(undefined)} />}
+            {editedPaper && (
+              <PaperForm key={editedPaper.id} file={file} facts={facts} paper={editedPaper} onDone={() => setEditedPaper(undefined)} />
+            )}
             {papers.length === 0 && <p className="quiet">{t('dossier.nothing')}</p>}
             <ol className="dossier-lines">
               {papers.map((paper) => (
@@ -73,12 +75,12 @@ export function Archive({ file, purpose, facts }: { file: OfFile; purpose: Purpo
                       {paper.title}
                     </button>{' '}
                     <span className="quiet">
-                      {dotted(paper.formedOn)} · {t('dossier.paper.scanned', { scanned: paper.scanned, pages: paper.pages })}
+                      {formatDottedDate(paper.formedOn)} · {t('dossier.paper.scanned', { scanned: paper.scanned, pages: paper.pages })}
                     </span>
                     {ages.map(
                       (age) =>
                         paper.states[age] !== undefined && (
-                          <p key={age}>{t(`dossier.paper.says.${age}`, { day: dotted(paper.states[age]) })}</p>
+                          <p key={age}>{t(`dossier.paper.says.${age}`, { day: formatDottedDate(paper.states[age]) })}</p>
                         ),
                     )}
                   </span>
@@ -86,7 +88,7 @@ export function Archive({ file, purpose, facts }: { file: OfFile; purpose: Purpo
                     type="button"
                     className="link"
                     aria-label={t('dossier.correctNamed', { name: paper.title })}
-                    onClick={() => setEntering(paper)}
+                    onClick={() => setEditedPaper(paper)}
                   >
                     {t('dossier.correct')}
                   </button>
@@ -108,7 +110,7 @@ export function Archive({ file, purpose, facts }: { file: OfFile; purpose: Purpo
                     type="button"
                     className="link"
                     aria-label={t('dossier.supplyNamed', { name: wanted.title })}
-                    onClick={() => setEntering({ ...wanted, id: newId(), formedOn: on })}
+                    onClick={() => setEditedPaper({ ...wanted, id: newId(), formedOn: on })}
                   >
                     {t('dossier.supply')}
                   </button>
@@ -124,15 +126,15 @@ export function Archive({ file, purpose, facts }: { file: OfFile; purpose: Purpo
 
 const tones = { PROVED: 'ok', DECIDED: 'ok', UNPROVED: 'calm', CONFLICT: 'late' } as const
 
-function Age({
+function AgeRow({
   file,
   one: { age, years, state, sum, proposed, ruling },
 }: {
-  file: OfFile
+  file: CadreFileParams
   one: ReturnsOf<typeof getArchive>['ages'][number]
 }) {
   const t = useT()
-  const decides = usePermission()('decide:personnel', file.organisationId)
+  const canDecide = usePermission()('decide:personnel', file.organisationId)
   const [rulingId, setRulingId] = useState<string>()
   const { run, busy, problem } = useAction(decideAge)
   const close = () => setRulingId(undefined)
@@ -145,24 +147,24 @@ function Age({
         <StatusBadge tone={tones[state]}>{t(ageStates.words[state])}</StatusBadge>
         <p className="quiet">{t(sum)}</p>
         {ruling && <p>{t('dossier.ruled', { name: ruling.byName, on: ruling.on, day: ruling.day, reason: ruling.reason })}</p>}
-        {state === 'CONFLICT' && !decides && <p>{t('dossier.headDecides')}</p>}
-        {state === 'CONFLICT' && <Why ruleId="CADRE-BIRTHDAY" />}
+        {state === 'CONFLICT' && !canDecide && <p>{t('dossier.headDecides')}</p>}
+        {state === 'CONFLICT' && <RuleExplanation ruleId="CADRE-BIRTHDAY" />}
       </div>
-      {decides && (state === 'CONFLICT' || state === 'DECIDED') && rulingId === undefined && (
+      {canDecide && (state === 'CONFLICT' || state === 'DECIDED') && rulingId === undefined && (
         <Button size="small" type={state === 'CONFLICT' ? 'primary' : 'default'} onClick={() => setRulingId(newId())}>
           {t(state === 'CONFLICT' ? 'dossier.decide' : 'dossier.decideAgain')}
         </Button>
       )}
       {rulingId !== undefined && (
         <FileForm
-          form={{ day: question('dossier.decidedDay', 'day'), reason: question('dossier.reason', 'text') }}
+          form={{ day: defineField('dossier.decidedDay', 'day'), reason: defineField('dossier.reason', 'text') }}
           before={{ day: proposed?.length === 10 ? proposed : undefined }}
           act={t('dossier.decide')}
           busy={busy}
           problem={problem}
           onClose={close}
-          onSend={(said) =>
-            void run({ params: { ...file, rulingId }, body: { age, ...(said as { day: string; reason: string }) } }).then(close, () => {})
+          onSend={(values) =>
+            void run({ params: { ...file, rulingId }, body: { age, ...(values as { day: string; reason: string }) } }).then(close, () => {})
           }
         />
       )}

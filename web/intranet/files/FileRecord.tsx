@@ -7,34 +7,36 @@ import { formFormats, getApprovalForm } from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import { type FactKind, factKinds, type Part, partOf, parts, type Purpose, sexes } from '#contract/intranet/personnel'
 import { FormError } from '../../console/ui/field/Field.tsx'
-import { useAddress } from '../../console/ui/address.ts'
+import { useUrlState } from '../../console/ui/urls.ts'
 import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
-import { Facts } from '../../console/ui/list/Facts.tsx'
+import { DescriptionList } from '../../console/ui/list/DescriptionList.tsx'
 import { callForFile } from '../../shared/client.ts'
 import { newId } from '../../shared/device.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
-import { useFile } from '../../shared/download.ts'
-import { Closed, Opened } from '../rights/rights.tsx'
+import { useFileDownload } from '../../shared/download.ts'
+import { RestrictedSection, UnsealedBanner } from '../rights/access.tsx'
 import { Watermark } from '../rights/Watermark.tsx'
 import { Archive } from './Archive.tsx'
 import { FactForm } from './FactForm.tsx'
-import { Naming } from './Opening.tsx'
-import { type Fact, type OfFile, periodOf, useFactForms } from './parts.tsx'
+import { CadreNameForm } from './NewFileForm.tsx'
+import { type Fact, type CadreFileParams, formatFactPeriod, useFactForms } from './formParts.tsx'
 
 const views = ['facts', 'archive'] as const
 
-export function FileRecord({ file, purpose }: { file: OfFile; purpose: Purpose }) {
+export function FileRecord({ file, purpose }: { file: CadreFileParams; purpose: Purpose }) {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const view = views.find((each) => each === address.get('view')) ?? 'facts'
   const request = useOperation(getCadre, { params: file, query: { purpose } })
-  const form = useFile((format: (typeof formFormats)[number]) => callForFile(getApprovalForm, { params: file, query: { purpose, format } }))
+  const form = useFileDownload((format: (typeof formFormats)[number]) =>
+    callForFile(getApprovalForm, { params: file, query: { purpose, format } }),
+  )
   return (
     <QueryBoundary asked={request}>
-      {(whole) => (
+      {(cadre) => (
         <>
-          <Watermark text={whole.watermark} />
+          <Watermark text={cadre.watermark} />
           <div className="dossier-head">
             <Segmented
               aria-label={t('dossier.title')}
@@ -58,11 +60,11 @@ export function FileRecord({ file, purpose }: { file: OfFile; purpose: Purpose }
           </div>
           <FormError problem={form.problem} />
           {view === 'facts' ? (
-            parts.map((part) => part !== 'ARCHIVE' && <PartOfFile key={part} file={file} whole={whole} part={part} />)
-          ) : whole.closed.includes('ARCHIVE') ? (
-            <Closed part="ARCHIVE" file={file} />
+            parts.map((part) => part !== 'ARCHIVE' && <FileSection key={part} file={file} whole={cadre} part={part} />)
+          ) : cadre.closed.includes('ARCHIVE') ? (
+            <RestrictedSection part="ARCHIVE" file={file} />
           ) : (
-            <Archive file={file} purpose={purpose} facts={whole.facts} />
+            <Archive file={file} purpose={purpose} facts={cadre.facts} />
           )}
         </>
       )}
@@ -70,25 +72,25 @@ export function FileRecord({ file, purpose }: { file: OfFile; purpose: Purpose }
   )
 }
 
-function PartOfFile({ file, whole, part }: { file: OfFile; whole: ReturnsOf<typeof getCadre>; part: Part }) {
+function FileSection({ file, whole, part }: { file: CadreFileParams; whole: ReturnsOf<typeof getCadre>; part: Part }) {
   const t = useT()
   const { answersOf, lineOf } = useFactForms(file.organisationId)
-  const [writing, setWriting] = useState<{ id: string; kind: FactKind; before?: Fact }>()
+  const [editing, setEditing] = useState<{ id: string; kind: FactKind; before?: Fact }>()
   const [naming, setNaming] = useState(false)
-  const address = useAddress()
+  const address = useUrlState()
   const units = useOperation(listUnits, { params: { organisationId: file.organisationId } }).data?.units
   const facts = whole.facts.filter(({ kind }) => partOf[kind] === part)
   const isClosed = whole.closed.includes(part)
   const particulars = part === 'BASIC' ? facts.at(-1) : undefined
   const kinds = factKinds.filter((kind) => partOf[kind] === part)
   // Hide the edit button if the user cannot read one of the fact's fields, because saving would erase that field.
-  const correct = (fact: Fact, words: string) =>
+  const renderEditButton = (fact: Fact, label: string) =>
     !whole.closedFields.some((field) => field.startsWith(`${fact.kind}.`)) && (
       <button
         type="button"
         className="link"
-        aria-label={t('dossier.correctNamed', { name: words })}
-        onClick={() => setWriting({ ...fact, before: fact })}
+        aria-label={t('dossier.correctNamed', { name: label })}
+        onClick={() => setEditing({ ...fact, before: fact })}
       >
         {t('dossier.correct')}
       </button>
@@ -103,30 +105,30 @@ function PartOfFile({ file, whole, part }: { file: OfFile; whole: ReturnsOf<type
           </button>
         )}
         {particulars
-          ? correct(particulars, t(parts.words.BASIC))
+          ? renderEditButton(particulars, t(parts.words.BASIC))
           : (!isClosed || part === 'SEALED') &&
             kinds.map((kind) => (
-              <button key={kind} type="button" className="link" onClick={() => setWriting({ id: newId(), kind })}>
+              <button key={kind} type="button" className="link" onClick={() => setEditing({ id: newId(), kind })}>
                 {t('dossier.add', { kind: t(factKinds.words[kind]) })}
               </button>
             ))}
       </header>
-      {naming && <Naming file={file} before={whole} onDone={() => setNaming(false)} />}
-      {writing && (
+      {naming && <CadreNameForm file={file} before={whole} onDone={() => setNaming(false)} />}
+      {editing && (
         <FactForm
-          key={writing.id}
+          key={editing.id}
           file={file}
-          id={writing.id}
-          kind={writing.kind}
-          before={writing.before}
-          onDone={() => setWriting(undefined)}
+          id={editing.id}
+          kind={editing.kind}
+          before={editing.before}
+          onDone={() => setEditing(undefined)}
         />
       )}
-      {part === 'SEALED' && whole.opening && <Opened organisationId={file.organisationId} opening={whole.opening} />}
+      {part === 'SEALED' && whole.opening && <UnsealedBanner organisationId={file.organisationId} opening={whole.opening} />}
       {isClosed ? (
-        <Closed part={part} file={file} />
+        <RestrictedSection part={part} file={file} />
       ) : part === 'BASIC' ? (
-        <Facts
+        <DescriptionList
           facts={[
             [t('dossier.name'), whole.name],
             [t('dossier.sex'), t(sexes.words[whole.sex])],
@@ -139,7 +141,7 @@ function PartOfFile({ file, whole, part }: { file: OfFile; whole: ReturnsOf<type
         <ol className="dossier-lines">
           {facts.toReversed().map((fact) => (
             <li key={fact.id}>
-              <time>{periodOf(fact)}</time>
+              <time>{formatFactPeriod(fact)}</time>
               <span>
                 {kinds.length > 1 && <b>{t(factKinds.words[fact.kind])}</b>} {lineOf(fact)}
                 {fact.kind === 'REGISTRATION' && units?.flatMap(({ id, name }) => (id === fact.unitId ? ` · ${name}` : []))}{' '}
@@ -149,7 +151,7 @@ function PartOfFile({ file, whole, part }: { file: OfFile; whole: ReturnsOf<type
                   </button>
                 )}
               </span>
-              {correct(fact, lineOf(fact))}
+              {renderEditButton(fact, lineOf(fact))}
             </li>
           ))}
         </ol>

@@ -10,12 +10,12 @@ import { ListPage } from '../../console/ui/list/ListPage.tsx'
 import { newId } from '../../shared/device.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../shared/query.ts'
-import { among } from '../../shared/questions.ts'
+import { optionsFrom } from '../../shared/questions.ts'
 import { useSession } from '../../shared/session.tsx'
-import { usePurpose } from '../rights/rights.tsx'
+import { usePurpose } from '../rights/access.tsx'
 import { Watermark } from '../rights/Watermark.tsx'
 import { FileRecord } from './FileRecord.tsx'
-import { FromLrmx, NewFile } from './Opening.tsx'
+import { LrmxImport, NewFileForm } from './NewFileForm.tsx'
 import './files.css'
 
 export function FilesPage() {
@@ -23,18 +23,23 @@ export function FilesPage() {
   return (
     <>
       <div className="dossier-purpose">{chooser}</div>
-      {purpose !== undefined && <Files purpose={purpose} />}
+      {purpose !== undefined && <CadreFileList purpose={purpose} />}
     </>
   )
 }
 
-function Files({ purpose }: { purpose: Purpose }) {
+function CadreFileList({ purpose }: { purpose: Purpose }) {
   const t = useT()
   const organisationId = useSession().post?.organisationId ?? ''
   const units = useOperation(listUnits, { params: { organisationId } }).data?.units ?? []
   const filters = useFilters({
     q: { type: 'text', label: t('dossier.find') },
-    unitId: { type: 'one of', label: t('dossier.unit'), none: t('dossier.anyUnit'), ...among(units.map(({ id, name }) => [id, name])) },
+    unitId: {
+      type: 'one of',
+      label: t('dossier.unit'),
+      none: t('dossier.anyUnit'),
+      ...optionsFrom(units.map(({ id, name }) => [id, name])),
+    },
     level: { type: 'one of', label: t('dossier.level'), none: t('dossier.anyLevel'), options: levels },
   })
   const request = usePagedOperation(listCadres, { params: { organisationId }, query: { ...filters.chosen, purpose } })
@@ -64,12 +69,12 @@ function Files({ purpose }: { purpose: Purpose }) {
         }),
         new: (cadreId, open) => ({
           title: t('dossier.open'),
-          body: <NewFile file={{ organisationId, cadreId }} onDone={() => open('cadre', cadreId)} />,
+          body: <NewFileForm file={{ organisationId, cadreId }} onDone={() => open('cadre', cadreId)} />,
         }),
         lrmx: (cadreId, open) => ({
           title: t('dossier.lrmx.title'),
           wide: true,
-          body: <FromLrmx file={{ organisationId, cadreId }} onDone={() => open('cadre', cadreId)} />,
+          body: <LrmxImport file={{ organisationId, cadreId }} onDone={() => open('cadre', cadreId)} />,
         }),
       }}
     />

@@ -7,57 +7,67 @@ import type { Purpose } from '#contract/intranet/personnel'
 import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
 import { call, callForFile, type Problem } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
-import type { Paper } from './PaperForm.tsx'
-import { Choose, type OfFile } from './parts.tsx'
+import type { ArchivePaper } from './PaperForm.tsx'
+import { FilePickerButton, type CadreFileParams } from './formParts.tsx'
 
-const atOnce = 2
+const maxConcurrentUploads = 2
 
 /** Draws the watermark into the image itself, so that it shows in both themes and on saved or printed copies. Returns a data URL. */
-async function marked(file: File, watermark: string): Promise<string> {
+async function addWatermark(file: File, watermark: string): Promise<string> {
   const page = await createImageBitmap(file)
   const { width, height } = page
   const canvas = Object.assign(document.createElement('canvas'), { width, height })
-  const pen = canvas.getContext('2d') as CanvasRenderingContext2D
-  const [size, reach] = [Math.max(width, height) / 60, width + height]
-  pen.fillStyle = '#fff'
-  pen.fillRect(0, 0, width, height)
-  pen.drawImage(page, 0, 0)
+  const context = canvas.getContext('2d') as CanvasRenderingContext2D
+  const [size, extent] = [Math.max(width, height) / 60, width + height]
+  context.fillStyle = '#fff'
+  context.fillRect(0, 0, width, height)
+  context.drawImage(page, 0, 0)
   page.close()
-  pen.font = `${size}px ${getComputedStyle(document.body).fontFamily}`
-  pen.fillStyle = 'rgba(128, 128, 128, 0.3)'
-  pen.rotate(-0.42)
-  const step = pen.measureText(watermark).width + 4 * size
-  for (let y = 0; y < reach; y += 8 * size) for (let x = -reach; x < reach; x += step) pen.fillText(watermark, x, y)
+  context.font = `${size}px ${getComputedStyle(document.body).fontFamily}`
+  context.fillStyle = 'rgba(128, 128, 128, 0.3)'
+  context.rotate(-0.42)
+  const step = context.measureText(watermark).width + 4 * size
+  for (let y = 0; y < extent; y += 8 * size) for (let x = -extent; x < extent; x += step) context.fillText(watermark, x, y)
   return canvas.toDataURL('image/jpeg')
 }
 
-export function Scans({ file, paper, purpose, watermark }: { file: OfFile; paper: Paper; purpose: Purpose; watermark: string }) {
+export function Scans({
+  file,
+  paper,
+  purpose,
+  watermark,
+}: {
+  file: CadreFileParams
+  paper: ArchivePaper
+  purpose: Purpose
+  watermark: string
+}) {
   const t = useT()
   const queries = useQueryClient()
   const params = { ...file, paperId: paper.id }
   const [page, setPage] = useState(1)
   const [sending, setSending] = useState<{ done: number; all: number }>()
   const [failed, setFailed] = useState<string[]>([])
-  const waiting = useRef<[page: number, body: File][]>([])
-  const stop = () => void (waiting.current = [])
+  const uploadQueue = useRef<[page: number, body: File][]>([])
+  const stop = () => void (uploadQueue.current = [])
   // Closing the document cancels the queued uploads.
-  useEffect(() => () => void (waiting.current = []), [])
+  useEffect(() => () => void (uploadQueue.current = []), [])
   // Drop a page from the cache as soon as it is no longer displayed.
   const picture = useQuery<string, Problem>({
     queryKey: [getScan.id, params, purpose, page],
-    queryFn: async () => marked(await callForFile(getScan, { params, query: { purpose, page } }), watermark),
+    queryFn: async () => addWatermark(await callForFile(getScan, { params, query: { purpose, page } }), watermark),
     enabled: paper.scanned > 0,
     gcTime: 0,
   })
 
   async function send(files: File[], first: number) {
-    const room = paper.pages - first + 1
-    setFailed(files.length > room ? [t('dossier.scan.tooMany', { count: files.length, first, room })] : [])
-    if (files.length > room) return
-    waiting.current = files.map((body, i) => [first + i, body])
+    const remainingPages = paper.pages - first + 1
+    setFailed(files.length > remainingPages ? [t('dossier.scan.tooMany', { count: files.length, first, room: remainingPages })] : [])
+    if (files.length > remainingPages) return
+    uploadQueue.current = files.map((body, i) => [first + i, body])
     setSending({ done: 0, all: files.length })
     const work = async () => {
-      for (let next = waiting.current.shift(); next !== undefined; next = waiting.current.shift()) {
+      for (let next = uploadQueue.current.shift(); next !== undefined; next = uploadQueue.current.shift()) {
         const [at, body] = next
         await call(putScan, { params, query: { page: at }, body }).catch(({ code, message }: Problem) => {
           setFailed((now) => [...now, t('dossier.scan.failed', { page: at, name: body.name, why: message })])
@@ -66,7 +76,7 @@ export function Scans({ file, paper, purpose, watermark }: { file: OfFile; paper
         setSending((now) => now && { ...now, done: now.done + 1 })
       }
     }
-    await Promise.all(Array.from({ length: atOnce }, work))
+    await Promise.all(Array.from({ length: maxConcurrentUploads }, work))
     setSending(undefined)
     await queries.invalidateQueries()
   }
@@ -79,14 +89,14 @@ export function Scans({ file, paper, purpose, watermark }: { file: OfFile; paper
         {sending === undefined ? (
           <span className="chips">
             {paper.scanned > 0 && (
-              <Choose accept="image/*" onFiles={(files) => void send(files, page)}>
+              <FilePickerButton accept="image/*" onFiles={(files) => void send(files, page)}>
                 {t('dossier.scan.replace')}
-              </Choose>
+              </FilePickerButton>
             )}
             {firstUnscanned !== null && (
-              <Choose accept="image/*" multiple onFiles={(files) => void send(files, firstUnscanned)}>
+              <FilePickerButton accept="image/*" multiple onFiles={(files) => void send(files, firstUnscanned)}>
                 {t('dossier.scan.add', { page: firstUnscanned })}
-              </Choose>
+              </FilePickerButton>
             )}
           </span>
         ) : (

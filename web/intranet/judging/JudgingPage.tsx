@@ -5,14 +5,14 @@ import { decideJudged, getJudged, judgingStates, listJudged, putReviewers, revie
 import type { ReturnsOf } from '#contract/operation'
 import { useDraft } from '../../console/ui/field/draft.ts'
 import { Form } from '../../console/ui/field/Form.tsx'
-import { SomeOf } from '../../console/ui/field/SomeOf.tsx'
+import { CheckboxChips } from '../../console/ui/field/CheckboxChips.tsx'
 import { QueryBoundary } from '../../console/ui/QueryBoundary.tsx'
 import { usePermission } from '../../console/ui/permissions.ts'
-import { Facts } from '../../console/ui/list/Facts.tsx'
+import { DescriptionList } from '../../console/ui/list/DescriptionList.tsx'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
 import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
-import type { Column } from '../../console/ui/list/Rows.tsx'
+import type { Column } from '../../console/ui/list/DataTable.tsx'
 import { dynamicKey, useLocalize, useT } from '../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
@@ -24,7 +24,7 @@ interface Params {
   applicationId: string
 }
 
-interface PartProps {
+interface ApplicationFormProps {
   params: Params
   judged: ReturnsOf<typeof getJudged>
 }
@@ -58,14 +58,14 @@ export function JudgingPage() {
         application: (applicationId) => ({
           title: t('judging.application'),
           wide: true,
-          body: <Judged params={{ organisationId, applicationId }} />,
+          body: <ApplicationDetail params={{ organisationId, applicationId }} />,
         }),
       }}
     />
   )
 }
 
-function Judged({ params }: { params: Params }) {
+function ApplicationDetail({ params }: { params: Params }) {
   const t = useT()
   const localize = useLocalize()
   const isHead = usePermission()('decide:personnel', params.organisationId)
@@ -76,10 +76,10 @@ function Judged({ params }: { params: Params }) {
       {(judged) => {
         const { state, line, track, unit, signers, recommendation, text, reviewers } = judged
         const seated = reviewers.filter((reviewer) => reviewer.seated)
-        const isGiving = state === 'ARRIVED' || (changing && state === 'REVIEWED')
+        const isAssigning = state === 'ARRIVED' || (changing && state === 'REVIEWED')
         return (
           <>
-            <Facts
+            <DescriptionList
               facts={[
                 [t('judging.state'), t(judgingStates.words[state])],
                 [t('judging.applicant'), line],
@@ -87,7 +87,7 @@ function Judged({ params }: { params: Params }) {
                 [t('judging.recommended'), [unit, recommendation].filter(Boolean).join('：')],
                 signers !== '' && [t('judging.signers'), signers],
                 state !== 'WITHDRAWN' && [t('judging.papers'), t('judging.papersOutside')],
-                (!isGiving || judged.isFixed) && [t('judging.text'), text],
+                (!isAssigning || judged.isFixed) && [t('judging.text'), text],
               ]}
             />
             {seated.length > 0 && (
@@ -104,9 +104,9 @@ function Judged({ params }: { params: Params }) {
                 </ul>
               </section>
             )}
-            {isGiving && <Give params={params} judged={judged} onDone={() => setChanging(false)} />}
+            {isAssigning && <AssignReviewersForm params={params} judged={judged} onDone={() => setChanging(false)} />}
             {state === 'REVIEWED' && !changing && <Button onClick={() => setChanging(true)}>{t('judging.change')}</Button>}
-            {state === 'TO_DECIDE' && isHead && <Decide params={params} judged={judged} />}
+            {state === 'TO_DECIDE' && isHead && <DecisionForm params={params} judged={judged} />}
             {(state === 'CHOSEN' || state === 'NOT_CHOSEN') && <p className="quiet">{t('judging.leaves')}</p>}
           </>
         )
@@ -115,14 +115,18 @@ function Judged({ params }: { params: Params }) {
   )
 }
 
-function Give({ params, judged: { id, text, isFixed, least, reviewers }, onDone }: PartProps & { onDone: () => void }) {
+function AssignReviewersForm({
+  params,
+  judged: { id, text, isFixed, least, reviewers },
+  onDone,
+}: ApplicationFormProps & { onDone: () => void }) {
   const t = useT()
   const localize = useLocalize()
-  const giving = useAction(putReviewers)
+  const assigning = useAction(putReviewers)
   const unanswered = reviewers.filter(({ answered }) => !answered)
-  const free = unanswered.filter(({ conflict }) => conflict === null)
-  const barred = unanswered.flatMap(({ name, conflict }) => (conflict === null ? [] : [`${name} ${localize(conflict)}`]))
-  const draft = useDraft(`blinded.${id}`, { text, reviewers: free.filter(({ seated }) => seated).map(({ accountId }) => accountId) })
+  const eligible = unanswered.filter(({ conflict }) => conflict === null)
+  const conflicts = unanswered.flatMap(({ name, conflict }) => (conflict === null ? [] : [`${name} ${localize(conflict)}`]))
+  const draft = useDraft(`blinded.${id}`, { text, reviewers: eligible.filter(({ seated }) => seated).map(({ accountId }) => accountId) })
   return (
     <Form
       label={t('judging.give')}
@@ -132,29 +136,29 @@ function Give({ params, judged: { id, text, isFixed, least, reviewers }, onDone 
         text: !isFixed && { type: 'text', label: t('judging.text'), hint: t('judging.textHint'), longest: 4000, lines: 6, wide: true },
       }}
       toldBelow={{ reviewers: t('judging.reviewers') }}
-      action={giving}
-      onSend={(body) => giving.run({ params, body })}
+      action={assigning}
+      onSend={(body) => assigning.run({ params, body })}
       onDone={onDone}
     >
-      <SomeOf
+      <CheckboxChips
         label={t('judging.choose', { least })}
         hint={
           reviewers.length === 0
             ? t('judging.noReviewers')
-            : barred.length === 0
+            : conflicts.length === 0
               ? undefined
-              : t('judging.barred', { names: barred.join('；') })
+              : t('judging.barred', { names: conflicts.join('；') })
         }
-        wrong={giving.problem?.of('body.reviewers')}
+        wrong={assigning.problem?.of('body.reviewers')}
         chosen={draft.value.reviewers}
-        options={free.map(({ accountId, name, unit }) => ({ value: accountId, name: `${name} · ${unit}` }))}
+        options={eligible.map(({ accountId, name, unit }) => ({ value: accountId, name: `${name} · ${unit}` }))}
         onChange={(chosen) => draft.change({ reviewers: chosen })}
       />
     </Form>
   )
 }
 
-function Decide({ params, judged: { id, name } }: PartProps) {
+function DecisionForm({ params, judged: { id, name } }: ApplicationFormProps) {
   const t = useT()
   const deciding = useAction(decideJudged)
   const draft = useDraft(`judged.${id}`, { result: '' })

@@ -4,17 +4,17 @@ import { declareTies, listMyReviews, putVerdict, reviewerVerdicts } from '#contr
 import type { ReturnsOf } from '#contract/operation'
 import { useDraft } from '../../console/ui/field/draft.ts'
 import { Form } from '../../console/ui/field/Form.tsx'
-import { Facts } from '../../console/ui/list/Facts.tsx'
+import { DescriptionList } from '../../console/ui/list/DescriptionList.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
 import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
-import type { Column } from '../../console/ui/list/Rows.tsx'
+import type { Column } from '../../console/ui/list/DataTable.tsx'
 import { useLocalize, useT } from '../../shared/i18n.ts'
 import { useAction, useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 
-type Mine = ReturnsOf<typeof listMyReviews>
+type MyReviews = ReturnsOf<typeof listMyReviews>
 
-interface PartProps {
+interface ReviewerFormProps {
   organisationId: string
   onDone: () => void
 }
@@ -44,28 +44,28 @@ export function ReviewingPage() {
             seat && {
               title: localize(seat.track),
               wide: true,
-              body: <Review organisationId={organisationId} seat={seat} onDone={onDone} />,
+              body: <ReviewForm organisationId={organisationId} seat={seat} onDone={onDone} />,
             }
           )
         },
         ties: (_mine, open) =>
           declared !== undefined && {
             title: t('judging.declare'),
-            body: <Declare organisationId={organisationId} declared={declared} onDone={() => open()} />,
+            body: <DeclareTiesForm organisationId={organisationId} declared={declared} onDone={() => open()} />,
           },
       }}
     />
   )
 }
 
-function Review({ organisationId, seat, onDone }: PartProps & { seat: Mine['items'][number] }) {
+function ReviewForm({ organisationId, seat, onDone }: ReviewerFormProps & { seat: MyReviews['items'][number] }) {
   const t = useT()
-  const putting = useAction(putVerdict)
+  const saving = useAction(putVerdict)
   const draft = useDraft(`review.${seat.id}`, { verdict: seat.verdict ?? ('' as const), opinion: seat.opinion })
-  const isAside = draft.value.verdict === 'ASIDE'
+  const isRecusing = draft.value.verdict === 'ASIDE'
   return (
     <>
-      <Facts
+      <DescriptionList
         facts={[
           [t('judging.work'), seat.text],
           [t('judging.papers'), t('judging.papersOutside')],
@@ -84,15 +84,15 @@ function Review({ organisationId, seat, onDone }: PartProps & { seat: Mine['item
             options: reviewerVerdicts,
             wide: true,
           },
-          opinion: !isAside && { type: 'text', label: t('judging.opinion'), longest: 2000, lines: 4, wide: true },
+          opinion: !isRecusing && { type: 'text', label: t('judging.opinion'), longest: 2000, lines: 4, wide: true },
         }}
         ready={draft.value.verdict !== ''}
-        sure={isAside && t('judging.asideSure')}
-        action={putting}
+        sure={isRecusing && t('judging.asideSure')}
+        action={saving}
         onSend={({ verdict, opinion }) =>
-          putting.run({
+          saving.run({
             params: { organisationId, seatId: seat.id },
-            body: { verdict: verdict || 'ASIDE', opinion: isAside ? '' : opinion },
+            body: { verdict: verdict || 'ASIDE', opinion: isRecusing ? '' : opinion },
           })
         }
         onDone={onDone}
@@ -101,7 +101,7 @@ function Review({ organisationId, seat, onDone }: PartProps & { seat: Mine['item
   )
 }
 
-function Declare({ organisationId, declared, onDone }: PartProps & Pick<Mine, 'declared'>) {
+function DeclareTiesForm({ organisationId, declared, onDone }: ReviewerFormProps & Pick<MyReviews, 'declared'>) {
   const t = useT()
   const declaring = useAction(declareTies)
   const draft = useDraft(`ties.${organisationId}`, declared ?? { unit: '', ties: '' })
@@ -121,7 +121,7 @@ function Declare({ organisationId, declared, onDone }: PartProps & Pick<Mine, 'd
   )
 }
 
-function useColumns(): Column<Mine['items'][number]>[] {
+function useColumns(): Column<MyReviews['items'][number]>[] {
   const t = useT()
   const localize = useLocalize()
   return [

@@ -1,16 +1,16 @@
 /** Watermarks every intranet page with the user's name, on screen and in print. */
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { showExactly } from '../../shared/dates.ts'
+import { formatTimestamp } from '../../shared/dates.ts'
 import { useSession } from '../../shared/session.tsx'
 import './watermark.css'
 
-const Marks = createContext<(change: (marks: readonly string[]) => readonly string[]) => void>(() => {})
+const WatermarkContext = createContext<(change: (marks: readonly string[]) => readonly string[]) => void>(() => {})
 
 /**
  * Wraps all pages. The default watermark is the user's name and the current minute, which is enough to find the access in the audit log.
  */
-export function Watermarked({ children }: { children: ReactNode }) {
+export function WatermarkProvider({ children }: { children: ReactNode }) {
   const { me } = useSession()
   const [marks, setMarks] = useState<readonly string[]>([])
   const [now, setNow] = useState(Date.now)
@@ -18,9 +18,9 @@ export function Watermarked({ children }: { children: ReactNode }) {
     const timer = setInterval(() => setNow(Date.now()), 60_000)
     return () => clearInterval(timer)
   }, [])
-  const text = marks.at(-1) ?? `${me.name} ${showExactly(now).slice(0, -3)}`
+  const text = marks.at(-1) ?? `${me.name} ${formatTimestamp(now).slice(0, -3)}`
   return (
-    <Marks.Provider value={setMarks}>
+    <WatermarkContext.Provider value={setMarks}>
       {children}
       {createPortal(
         <div className="watermark" aria-hidden>
@@ -30,7 +30,7 @@ export function Watermarked({ children }: { children: ReactNode }) {
         </div>,
         document.body,
       )}
-    </Marks.Provider>
+    </WatermarkContext.Provider>
   )
 }
 
@@ -39,7 +39,7 @@ export function Watermarked({ children }: { children: ReactNode }) {
  * @param text the watermark that the server sent with the data; it includes the access log number
  */
 export function Watermark({ text }: { text: string }) {
-  const change = useContext(Marks)
+  const change = useContext(WatermarkContext)
   useEffect(() => {
     change((marks) => [...marks, text])
     return () => change((marks) => marks.filter((mark) => mark !== text))

@@ -10,7 +10,7 @@ export const rights = defineFeature({
       order: 20,
       path: '/looks',
       needs: ['decide:personnel'],
-      load: async () => (await import('./LooksPage.tsx')).LooksPage,
+      load: async () => (await import('./FileAccessLogPage.tsx')).FileAccessLogPage,
     },
   },
 })

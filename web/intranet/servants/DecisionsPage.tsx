@@ -1,6 +1,13 @@
 /** Lists open and decided cases about civil servants, one procedure at a time. */
-import { Work } from '../../console/core/cases/Work.tsx'
+import { WorkAreaPage } from '../../console/core/cases/WorkAreaPage.tsx'
 
-const kinds = ['grade-promotion', 'servant-registration', 'servant-probation', 'servant-change', 'servant-resignation', 'yearly-assessment']
+const procedureCodes = [
+  'grade-promotion',
+  'servant-registration',
+  'servant-probation',
+  'servant-change',
+  'servant-resignation',
+  'yearly-assessment',
+]
 
-export const DecisionsPage = () => <Work only={kinds} />
+export const DecisionsPage = () => <WorkAreaPage only={procedureCodes} />

@@ -9,7 +9,7 @@ import { useFilters } from '../../console/ui/list/filters.tsx'
 import { callForFile } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
-import { useFile } from '../../shared/download.ts'
+import { useFileDownload } from '../../shared/download.ts'
 import { useOffice } from './office.ts'
 
 const columns = ['all', 'women', 'minorities'] as const
@@ -21,19 +21,19 @@ export function FiguresPage() {
   const { chosen, address } = useFilters({ on: { type: 'day', label: t('servants.asOf') } })
   const input = { params: { organisationId }, query: { on: chosen.on ?? today } }
   const request = useOperation(getServantFigures, input, { keep: true })
-  const book = useFile(() => callForFile(getServantFiguresBook, input))
+  const workbook = useFileDownload(() => callForFile(getServantFiguresBook, input))
   return (
     <div className="page">
       <div className="toolbar">
         <DayField aria-label={t('servants.asOf')} value={input.query.on} onDay={(day) => address.set({ on: day ?? undefined })} />
         <span className="quiet">{t('servants.how')}</span>
         <span className="toolbar-end">
-          <Button type="primary" loading={book.taking !== undefined} onClick={() => book.take('EXCEL')}>
+          <Button type="primary" loading={workbook.taking !== undefined} onClick={() => workbook.take('EXCEL')}>
             {t('servants.excel')}
           </Button>
         </span>
       </div>
-      <FormError problem={book.problem} />
+      <FormError problem={workbook.problem} />
       <QueryBoundary asked={request}>
         {({ tables }) => (
           <div className="headcount">

@@ -7,27 +7,27 @@ import { useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { getRegistrationPaper, listServants } from '#contract/intranet/servants'
 import { addYears } from '#rules'
-import { Beginning } from '../../console/core/cases/Beginning.tsx'
-import { CaseRecord } from '../../console/core/cases/CaseRecord.tsx'
+import { NewCaseForm } from '../../console/core/cases/NewCaseForm.tsx'
+import { CaseDetailPane } from '../../console/core/cases/CaseDetailPane.tsx'
 import { FormError } from '../../console/ui/field/Field.tsx'
 import { useToday } from '../../console/ui/field/today.ts'
-import { Facts } from '../../console/ui/list/Facts.tsx'
+import { DescriptionList } from '../../console/ui/list/DescriptionList.tsx'
 import { useFilters } from '../../console/ui/list/filters.tsx'
 import { ListPage } from '../../console/ui/list/ListPage.tsx'
 import { StatusBadge, type Tone } from '../../console/ui/list/StatusBadge.tsx'
-import type { Column } from '../../console/ui/list/Rows.tsx'
+import type { Column } from '../../console/ui/list/DataTable.tsx'
 import { callForFile } from '../../shared/client.ts'
-import { showDay } from '../../shared/dates.ts'
+import { formatDate } from '../../shared/dates.ts'
 import { dynamicKey, useLanguage, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
-import { useFile } from '../../shared/download.ts'
+import { useFileDownload } from '../../shared/download.ts'
 import { Watermark } from '../rights/Watermark.tsx'
 import { useOffice } from './office.ts'
 
-type Listed = ReturnsOf<typeof listServants>
-type Servant = Listed['items'][number]
+type ServantList = ReturnsOf<typeof listServants>
+type Servant = ServantList['items'][number]
 
-const views = {
+const viewFilters = {
   all: () => true,
   due: ({ next }: Servant, today: string) => next.from !== null && next.from <= today,
   trial: ({ trialUntil }: Servant) => trialUntil !== null,
@@ -44,7 +44,7 @@ export function ServantsPage() {
     view: {
       type: 'one of',
       label: t('servants.view'),
-      options: Object.keys(views) as (keyof typeof views)[],
+      options: Object.keys(viewFilters) as (keyof typeof viewFilters)[],
       nameOf: (view: string) => t(dynamicKey(`servants.views.${view}`)),
       usual: 'all',
       spread: true,
@@ -54,7 +54,7 @@ export function ServantsPage() {
   const { unit, view } = filters.chosen
   const request = useOperation(listServants, { params: { organisationId }, query: { unitId: unit } })
   const { data } = request
-  const items = data?.items.filter((servant) => views[view](servant, today)) ?? []
+  const items = data?.items.filter((servant) => viewFilters[view](servant, today)) ?? []
   return (
     <ListPage
       label={t('servants.title')}
@@ -68,17 +68,17 @@ export function ServantsPage() {
       beside={{
         servant(id, open) {
           const servant = data?.items.find((each) => each.id === id)
-          return servant && { title: servant.name, body: <One servant={servant} onCase={(caseId) => open('case', caseId)} /> }
+          return servant && { title: servant.name, body: <ServantDetail servant={servant} onCase={(caseId) => open('case', caseId)} /> }
         },
-        case: (id) => ({ title: t('servants.case'), body: <CaseRecord organisationId={organisationId} caseId={id} /> }),
+        case: (id) => ({ title: t('servants.case'), body: <CaseDetailPane organisationId={organisationId} caseId={id} /> }),
         new: (_id, open) => ({
           title: t('servants.register'),
-          body: <Beginning organisationId={organisationId} procedure="servant-registration" onOpened={(id) => open('case', id)} />,
+          body: <NewCaseForm organisationId={organisationId} procedure="servant-registration" onOpened={(id) => open('case', id)} />,
         }),
       }}
     >
       {data && <Watermark text={data.watermark} />}
-      {data && (unit === undefined ? <p className="quiet">{t('servants.quota.choose')}</p> : <Quota lines={data.quota} />)}
+      {data && (unit === undefined ? <p className="quiet">{t('servants.quota.choose')}</p> : <QuotaTable lines={data.quota} />)}
     </ListPage>
   )
 }
@@ -90,12 +90,12 @@ function useColumns(): Column<Servant>[] {
     { key: 'name', title: t('servants.name'), cell: ({ name }) => <b>{name}</b> },
     { key: 'unit', title: t('servants.unit'), cell: ({ unitId }) => units.nameOf(unitId), spare: true },
     { key: 'grade', title: t('servants.grade'), cell: ({ grade, offices }) => (grade ? t(grade) : (offices[0] ?? '—')) },
-    { key: 'standing', title: t('servants.standing'), cell: (servant) => <Standing servant={servant} /> },
+    { key: 'standing', title: t('servants.standing'), cell: (servant) => <PromotionStatusBadge servant={servant} /> },
     { key: 'retires', title: t('servants.retires'), cell: ({ retires }) => retires?.month ?? '—', spare: true },
   ]
 }
 
-function Quota({ lines }: { lines: Listed['quota'] }) {
+function QuotaTable({ lines }: { lines: ServantList['quota'] }) {
   const t = useT()
   return (
     <div className="card quota">
@@ -125,7 +125,10 @@ function Quota({ lines }: { lines: Listed['quota'] }) {
   )
 }
 
-function standingOf({ cases, trialUntil, unfit, next: { from, room } }: Servant, today: string): [is: string, tone: Tone, day?: string] {
+function getPromotionStatus(
+  { cases, trialUntil, unfit, next: { from, room } }: Servant,
+  today: string,
+): [is: string, tone: Tone, day?: string] {
   if (cases.length > 0) return ['busy', 'accent']
   if (trialUntil !== null) return ['trial', trialUntil < today ? 'late' : 'calm', trialUntil]
   if (unfit !== null) return ['unfit', 'late']
@@ -134,61 +137,62 @@ function standingOf({ cases, trialUntil, unfit, next: { from, room } }: Servant,
   return room?.met ? ['due', 'ok'] : ['full', 'wait']
 }
 
-function Standing({ servant }: { servant: Servant }) {
+function PromotionStatusBadge({ servant }: { servant: Servant }) {
   const t = useT()
   const language = useLanguage()
-  const [is, tone, day] = standingOf(servant, useToday())
+  const [status, tone, day] = getPromotionStatus(servant, useToday())
   const { grade } = servant.next
   return (
     <StatusBadge tone={tone}>
-      {t(dynamicKey(`servants.is.${is}`), { day: day && showDay(day, language), grade: grade && t(grade) })}
+      {t(dynamicKey(`servants.is.${status}`), { day: day && formatDate(day, language), grade: grade && t(grade) })}
     </StatusBadge>
   )
 }
 
-function One({ servant, onCase }: { servant: Servant; onCase: (caseId: string | undefined) => void }) {
+function ServantDetail({ servant, onCase }: { servant: Servant; onCase: (caseId: string | undefined) => void }) {
   const t = useT()
   const language = useLanguage()
   const today = useToday()
   const { organisationId, units } = useOffice()
-  const [begun, begin] = useState<string>()
+  const [startedProcedure, startProcedure] = useState<string>()
   const { id: cadreId, grade, offices, trialUntil, next, unfit, retires, cases } = servant
-  const paper = useFile(() => callForFile(getRegistrationPaper, { params: { organisationId, cadreId } }))
-  if (begun !== undefined)
+  const paper = useFileDownload(() => callForFile(getRegistrationPaper, { params: { organisationId, cadreId } }))
+  if (startedProcedure !== undefined)
     return (
       <>
-        <h3>{t(dynamicKey(`servants.begin.${begun}`))}</h3>
-        <Beginning
+        <h3>{t(dynamicKey(`servants.begin.${startedProcedure}`))}</h3>
+        <NewCaseForm
           organisationId={organisationId}
-          procedure={begun}
+          procedure={startedProcedure}
           known={{ person: { entryId: cadreId, name: servant.name, organisationId } }}
           onOpened={onCase}
-          onClose={() => begin(undefined)}
+          onClose={() => startProcedure(undefined)}
         />
       </>
     )
-  const [is] = standingOf(servant, today)
-  const main = is === 'due' ? ['grade-promotion'] : is === 'trial' && (trialUntil ?? '') < today ? ['servant-probation'] : []
+  const [status] = getPromotionStatus(servant, today)
+  const primaryProcedures =
+    status === 'due' ? ['grade-promotion'] : status === 'trial' && (trialUntil ?? '') < today ? ['servant-probation'] : []
   return (
     <div className="stack">
-      <Facts
+      <DescriptionList
         facts={[
           [t('servants.unit'), units.nameOf(servant.unitId)],
           offices.length > 0 && [t('servants.office'), offices.join('，')],
           [t('servants.grade'), grade && t(grade)],
-          [t('servants.registeredOn'), showDay(servant.registeredOn, language)],
+          [t('servants.registeredOn'), formatDate(servant.registeredOn, language)],
           [t('servants.retires'), retires && t(retires.sentence)],
         ]}
       />
       <section className="card" aria-label={t('servants.years')}>
-        <Standing servant={servant} />
+        <PromotionStatusBadge servant={servant} />
         {unfit && <p>{t(unfit)}</p>}
         <ol className="reckoning">
           {[...next.lines, ...(next.room ? [next.room.sentence] : [])].map((line) => (
             <li key={line.zh}>{t(line)}</li>
           ))}
         </ol>
-        {is === 'due' && <p className="quiet">{t('servants.noClaim')}</p>}
+        {status === 'due' && <p className="quiet">{t('servants.noClaim')}</p>}
       </section>
       <div className="buttons">
         {cases.map(({ id }) => (
@@ -196,8 +200,8 @@ function One({ servant, onCase }: { servant: Servant; onCase: (caseId: string | 
             {t('servants.openCase')}
           </Button>
         ))}
-        {[...main, 'servant-change', 'servant-resignation'].map((code) => (
-          <Button key={code} type={main.includes(code) ? 'primary' : 'default'} onClick={() => begin(code)}>
+        {[...primaryProcedures, 'servant-change', 'servant-resignation'].map((code) => (
+          <Button key={code} type={primaryProcedures.includes(code) ? 'primary' : 'default'} onClick={() => startProcedure(code)}>
             {t(dynamicKey(`servants.begin.${code}`))}
           </Button>
         ))}

@@ -5,8 +5,8 @@ import { openCase } from '#contract/core/cases'
 import type { ReturnsOf } from '#contract/operation'
 import { getYearlySheet } from '#contract/intranet/servants'
 import { addMonths } from '#rules'
-import { CaseRecord } from '../../console/core/cases/CaseRecord.tsx'
-import { Choice } from '../../console/ui/field/Choice.tsx'
+import { CaseDetailPane } from '../../console/core/cases/CaseDetailPane.tsx'
+import { NativeSelect } from '../../console/ui/field/NativeSelect.tsx'
 import { useDraft } from '../../console/ui/field/draft.ts'
 import { Field, FormError } from '../../console/ui/field/Field.tsx'
 import { useToday } from '../../console/ui/field/today.ts'
@@ -20,17 +20,17 @@ import { Empty } from '../../shared/states.tsx'
 import { Watermark } from '../rights/Watermark.tsx'
 import { useOffice } from './office.ts'
 
-const yearsShown = 6
+const selectableYearCount = 6
 
 export function YearlyPage() {
   const t = useT()
   const { organisationId, asked: office, units } = useOffice()
   // The latest assessment year: the current year in December, otherwise the previous year.
-  const last = Number(addMonths(useToday(), 1).slice(0, 4)) - 1
-  const years = Array.from({ length: yearsShown }, (_, n) => String(last - n))
+  const latestYear = Number(addMonths(useToday(), 1).slice(0, 4)) - 1
+  const years = Array.from({ length: selectableYearCount }, (_, n) => String(latestYear - n))
   const filters = useFilters({
     unit: { type: 'one of', label: t('servants.unit'), usual: units.options[0] ?? '', ...units },
-    year: { type: 'one of', label: t('servants.year'), usual: String(last), options: years, nameOf: String },
+    year: { type: 'one of', label: t('servants.year'), usual: String(latestYear), options: years, nameOf: String },
   })
   const { unit: unitId, year } = filters.chosen
   const request = useOperation(getYearlySheet, { params: { organisationId, unitId, year: Number(year) } }, { enabled: unitId !== '' })
@@ -45,10 +45,10 @@ export function YearlyPage() {
           <div className="stack yearly">
             <Watermark text={sheet.watermark} />
             {sheet.caseId === null ? (
-              <Sheet key={`${unitId} ${year}`} sheet={sheet} unitId={unitId} year={year} />
+              <AssessmentTable key={`${unitId} ${year}`} sheet={sheet} unitId={unitId} year={year} />
             ) : (
               <div className="card">
-                <CaseRecord organisationId={organisationId} caseId={sheet.caseId} />
+                <CaseDetailPane organisationId={organisationId} caseId={sheet.caseId} />
               </div>
             )}
           </div>
@@ -58,21 +58,21 @@ export function YearlyPage() {
   )
 }
 
-function Sheet({ sheet, unitId, year }: { sheet: ReturnsOf<typeof getYearlySheet>; unitId: string; year: string }) {
+function AssessmentTable({ sheet, unitId, year }: { sheet: ReturnsOf<typeof getYearlySheet>; unitId: string; year: string }) {
   const t = useT()
   const { organisationId, units } = useOffice()
   const draft = useDraft<Record<string, string>>(`yearly.${unitId}.${year}`, {})
   const sending = useAction(openCase)
   const [caseId] = useState(newId)
   const rows = sheet.items.map((row) => ({ ...row, is: row.outcome ?? draft.value[row.id] ?? row.may[0] ?? '' }))
-  const open = rows.filter(({ outcome }) => outcome === null)
+  const unassessed = rows.filter(({ outcome }) => outcome === null)
   const { approval = '' } = draft.value
   const { most, sentence } = approval.trim() === '' ? sheet.cap : sheet.approvedCap
   const count = rows.filter(({ is }) => is === 'EXCELLENT').length
   const nameOf = (outcome: string) => t(sheet.outcomes[outcome] ?? { zh: '', en: '' })
   function send() {
     const unit = { entryId: unitId, name: units.nameOf(unitId), organisationId }
-    const answers = { unit, year, approval, outcomes: Object.fromEntries(open.map(({ id, is }) => [id, is])) }
+    const answers = { unit, year, approval, outcomes: Object.fromEntries(unassessed.map(({ id, is }) => [id, is])) }
     void sending.run({ params: { organisationId, caseId }, body: { procedure: 'yearly-assessment', version: 1, answers } }).catch(() => {})
   }
   if (rows.length === 0) return <Empty text={t('servants.nobody')} />
@@ -97,7 +97,7 @@ function Sheet({ sheet, unitId, year }: { sheet: ReturnsOf<typeof getYearlySheet
                 <th scope="row">{name}</th>
                 <td>
                   {outcome === null ? (
-                    <Choice
+                    <NativeSelect
                       aria-label={t('servants.outcomeOf', { name })}
                       value={is}
                       options={may}
@@ -116,7 +116,7 @@ function Sheet({ sheet, unitId, year }: { sheet: ReturnsOf<typeof getYearlySheet
           </tbody>
         </table>
       </div>
-      {open.length > 0 && (
+      {unassessed.length > 0 && (
         <>
           {(count > sheet.cap.most || approval !== '') && (
             <Field label={t('servants.approval')}>

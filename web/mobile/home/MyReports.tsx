@@ -4,8 +4,8 @@
 import { lazy, Suspense } from 'react'
 import { loadLocal } from '../../shared/device.ts'
 
-const Today = lazy(async () => ({ default: (await import('../pages/reports.ts')).Today }))
+const HomeReports = lazy(async () => ({ default: (await import('../pages/reports.ts')).HomeReports }))
 
 export const MyReports = ({ officeId }: { officeId?: string | undefined }) => (
-  <Suspense fallback={null}>{(officeId ?? loadLocal('reports')) !== null && <Today officeId={officeId} />}</Suspense>
+  <Suspense fallback={null}>{(officeId ?? loadLocal('reports')) !== null && <HomeReports officeId={officeId} />}</Suspense>
 )

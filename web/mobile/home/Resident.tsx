@@ -2,42 +2,42 @@
 import { getMyAdmission } from '#contract/membership/admission'
 import { listMyCases } from '#contract/core/cases'
 import { listProcedures } from '#contract/core/procedures'
-import { showDay } from '../../shared/dates.ts'
+import { formatDate } from '../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
-import { dayIn } from '../ui/days.ts'
-import { Rows } from '../ui/Rows.tsx'
+import { findDateValue } from '../ui/days.ts'
+import { LinkList } from '../ui/LinkList.tsx'
 
-const mostShown = 4
+const maxItems = 4
 
 export function Resident() {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const open = useOperation(listMyCases, {}).data?.items.slice(0, mostShown) ?? []
+  const myCases = useOperation(listMyCases, {}).data?.items.slice(0, maxItems) ?? []
   // An applicant for party membership signs in as a resident until admitted.
-  const way = useOperation(getMyAdmission, {}).data
+  const admission = useOperation(getMyAdmission, {}).data
   const procedures =
     useOperation(listProcedures, {})
       .data?.items.filter(({ of, own }) => of === 'place' && own !== null)
-      .slice(0, mostShown) ?? []
+      .slice(0, maxItems) ?? []
   return (
     <>
-      {way && <Rows rows={[{ href: '/me/admission', name: t('mobile.admission.mine'), note: localize(way.stateWords) }]} />}
-      <Rows
+      {admission && <LinkList rows={[{ href: '/me/admission', name: t('mobile.admission.mine'), note: localize(admission.stateWords) }]} />}
+      <LinkList
         label={t('mobile.services.mine')}
-        rows={open.map(({ id, words, name, stateWords, said }) => {
-          const day = dayIn(said)
+        rows={myCases.map(({ id, words, name, stateWords, said }) => {
+          const day = findDateValue(said)
           return {
             href: `/cases/${id}`,
             name: localize(words),
-            note: [name, day && showDay(day, language), localize(stateWords)].filter(Boolean).join(' · '),
+            note: [name, day && formatDate(day, language), localize(stateWords)].filter(Boolean).join(' · '),
           }
         })}
       />
       <section aria-labelledby="offered">
         <h2 id="offered">{t('mobile.services.all')}</h2>
-        <Rows
+        <LinkList
           rows={[
             ...procedures.map(({ code, words, about }) => ({ href: `/services/${code}`, name: localize(words), note: localize(about) })),
             { href: '/services', name: t('mobile.services.search') },

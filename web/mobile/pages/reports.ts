@@ -1,6 +1,6 @@
 import '../../shared/public-services/reports/translations.ts'
 
-export { Today } from '../public-services/reports/Mine.tsx'
-export { Near } from '../public-services/reports/Near.tsx'
-export { OnTheRoad } from '../public-services/reports/OnTheRoad.tsx'
-export { Snap } from '../public-services/reports/Snap.tsx'
+export { HomeReports } from '../public-services/reports/MyReportList.tsx'
+export { NearbyPage } from '../public-services/reports/NearbyPage.tsx'
+export { AssignedReportsPage } from '../public-services/reports/AssignedReportsPage.tsx'
+export { ReportPage } from '../public-services/reports/ReportPage.tsx'

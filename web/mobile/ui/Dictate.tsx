@@ -12,13 +12,13 @@ interface Recogniser extends EventTarget {
   start: () => void
   stop: () => void
 }
-interface Heard extends Event {
+interface RecognitionEvent extends Event {
   resultIndex: number
   results: ArrayLike<ArrayLike<{ transcript: string }> & { isFinal: boolean }>
 }
 type Window = typeof window & { SpeechRecognition?: new () => Recogniser; webkitSpeechRecognition?: new () => Recogniser }
 
-const maker = () => (window as Window).SpeechRecognition ?? (window as Window).webkitSpeechRecognition
+const findRecogniserClass = () => (window as Window).SpeechRecognition ?? (window as Window).webkitSpeechRecognition
 
 export function Dictate({ onText }: { onText: (text: string) => void }) {
   const t = useT()
@@ -30,31 +30,31 @@ export function Dictate({ onText }: { onText: (text: string) => void }) {
     latest.current = onText
   }, [onText])
   useEffect(() => () => recogniser.current?.stop(), [])
-  const Maker = maker()
-  if (Maker === undefined) return null
+  const RecogniserClass = findRecogniserClass()
+  if (RecogniserClass === undefined) return null
 
-  function toggle(Made: new () => Recogniser) {
+  function toggle(Constructor: new () => Recogniser) {
     if (listening) return recogniser.current?.stop()
-    const made = new Made()
-    made.lang = language === 'zh' ? 'zh-CN' : 'en-GB'
-    made.continuous = true
-    made.addEventListener('result', (event) => {
-      const { results, resultIndex } = event as Heard
-      const said = Array.from({ length: results.length - resultIndex }, (_, n) => results[resultIndex + n])
+    const instance = new Constructor()
+    instance.lang = language === 'zh' ? 'zh-CN' : 'en-GB'
+    instance.continuous = true
+    instance.addEventListener('result', (event) => {
+      const { results, resultIndex } = event as RecognitionEvent
+      const transcript = Array.from({ length: results.length - resultIndex }, (_, n) => results[resultIndex + n])
         .filter((result) => result?.isFinal === true)
         .map((result) => result?.[0]?.transcript ?? '')
         .join('')
-      if (said !== '') latest.current(said)
+      if (transcript !== '') latest.current(transcript)
     })
-    made.addEventListener('end', () => setListening(false))
-    made.addEventListener('error', () => setListening(false))
-    recogniser.current = made
-    made.start()
+    instance.addEventListener('end', () => setListening(false))
+    instance.addEventListener('error', () => setListening(false))
+    recogniser.current = instance
+    instance.start()
     setListening(true)
   }
 
   return (
-    <button type="button" className="text" aria-pressed={listening} onClick={() => toggle(Maker)}>
+    <button type="button" className="text" aria-pressed={listening} onClick={() => toggle(RecogniserClass)}>
       <Icon name="listen" />
       {t(listening ? 'mobile.dictate.stop' : 'mobile.dictate.start')}
     </button>

@@ -1,7 +1,7 @@
 /** List of labels and values, each with an optional edit button. Rows without a value are hidden. */
 import type { ReactNode } from 'react'
 import { useT } from '../../shared/i18n.ts'
-import { linked } from '../../shared/linked.tsx'
+import { linkify } from '../../shared/linkify.tsx'
 
 type Fact = readonly [name: string, value: ReactNode, change?: () => void]
 
@@ -15,7 +15,7 @@ export function Facts({ rows }: { rows: readonly Fact[] }) {
           <div key={name}>
             <dt>{name}</dt>
             <dd>
-              {linked(value)}
+              {linkify(value)}
               {change !== undefined && (
                 <button type="button" className="text" aria-label={t('mobile.services.changeOne', { name })} onClick={change}>
                   {t('mobile.services.change')}

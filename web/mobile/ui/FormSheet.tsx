@@ -2,10 +2,10 @@
 import type { ReactNode } from 'react'
 import type { Problem } from '../../shared/client.ts'
 import { useT } from '../../shared/i18n.ts'
-import { type Answers, pathsOf, type Questions } from '../../shared/questions.ts'
+import { type FormState, errorPathsOf, type Questions } from '../../shared/questions.ts'
 import { Fields } from './form/Fields.tsx'
-import { BottomSheet } from './Sheet.tsx'
-import { ErrorMessage } from './Wrong.tsx'
+import { BottomSheet } from './BottomSheet.tsx'
+import { ErrorMessage } from './ErrorMessage.tsx'
 
 interface FormSheetProps<Value> {
   title: string
@@ -16,7 +16,7 @@ interface FormSheetProps<Value> {
   busy: boolean
   problem: Problem | null
   asks?: Questions<Value>
-  answers?: Answers<Value>
+  answers?: FormState<Value>
   /** Error paths of fields in `children`, which display their own errors. */
   fields?: readonly string[]
   onSend: () => Promise<unknown>
@@ -52,7 +52,7 @@ export function FormSheet<Value extends object>(props: FormSheetProps<Value>) {
       >
         {children}
         {answers && <Fields {...answers} asks={asks} wrong={(name) => problem?.of(`body.${name}`)} />}
-        <ErrorMessage problem={problem} except={[...fields, ...pathsOf(asks)]} />
+        <ErrorMessage problem={problem} except={[...fields, ...errorPathsOf(asks)]} />
         <button type="submit" className={`button wide${danger ? ' danger-fill' : ''}`} disabled={busy || !ready}>
           {act}
         </button>

@@ -18,16 +18,16 @@ interface PageProps {
 }
 
 /** The number of navigations that "back" can undo. The router reports them with the events below. */
-let steps = 0
+let historyDepth = 0
 window.addEventListener('pushState', () => {
-  steps += 1
+  historyDepth += 1
 })
 window.addEventListener('popstate', () => {
-  steps = Math.max(0, steps - 1)
+  historyDepth = Math.max(0, historyDepth - 1)
 })
 
 /** The path of the last rendered page. */
-let last = window.location.pathname
+let lastPath = window.location.pathname
 
 export function Page({ title, back, aside, foot, children }: PageProps) {
   const t = useT()
@@ -35,8 +35,8 @@ export function Page({ title, back, aside, foot, children }: PageProps) {
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => {
     // A remount at the same path (after loading) is not a navigation.
-    if (last === window.location.pathname) return
-    last = window.location.pathname
+    if (lastPath === window.location.pathname) return
+    lastPath = window.location.pathname
     window.scrollTo(0, 0)
     heading.current?.focus({ preventScroll: true })
   }, [])
@@ -47,7 +47,7 @@ export function Page({ title, back, aside, foot, children }: PageProps) {
   function goBack(event: MouseEvent) {
     event.preventDefault()
     // Replace the entry page in the history. Otherwise "back" on the parent page would return here in an endless loop.
-    if (steps === 0 && back !== undefined) navigate(back, { replace: true })
+    if (historyDepth === 0 && back !== undefined) navigate(back, { replace: true })
     else window.history.back()
   }
 

@@ -8,11 +8,11 @@ import { Icon } from './Icon.tsx'
 export function Tabs() {
   const t = useT()
   const [path] = useLocation()
-  const work = workTabOf(useSession())
+  const workTab = workTabOf(useSession())
   const tabs = [
     { href: '/', icon: 'home', name: 'today' },
     { href: '/services', icon: 'write', name: 'services' },
-    ...(work === undefined ? [] : [work]),
+    ...(workTab === undefined ? [] : [workTab]),
     { href: '/me', icon: 'person', name: 'me' },
   ] as const
   return (

@@ -16,11 +16,11 @@ export function addMonths(month: string, months: number): string {
   return new Date(Date.UTC(year, number - 1 + months, 1)).toISOString().slice(0, 7)
 }
 
-export const firstOf = (month: string): string => `${month}-01`
-export const lastOf = (month: string): string => addDays(firstOf(addMonths(month, 1)), -1)
+export const firstDayOfMonth = (month: string): string => `${month}-01`
+export const lastDayOfMonth = (month: string): string => addDays(firstDayOfMonth(addMonths(month, 1)), -1)
 
 /** Formats a date as 12月5日 周六, adding the year if it is not the current one. */
-export function showShortDay(day: string, language: Language): string {
+export function formatShortDay(day: string, language: Language): string {
   const year = day.slice(0, 4) === thisYear() ? {} : { year: 'numeric' as const }
   return new Intl.DateTimeFormat(locale(language), {
     timeZone: 'Asia/Shanghai',
@@ -34,16 +34,18 @@ export function showShortDay(day: string, language: Language): string {
 }
 
 /** Formats the weekday, such as 周六. */
-export const showWeekday = (day: string, language: Language): string =>
+export const formatWeekday = (day: string, language: Language): string =>
   new Intl.DateTimeFormat(locale(language), { timeZone: 'Asia/Shanghai', weekday: 'short' }).format(noon(day))
 
 /** Formats a month, such as 2026年12月. */
-export const showMonth = (month: string, language: Language): string =>
-  new Intl.DateTimeFormat(locale(language), { timeZone: 'Asia/Shanghai', year: 'numeric', month: 'long' }).format(noon(firstOf(month)))
+export const formatMonth = (month: string, language: Language): string =>
+  new Intl.DateTimeFormat(locale(language), { timeZone: 'Asia/Shanghai', year: 'numeric', month: 'long' }).format(
+    noon(firstDayOfMonth(month)),
+  )
 
 /** Hour of the day in Asia/Shanghai, 0–23. */
 export const hourNow = (): number => new Date(Date.now() + 8 * 3_600_000).getUTCHours()
 
 /** Finds the first date among a case's form values, such as a booking date. */
-export const dayIn = (said: Readonly<Record<string, unknown>>): string | undefined =>
-  Object.values(said).find((answer): answer is string => typeof answer === 'string' && /^\d{4}-\d\d-\d\d$/.test(answer))
+export const findDateValue = (values: Readonly<Record<string, unknown>>): string | undefined =>
+  Object.values(values).find((answer): answer is string => typeof answer === 'string' && /^\d{4}-\d\d-\d\d$/.test(answer))

@@ -1,4 +1,4 @@
-import { may } from '../party-life/meetings/meeting/gathering.ts'
+import { postHasPermission } from '../party-life/meetings/meeting/gathering.ts'
 import type { Viewer } from './feature.ts'
 
 interface WorkTab {
@@ -12,16 +12,20 @@ interface WorkTab {
  * 全省 or similar for supervisors, and 身边 for residents.
  */
 export function workTabOf({ me, post }: Viewer): WorkTab | undefined {
-  if (may(post, 'score:assessment', post?.organisationId)) return { href: '/sessions', icon: 'list', name: 'assessment' }
-  if (may(post, 'handle:case')) return { href: '/desk', icon: 'list', name: 'desk' }
-  if (may(post, 'read:duty') && !may(post, 'write:gathering') && !may(post, 'attend:gathering'))
+  if (postHasPermission(post, 'score:assessment', post?.organisationId)) return { href: '/sessions', icon: 'list', name: 'assessment' }
+  if (postHasPermission(post, 'handle:case')) return { href: '/desk', icon: 'list', name: 'desk' }
+  if (postHasPermission(post, 'read:duty') && !postHasPermission(post, 'write:gathering') && !postHasPermission(post, 'attend:gathering'))
     return {
       href: '/below',
       icon: 'people',
       name: post?.county.endsWith('0000') ? 'province' : post?.county.endsWith('00') ? 'prefecture' : 'below',
     }
   // Residents and system administrators have no branch.
-  const branch = me.member !== null || may(post, 'write:gathering') || may(post, 'attend:gathering') || may(post, 'read:gathering')
+  const branch =
+    me.member !== null ||
+    postHasPermission(post, 'write:gathering') ||
+    postHasPermission(post, 'attend:gathering') ||
+    postHasPermission(post, 'read:gathering')
   return branch
     ? { href: '/meetings', icon: 'people', name: 'branch' }
     : post === null

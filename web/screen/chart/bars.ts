@@ -5,12 +5,12 @@ import { init, use } from 'echarts/core'
 import { SVGRenderer } from 'echarts/renderers'
 import type { Language } from '../../shared/i18n.ts'
 import type { Theme } from '../../shared/appearance.ts'
-import { themeOf } from './theme.ts'
+import { buildChartTheme } from './theme.ts'
 
 use([BarChart, GridComponent, LegendComponent, SVGRenderer])
 
 /** Chart data. Several series are stacked; a single series has a value label above each bar. */
-export interface Shown {
+export interface BarChartData {
   months: string[]
   bars: { name: string; values: number[] }[]
 }
@@ -25,11 +25,11 @@ const compact = {
  * Draws the chart, and redraws it when the width changes, because the font size scales with the screen.
  * @returns a cleanup function
  */
-export function drawBars(element: HTMLElement, shown: Shown, theme: Theme, language: Language): () => void {
+export function drawBars(element: HTMLElement, data: BarChartData, theme: Theme, language: Language): () => void {
   const draw = () => {
     const { fontSize, fontFamily } = getComputedStyle(document.documentElement)
-    const chart = init(element, themeOf(theme, Number.parseFloat(fontSize), fontFamily), { renderer: 'svg' })
-    chart.setOption(optionOf(shown, compact[language]))
+    const chart = init(element, buildChartTheme(theme, Number.parseFloat(fontSize), fontFamily), { renderer: 'svg' })
+    chart.setOption(buildChartOptions(data, compact[language]))
     return chart
   }
   let chart = draw()
@@ -47,7 +47,7 @@ export function drawBars(element: HTMLElement, shown: Shown, theme: Theme, langu
   }
 }
 
-function optionOf({ months, bars }: Shown, short: Intl.NumberFormat) {
+function buildChartOptions({ months, bars }: BarChartData, short: Intl.NumberFormat) {
   const several = bars.length > 1
   return {
     animation: false,

@@ -1,11 +1,11 @@
 import { useT } from '../../shared/i18n.ts'
-import { attendanceOf } from './parts.ts'
+import { countAttendance } from './attendanceCounts.ts'
 import type { GatheringRecord } from './record.ts'
 
 /** Bar of expected (应到) and present (实到) members. Shows counts only, never names. */
 export function Attendance({ record }: { record: GatheringRecord }) {
   const t = useT()
-  const parts = attendanceOf(record)
+  const parts = countAttendance(record)
   return (
     <section className="attendance" aria-label={t('screen.record.attendance')}>
       <p className="attendance-sum">

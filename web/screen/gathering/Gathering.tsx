@@ -1,32 +1,34 @@
 import { gatheringModes, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
-import { showDay, showMoment, showTime } from '../../shared/dates.ts'
+import { formatDate, formatDateTime, formatTime } from '../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../shared/i18n.ts'
-import { useVerdict } from '../../shared/party-life/meetings/verdicts.ts'
+import { useVerdictStyle } from '../../shared/party-life/meetings/verdicts.ts'
 import { Attendance } from './Attendance.tsx'
-import { stateMarks } from './marks.ts'
-import { Region } from '../Region.tsx'
+import { stateSymbols } from './stateSymbols.ts'
+import { ScrollRegion } from '../ScrollRegion.tsx'
 import type { GatheringRecord } from './record.ts'
 
 /** Shows a gathering's decisions and validity. Never shows the names or reasons of absent members. */
 export function Gathering({ record }: { record: GatheringRecord }) {
   return (
     <>
-      <Facts record={record} />
-      <Body record={record} />
+      <RecordFacts record={record} />
+      <RecordBody record={record} />
     </>
   )
 }
 
-function Facts({ record }: { record: GatheringRecord }) {
+function RecordFacts({ record }: { record: GatheringRecord }) {
   const t = useT()
   const language = useLanguage()
   const unset = t('screen.record.unset')
   const start = record.actualStart ?? record.plannedStart
   const facts = [
-    ['date', showDay(start, language)],
+    ['date', formatDate(start, language)],
     [
       'time',
-      record.actualEnd === null ? showTime(start, language) : `${showTime(start, language)} – ${showTime(record.actualEnd, language)}`,
+      record.actualEnd === null
+        ? formatTime(start, language)
+        : `${formatTime(start, language)} – ${formatTime(record.actualEnd, language)}`,
     ],
     ['place', record.place || unset],
     ['mode', t(gatheringModes.words[record.mode])],
@@ -35,9 +37,9 @@ function Facts({ record }: { record: GatheringRecord }) {
     ['confirmed', record.confirmedByName || unset],
   ] as const
   return (
-    <Region className="record-facts" label={record.organisationName}>
+    <ScrollRegion className="record-facts" label={record.organisationName}>
       <p className="record-state">
-        <i aria-hidden="true">{stateMarks[record.state]}</i> {t(gatheringStates.words[record.state])}
+        <i aria-hidden="true">{stateSymbols[record.state]}</i> {t(gatheringStates.words[record.state])}
       </p>
       <p>{record.segments.map(({ kind }) => t(segmentKinds.words[kind])).join(' · ')}</p>
       {record.lateEntry && <p className="late">▲ {t('screen.record.late', { reason: record.lateReason })}</p>}
@@ -58,22 +60,22 @@ function Facts({ record }: { record: GatheringRecord }) {
           <p className="quiet">{t('screen.record.digestNote')}</p>
         </>
       )}
-    </Region>
+    </ScrollRegion>
   )
 }
 
-function Body({ record }: { record: GatheringRecord }) {
+function RecordBody({ record }: { record: GatheringRecord }) {
   const t = useT()
   const localize = useLocalize()
-  const look = useVerdict()
+  const formatVerdict = useVerdictStyle()
   const language = useLanguage()
   return (
-    <Region className="record-body" label={record.title}>
+    <ScrollRegion className="record-body" label={record.title}>
       <Attendance record={record} />
       {record.verdicts.map((verdict) => (
         <p key={verdict.segmentId} className="verdict">
-          <b className={look(verdict).tone}>
-            {look(verdict).sign} {t(segmentKinds.words[verdict.kind])} {look(verdict).word}
+          <b className={formatVerdict(verdict).tone}>
+            {formatVerdict(verdict).sign} {t(segmentKinds.words[verdict.kind])} {formatVerdict(verdict).word}
           </b>
           <span>{localize(verdict.sentence)}</span>
         </p>
@@ -107,12 +109,12 @@ function Body({ record }: { record: GatheringRecord }) {
       {record.amendments.map((amendment) => (
         <p key={amendment.id}>
           <span className="quiet">
-            {showMoment(amendment.at, language)} {amendment.byName} · {amendment.reason}
+            {formatDateTime(amendment.at, language)} {amendment.byName} · {amendment.reason}
           </span>
           <br />
           <del>{amendment.old}</del> <ins>{amendment.new}</ins>
         </p>
       ))}
-    </Region>
+    </ScrollRegion>
   )
 }

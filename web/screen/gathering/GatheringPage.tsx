@@ -3,16 +3,16 @@ import { getOverview } from '#contract/portal/overview'
 import { useOperation } from '../../shared/query.ts'
 import type { Post } from '../../shared/session.tsx'
 import { Failed, Loading } from '../../shared/states.tsx'
-import { Foot } from '../Foot.tsx'
-import { Head } from '../overview/Head.tsx'
-import { trailOf } from '../overview/trail.ts'
-import { useLive } from '../overview/useLive.ts'
-import { useSteering } from '../steer/useSteering.ts'
-import { useGo } from '../steer/Way.tsx'
+import { ScreenFooter } from '../ScreenFooter.tsx'
+import { ScreenHeader } from '../overview/ScreenHeader.tsx'
+import { buildBreadcrumbs } from '../overview/breadcrumbs.ts'
+import { useLiveUpdates } from '../overview/useLiveUpdates.ts'
+import { useKeyboardNavigation } from '../steer/useKeyboardNavigation.ts'
+import { useScreenNavigate } from '../steer/ScreenLink.tsx'
 import { Gathering } from './Gathering.tsx'
 
 /** Also poll, so that a stalled event stream does not leave old data on the screen. */
-const askAgainMilliseconds = 30_000
+const refetchMilliseconds = 30_000
 
 interface GatheringPageProps {
   post: Post
@@ -22,19 +22,19 @@ interface GatheringPageProps {
 
 /** Live view of one gathering, the last level of the drill-down. Esc returns to its branch. */
 export function GatheringPage({ post, organisationId, gatheringId }: GatheringPageProps) {
-  const go = useGo()
+  const navigate = useScreenNavigate()
   const branch = useOperation(getOverview, { params: { organisationId } })
-  const record = useOperation(getGathering, { params: { organisationId, gatheringId } }, { refetchInterval: askAgainMilliseconds })
-  useLive(
+  const record = useOperation(getGathering, { params: { organisationId, gatheringId } }, { refetchInterval: refetchMilliseconds })
+  useLiveUpdates(
     organisationId,
     () => record.refetch(),
     () => {},
   )
-  useSteering(() => go(`/o/${organisationId}`, gatheringId))
-  const trail = trailOf(post, organisationId, branch.data)
+  useKeyboardNavigation(() => navigate(`/o/${organisationId}`, gatheringId))
+  const trail = buildBreadcrumbs(post, organisationId, branch.data)
   return (
     <div className="board">
-      <Head
+      <ScreenHeader
         trail={trail}
         leaf={record.data && { id: gatheringId, name: record.data.title }}
         freshness={record.data ? { at: record.dataUpdatedAt, lagMilliseconds: 0, broken: record.isError } : null}
@@ -46,7 +46,7 @@ export function GatheringPage({ post, organisationId, gatheringId }: GatheringPa
           <Gathering record={record.data} />
         </main>
       )}
-      <Foot />
+      <ScreenFooter />
     </div>
   )
 }

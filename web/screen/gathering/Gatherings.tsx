@@ -4,9 +4,9 @@ import { dayOf } from '../../shared/dates.ts'
 import { useT } from '../../shared/i18n.ts'
 import { usePagedOperation } from '../../shared/query.ts'
 import { Failed, Loading } from '../../shared/states.tsx'
-import { Way } from '../steer/Way.tsx'
-import { Region } from '../Region.tsx'
-import { stateMarks } from './marks.ts'
+import { ScreenLink } from '../steer/ScreenLink.tsx'
+import { ScrollRegion } from '../ScrollRegion.tsx'
+import { stateSymbols } from './stateSymbols.ts'
 
 interface GatheringsProps {
   organisationId: string
@@ -24,7 +24,7 @@ export function Gatherings({ organisationId, query, title, showBranch = false }:
   if (list.data === undefined) return list.error ? <Failed problem={list.error} retry={() => void list.refetch()} /> : <Loading />
   const items = list.data.items
   return (
-    <Region className="rows" label={title}>
+    <ScrollRegion className="rows" label={title}>
       <h2>{title}</h2>
       {items.length === 0 ? (
         <p className="quiet">{t('screen.list.empty')}</p>
@@ -45,15 +45,15 @@ export function Gatherings({ organisationId, query, title, showBranch = false }:
               <tr key={row.id}>
                 <td>{(row.heldOn ?? dayOf(new Date(row.plannedStart))).slice(query.heldIn === undefined ? 0 : 5)}</td>
                 <th scope="row">
-                  <Way to={`/o/${row.organisationId}/g/${row.id}`} way={row.id}>
+                  <ScreenLink to={`/o/${row.organisationId}/g/${row.id}`} way={row.id}>
                     {row.title}
-                  </Way>
+                  </ScreenLink>
                   <small>
                     {showBranch ? row.organisationName : row.segments.map(({ kind }) => t(segmentKinds.words[kind])).join(' · ')}
                   </small>
                 </th>
                 <td>
-                  <i aria-hidden="true">{stateMarks[row.state]}</i> {t(gatheringStates.words[row.state])}
+                  <i aria-hidden="true">{stateSymbols[row.state]}</i> {t(gatheringStates.words[row.state])}
                 </td>
                 <td>{row.expected === 0 ? '—' : `${row.present} / ${row.expected}`}</td>
               </tr>
@@ -66,6 +66,6 @@ export function Gatherings({ organisationId, query, title, showBranch = false }:
           {t('screen.list.more')}
         </button>
       )}
-    </Region>
+    </ScrollRegion>
   )
 }

@@ -10,8 +10,8 @@ import { dayOf } from '../../shared/dates.ts'
 import { useT } from '../../shared/i18n.ts'
 import { usePagedOperation } from '../../shared/query.ts'
 import { Failed, Loading } from '../../shared/states.tsx'
-import { Region } from '../Region.tsx'
-import { ofAll } from './lines.ts'
+import { ScrollRegion } from '../ScrollRegion.tsx'
+import { allCasesLine } from './lines.ts'
 
 const limit = 20
 
@@ -22,7 +22,7 @@ export function CaseRecords({
   organisationId: string
   figure: { line: string; measure: CaseMeasure }
 }) {
-  const query = { view: measure, system: line === ofAll ? undefined : line, limit }
+  const query = { view: measure, system: line === allCasesLine ? undefined : line, limit }
   const list = usePagedOperation(listCases, { params: { organisationId }, query }, { staleTime: 0 })
   return <Records list={list} rows={list.data?.items} />
 }
@@ -42,7 +42,7 @@ function Records({ list, rows }: RecordsProps) {
   const t = useT()
   if (rows === undefined) return list.error ? <Failed problem={list.error} retry={() => void list.refetch()} /> : <Loading />
   return (
-    <Region className="rows records" label={t('screen.governance.records')}>
+    <ScrollRegion className="rows records" label={t('screen.governance.records')}>
       <table>
         <thead>
           <tr>
@@ -68,6 +68,6 @@ function Records({ list, rows }: RecordsProps) {
           {t('screen.list.more')}
         </button>
       )}
-    </Region>
+    </ScrollRegion>
   )
 }

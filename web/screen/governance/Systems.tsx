@@ -1,17 +1,17 @@
 import { useT } from '../../shared/i18n.ts'
-import { Region } from '../Region.tsx'
+import { ScrollRegion } from '../ScrollRegion.tsx'
 import {
   type Figure,
-  figuresIn,
+  getLineFigures,
   type Governance,
-  hereOf,
-  inDigits,
+  toAreaFigures,
+  formatFigure,
   measureOf,
-  ofAll,
-  ofReports,
-  sizedFor,
+  allCasesLine,
+  reportsLine,
+  digitCountStyle,
   toneOf,
-  valueOf,
+  getFigureValue,
 } from './lines.ts'
 import { useLineName } from './useLineName.ts'
 
@@ -28,27 +28,27 @@ interface SystemsProps {
 export function Systems({ governance, line: chosen, open, onLine, onOpen }: SystemsProps) {
   const t = useT()
   const nameOf = useLineName(governance)
-  const here = hereOf(governance)
-  const size = sizedFor([ofReports, ofAll].flatMap(figuresIn).map((figure) => valueOf(here, figure)))
+  const currentArea = toAreaFigures(governance)
+  const size = digitCountStyle([reportsLine, allCasesLine].flatMap(getLineFigures).map((figure) => getFigureValue(currentArea, figure)))
   const row = (line: string) => (
-    <tr key={line} className={line === ofAll || line === ofReports ? 'systems-sum' : undefined}>
+    <tr key={line} className={line === allCasesLine || line === reportsLine ? 'systems-sum' : undefined}>
       <th scope="row">
         <button type="button" aria-pressed={line === chosen} onClick={() => onLine(line)}>
           {nameOf(line)}
         </button>
       </th>
-      {figuresIn(line).map((figure) => {
-        const value = valueOf(here, figure)
+      {getLineFigures(line).map((figure) => {
+        const value = getFigureValue(currentArea, figure)
         return (
           <td key={figure.measure}>
             <button
               type="button"
               data-tone={toneOf(figure, value)}
-              aria-label={`${nameOf(line)} ${t(measureOf(figure).words)} ${value === null ? t('screen.governance.hidden') : inDigits(value)}`}
+              aria-label={`${nameOf(line)} ${t(measureOf(figure).words)} ${value === null ? t('screen.governance.hidden') : formatFigure(value)}`}
               aria-expanded={open?.line === line && open.measure === figure.measure}
               onClick={() => onOpen(figure)}
             >
-              {inDigits(value)}
+              {formatFigure(value)}
             </button>
           </td>
         )
@@ -60,7 +60,7 @@ export function Systems({ governance, line: chosen, open, onLine, onOpen }: Syst
       <thead>
         <tr>
           <th scope="col">{t('screen.governance.unit')}</th>
-          {figuresIn(first).map((figure) => (
+          {getLineFigures(first).map((figure) => (
             <th key={figure.measure} scope="col">
               {t(measureOf(figure).words)}
             </th>
@@ -71,12 +71,12 @@ export function Systems({ governance, line: chosen, open, onLine, onOpen }: Syst
     </table>
   )
   return (
-    <Region className="systems" label={t('screen.boards.governance')}>
-      {governance.reports !== null && table(ofReports, [])}
+    <ScrollRegion className="systems" label={t('screen.boards.governance')}>
+      {governance.reports !== null && table(reportsLine, [])}
       {table(
-        ofAll,
+        allCasesLine,
         governance.systems.map(({ code }) => code),
       )}
-    </Region>
+    </ScrollRegion>
   )
 }

@@ -1,7 +1,7 @@
 import { useT } from '../../shared/i18n.ts'
-import { Way } from '../steer/Way.tsx'
-import { attendanceShare, count, dutyShare, percent } from './figures.ts'
-import { Region } from '../Region.tsx'
+import { ScreenLink } from '../steer/ScreenLink.tsx'
+import { attendanceShare, formatCount, dutyShare, formatPercent } from './figures.ts'
+import { ScrollRegion } from '../ScrollRegion.tsx'
 import type { Overview } from './figures.ts'
 
 interface ChildTableProps {
@@ -15,7 +15,7 @@ interface ChildTableProps {
 export function ChildTable({ below, now, moved }: ChildTableProps) {
   const t = useT()
   return (
-    <Region className="rows below" label={t('screen.map.children')}>
+    <ScrollRegion className="rows below" label={t('screen.map.children')}>
       <table>
         <caption>{t('screen.opening.order')}</caption>
         <thead>
@@ -31,16 +31,16 @@ export function ChildTable({ below, now, moved }: ChildTableProps) {
           {below.map(({ organisationId, name, ended, measures }) => (
             <tr key={organisationId} className={moved.has(organisationId) ? 'moved' : undefined}>
               <th scope="row">
-                <Way to={`/o/${organisationId}`} way={organisationId}>
+                <ScreenLink to={`/o/${organisationId}`} way={organisationId}>
                   {name}
-                </Way>
+                </ScreenLink>
                 {ended && <small> {t('screen.tile.ended')}</small>}
               </th>
-              {now && <td>{count(measures.members)}</td>}
-              <td>{count(measures.gatherings)}</td>
-              <td>{share(attendanceShare(measures))}</td>
+              {now && <td>{formatCount(measures.members)}</td>}
+              <td>{formatCount(measures.gatherings)}</td>
+              <td>{formatShare(attendanceShare(measures))}</td>
               <td>
-                {share(dutyShare(measures))}
+                {formatShare(dutyShare(measures))}
                 {measures.dutiesMissed > 0 && (
                   <small className="late"> ▲ {t('screen.column.missed', { count: measures.dutiesMissed })}</small>
                 )}
@@ -49,8 +49,8 @@ export function ChildTable({ below, now, moved }: ChildTableProps) {
           ))}
         </tbody>
       </table>
-    </Region>
+    </ScrollRegion>
   )
 }
 
-const share = (value: number | null) => (value === null ? '—' : `${percent(value)} %`)
+const formatShare = (value: number | null) => (value === null ? '—' : `${formatPercent(value)} %`)

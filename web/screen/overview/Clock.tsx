@@ -2,17 +2,17 @@ import { useEffect, useState } from 'react'
 import { useLanguage } from '../../shared/i18n.ts'
 
 const zone = { timeZone: 'Asia/Shanghai' } as const
-const days = {
+const dateFormats = {
   zh: new Intl.DateTimeFormat('zh-CN', { ...zone, year: 'numeric', month: 'long', day: 'numeric', weekday: 'short' }),
   en: new Intl.DateTimeFormat('en-GB', { ...zone, year: 'numeric', month: 'short', day: 'numeric', weekday: 'short' }),
 }
-const time = new Intl.DateTimeFormat('sv-SE', { ...zone, timeStyle: 'medium' })
+const timeFormat = new Intl.DateTimeFormat('sv-SE', { ...zone, timeStyle: 'medium' })
 
 /** Formats a time as 10:02:31, in Asia/Shanghai. */
-export const timeOfDay = (moment: Date): string => time.format(moment)
+export const formatTimeOfDay = (moment: Date): string => timeFormat.format(moment)
 
 /** Returns the current time, updated on each full second, so that it does not drift over days. */
-export function useSeconds(): Date {
+export function useCurrentTime(): Date {
   const [now, setNow] = useState(() => new Date())
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout>
@@ -31,7 +31,7 @@ export function Clock({ label, now }: { label: string; now: Date }) {
   const language = useLanguage()
   return (
     <time className="clock" aria-label={label} dateTime={now.toISOString()}>
-      <span>{days[language].format(now)}</span> <b>{timeOfDay(now)}</b>
+      <span>{dateFormats[language].format(now)}</span> <b>{formatTimeOfDay(now)}</b>
     </time>
   )
 }

@@ -1,14 +1,14 @@
 import { useLanguage, useT } from '../../shared/i18n.ts'
 import { monthName, thisMonth } from '../gathering/month.ts'
-import { attendanceShare, count, dutyShare, percent, seriesOf } from './figures.ts'
+import { attendanceShare, formatCount, dutyShare, formatPercent, seriesOf } from './figures.ts'
 import type { Figure, Overview } from './figures.ts'
-import { Line } from './Line.tsx'
-import type { Opening } from './openings.ts'
+import { Sparkline } from './Sparkline.tsx'
+import type { Metric } from './metrics.ts'
 
 interface CountersProps {
   overview: Overview
-  open: Opening | null
-  onOpen: (opening: Opening) => void
+  open: Metric | null
+  onOpen: (opening: Metric) => void
 }
 
 /**
@@ -26,12 +26,12 @@ export function Counters({ overview, open, onOpen }: CountersProps) {
               {t(`screen.figure.${figure}`)} <span className="quiet">{month}</span>
             </span>
             <span className="counter-value">
-              <b>{value}</b> {value !== nothing && (unit === 'share' ? '%' : t('screen.unit.gatherings'))}
+              <b>{value}</b> {value !== noValue && (unit === 'share' ? '%' : t('screen.unit.gatherings'))}
             </span>
-            <Before figure={figure} overview={overview} />
-            <Note figure={figure} measures={overview.measures} />
+            <LastMonthValue figure={figure} overview={overview} />
+            <CounterNote figure={figure} measures={overview.measures} />
           </button>
-          <SmallLine figure={figure} overview={overview} />
+          <CounterSparkline figure={figure} overview={overview} />
           {figure === 'duties' && <DutyBar measures={overview.measures} />}
         </div>
       ))}
@@ -39,40 +39,40 @@ export function Counters({ overview, open, onOpen }: CountersProps) {
   )
 }
 
-const nothing = '—'
+const noValue = '—'
 
 function countersOf({ measures }: Overview) {
-  const share = (value: number | null) => (value === null ? nothing : percent(value))
+  const share = (value: number | null) => (value === null ? noValue : formatPercent(value))
   return [
     { figure: 'duties', value: share(dutyShare(measures)), unit: 'share' },
-    { figure: 'gatherings', value: count(measures.gatherings), unit: 'count' },
+    { figure: 'gatherings', value: formatCount(measures.gatherings), unit: 'count' },
     { figure: 'attendance', value: share(attendanceShare(measures)), unit: 'share' },
   ] as const
 }
 
 /** Shows the value on the same day last month, because a mid-month figure means little without a comparison. */
-function Before({ figure, overview: { sameDay } }: { figure: Figure; overview: Overview }) {
+function LastMonthValue({ figure, overview: { sameDay } }: { figure: Figure; overview: Overview }) {
   const t = useT()
   if (sameDay === null) return null
   const { gatherings, expected, present, dutiesMet, duties } = sameDay
-  const share = (part: number, all: number) => (all === 0 ? nothing : `${percent(part / all)} %`)
+  const share = (part: number, all: number) => (all === 0 ? noValue : `${formatPercent(part / all)} %`)
   const value =
     figure === 'duties'
       ? share(dutiesMet, duties)
       : figure === 'attendance'
         ? share(present, expected)
-        : `${count(gatherings)} ${t('screen.unit.gatherings')}`
+        : `${formatCount(gatherings)} ${t('screen.unit.gatherings')}`
   return <span className="counter-before">{t('screen.counter.before', { value })}</span>
 }
 
-function Note({ figure, measures }: { figure: Figure; measures: Overview['measures'] }) {
+function CounterNote({ figure, measures }: { figure: Figure; measures: Overview['measures'] }) {
   const t = useT()
   const { dutiesMet, dutiesDue, dutiesMissed, present, expected } = measures
   const note =
     figure === 'duties'
-      ? t('screen.counter.duties', { met: count(dutiesMet), due: count(dutiesDue), missed: count(dutiesMissed) })
+      ? t('screen.counter.duties', { met: formatCount(dutiesMet), due: formatCount(dutiesDue), missed: formatCount(dutiesMissed) })
       : figure === 'attendance'
-        ? t('screen.counter.attendance', { present: count(present), expected: count(expected) })
+        ? t('screen.counter.attendance', { present: formatCount(present), expected: formatCount(expected) })
         : ''
   return note === '' ? null : <span className="counter-note">{note}</span>
 }
@@ -89,15 +89,20 @@ function DutyBar({ measures: { dutiesMet, dutiesDue, dutiesMissed } }: { measure
   )
 }
 
-function SmallLine({ figure, overview }: { figure: Figure; overview: Overview }) {
+function CounterSparkline({ figure, overview }: { figure: Figure; overview: Overview }) {
   const t = useT()
   const { series } = overview
   const values = seriesOf(figure, overview)
   const [first, last] = [series[0], series.at(-1)]
   if (first === undefined || last === undefined) return null
-  const say = (value: number | null | undefined) =>
-    value === null || value === undefined ? t('screen.map.none') : figure === 'duties' ? `${percent(value)} %` : count(value)
-  const label = t('screen.counter.line', { from: first.month, first: say(values[0]), to: last.month, last: say(values.at(-1)) })
+  const formatValue = (value: number | null | undefined) =>
+    value === null || value === undefined ? t('screen.map.none') : figure === 'duties' ? `${formatPercent(value)} %` : formatCount(value)
+  const label = t('screen.counter.line', {
+    from: first.month,
+    first: formatValue(values[0]),
+    to: last.month,
+    last: formatValue(values.at(-1)),
+  })
   const most = figure === 'duties' ? 1 : Math.max(...values.map((value) => value ?? 0))
-  return <Line values={values} most={most} unfinished={last.month === thisMonth()} label={`${t(`screen.line.${figure}`)}: ${label}`} />
+  return <Sparkline values={values} most={most} unfinished={last.month === thisMonth()} label={`${t(`screen.line.${figure}`)}: ${label}`} />
 }

@@ -4,8 +4,8 @@ import { useLocalize, useT } from '../../shared/i18n.ts'
 import { usePagedOperation } from '../../shared/query.ts'
 import { useRuleName } from '../../shared/party-life/duties/ruleName.ts'
 import { Failed, Loading } from '../../shared/states.tsx'
-import { Region } from '../Region.tsx'
-import { Way } from '../steer/Way.tsx'
+import { ScrollRegion } from '../ScrollRegion.tsx'
+import { ScreenLink } from '../steer/ScreenLink.tsx'
 
 interface DutiesProps {
   organisationId: string
@@ -14,7 +14,7 @@ interface DutiesProps {
 }
 
 /** Symbols for met, open and missed duties, so that the state does not depend on colour. */
-const marks = { NOT_APPLICABLE: '', UPCOMING: '○', DUE_SOON: '◐', MET: '●', MET_LATE_ENTRY: '●', MISSED: '▲', EXEMPT: '' } as const
+const stateSymbols = { NOT_APPLICABLE: '', UPCOMING: '○', DUE_SOON: '◐', MET: '●', MET_LATE_ENTRY: '●', MISSED: '▲', EXEMPT: '' } as const
 
 /** Lists duties with their state, explanation and cited article. */
 export function Duties({ organisationId, query }: DutiesProps) {
@@ -30,7 +30,7 @@ export function Duties({ organisationId, query }: DutiesProps) {
   // Duties that do not apply come last.
   const items = [...all.filter(({ state }) => state !== 'NOT_APPLICABLE'), ...all.filter(({ state }) => state === 'NOT_APPLICABLE')]
   return (
-    <Region className="rows duties" label={t('screen.duties.title')}>
+    <ScrollRegion className="rows duties" label={t('screen.duties.title')}>
       <h2>{t('screen.duties.title')}</h2>
       {items.length === 0 && <p className="quiet">{t('screen.duties.empty')}</p>}
       <ul>
@@ -38,15 +38,15 @@ export function Duties({ organisationId, query }: DutiesProps) {
           <li key={`${duty.organisationId} ${duty.ruleId} ${duty.period}`}>
             <p>
               <b className={duty.state === 'MISSED' ? 'late' : undefined}>
-                {marks[duty.state]} {t(dutyStates.words[duty.state])}
+                {stateSymbols[duty.state]} {t(dutyStates.words[duty.state])}
               </b>{' '}
               {nameOf(duty)}
               {query.reach === 'below' && (
                 <>
                   {' · '}
-                  <Way to={`/o/${duty.organisationId}`} way={duty.organisationId}>
+                  <ScreenLink to={`/o/${duty.organisationId}`} way={duty.organisationId}>
                     {duty.organisationName}
-                  </Way>
+                  </ScreenLink>
                 </>
               )}
             </p>
@@ -61,6 +61,6 @@ export function Duties({ organisationId, query }: DutiesProps) {
           {t('screen.list.more')}
         </button>
       )}
-    </Region>
+    </ScrollRegion>
   )
 }

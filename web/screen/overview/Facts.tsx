@@ -1,13 +1,13 @@
 import { useT } from '../../shared/i18n.ts'
 import { thisMonth } from '../gathering/month.ts'
-import { count } from './figures.ts'
+import { formatCount } from './figures.ts'
 import type { Overview } from './figures.ts'
-import type { Opening } from './openings.ts'
+import type { Metric } from './metrics.ts'
 
 interface FactsProps {
   overview: Overview
-  open: Opening | null
-  onOpen: (opening: Opening) => void
+  open: Metric | null
+  onOpen: (opening: Metric) => void
 }
 
 /** Summary row with today's activity and the size of the organisation. Selecting a figure opens its details. */
@@ -15,11 +15,11 @@ export function Facts({ overview, open, onOpen }: FactsProps) {
   const t = useT()
   const { begun, signIns, branches, members, floating } = overview.measures
   const facts = [
-    ['todayGatherings', count(begun)],
-    ['todaySignIns', count(signIns)],
-    ['branches', count(branches)],
-    ['members', count(members)],
-    ['floating', floating === null ? null : count(floating)],
+    ['todayGatherings', formatCount(begun)],
+    ['todaySignIns', formatCount(signIns)],
+    ['branches', formatCount(branches)],
+    ['members', formatCount(members)],
+    ['floating', floating === null ? null : formatCount(floating)],
   ] as const
   return (
     <section className="figures" aria-label={t('screen.facts.title')}>

@@ -7,33 +7,33 @@ import { useT } from '../../shared/i18n.ts'
 import { useOperation } from '../../shared/query.ts'
 import type { Post } from '../../shared/session.tsx'
 import { Empty, Failed, Loading } from '../../shared/states.tsx'
-import { Boards } from '../Boards.tsx'
-import { Foot } from '../Foot.tsx'
+import { BoardSwitcher } from '../BoardSwitcher.tsx'
+import { ScreenFooter } from '../ScreenFooter.tsx'
 import { Gatherings } from '../gathering/Gatherings.tsx'
 import { monthEnd, thisMonth } from '../gathering/month.ts'
-import { useSteering } from '../steer/useSteering.ts'
-import { useGo } from '../steer/Way.tsx'
+import { useKeyboardNavigation } from '../steer/useKeyboardNavigation.ts'
+import { useScreenNavigate } from '../steer/ScreenLink.tsx'
 import { ChildTable } from './ChildTable.tsx'
 import { Counters } from './Counters.tsx'
 import { Duties } from './Duties.tsx'
 import { Facts } from './Facts.tsx'
 import type { Figure, Overview } from './figures.ts'
-import { Head } from './Head.tsx'
-import { Help } from './Help.tsx'
-import { Just } from './Just.tsx'
+import { ScreenHeader } from './ScreenHeader.tsx'
+import { NeedsHelpList } from './NeedsHelpList.tsx'
+import { ActivityFeed } from './ActivityFeed.tsx'
 import { MonthChoice } from './MonthChoice.tsx'
-import { isMonthly, type Opening } from './openings.ts'
-import { OpeningPanel } from './OpeningPanel.tsx'
-import { Shades } from './Shades.tsx'
+import { isMonthly, type Metric } from './metrics.ts'
+import { MetricPanel } from './MetricPanel.tsx'
+import { TileLegend } from './TileLegend.tsx'
 import { Tile } from './Tile.tsx'
-import { mostTiles, TileMap } from './TileMap.tsx'
-import { goUp, trailOf } from './trail.ts'
-import { useHappenings } from './useHappenings.ts'
-import { useLive } from './useLive.ts'
-import { useMoved } from './useMoved.ts'
+import { maxTiles, TileMap } from './TileMap.tsx'
+import { navigateToParent, buildBreadcrumbs } from './breadcrumbs.ts'
+import { useActivityFeed } from './useActivityFeed.ts'
+import { useLiveUpdates } from './useLiveUpdates.ts'
+import { useChangedChildren } from './useChangedChildren.ts'
 
 /** Also poll, so that a stalled event stream does not leave old data on the screen. */
-const askAgainMilliseconds = 15_000
+const refetchMilliseconds = 15_000
 
 interface OverviewPageProps {
   post: Post
@@ -42,76 +42,76 @@ interface OverviewPageProps {
 
 /** Live dashboard for an organisation and its descendants: tiles, counters, activity feed and drill-down links. */
 export function OverviewPage({ post, organisationId }: OverviewPageProps) {
-  const go = useGo()
+  const navigate = useScreenNavigate()
   const queries = useQueryClient()
   const [month, setMonth] = useState<string>()
   const [figure, setFigure] = useState<Figure>('duties')
-  const [opened, setOpened] = useState<{ at: string; opening: Opening } | null>(null)
+  const [opened, setOpened] = useState<{ at: string; opening: Metric } | null>(null)
   // The detail panel is shown only for the organisation where it was opened.
   const opening = opened?.at === organisationId ? opened.opening : null
   const query = useOperation(
     getOverview,
     { params: { organisationId }, query: month === undefined ? {} : { month } },
-    { refetchInterval: askAgainMilliseconds },
+    { refetchInterval: refetchMilliseconds },
   )
-  const happenings = useHappenings(organisationId)
-  useLive(
+  const activity = useActivityFeed(organisationId)
+  useLiveUpdates(
     organisationId,
     () =>
       Promise.all([
         query.refetch(),
         ...[listGatherings, listDuties].map(({ id }) => queries.refetchQueries({ queryKey: [id], type: 'active' })),
       ]),
-    happenings.tell,
+    activity.tell,
   )
   const overview = query.data
-  const moved = useMoved(overview)
-  const trail = trailOf(post, organisationId, overview)
-  const open = (to: Opening) => {
+  const changedIds = useChangedChildren(overview)
+  const trail = buildBreadcrumbs(post, organisationId, overview)
+  const open = (to: Metric) => {
     setOpened(to === opening ? null : { at: organisationId, opening: to })
     // Member and branch counts exist only for today, so switch to the current month.
     if (!isMonthly(to)) setMonth(undefined)
   }
-  useSteering(() => (opening === null ? goUp(trail, go) : setOpened(null)))
+  useKeyboardNavigation(() => (opening === null ? navigateToParent(trail, navigate) : setOpened(null)))
 
   return (
     <div className="board">
-      <Head
+      <ScreenHeader
         trail={trail}
         freshness={overview ? { at: query.dataUpdatedAt, lagMilliseconds: overview.asOf.lagMilliseconds, broken: query.isError } : null}
       >
         {overview && <MonthChoice month={overview.month} onMonth={setMonth} />}
-        <Boards post={post} organisationId={organisationId} shown="party" />
-      </Head>
+        <BoardSwitcher post={post} organisationId={organisationId} shown="party" />
+      </ScreenHeader>
       {overview === undefined ? (
         <main className="notice">{query.error ? <Failed problem={query.error} retry={() => void query.refetch()} /> : <Loading />}</main>
       ) : (
         <main className="board-main">
           <div className="stage">
             {opening === null ? (
-              <Below overview={overview} figure={figure} onFigure={setFigure} moved={moved} />
+              <ChildOrganisations overview={overview} figure={figure} onFigure={setFigure} moved={changedIds} />
             ) : (
-              <OpeningPanel key={opening} opening={opening} overview={overview} onClose={() => setOpened(null)} />
+              <MetricPanel key={opening} opening={opening} overview={overview} onClose={() => setOpened(null)} />
             )}
           </div>
           <div className="side">
             <Counters overview={overview} open={opening} onOpen={open} />
-            {overview.children.length > 0 && <Help organisationId={organisationId} />}
-            {happenings.problem ? (
-              <Failed problem={happenings.problem} retry={() => void happenings.list.refetch()} />
+            {overview.children.length > 0 && <NeedsHelpList organisationId={organisationId} />}
+            {activity.problem ? (
+              <Failed problem={activity.problem} retry={() => void activity.list.refetch()} />
             ) : (
-              <Just key={organisationId} happenings={happenings.items} within={overview.shortName} />
+              <ActivityFeed key={organisationId} happenings={activity.items} within={overview.shortName} />
             )}
           </div>
           <Facts overview={overview} open={opening} onOpen={open} />
         </main>
       )}
-      <Foot />
+      <ScreenFooter />
     </div>
   )
 }
 
-interface BelowProps {
+interface ChildOrganisationsProps {
   overview: Overview
   figure: Figure
   onFigure: (figure: Figure) => void
@@ -119,7 +119,7 @@ interface BelowProps {
 }
 
 /** Shows child organisations as tiles, or as a table if they are many or all branches. For a branch, shows its gatherings and duties. */
-function Below({ overview, figure, onFigure, moved }: BelowProps) {
+function ChildOrganisations({ overview, figure, onFigure, moved }: ChildOrganisationsProps) {
   const t = useT()
   const { children, organisationId, month, name } = overview
   if (children.length === 0 && overview.measures.branches === 0) return <Empty text={t('screen.map.empty')} />
@@ -131,7 +131,7 @@ function Below({ overview, figure, onFigure, moved }: BelowProps) {
       </div>
     )
   }
-  if (children.length > mostTiles || children.every((child) => child.children === 0))
+  if (children.length > maxTiles || children.every((child) => child.children === 0))
     return <ChildTable below={children} now={month === thisMonth()} moved={moved} />
   return (
     <TileMap
@@ -141,7 +141,7 @@ function Below({ overview, figure, onFigure, moved }: BelowProps) {
         <Tile key={child.organisationId} child={child} place={place} figure={figure} moved={moved.has(child.organisationId)} />
       )}
     >
-      <Shades figure={figure} onFigure={onFigure} />
+      <TileLegend figure={figure} onFigure={onFigure} />
     </TileMap>
   )
 }

@@ -1,13 +1,13 @@
 import { dynamicKey, useT } from '../../shared/i18n.ts'
-import { Way } from '../steer/Way.tsx'
-import { attendanceShare, count, dutyShare, percent, shadeOf } from './figures.ts'
+import { ScreenLink } from '../steer/ScreenLink.tsx'
+import { attendanceShare, formatCount, dutyShare, formatPercent, shadeOf } from './figures.ts'
 import type { Figure, Measures, Overview } from './figures.ts'
-import type { Place } from '../../shared/directory/maps/places.ts'
+import type { TilePosition } from '../../shared/directory/maps/tileLayout.ts'
 
 interface TileProps {
   child: Overview['children'][number]
   /** Position on the map. Without one, tiles are laid out in reading order. */
-  place: Place | undefined
+  place: TilePosition | undefined
   figure: Figure
   moved: boolean
 }
@@ -18,7 +18,7 @@ export function Tile({ child, place, figure, moved }: TileProps) {
   const { measures } = child
   const name = place === undefined ? child.shortName : t(dynamicKey(`screen.place.${place.code}`))
   return (
-    <Way
+    <ScreenLink
       to={`/o/${child.organisationId}`}
       way={child.organisationId}
       className={`tile shade-${shadeOf(figure, measures) ?? 'none'}${moved ? ' moved' : ''}`}
@@ -29,24 +29,26 @@ export function Tile({ child, place, figure, moved }: TileProps) {
       <span className="tile-name">{name}</span>
       {measures.branches > 0 && (
         <span className="tile-figure">
-          <b>{headline(figure, measures)}</b>
-          {figure !== 'gatherings' && headline(figure, measures) !== '—' && '%'}
+          <b>{formatHeadline(figure, measures)}</b>
+          {figure !== 'gatherings' && formatHeadline(figure, measures) !== '—' && '%'}
         </span>
       )}
-      <span className="tile-note">{moved ? t('screen.tile.moved') : child.ended ? t('screen.tile.ended') : note(figure, measures, t)}</span>
-    </Way>
+      <span className="tile-note">
+        {moved ? t('screen.tile.moved') : child.ended ? t('screen.tile.ended') : formatNote(figure, measures, t)}
+      </span>
+    </ScreenLink>
   )
 }
 
-function note(figure: Figure, measures: Measures, t: ReturnType<typeof useT>): string {
+function formatNote(figure: Figure, measures: Measures, t: ReturnType<typeof useT>): string {
   if (measures.branches === 0) return t('screen.tile.none')
-  if (figure === 'attendance') return t('screen.tile.present', { count: count(measures.present) })
-  if (figure === 'gatherings') return t('screen.tile.branches', { count: count(measures.branches) })
-  return t('screen.tile.gatherings', { count: count(measures.gatherings) })
+  if (figure === 'attendance') return t('screen.tile.present', { count: formatCount(measures.present) })
+  if (figure === 'gatherings') return t('screen.tile.branches', { count: formatCount(measures.branches) })
+  return t('screen.tile.gatherings', { count: formatCount(measures.gatherings) })
 }
 
-function headline(figure: Figure, measures: Measures): string {
-  if (figure === 'gatherings') return count(measures.gatherings)
+function formatHeadline(figure: Figure, measures: Measures): string {
+  if (figure === 'gatherings') return formatCount(measures.gatherings)
   const share = figure === 'duties' ? dutyShare(measures) : attendanceShare(measures)
-  return share === null ? '—' : percent(share)
+  return share === null ? '—' : formatPercent(share)
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type MeasureName, measureNames } from '#contract/portal/measures'
-import { attendanceShare, dutyShare, movedChildren, percent, seriesOf, shadeOf } from './figures.ts'
+import { attendanceShare, dutyShare, findChangedChildren, formatPercent, seriesOf, shadeOf } from './figures.ts'
 import type { Measures, Overview } from './figures.ts'
 
 const measures: Measures = {
@@ -36,12 +36,12 @@ test('uses five shades and reserves the highest for 100 per cent', () => {
 })
 
 test('never rounds a percentage up to 100', () => {
-  expect(percent(0.9999)).toBe('99.9')
-  expect(percent(1)).toBe('100.0')
-  expect(percent(0)).toBe('0.0')
+  expect(formatPercent(0.9999)).toBe('99.9')
+  expect(formatPercent(1)).toBe('100.0')
+  expect(formatPercent(0)).toBe('0.0')
 })
 
-function overview(id: string, gatherings: number): Overview {
+function createOverview(id: string, gatherings: number): Overview {
   const child = {
     organisationId: `${id}-child`,
     name: '红河州委',
@@ -68,9 +68,9 @@ function overview(id: string, gatherings: number): Overview {
 }
 
 test('reports a child as changed only if its numbers differ within the same organisation', () => {
-  expect(movedChildren(overview('a', 25), overview('a', 25))).toEqual([])
-  expect(movedChildren(overview('a', 25), overview('a', 26))).toEqual(['a-child'])
-  expect(movedChildren(overview('a', 25), overview('b', 26))).toEqual([])
+  expect(findChangedChildren(createOverview('a', 25), createOverview('a', 25))).toEqual([])
+  expect(findChangedChildren(createOverview('a', 25), createOverview('a', 26))).toEqual(['a-child'])
+  expect(findChangedChildren(createOverview('a', 25), createOverview('b', 26))).toEqual([])
 })
 
 test('the sparkline series matches the selected figure', () => {
@@ -78,10 +78,10 @@ test('the sparkline series matches the selected figure', () => {
     { month: '2026-10', gatherings: 3, present: 20, dutiesMet: 3, dutiesMissed: 1 },
     { month: '2026-11', gatherings: 2, present: 12, dutiesMet: 30, dutiesMissed: 2 },
   ]
-  const shown = { series, measures, month: '2026-11' }
-  expect([seriesOf('gatherings', shown), seriesOf('attendance', shown)]).toEqual([
+  const data = { series, measures, month: '2026-11' }
+  expect([seriesOf('gatherings', data), seriesOf('attendance', data)]).toEqual([
     [3, 2],
     [20, 12],
   ])
-  expect(seriesOf('duties', shown), 'the month shown ends where its figure stands').toEqual([0.75, dutyShare(measures)])
+  expect(seriesOf('duties', data), 'the month shown ends where its figure stands').toEqual([0.75, dutyShare(measures)])
 })

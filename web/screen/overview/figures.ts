@@ -30,7 +30,7 @@ export function gatheringsPerBranch({ gatherings, branches }: Measures): number 
 }
 
 /** Thresholds between shades. They are closer together near 100%, which has its own shade. */
-const shareSteps = [0.5, 0.75, 0.9, 1]
+const shadeThresholds = [0.5, 0.75, 0.9, 1]
 
 /** Returns a tile's shade from 0 to 4, or null without data. For gatherings it is the number per branch, capped at 4. */
 export function shadeOf(figure: Figure, measures: Measures): number | null {
@@ -39,7 +39,7 @@ export function shadeOf(figure: Figure, measures: Measures): number | null {
     return each === null ? null : Math.min(4, Math.floor(each))
   }
   const share = figure === 'duties' ? dutyShare(measures) : attendanceShare(measures)
-  return share === null ? null : shareSteps.filter((step) => share >= step).length
+  return share === null ? null : shadeThresholds.filter((step) => share >= step).length
 }
 
 /**
@@ -48,41 +48,41 @@ export function shadeOf(figure: Figure, measures: Measures): number | null {
  */
 export function seriesOf(
   figure: Figure,
-  { series, month: shown, measures }: Pick<Overview, 'series' | 'month' | 'measures'>,
+  { series, month: selectedMonth, measures }: Pick<Overview, 'series' | 'month' | 'measures'>,
 ): (number | null)[] {
   if (figure === 'gatherings') return series.map(({ gatherings }) => gatherings)
   if (figure === 'attendance') return series.map(({ present }) => present)
   return series.map(({ month, dutiesMet, dutiesMissed }) =>
-    dutyShare({ dutiesMet, dutiesMissed, dutiesDue: month === shown ? measures.dutiesDue : 0 }),
+    dutyShare({ dutiesMet, dutiesMissed, dutiesDue: month === selectedMonth ? measures.dutiesDue : 0 }),
   )
 }
 
-const whole = new Intl.NumberFormat('zh-CN', { maximumFractionDigits: 0 })
+const integerFormat = new Intl.NumberFormat('zh-CN', { maximumFractionDigits: 0 })
 
 /** Formats a count with thousands separators: 1284 → `1,284`. */
-export function count(value: number): string {
-  return whole.format(value)
+export function formatCount(value: number): string {
+  return integerFormat.format(value)
 }
 
 /** Formats a share as a percentage with one decimal. Never rounds up to 100: 0.9996 → `99.9`. */
-export function percent(share: number): string {
+export function formatPercent(share: number): string {
   const tenths = share >= 1 ? 1000 : Math.min(999, Math.round(share * 1000))
   return (tenths / 10).toFixed(1)
 }
 
 /** Returns the IDs of children whose gatherings, attendance or duties differ between two responses for the same organisation and month. */
-export function movedChildren(before: Overview, now: Overview): string[] {
+export function findChangedChildren(before: Overview, now: Overview): string[] {
   if (before.organisationId !== now.organisationId || before.month !== now.month) return []
   const earlier = new Map(before.children.map((child) => [child.organisationId, child.measures]))
   return now.children
     .filter(({ organisationId, measures }) => {
       const old = earlier.get(organisationId)
-      return old !== undefined && moved(old, measures)
+      return old !== undefined && hasChanged(old, measures)
     })
     .map(({ organisationId }) => organisationId)
 }
 
-function moved(old: Measures, now: Measures): boolean {
+function hasChanged(old: Measures, now: Measures): boolean {
   return (
     old.gatherings !== now.gatherings ||
     old.present !== now.present ||

@@ -5,21 +5,21 @@ import type { Box } from './boxes.ts'
 const box = (left: number, top: number, width = 90, height = 50): Box => ({ left, top, width, height })
 
 /** Two rows, 0 1 / 2 3. The lower row is shifted right by half a tile. */
-const bricks: Box[] = [box(0, 0), box(100, 0), box(50, 60), box(150, 60)]
+const staggeredTiles: Box[] = [box(0, 0), box(100, 0), box(50, 60), box(150, 60)]
 
 test('left and right stay in the same row', () => {
-  expect(nextBox(bricks, 0, 'ArrowRight')).toBe(1)
-  expect(nextBox(bricks, 3, 'ArrowLeft')).toBe(2)
+  expect(nextBox(staggeredTiles, 0, 'ArrowRight')).toBe(1)
+  expect(nextBox(staggeredTiles, 3, 'ArrowLeft')).toBe(2)
 })
 
 test('up and down move to the nearest tile', () => {
-  expect(nextBox(bricks, 1, 'ArrowDown')).toBe(2)
-  expect(nextBox(bricks, 2, 'ArrowUp')).toBe(0)
+  expect(nextBox(staggeredTiles, 1, 'ArrowDown')).toBe(2)
+  expect(nextBox(staggeredTiles, 2, 'ArrowUp')).toBe(0)
 })
 
 test('returns -1 at the edge', () => {
-  expect(nextBox(bricks, 0, 'ArrowLeft')).toBe(-1)
-  expect(nextBox(bricks, 2, 'ArrowDown')).toBe(-1)
+  expect(nextBox(staggeredTiles, 0, 'ArrowLeft')).toBe(-1)
+  expect(nextBox(staggeredTiles, 2, 'ArrowDown')).toBe(-1)
 })
 
 test('moves through table rows one at a time regardless of their width', () => {

@@ -27,29 +27,30 @@ export function nextBox(boxes: readonly Box[], from: number, key: ArrowKey): num
   const { axis, sign } = arrows[key]
   const start = boxes[from]
   if (start === undefined) return -1
-  const here = { x: across(start), y: down(start) }
-  const side = axis === 'x' ? 'y' : 'x'
+  const origin = { x: xInterval(start), y: yInterval(start) }
+  const crossAxis = axis === 'x' ? 'y' : 'x'
   let best = -1
-  let least = Infinity
+  let minDistance = Infinity
   for (const [index, box] of boxes.entries()) {
-    const there = { x: across(box), y: down(box) }
-    const along = (there[axis].middle - here[axis].middle) * sign
-    const beyond = sign > 0 ? there[axis].from >= here[axis].middle : there[axis].to <= here[axis].middle
+    const candidate = { x: xInterval(box), y: yInterval(box) }
+    const along = (candidate[axis].middle - origin[axis].middle) * sign
+    const beyond = sign > 0 ? candidate[axis].from >= origin[axis].middle : candidate[axis].to <= origin[axis].middle
     if (index === from || along < 1 || !beyond) continue
-    const aside = gap(here[side], there[side]) * 3 + Math.abs(here[side].middle - there[side].middle) / 4
-    const distance = gap(here[axis], there[axis]) + aside + along / 100
-    if (distance < least) [best, least] = [index, distance]
+    const crossCost =
+      gap(origin[crossAxis], candidate[crossAxis]) * 3 + Math.abs(origin[crossAxis].middle - candidate[crossAxis].middle) / 4
+    const distance = gap(origin[axis], candidate[axis]) + crossCost + along / 100
+    if (distance < minDistance) [best, minDistance] = [index, distance]
   }
   return best
 }
 
-interface Stretch {
+interface Interval {
   from: number
   to: number
   middle: number
 }
 
-const stretch = (from: number, length: number): Stretch => ({ from, to: from + length, middle: from + length / 2 })
-const across = (box: Box) => stretch(box.left, box.width)
-const down = (box: Box) => stretch(box.top, box.height)
-const gap = (a: Stretch, b: Stretch) => Math.max(0, a.from - b.to, b.from - a.to)
+const toInterval = (from: number, length: number): Interval => ({ from, to: from + length, middle: from + length / 2 })
+const xInterval = (box: Box) => toInterval(box.left, box.width)
+const yInterval = (box: Box) => toInterval(box.top, box.height)
+const gap = (a: Interval, b: Interval) => Math.max(0, a.from - b.to, b.from - a.to)

@@ -1,21 +1,21 @@
 /** Scans QR codes with the device's camera while mounted. No image is stored or sent. */
 import { useEffect, useRef, useState } from 'react'
-import { loadReader } from './reader.ts'
+import { loadQrDecoder } from './reader.ts'
 import './camera.css'
 
 /** Side of the scanned centre square. A 69-module code that fills 60% of it gets five pixels per module. */
-const lookPixels = 640
+const scanPixels = 640
 /** Crop factors, used in rotation. The smaller crops magnify a distant code. */
 const zooms = [1, 0.8, 0.62] as const
 /** Pause between scans, to keep the page responsive. */
-const restMilliseconds = 60
+const scanPauseMilliseconds = 60
 
-type State = 'ASKING' | 'SEEING' | 'DENIED' | 'NONE' | 'BUSY'
+type CameraState = 'ASKING' | 'SEEING' | 'DENIED' | 'NONE' | 'BUSY'
 
 /** The video's accessible name, and a message for each state without video. */
-export type CameraWords = Record<Exclude<State, 'SEEING'> | 'name', string>
+export type CameraLabels = Record<Exclude<CameraState, 'SEEING'> | 'name', string>
 
-function whyNot(error: unknown): State {
+function stateFromError(error: unknown): CameraState {
   const { name } = error as Error
   if (name === 'NotAllowedError' || name === 'SecurityError') return 'DENIED'
   return name === 'NotReadableError' || name === 'AbortError' ? 'BUSY' : 'NONE'
@@ -24,55 +24,55 @@ function whyNot(error: unknown): State {
 interface CameraProps {
   /** Called for every successful scan, so many times per second for the same code. */
   onText: (text: string) => void
-  words: CameraWords
+  words: CameraLabels
 }
 
 export function Camera({ onText, words }: CameraProps) {
   const video = useRef<HTMLVideoElement>(null)
-  const tell = useRef(onText)
+  const onTextRef = useRef(onText)
   useEffect(() => {
-    tell.current = onText
+    onTextRef.current = onText
   })
-  const [state, setState] = useState<State>('ASKING')
+  const [state, setState] = useState<CameraState>('ASKING')
   useEffect(() => {
-    let shown = true
+    let isMounted = true
     let stream: MediaStream | undefined
     let timer: ReturnType<typeof setTimeout> | undefined
-    let looks = 0
+    let scanCount = 0
     const canvas = document.createElement('canvas')
-    canvas.width = lookPixels
-    canvas.height = lookPixels
-    const pen = canvas.getContext('2d', { willReadFrequently: true })
+    canvas.width = scanPixels
+    canvas.height = scanPixels
+    const context = canvas.getContext('2d', { willReadFrequently: true })
     async function start() {
       try {
         // `mediaDevices` is undefined outside a secure context.
         const devices = navigator.mediaDevices as MediaDevices | undefined
         if (devices === undefined) return setState('NONE')
-        const reading = loadReader()
+        const reading = loadQrDecoder()
         stream = await devices.getUserMedia({
           audio: false,
           video: { facingMode: 'environment', width: { ideal: 1280 }, height: { ideal: 720 } },
         })
-        const [read, seen] = [await reading, video.current]
-        if (!shown || seen === null) return stop()
-        seen.srcObject = stream
-        await seen.play()
+        const [read, videoElement] = [await reading, video.current]
+        if (!isMounted || videoElement === null) return stop()
+        videoElement.srcObject = stream
+        await videoElement.play()
         setState('SEEING')
-        const look = () => {
-          if (pen !== null && seen.readyState >= seen.HAVE_CURRENT_DATA) {
-            const side = Math.min(seen.videoWidth, seen.videoHeight) * (zooms[looks % zooms.length] ?? 1)
-            looks += 1
-            const [x, y] = [(seen.videoWidth - side) / 2, (seen.videoHeight - side) / 2]
-            pen.drawImage(seen, x, y, side, side, 0, 0, lookPixels, lookPixels)
-            const { data } = pen.getImageData(0, 0, lookPixels, lookPixels)
-            const code = read(data, lookPixels, lookPixels, { inversionAttempts: 'dontInvert' })
-            if (code !== null && code.data !== '') tell.current(code.data)
+        const scan = () => {
+          if (context !== null && videoElement.readyState >= videoElement.HAVE_CURRENT_DATA) {
+            const side = Math.min(videoElement.videoWidth, videoElement.videoHeight) * (zooms[scanCount % zooms.length] ?? 1)
+            scanCount += 1
+            const [x, y] = [(videoElement.videoWidth - side) / 2, (videoElement.videoHeight - side) / 2]
+            context.drawImage(videoElement, x, y, side, side, 0, 0, scanPixels, scanPixels)
+            const { data } = context.getImageData(0, 0, scanPixels, scanPixels)
+            const code = read(data, scanPixels, scanPixels, { inversionAttempts: 'dontInvert' })
+            if (code !== null && code.data !== '') onTextRef.current(code.data)
           }
-          timer = setTimeout(look, restMilliseconds)
+          timer = setTimeout(scan, scanPauseMilliseconds)
         }
-        look()
+        scan()
       } catch (error) {
-        if (shown) setState(whyNot(error))
+        if (isMounted) setState(stateFromError(error))
       }
     }
     const stop = () => {
@@ -81,7 +81,7 @@ export function Camera({ onText, words }: CameraProps) {
     }
     void start()
     return () => {
-      shown = false
+      isMounted = false
       stop()
     }
   }, [])

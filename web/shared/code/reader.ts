@@ -1,2 +1,2 @@
 /** Loads the QR decoder on demand. */
-export const loadReader = async () => (await import('jsqr')).default
+export const loadQrDecoder = async () => (await import('jsqr')).default

@@ -1,6 +1,6 @@
 /** The input of the form renderers, `console/ui/form` and `mobile/ui/form`. */
 import type { ReactNode } from 'react'
-import { type Answers, type Question, type Questions, wrongWith } from '../questions.ts'
+import { type FormState, type Question, type Questions, fieldErrorMessage } from '../questions.ts'
 
 export interface FieldOption {
   value: string | boolean
@@ -33,7 +33,7 @@ export interface BoundField<Definition = FieldDefinition> extends ValueProps {
   error: string | undefined
 }
 
-export interface FieldsProps<Values> extends Answers<Values> {
+export interface FieldsProps<Values> extends FormState<Values> {
   /** Field definitions by name. */
   asks: Questions<Values>
   /** Returns the validation error for a field, given its name in the request body. */
@@ -45,7 +45,7 @@ export function bindFields<Values extends object>(form: FieldsProps<Values>): [n
   return Object.entries<Question<Values> | false | undefined>(form.asks).flatMap(([name, definition]) => {
     if (!definition) return []
     const value = form.value[name as keyof Values]
-    const error = wrongWith(definition, value ?? '', form.wrong?.(definition.sentAs ?? name))
+    const error = fieldErrorMessage(definition, value ?? '', form.wrong?.(definition.sentAs ?? name))
     const onChange = (next: unknown): void => form.change({ [name]: next, ...definition.also?.(next as string | null) })
     return [[name, { definition, value, error, onChange }]]
   })

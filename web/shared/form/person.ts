@@ -1,6 +1,6 @@
 import type { ChangeEventHandler } from 'react'
 import type { Person } from '#procedures'
-import { phoneIn } from '../digits.ts'
+import { parsePhoneNumber } from '../digits.ts'
 
 export const emptyPerson: Person = { name: '', identityNumber: '', phone: '' }
 
@@ -20,6 +20,6 @@ export function bindPerson(person: Person, onChange: (person: Person) => void): 
   return {
     name: bind('name', 60, (text) => text),
     identityNumber: bind('identityNumber', 30, (text) => text.toUpperCase().replaceAll(/\s/g, '')),
-    phone: bind('phone', 30, phoneIn),
+    phone: bind('phone', 30, parsePhoneNumber),
   }
 }

@@ -1,5 +1,5 @@
-import { type CompiledCondition, type Field, longestOf } from '#procedures'
-import { yearsAround } from '../core/cases/typed.ts'
+import { type CompiledCondition, type Field, getMaxTextLength } from '#procedures'
+import { yearsAround } from '../core/cases/fieldInput.ts'
 import { translate } from '../i18n.ts'
 import { optionsInOrder } from '../options.ts'
 import type { FieldDefinition, ValueProps } from './fields.ts'
@@ -18,10 +18,10 @@ export function toFieldDefinition(field: Field<CompiledCondition>, today: string
   const label = translate(field.words)
   switch (type) {
     case 'text':
-      return { type: 'textarea', label, tall: field.long === true, maxLength: longestOf(field) }
+      return { type: 'textarea', label, tall: field.long === true, maxLength: getMaxTextLength(field) }
     // A fallback: features render their `own` fields on their own pages.
     case 'own':
-      return { type: 'text', label, longest: longestOf(field) }
+      return { type: 'text', label, longest: getMaxTextLength(field) }
     case 'number':
     case 'money':
     case 'account':

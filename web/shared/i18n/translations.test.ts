@@ -15,13 +15,13 @@ const namespaceOf = (path: string) => basename(path).replace(/\..*/, '')
 const namespaces = [...new Set(chineseFiles.map(namespaceOf))]
 
 /** Flattens translations into [key, text] pairs. Each array element gets its own key. */
-function leaves(value: unknown, prefix: string): [string, string][] {
+function flatten(value: unknown, prefix: string): [string, string][] {
   if (typeof value === 'string') return [[prefix, value]]
-  return Object.entries(value as object).flatMap(([key, inner]) => leaves(inner, `${prefix}.${key}`))
+  return Object.entries(value as object).flatMap(([key, inner]) => flatten(inner, `${prefix}.${key}`))
 }
 
 const read = (language: 'zh' | 'en', file: string) =>
-  new Map(leaves(JSON.parse(readFileSync(join(web, file.replace(/\bzh\b/, language)), 'utf8')), namespaceOf(file)))
+  new Map(flatten(JSON.parse(readFileSync(join(web, file.replace(/\bzh\b/, language)), 'utf8')), namespaceOf(file)))
 
 const sources = readdirSync(web, { recursive: true, encoding: 'utf8' })
   .filter((path) => /\.tsx?$/.test(path) && !/^(dist|e2e|intranet.dist)\b|\.test\./.test(path))
@@ -30,31 +30,31 @@ const sources = readdirSync(web, { recursive: true, encoding: 'utf8' })
 const withoutComments = (text: string) => text.replaceAll(/\/\*[\s\S]*?\*\/|(?<![:'"`])\/\/.*$/gm, '')
 
 /** Keys used in the source: full keys, and prefixes of keys built at run time. Any literal that starts with a namespace counts as a key. */
-const asked = new Set<string>()
-const begun = new Set<string>()
+const usedKeys = new Set<string>()
+const usedPrefixes = new Set<string>()
 const isKey = (literal: string) => namespaces.some((namespace) => literal.startsWith(`${namespace}.`))
 for (const { text } of sources) {
   const code = withoutComments(text)
-  for (const [, key = ''] of code.matchAll(/['"`](\w+(?:\.\w+)+)['"`]/g)) if (isKey(key)) asked.add(key)
-  for (const [, beginning = ''] of code.matchAll(/`(\w+\.[\w.]*)\$\{/g)) if (isKey(beginning)) begun.add(beginning)
+  for (const [, key = ''] of code.matchAll(/['"`](\w+(?:\.\w+)+)['"`]/g)) if (isKey(key)) usedKeys.add(key)
+  for (const [, prefix = ''] of code.matchAll(/`(\w+\.[\w.]*)\$\{/g)) if (isKey(prefix)) usedPrefixes.add(prefix)
 }
 
-const plural = (key: string) => key.replace(/_(one|other|zero)$/, '')
-const isAsked = (key: string) =>
-  asked.has(plural(key)) ||
-  [...begun].some((beginning) => key.startsWith(beginning)) ||
-  [...asked].some((whole) => key.startsWith(`${whole}.`))
+const stripPluralSuffix = (key: string) => key.replace(/_(one|other|zero)$/, '')
+const isUsed = (key: string) =>
+  usedKeys.has(stripPluralSuffix(key)) ||
+  [...usedPrefixes].some((prefix) => key.startsWith(prefix)) ||
+  [...usedKeys].some((usedKey) => key.startsWith(`${usedKey}.`))
 
 describe.each(chineseFiles)('translations of %s', (file) => {
   const zh = read('zh', file)
   const en = read('en', file)
-  const keys = (words: Map<string, string>) => [...new Set([...words.keys()].map(plural))].sort()
+  const keys = (words: Map<string, string>) => [...new Set([...words.keys()].map(stripPluralSuffix))].sort()
 
   test('exist in both languages with the same placeholders', () => {
     expect(zh.size).toBeGreaterThan(0)
     expect(keys(en)).toEqual(keys(zh))
-    const places = (text = '') => [...text.matchAll(/\{\{\s*(\w+)/g)].map((m) => m[1] ?? '').sort()
-    const differ = [...zh].filter(([key, text]) => en.has(key) && places(text).join() !== places(en.get(key)).join())
+    const placeholders = (text = '') => [...text.matchAll(/\{\{\s*(\w+)/g)].map((m) => m[1] ?? '').sort()
+    const differ = [...zh].filter(([key, text]) => en.has(key) && placeholders(text).join() !== placeholders(en.get(key)).join())
     expect(differ).toEqual([])
   })
 
@@ -65,19 +65,19 @@ describe.each(chineseFiles)('translations of %s', (file) => {
   })
 
   test('are all used', () => {
-    expect([...zh.keys()].filter((key) => !isAsked(key))).toEqual([])
+    expect([...zh.keys()].filter((key) => !isUsed(key))).toEqual([])
   })
 })
 
 test('every key that a page uses exists', () => {
-  const all = new Set(chineseFiles.flatMap((file) => [...read('zh', file).keys()].map(plural)))
+  const all = new Set(chineseFiles.flatMap((file) => [...read('zh', file).keys()].map(stripPluralSuffix)))
   const branches = new Set([...all].flatMap((key) => key.split('.').map((_, n, parts) => parts.slice(0, n).join('.'))))
-  expect([...asked].filter((key) => !all.has(key) && !branches.has(key))).toEqual([])
-  expect([...begun].filter((beginning) => ![...all].some((key) => key.startsWith(beginning)))).toEqual([])
+  expect([...usedKeys].filter((key) => !all.has(key) && !branches.has(key))).toEqual([])
+  expect([...usedPrefixes].filter((prefix) => ![...all].some((key) => key.startsWith(prefix)))).toEqual([])
 })
 
 test('no page contains hard-coded Chinese text', () => {
-  const own = sources
+  const hardCoded = sources
     // The build inlines the text that is shown before any script runs.
     .filter(({ path }) => path !== 'vite.config.ts')
     .flatMap(({ path, text }) =>
@@ -88,5 +88,5 @@ test('no page contains hard-coded Chinese text', () => {
     .filter((line) => /\p{Script=Han}/u.test(line) && !line.includes("'中文'"))
     // Menu titles are needed before a feature's translations load, so manifests hold them in both languages.
     .filter((line) => !/(manifest|areas)\.ts: .*\b(zh|keywords): /.test(line))
-  expect(own).toEqual([])
+  expect(hardCoded).toEqual([])
 })

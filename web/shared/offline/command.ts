@@ -5,54 +5,54 @@ import type { Operation } from '#contract/operation'
 import { documents, keyOf } from '#contract/portal/sync'
 import type { AnyInput } from '../client.ts'
 import { newId } from '../device.ts'
-import type { Shelf } from './answer.ts'
-import type { Waiting } from './exchange.ts'
-import type { Whole } from './predict.ts'
+import type { OfflineCache } from './offlineCache.ts'
+import type { PendingCommand } from './syncProtocol.ts'
+import type { GatheringDetail } from './predict.ts'
 
-const most = 60
+const maxSeenEntries = 60
 
 /** The gathering versions recently shown to the user. They are the base for three-way merges. */
-export class Sights {
-  readonly #seen = new Map<string, Whole>()
+export class SeenVersions {
+  readonly #seen = new Map<string, GatheringDetail>()
 
   see(operation: Operation, answer: unknown): void {
     if (operation.id !== getGathering.id || answer === undefined) return
-    const whole = answer as Whole
-    for (const name of [`${whole.id} ${whole.version}`, whole.id]) {
+    const gathering = answer as GatheringDetail
+    for (const name of [`${gathering.id} ${gathering.version}`, gathering.id]) {
       this.#seen.delete(name)
-      this.#seen.set(name, whole)
+      this.#seen.set(name, gathering)
     }
     for (const name of this.#seen.keys()) {
-      if (this.#seen.size <= most) break
+      if (this.#seen.size <= maxSeenEntries) break
       this.#seen.delete(name)
     }
   }
 
   /** Returns this version of a gathering, or else the one shown last. */
-  of(gatheringId: string, version: unknown): Whole | undefined {
+  of(gatheringId: string, version: unknown): GatheringDetail | undefined {
     return this.#seen.get(`${gatheringId} ${String(version)}`) ?? this.#seen.get(gatheringId)
   }
 }
 
 /** Returns the merge base: the values that the user saw for the data that the command changes. */
-function baseOf(operation: Operation, { params = {}, body }: AnyInput, sights: Sights): unknown {
+function mergeBaseOf(operation: Operation, { params = {}, body }: AnyInput, sights: SeenVersions): unknown {
   const { version, rows } = (body ?? {}) as { version?: number; rows?: { memberId: string }[] }
-  const whole = sights.of(params['gatheringId'] ?? '', version)
-  if (whole === undefined) return undefined
+  const gathering = sights.of(params['gatheringId'] ?? '', version)
+  if (gathering === undefined) return undefined
   if (operation.id === putAttendance.id) {
     const marked = new Set(rows?.map(({ memberId }) => memberId))
-    return whole.roster.filter(({ memberId }) => marked.has(memberId)).map(({ memberId, state }) => ({ memberId, state }))
+    return gathering.roster.filter(({ memberId }) => marked.has(memberId)).map(({ memberId, state }) => ({ memberId, state }))
   }
-  return version === undefined ? undefined : documents[operation.id]?.content(whole)
+  return version === undefined ? undefined : documents[operation.id]?.content(gathering)
 }
 
 /** Builds the offline command for an API call. */
-export function actFor(
+export function createCommand(
   operation: Operation,
   input: AnyInput,
-  { postId, sights }: { postId: string | null; sights: Sights },
-): Omit<Waiting, 'seq'> {
-  const base = baseOf(operation, input, sights)
+  { postId, sights }: { postId: string | null; sights: SeenVersions },
+): Omit<PendingCommand, 'seq'> {
+  const base = mergeBaseOf(operation, input, sights)
   return {
     id: newId(),
     operation: operation.id,
@@ -66,9 +66,9 @@ export function actFor(
 }
 
 /** Returns whether `now` is a resubmission of `before`. A roll call counts only if it marks all the earlier members again. */
-export function isDoneAgain(
-  before: Pick<Waiting, 'operation' | 'params' | 'body'>,
-  now: Pick<Waiting, 'operation' | 'params' | 'body'>,
+export function isResubmission(
+  before: Pick<PendingCommand, 'operation' | 'params' | 'body'>,
+  now: Pick<PendingCommand, 'operation' | 'params' | 'body'>,
 ): boolean {
   if (before.operation !== now.operation || keyOf(before) !== keyOf(now)) return false
   if (now.operation !== putAttendance.id) return true
@@ -81,12 +81,12 @@ interface Marks {
 }
 
 /** Returns the optimistic response for a pending command. */
-export function answerOf(act: Waiting, shelf: Shelf): unknown {
-  const { gatheringId = '', memberId = '' } = act.params
-  if (act.operation === askLeave.id) return { done: true }
-  if (act.operation === signInToGathering.id) {
-    const { how, deviceAt } = act.body as { how: string; deviceAt: string }
+export function optimisticResponse(command: PendingCommand, cache: OfflineCache): unknown {
+  const { gatheringId = '', memberId = '' } = command.params
+  if (command.operation === askLeave.id) return { done: true }
+  if (command.operation === signInToGathering.id) {
+    const { how, deviceAt } = command.body as { how: string; deviceAt: string }
     return { memberId, state: how === 'CODE' ? 'PRESENT_ONSITE' : 'PRESENT_ONLINE', confirmedAt: deviceAt, repeated: false }
   }
-  return shelf.answerTo(act) ?? shelf.gathering(gatheringId, act.params) ?? { done: true }
+  return cache.answerTo(command) ?? cache.gathering(gatheringId, command.params) ?? { done: true }
 }

@@ -5,24 +5,29 @@ import type { putRecord } from '#contract/party-life/record'
 
 type Agenda = BodyIn<typeof putGathering>['agenda']
 
-const agendaIn = (agenda: Agenda = []) => agenda.map(({ note = '', ...item }) => ({ ...item, note }))
+const withAgendaDefaults = (agenda: Agenda = []) => agenda.map(({ note = '', ...item }) => ({ ...item, note }))
 
-export const planIn = ({ agenda, guests = [], ...plan }: BodyIn<typeof putGathering>): BodyOf<typeof putGathering> => ({
+export const withPlanDefaults = ({ agenda, guests = [], ...plan }: BodyIn<typeof putGathering>): BodyOf<typeof putGathering> => ({
   groupId: null,
   place: '',
   plannedEnd: null,
   hostId: null,
   ...plan,
-  agenda: agendaIn(agenda),
+  agenda: withAgendaDefaults(agenda),
   guests: guests.map(({ memberId = null, ...guest }) => ({ ...guest, memberId })),
 })
 
-export const recordIn = ({ agenda, speeches = [], resolutions = [], ...record }: BodyIn<typeof putRecord>): BodyOf<typeof putRecord> => ({
+export const withRecordDefaults = ({
+  agenda,
+  speeches = [],
+  resolutions = [],
+  ...record
+}: BodyIn<typeof putRecord>): BodyOf<typeof putRecord> => ({
   fileIds: [],
   lateReason: '',
   sign: false,
   ...record,
-  agenda: agendaIn(agenda),
+  agenda: withAgendaDefaults(agenda),
   speeches: speeches.map((speech) => ({ itemId: null, proposal: false, ...speech })),
   resolutions: resolutions.map((resolution) => ({ kind: 'ORDINARY', writtenOpinions: 0, papers: null, ...resolution })),
 })

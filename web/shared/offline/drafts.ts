@@ -5,20 +5,20 @@ export interface DraftStore {
   keepDraft(name: string, value: unknown): Promise<void>
 }
 
-let opened: { owner: string; store: DraftStore; written: Map<string, unknown> } | undefined
+let current: { owner: string; store: DraftStore; written: Map<string, unknown> } | undefined
 
 /** Writes run in sequence so that the latest one wins. */
-let writing: Promise<void> = Promise.resolve()
+let writeQueue: Promise<void> = Promise.resolve()
 
 /** Loads the user's drafts. Call it before any form opens. */
 export async function openDrafts(owner: string, store: DraftStore): Promise<void> {
-  dropPlain()
-  await writing
-  opened = { owner, store, written: await store.drafts() }
+  deleteLegacyDrafts()
+  await writeQueue
+  current = { owner, store, written: await store.drafts() }
 }
 
 /** Deletes the plain-text drafts that older versions left in localStorage, even after sign-out. */
-function dropPlain(): void {
+function deleteLegacyDrafts(): void {
   try {
     for (const name of Object.keys(localStorage)) if (name.startsWith('yigongli.draft.')) localStorage.removeItem(name)
   } catch {
@@ -27,22 +27,22 @@ function dropPlain(): void {
 }
 
 export function closeDrafts(): void {
-  opened = undefined
+  current = undefined
 }
 
-export const countDrafts = (): number => opened?.written.size ?? 0
+export const countDrafts = (): number => current?.written.size ?? 0
 
 /** Returns the user's draft, or null if there is none. */
-export const draftOf = (owner: string, name: string): unknown => (opened?.owner === owner ? (opened.written.get(name) ?? null) : null)
+export const loadDraft = (owner: string, name: string): unknown => (current?.owner === owner ? (current.written.get(name) ?? null) : null)
 
 /**
  * Saves a draft. If the write fails, the draft stays in memory while the page is open.
  * @param value null deletes the draft, after it is submitted or discarded
  */
-export function keepDraft(owner: string, name: string, value: unknown): void {
-  if (opened?.owner !== owner) return
-  const { store, written } = opened
+export function saveDraft(owner: string, name: string, value: unknown): void {
+  if (current?.owner !== owner) return
+  const { store, written } = current
   if (value === null) written.delete(name)
   else written.set(name, value)
-  writing = writing.then(() => store.keepDraft(name, value)).catch(() => {})
+  writeQueue = writeQueue.then(() => store.keepDraft(name, value)).catch(() => {})
 }

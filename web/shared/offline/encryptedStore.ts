@@ -7,67 +7,75 @@
  */
 import { type DBSchema, type IDBPDatabase, openDB, deleteDB } from 'idb'
 import type { DraftStore } from './drafts.ts'
-import { type Changes, type Entry, type Fresh, keeps, type Store, type Told, type Waiting } from './exchange.ts'
+import {
+  type CacheChanges,
+  type CacheEntry,
+  type CacheUpdate,
+  isRetained,
+  type SyncStore,
+  type CommandNotice,
+  type PendingCommand,
+} from './syncProtocol.ts'
 
-interface Sealed {
+interface Encrypted {
   iv: Uint8Array<ArrayBuffer>
   bytes: ArrayBuffer
 }
 
-interface Places extends DBSchema {
+interface StoreSchema extends DBSchema {
   key: { key: string; value: CryptoKey }
-  words: { key: string; value: Sealed }
-  shelf: { key: [post: string, key: string]; value: Sealed }
-  outbox: { key: number; value: Sealed & { id: string }; indexes: { id: string } }
-  told: { key: string; value: Sealed }
-  pass: { key: string; value: Sealed & { privateKey: CryptoKey } }
+  words: { key: string; value: Encrypted }
+  shelf: { key: [post: string, key: string]; value: Encrypted }
+  outbox: { key: number; value: Encrypted & { id: string }; indexes: { id: string } }
+  told: { key: string; value: Encrypted }
+  pass: { key: string; value: Encrypted & { privateKey: CryptoKey } }
 }
 
 /** The key prefix of drafts in the `words` store. */
-const draft = 'draft '
+const draftPrefix = 'draft '
 
-const nameOf = (accountId: string) => `yigongli.${accountId}`
+const databaseName = (accountId: string) => `yigongli.${accountId}`
 
 /** Creates the device key. If two tabs do so at once, both use the key that was stored first. */
-async function newKey(database: IDBPDatabase<Places>): Promise<CryptoKey> {
-  const made = await crypto.subtle.generateKey({ name: 'AES-GCM', length: 256 }, false, ['encrypt', 'decrypt'])
-  const change = database.transaction('key', 'readwrite')
-  const before = await change.store.get('own')
-  if (before === undefined) await change.store.put(made, 'own')
-  await change.done
-  return before ?? made
+async function newKey(database: IDBPDatabase<StoreSchema>): Promise<CryptoKey> {
+  const generated = await crypto.subtle.generateKey({ name: 'AES-GCM', length: 256 }, false, ['encrypt', 'decrypt'])
+  const transaction = database.transaction('key', 'readwrite')
+  const before = await transaction.store.get('own')
+  if (before === undefined) await transaction.store.put(generated, 'own')
+  await transaction.done
+  return before ?? generated
 }
 
-export class SealedStore implements Store, DraftStore {
-  readonly #database: IDBPDatabase<Places>
+export class EncryptedStore implements SyncStore, DraftStore {
+  readonly #database: IDBPDatabase<StoreSchema>
   readonly #key: CryptoKey
 
-  private constructor(database: IDBPDatabase<Places>, key: CryptoKey) {
+  private constructor(database: IDBPDatabase<StoreSchema>, key: CryptoKey) {
     this.#database = database
     this.#key = key
   }
 
-  static async open(accountId: string): Promise<SealedStore> {
-    const database = await openDB<Places>(nameOf(accountId), 2, {
-      upgrade(made, before) {
+  static async open(accountId: string): Promise<EncryptedStore> {
+    const database = await openDB<StoreSchema>(databaseName(accountId), 2, {
+      upgrade(upgrading, before) {
         if (before < 1) {
-          made.createObjectStore('key')
-          made.createObjectStore('words')
-          made.createObjectStore('shelf')
-          made.createObjectStore('outbox', { autoIncrement: true }).createIndex('id', 'id', { unique: true })
-          made.createObjectStore('told')
+          upgrading.createObjectStore('key')
+          upgrading.createObjectStore('words')
+          upgrading.createObjectStore('shelf')
+          upgrading.createObjectStore('outbox', { autoIncrement: true }).createIndex('id', 'id', { unique: true })
+          upgrading.createObjectStore('told')
         }
-        made.createObjectStore('pass')
+        upgrading.createObjectStore('pass')
       },
       // Close immediately when another tab deletes or upgrades the database.
       blocking: (_now, _then, event) => (event.target as IDBDatabase).close(),
     })
-    return new SealedStore(database, (await database.get('key', 'own')) ?? (await newKey(database)))
+    return new EncryptedStore(database, (await database.get('key', 'own')) ?? (await newKey(database)))
   }
 
   /** Opens the store, runs `work` and closes the store. */
-  static async with<T>(accountId: string, work: (store: SealedStore) => Promise<T>): Promise<T> {
-    const store = await SealedStore.open(accountId)
+  static async with<T>(accountId: string, work: (store: EncryptedStore) => Promise<T>): Promise<T> {
+    const store = await EncryptedStore.open(accountId)
     try {
       return await work(store)
     } finally {
@@ -77,58 +85,60 @@ export class SealedStore implements Store, DraftStore {
 
   /** Deletes an account's database. */
   static async forget(accountId: string): Promise<void> {
-    await deleteDB(nameOf(accountId))
+    await deleteDB(databaseName(accountId))
   }
 
   close(): void {
     this.#database.close()
   }
 
-  async #encrypt(clear: BufferSource): Promise<Sealed> {
+  async #encrypt(plaintext: BufferSource): Promise<Encrypted> {
     const iv = crypto.getRandomValues(new Uint8Array(12))
-    return { iv, bytes: await crypto.subtle.encrypt({ name: 'AES-GCM', iv }, this.#key, clear) }
+    return { iv, bytes: await crypto.subtle.encrypt({ name: 'AES-GCM', iv }, this.#key, plaintext) }
   }
 
-  #decrypt({ iv, bytes }: Sealed): Promise<ArrayBuffer> {
+  #decrypt({ iv, bytes }: Encrypted): Promise<ArrayBuffer> {
     return crypto.subtle.decrypt({ name: 'AES-GCM', iv }, this.#key, bytes)
   }
 
-  #seal(value: unknown): Promise<Sealed> {
+  #seal(value: unknown): Promise<Encrypted> {
     return this.#encrypt(new TextEncoder().encode(JSON.stringify(value)))
   }
 
-  async #open<T = unknown>(sealed: Sealed): Promise<T> {
-    return JSON.parse(new TextDecoder().decode(await this.#decrypt(sealed))) as T
+  async #open<T = unknown>(encrypted: Encrypted): Promise<T> {
+    return JSON.parse(new TextDecoder().decode(await this.#decrypt(encrypted))) as T
   }
 
-  async waiting(): Promise<Waiting[]> {
-    const change = this.#database.transaction('outbox')
-    const [keys, values] = await Promise.all([change.store.getAllKeys(), change.store.getAll()])
-    return Promise.all(values.map(async (sealed, n) => ({ ...(await this.#open<Omit<Waiting, 'seq'>>(sealed)), seq: keys[n] ?? 0 })))
+  async waiting(): Promise<PendingCommand[]> {
+    const transaction = this.#database.transaction('outbox')
+    const [keys, values] = await Promise.all([transaction.store.getAllKeys(), transaction.store.getAll()])
+    return Promise.all(
+      values.map(async (encrypted, n) => ({ ...(await this.#open<Omit<PendingCommand, 'seq'>>(encrypted)), seq: keys[n] ?? 0 })),
+    )
   }
 
-  async write(act: Omit<Waiting, 'seq'>): Promise<Waiting> {
-    const sealed = await this.#seal(act)
-    const seq = await this.#database.add('outbox', { ...sealed, id: act.id })
-    return { ...act, seq }
+  async write(command: Omit<PendingCommand, 'seq'>): Promise<PendingCommand> {
+    const encrypted = await this.#seal(command)
+    const seq = await this.#database.add('outbox', { ...encrypted, id: command.id })
+    return { ...command, seq }
   }
 
-  async arrived(id: string, told: Told | undefined, fresh: Fresh | undefined): Promise<void> {
-    const sealed = told === undefined ? undefined : await this.#seal(told)
-    const entry = fresh === undefined ? undefined : await this.#seal(fresh.entry)
-    const change = this.#database.transaction(['outbox', 'told', 'shelf'], 'readwrite')
-    const seq = await change.objectStore('outbox').index('id').getKey(id)
+  async arrived(id: string, notice: CommandNotice | undefined, update: CacheUpdate | undefined): Promise<void> {
+    const encrypted = notice === undefined ? undefined : await this.#seal(notice)
+    const entry = update === undefined ? undefined : await this.#seal(update.entry)
+    const transaction = this.#database.transaction(['outbox', 'told', 'shelf'], 'readwrite')
+    const seq = await transaction.objectStore('outbox').index('id').getKey(id)
     if (seq !== undefined) {
-      void change.objectStore('outbox').delete(seq)
-      if (sealed !== undefined) void change.objectStore('told').put(sealed, id)
-      if (fresh !== undefined && entry !== undefined) void change.objectStore('shelf').put(entry, [fresh.postId, fresh.key])
+      void transaction.objectStore('outbox').delete(seq)
+      if (encrypted !== undefined) void transaction.objectStore('told').put(encrypted, id)
+      if (update !== undefined && entry !== undefined) void transaction.objectStore('shelf').put(entry, [update.postId, update.key])
     }
-    await change.done
+    await transaction.done
   }
 
   /** Lists the receipts that the user has not read yet. */
-  async told(): Promise<Told[]> {
-    return Promise.all((await this.#database.getAll('told')).map((sealed) => this.#open<Told>(sealed)))
+  async told(): Promise<CommandNotice[]> {
+    return Promise.all((await this.#database.getAll('told')).map((encrypted) => this.#open<CommandNotice>(encrypted)))
   }
 
   async read(id: string): Promise<void> {
@@ -141,8 +151,8 @@ export class SealedStore implements Store, DraftStore {
 
   /** Reads a small value, such as a cursor, the last sync time or the clock offset. */
   async word(name: string): Promise<string | undefined> {
-    const sealed = await this.#database.get('words', name)
-    return sealed === undefined ? undefined : this.#open<string>(sealed)
+    const encrypted = await this.#database.get('words', name)
+    return encrypted === undefined ? undefined : this.#open<string>(encrypted)
   }
 
   async keepWord(name: string, value: string): Promise<void> {
@@ -151,8 +161,8 @@ export class SealedStore implements Store, DraftStore {
 
   /** Reads a file that has not been uploaded yet. */
   async file(fileId: string): Promise<Blob | undefined> {
-    const sealed = await this.#database.get('words', `file ${fileId}`)
-    return sealed && new Blob([await this.#decrypt(sealed)])
+    const encrypted = await this.#database.get('words', `file ${fileId}`)
+    return encrypted && new Blob([await this.#decrypt(encrypted)])
   }
 
   async keepFile(fileId: string, file: Blob): Promise<void> {
@@ -164,16 +174,16 @@ export class SealedStore implements Store, DraftStore {
   }
 
   async drafts(): Promise<Map<string, unknown>> {
-    const change = this.#database.transaction('words')
-    const all = IDBKeyRange.bound(draft, `${draft}\uffff`)
-    const [names, values] = await Promise.all([change.store.getAllKeys(all), change.store.getAll(all)])
-    const opened = await Promise.all(values.map((sealed) => this.#open(sealed)))
-    return new Map(names.map((name, n) => [name.slice(draft.length), opened[n]]))
+    const transaction = this.#database.transaction('words')
+    const all = IDBKeyRange.bound(draftPrefix, `${draftPrefix}\uffff`)
+    const [names, values] = await Promise.all([transaction.store.getAllKeys(all), transaction.store.getAll(all)])
+    const decrypted = await Promise.all(values.map((encrypted) => this.#open(encrypted)))
+    return new Map(names.map((name, n) => [name.slice(draftPrefix.length), decrypted[n]]))
   }
 
   async keepDraft(name: string, value: unknown): Promise<void> {
-    if (value === null) await this.#database.delete('words', draft + name)
-    else await this.#database.put('words', await this.#seal(value), draft + name)
+    if (value === null) await this.#database.delete('words', draftPrefix + name)
+    else await this.#database.put('words', await this.#seal(value), draftPrefix + name)
   }
 
   /** Reads this phone's activity pass and the non-extractable key that it is bound to. */
@@ -186,30 +196,30 @@ export class SealedStore implements Store, DraftStore {
     await this.#database.put('pass', { ...(await this.#seal(kept)), privateKey }, 'own')
   }
 
-  async keep(postId: string, { put, held, cursor }: Changes): Promise<void> {
-    const sealed = await Promise.all(put.map(async ({ key, entry }) => ({ key, value: await this.#seal(entry) })))
-    const word = await this.#seal(cursor)
-    const change = this.#database.transaction(['shelf', 'words'], 'readwrite')
-    const shelf = change.objectStore('shelf')
-    for (const { key, value } of sealed) void shelf.put(value, [postId, key])
+  async keep(postId: string, { put, held, cursor }: CacheChanges): Promise<void> {
+    const encrypted = await Promise.all(put.map(async ({ key, entry }) => ({ key, value: await this.#seal(entry) })))
+    const encryptedCursor = await this.#seal(cursor)
+    const transaction = this.#database.transaction(['shelf', 'words'], 'readwrite')
+    const shelf = transaction.objectStore('shelf')
+    for (const { key, value } of encrypted) void shelf.put(value, [postId, key])
     if (held !== null) {
       for (const [post, key] of await shelf.getAllKeys(IDBKeyRange.bound([postId], [postId, []]))) {
-        if (!keeps(held, key)) void shelf.delete([post, key])
+        if (!isRetained(held, key)) void shelf.delete([post, key])
       }
     }
-    void change.objectStore('words').put(word, `cursor ${postId}`)
-    await change.done
+    void transaction.objectStore('words').put(encryptedCursor, `cursor ${postId}`)
+    await transaction.done
   }
 
   /** Reads all cached responses, by post ID and key. */
-  async shelf(): Promise<Map<string, Map<string, Entry>>> {
-    const change = this.#database.transaction('shelf')
-    const [keys, values] = await Promise.all([change.store.getAllKeys(), change.store.getAll()])
-    const entries = await Promise.all(values.map((sealed) => this.#open<Entry>(sealed)))
-    const kept = new Map<string, Map<string, Entry>>()
+  async shelf(): Promise<Map<string, Map<string, CacheEntry>>> {
+    const transaction = this.#database.transaction('shelf')
+    const [keys, values] = await Promise.all([transaction.store.getAllKeys(), transaction.store.getAll()])
+    const entries = await Promise.all(values.map((encrypted) => this.#open<CacheEntry>(encrypted)))
+    const kept = new Map<string, Map<string, CacheEntry>>()
     for (const [n, [postId, key]] of keys.entries()) {
       const entry = entries[n]
-      const posts = kept.get(postId) ?? new Map<string, Entry>()
+      const posts = kept.get(postId) ?? new Map<string, CacheEntry>()
       if (entry !== undefined) kept.set(postId, posts.set(key, entry))
     }
     return kept
@@ -217,13 +227,13 @@ export class SealedStore implements Store, DraftStore {
 
   /** Deletes the cached responses and cursors of all posts except these. The outbox is not affected. */
   async keepPosts(postIds: readonly string[]): Promise<void> {
-    const change = this.#database.transaction(['shelf', 'words'], 'readwrite')
-    for (const key of await change.objectStore('shelf').getAllKeys())
-      if (!postIds.includes(key[0])) void change.objectStore('shelf').delete(key)
-    for (const name of await change.objectStore('words').getAllKeys()) {
+    const transaction = this.#database.transaction(['shelf', 'words'], 'readwrite')
+    for (const key of await transaction.objectStore('shelf').getAllKeys())
+      if (!postIds.includes(key[0])) void transaction.objectStore('shelf').delete(key)
+    for (const name of await transaction.objectStore('words').getAllKeys()) {
       const [what, postId = ''] = name.split(' ')
-      if (what === 'cursor' && !postIds.includes(postId)) void change.objectStore('words').delete(name)
+      if (what === 'cursor' && !postIds.includes(postId)) void transaction.objectStore('words').delete(name)
     }
-    await change.done
+    await transaction.done
   }
 }

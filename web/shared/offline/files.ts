@@ -1,17 +1,17 @@
 /** Uploads locally stored files just before the command that refers to them. */
 import { putFile } from '#contract/portal/files'
-import { type Answers, filesIn } from '#procedures'
+import { type Answers, getAttachedFiles } from '#procedures'
 import { call, Problem } from '../client.ts'
-import { Away, type Waiting } from './exchange.ts'
-import { passes } from './transport.ts'
-import type { SealedStore } from './encryptedStore.ts'
+import { ServerUnavailableError, type PendingCommand } from './syncProtocol.ts'
+import { isRetryableProblem } from './transport.ts'
+import type { EncryptedStore } from './encryptedStore.ts'
 
 /**
  * A rejected file stays on the device, and the server then rejects the command with an error on that field.
- * @throws `Away` if the server was unreachable
+ * @throws `ServerUnavailableError` if the server was unreachable
  */
-export async function sendFiles(store: SealedStore, { body }: Waiting): Promise<void> {
-  for (const { fileId, name } of filesIn((body as { answers?: Answers } | undefined)?.answers ?? {})) {
+export async function sendFiles(store: EncryptedStore, { body }: PendingCommand): Promise<void> {
+  for (const { fileId, name } of getAttachedFiles((body as { answers?: Answers } | undefined)?.answers ?? {})) {
     const file = await store.file(fileId)
     if (file === undefined) continue
     try {
@@ -19,7 +19,7 @@ export async function sendFiles(store: SealedStore, { body }: Waiting): Promise<
       await store.forgetFile(fileId)
     } catch (error) {
       if (!(error instanceof Problem)) throw error
-      if (passes(error)) throw new Away(error.code)
+      if (isRetryableProblem(error)) throw new ServerUnavailableError(error.code)
     }
   }
 }

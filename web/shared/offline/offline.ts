@@ -7,69 +7,84 @@ import { openCase } from '#contract/core/cases'
 import { getGathering } from '#contract/party-life/meetings'
 import type { Operation } from '#contract/operation'
 import { putRecord } from '#contract/party-life/record'
-import { type AnyInput, type Heard, onHeard, onSignedOut, postInUse, Problem, standInFor } from '../client.ts'
+import {
+  type AnyInput,
+  type ResponseTiming,
+  onResponseTiming,
+  onSignedOut,
+  currentPostId,
+  Problem,
+  registerOfflineAdapter,
+} from '../client.ts'
 import { saveLocal, loadLocal as remembered } from '../device.ts'
 import { currentLanguage, translate } from '../i18n.ts'
-import { actFor, answerOf, isDoneAgain, Sights } from './command.ts'
-import { Shelf } from './answer.ts'
-import { arrivalOf, hasArrived } from './arrivals.ts'
-import { offsetOf } from './clock.ts'
+import { createCommand, optimisticResponse, isResubmission, SeenVersions } from './command.ts'
+import { OfflineCache } from './offlineCache.ts'
+import { waitForReceipt, emitReceipt } from './receipts.ts'
+import { estimateClockOffset } from './clock.ts'
 import { closeDrafts, countDrafts, openDrafts } from './drafts.ts'
-import { Away, type Entry, pull, send, type Told, type Waiting } from './exchange.ts'
-import { nothing, say, syncNow } from './syncState.ts'
-import { bringRules, type Whole } from './predict.ts'
-import { platform } from './transport.ts'
-import { SealedStore } from './encryptedStore.ts'
+import {
+  ServerUnavailableError,
+  type CacheEntry,
+  pullChanges,
+  sendPendingCommands,
+  type CommandNotice,
+  type PendingCommand,
+} from './syncProtocol.ts'
+import { initialSyncState, setSyncState, getSyncState } from './syncState.ts'
+import { loadVoteRules, type GatheringDetail } from './predict.ts'
+import { httpTransport } from './transport.ts'
+import { EncryptedStore } from './encryptedStore.ts'
 
 /** The user's own changes appear immediately. Other users' changes are pulled after this pause in activity. */
-const quietMilliseconds = 2500
-const againMilliseconds = 8000
-const regularlyMilliseconds = 300_000
+const pullDelayMilliseconds = 2500
+const retryMilliseconds = 8000
+const syncIntervalMilliseconds = 300_000
 /** Warn the user below this much free storage, before writes start to fail. */
-const tightBytes = 30_000_000
+const lowStorageBytes = 30_000_000
 
 /**
  * Tells the UI to refetch.
  * @param since refetch only data loaded before this time, in epoch milliseconds
  */
-type Changed = (since?: number) => void
+type InvalidateQueries = (since?: number) => void
 
-interface Opened {
+interface OpenStore {
   accountId: string
-  store: SealedStore
+  store: EncryptedStore
 }
 
-let opened: Opened | undefined
+let opened: OpenStore | undefined
 let opening: Promise<void> = Promise.resolve()
-let keptHere: Map<string, Map<string, Entry>> = new Map()
+let cachedEntries: Map<string, Map<string, CacheEntry>> = new Map()
 let posts: readonly string[] = []
-let changed: Changed = () => {}
+let invalidateQueries: InvalidateQueries = () => {}
 /** Whether any request has used the cache since the last full refetch. */
-let stoodIn = false
-let holdsWords: (act: Pick<Waiting, 'operation'>) => boolean = () => true
+let usedCache = false
+let hasUserInput: (act: Pick<PendingCommand, 'operation'>) => boolean = () => true
 /** Matches a rejected command with user input that was neither resubmitted nor discarded. */
-const isRefusedWriting = ({ act: written, receipt }: Told) => receipt.outcome === 'REFUSED' && holdsWords(written)
-const sights = new Sights()
+const isRejectedInput = ({ act: written, receipt }: CommandNotice) => receipt.outcome === 'REFUSED' && hasUserInput(written)
+const seenVersions = new SeenVersions()
 
-const postNow = () => postInUse() ?? ''
-const shelf = () => new Shelf(keptHere, syncNow().waiting, postNow())
+const activePostId = () => currentPostId() ?? ''
+const cacheView = () => new OfflineCache(cachedEntries, getSyncState().waiting, activePostId())
 
 /** Tabs notify each other after they queue, send or pull data. */
 const channel = typeof BroadcastChannel === 'undefined' ? undefined : new BroadcastChannel('yigongli.offline')
 // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a channel has no target
-const tellTabs = () => channel?.postMessage('changed')
+const notifyTabs = () => channel?.postMessage('changed')
 
-const soonMilliseconds = 1500
+const loadTimeoutMilliseconds = 1500
 
 /** Resolves to undefined if the promise fails or is slow, so that it never blocks a user action. */
-const soon = <T>(fetched: Promise<T>): Promise<T | undefined> =>
-  Promise.race([fetched.catch(() => undefined), new Promise<undefined>((resolve) => setTimeout(resolve, soonMilliseconds))])
+const withTimeout = <T>(fetched: Promise<T>): Promise<T | undefined> =>
+  Promise.race([fetched.catch(() => undefined), new Promise<undefined>((resolve) => setTimeout(resolve, loadTimeoutMilliseconds))])
 
 /** Reloads the in-memory state after this tab or another has changed the store. */
-async function look(): Promise<void> {
+async function reloadState(): Promise<void> {
   if (opened === undefined) return
   const { store } = opened
-  const [waiting, told, kept, asOf, offset] = await Promise.all([
+  const [waiting, told, cached, asOf, offset] = await Promise.all([
     store.waiting(),
     store.told(),
     store.shelf(),
@@ -77,19 +92,25 @@ async function look(): Promise<void> {
     store.word('offset'),
   ])
   // If the rules cannot be loaded, the phone shows vote counts without a verdict.
-  if (waiting.some(({ operation }) => operation === putRecord.id || operation === putAttendance.id)) await soon(bringRules())
-  keptHere = kept
-  const entries = [...kept.values()].reduce((sum, each) => sum + each.size, 0)
-  say({ waiting, told, entries, asOf: asOf ?? null, offsetMs: syncNow().offsetMs ?? (offset === undefined ? null : Number(offset)) })
+  if (waiting.some(({ operation }) => operation === putRecord.id || operation === putAttendance.id)) await withTimeout(loadVoteRules())
+  cachedEntries = cached
+  const entries = [...cached.values()].reduce((sum, each) => sum + each.size, 0)
+  setSyncState({
+    waiting,
+    told,
+    entries,
+    asOf: asOf ?? null,
+    offsetMs: getSyncState().offsetMs ?? (offset === undefined ? null : Number(offset)),
+  })
 }
 
-async function lookAndTell(): Promise<void> {
-  await look()
-  tellTabs()
+async function reloadAndNotifyTabs(): Promise<void> {
+  await reloadState()
+  notifyTabs()
 }
 
 /** Opens this account's offline store. */
-function open(accountId: string): Promise<void> {
+function openStore(accountId: string): Promise<void> {
   opening = openAfter(opening, accountId)
   return opening
 }
@@ -100,29 +121,29 @@ async function openAfter(before: Promise<void>, accountId: string): Promise<void
   opened?.store.close()
   opened = undefined
   closeDrafts()
-  keptHere = new Map()
-  say(nothing)
+  cachedEntries = new Map()
+  setSyncState(initialSyncState)
   try {
-    opened = { accountId, store: await SealedStore.open(accountId) }
+    opened = { accountId, store: await EncryptedStore.open(accountId) }
     saveLocal('account', accountId)
     await openDrafts(accountId, opened.store)
-    await look()
+    await reloadState()
   } catch {
     // Storage is unavailable (private mode). The app still works online.
     opened = undefined
   }
-  say({ open: true })
+  setSyncState({ open: true })
 }
 
 /** Runs `work` in one tab at a time. Without Web Locks, the server's receipts still prevent duplicates. */
-const alone = <T>(work: () => Promise<T>): Promise<T> =>
+const withSyncLock = <T>(work: () => Promise<T>): Promise<T> =>
   'locks' in navigator ? (navigator.locks.request('yigongli.sync', work) as Promise<T>) : work()
 
 let running: Promise<void> | undefined
-let again = false
+let syncRequested = false
 let timer: ReturnType<typeof setTimeout> | undefined
 
-function later(milliseconds: number): void {
+function scheduleSync(milliseconds: number): void {
   clearTimeout(timer)
   timer = setTimeout(() => void sync(), milliseconds)
 }
@@ -134,80 +155,86 @@ function later(milliseconds: number): void {
  */
 export async function sync(fetching = true, since = Date.now()): Promise<void> {
   if (running !== undefined) {
-    again = true
+    syncRequested = true
     return running
   }
-  running = exchange(fetching, since).finally(() => (running = undefined))
+  running = runSync(fetching, since).finally(() => (running = undefined))
   await running
-  if (again) {
-    again = false
+  if (syncRequested) {
+    syncRequested = false
     await sync(false)
   }
 }
 
-async function exchange(fetching: boolean, since: number): Promise<void> {
+async function runSync(fetching: boolean, since: number): Promise<void> {
   if (opened === undefined) return
   const { store } = opened
   try {
-    const count = syncNow().waiting.length
-    await alone(async () => {
-      await send(store, { ...platform, deliver: (sent) => deliver(store, sent) }, (sent, answer) => shelf().after(sent, answer), hasArrived)
-      if (fetching) await fetchAll(store)
+    const count = getSyncState().waiting.length
+    await withSyncLock(async () => {
+      await sendPendingCommands(
+        store,
+        { ...httpTransport, deliver: (sent) => deliver(store, sent) },
+        (sent, answer) => cacheView().after(sent, answer),
+        emitReceipt,
+      )
+      if (fetching) await pullAllPosts(store)
     })
-    await lookAndTell()
+    await reloadAndNotifyTabs()
     if (fetching) {
-      changed(count > 0 || stoodIn ? undefined : since)
-      stoodIn = false
-      later(regularlyMilliseconds)
+      invalidateQueries(count > 0 || usedCache ? undefined : since)
+      usedCache = false
+      scheduleSync(syncIntervalMilliseconds)
     } else {
       // After a single command, the page that sent it refetches by itself.
-      if (count > 1) changed()
-      if (count > 0) later(quietMilliseconds)
+      if (count > 1) invalidateQueries()
+      if (count > 0) scheduleSync(pullDelayMilliseconds)
     }
   } catch (error) {
-    await lookAndTell()
-    later(syncNow().waiting.length > 0 ? againMilliseconds : regularlyMilliseconds)
-    if (isFull(error)) say({ tight: true })
-    else if (!(error instanceof Away)) throw error
+    await reloadAndNotifyTabs()
+    scheduleSync(getSyncState().waiting.length > 0 ? retryMilliseconds : syncIntervalMilliseconds)
+    if (isQuotaError(error)) setSyncState({ tight: true })
+    else if (!(error instanceof ServerUnavailableError)) throw error
   }
 }
 
 /** Uploads a counter's scans before their case. The upload code is lazy-loaded so that phones do not fetch it. */
-async function deliver(store: SealedStore, sent: Waiting): ReturnType<typeof platform.deliver> {
-  if (sent.operation === openCase.id) await (await import('./files.ts').catch(() => Promise.reject(new Away()))).sendFiles(store, sent)
-  return platform.deliver(sent)
+async function deliver(store: EncryptedStore, sent: PendingCommand): ReturnType<typeof httpTransport.deliver> {
+  if (sent.operation === openCase.id)
+    await (await import('./files.ts').catch(() => Promise.reject(new ServerUnavailableError()))).sendFiles(store, sent)
+  return httpTransport.deliver(sent)
 }
 
-async function fetchAll(store: SealedStore): Promise<void> {
-  const held: string[] = []
-  for (const postId of posts.length === 0 ? [''] : posts) if (await pull(store, platform, postId)) held.push(postId)
-  await store.keepPosts(held)
-  await store.keepWord('asOf', new Date(Date.now() + (syncNow().offsetMs ?? 0)).toISOString())
-  await measure()
+async function pullAllPosts(store: EncryptedStore): Promise<void> {
+  const heldPostIds: string[] = []
+  for (const postId of posts.length === 0 ? [''] : posts) if (await pullChanges(store, httpTransport, postId)) heldPostIds.push(postId)
+  await store.keepPosts(heldPostIds)
+  await store.keepWord('asOf', new Date(Date.now() + (getSyncState().offsetMs ?? 0)).toISOString())
+  await checkStorage()
 }
 
-const isFull = (error: unknown) => error instanceof DOMException && error.name === 'QuotaExceededError'
+const isQuotaError = (error: unknown) => error instanceof DOMException && error.name === 'QuotaExceededError'
 
 /** Checks the free storage so that the user is warned before a write fails. */
-async function measure(): Promise<void> {
+async function checkStorage(): Promise<void> {
   const { quota, usage } = (await navigator.storage?.estimate?.()) ?? {}
-  if (quota !== undefined && usage !== undefined) say({ bytes: usage, tight: quota - usage < tightBytes })
+  if (quota !== undefined && usage !== undefined) setSyncState({ bytes: usage, tight: quota - usage < lowStorageBytes })
 }
 
 /**
  * Rejects an invalid command before it is queued, while the user can still correct it.
  * @throws Problem
  */
-async function judge(operation: Operation, { params = {}, body }: AnyInput): Promise<void> {
+async function assertValidCommand(operation: Operation, { params = {}, body }: AnyInput): Promise<void> {
   // The rules load on the first submit. If they cannot be loaded, the server validates later.
-  const rules = await soon(import('./validate.ts'))
-  const { offsetMs, reached } = syncNow()
+  const rules = await withTimeout(import('./validate.ts'))
+  const { offsetMs, reached } = getSyncState()
   // When online, leave attendance checks to the server, which has newer data.
-  const whole = reached ? undefined : sights.of(params['gatheringId'] ?? '', undefined)
-  const amiss = rules?.amissIn(operation, body, { now: new Date(Date.now() + (offsetMs ?? 0)), whole })
-  if (amiss === undefined) return
-  const message = amiss.sentence[currentLanguage()]
-  throw new Problem(amiss.code, 400, message, [{ path: `body.${amiss.field}`, message }])
+  const gathering = reached ? undefined : seenVersions.of(params['gatheringId'] ?? '', undefined)
+  const violation = rules?.validateCommand(operation, body, { now: new Date(Date.now() + (offsetMs ?? 0)), whole: gathering })
+  if (violation === undefined) return
+  const message = violation.sentence[currentLanguage()]
+  throw new Problem(violation.code, 400, message, [{ path: `body.${violation.field}`, message }])
 }
 
 /**
@@ -216,34 +243,34 @@ async function judge(operation: Operation, { params = {}, body }: AnyInput): Pro
  */
 export async function act(operation: Operation, input: AnyInput): Promise<unknown> {
   if (opened === undefined) throw new Error('the offline store is not open')
-  const written = actFor(operation, input, { postId: postInUse(), sights })
-  if (holdsWords(written)) await judge(operation, input)
-  let waiting: Waiting
+  const command = createCommand(operation, input, { postId: currentPostId(), sights: seenVersions })
+  if (hasUserInput(command)) await assertValidCommand(operation, input)
+  let waiting: PendingCommand
   try {
-    waiting = await opened.store.write(written)
+    waiting = await opened.store.write(command)
   } catch (error) {
-    if (!isFull(error)) throw error
-    say({ tight: true })
+    if (!isQuotaError(error)) throw error
+    setSyncState({ tight: true })
     throw new Problem('STORAGE_FULL', 0, translate('shared.storageFull'))
   }
-  for (const { act: before } of syncNow().told) if (isDoneAgain(before, waiting)) await opened.store.read(before.id)
+  for (const { act: before } of getSyncState().told) if (isResubmission(before, waiting)) await opened.store.read(before.id)
   // Start listening before this tab or another can send the command.
-  const arrived = arrivalOf(waiting.id)
-  await look()
-  seeMarked(waiting)
-  tellTabs()
+  const arrived = waitForReceipt(waiting.id)
+  await reloadState()
+  recordMarksAsSeen(waiting)
+  notifyTabs()
   void sync(false)
   const receipt = await (navigator.onLine ? arrived : Promise.resolve(undefined))
   if (receipt?.outcome === 'REFUSED' && receipt.problem !== null) {
     // The user sees the error now, so dismiss the notice. If it holds user input, keep it until that is resubmitted or discarded.
-    if (!holdsWords(waiting)) await opened.store.read(waiting.id)
-    await lookAndTell()
+    if (!hasUserInput(waiting)) await opened.store.read(waiting.id)
+    await reloadAndNotifyTabs()
     const { code, status, title, fields } = receipt.problem
     throw new Problem(code, status, title[currentLanguage()], fields)
   }
-  const answer = receipt?.answer ?? answerOf(waiting, shelf())
+  const answer = receipt?.answer ?? optimisticResponse(waiting, cacheView())
   // The response also becomes the merge base for the next command.
-  if (typeof answer === 'object' && answer !== null && 'roster' in answer) sights.see(getGathering, answer)
+  if (typeof answer === 'object' && answer !== null && 'roster' in answer) seenVersions.see(getGathering, answer)
   return answer
 }
 
@@ -251,22 +278,24 @@ export async function act(operation: Operation, input: AnyInput): Promise<unknow
  * Makes pending attendance marks the merge base for the next marks, so that the user's own change is not mistaken for another user's. A
  * plan or record becomes the base only after its response, because it may be rejected.
  */
-function seeMarked(marked: Waiting): void {
+function recordMarksAsSeen(marked: PendingCommand): void {
   const { gatheringId = '' } = marked.params
-  const seen = marked.operation === putAttendance.id ? sights.of(gatheringId, undefined) : undefined
-  if (seen !== undefined) sights.see(getGathering, new Shelf(keptHere, [marked], postNow()).gathering(gatheringId, marked.params, seen))
+  const seen = marked.operation === putAttendance.id ? seenVersions.of(gatheringId, undefined) : undefined
+  if (seen !== undefined)
+    seenVersions.see(getGathering, new OfflineCache(cachedEntries, [marked], activePostId()).gathering(gatheringId, marked.params, seen))
 }
 
-function heard(news: Heard | undefined): void {
-  const back = news !== undefined && !syncNow().reached
-  if (news === undefined) {
-    if (syncNow().reached) say({ reached: false })
+function handleResponseTiming(timing: ResponseTiming | undefined): void {
+  const reconnected = timing !== undefined && !getSyncState().reached
+  if (timing === undefined) {
+    if (getSyncState().reached) setSyncState({ reached: false })
     return
   }
-  const offsetMs = offsetOf(news)
-  if (offsetMs !== null && offsetMs !== syncNow().offsetMs) void opened?.store.keepWord('offset', String(offsetMs)).catch(() => {})
-  if (back || (offsetMs !== null && offsetMs !== syncNow().offsetMs)) say({ reached: true, offsetMs: offsetMs ?? syncNow().offsetMs })
-  if (back) void sync()
+  const offsetMs = estimateClockOffset(timing)
+  if (offsetMs !== null && offsetMs !== getSyncState().offsetMs) void opened?.store.keepWord('offset', String(offsetMs)).catch(() => {})
+  if (reconnected || (offsetMs !== null && offsetMs !== getSyncState().offsetMs))
+    setSyncState({ reached: true, offsetMs: offsetMs ?? getSyncState().offsetMs })
+  if (reconnected) void sync()
 }
 
 /**
@@ -274,83 +303,83 @@ function heard(news: Heard | undefined): void {
  * @param holds returns whether a command contains user input that must be kept if it is rejected
  * @param covers returns whether an operation is cached or queued, on any page
  */
-export function startOffline(holds: typeof holdsWords, covers: (operation: Operation) => boolean): void {
-  holdsWords = holds
+export function startOffline(holds: typeof hasUserInput, covers: (operation: Operation) => boolean): void {
+  hasUserInput = holds
   const before = remembered('account')
-  if (before !== null) void open(before)
-  standInFor({
+  if (before !== null) void openStore(before)
+  registerOfflineAdapter({
     covers,
     ready: async () => {
       await opening
       return opened !== undefined
     },
-    waiting: () => countDrafts() + syncNow().waiting.length + syncNow().told.filter(isRefusedWriting).length,
-    forget: forgetHere,
-    isAway: () => !navigator.onLine || !syncNow().reached,
+    waiting: () => countDrafts() + getSyncState().waiting.length + getSyncState().told.filter(isRejectedInput).length,
+    forget: deleteOfflineData,
+    isAway: () => !navigator.onLine || !getSyncState().reached,
     act,
     answer: async (operation, input) => {
-      stoodIn = true
+      usedCache = true
       await opening
-      const answer = shelf().answer(operation, input)
-      sights.see(operation, answer)
+      const answer = cacheView().answer(operation, input)
+      seenVersions.see(operation, answer)
       return answer
     },
     ahead(operation, input, answer) {
-      const whole = operation.id === getGathering.id ? (answer as Whole) : undefined
-      const shown = whole === undefined ? answer : (shelf().gathering(whole.id, input.params ?? {}, whole) ?? answer)
-      sights.see(operation, shown)
-      return shown
+      const gathering = operation.id === getGathering.id ? (answer as GatheringDetail) : undefined
+      const optimistic = gathering === undefined ? answer : (cacheView().gathering(gathering.id, input.params ?? {}, gathering) ?? answer)
+      seenVersions.see(operation, optimistic)
+      return optimistic
     },
   })
-  onHeard(heard)
-  onSignedOut(() => void opened?.store.keepPosts([]).then(lookAndTell, () => {}))
-  channel?.addEventListener('message', () => void look().then(() => changed()))
+  onResponseTiming(handleResponseTiming)
+  onSignedOut(() => void opened?.store.keepPosts([]).then(reloadAndNotifyTabs, () => {}))
+  channel?.addEventListener('message', () => void reloadState().then(() => invalidateQueries()))
   window.addEventListener('online', () => void sync())
-  window.addEventListener('offline', () => say({ reached: false }))
+  window.addEventListener('offline', () => setSyncState({ reached: false }))
   document.addEventListener('visibilitychange', () => {
-    if (document.visibilityState === 'visible' && opened !== undefined) later(0)
+    if (document.visibilityState === 'visible' && opened !== undefined) scheduleSync(0)
   })
 }
 
 /** Opens the signed-in user's store and syncs it. */
-export async function enter(accountId: string, postIds: readonly string[], onChange: Changed): Promise<void> {
+export async function startAccountSync(accountId: string, postIds: readonly string[], onChange: InvalidateQueries): Promise<void> {
   posts = postIds
-  changed = onChange
+  invalidateQueries = onChange
   const entered = Date.now()
-  await open(accountId)
+  await openStore(accountId)
   void navigator.storage?.persist?.().catch(() => {})
   await sync(true, entered)
 }
 
 /** Returns an account's store, for pages that save their own values. Returns undefined if storage is unavailable. */
-export async function storeOf(accountId: string): Promise<SealedStore | undefined> {
-  await open(accountId)
+export async function openAccountStore(accountId: string): Promise<EncryptedStore | undefined> {
+  await openStore(accountId)
   return opened?.store
 }
 
 /** Returns the cached gathering that a command refers to. */
-export const gatheringOf = ({ postId, params }: Waiting): Whole | undefined =>
+export const findCommandGathering = ({ postId, params }: PendingCommand): GatheringDetail | undefined =>
   params['gatheringId'] === undefined
     ? undefined
-    : new Shelf(keptHere, syncNow().waiting, postId ?? '').gathering(params['gatheringId'], {
+    : new OfflineCache(cachedEntries, getSyncState().waiting, postId ?? '').gathering(params['gatheringId'], {
         organisationId: params['organisationId'] ?? '',
         gatheringId: params['gatheringId'],
       })
 
 /** Dismisses a command's notice after the user has read it. */
-export async function readTold(id: string): Promise<void> {
+export async function dismissCommandNotice(id: string): Promise<void> {
   await opened?.store.read(id)
-  await lookAndTell()
+  await reloadAndNotifyTabs()
 }
 
 /** Deletes all offline data on sign-out, including unsent commands. */
-async function forgetHere(): Promise<void> {
+async function deleteOfflineData(): Promise<void> {
   const before = opened
   opened = undefined
   closeDrafts()
   saveLocal('account', null)
-  keptHere = new Map()
-  say(nothing)
+  cachedEntries = new Map()
+  setSyncState(initialSyncState)
   before?.store.close()
-  if (before !== undefined) await SealedStore.forget(before.accountId)
+  if (before !== undefined) await EncryptedStore.forget(before.accountId)
 }

@@ -7,8 +7,8 @@ import { describe, expect, test } from 'vitest'
 import { operations } from '#contract'
 import { Gathering } from '#contract/party-life/meetings'
 import { documents } from '#contract/portal/sync'
-import type { Waiting } from './exchange.ts'
-import { bringRules, isAbout, predict, type Whole } from './predict.ts'
+import type { PendingCommand } from './syncProtocol.ts'
+import { loadVoteRules, isCommandForGathering, predictGathering, type GatheringDetail } from './predict.ts'
 
 const id = (n: number) => `01990000-0000-7000-8000-00000000000${n}`
 const [organisationId, gatheringId, itemId, contributionId] = [id(1), id(2), id(3), id(4)]
@@ -16,7 +16,7 @@ const members = [id(5), id(6), id(7)] as const
 const [memberId] = members
 const at = '2026-03-20T11:30:00Z'
 const people = members.map((member) => ({ memberId: member, name: member, hasVote: true, probationary: false }))
-const around = {
+const context = {
   people,
   county: '532530',
   organisationName: '隔界村党支部',
@@ -46,7 +46,7 @@ const bodies: Record<string, unknown> = {
   'floating.putDoorCheck': { presented: 'x', deviceAt: at, admitted: true, note: '' },
 }
 
-const actOf = (operation: string): Waiting => ({
+const commandFor = (operation: string): PendingCommand => ({
   id: id(9),
   operation,
   params: { organisationId, gatheringId, memberId, contributionId },
@@ -57,43 +57,43 @@ const actOf = (operation: string): Waiting => ({
   offsetMs: null,
 })
 /** Applies commands in order, using each result as the next command's merge base. */
-const after = (known: Whole | undefined, ...acts: string[]) =>
-  acts.reduce<Whole | undefined>((whole, kind) => {
-    const base = whole === undefined ? undefined : documents[kind]?.content(whole)
-    return predict(whole, [{ ...actOf(kind), base }], around)
+const applyCommands = (known: GatheringDetail | undefined, ...acts: string[]) =>
+  acts.reduce<GatheringDetail | undefined>((gathering, kind) => {
+    const base = gathering === undefined ? undefined : documents[kind]?.content(gathering)
+    return predictGathering(gathering, [{ ...commandFor(kind), base }], context)
   }, known)
 
-const begun = after(undefined, 'meetings.putGathering', 'meetings.startGathering')
+const started = applyCommands(undefined, 'meetings.putGathering', 'meetings.startGathering')
 
 describe('a gathering with pending commands', () => {
   const kinds = operations.filter((o) => o.offline === true && (o.path.includes(':gatheringId') || o.id in bodies)).map((o) => o.id)
 
   test.each(kinds)('matches the schema after %s', (kind) => {
     expect(Object.keys(bodies)).toContain(kind)
-    expect(isAbout(actOf(kind), gatheringId)).toBe(true)
-    for (const known of [undefined, begun, after(begun, 'meetings.putAttendance', 'meetings.putRecord')]) {
-      const whole = after(known, ...(known === undefined ? ['meetings.putGathering'] : []), kind)
-      expect(Gathering.safeParse(whole).error?.issues).toBeUndefined()
+    expect(isCommandForGathering(commandFor(kind), gatheringId)).toBe(true)
+    for (const known of [undefined, started, applyCommands(started, 'meetings.putAttendance', 'meetings.putRecord')]) {
+      const gathering = applyCommands(known, ...(known === undefined ? ['meetings.putGathering'] : []), kind)
+      expect(Gathering.safeParse(gathering).error?.issues).toBeUndefined()
     }
   })
 
   test('lists the same next steps as the server, and never lets the author confirm the record', () => {
-    expect(begun?.may).toEqual(['takeBack', 'callRoll', 'record'])
-    expect(after(begun, 'meetings.putAttendance', 'meetings.putRecord')?.may).toEqual(['callRoll', 'record', 'check'])
+    expect(started?.may).toEqual(['takeBack', 'callRoll', 'record'])
+    expect(applyCommands(started, 'meetings.putAttendance', 'meetings.putRecord')?.may).toEqual(['callRoll', 'record', 'check'])
   })
 
   // Regression: without a county, the phone checked late entry against the general rule instead of the county's.
   test("has its branch's county before it reaches the server", () => {
-    expect(begun?.county).toBe('532530')
+    expect(started?.county).toBe('532530')
   })
 
   test('evaluates a vote as the server does, and again after the roll call changes', async () => {
-    await bringRules()
-    const voted = after(begun, 'meetings.putAttendance', 'meetings.putRecord')
+    await loadVoteRules()
+    const voted = applyCommands(started, 'meetings.putAttendance', 'meetings.putRecord')
     expect(voted?.resolutions[0]).toMatchObject({ eligible: 3, present: 3, passed: true })
     const absent = { rows: [{ memberId, state: 'ABSENT', deviceAt: at }] }
     const seen = [{ memberId, state: 'PRESENT_ONSITE' }]
-    const fewer = predict(voted, [{ ...actOf('meetings.putAttendance'), body: absent, base: seen }], around)
+    const fewer = predictGathering(voted, [{ ...commandFor('meetings.putAttendance'), body: absent, base: seen }], context)
     expect(fewer?.resolutions[0]).toMatchObject({ present: 2 })
     // Regression check: the verdict must stay visible after an offline roll-call change.
     expect(fewer?.verdicts[0]).toMatchObject({ valid: true, eligible: 3, present: 2, reads: 'VALID' })

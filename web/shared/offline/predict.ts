@@ -10,49 +10,52 @@ import { type Fields, type Mark, merge, mergeMarks, type Seen } from '#contract/
 import type { BodyIn } from '#contract/operation'
 import { type Asker, gatheringMay, isPossible } from '#contract/steps'
 import { documents } from '#contract/portal/sync'
-import { isAhead } from '#rules'
-import type { Waiting } from './exchange.ts'
-import { planIn, recordIn } from './defaults.ts'
+import { isGatheringUpcoming } from '#rules'
+import type { PendingCommand } from './syncProtocol.ts'
+import { withPlanDefaults, withRecordDefaults } from './defaults.ts'
 
-export type Whole = z.output<typeof meetings.Gathering>
-type Row = Whole['roster'][number]
+export type GatheringDetail = z.output<typeof meetings.Gathering>
+type Row = GatheringDetail['roster'][number]
 
 /** The members to expect if a gathering starts before its roster has been fetched. */
-export type People = readonly { memberId: string; name: string; hasVote: boolean; probationary: boolean }[]
+export type ExpectedMembers = readonly { memberId: string; name: string; hasVote: boolean; probationary: boolean }[]
 
 const isPresent = ({ state }: Row) => state === 'PRESENT_ONSITE' || state === 'PRESENT_ONLINE'
 
 /** Placeholder results for a vote that has not been evaluated. */
-const unjudged = { eligible: 0, present: 0, passed: false, sentence: { zh: '', en: '' }, ruleId: '', ruleVersion: '' }
-let judged = (whole: Whole): Whole => ({ ...whole, resolutions: whole.resolutions.map((given) => ({ ...unjudged, ...given })) })
+const unevaluatedVote = { eligible: 0, present: 0, passed: false, sentence: { zh: '', en: '' }, ruleId: '', ruleVersion: '' }
+let evaluate = (gathering: GatheringDetail): GatheringDetail => ({
+  ...gathering,
+  resolutions: gathering.resolutions.map((resolution) => ({ ...unevaluatedVote, ...resolution })),
+})
 
 /** Loads the quorum and vote rules. Until then, predictions contain vote counts but no verdicts. */
-export async function bringRules(): Promise<void> {
-  judged = (await import('./votes.ts')).judged
+export async function loadVoteRules(): Promise<void> {
+  evaluate = (await import('./votes.ts')).evaluateGathering
 }
 
 /** Replaces the roster. If attendance changed, the old verdicts are dropped, and recalculated only if the rules are loaded. */
-function withRoster(whole: Whole, roster: Row[]): Whole {
+function withRoster(gathering: GatheringDetail, roster: Row[]): GatheringDetail {
   const present = roster.filter((row) => row.expected && isPresent(row)).length
-  const verdicts = present === whole.present ? whole.verdicts : []
-  return judged({ ...whole, roster, verdicts, expected: roster.filter((row) => row.expected).length, present })
+  const verdicts = present === gathering.present ? gathering.verdicts : []
+  return evaluate({ ...gathering, roster, verdicts, expected: roster.filter((row) => row.expected).length, present })
 }
 
-function marked(whole: Whole, marks: readonly Mark[], by: Row['confirmedBy']): Whole {
+function applyMarks(gathering: GatheringDetail, marks: readonly Mark[], by: Row['confirmedBy']): GatheringDetail {
   const last = new Map(marks.map((mark) => [mark.memberId, mark]))
-  const roster = whole.roster.map((row): Row => {
+  const roster = gathering.roster.map((row): Row => {
     const mark = last.get(row.memberId)
     if (mark === undefined) return row
     const { state, leaveReason = null, deviceAt } = mark
     return { ...row, state, leaveReason, deviceAt, confirmedBy: state === 'EXPECTED' ? null : by, confirmedAt: row.confirmedAt }
   })
-  return withRoster(whole, roster)
+  return withRoster(gathering, roster)
 }
 
 /** Builds a gathering that so far exists only on this device. */
-function planned(act: Waiting, { county, organisationName, aboveBranches }: Around): Whole {
-  const { organisationId = '', gatheringId = '' } = act.params
-  const body = planIn(act.body as BodyIn<typeof meetings.putGathering>)
+function buildLocalGathering(command: PendingCommand, { county, organisationName, aboveBranches }: PredictionContext): GatheringDetail {
+  const { organisationId = '', gatheringId = '' } = command.params
+  const body = withPlanDefaults(command.body as BodyIn<typeof meetings.putGathering>)
   return {
     id: gatheringId,
     county,
@@ -100,7 +103,7 @@ function planned(act: Waiting, { county, organisationName, aboveBranches }: Arou
   }
 }
 
-const expectedOf = (people: People): Row[] =>
+const initialRoster = (people: ExpectedMembers): Row[] =>
   people.map(({ memberId, name, hasVote, probationary }) => ({
     memberId,
     name,
@@ -117,21 +120,21 @@ const expectedOf = (people: People): Row[] =>
   }))
 
 /** Merges the fields of a plan or record command into the gathering. */
-function written(whole: Whole, act: Waiting): Whole {
-  const content = documents[act.operation]?.content
-  if (content === undefined) return whole
+function mergeFields(gathering: GatheringDetail, command: PendingCommand): GatheringDetail {
+  const content = documents[command.operation]?.content
+  if (content === undefined) return gathering
   const sent: Fields =
-    act.operation === recording.putRecord.id
-      ? recordIn(act.body as BodyIn<typeof recording.putRecord>)
-      : planIn(act.body as BodyIn<typeof meetings.putGathering>)
+    command.operation === recording.putRecord.id
+      ? withRecordDefaults(command.body as BodyIn<typeof recording.putRecord>)
+      : withPlanDefaults(command.body as BodyIn<typeof meetings.putGathering>)
   const { version: _version, fileIds: _fileIds, sign: _sign, ...mine } = sent
-  const { fields } = merge(act.base as Fields | undefined, mine, content(whole))
-  return judged({ ...whole, ...fields })
+  const { fields } = merge(command.base as Fields | undefined, mine, content(gathering))
+  return evaluate({ ...gathering, ...fields })
 }
 
 /** The data that a prediction needs besides the gathering. */
-export interface Around {
-  people: People
+export interface PredictionContext {
+  people: ExpectedMembers
   county: string
   organisationName: string
   aboveBranches: boolean
@@ -141,58 +144,60 @@ export interface Around {
   post: Pick<Asker, 'role' | 'isAtHome'> | undefined
 }
 
-type Apply = (whole: Whole, act: Waiting, around: Around) => Whole
+type CommandEffect = (gathering: GatheringDetail, command: PendingCommand, context: PredictionContext) => GatheringDetail
 
-const effects: Readonly<Record<string, Apply>> = {
-  [meetings.putGathering.id]: written,
-  [meetings.notifyGathering.id]: (whole) => (isPossible('notify', whole.state) ? { ...whole, state: 'NOTIFIED' } : whole),
-  [meetings.startGathering.id]: (whole, act, { people }) => {
-    if (!isPossible('start', whole.state)) return whole
-    const { at } = act.body as { at: string }
-    const begun: Whole = { ...whole, state: 'IN_PROGRESS', actualStart: at }
-    return withRoster(begun, whole.roster.length > 0 ? whole.roster : expectedOf(people))
+const effects: Readonly<Record<string, CommandEffect>> = {
+  [meetings.putGathering.id]: mergeFields,
+  [meetings.notifyGathering.id]: (gathering) => (isPossible('notify', gathering.state) ? { ...gathering, state: 'NOTIFIED' } : gathering),
+  [meetings.startGathering.id]: (gathering, command, { people }) => {
+    if (!isPossible('start', gathering.state)) return gathering
+    const { at } = command.body as { at: string }
+    const begun: GatheringDetail = { ...gathering, state: 'IN_PROGRESS', actualStart: at }
+    return withRoster(begun, gathering.roster.length > 0 ? gathering.roster : initialRoster(people))
   },
-  [meetings.takeBackStart.id]: (whole) => {
-    const isMarked = whole.roster.some((row) => isPresent(row) || row.state === 'ABSENT')
-    return isPossible('takeBack', whole.state) && !isMarked ? { ...whole, state: 'NOTIFIED', actualStart: null, verdicts: [] } : whole
+  [meetings.takeBackStart.id]: (gathering) => {
+    const isMarked = gathering.roster.some((row) => isPresent(row) || row.state === 'ABSENT')
+    return isPossible('takeBack', gathering.state) && !isMarked
+      ? { ...gathering, state: 'NOTIFIED', actualStart: null, verdicts: [] }
+      : gathering
   },
-  [attendance.putAttendance.id]: (whole, act) => {
-    const { rows } = act.body as { rows: Mark[] }
-    return marked(whole, mergeMarks(act.base as Seen[] | undefined, rows, whole.roster).hold, 'RECORDER')
+  [attendance.putAttendance.id]: (gathering, command) => {
+    const { rows } = command.body as { rows: Mark[] }
+    return applyMarks(gathering, mergeMarks(command.base as Seen[] | undefined, rows, gathering.roster).hold, 'RECORDER')
   },
-  [attendance.signInToGathering.id]: (whole, act) => {
-    const { memberId = '' } = act.params
-    const { how, deviceAt } = act.body as { how: string; deviceAt: string }
-    const before = whole.roster.find((row) => row.memberId === memberId)
-    if (before === undefined || isPresent(before)) return whole
-    return marked(whole, [{ memberId, state: how === 'CODE' ? 'PRESENT_ONSITE' : 'PRESENT_ONLINE', deviceAt }], 'SELF')
+  [attendance.signInToGathering.id]: (gathering, command) => {
+    const { memberId = '' } = command.params
+    const { how, deviceAt } = command.body as { how: string; deviceAt: string }
+    const before = gathering.roster.find((row) => row.memberId === memberId)
+    if (before === undefined || isPresent(before)) return gathering
+    return applyMarks(gathering, [{ memberId, state: how === 'CODE' ? 'PRESENT_ONSITE' : 'PRESENT_ONLINE', deviceAt }], 'SELF')
   },
-  [attendance.askLeave.id]: (whole, act) => {
-    const { memberId = '' } = act.params
-    const { reason } = act.body as { reason: Row['leaveReason'] }
-    const before = whole.roster.find((row) => row.memberId === memberId)
-    if (before === undefined || isPresent(before)) return whole
-    return marked(whole, [{ memberId, state: 'LEAVE', leaveReason: reason, deviceAt: act.deviceAt }], 'SELF')
+  [attendance.askLeave.id]: (gathering, command) => {
+    const { memberId = '' } = command.params
+    const { reason } = command.body as { reason: Row['leaveReason'] }
+    const before = gathering.roster.find((row) => row.memberId === memberId)
+    if (before === undefined || isPresent(before)) return gathering
+    return applyMarks(gathering, [{ memberId, state: 'LEAVE', leaveReason: reason, deviceAt: command.deviceAt }], 'SELF')
   },
-  [attendance.answerNotice.id]: (whole, act) => {
-    const { memberId = '' } = act.params
-    if (!isAhead(whole.state)) return whole
-    const roster = whole.roster.map((row): Row =>
+  [attendance.answerNotice.id]: (gathering, command) => {
+    const { memberId = '' } = command.params
+    if (!isGatheringUpcoming(gathering.state)) return gathering
+    const roster = gathering.roster.map((row): Row =>
       row.memberId === memberId ? { ...row, state: 'EXPECTED', leaveReason: null, confirmedBy: null, coming: true } : row,
     )
-    return withRoster(whole, roster)
+    return withRoster(gathering, roster)
   },
-  [attendance.putContribution.id]: (whole, act, { me }) => {
-    const { contributionId = '' } = act.params
-    const { text, deviceAt } = act.body as { text: string; deviceAt: string }
-    if (me === undefined || whole.contributions.some(({ id }) => id === contributionId)) return whole
-    const said = { id: contributionId, ...me, text, file: null, deviceAt, receivedAt: deviceAt, counts: null, decidedByName: '' }
-    return { ...whole, contributions: [...whole.contributions, said] }
+  [attendance.putContribution.id]: (gathering, command, { me }) => {
+    const { contributionId = '' } = command.params
+    const { text, deviceAt } = command.body as { text: string; deviceAt: string }
+    if (me === undefined || gathering.contributions.some(({ id }) => id === contributionId)) return gathering
+    const contribution = { id: contributionId, ...me, text, file: null, deviceAt, receivedAt: deviceAt, counts: null, decidedByName: '' }
+    return { ...gathering, contributions: [...gathering.contributions, contribution] }
   },
-  [recording.putRecord.id]: (whole, act) => ({
-    ...written(whole, act),
-    hostName: whole.roster.find(({ memberId }) => memberId === (act.body as { hostId: string }).hostId)?.name ?? '',
-    state: whole.state === 'IN_PROGRESS' ? 'DRAFT_MINUTES' : whole.state,
+  [recording.putRecord.id]: (gathering, command) => ({
+    ...mergeFields(gathering, command),
+    hostName: gathering.roster.find(({ memberId }) => memberId === (command.body as { hostId: string }).hostId)?.name ?? '',
+    state: gathering.state === 'IN_PROGRESS' ? 'DRAFT_MINUTES' : gathering.state,
     // The author cannot confirm the record. The server decides who can.
     recorderName: '',
     may: [],
@@ -201,17 +206,23 @@ const effects: Readonly<Record<string, Apply>> = {
   }),
 }
 
-export const isAbout = (act: Waiting, gatheringId: string): boolean => act.params['gatheringId'] === gatheringId
+export const isCommandForGathering = (command: PendingCommand, gatheringId: string): boolean =>
+  command.params['gatheringId'] === gatheringId
 
 /** Applies commands to a gathering in order. Returns undefined if it is unknown and none of the commands creates it. */
-export function predict(known: Whole | undefined, acts: readonly Waiting[], around: Around): Whole | undefined {
-  let whole = known
-  for (const act of acts) {
-    if (whole === undefined && act.operation === meetings.putGathering.id) whole = planned(act, around)
-    else if (whole !== undefined) whole = effects[act.operation]?.(whole, act, around) ?? whole
+export function predictGathering(
+  known: GatheringDetail | undefined,
+  commands: readonly PendingCommand[],
+  context: PredictionContext,
+): GatheringDetail | undefined {
+  let gathering = known
+  for (const command of commands) {
+    if (gathering === undefined && command.operation === meetings.putGathering.id) gathering = buildLocalGathering(command, context)
+    else if (gathering !== undefined) gathering = effects[command.operation]?.(gathering, command, context) ?? gathering
   }
-  if (whole === undefined || acts.length === 0) return whole
-  const { me, post } = around
-  const may = post === undefined ? [] : gatheringMay(whole, { ...post, memberId: me?.memberId ?? null }, whole.may.includes('confirm'))
-  return { ...whole, may }
+  if (gathering === undefined || commands.length === 0) return gathering
+  const { me, post } = context
+  const may =
+    post === undefined ? [] : gatheringMay(gathering, { ...post, memberId: me?.memberId ?? null }, gathering.may.includes('confirm'))
+  return { ...gathering, may }
 }

@@ -1,13 +1,13 @@
 /** An observable store with the device's sync status, for the UI. */
-import type { Told, Waiting } from './exchange.ts'
+import type { CommandNotice, PendingCommand } from './syncProtocol.ts'
 
-export interface Sync {
+export interface SyncState {
   /** True once the offline store has loaded or has proved unavailable. */
   open: boolean
   /** Commands that the server has not acknowledged. */
-  waiting: readonly Waiting[]
+  waiting: readonly PendingCommand[]
   /** Unread notices about rejected, merged or conflicting commands. */
-  told: readonly Told[]
+  told: readonly CommandNotice[]
   /** The time of the last complete sync (ISO 8601), or null if there was none. */
   asOf: string | null
   /** Whether the last request reached the server. */
@@ -23,7 +23,7 @@ export interface Sync {
 }
 
 /** The state before any store is opened. */
-export const nothing: Sync = {
+export const initialSyncState: SyncState = {
   open: false,
   waiting: [],
   told: [],
@@ -35,21 +35,21 @@ export const nothing: Sync = {
   bytes: null,
 }
 
-let state: Sync = nothing
+let state: SyncState = initialSyncState
 const listeners = new Set<() => void>()
 
-export function say(change: Partial<Sync>): void {
+export function setSyncState(change: Partial<SyncState>): void {
   state = { ...state, ...change }
   for (const listener of listeners) listener()
 }
 
-export const syncNow = (): Sync => state
+export const getSyncState = (): SyncState => state
 
 /**
  * Calls `listener` after every change.
  * @returns a function that unsubscribes
  */
-export function onSync(listener: () => void): () => void {
+export function subscribeToSyncState(listener: () => void): () => void {
   listeners.add(listener)
   return () => void listeners.delete(listener)
 }

@@ -1,36 +1,39 @@
 /** The HTTP transport for sync. It separates temporary failures from rejections, and turns a rejection into a receipt. */
 import { getShelf, putAct } from '#contract/portal/sync'
 import { call, Problem } from '../client.ts'
-import { Away, type Platform } from './exchange.ts'
-import { syncNow } from './syncState.ts'
+import { ServerUnavailableError, type SyncTransport } from './syncProtocol.ts'
+import { getSyncState } from './syncState.ts'
 
 /** Returns whether an error is unrelated to the request's content, so that the request should be retried. */
-export const passes = ({ code, status }: Problem): boolean => code === 'OFFLINE' || status === 401 || status === 429 || status >= 500
+export const isRetryableProblem = ({ code, status }: Problem): boolean =>
+  code === 'OFFLINE' || status === 401 || status === 429 || status >= 500
 
 /** The request timeout. Without a signal, a connection can appear open for 15 minutes and block the queue. */
-const answerMilliseconds = 120_000
+const requestTimeoutMilliseconds = 120_000
 
 /** Returns a signal that aborts a request after a timeout. The client reports this as OFFLINE. */
-export function inTime(milliseconds = answerMilliseconds): AbortSignal {
-  const stop = new AbortController()
-  setTimeout(() => stop.abort(new DOMException('', 'TimeoutError')), milliseconds)
-  return stop.signal
+export function timeoutSignal(milliseconds = requestTimeoutMilliseconds): AbortSignal {
+  const controller = new AbortController()
+  setTimeout(() => controller.abort(new DOMException('', 'TimeoutError')), milliseconds)
+  return controller.signal
 }
 
-/** @throws `Away` if the request fails with a retryable error */
-async function reaching<T>(asking: Promise<T>): Promise<T> {
+/** @throws `ServerUnavailableError` if the request fails with a retryable error */
+async function mapRetryableErrors<T>(request: Promise<T>): Promise<T> {
   try {
-    return await asking
+    return await request
   } catch (error) {
-    if (error instanceof Problem && passes(error)) throw new Away(error.code)
+    if (error instanceof Problem && isRetryableProblem(error)) throw new ServerUnavailableError(error.code)
     throw error
   }
 }
 
-export const platform: Platform = {
+export const httpTransport: SyncTransport = {
   async deliver({ id, ...written }) {
     try {
-      return await reaching(call(putAct, { params: { actId: id }, body: { ...written, offsetMs: syncNow().offsetMs } }, inTime()))
+      return await mapRetryableErrors(
+        call(putAct, { params: { actId: id }, body: { ...written, offsetMs: getSyncState().offsetMs } }, timeoutSignal()),
+      )
     } catch (error) {
       if (!(error instanceof Problem)) throw error
       // The request was rejected before the command ran. Build a receipt so that the user still sees the error.
@@ -41,5 +44,5 @@ export const platform: Platform = {
       return { ...receipt, said: null, problem, repeated: false, answer: null }
     }
   },
-  page: (postId, since) => reaching(call(getShelf, { query: { since } }, inTime(), { post: postId })),
+  page: (postId, since) => mapRetryableErrors(call(getShelf, { query: { since } }, timeoutSignal(), { post: postId })),
 }

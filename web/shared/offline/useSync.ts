@@ -2,18 +2,18 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useSyncExternalStore } from 'react'
 import { useSession } from '../session.tsx'
-import { onSync, type Sync, syncNow } from './syncState.ts'
-import { enter } from './offline.ts'
+import { subscribeToSyncState, type SyncState, getSyncState } from './syncState.ts'
+import { startAccountSync } from './offline.ts'
 
-export const useSync = (): Sync => useSyncExternalStore(onSync, syncNow)
+export const useSync = (): SyncState => useSyncExternalStore(subscribeToSyncState, getSyncState)
 
 /** Keeps the signed-in user's offline data in sync. Call it once, inside the session. */
-export function useKeeping(): void {
+export function useOfflineSync(): void {
   const { me } = useSession()
   const queries = useQueryClient()
   const posts = me.posts.map(({ id }) => id).join(' ')
   useEffect(() => {
-    void enter(me.accountId, posts === '' ? [] : posts.split(' '), (since = Infinity) => {
+    void startAccountSync(me.accountId, posts === '' ? [] : posts.split(' '), (since = Infinity) => {
       void queries.invalidateQueries({ predicate: ({ state }) => state.dataUpdatedAt < since })
     })
   }, [me.accountId, posts, queries])

@@ -9,19 +9,19 @@ import { registerMyself } from '#contract/party-life/floating'
 import { putGathering } from '#contract/party-life/meetings'
 import type { Operation } from '#contract/operation'
 import { putRecord } from '#contract/party-life/record'
-import { amissIn } from './validate.ts'
-import type { Whole } from './predict.ts'
+import { validateCommand } from './validate.ts'
+import type { GatheringDetail } from './predict.ts'
 
 const id = (n: number) => `01990000-0000-7000-8000-00000000000${n}`
 const now = new Date('2026-12-20T13:00:00Z')
 const [from, until] = ['2026-12-20T11:30:00Z', '2026-12-20T12:30:00Z']
 
-const there = [id(1), id(2), id(3)].map((memberId) => ({ memberId, state: 'PRESENT_ONSITE', expected: true, hasVote: true }))
-const whole = { plannedStart: from, actualStart: from, roster: there } as unknown as Whole
+const roster = [id(1), id(2), id(3)].map((memberId) => ({ memberId, state: 'PRESENT_ONSITE', expected: true, hasVote: true }))
+const whole = { plannedStart: from, actualStart: from, roster } as unknown as GatheringDetail
 const vote = { itemId: id(4), title: '先修上段', ballot: 'HANDS', agree: 3, against: 0, abstain: 0 }
 const record = { actualStart: from, actualEnd: until, hostId: id(1), agenda: [], minutes: '', resolutions: [vote], version: 1 }
 const plan = { title: '党员大会', segments: [{ id: id(5), kind: 'GENERAL_MEETING' }], mode: 'ONSITE', plannedStart: from }
-const out = { reason: 'WORK', destination: { areaCode: '440000', fixed: false }, outOn: '2026-12-28' }
+const departure = { reason: 'WORK', destination: { areaCode: '440000', fixed: false }, outOn: '2026-12-28' }
 const visit = { on: '2026-12-20', visitors: '李阿普', brought: '十二月的学习材料' }
 
 const cases: [string, Operation, object, object, string][] = [
@@ -38,17 +38,17 @@ const cases: [string, Operation, object, object, string][] = [
   ['a plan without a kind', putGathering, plan, { segments: [] }, 'segments'],
   ['a plan without a title', putGathering, plan, { title: ' ' }, 'title'],
   ['a group meeting without a group', putGathering, plan, { segments: [{ id: id(5), kind: 'GROUP_MEETING' }] }, 'groupId'],
-  ['a return before the departure', registerMyself, out, { expectedBackOn: '2026-12-25' }, 'expectedBackOn'],
+  ['a return before the departure', registerMyself, departure, { expectedBackOn: '2026-12-25' }, 'expectedBackOn'],
   ['a visit in the future', putHomeVisit, visit, { on: '2026-12-22' }, 'on'],
 ]
 
 describe('validation before queueing', () => {
   test.each(cases)('%s is reported at its field', (_what, operation, right, wrong, path) => {
-    expect(amissIn(operation, right, { now, whole })).toBeUndefined()
-    expect(amissIn(operation, { ...right, ...wrong }, { now, whole })?.field).toBe(path)
+    expect(validateCommand(operation, right, { now, whole })).toBeUndefined()
+    expect(validateCommand(operation, { ...right, ...wrong }, { now, whole })?.field).toBe(path)
   })
 
   test('attendance checks are left to the server when online', () => {
-    expect(amissIn(putRecord, { ...record, resolutions: [{ ...vote, agree: 4 }] }, { now, whole: undefined })).toBeUndefined()
+    expect(validateCommand(putRecord, { ...record, resolutions: [{ ...vote, agree: 4 }] }, { now, whole: undefined })).toBeUndefined()
   })
 })

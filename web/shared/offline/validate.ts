@@ -4,29 +4,41 @@ import { registerMyself } from '#contract/party-life/floating'
 import { putGathering } from '#contract/party-life/meetings'
 import type { BodyIn, Operation } from '#contract/operation'
 import { putRecord } from '#contract/party-life/record'
-import { dayOf, departureAmiss, nationalDefault, heldAmiss, type Violation, planAmiss, rollAmiss, visitAmiss } from '#rules'
-import { planIn, recordIn } from './defaults.ts'
-import type { Whole } from './predict.ts'
+import {
+  dayOf,
+  validateDepartureDates,
+  nationalDefault,
+  validateRecordBasics,
+  type Violation,
+  validateGatheringPlan,
+  validateAgainstRoster,
+  validateVisitDate,
+} from '#rules'
+import { withPlanDefaults, withRecordDefaults } from './defaults.ts'
+import type { GatheringDetail } from './predict.ts'
 
-interface Known {
+interface ValidationContext {
   /** The current time by the server's clock. */
   now: Date
   /** The command's gathering. Set only when offline, when the phone's copy is the best available. */
-  whole: Whole | undefined
+  whole: GatheringDetail | undefined
 }
 
-const checks: Readonly<Record<string, (body: unknown, known: Known) => Violation | undefined>> = {
-  [putGathering.id]: (body) => planAmiss(planIn(body as BodyIn<typeof putGathering>)),
+const checks: Readonly<Record<string, (body: unknown, context: ValidationContext) => Violation | undefined>> = {
+  [putGathering.id]: (body) => validateGatheringPlan(withPlanDefaults(body as BodyIn<typeof putGathering>)),
   [putRecord.id]: (body, { now, whole }) => {
-    const record = recordIn(body as BodyIn<typeof putRecord>)
+    const record = withRecordDefaults(body as BodyIn<typeof putRecord>)
     // If the date has changed, the server uses that day's roster, which the phone does not have.
     const sameDay = whole !== undefined && dayOf(new Date(record.actualStart)) === dayOf(new Date(whole.actualStart ?? whole.plannedStart))
-    return heldAmiss(record, now, whole?.county ?? nationalDefault.at) ?? (sameDay ? rollAmiss(record, whole.roster) : undefined)
+    return (
+      validateRecordBasics(record, now, whole?.county ?? nationalDefault.at) ??
+      (sameDay ? validateAgainstRoster(record, whole.roster) : undefined)
+    )
   },
-  [registerMyself.id]: (body) => departureAmiss(body as BodyIn<typeof registerMyself>),
-  [putHomeVisit.id]: (body, { now }) => visitAmiss(body as BodyIn<typeof putHomeVisit>, dayOf(now)),
+  [registerMyself.id]: (body) => validateDepartureDates(body as BodyIn<typeof registerMyself>),
+  [putHomeVisit.id]: (body, { now }) => validateVisitDate(body as BodyIn<typeof putHomeVisit>, dayOf(now)),
 }
 
 /** Returns the first violation in a command's body, or undefined if none is found. */
-export const amissIn = (operation: Pick<Operation, 'id'>, body: unknown, known: Known): Violation | undefined =>
-  checks[operation.id]?.(body, known)
+export const validateCommand = (operation: Pick<Operation, 'id'>, body: unknown, context: ValidationContext): Violation | undefined =>
+  checks[operation.id]?.(body, context)

@@ -10,7 +10,7 @@ export function fromBase45(text: string): Uint8Array | undefined {
   }
 }
 
-const remainders = Uint32Array.from({ length: 256 }, (_, byte) => {
+const crcTable = Uint32Array.from({ length: 256 }, (_, byte) => {
   let value = byte
   for (let bit = 0; bit < 8; bit += 1) value = value & 1 ? (value >>> 1) ^ 0xed_b8_83_20 : value >>> 1
   return value
@@ -22,6 +22,6 @@ const remainders = Uint32Array.from({ length: 256 }, (_, byte) => {
  */
 export function crc32(bytes: Uint8Array): number {
   let value = 0xff_ff_ff_ff
-  for (const byte of bytes) value = (value >>> 8) ^ (remainders[(value ^ byte) & 255] ?? 0)
+  for (const byte of bytes) value = (value >>> 8) ^ (crcTable[(value ^ byte) & 255] ?? 0)
   return (value ^ 0xff_ff_ff_ff) >>> 0
 }

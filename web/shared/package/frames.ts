@@ -7,10 +7,10 @@
 import { fromBase64url, toBase45, toBase64url } from '#pass'
 import { crc32, fromBase45 } from './bytes.ts'
 
-export type Kind = 'PACKAGE' | 'RECEIPT'
-const kinds: readonly Kind[] = ['PACKAGE', 'RECEIPT']
+export type FrameKind = 'PACKAGE' | 'RECEIPT'
+const kinds: readonly FrameKind[] = ['PACKAGE', 'RECEIPT']
 
-const mark = 'YGL:'
+const framePrefix = 'YGL:'
 const version = 1
 const headBytes = 26
 const checkBytes = 4
@@ -20,19 +20,19 @@ const checkBytes = 4
  */
 const partBytes = 240
 /** Users cannot hold two phones still for more frames than this. Larger packages are transferred as a file. */
-export const mostFrames = 80
+export const maxQrFrames = 80
 
 /** Encodes a compact JOSE string (`a.b.c`) as length-prefixed bytes, which removes base64url's one-third overhead. */
 function pack(compact: string): Uint8Array {
   const parts = compact.split('.').map((part) => fromBase64url(part))
   const bytes = new Uint8Array(parts.reduce((sum, part) => sum + 4 + (part?.length ?? 0), 0))
   const view = new DataView(bytes.buffer)
-  let at = 0
+  let offset = 0
   for (const part of parts) {
     if (part === undefined) throw new Error('not a compact serialisation')
-    view.setUint32(at, part.length)
-    bytes.set(part, at + 4)
-    at += 4 + part.length
+    view.setUint32(offset, part.length)
+    bytes.set(part, offset + 4)
+    offset += 4 + part.length
   }
   return bytes
 }
@@ -40,19 +40,19 @@ function pack(compact: string): Uint8Array {
 function unpack(bytes: Uint8Array): string {
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   const parts: string[] = []
-  for (let at = 0; at + 4 <= bytes.length;) {
-    const length = view.getUint32(at)
-    parts.push(toBase64url(bytes.subarray(at + 4, at + 4 + length)))
-    at += 4 + length
+  for (let offset = 0; offset + 4 <= bytes.length;) {
+    const length = view.getUint32(offset)
+    parts.push(toBase64url(bytes.subarray(offset + 4, offset + 4 + length)))
+    offset += 4 + length
   }
   return parts.join('.')
 }
 
-function idBytes(id: string): Uint8Array {
+function uuidToBytes(id: string): Uint8Array {
   return Uint8Array.from(id.replaceAll('-', '').match(/../g) ?? [], (pair) => Number.parseInt(pair, 16))
 }
 
-function idOf(bytes: Uint8Array): string {
+function bytesToUuid(bytes: Uint8Array): string {
   const hex = Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('')
   return [hex.slice(0, 8), hex.slice(8, 12), hex.slice(12, 16), hex.slice(16, 20), hex.slice(20)].join('-')
 }
@@ -60,29 +60,29 @@ function idOf(bytes: Uint8Array): string {
 /**
  * Splits a payload into QR code texts, in order. Each fits the alphanumeric mode.
  * @param compact the encrypted package or signed receipt, in JOSE compact form
- * @returns the frames; more than `mostFrames` means that the payload is too large to display
+ * @returns the frames; more than `maxQrFrames` means that the payload is too large to display
  */
-export function cut(kind: Kind, packageId: string, compact: string): string[] {
-  const whole = pack(compact)
-  const total = Math.ceil(whole.length / partBytes)
+export function splitIntoFrames(kind: FrameKind, packageId: string, compact: string): string[] {
+  const payload = pack(compact)
+  const total = Math.ceil(payload.length / partBytes)
   return Array.from({ length: total }, (_, number) => {
-    const part = whole.subarray(number * partBytes, (number + 1) * partBytes)
+    const part = payload.subarray(number * partBytes, (number + 1) * partBytes)
     const frame = new Uint8Array(headBytes + part.length + checkBytes)
     const view = new DataView(frame.buffer)
     frame[0] = version
     frame[1] = kinds.indexOf(kind)
-    frame.set(idBytes(packageId), 2)
-    view.setUint32(18, crc32(whole))
+    frame.set(uuidToBytes(packageId), 2)
+    view.setUint32(18, crc32(payload))
     view.setUint16(22, number)
     view.setUint16(24, total)
     frame.set(part, headBytes)
     view.setUint32(headBytes + part.length, crc32(frame.subarray(0, headBytes + part.length)))
-    return mark + toBase45(frame)
+    return framePrefix + toBase45(frame)
   })
 }
 
 interface Frame {
-  kind: Kind
+  kind: FrameKind
   packageId: string
   /** CRC-32 of the complete payload. */
   whole: number
@@ -93,11 +93,11 @@ interface Frame {
 }
 
 /** Why a code was rejected. `FOREIGN`: from another system. `NEWER`: from a later app version. `DAMAGED`: misread or altered. */
-export type Refused = 'FOREIGN' | 'NEWER' | 'DAMAGED'
+export type FrameRejection = 'FOREIGN' | 'NEWER' | 'DAMAGED'
 
-function read(text: string): Frame | Refused {
-  if (!text.startsWith(mark)) return 'FOREIGN'
-  const bytes = fromBase45(text.slice(mark.length))
+function parseFrame(text: string): Frame | FrameRejection {
+  if (!text.startsWith(framePrefix)) return 'FOREIGN'
+  const bytes = fromBase45(text.slice(framePrefix.length))
   if (bytes === undefined || bytes.length <= headBytes + checkBytes) return 'DAMAGED'
   const view = new DataView(bytes.buffer)
   const end = bytes.length - checkBytes
@@ -106,22 +106,29 @@ function read(text: string): Frame | Refused {
   if (bytes[0] !== version || kind === undefined) return 'NEWER'
   const [number, total] = [view.getUint16(22), view.getUint16(24)]
   if (number >= total) return 'DAMAGED'
-  return { kind, packageId: idOf(bytes.subarray(2, 18)), whole: view.getUint32(18), number, total, part: bytes.slice(headBytes, end) }
+  return {
+    kind,
+    packageId: bytesToUuid(bytes.subarray(2, 18)),
+    whole: view.getUint32(18),
+    number,
+    total,
+    part: bytes.slice(headBytes, end),
+  }
 }
 
 /**
  * The result of scanning a code. `NEW`: accepted. `AGAIN`: a duplicate, ignored. `OTHER`: from a different package than the first frame.
  */
-export type Taken = 'NEW' | 'AGAIN' | 'OTHER' | Refused
+export type FrameScanResult = 'NEW' | 'AGAIN' | 'OTHER' | FrameRejection
 
 /** Reassembles a package from its scanned frames. */
-export class Series {
+export class FrameAssembler {
   #first: Frame | undefined
   readonly #parts = new Map<number, Uint8Array>()
 
   /** Adds a scanned code. A rejected code changes nothing. */
-  take(text: string): Taken {
-    const frame = read(text)
+  take(text: string): FrameScanResult {
+    const frame = parseFrame(text)
     if (typeof frame === 'string') return frame
     this.#first ??= frame
     const { kind, packageId, whole, total } = this.#first
@@ -131,7 +138,7 @@ export class Series {
     return 'NEW'
   }
 
-  get kind(): Kind | undefined {
+  get kind(): FrameKind | undefined {
     return this.#first?.kind
   }
 
@@ -158,17 +165,17 @@ export class Series {
     if (this.#first === undefined || this.missing.length > 0) return undefined
     const parts = Array.from({ length: this.total }, (_, number) => this.#parts.get(number) ?? new Uint8Array())
     const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0))
-    let at = 0
+    let offset = 0
     for (const part of parts) {
-      bytes.set(part, at)
-      at += part.length
+      bytes.set(part, offset)
+      offset += part.length
     }
     return crc32(bytes) === this.#first.whole ? unpack(bytes) : undefined
   }
 }
 
 /** Returns an eight-character label, such as `7F3A-21C9`, that two users can compare to identify a package. */
-export function shortName(packageId: string): string {
+export function shortPackageId(packageId: string): string {
   const end = packageId.replaceAll('-', '').slice(-8).toUpperCase()
   return `${end.slice(0, 4)}-${end.slice(4)}`
 }

@@ -4,16 +4,23 @@
  */
 import { getPackageKeys, putDeviceKey, putPackage } from '#contract/portal/packages'
 import { call, Problem } from '../client.ts'
-import { passes } from '../offline/transport.ts'
-import { type Carried, findKey, keepCarried, keepKey, listCarried, type OwnKey } from './store.ts'
+import { isRetryableProblem } from '../offline/transport.ts'
+import {
+  type CarriedPackage,
+  findSigningKey,
+  saveCarriedPackage,
+  saveSigningKey,
+  listCarriedPackages,
+  type SessionSigningKey,
+} from './store.ts'
 
-async function ownKey(sessionId: string): Promise<OwnKey> {
-  const kept = await findKey(sessionId)
-  if (kept !== undefined) return kept
+async function getOrCreateKey(sessionId: string): Promise<SessionSigningKey> {
+  const existing = await findSigningKey(sessionId)
+  if (existing !== undefined) return existing
   // Non-extractable: no code, including this page, can read the private key.
   const pair = await crypto.subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, false, ['sign', 'verify'])
-  const key: OwnKey = { sessionId, ...pair, keyId: null, platform: null }
-  await keepKey(key)
+  const key: SessionSigningKey = { sessionId, ...pair, keyId: null, platform: null }
+  await saveSigningKey(key)
   return key
 }
 
@@ -22,31 +29,31 @@ async function ownKey(sessionId: string): Promise<OwnKey> {
  * @throws Problem if offline. Completed steps are kept.
  */
 export async function prepareKey(sessionId: string): Promise<void> {
-  const key = await ownKey(sessionId)
+  const key = await getOrCreateKey(sessionId)
   if (key.keyId === null) {
     const { x = '', y = '' } = await crypto.subtle.exportKey('jwk', key.publicKey)
     const { keyId } = await call(putDeviceKey, { body: { kty: 'EC', crv: 'P-256', x, y } })
     Object.assign(key, { keyId })
-    await keepKey(key)
+    await saveSigningKey(key)
   }
-  await keepKey({ ...key, platform: await call(getPackageKeys, {}) })
+  await saveSigningKey({ ...key, platform: await call(getPackageKeys, {}) })
 }
 
 /**
  * Uploads one package and stores the result.
  * @throws Problem if the server is unreachable or busy. The package then stays pending.
  */
-export async function deliver(carried: Carried): Promise<Carried> {
+export async function uploadPackage(carried: CarriedPackage): Promise<CarriedPackage> {
   const { packageId, sealed } = carried
   try {
     const { receivedAt, acts, repeated, receipt } = await call(putPackage, { params: { packageId }, body: { sealed } })
     const delivered = { ...carried, delivered: { receivedAt, acts, repeated, receipt }, refused: null }
-    await keepCarried(delivered)
+    await saveCarriedPackage(delivered)
     return delivered
   } catch (error) {
-    if (!(error instanceof Problem) || passes(error)) throw error
+    if (!(error instanceof Problem) || isRetryableProblem(error)) throw error
     const refused = { ...carried, refused: error.fields[0]?.message ?? error.message }
-    await keepCarried(refused)
+    await saveCarriedPackage(refused)
     return refused
   }
 }
@@ -55,6 +62,7 @@ export async function deliver(carried: Carried): Promise<Carried> {
  * Uploads all pending packages. Rejected ones are skipped until the user retries them.
  * @throws Problem on the first retryable error
  */
-export async function deliverAll(): Promise<void> {
-  for (const carried of await listCarried()) if (carried.delivered === null && carried.refused === null) await deliver(carried)
+export async function uploadPendingPackages(): Promise<void> {
+  for (const carried of await listCarriedPackages())
+    if (carried.delivered === null && carried.refused === null) await uploadPackage(carried)
 }

@@ -6,7 +6,7 @@ import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
 import type { z } from 'zod'
 import type { getPackageKeys } from '#contract/portal/packages'
 
-export interface OwnKey {
+export interface SessionSigningKey {
   sessionId: string
   publicKey: CryptoKey
   privateKey: CryptoKey
@@ -16,7 +16,7 @@ export interface OwnKey {
   platform: z.output<typeof getPackageKeys.returns> | null
 }
 
-export interface Carried {
+export interface CarriedPackage {
   packageId: string
   sealed: string
   takenAt: string
@@ -26,7 +26,7 @@ export interface Carried {
   refused: string | null
 }
 
-export interface Made {
+export interface CreatedPackage {
   packageId: string
   accountId: string
   madeAt: string
@@ -37,16 +37,16 @@ export interface Made {
   receivedAt: string | null
 }
 
-interface Shape extends DBSchema {
-  key: { key: string; value: OwnKey }
-  carried: { key: string; value: Carried }
-  made: { key: string; value: Made }
+interface PackageSchema extends DBSchema {
+  key: { key: string; value: SessionSigningKey }
+  carried: { key: string; value: CarriedPackage }
+  made: { key: string; value: CreatedPackage }
 }
 
-let opening: Promise<IDBPDatabase<Shape>> | undefined
+let opening: Promise<IDBPDatabase<PackageSchema>> | undefined
 
-function open(): Promise<IDBPDatabase<Shape>> {
-  opening ??= openDB<Shape>('yigongli-carry', 1, {
+function open(): Promise<IDBPDatabase<PackageSchema>> {
+  opening ??= openDB<PackageSchema>('yigongli-carry', 1, {
     upgrade(database) {
       database.createObjectStore('key', { keyPath: 'sessionId' })
       database.createObjectStore('carried', { keyPath: 'packageId' })
@@ -57,31 +57,31 @@ function open(): Promise<IDBPDatabase<Shape>> {
   return opening
 }
 
-export const findKey = async (sessionId: string) => (await open()).get('key', sessionId)
+export const findSigningKey = async (sessionId: string) => (await open()).get('key', sessionId)
 
 /** Saves this session's key and deletes the keys of earlier sessions. */
-export async function keepKey(key: OwnKey): Promise<void> {
-  const change = (await open()).transaction('key', 'readwrite')
-  await change.store.clear()
-  await change.store.put(key)
-  await change.done
+export async function saveSigningKey(key: SessionSigningKey): Promise<void> {
+  const transaction = (await open()).transaction('key', 'readwrite')
+  await transaction.store.clear()
+  await transaction.store.put(key)
+  await transaction.done
 }
 
 /** Lists carried packages, newest first (their IDs sort by time). */
-export const listCarried = async () => (await (await open()).getAll('carried')).toReversed()
+export const listCarriedPackages = async () => (await (await open()).getAll('carried')).toReversed()
 
 /** Stores a package to carry, unless it is already stored. */
-export async function carry(packageId: string, sealed: string): Promise<void> {
-  const change = (await open()).transaction('carried', 'readwrite')
-  if ((await change.store.get(packageId)) === undefined) {
-    await change.store.put({ packageId, sealed, takenAt: new Date().toISOString(), delivered: null, refused: null })
+export async function addCarriedPackage(packageId: string, sealed: string): Promise<void> {
+  const transaction = (await open()).transaction('carried', 'readwrite')
+  if ((await transaction.store.get(packageId)) === undefined) {
+    await transaction.store.put({ packageId, sealed, takenAt: new Date().toISOString(), delivered: null, refused: null })
   }
-  await change.done
+  await transaction.done
 }
 
-export const keepCarried = async (carried: Carried) => void (await (await open()).put('carried', carried))
-export const forgetCarried = async (packageId: string) => (await open()).delete('carried', packageId)
+export const saveCarriedPackage = async (carried: CarriedPackage) => void (await (await open()).put('carried', carried))
+export const deleteCarriedPackage = async (packageId: string) => (await open()).delete('carried', packageId)
 
-export const listMade = async (accountId: string) =>
-  (await (await open()).getAll('made')).filter((made) => made.accountId === accountId).toReversed()
-export const keepMade = async (made: Made) => void (await (await open()).put('made', made))
+export const listCreatedPackages = async (accountId: string) =>
+  (await (await open()).getAll('made')).filter((created) => created.accountId === accountId).toReversed()
+export const saveCreatedPackage = async (created: CreatedPackage) => void (await (await open()).put('made', created))

@@ -3,18 +3,18 @@
  * new attempt.
  */
 import type { Ending, FromPage, Knocking, Line, Participant, ToPage } from '#contract/video'
-import type { Own } from './own.ts'
+import type { LocalMedia } from './localMedia.ts'
 
 /** Maximum bits per second. On a slower connection the browser sends less and gives audio priority. */
-const most = { sound: 24_000, camera: 500_000, detail: 900_000, small: 70_000 }
-const smallEdge = 240
+const maxBitrates = { sound: 24_000, camera: 500_000, detail: 900_000, small: 70_000 }
+const thumbnailEdgePixels = 240
 /** The highest acceptable loss rate of incoming audio. */
-const mostLost = 0.08
+const maxAudioLoss = 0.08
 /** Timeouts in seconds: without a server message, until media connects, and while media is disconnected. */
-const patience = { silent: 10, connecting: 15, disconnected: 4 }
+const timeoutSeconds = { silent: 10, connecting: 15, disconnected: 4 }
 
-export interface CallParts {
-  own: Own
+export interface CallOptions {
+  own: LocalMedia
   /** Returns the uplink quality. */
   lineUp: () => Line
   changed: () => void
@@ -30,7 +30,7 @@ export class Call {
   /** This participant's key. Undefined until the server admits them. */
   me: string | undefined
   participants: Participant[] | undefined
-  readonly #parts: CallParts
+  readonly #parts: CallOptions
   readonly #socket: WebSocket
   #up: RTCPeerConnection | undefined
   #down: RTCPeerConnection | undefined
@@ -42,8 +42,8 @@ export class Call {
   #came = { sound: 0, lost: 0, pieces: 0, frames: 0 }
   #hasEnded = false
 
-  constructor(grant: string, page: Knocking, parts: CallParts) {
-    this.#parts = parts
+  constructor(grant: string, page: Knocking, options: CallOptions) {
+    this.#parts = options
     this.#socket = new WebSocket(`${location.origin.replace('http', 'ws')}/api/video/${grant.split('.')[0]}`)
     this.#socket.addEventListener('open', () => this.#socket.send(JSON.stringify({ type: 'hello', grant, page })))
     this.#socket.addEventListener('message', ({ data }) => this.#hear(JSON.parse(data as string) as ToPage))
@@ -112,9 +112,9 @@ export class Call {
     this.#up = up
     up.addTransceiver('audio', {
       direction: 'sendonly',
-      sendEncodings: [{ maxBitrate: most.sound, priority: 'high', networkPriority: 'high' }],
+      sendEncodings: [{ maxBitrate: maxBitrates.sound, priority: 'high', networkPriority: 'high' }],
     })
-    for (const maxBitrate of [most.camera, most.small])
+    for (const maxBitrate of [maxBitrates.camera, maxBitrates.small])
       up.addTransceiver('video', { direction: 'sendonly', sendEncodings: [{ maxBitrate }] })
     this.#inTurn(async () => {
       const offer = await up.createOffer()
@@ -142,25 +142,25 @@ export class Call {
       const { own, lineUp } = this.#parts
       const picture = lineUp() === 'sound' ? null : own.picture
       const { width = 640, height = 360 } = picture?.large.getSettings() ?? {}
-      await send(sound, own.sound)
-      await send(large, this.#taken.large ? picture?.large : null, {
-        maxBitrate: picture?.source.shows === 'camera' ? most.camera : most.detail,
+      await updateSender(sound, own.sound)
+      await updateSender(large, this.#taken.large ? picture?.large : null, {
+        maxBitrate: picture?.source.shows === 'camera' ? maxBitrates.camera : maxBitrates.detail,
       })
-      await send(small, this.#taken.small ? picture?.small : null, {
+      await updateSender(small, this.#taken.small ? picture?.small : null, {
         maxFramerate: 8,
-        scaleResolutionDownBy: Math.max(1, Math.max(width, height) / smallEdge),
+        scaleResolutionDownBy: Math.max(1, Math.max(width, height) / thumbnailEdgePixels),
       })
     })
   }
 
   /** Ends the attempt if a timeout has passed. Call it once per second. */
   watch(): void {
-    if (++this.#silent > patience.silent) return this.#end(undefined)
+    if (++this.#silent > timeoutSeconds.silent) return this.#end(undefined)
     for (const [connection, before] of this.#troubled) {
       const state = connection.connectionState
       const seconds = state === 'connected' || connection.localDescription === null ? 0 : before + 1
       this.#troubled.set(connection, seconds)
-      if (seconds > (state === 'disconnected' ? patience.disconnected : patience.connecting)) this.#end(undefined)
+      if (seconds > (state === 'disconnected' ? timeoutSeconds.disconnected : timeoutSeconds.connecting)) this.#end(undefined)
     }
   }
 
@@ -188,9 +188,9 @@ export class Call {
     })
     this.#came = now
     const lost = now.lost - before.lost
-    const isAwaited = this.participants?.some(({ key }) => this.trackOf(key, 'video') !== undefined) === true
-    const isPictureStuck = now.frames === before.frames && (now.pieces > before.pieces || (isAwaited && lost > 0))
-    return isPictureStuck || lost > Math.max(2, mostLost * (now.sound - before.sound))
+    const expectsVideo = this.participants?.some(({ key }) => this.trackOf(key, 'video') !== undefined) === true
+    const isPictureStuck = now.frames === before.frames && (now.pieces > before.pieces || (expectsVideo && lost > 0))
+    return isPictureStuck || lost > Math.max(2, maxAudioLoss * (now.sound - before.sound))
   }
 
   #end(why: Ending | undefined): void {
@@ -208,17 +208,17 @@ export class Call {
   }
 }
 
-async function send(
+async function updateSender(
   sender: RTCRtpSender | undefined,
   track: MediaStreamTrack | null = null,
-  how?: RTCRtpEncodingParameters,
+  settings?: RTCRtpEncodingParameters,
 ): Promise<void> {
   if (sender === undefined) return
   if (sender.track !== track) await sender.replaceTrack(track)
-  if (how === undefined) return
+  if (settings === undefined) return
   const parameters = sender.getParameters()
   // An inactive encoding is allocated no bandwidth.
-  for (const encoding of parameters.encodings) Object.assign(encoding, how, { active: track !== null })
+  for (const encoding of parameters.encodings) Object.assign(encoding, settings, { active: track !== null })
   // If the browser rejects the parameters, it sends the video unchanged.
   await sender.setParameters(parameters).catch(() => {})
 }

@@ -2,13 +2,13 @@
 import type { Ending, Line, Participant, Shows, Signs } from '#contract/video'
 
 /** A video source (see sources.ts). The connection opens and stops it, and reopens a camera after the phone was locked. */
-export interface Source {
+export interface VideoSource {
   shows: Shows
   open: () => Promise<MediaStreamTrack>
 }
 
 /** Audio and video are separate streams, so stalled video never blocks audio. A stream keeps its identity until its track changes. */
-export interface Person extends Participant {
+export interface RoomParticipant extends Participant {
   isMe: boolean
   /** For an `<audio autoplay>`. Always undefined for the local user. */
   sound: MediaStream | undefined
@@ -17,13 +17,13 @@ export interface Person extends Participant {
 }
 
 /** A snapshot of the connection. Each change creates a new object. */
-export interface View {
+export interface ConnectionSnapshot {
   /** `reconnecting`: the connection was lost and is retried without limit. */
   state: 'connecting' | 'connected' | 'reconnecting' | 'ended'
   /** `refused`: no grant was issued. `left`: `leave` was called. */
   ending: Ending | 'refused' | 'left' | undefined
   /** Participants in join order, including the local user. Empty until admitted, and unchanged while reconnecting. */
-  people: Person[]
+  people: RoomParticipant[]
   /** The connection quality: the worse of uplink and downlink. */
   line: Line
 }
@@ -37,7 +37,7 @@ export interface JoinOptions {
 
 /** Starts muted and without video. Settings can be changed immediately and survive a reconnection. */
 export interface Connection {
-  view: () => View
+  view: () => ConnectionSnapshot
   /** @returns a function that unsubscribes */
   subscribe: (changed: () => void) => () => void
   /**
@@ -49,7 +49,7 @@ export interface Connection {
    * Replaces the video source, or turns video off with null. When screen sharing ends, the previous camera resumes.
    * @throws DOMException from the source
    */
-  setPicture: (source: Source | null) => Promise<void>
+  setPicture: (source: VideoSource | null) => Promise<void>
   /** Replaces all of the user's status flags, such as a raised hand. */
   setSigns: (signs: Signs) => void
   /**

@@ -1,15 +1,15 @@
 /** Rates one direction of a connection once per second. As it gets worse, video is reduced and then dropped to protect the audio. */
 import type { Line } from '#contract/video'
 
-const steps: readonly Line[] = ['good', 'poor', 'sound']
+const qualityLevels: readonly Line[] = ['good', 'poor', 'sound']
 /** `badSeconds` lower the level, and each good second cancels half a bad one. Samples are ignored for `settlingSeconds` after a change. */
 const [badSeconds, settlingSeconds] = [3, 2]
 /** Good seconds needed before trying a higher level. The wait doubles after each failed try. */
 const calmSeconds = { first: 10, longest: 120 }
 
-export const worseOf = (a: Line, b: Line): Line => (steps.indexOf(a) > steps.indexOf(b) ? a : b)
+export const worseOf = (a: Line, b: Line): Line => (qualityLevels.indexOf(a) > qualityLevels.indexOf(b) ? a : b)
 
-export class Gauge {
+export class QualityGauge {
   #step = 0
   #bad = 0
   #calm = 0
@@ -18,7 +18,7 @@ export class Gauge {
   #wait = calmSeconds.first
 
   get line(): Line {
-    return steps[this.#step] ?? 'sound'
+    return qualityLevels[this.#step] ?? 'sound'
   }
 
   /** Records one second's sample. */

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { activate as operation } from '#contract/administration/activation'
 import type { ReturnsOf } from '#contract/operation'
 import * as accounts from '#modules/portal/identity'
-import { membersWithNumber } from '#modules/directory/members'
+import { listUnlinkedMembersByPhone } from '#modules/directory/members'
 import {
   type Call,
   type Context,
@@ -44,7 +44,7 @@ async function getMatch(ctx: Context, { identity, secrets }: Services, phone: st
   const { id: accountId } = (await identity.findAccount(ctx, phone)) ?? {}
   const account = await ctx.find(sql<{ id: string; subjectId: string | null; inUse: boolean; privileged: boolean }>`
     select id, subject_id, ${isInUse} as in_use, ${isPrivileged} as privileged from platform.account a where id = ${accountId ?? null} for update`)
-  const members = await membersWithNumber(ctx, secrets, phone)
+  const members = await listUnlinkedMembersByPhone(ctx, secrets, phone)
   const owners = account === undefined ? members.map(({ id }) => id) : account.inUse ? [] : [account.subjectId ?? account.id]
   const found = await ctx.find(sql<Omit<Match, 'accountId' | 'idEnd'>>`
     select person_id, county, approved, issued_by, issued_by_name from activation.code
@@ -87,7 +87,7 @@ export async function activate(
   return within(async (ctx) => {
     // Again: the code may have been used while the password was hashed.
     const match = await getMatch(ctx, services, phone, code)
-    const id = match.accountId ?? (await accounts.openFor(ctx, services, phone, { idEnd: match.idEnd }))?.id
+    const id = match.accountId ?? (await accounts.createAccountForPhone(ctx, services, phone, { idEnd: match.idEnd }))?.id
     if (id === undefined) throw refusal(false)
     await ctx.query(sql`delete from activation.code where person_id = ${match.personId}`)
     const { name } = await ctx.get(

@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { ActivationPerson } from '#contract/administration/activation'
 import { apart, holds, isAgency, ofMembership, type Role } from '#contract/roles'
-import { type Context, DomainError, isOneOf, type Node, type RawBuilder, Scope, type Services, sql } from '#platform'
+import { type Context, DomainError, isContributorSql, type Node, type RawBuilder, Scope, type Services, sql } from '#platform'
 import { maskPhone } from '#rules'
 
 /** After so many wrong tries a code is void. */
@@ -61,7 +61,7 @@ export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>
     candidate as (
       select coalesce(a.subject_id, a.id) as id, a.id as account_id, a.name, a.phone_sealed, holder.path, holder.roles,
         case when ${isInUse} then 'IN_USE' end as blocked, ${isPrivileged} as needs_approval,
-        not ${isOneOf({ accounts: [ctx.account.id] })} and not exists (
+        not ${isContributorSql({ accounts: [ctx.account.id] })} and not exists (
           select from platform.post p
           where p.account_id = a.id and ${isCurrent} and p.role <> all(${ofMembership}::text[]) and p.node_id not in (select id from place)) as in_reach
       from holder join platform.account a on a.id = holder.account_id where a.closed_at is null

@@ -8,7 +8,7 @@ import {
   handle,
   type RouteHandler,
   handleInSteps,
-  handleReading,
+  handleAuditedRead,
   isId,
   listApproved,
   pageBy,
@@ -41,7 +41,7 @@ async function list(ctx: Context, services: Services, { placeId, q, state, curso
 }
 
 export const routes = (services: Services): RouteHandler[] => [
-  handleReading(contract.listActivationPeople, services, (ctx, { query }) => list(ctx, services, query)),
+  handleAuditedRead(contract.listActivationPeople, services, (ctx, { query }) => list(ctx, services, query)),
   handle(contract.listActivationPlaces, async (ctx, { query: { q } }) => {
     const organisations = q === '' ? [ctx.post.node] : (await searchOrganisations(ctx, ctx.scope, { q, limit: placesShown })).items
     const agencies = seesAgencies(ctx) ? await searchAgencies(ctx, ctx.scope, q, placesShown) : []

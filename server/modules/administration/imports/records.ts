@@ -21,7 +21,7 @@ import {
   afterCursor,
   type Context,
   DomainError,
-  keyOfMoment,
+  timestampKey,
   type Node,
   pageOf,
   relation,
@@ -196,7 +196,7 @@ export async function toDetail(ctx: Context, { hierarchy }: Services, record: Im
 
 export async function listOwnImports(ctx: Context, { hierarchy }: Services, { kind, q = '', cursor, limit }: QueryOf<typeof listImports>) {
   const rows = await ctx.query(sql<ImportRecord & { key: string }>`
-    select *, ${keyOfMoment(sql`uploaded_at`)} as key from imports.import
+    select *, ${timestampKey(sql`uploaded_at`)} as key from imports.import
     where ${importsOfCaller(ctx)} and kind = coalesce(${kind ?? null}, kind) and position(lower(${q.trim()}) in lower(file_name)) > 0
       and ${afterCursor(cursor, { at: sql`uploaded_at`, id: sql`id` })}
     order by uploaded_at desc, id desc limit ${limit + 1}`)

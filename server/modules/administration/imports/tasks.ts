@@ -1,14 +1,14 @@
 /** Tasks of the uploader: an import that waits for them, and one that left rows behind. */
 import { importKinds, importStates } from '#contract/administration/imports'
 import { holds } from '#contract/roles'
-import { sql, type Task, type TasksOf } from '#platform'
+import { sql, type Task, type TaskSource } from '#platform'
 import { dayOf } from '#rules'
 import type { ImportRecord } from './records.ts'
 
 type Waiting = Pick<ImportRecord, 'id' | 'kind' | 'fileName' | 'state' | 'counts' | 'uploadedAt'>
 
 /** The task about failed rows ends when it is dismissed, or when the uploader has imported the same kind into the same target again. */
-export const tasks: TasksOf = async (ctx) => {
+export const tasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'import:records')) return []
   const waiting = await ctx.query(sql<Waiting>`

@@ -3,7 +3,7 @@ import { areaNames } from '#modules/directory/areas'
 import type { ReturnsOf } from '#contract/operation'
 import { administratorRoles, type getChecklist as operation } from '#contract/administration/setup'
 import { isTopAdministrator } from '#modules/directory/organisations'
-import { type Context, heldToday, type Node, type Services, sql, type Task } from '#platform'
+import { type Context, isCurrentPostSql, type Node, type Services, sql, type Task } from '#platform'
 import { listChecks } from './checks.ts'
 
 type Checklist = ReturnsOf<typeof operation>
@@ -18,7 +18,7 @@ export async function getChecklist(ctx: Context, services: Services, top: Node):
     select o.name_full, o.short_name, o.area_code, i.in_progress from organisations.organisation o, setup.installation i where o.id = ${top.id}`)
   const administrators = await ctx.query(sql<Checklist['administrators'][number]>`
     select a.name, p.role from platform.post p join platform.account a on a.id = p.account_id
-    where p.node_id = ${top.id} and p.role = any(${administratorRoles}::text[]) and ${heldToday}
+    where p.node_id = ${top.id} and p.role = any(${administratorRoles}::text[]) and ${isCurrentPostSql}
     order by array_position(${administratorRoles}::text[], p.role), p.granted_at`)
   const items = await listChecks(
     ctx,

@@ -1,7 +1,7 @@
 /** The items of the go-live checklist. */
 import type { ChecklistItem } from '#contract/administration/setup'
 import { missingHolidayYears } from '#modules/directory/holidays'
-import { type Context, heldToday, type Node, type Services, sql } from '#platform'
+import { type Context, isCurrentPostSql, type Node, type Services, sql } from '#platform'
 import { countUnconfirmedDefaults } from '#modules/directory/provisions'
 import { getServiceReadiness } from '#modules/public-services/services'
 import { getSmsStatus } from '#modules/administration/sms'
@@ -24,10 +24,10 @@ async function checkRecords(ctx: Context): Promise<ChecklistItem[]> {
       (select count(*)::int from branch) as branches, (select coalesce(sum(size), 0)::int from roster) as members,
       (select count(*)::int from branch b where not exists (select from roster r where r.organisation_id = b.id)) as empty,
       (select count(*)::int from branch b
-        where not exists (select from platform.post p where p.node_id = b.id and p.role = 'BRANCH_SECRETARY' and ${heldToday})) as unled,
+        where not exists (select from platform.post p where p.node_id = b.id and p.role = 'BRANCH_SECRETARY' and ${isCurrentPostSql})) as unled,
       (select count(*)::int from organisations.organisation o
         where dissolved_on is null and parent_id is not null and kind in ('GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE')
-          and not exists (select from platform.post p where p.node_id = o.id and p.role = 'COMMITTEE_ADMIN' and ${heldToday})) as unmanaged,
+          and not exists (select from platform.post p where p.node_id = o.id and p.role = 'COMMITTEE_ADMIN' and ${isCurrentPostSql})) as unmanaged,
       (select count(*)::int from organisations.organisation
         where dissolved_on is null and area_code like '%000' and short_name ~ '(村|社区)党?(支部|总支部?|委)$') as unplaced`)
   return [
@@ -114,7 +114,7 @@ export async function listChecks(ctx: Context, services: Services, top: Node, ro
   const sms = await getSmsStatus(ctx, services)
   const { withoutCode } = await ctx.get(sql<{ withoutCode: number }>`
     select count(distinct a.id)::int as without_code from platform.post p join platform.account a on a.id = p.account_id
-    where not ${sms.configured}::boolean and p.role <> 'MEMBER' and ${heldToday} and a.password_hash is null
+    where not ${sms.configured}::boolean and p.role <> 'MEMBER' and ${isCurrentPostSql} and a.password_hash is null
       and not exists (select from activation.code c where c.person_id = coalesce(a.subject_id, a.id) and c.expires_at > platform.now())`)
   const years = missingHolidayYears(ctx)
   const defaults = await countUnconfirmedDefaults(ctx, top)

@@ -3,7 +3,7 @@ import { hash } from 'node:crypto'
 import { agencies } from '#modules/directory/agencies'
 import { putAreas } from '#modules/directory/areas'
 import { addOrganisations, type NewOrganisation, pathUnder, toFounding } from '#modules/directory/organisations'
-import { type Context, idOf, type Services, sql, validationError } from '#platform'
+import { type Context, uuidFromHash, type Services, sql, validationError } from '#platform'
 
 export type TopOrganisation = Pick<NewOrganisation, 'nameFull' | 'shortName' | 'kind' | 'sector' | 'areaCode'>
 
@@ -22,7 +22,7 @@ export async function createTopOrganisation(ctx: Context, services: Services, to
       `没有区划代码 ${top.areaCode}，请核对。`,
       `No area has the code ${top.areaCode}.`,
     )
-  const id = idOf(hash('sha256', top.nameFull, 'buffer'))
+  const id = uuidFromHash(hash('sha256', top.nameFull, 'buffer'))
   const organisation: NewOrganisation = {
     ...top,
     id,

@@ -2,7 +2,7 @@
 import { smsDeliveries, smsOutcomes, smsProviders } from '#contract/administration/sms'
 import { smsTemplates } from '#contract/administration/smsTemplates'
 import { isTopAdministrator } from '#modules/directory/organisations'
-import type { Context, Module, TasksOf } from '#platform'
+import type { Context, Module, TaskSource } from '#platform'
 import { dayOf } from '#rules'
 import { deleteOldEntries, findFault, findLastTest } from './log.ts'
 import { routes } from './routes.ts'
@@ -17,7 +17,7 @@ export async function getSmsStatus(ctx: Context, keys: Keys): Promise<{ configur
   return { configured, lastTestAccepted: configured && (await findLastTest(ctx, keys.secrets))?.outcome === 'ACCEPTED' }
 }
 
-const tasks: TasksOf = async (ctx) => {
+const tasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !isTopAdministrator(post)) return []
   const fault = await findFault(ctx)

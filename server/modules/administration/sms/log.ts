@@ -7,7 +7,7 @@ import {
   type Context,
   insert,
   type Job,
-  keyOfMoment,
+  timestampKey,
   pageOf,
   type RawBuilder,
   type Secrets,
@@ -76,7 +76,7 @@ async function listEntries(
   const rows = await ctx.query(sql<
     Omit<Entry, 'phoneMasked' | 'explanation'> & { key: string; reason: Reason; phoneSealed: Buffer | null }
   >`
-    select id, at, ${keyOfMoment(sql`at`)} as key, phone_sealed, template, provider, outcome, reason, provider_code, provider_id, tries, delivery
+    select id, at, ${timestampKey(sql`at`)} as key, phone_sealed, template, provider, outcome, reason, provider_code, provider_id, tries, delivery
     from sms.message where ${where} order by at desc, id desc limit ${limit}`)
   return rows.map(({ phoneSealed, reason, ...row }) => ({
     ...row,

@@ -7,7 +7,7 @@ import {
   type Context,
   DomainError,
   type FieldProblem,
-  holdersOf,
+  listPostHolders,
   type Node,
   put,
   type LocalizedText,
@@ -57,7 +57,7 @@ function listProblems(settings: Settings): FieldProblem[] {
 /** The holder of the gateway can read sign-in codes, so no change goes unnoticed: it is audited, and the other guardians are notified. */
 async function announceChange(ctx: Context, top: Node, operation: string, change: LocalizedText): Promise<void> {
   ctx.audit({ operation, county: top.county, subjectId: top.id, rows: 1 })
-  const guardians = await holdersOf(ctx, top.id, [...roleNames.filter((role) => holds(role, 'manage:installation', true)), 'AUDITOR'])
+  const guardians = await listPostHolders(ctx, top.id, [...roleNames.filter((role) => holds(role, 'manage:installation', true)), 'AUDITOR'])
   const { id, name } = ctx.account
   await notifyAll(
     ctx,

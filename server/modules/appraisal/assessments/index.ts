@@ -1,15 +1,15 @@
 /** Year-end assessments (年终考核): scoring schemes, expert panels, video sessions and results. */
 import { caseStepsHook } from '#modules/core/cases'
-import { followingMoves } from '#modules/directory/organisations'
+import { createMovePathsProjection } from '#modules/directory/organisations'
 import { calendarEntriesHook } from '#modules/portal/papers'
 import type { Module } from '#platform'
 import { roomKindsHook } from '#modules/core/rooms'
-import { ofAppeals } from './results/appeal.ts'
+import { assessmentAppealHooks } from './results/appeal.ts'
 import { appraisalRoutes } from './appraisal/routes.ts'
 import { appraisalTasks } from './appraisal/tasks.ts'
-import { ofMending } from './results/rectification.ts'
-import { remindJob } from './panels/announce.ts'
-import { calendarEntries } from './panels/mine.ts'
+import { assessmentRectificationHooks } from './results/rectification.ts'
+import { sessionReminderJob } from './panels/announce.ts'
+import { calendarEntries } from './panels/myAssessments.ts'
 import { panelRoutes } from './panels/routes.ts'
 import { panelTasks } from './panels/tasks.ts'
 import { resultRoutes } from './results/routes.ts'
@@ -18,10 +18,10 @@ import { schemeTasks } from './scheme/comments.ts'
 import { routes } from './routes.ts'
 import { schemeRoutes } from './scheme/routes.ts'
 import { seed } from './demo/seed.ts'
-import { ofSessions } from './sessions/room.ts'
+import { sessionRoomKind } from './sessions/room.ts'
 import { sessionRoutes } from './sessions/routes.ts'
 import { sessionTasks } from './sessions/tasks.ts'
-import { tables, withPath } from './tables.ts'
+import { tables, tablesWithPath } from './tables.ts'
 
 export const assessments: Module = {
   name: 'assessments',
@@ -38,11 +38,11 @@ export const assessments: Module = {
     (await Promise.all([schemeTasks(ctx), panelTasks(ctx), sessionTasks(ctx), resultTasks(ctx), appraisalTasks(ctx)])).flat(),
   hooks: [
     calendarEntriesHook.implement(calendarEntries),
-    roomKindsHook.implement('session', ofSessions),
-    caseStepsHook.implement('assessment-appeal', ofAppeals),
-    caseStepsHook.implement('assessment-mending', ofMending),
+    roomKindsHook.implement('session', sessionRoomKind),
+    caseStepsHook.implement('assessment-appeal', assessmentAppealHooks),
+    caseStepsHook.implement('assessment-mending', assessmentRectificationHooks),
   ],
-  jobs: () => [remindJob],
-  projections: [followingMoves('assessments', withPath)],
+  jobs: () => [sessionReminderJob],
+  projections: [createMovePathsProjection('assessments', tablesWithPath)],
   seed,
 }

@@ -3,55 +3,63 @@ import type { z } from 'zod'
 import type { Scheme } from '#contract/appraisal/assessments'
 import { type FactQuery, type FactRows, factsIn, type UnitStanding } from '#contract/appraisal/facts'
 import { type Context, validationError, invalidCursor } from '#platform'
-import { fullMarks, type Measured, reckon } from '#rules'
-import { recordsOf } from './facts.ts'
-import { compile, type Figures, Mistake } from './scheme/formula.ts'
-import { type Assessment, type Session, whenOf } from './read.ts'
+import { fullMarks, type MeasuredValues, calculateScore } from '#rules'
+import { createFactReader } from './facts.ts'
+import { compileFormula, type FactCounts, FormulaError } from './scheme/formula.ts'
+import { type Assessment, type Session, assessmentRuleContext } from './read.ts'
 
 type Indicator = z.output<typeof Scheme>['indicators'][number]
-type Records = ReturnType<typeof recordsOf>
+type FactReader = ReturnType<typeof createFactReader>
 
-/** @throws `Mistake` if the formula is invalid */
-export const formulaOf = ({ kind, formula = '' }: Indicator) => compile(formula, kind === 'VETO' ? 'yes/no' : 'number')
+/** @throws `FormulaError` if the formula is invalid */
+export const compileIndicatorFormula = ({ kind, formula = '' }: Indicator) => compileFormula(formula, kind === 'VETO' ? 'yes/no' : 'number')
 
-const computed = ({ indicators }: z.output<typeof Scheme>) => indicators.filter(({ formula }) => formula !== undefined)
-const factsOf = (scheme: z.output<typeof Scheme>) => [...new Set(computed(scheme).flatMap(({ formula }) => factsIn(formula)))]
+const indicatorsWithFormula = ({ indicators }: z.output<typeof Scheme>) => indicators.filter(({ formula }) => formula !== undefined)
+const factsUsedBy = (scheme: z.output<typeof Scheme>) => [
+  ...new Set(indicatorsWithFormula(scheme).flatMap(({ formula }) => factsIn(formula))),
+]
 
 /**
- * Converts a formula result (a share from 0 to 1, points, or yes/no) to the units of `Measured`. Removes floating-point error, then rounds
+ * Converts a formula result (a share from 0 to 1, points, or yes/no) to the units of `MeasuredValues`. Removes floating-point error, then rounds
  * half up.
  */
-function inHundredths({ kind }: Indicator, value: number | null): number | null {
+function toHundredths({ kind }: Indicator, value: number | null): number | null {
   if (value === null || kind === 'VETO') return value
   return Math.round(Number(Math.min(Math.max(value * (kind === 'RECORDS' ? fullMarks : 100), 0), fullMarks).toFixed(6)))
 }
 
 /** Evaluates an indicator's formula. Returns null for an invalid formula, which a draft may contain. */
-function foundBy(indicator: Indicator, figures: Figures): number | null {
+function evaluateIndicator(indicator: Indicator, figures: FactCounts): number | null {
   try {
-    return inHundredths(indicator, formulaOf(indicator)(figures))
+    return toHundredths(indicator, compileIndicatorFormula(indicator)(figures))
   } catch (error) {
-    if (error instanceof Mistake) return null
+    if (error instanceof FormulaError) return null
     throw error
   }
 }
 
-export async function measureBy(scheme: z.output<typeof Scheme>, records: Records): Promise<Measured> {
-  const figures: Figures = Object.fromEntries(await Promise.all(factsOf(scheme).map(async (fact) => [fact, (await records(fact)).length])))
-  return { ...figures, ...Object.fromEntries(computed(scheme).map((each) => [each.code, foundBy(each, figures)])) }
+export async function measureWithScheme(scheme: z.output<typeof Scheme>, records: FactReader): Promise<MeasuredValues> {
+  const figures: FactCounts = Object.fromEntries(
+    await Promise.all(factsUsedBy(scheme).map(async (fact) => [fact, (await records(fact)).length])),
+  )
+  return { ...figures, ...Object.fromEntries(indicatorsWithFormula(scheme).map((each) => [each.code, evaluateIndicator(each, figures)])) }
 }
 
 /**
  * Measures a unit from its current records. The result maps the code of each indicator with a formula to its value, and each fact name to
  * its count, so a stored result includes its inputs. The keys cannot collide, because codes have no lower-case letters.
  */
-export const measure = (ctx: Context, { scheme, year }: Assessment, { path }: Session): Promise<Measured> =>
-  measureBy(scheme, recordsOf(ctx, path, year))
+export const measureUnit = (ctx: Context, { scheme, year }: Assessment, { path }: Session): Promise<MeasuredValues> =>
+  measureWithScheme(scheme, createFactReader(ctx, path, year))
 
 /** Returns a unit's score from the session's frozen measurements, or from current records if none are frozen yet. */
-export async function standingOf(ctx: Context, assessment: Assessment, session: Session): Promise<z.output<typeof UnitStanding>> {
-  const measured = session.measured ?? (await measure(ctx, assessment, session))
-  return { measured, isFrozen: session.measured !== null, reckoning: reckon(assessment.scheme, measured, [], whenOf(assessment)) }
+export async function calculateUnitScore(ctx: Context, assessment: Assessment, session: Session): Promise<z.output<typeof UnitStanding>> {
+  const measured = session.measured ?? (await measureUnit(ctx, assessment, session))
+  return {
+    measured,
+    isFrozen: session.measured !== null,
+    reckoning: calculateScore(assessment.scheme, measured, [], assessmentRuleContext(assessment)),
+  }
 }
 
 /**
@@ -65,9 +73,11 @@ export async function listFactRows(
   { fact, cursor = '0', limit }: z.output<typeof FactQuery>,
 ): Promise<z.output<typeof FactRows>> {
   if (!/^\d{1,7}$/.test(cursor)) throw invalidCursor()
-  if (!factsOf(scheme).includes(fact))
+  if (!factsUsedBy(scheme).includes(fact))
     throw validationError('INVALID', 'query.fact', '这个方案不看这项记录。', 'This scheme does not read that fact.')
-  const rows = (await recordsOf(ctx, path, year)(fact)).toSorted((a, b) => Number(b.lacks) - Number(a.lacks) || a.day.localeCompare(b.day))
+  const rows = (await createFactReader(ctx, path, year)(fact)).toSorted(
+    (a, b) => Number(b.lacks) - Number(a.lacks) || a.day.localeCompare(b.day),
+  )
   const end = Number(cursor) + limit
   const items = rows.slice(Number(cursor), end).map(({ kinds: _kinds, ...row }) => row)
   return { items, next: end < rows.length ? String(end) : null, count: rows.length }

@@ -4,7 +4,7 @@ import type { Assessment as Shown, sessionStates } from '#contract/appraisal/ass
 import { holds, roleNames } from '#contract/roles'
 import type { Sample } from '#contract/appraisal/sessions'
 import { type Context, DomainError, type Node, sql } from '#platform'
-import { type Marks, type Measured, type RuleContext, yearEnd } from '#rules'
+import { type Marks, type MeasuredValues, type RuleContext, yearEnd } from '#rules'
 
 export type Assessment = z.output<typeof Shown> & { county: string; path: string }
 
@@ -22,11 +22,11 @@ export interface Session {
   startsAt: string | null
   minutes: number | null
   readingMinutes: number
-  measured: Measured | null
+  measured: MeasuredValues | null
   item: string | null
   sample: z.output<typeof Sample> | null
   leaderId: string | null
-  /** Excludes the interval that is currently running; see `heldSecondsOf`. */
+  /** Excludes the interval that is currently running; see `elapsedSessionSeconds`. */
   heldSeconds: number
   runningSince: string | null
   version: number
@@ -42,21 +42,26 @@ export interface Seat {
 }
 
 /** Set `lock` before changing a record, so that concurrent changes run in sequence. */
-interface Holding {
+interface LockOptions {
   lock?: boolean
 }
-const held = ({ lock }: Holding) => (lock === true ? sql`for no key update` : sql``)
+const lockClause = ({ lock }: LockOptions) => (lock === true ? sql`for no key update` : sql``)
 
 /** Rules are read as of the last day of the assessed year, for the assessing organisation's county. */
-export const whenOf = ({ year, county }: Assessment): RuleContext => ({ on: yearEnd(year), at: county })
+export const assessmentRuleContext = ({ year, county }: Assessment): RuleContext => ({ on: yearEnd(year), at: county })
 
 /**
  * @param office the assessing organisation
  * @throws DomainError NOT_FOUND
  */
-export const getAssessment = (ctx: Context, office: Pick<Node, 'county' | 'id'>, id: string, holding: Holding = {}): Promise<Assessment> =>
+export const getAssessment = (
+  ctx: Context,
+  office: Pick<Node, 'county' | 'id'>,
+  id: string,
+  options: LockOptions = {},
+): Promise<Assessment> =>
   ctx.get(sql<Assessment>`
-    select * from assessments.assessment where county = ${office.county} and id = ${id} and organisation_id = ${office.id} ${held(holding)}`)
+    select * from assessments.assessment where county = ${office.county} and id = ${id} and organisation_id = ${office.id} ${lockClause(options)}`)
 
 /** The assessment that a session belongs to. */
 export const assessmentOf = (ctx: Context, { county, assessmentId }: Session): Promise<Assessment> =>
@@ -66,7 +71,7 @@ export const assessmentOf = (ctx: Context, { county, assessmentId }: Session): P
 export const isVoid = sql`(s.state = 'WAITING' and exists (select from organisations.organisation o where o.id = s.unit_id and o.dissolved_on is not null))`
 
 /** Lists the sessions that are not void, ordered by area. */
-export const sessionsOf = (ctx: Context, { county, id }: Assessment): Promise<Session[]> =>
+export const listAssessmentSessions = (ctx: Context, { county, id }: Assessment): Promise<Session[]> =>
   ctx.query(
     sql<Session>`select * from assessments.session s where county = ${county} and assessment_id = ${id} and not ${isVoid} order by area_code, unit_name`,
   )
@@ -75,9 +80,9 @@ export const sessionsOf = (ctx: Context, { county, id }: Assessment): Promise<Se
  * Loads a session for the assessing office.
  * @throws DomainError NOT_FOUND
  */
-export async function getSession(ctx: Context, office: Pick<Node, 'county' | 'id'>, id: string, holding: Holding = {}) {
+export async function getSession(ctx: Context, office: Pick<Node, 'county' | 'id'>, id: string, options: LockOptions = {}) {
   const session = await ctx.get(
-    sql<Session>`select * from assessments.session where county = ${office.county} and id = ${id} ${held(holding)}`,
+    sql<Session>`select * from assessments.session where county = ${office.county} and id = ${id} ${lockClause(options)}`,
   )
   return { session, assessment: await getAssessment(ctx, office, session.assessmentId) }
 }
@@ -86,9 +91,11 @@ export async function getSession(ctx: Context, office: Pick<Node, 'county' | 'id
  * Loads a session for an expert who has a seat in it and is not recused.
  * @throws DomainError NOT_FOUND
  */
-export async function getSeated(ctx: Context, office: Node, id: string, holding: Holding = {}) {
-  const found = await getSession(ctx, office, id, holding)
-  const seat = (await seatsOf(ctx, found.session)).find(({ accountId, recusedAt }) => accountId === ctx.account.id && recusedAt === null)
+export async function getExpertSession(ctx: Context, office: Node, id: string, options: LockOptions = {}) {
+  const found = await getSession(ctx, office, id, options)
+  const seat = (await listSessionSeats(ctx, found.session)).find(
+    ({ accountId, recusedAt }) => accountId === ctx.account.id && recusedAt === null,
+  )
   if (seat === undefined) throw new DomainError('NOT_FOUND')
   return { ...found, seat }
 }
@@ -97,37 +104,39 @@ export async function getSeated(ctx: Context, office: Node, id: string, holding:
  * Loads a session for the assessed unit. Draft assessments are hidden.
  * @throws DomainError NOT_FOUND
  */
-export async function getAssessed(ctx: Context, unit: Node, id: string, holding: Holding = {}) {
-  const session = await ctx.get(sql<Session>`select * from assessments.session where unit_id = ${unit.id} and id = ${id} ${held(holding)}`)
+export async function getUnitSession(ctx: Context, unit: Node, id: string, options: LockOptions = {}) {
+  const session = await ctx.get(
+    sql<Session>`select * from assessments.session where unit_id = ${unit.id} and id = ${id} ${lockClause(options)}`,
+  )
   const assessment = await assessmentOf(ctx, session)
   if (assessment.state === 'DRAFT') throw new DomainError('NOT_FOUND')
   return { session, assessment }
 }
 
 /** Lists a session's seats, chair first, including recused experts. */
-export const seatsOf = (ctx: Context, { county, id }: Session): Promise<Seat[]> =>
+export const listSessionSeats = (ctx: Context, { county, id }: Session): Promise<Seat[]> =>
   ctx.query(sql<Seat>`
     select account_id, name, chairs, recused_at, missed from assessments.seat where county = ${county} and session_id = ${id} order by chairs desc, name, account_id`)
 
 /** Lists the latest score of each expert who is not recused. Returns no rows in a unit's scope. */
-export const scoresThatCount = (ctx: Context, { county, id }: Session) =>
+export const listValidScores = (ctx: Context, { county, id }: Session) =>
   ctx.query(sql<{ accountId: string; turn: number; marks: Marks; reasons: Record<string, string> }>`
     select distinct on (s.account_id) s.account_id, s.turn, s.marks, s.reasons
     from assessments.score s join assessments.seat e using (county, session_id, account_id)
     where s.county = ${county} and s.session_id = ${id} and e.recused_at is null order by s.account_id, s.turn desc`)
 
-export const listHeld = (ctx: Context, office: Node): Promise<Assessment[]> =>
+export const listOfficeAssessments = (ctx: Context, office: Node): Promise<Assessment[]> =>
   ctx.query(
     sql<Assessment>`select * from assessments.assessment where county = ${office.county} and organisation_id = ${office.id} order by year desc`,
   )
 
-export const listAssessed = (ctx: Context, unit: Node) =>
+export const listUnitAssessments = (ctx: Context, unit: Node) =>
   ctx.query(sql<Assessment & { sessionId: string; sessionState: Session['state'] }>`
     select a.*, s.id as session_id, s.state as session_state
     from assessments.session s join assessments.assessment a on a.county = s.county and a.id = s.assessment_id
     where s.unit_id = ${unit.id} and a.state <> 'DRAFT' order by a.year desc, a.path desc`)
 
-export const present = ({
+export const serializeAssessment = ({
   id,
   organisationId,
   organisationName,
@@ -151,4 +160,4 @@ export const present = ({
 export const officeOf = ({ organisationId, county, path }: Assessment) => ({ id: organisationId, county, path })
 
 /** The roles that represent a unit in an assessment. */
-export const answering = roleNames.filter((role) => holds(role, 'answer:assessment', true))
+export const unitRepresentativeRoles = roleNames.filter((role) => holds(role, 'answer:assessment', true))

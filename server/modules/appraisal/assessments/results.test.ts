@@ -12,20 +12,20 @@ import { listNotifications } from '#contract/portal/notifications'
 import * as contract from '#contract/appraisal/results'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
-import { holdersOf, onBehalfOf, insert, setClock, sql, transact } from '#platform'
-import { plantAssessment, tablesShownIn } from '../../../test/assessment.ts'
+import { listPostHolders, onBehalfOf, insert, setClock, sql, transact } from '#platform'
+import { insertTestAssessment, listVisibleTables } from '../../../test/assessment.ts'
 import { holdThemeDay } from '../../../test/gathering.ts'
 import { readPdf } from '../../../test/pdf.ts'
-import { recount } from '../../../test/recount.ts'
+import { recalculateResults } from '../../../test/recount.ts'
 import {
   acceptResult,
-  appeal,
-  appealAgainst,
+  submitAppeal,
+  appealRequest,
   closeAndArchive,
-  decide,
-  faultsOfArchive,
+  takeResultStep,
+  findArchiveFaults,
   makeFinding,
-  tellAll,
+  sendAllResults,
 } from '../../../test/results.ts'
 
 const rubric = [
@@ -49,7 +49,7 @@ const scheme: z.output<typeof Scheme> = {
 
 let testApp: TestApp
 /** County staff: one records findings, one releases results, one sat on the panel, one belongs to the first unit, one is uninvolved. */
-let finder: Person, teller: Person, sitter: Person, fellow: Person, other: Person
+let findingAuthor: Person, releaser: Person, panelist: Person, unitMember: Person, uninvolved: Person
 let secretary: Person, recorder: Person, second: Person, town: Person, expert: Person
 let experts: string[]
 let office: { organisationId: string; assessmentId: string }
@@ -58,13 +58,13 @@ const units = { first: '甲村党支部', second: '乙村党支部', third: '甲
 type Unit = keyof typeof units
 const atOffice = (unit: Unit) => ({ organisationId: office.organisationId, sessionId: sessions[unit] })
 const atUnit = (unit: Unit) => ({ organisationId: testApp.node(units[unit]).id, sessionId: sessions[unit] })
-const own = () => secretary.call(contract.getOwnResult, { params: atUnit('first') })
+const readOwnResult = () => secretary.call(contract.getOwnResult, { params: atUnit('first') })
 const tasksOf = async (who: Person, kind: string) => (await who.call(listMyTasks)).items.filter((task) => task.kind.startsWith(kind))
 const titlesOf = async (who: Person, kind: string) => (await tasksOf(who, kind)).map(({ title }) => title.zh)
 const setState = (unit: Unit, state: string) =>
   testApp.inside((ctx) => ctx.query(sql`update assessments.session set state = ${state} where id = ${sessions[unit]}`))
 
-async function plantSession(assessmentId: string, unit: Unit, areaCode: string): Promise<string> {
+async function insertSession(assessmentId: string, unit: Unit, areaCode: string): Promise<string> {
   const [{ county }, { id: unitId, name: unitName, path }, id] = [testApp.node('甲县委'), testApp.node(units[unit]), randomUUID()]
   const seats = experts.map((accountId, n) => ({ county, sessionId: id, accountId, path, name: `专家${n + 1}`, chairs: n === 0 }))
   await testApp.inside(async (ctx) => {
@@ -92,36 +92,36 @@ beforeAll(async () => {
   testApp = await createTestApp()
   const [head = '', keeper = '', member = '', specialist = ''] = await testApp.addMembers(units.first, 4)
   const inOffice = (name: string, more = {}) => testApp.signIn('ORG_DEPARTMENT', '甲县委', { name, ...more })
-  ;[finder, teller, sitter, other] = [
+  ;[findingAuthor, releaser, panelist, uninvolved] = [
     await inOffice('何认定'),
     await inOffice('范反馈'),
     await inOffice('平评分'),
     await inOffice('傅复核'),
   ]
-  fellow = await inOffice('本单位', { memberId: member })
+  unitMember = await inOffice('本单位', { memberId: member })
   secretary = await testApp.signIn('BRANCH_SECRETARY', units.first, { name: '李阿普', memberId: head })
   recorder = await testApp.signIn('RECORDER', units.first, { name: '白云芬', memberId: keeper })
   second = await testApp.signIn('BRANCH_SECRETARY', units.second, { name: '罗志明' })
   town = await testApp.signIn('COMMITTEE_ADMIN', units.third, { name: '周丽萍' })
   expert = await testApp.signIn('EXPERT', '甲县委', { name: '专家1', memberId: specialist })
-  experts = [expert.accountId, sitter.accountId, randomUUID(), randomUUID(), randomUUID()]
+  experts = [expert.accountId, panelist.accountId, randomUUID(), randomUUID(), randomUUID()]
   const planted = await testApp.inside(async (ctx) => {
-    const first = await plantAssessment(ctx, testApp.node('甲县委'), testApp.node(units.first), experts, scheme)
+    const first = await insertTestAssessment(ctx, testApp.node('甲县委'), testApp.node(units.first), experts, scheme)
     await ctx.query(sql`update assessments.assessment set state = 'BEGUN', title = '2025年度考核'`)
     await ctx.query(sql`update assessments.expert set post_id = ${expert.postId} where account_id = ${expert.accountId}`)
     return first
   })
   office = { organisationId: testApp.node('甲县委').id, assessmentId: planted.assessmentId }
   sessions.first = planted.sessionId
-  sessions.second = await plantSession(office.assessmentId, 'second', '532530101000')
-  sessions.third = await plantSession(office.assessmentId, 'third', '532530102000')
+  sessions.second = await insertSession(office.assessmentId, 'second', '532530101000')
+  sessions.third = await insertSession(office.assessmentId, 'third', '532530102000')
   await settle('first', { '1.1': 9166, '1.2': 10_000 }, [7013, 8022, 8531, 9100, 9917])
   await settle('second', { '1.1': 10_000, '1.2': null }, [9600, 9700, 9801, 9801])
 })
 afterAll(() => testApp.close())
 
 describe('findings', () => {
-  const sent = (code: string, value: number, findingId = randomUUID()) => ({
+  const findingRequest = (code: string, value: number, findingId = randomUUID()) => ({
     params: { ...atOffice('first'), findingId },
     body: { code, value, reason: '7月因台账不实被通报' },
   })
@@ -134,15 +134,20 @@ describe('findings', () => {
       ['3', 501, 'body.value'],
       ['5', 2, 'body.value'],
     ] as const)
-      expect(await finder.refusal(contract.putFinding, sent(code, value))).toMatchObject({ status: 400, fields: [{ path }] })
-    expect(await fellow.refusal(contract.putFinding, sent('4', 300))).toMatchObject({ code: 'SAME_PERSON' })
+      expect(await findingAuthor.refusal(contract.putFinding, findingRequest(code, value))).toMatchObject({
+        status: 400,
+        fields: [{ path }],
+      })
+    expect(await unitMember.refusal(contract.putFinding, findingRequest('4', 300))).toMatchObject({ code: 'SAME_PERSON' })
   })
 
   test('count once when sent twice', async () => {
-    const once = sent('3', 400)
-    await Promise.all([finder.call(contract.putFinding, once), finder.call(contract.putFinding, once)])
-    expect(await finder.refusal(contract.putFinding, sent('3', 300, once.params.findingId))).toMatchObject({ code: 'ID_TAKEN' })
-    expect((await teller.call(contract.getResult, { params: atOffice('first') })).findings).toMatchObject([
+    const once = findingRequest('3', 400)
+    await Promise.all([findingAuthor.call(contract.putFinding, once), findingAuthor.call(contract.putFinding, once)])
+    expect(await findingAuthor.refusal(contract.putFinding, findingRequest('3', 300, once.params.findingId))).toMatchObject({
+      code: 'ID_TAKEN',
+    })
+    expect((await releaser.call(contract.getResult, { params: atOffice('first') })).findings).toMatchObject([
       { value: 400, byName: '何认定' },
     ])
   })
@@ -150,39 +155,39 @@ describe('findings', () => {
 
 describe('releasing results', () => {
   test('is a task for the office, which sees bands by area without totals; the unit sees nothing yet', async () => {
-    expect(await tasksOf(teller, 'assessments.tell')).toMatchObject([{ note: { zh: '甲村党支部、乙村党支部' } }])
-    const { items } = await teller.call(contract.listResults, { params: office })
+    expect(await tasksOf(releaser, 'assessments.tell')).toMatchObject([{ note: { zh: '甲村党支部、乙村党支部' } }])
+    const { items } = await releaser.call(contract.listResults, { params: office })
     expect(items.map(({ unitName, state, band }) => [unitName, state, band])).toEqual([
       ['甲村党支部', 'READY', 'FAIRLY_GOOD'],
       ['乙村党支部', 'READY', 'GOOD'],
       ['甲镇党委', 'UNSETTLED', null],
     ])
     expect(JSON.stringify(items)).not.toMatch(/total|points/)
-    expect(await own()).toMatchObject({ versions: [], mending: [] })
+    expect(await readOwnResult()).toMatchObject({ versions: [], mending: [] })
     expect(await secretary.refusal(contract.getOwnResultPaper, { params: atUnit('first') })).toMatchObject({ code: 'WRONG_STATE' })
   })
 
   test('is rejected before scores are settled, or if the result changed after the office read it', async () => {
     const only = (unit: Unit, seen: number) => ({ params: office, body: { units: [{ sessionId: sessions[unit], seen }] } })
-    expect((await teller.refusal(contract.tellResults, only('third', 0))).detail).toContain('甲镇党委的评分还没有定')
-    const { seen } = await teller.call(contract.getResult, { params: atOffice('second') })
-    await makeFinding(finder, atOffice('second'), '5', 1, '9月发生重大责任事故')
-    expect(await teller.refusal(contract.tellResults, only('second', seen))).toMatchObject({ code: 'STALE_VERSION' })
+    expect((await releaser.refusal(contract.tellResults, only('third', 0))).detail).toContain('甲镇党委的评分还没有定')
+    const { seen } = await releaser.call(contract.getResult, { params: atOffice('second') })
+    await makeFinding(findingAuthor, atOffice('second'), '5', 1, '9月发生重大责任事故')
+    expect(await releaser.refusal(contract.tellResults, only('second', seen))).toMatchObject({ code: 'STALE_VERSION' })
   })
 
   test('gives the unit one version with a generated explanation for each line', async () => {
     const params = atOffice('first')
-    const { draft, seen } = await teller.call(contract.getResult, { params })
+    const { draft, seen } = await releaser.call(contract.getResult, { params })
     expect(draft).toMatchObject({
       strengths: '党费收缴做得好。',
       help: expect.stringContaining('作用发挥：争取做到“急难任务都有党员在前”'),
     })
     const body = { seen, strengths: '党费月月按时。', help: draft?.help ?? '', toMend: ['1.1', '2', '3'] }
-    expect(await teller.refusal(contract.tellResult, { params, body: { ...body, toMend: ['1.2'] } })).toMatchObject({ status: 400 })
-    expect(await fellow.refusal(contract.tellResult, { params, body })).toMatchObject({ code: 'SAME_PERSON' })
-    await Promise.all([teller.call(contract.tellResult, { params, body }), teller.call(contract.tellResult, { params, body })])
-    expect(await tellAll(teller, office)).toBe(1)
-    const { versions, state, appealUntil } = await own()
+    expect(await releaser.refusal(contract.tellResult, { params, body: { ...body, toMend: ['1.2'] } })).toMatchObject({ status: 400 })
+    expect(await unitMember.refusal(contract.tellResult, { params, body })).toMatchObject({ code: 'SAME_PERSON' })
+    await Promise.all([releaser.call(contract.tellResult, { params, body }), releaser.call(contract.tellResult, { params, body })])
+    expect(await sendAllResults(releaser, office)).toBe(1)
+    const { versions, state, appealUntil } = await readOwnResult()
     expect([state, appealUntil]).toEqual(['TOLD', '2026-03-09'])
     expect(versions).toMatchObject([{ number: 1, total: 8523, band: 'FAIRLY_GOOD', strengths: '党费月月按时。', byName: '范反馈' }])
     expect(versions[0]?.lines.map(({ sentence, reason }) => reason ?? sentence.zh)).toEqual([
@@ -193,7 +198,7 @@ describe('releasing results', () => {
       '没有',
       '没有',
     ])
-    expect(await tasksOf(teller, 'assessments.tell')).toEqual([])
+    expect(await tasksOf(releaser, 'assessments.tell')).toEqual([])
     expect(await tasksOf(secretary, 'assessments.read')).toMatchObject([{ due: '2026-03-09', href: `/assessed/${sessions.first}` }])
     expect((await recorder.call(listNotifications)).items.map(({ title }) => title.zh)).toContain('2025年度考核的结果已反馈')
   })
@@ -201,7 +206,7 @@ describe('releasing results', () => {
   test('reveals no individual mark in the API or PDF, and nothing to other units, including the parent', async () => {
     const { text } = readPdf((await secretary.call(contract.getOwnResultPaper, { params: atUnit('first') })) as Buffer)
     expect(text).toMatch(/甲村党支部：你单位的考核等次为“较好”，总分85\.23分.*党费月月按时.*2026年3月9日前.*7月因台账不实被通报/)
-    expect(`${text}${JSON.stringify(await own())}`).not.toMatch(
+    expect(`${text}${JSON.stringify(await readOwnResult())}`).not.toMatch(
       /70\.13|80\.22|85\.31|99\.17|\b(7013|8022|8531|9917)\b(?!-)|只给专家组|专家\d/,
     )
     for (const [who, organisationId] of [
@@ -214,9 +219,9 @@ describe('releasing results', () => {
   })
 
   test("a request's transaction cannot update a result or delete a finding", async () => {
-    const post = { id: teller.postId, role: 'ORG_DEPARTMENT' as const, node: testApp.node('甲县委'), from: '2026-01-01', until: null }
+    const post = { id: releaser.postId, role: 'ORG_DEPARTMENT' as const, node: testApp.node('甲县委'), from: '2026-01-01', until: null }
     const changed = await transact(testApp.app.pool, (outer) =>
-      outer.as(onBehalfOf({ id: teller.accountId }, post), async (ctx) => [
+      outer.as(onBehalfOf({ id: releaser.accountId }, post), async (ctx) => [
         (await ctx.query(sql`select from assessments.result`)).length,
         (await ctx.query(sql`update assessments.result set by_name = '' returning 1`)).length,
         (await ctx.query(sql`delete from assessments.finding returning 1`)).length,
@@ -231,22 +236,22 @@ describe('an appeal', () => {
 
   test('is allowed once per line that lost points, and is not listed among the procedures to open', async () => {
     const against = (code: string, number = 1, unit: Unit = 'first') =>
-      appealAgainst({ ...atUnit('first'), sessionId: sessions[unit] }, number, code, '不对')
+      appealRequest({ ...atUnit('first'), sessionId: sessions[unit] }, number, code, '不对')
     expect((await secretary.refusal(openCase, against('1.2'))).detail).toContain('没有失分')
     expect(await secretary.refusal(openCase, against('3', 2))).toMatchObject({ code: 'STALE_VERSION' })
     expect(await secretary.refusal(openCase, against('5', 1, 'second'))).toMatchObject({ status: 404 })
-    ;({ id: caseId } = await appeal(secretary, atUnit('first'), '3', '通报的是另一个支部'))
+    ;({ id: caseId } = await submitAppeal(secretary, atUnit('first'), '3', '通报的是另一个支部'))
     expect((await recorder.refusal(openCase, against('3'))).detail).toContain('已经申诉过')
-    expect(await own()).toMatchObject({ state: 'APPEALED', appeals: [{ code: '3', state: 'ASKED', dueOn: '2026-03-16' }] })
-    const { codes } = await teller.call(listOpenable, { params: { organisationId: office.organisationId } })
+    expect(await readOwnResult()).toMatchObject({ state: 'APPEALED', appeals: [{ code: '3', state: 'ASKED', dueOn: '2026-03-16' }] })
+    const { codes } = await releaser.call(listOpenable, { params: { organisationId: office.organisationId } })
     expect(codes.filter((code) => code.startsWith('assessment'))).toEqual([])
   })
 
   test('cannot be decided by a user who scored, made a finding, released the result or belongs to the unit', async () => {
-    expect(await titlesOf(other, 'cases.handle')).toEqual(['考核申诉：待复核'])
+    expect(await titlesOf(uninvolved, 'cases.handle')).toEqual(['考核申诉：待复核'])
     const params = { organisationId: office.organisationId, caseId, entryId: randomUUID() }
     const step = { params, body: { step: 'reject', answers: { reason: '不同意' }, seen: 1 } }
-    for (const who of [finder, teller, sitter, fellow]) {
+    for (const who of [findingAuthor, releaser, panelist, unitMember]) {
       expect(await titlesOf(who, 'cases.handle')).toEqual([])
       expect(await who.refusal(takeStep, step)).toMatchObject({ status: 404 })
     }
@@ -257,14 +262,14 @@ describe('an appeal', () => {
 
   test('when upheld, can only improve the line, and the new version lists the changes and reasons', async () => {
     const uphold = (corrected: number) =>
-      decide(other, office.organisationId, caseId, 'uphold', { corrected, reason: '通报的确是别的支部' })
+      takeResultStep(uninvolved, office.organisationId, caseId, 'uphold', { corrected, reason: '通报的确是别的支部' })
     await expect(uphold(5)).rejects.toThrow('原来扣4分')
     await uphold(0)
-    await expect(makeFinding(finder, atOffice('first'), '3', 400, '还是要扣')).rejects.toThrow('已经过申诉复核')
-    expect(await own()).toMatchObject({ state: 'CHANGED', appeals: [{ state: 'UPHELD', reason: '通报的确是别的支部' }] })
-    expect(await tasksOf(teller, 'assessments.tellAgain')).toMatchObject([{ href: expect.stringContaining(`&unit=${sessions.first}`) }])
-    await tellAll(teller, office)
-    const { versions, mending } = await own()
+    await expect(makeFinding(findingAuthor, atOffice('first'), '3', 400, '还是要扣')).rejects.toThrow('已经过申诉复核')
+    expect(await readOwnResult()).toMatchObject({ state: 'CHANGED', appeals: [{ state: 'UPHELD', reason: '通报的确是别的支部' }] })
+    expect(await tasksOf(releaser, 'assessments.tellAgain')).toMatchObject([{ href: expect.stringContaining(`&unit=${sessions.first}`) }])
+    await sendAllResults(releaser, office)
+    const { versions, mending } = await readOwnResult()
     expect(versions).toMatchObject([{ number: 2, total: 8923, strengths: '党费月月按时。' }, { total: 8523 }])
     expect([...(versions[0]?.causes ?? []), ...(versions[0]?.changes ?? [])].map(({ zh }) => zh)).toEqual([
       '“受表彰”另有认定：查无表彰',
@@ -278,15 +283,15 @@ describe('an appeal', () => {
 
   test('goes to the superior when all office staff were involved, and the superior can lift a veto', async () => {
     const above = await testApp.signIn('ORG_DEPARTMENT', '省委', { name: '省里人' })
-    const holders = await testApp.inside((ctx) => holdersOf(ctx, office.organisationId, ['ORG_DEPARTMENT']))
+    const holders = await testApp.inside((ctx) => listPostHolders(ctx, office.organisationId, ['ORG_DEPARTMENT']))
     const { county } = testApp.node('甲县委')
     const seat = { county, sessionId: sessions.second, path: testApp.node(units.second).path, name: '专家' }
     const seats = holders.filter((id) => !experts.includes(id)).map((accountId) => ({ ...seat, accountId }))
     await testApp.inside((ctx) => ctx.query(insert('assessments.seat', seats)))
-    const { id, waitsFor } = await appeal(second, atUnit('second'), '5', '事故与本单位无关')
+    const { id, waitsFor } = await submitAppeal(second, atUnit('second'), '5', '事故与本单位无关')
     expect(waitsFor).toMatchObject([{ name: { zh: '省委' } }])
-    await decide(above, testApp.node('省委').id, id, 'lift', { reason: '调查报告认定无责任' })
-    await tellAll(teller, office)
+    await takeResultStep(above, testApp.node('省委').id, id, 'lift', { reason: '调查报告认定无责任' })
+    await sendAllResults(releaser, office)
     const { versions } = await second.call(contract.getOwnResult, { params: atUnit('second') })
     expect(versions.map(({ band }) => band)).toEqual(['GOOD', 'AVERAGE'])
   })
@@ -295,9 +300,9 @@ describe('an appeal', () => {
 describe('a recusal after the result was released', () => {
   test('reopens the result; the new release restarts the appeal period', async () => {
     await acceptResult(secretary, atUnit('first'))
-    expect(await own()).toMatchObject({ state: 'FINAL', appealUntil: null })
+    expect(await readOwnResult()).toMatchObject({ state: 'FINAL', appealUntil: null })
     expect(await tasksOf(secretary, 'assessments.read')).toEqual([])
-    await expect(appeal(secretary, atUnit('first'), '2', '再想想')).rejects.toThrow('不能再申诉了')
+    await expect(submitAppeal(secretary, atUnit('first'), '2', '再想想')).rejects.toThrow('不能再申诉了')
     setClock('2026-03-04T10:00:00+08:00')
     await testApp.inside((ctx) =>
       ctx.query(
@@ -305,11 +310,11 @@ describe('a recusal after the result was released', () => {
       ),
     )
     await setState('first', 'CALIBRATING')
-    expect([(await own()).state, await tellAll(teller, office)]).toEqual(['REOPENED', 0])
+    expect([(await readOwnResult()).state, await sendAllResults(releaser, office)]).toEqual(['REOPENED', 0])
     await setState('first', 'SETTLED')
-    expect(await titlesOf(teller, 'assessments.tell')).toEqual(['考核结果有变化，请重新反馈'])
-    await tellAll(teller, office)
-    const { versions, appealUntil } = await own()
+    expect(await titlesOf(releaser, 'assessments.tell')).toEqual(['考核结果有变化，请重新反馈'])
+    await sendAllResults(releaser, office)
+    const { versions, appealUntil } = await readOwnResult()
     expect(appealUntil).toBe('2026-03-11')
     expect(versions[0]).toMatchObject({ number: 3, total: 8692, causes: [{ zh: '有专家回避，其评分不再计入，专家组重新合议。' }] })
     expect(await titlesOf(secretary, 'assessments.read')).toEqual(['2025年度考核：结果有更正'])
@@ -317,7 +322,7 @@ describe('a recusal after the result was released', () => {
 })
 
 describe('rectification', () => {
-  const mending = async () => (await own()).mending.map(({ code, state, stands }) => [code, state, stands?.zh])
+  const mending = async () => (await readOwnResult()).mending.map(({ code, state, stands }) => [code, state, stands?.zh])
 
   test('is verified from records for a formula indicator, and by a short report for the others', async () => {
     expect(await mending()).toEqual([
@@ -325,13 +330,13 @@ describe('rectification', () => {
       ['2', 'OPEN', undefined],
     ])
     await holdThemeDay(recorder, secretary, testApp.node(units.first))
-    const caseId = (await own()).mending[1]?.caseId ?? ''
+    const caseId = (await readOwnResult()).mending[1]?.caseId ?? ''
     const { organisationId } = atUnit('first')
     const { entries } = await secretary.call(getCase, { params: { organisationId, caseId } })
     expect(JSON.stringify(entries)).toContain('多数党员能带头')
-    await decide(secretary, organisationId, caseId, 'finish', { done: '成立了党员抢险队' })
-    await expect(decide(fellow, office.organisationId, caseId, 'verify')).rejects.toThrow('SAME_PERSON')
-    await decide(teller, office.organisationId, caseId, 'verify')
+    await takeResultStep(secretary, organisationId, caseId, 'finish', { done: '成立了党员抢险队' })
+    await expect(takeResultStep(unitMember, office.organisationId, caseId, 'verify')).rejects.toThrow('SAME_PERSON')
+    await takeResultStep(releaser, office.organisationId, caseId, 'verify')
     expect(await mending()).toEqual([
       ['1.1', 'VERIFIED', '按2026年的记录，做到了100%。'],
       ['2', 'VERIFIED', '成立了党员抢险队'],
@@ -345,10 +350,10 @@ describe('rectification', () => {
         insert into assessments.assessment (county, id, organisation_id, organisation_name, path, year, title, state, scheme)
         select county, ${id}, organisation_id, organisation_name, path, 2026, '2026年度考核', 'PUBLISHED', scheme from assessments.assessment`),
     )
-    const sessionId = await plantSession(id, 'first', '532530000000')
-    const items = (await own()).mending
+    const sessionId = await insertSession(id, 'first', '532530000000')
+    const items = (await readOwnResult()).mending
     expect((await secretary.call(contract.getOwnResult, { params: { ...atUnit('first'), sessionId } })).lastYear).toEqual(items)
-    expect((await teller.call(contract.getResult, { params: { ...atOffice('first'), sessionId } })).lastYear).toEqual(items)
+    expect((await releaser.call(contract.getResult, { params: { ...atOffice('first'), sessionId } })).lastYear).toEqual(items)
     expect(await expert.call(contract.listLastYear, { params: { ...atOffice('first'), sessionId } })).toEqual({ items })
     await testApp.inside(async (ctx) => {
       await ctx.query(sql`delete from assessments.session where assessment_id = ${id}`)
@@ -362,41 +367,44 @@ describe('closing', () => {
 
   test('is rejected until the appeal period ends; an appeal on the last day can correct a panel mark', async () => {
     await settle('third', { '1.1': 3333, '1.2': 6667 }, [5001, 6000, 7000])
-    await makeFinding(finder, atOffice('third'), '4', 300, '获省级表彰')
-    await tellAll(teller, office)
+    await makeFinding(findingAuthor, atOffice('third'), '4', 300, '获省级表彰')
+    await sendAllResults(releaser, office)
     setClock('2026-03-11T23:50:00+08:00')
-    expect((await teller.refusal(contract.closeAssessment, { params: office, body: {} })).detail).toContain('2个已反馈，申诉期内')
-    expect(await teller.refusal(contract.getAssessmentArchive, { params: office })).toMatchObject({ code: 'WRONG_STATE' })
-    const { id } = await appeal(town, atUnit('third'), '2', '连线中断，没有看到现场')
-    await decide(other, office.organisationId, id, 'uphold', { corrected: 41.11, reason: '补看了现场' })
-    await tellAll(teller, office)
+    expect((await releaser.refusal(contract.closeAssessment, { params: office, body: {} })).detail).toContain('2个已反馈，申诉期内')
+    expect(await releaser.refusal(contract.getAssessmentArchive, { params: office })).toMatchObject({ code: 'WRONG_STATE' })
+    const { id } = await submitAppeal(town, atUnit('third'), '2', '连线中断，没有看到现场')
+    await takeResultStep(uninvolved, office.organisationId, id, 'uphold', { corrected: 41.11, reason: '补看了现场' })
+    await sendAllResults(releaser, office)
     const { versions } = await town.call(contract.getOwnResult, { params: atUnit('third') })
     expect(versions[0]?.lines[2]).toMatchObject({ points: 4111, byAppeal: true })
     await acceptResult(town, atUnit('third'))
     setClock('2026-03-12T00:10:00+08:00')
-    await expect(appeal(secretary, atUnit('first'), '2', '晚了')).rejects.toThrow('申诉期到2026年3月11日为止')
-    expect(await titlesOf(teller, 'assessments.close')).toHaveLength(1)
+    await expect(submitAppeal(secretary, atUnit('first'), '2', '晚了')).rejects.toThrow('申诉期到2026年3月11日为止')
+    expect(await titlesOf(releaser, 'assessments.close')).toHaveLength(1)
   })
 
   test("ends the experts' posts and blocks further changes", async () => {
-    files = await closeAndArchive(teller, office)
+    files = await closeAndArchive(releaser, office)
     // The archive shows which expert gave each mark.
-    expect(await fellow.refusal(contract.getAssessmentArchive, { params: office })).toMatchObject({ code: 'SAME_PERSON' })
-    await teller.call(contract.closeAssessment, { params: office, body: {} })
-    expect(await testApp.inside((ctx) => holdersOf(ctx, office.organisationId, ['EXPERT']))).toEqual([])
-    await expect(makeFinding(finder, atOffice('first'), '4', 100, '补一个')).rejects.toThrow('已经结束')
-    expect(await tasksOf(teller, 'assessments.')).toEqual([])
+    expect(await unitMember.refusal(contract.getAssessmentArchive, { params: office })).toMatchObject({ code: 'SAME_PERSON' })
+    await releaser.call(contract.closeAssessment, { params: office, body: {} })
+    expect(await testApp.inside((ctx) => listPostHolders(ctx, office.organisationId, ['EXPERT']))).toEqual([])
+    await expect(makeFinding(findingAuthor, atOffice('first'), '4', 100, '补一个')).rejects.toThrow('已经结束')
+    expect(await tasksOf(releaser, 'assessments.')).toEqual([])
   })
 
   test('every released version matches an independent recount from the raw rows', async () => {
-    const all = await testApp.inside((ctx) => recount(ctx))
+    const all = await testApp.inside((ctx) => recalculateResults(ctx))
     expect(all).toHaveLength(7)
     for (const { told, counted } of all) expect(told).toEqual(counted)
   })
 
   test('row-level security shows a unit its result rows but no scores, and shows other units nothing', async () => {
-    const shown = async (name: string) => (await tablesShownIn(testApp, testApp.node(name).path)).join(' ')
-    expect([await shown(units.first), await shown('丙村党支部')]).toEqual(['acceptance appeal finding mending result seat session', ''])
+    const visibleTables = async (name: string) => (await listVisibleTables(testApp, testApp.node(name).path)).join(' ')
+    expect([await visibleTables(units.first), await visibleTables('丙村党支部')]).toEqual([
+      'acceptance appeal finding mending result seat session',
+      '',
+    ])
   })
 
   test('the archive contains all results, scores, appeals and letters, ordered by area', () => {
@@ -410,16 +418,16 @@ describe('closing', () => {
 
   test('verification detects one changed byte in any archive file, and a signature by another key', () => {
     const { signers } = testApp.app.services.secrets
-    expect(faultsOfArchive(files, signers)).toEqual([])
+    expect(findArchiveFaults(files, signers)).toEqual([])
     for (const [name, content] of files) {
       const changed = Buffer.from(content)
       changed[content.length >> 1] = (content[content.length >> 1] ?? 0) ^ 1
-      expect(faultsOfArchive(new Map(files).set(name, changed), signers)).toEqual([name.replace('.sig', '.txt')])
+      expect(findArchiveFaults(new Map(files).set(name, changed), signers)).toEqual([name.replace('.sig', '.txt')])
     }
     const { publicKey, privateKey } = generateKeyPairSync('ed25519')
     const forged = new Map(files)
       .set('signer.pem', Buffer.from(publicKey.export({ type: 'spki', format: 'pem' })))
       .set('SHA256SUMS.sig', sign(null, files.get('SHA256SUMS.txt') ?? Buffer.alloc(0), privateKey))
-    expect(faultsOfArchive(forged, signers)).toEqual(['signer.pem'])
+    expect(findArchiveFaults(forged, signers)).toEqual(['signer.pem'])
   })
 })

@@ -1,12 +1,12 @@
 import * as contract from '#contract/appraisal/assessments'
 import { handle, type RouteHandler } from '#platform'
-import { listAssessed, listHeld, present } from './read.ts'
+import { listUnitAssessments, listOfficeAssessments, serializeAssessment } from './read.ts'
 
 export const routes = (): RouteHandler[] => [
-  handle(contract.listAssessments, async (ctx, { node }) => ({ items: (await listHeld(ctx, node)).map(present) })),
+  handle(contract.listAssessments, async (ctx, { node }) => ({ items: (await listOfficeAssessments(ctx, node)).map(serializeAssessment) })),
   handle(contract.listAssessed, async (ctx, { node }) => ({
-    items: (await listAssessed(ctx, node)).map((each) => ({
-      ...present(each),
+    items: (await listUnitAssessments(ctx, node)).map((each) => ({
+      ...serializeAssessment(each),
       sessionId: each.sessionId,
       sessionState: each.sessionState,
     })),

@@ -12,11 +12,11 @@ import { listMyTasks } from '#contract/portal/tasks'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { runJobBatch, insert, setClock, sql } from '#platform'
 import { SeededRandom, dayOf } from '#rules'
-import { plainScheme, plantAssessment, tablesShownIn, walledTables } from '../../../test/assessment.ts'
+import { rubricOnlyScheme, insertTestAssessment, listVisibleTables, rowSecuredTables } from '../../../test/assessment.ts'
 import { holdThemeDay } from '../../../test/gathering.ts'
-import { enter } from '../../../test/rooms.ts'
-import { type At, giveAllMarks, holdSession, settleMarks, takeSessionStep } from '../../../test/session.ts'
-import { panelChanged } from './sessions/lifecycle.ts'
+import { joinTestRoom } from '../../../test/rooms.ts'
+import { type AssessmentSessionParams, giveAllMarks, holdSession, settleMarks, takeSessionStep } from '../../../test/session.ts'
+import { handlePanelChange } from './sessions/lifecycle.ts'
 
 let testApp: TestApp
 let office: Person, secretary: Person
@@ -33,33 +33,33 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 /** Creates an assessment with one session that is due to start. Moves the previous test's assessment to another year. */
-async function plant(experts: readonly Person[], scheme = plainScheme) {
+async function createSession(experts: readonly Person[], scheme = rubricOnlyScheme) {
   const [by, unit] = [testApp.node('甲镇党委'), testApp.node('甲村党支部')]
   const { assessmentId, sessionId } = await testApp.inside(async (ctx) => {
     const accounts = experts.map(({ accountId }) => accountId)
     await ctx.query(sql`update assessments.assessment set year = ${(year += 1)} where year = 2025`)
-    return plantAssessment(ctx, by, unit, accounts, scheme)
+    return insertTestAssessment(ctx, by, unit, accounts, scheme)
   })
   const params = { organisationId: by.id, sessionId }
   const ofOffice = { organisationId: by.id, assessmentId }
   return { params, ofOffice, ofUnit: { organisationId: unit.id, sessionId }, missed: { ...ofOffice, sessionId } }
 }
 
-async function ended(experts: readonly Person[]) {
-  const planted = await plant(experts)
-  for (const kind of ['BEGIN', 'END'] as const) await takeSessionStep(chair, planted.params, kind)
-  return planted
+async function createEndedSession(experts: readonly Person[]) {
+  const fixture = await createSession(experts)
+  for (const kind of ['BEGIN', 'END'] as const) await takeSessionStep(chair, fixture.params, kind)
+  return fixture
 }
 
-const seen = (expert: Person, params: At) => expert.call(contract.getSeatedSession, { params })
-const refusedStep = async (expert: Person, at: At, kind: 'BEGIN' | 'END') =>
+const readSession = (expert: Person, params: AssessmentSessionParams) => expert.call(contract.getSeatedSession, { params })
+const stepErrorCode = async (expert: Person, at: AssessmentSessionParams, kind: 'BEGIN' | 'END') =>
   (await expert.refusal(contract.putSessionStep, { params: { ...at, stepId: randomUUID() }, body: { kind } })).code
-const tasksOf = async (person: Person, { sessionId }: At) =>
+const tasksOf = async (person: Person, { sessionId }: AssessmentSessionParams) =>
   (await person.call(listMyTasks)).items.filter(({ key }) => key.startsWith(`session:${sessionId}`)).map(({ kind }) => kind.split('.')[1])
 const inMinutes = (minutes: number) => new Date(Date.now() + minutes * 60_000)
-const ofUnitAtOffice = async () =>
+const signInUnitMemberAtOffice = async () =>
   testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '本单位', memberId: (await testApp.addMembers('甲村党支部', 1))[0] ?? '' })
-const both = (mark: number) => ({ marks: { 1: mark, 2: mark } })
+const sameMarks = (mark: number) => ({ marks: { 1: mark, 2: mark } })
 
 test('only panel experts open evidence, until the assessment closes; the unit sees each access; the sample is drawn once', async () => {
   const [unit, other] = [testApp.node('甲村党支部'), testApp.node('乙村党支部')]
@@ -73,9 +73,9 @@ test('only panel experts open evidence, until the assessment closes; the unit se
     .toBuffer()
   await secretary.call(putFile, { params: { fileId }, query: { name: 'a.png' }, body: picture })
   const counted = { code: '3', parent: null, name: '活动', kind: 'BONUS', weight: 500, formula: 'gatherings' } as const
-  const { params, ofUnit, ofOffice } = await plant([chair, second, third], {
-    ...plainScheme,
-    indicators: [...plainScheme.indicators, counted],
+  const { params, ofUnit, ofOffice } = await createSession([chair, second, third], {
+    ...rubricOnlyScheme,
+    indicators: [...rubricOnlyScheme.indicators, counted],
   })
   const set = (to: ReturnType<typeof insert>) =>
     testApp.inside((ctx) => ctx.query(sql`update assessments.assessment set ${to} where id = ${ofOffice.assessmentId}`))
@@ -107,7 +107,7 @@ test('only panel experts open evidence, until the assessment closes; the unit se
 
   expect(await second.refusal(contract.drawSessionSample, { params, body: {} })).toMatchObject({ code: 'NOT_LEADING' })
   await chair.call(contract.drawSessionSample, { params, body: {} })
-  const { sample } = await seen(second, params)
+  const { sample } = await readSession(second, params)
   await chair.call(contract.drawSessionSample, { params, body: {} })
   expect((await secretary.call(contract.getOwnSession, { params: ofUnit })).sample).toEqual(sample)
   const { items } = await chair.call(contract.listEvidenceRows, { params, query: { fact: 'gatherings' } })
@@ -120,7 +120,7 @@ test('only panel experts open evidence, until the assessment closes; the unit se
 })
 
 test('only the panel, the unit and the office can join the video during the session; a recused expert is removed', async () => {
-  const { params, ofOffice, ofUnit } = await plant([chair, second, third])
+  const { params, ofOffice, ofUnit } = await createSession([chair, second, third])
   const entering = { params: { roomId: params.sessionId }, body: { watches: false } }
   const strangers = [
     fourth,
@@ -131,10 +131,10 @@ test('only the panel, the unit and the office can join the video during the sess
   await takeSessionStep(chair, params, 'BEGIN')
   const answers = await Promise.all([chair, secretary, office, ...strangers].map((person) => person.ask(enterRoom, entering)))
   expect(answers.map(({ status }) => status)).toEqual([200, 200, 200, 404, 404, 404, 404])
-  const fellow = await ofUnitAtOffice()
-  const seat = await fellow.call(enterRoom, entering)
+  const unitMember = await signInUnitMemberAtOffice()
+  const seat = await unitMember.call(enterRoom, entering)
   const ofFellow = { params: { seatId: seat.seatId }, secret: seat.key }
-  expect(await fellow.refusal(endRoom, ofFellow), 'of the office, and of the unit').toMatchObject({ code: 'NOT_HOST' })
+  expect(await unitMember.refusal(endRoom, ofFellow), 'of the office, and of the unit').toMatchObject({ code: 'NOT_HOST' })
   const { seatId, key } = await third.call(enterRoom, entering)
   await office.call(putConflict, {
     params: { ...ofOffice, accountId: third.accountId, unitId: ofUnit.organisationId },
@@ -142,7 +142,9 @@ test('only the panel, the unit and the office can join the video during the sess
   })
   expect(await third.refusal(getGrant, { params: { seatId }, secret: key })).toMatchObject({ code: 'REMOVED' })
   const origin = await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
-  const sittings = await Promise.all([chair, secretary, office].map(async (person) => (await enter(person, params.sessionId)).sit(origin)))
+  const sittings = await Promise.all(
+    [chair, secretary, office].map(async (person) => (await joinTestRoom(person, params.sessionId)).sit(origin)),
+  )
   const present = async () => (await testApp.app.services.video.list()).find(({ room }) => room === params.sessionId)?.present
   await expect.poll(present, { timeout: 10_000 }).toHaveLength(3)
   for (const job of testApp.app.jobs) if (job.name === 'rooms.putOutLapsed') await runJobBatch(testApp.app.jobsPool, job)
@@ -152,27 +154,27 @@ test('only the panel, the unit and the office can join the video during the sess
 })
 
 test('the chair can begin on the day, other experts from the start time, and users without a seat never', async () => {
-  const { params } = await plant([chair, second, third])
+  const { params } = await createSession([chair, second, third])
   const startAt = (at: Date) =>
     testApp.inside((ctx) => ctx.query(sql`update assessments.session set starts_at = ${at} where id = ${params.sessionId}`))
   await startAt(inMinutes(1500))
-  expect(await refusedStep(chair, params, 'BEGIN')).toBe('TOO_EARLY')
+  expect(await stepErrorCode(chair, params, 'BEGIN')).toBe('TOO_EARLY')
   await startAt(inMinutes(1))
-  expect(await refusedStep(second, params, 'BEGIN')).toBe('TOO_EARLY')
+  expect(await stepErrorCode(second, params, 'BEGIN')).toBe('TOO_EARLY')
   await startAt(inMinutes(-1))
-  expect(await refusedStep(fourth, params, 'BEGIN')).toBe('NOT_FOUND')
+  expect(await stepErrorCode(fourth, params, 'BEGIN')).toBe('NOT_FOUND')
   expect(await tasksOf(second, params)).toEqual(['hold'])
   await takeSessionStep(second, params, 'BEGIN')
   await takeSessionStep(chair, params, 'BEGIN')
-  expect(await seen(second, params)).toMatchObject({ state: 'HOLDING', leads: true, steps: [{ kind: 'BEGIN' }] })
-  expect(await refusedStep(third, params, 'END')).toBe('NOT_LEADING')
+  expect(await readSession(second, params)).toMatchObject({ state: 'HOLDING', leads: true, steps: [{ kind: 'BEGIN' }] })
+  expect(await stepErrorCode(third, params, 'END')).toBe('NOT_LEADING')
   await takeSessionStep(third, params, 'LEAD')
   await takeSessionStep(third, params, 'END')
-  expect(await refusedStep(chair, params, 'BEGIN')).toBe('WRONG_STATE')
+  expect(await stepErrorCode(chair, params, 'BEGIN')).toBe('WRONG_STATE')
 })
 
 test('interrupted time is not counted, and the unit sees the current agenda item', async () => {
-  const { params, ofUnit } = await plant([chair, second, third])
+  const { params, ofUnit } = await createSession([chair, second, third])
   expect(await tasksOf(secretary, params)).toEqual([])
   await takeSessionStep(chair, params, 'BEGIN')
   await chair.call(contract.putSessionItem, { params, body: { code: '2' } })
@@ -189,27 +191,28 @@ test('interrupted time is not counted, and the unit sees the current agenda item
   setClock(inMinutes(5))
   await takeSessionStep(chair, params, 'END')
   setClock(inMinutes(5))
-  const { heldSeconds, steps } = await seen(chair, params)
+  const { heldSeconds, steps } = await readSession(chair, params)
   expect(Math.round(heldSeconds / 60)).toBe(15)
   expect(steps.map(({ kind, reason }) => reason ?? kind)).toEqual(['BEGIN', '停电', 'RESUME', 'END'])
   expect(await tasksOf(secretary, params)).toEqual([])
 })
 
 test('marks, notes and values derived from them stay private until all experts have submitted', async () => {
-  const { params, ofOffice } = await ended([chair, second, third])
+  const { params, ofOffice } = await createEndedSession([chair, second, third])
   await second.call(contract.putSessionNote, { params: { ...params, noteId: randomUUID() }, body: { code: '1', text: '台账齐全' } })
   await third.call(contract.putPad, { params, body: { marks: { 1: 7357 }, reasons: {} } })
   await giveAllMarks(chair, params, 8000)
-  const everything = async () => JSON.stringify([await seen(chair, params), await office.call(contract.listProgress, { params: ofOffice })])
+  const everything = async () =>
+    JSON.stringify([await readSession(chair, params), await office.call(contract.listProgress, { params: ofOffice })])
   const before = await everything()
   await giveAllMarks(second, params, 8123)
   // The only visible change is that this expert has submitted.
-  const told = new RegExp(`(${second.accountId}[^}]*)"AWAITED","owes":true`, 'g')
-  expect(await everything()).toBe(before.replaceAll(told, '$1"GIVEN","owes":false'))
+  const awaitedPattern = new RegExp(`(${second.accountId}[^}]*)"AWAITED","owes":true`, 'g')
+  expect(await everything()).toBe(before.replaceAll(awaitedPattern, '$1"GIVEN","owes":false'))
   expect(before).not.toMatch(/台账齐全|:7357/)
   expect([await tasksOf(second, params), await tasksOf(third, params)]).toEqual([[], ['give']])
   await giveAllMarks(third, params, 8200)
-  expect(await seen(chair, params)).toMatchObject({
+  expect(await readSession(chair, params)).toMatchObject({
     state: 'CALIBRATING',
     notes: [{ text: '台账齐全', isOwn: false }],
     calibration: { lines: [{ mean: 8108 }, { mean: 8108 }], reckoning: { total: 8108 } },
@@ -217,11 +220,11 @@ test('marks, notes and values derived from them stay private until all experts h
 })
 
 test('draft marks continue on another device; marks submitted offline are stored once and cannot change', async () => {
-  const { params } = await ended([chair, second, third])
+  const { params } = await createEndedSession([chair, second, third])
   await second.call(contract.putPad, { params, body: { marks: { 1: 8800, 2: 100 }, reasons: { 1: '扎实' } } })
   const phone = await second.elsewhere(testApp.app)
   await phone.call(contract.putPad, { params, body: { marks: { 2: null }, reasons: {} } })
-  expect((await seen(phone, params)).own).toEqual({ marks: { 1: 8800 }, reasons: { 1: '扎实' } })
+  expect((await readSession(phone, params)).own).toEqual({ marks: { 1: 8800 }, reasons: { 1: '扎实' } })
   const refused = async (body: { marks: Record<string, number> }) => {
     const { code, fields } = await phone.refusal(contract.giveMarks, { params, body })
     return `${code} ${fields[0]?.path ?? ''}`
@@ -230,26 +233,27 @@ test('draft marks continue on another device; marks submitted offline are stored
   expect(await refused({ marks: { 1: 8800, 2: 8800, 9: 1 } })).toBe('INVALID body.marks.9')
   expect(await refused({ marks: { 1: 8800, 2: 0 } })).toBe('REASON_NEEDED body.reasons.2')
   expect(await refused({ marks: { 1: 10_000, 2: 1 } })).toBe('REASON_NEEDED body.reasons.1')
-  const act = { operation: contract.giveMarks.id, params, body: both(8800), postId: second.postId, seq: 1, offsetMs: null }
+  const act = { operation: contract.giveMarks.id, params, body: sameMarks(8800), postId: second.postId, seq: 1, offsetMs: null }
   const send = (from: Person) =>
     from.call(putAct, { params: { actId: randomUUID() }, body: { ...act, deviceAt: new Date().toISOString() } })
   expect(await Promise.all([send(phone), send(second)])).toMatchObject([{ outcome: 'DONE' }, { outcome: 'DONE' }])
-  expect(await refused(both(9000))).toBe('ALREADY_GIVEN ')
+  expect(await refused(sameMarks(9000))).toBe('ALREADY_GIVEN ')
   const early = { params: { ...params, changeId: randomUUID() }, body: { code: '1', mark: 9000, reason: '再想想' } }
   expect(await phone.refusal(contract.calibrateMark, early)).toMatchObject({ code: 'WRONG_STATE' })
   const rows = await testApp.inside((ctx) => ctx.query(sql`select marks from assessments.score where session_id = ${params.sessionId}`))
-  expect(rows).toEqual([both(8800)])
+  expect(rows).toEqual([sameMarks(8800)])
 })
 
 test('settling needs a reason for each outlier and the current version; changes are listed with their reasons', async () => {
   const panel = [chair, second, third, fourth, fifth]
-  const { params } = await ended(panel)
+  const { params } = await createEndedSession(panel)
   await Promise.all(panel.map((expert, n) => giveAllMarks(expert, params, expert === fifth ? 4000 : 8500 + 100 * n)))
   const settle = async (expert: Person, version?: number) =>
-    (await expert.refusal(contract.settleSession, { params, body: { version: version ?? (await seen(expert, params)).version } })).code
+    (await expert.refusal(contract.settleSession, { params, body: { version: version ?? (await readSession(expert, params)).version } }))
+      .code
   expect([await settle(chair), await settle(second)]).toEqual(['REASON_NEEDED', 'NOT_LEADING'])
   expect([await tasksOf(fifth, params), await tasksOf(chair, params)]).toEqual([['explain'], []])
-  const { version } = await seen(chair, params)
+  const { version } = await readSession(chair, params)
   const changed = { params: { ...params, changeId: randomUUID() }, body: { code: '1', mark: 8400, reason: '看错了年份' } }
   for (const asked of [changed, changed]) await fifth.call(contract.calibrateMark, asked)
   expect(await second.refusal(contract.calibrateMark, changed)).toMatchObject({ code: 'ID_TAKEN' })
@@ -257,7 +261,7 @@ test('settling needs a reason for each outlier and the current version; changes 
     params: { ...params, changeId: randomUUID() },
     body: { code: '2', mark: 4000, reason: '未见实效' },
   })
-  expect((await seen(second, params)).calibration?.changes).toMatchObject([
+  expect((await readSession(second, params)).calibration?.changes).toMatchObject([
     { name: '专家5', code: '1', from: 4000, to: 8400, reason: '看错了年份' },
     { name: '专家5', code: '2', from: 4000, to: 4000, reason: '未见实效' },
   ])
@@ -269,21 +273,21 @@ test('settling needs a reason for each outlier and the current version; changes 
 })
 
 test("the office can continue without an expert if enough remain, and that expert's late marks are rejected", async () => {
-  const { params, missed } = await ended([chair, second, third, fourth])
+  const { params, missed } = await createEndedSession([chair, second, third, fourth])
   const without = ({ accountId }: Person) => ({ params: missed, body: { accountId, reason: '住院' } })
   for (const expert of [second, third]) await giveAllMarks(expert, params, 8000)
   expect(await office.refusal(contract.goOnWithout, without(second))).toMatchObject({ code: 'WRONG_STATE' })
   await office.call(contract.goOnWithout, without(chair))
   expect(await office.refusal(contract.goOnWithout, without(fourth))).toMatchObject({ code: 'TOO_FEW_LEFT' })
   await giveAllMarks(fourth, params, 8300)
-  expect(await chair.refusal(contract.giveMarks, { params, body: both(100) })).toMatchObject({ code: 'WENT_ON_WITHOUT' })
-  expect(await seen(chair, params)).toMatchObject({ state: 'CALIBRATING', calibration: null })
+  expect(await chair.refusal(contract.giveMarks, { params, body: sameMarks(100) })).toMatchObject({ code: 'WENT_ON_WITHOUT' })
+  expect(await readSession(chair, params)).toMatchObject({ state: 'CALIBRATING', calibration: null })
   await settleMarks([second, third, fourth], params)
-  expect(await seen(second, params)).toMatchObject({ state: 'SETTLED', calibration: { reckoning: { total: 8100 } } })
+  expect(await readSession(second, params)).toMatchObject({ state: 'SETTLED', calibration: { reckoning: { total: 8100 } } })
 })
 
 test('the office gets a task about missing marks once enough experts have submitted', async () => {
-  const { params } = await ended([chair, second, third, fourth])
+  const { params } = await createEndedSession([chair, second, third, fourth])
   for (const expert of [chair, second]) await giveAllMarks(expert, params, 8000)
   expect(await tasksOf(office, params)).toEqual([])
   await giveAllMarks(third, params, 8000)
@@ -292,7 +296,7 @@ test('the office gets a task about missing marks once enough experts have submit
 
 test('a session that was missed does not hide the next one of its experts', async () => {
   const expert = await testApp.signIn('EXPERT', '甲镇党委')
-  const [missed, next] = [await plant([expert]), await plant([expert])]
+  const [missed, next] = [await createSession([expert]), await createSession([expert])]
   await testApp.inside((ctx) =>
     ctx.query(sql`update assessments.session set starts_at = ${inMinutes(-100)} where id = ${missed.params.sessionId}`),
   )
@@ -300,43 +304,43 @@ test('a session that was missed does not hide the next one of its experts', asyn
 })
 
 test('the office gets a task for an overdue session that is not ended, lacks marks or is not settled', async () => {
-  const { params } = await plant([chair, second, third])
+  const { params } = await createSession([chair, second, third])
   await takeSessionStep(chair, params, 'BEGIN')
   expect(await tasksOf(office, params)).toEqual([])
   await testApp.inside((ctx) =>
     ctx.query(sql`update assessments.session set starts_at = ${inMinutes(-1500)} where id = ${params.sessionId}`),
   )
-  const said = async () =>
+  const officeTaskTexts = async () =>
     (await office.call(listMyTasks)).items.filter(({ key }) => key.includes(params.sessionId)).map(({ title, note }) => title.zh + note.zh)
-  const heard = [await said()]
+  const texts = [await officeTaskTexts()]
   await takeSessionStep(chair, params, 'END')
   for (const expert of [chair, second]) await giveAllMarks(expert, params, 8000)
-  heard.push(await said())
+  texts.push(await officeTaskTexts())
   await giveAllMarks(third, params, 8000)
-  heard.push(await said())
-  expect(heard.map(String)).toEqual(
+  texts.push(await officeTaskTexts())
+  expect(texts.map(String)).toEqual(
     [/还没有结束/, /还在等专家3.*递补/, /还在等专家1.*不再等待/].map((words) => expect.stringMatching(words)),
   )
 })
 
 test('a recusal after settling drops the marks, and the replacement sees no marks before submitting', async () => {
-  const { params, ofOffice } = await plant([chair, second, third])
+  const { params, ofOffice } = await createSession([chair, second, third])
   await holdSession([chair, second, third], params)
   const { county, path } = testApp.node('甲村党支部')
   const { sessionId } = params
   const changePanel = (statement: ReturnType<typeof insert>) =>
     testApp.inside(async (ctx) => {
       await ctx.query(statement)
-      await panelChanged(ctx, { county, id: sessionId })
+      await handlePanelChange(ctx, { county, id: sessionId })
     })
   await changePanel(sql`update assessments.seat set recused_at = now() where session_id = ${sessionId} and account_id = ${third.accountId}`)
   expect(await third.refusal(contract.getSeatedSession, { params })).toMatchObject({ status: 404 })
   await changePanel(insert('assessments.seat', { county, sessionId, accountId: fourth.accountId, path, name: '替补' }))
-  expect(await seen(fourth, params)).toMatchObject({ state: 'SCORING', calibration: null })
+  expect(await readSession(fourth, params)).toMatchObject({ state: 'SCORING', calibration: null })
   expect((await office.call(contract.listProgress, { params: ofOffice })).items).toMatchObject([{ calibration: null }])
   await giveAllMarks(fourth, params, 8000)
   await settleMarks([chair, second, fourth], params)
-  expect((await seen(chair, params)).calibration?.reckoning.total).toBe(8300)
+  expect((await readSession(chair, params)).calibration?.reckoning.total).toBe(8300)
   const events = await testApp.inside((ctx) =>
     ctx.query(
       sql<{ type: string }>`select type from platform.event where subject_id = ${sessionId} and type ~ 'settled|reopened' order by type`,
@@ -349,84 +353,89 @@ test('a recusal after settling drops the marks, and the replacement sees no mark
  * Grants a person another post.
  * @returns the person acting in that post
  */
-async function alsoAs(person: Person, role: 'COMMITTEE_ADMIN' | 'RECORDER' | 'AUDITOR', place: string): Promise<Person> {
+async function withExtraPost(person: Person, role: 'COMMITTEE_ADMIN' | 'RECORDER' | 'AUDITOR', place: string): Promise<Person> {
   const { identity, forget } = testApp.app.services
   const postId = await testApp.inside((ctx) => identity.putPost(ctx, { accountId: person.accountId, role, nodeId: testApp.node(place).id }))
   forget()
   return person.as(postId)
 }
-type Planted = Awaited<ReturnType<typeof plant>>
-const about = ({ ofOffice }: Planted, { accountId }: Person) => ({ ...ofOffice, accountId })
-const kin = (planted: Planted, expert: Person) =>
-  ({ params: { ...about(planted, expert), unitId: planted.ofUnit.organisationId }, body: { ground: 'KIN' } }) as const
-const addToPool = ({ ofOffice: { assessmentId } }: Planted, { accountId }: Person) => {
+type SessionFixture = Awaited<ReturnType<typeof createSession>>
+const expertParams = ({ ofOffice }: SessionFixture, { accountId }: Person) => ({ ...ofOffice, accountId })
+const kinConflictRequest = (fixture: SessionFixture, expert: Person) =>
+  ({ params: { ...expertParams(fixture, expert), unitId: fixture.ofUnit.organisationId }, body: { ground: 'KIN' } }) as const
+const addToPool = ({ ofOffice: { assessmentId } }: SessionFixture, { accountId }: Person) => {
   const { county, path } = testApp.node('甲镇党委')
   const row = { county, assessmentId, path, accountId, name: '替补', memberId: randomUUID(), postId: randomUUID() }
   return testApp.inside((ctx) => ctx.query(insert('assessments.expert', row)))
 }
 
 test('office staff who belong to the unit or its panel cannot remove an expert or read marks as the office', async () => {
-  const [fellow, sitter] = [await ofUnitAtOffice(), await testApp.signIn('EXPERT', '甲镇党委', { name: '兼专家' })]
-  const planted = await ended([chair, second, third, sitter, fifth])
-  const { params, ofOffice, missed } = planted
-  const parties = [fellow, await alsoAs(sitter, 'COMMITTEE_ADMIN', '甲镇党委')]
+  const [unitMember, panelist] = [await signInUnitMemberAtOffice(), await testApp.signIn('EXPERT', '甲镇党委', { name: '兼专家' })]
+  const fixture = await createEndedSession([chair, second, third, panelist, fifth])
+  const { params, ofOffice, missed } = fixture
+  const parties = [unitMember, await withExtraPost(panelist, 'COMMITTEE_ADMIN', '甲镇党委')]
   for (const who of parties) {
     const answers = [
       await who.ask(contract.goOnWithout, { params: missed, body: { accountId: fifth.accountId, reason: '太严' } }),
-      await who.ask(putExpert, { params: about(planted, fifth), body: { takesPart: false } }),
-      await who.ask(putConflict, kin(planted, fifth)),
+      await who.ask(putExpert, { params: expertParams(fixture, fifth), body: { takesPart: false } }),
+      await who.ask(putConflict, kinConflictRequest(fixture, fifth)),
     ]
     expect(answers).toMatchObject(answers.map(() => ({ body: { code: 'SAME_PERSON' } })))
   }
-  for (const expert of [chair, second, third, sitter]) await giveAllMarks(expert, params, 8000)
+  for (const expert of [chair, second, third, panelist]) await giveAllMarks(expert, params, 8000)
   await office.call(contract.goOnWithout, { params: missed, body: { accountId: fifth.accountId, reason: '住院' } })
   const reads = async (who: Person) => (await who.call(contract.listProgress, { params: ofOffice })).items[0]?.calibration !== null
   expect(await Promise.all([office, ...parties].map(reads))).toEqual([true, false, false])
 })
 
 test('submitted marks can be dropped by the expert, or by two people from outside the unit', async () => {
-  const planted = await plant([chair, second, third, fourth])
-  await holdSession([chair, second, third, fourth], planted.params)
-  const [fellow, colleague] = [await ofUnitAtOffice(), await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '傅复核' })]
-  const aside = async () => (await seen(chair, planted.params)).panel.filter(({ standing }) => standing === 'RECUSED').length
+  const fixture = await createSession([chair, second, third, fourth])
+  await holdSession([chair, second, third, fourth], fixture.params)
+  const [unitMember, colleague] = [
+    await signInUnitMemberAtOffice(),
+    await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '傅复核' }),
+  ]
+  const aside = async () => (await readSession(chair, fixture.params)).panel.filter(({ standing }) => standing === 'RECUSED').length
   const asker = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '何主任' })
-  expect(await asker.refusal(putConflict, kin(planted, fourth))).toMatchObject({ code: 'AGREEMENT_NEEDED' })
-  expect([await aside(), (await fellow.call(listAgreements)).others]).toEqual([0, []])
+  expect(await asker.refusal(putConflict, kinConflictRequest(fixture, fourth))).toMatchObject({ code: 'AGREEMENT_NEEDED' })
+  expect([await aside(), (await unitMember.call(listAgreements)).others]).toEqual([0, []])
   const [asked] = (await colleague.call(listAgreements)).others
   await colleague.call(decideAgreement, { params: { agreementId: asked?.id ?? '' }, body: { agreed: true } })
   expect(await aside()).toBe(1)
-  const own = { assessmentId: planted.ofOffice.assessmentId, unitId: planted.ofUnit.organisationId }
+  const own = { assessmentId: fixture.ofOffice.assessmentId, unitId: fixture.ofUnit.organisationId }
   await third.call(declareMyConflict, { params: own, body: { ground: 'KIN' } })
   expect(await aside()).toBe(2)
 })
 
 test("a replacement's seed is generated at the draw, and office staff who can read the marks are not candidates", async () => {
-  const planted = await plant([chair, second, third])
-  const { params, ofOffice, ofUnit } = planted
+  const fixture = await createSession([chair, second, third])
+  const { params, ofOffice, ofUnit } = fixture
   await holdSession([chair, second, third], params)
-  await addToPool(planted, office)
+  await addToPool(fixture, office)
   const own = { assessmentId: ofOffice.assessmentId, unitId: ofUnit.organisationId }
   await third.call(declareMyConflict, { params: own, body: { ground: 'KIN' } })
   const lot = async () => (await office.call(getPanels, { params: ofOffice })).replacements[0]
   expect(await lot()).toMatchObject({ drawnId: null, seed: '' })
-  await addToPool(planted, fourth)
+  await addToPool(fixture, fourth)
   await office.call(fillSeats, { params: ofOffice, body: {} })
   expect(await lot()).toMatchObject({ drawnId: fourth.accountId, seed: expect.stringMatching(/^\w{32}$/) })
 })
 
 test('an expert who joined the unit after the draw cannot score it; one who left and is an auditor cannot rejoin', async () => {
   const [moved, auditor] = [await testApp.signIn('EXPERT', '甲镇党委'), await testApp.signIn('AUDITOR', '省委')]
-  const planted = await ended([chair, second, moved])
-  await alsoAs(moved, 'RECORDER', '甲村党支部')
-  expect(await moved.ask(contract.giveMarks, { params: planted.params, body: both(9900) })).toMatchObject({ body: { code: 'SAME_PERSON' } })
-  await addToPool(planted, auditor)
-  await office.call(putExpert, { params: about(planted, auditor), body: { takesPart: false } })
-  const again = await office.refusal(putExpert, { params: about(planted, auditor), body: { takesPart: true } })
+  const fixture = await createEndedSession([chair, second, moved])
+  await withExtraPost(moved, 'RECORDER', '甲村党支部')
+  expect(await moved.ask(contract.giveMarks, { params: fixture.params, body: sameMarks(9900) })).toMatchObject({
+    body: { code: 'SAME_PERSON' },
+  })
+  await addToPool(fixture, auditor)
+  await office.call(putExpert, { params: expertParams(fixture, auditor), body: { takesPart: false } })
+  const again = await office.refusal(putExpert, { params: expertParams(fixture, auditor), body: { takesPart: true } })
   expect(again).toMatchObject({ code: 'POSTS_SEPARATE' })
 })
 
 test('row-level security shows no rows without a scope or to another unit, and only the intended tables to the unit', async () => {
-  const { ofOffice, params } = await ended([chair, second, third])
+  const { ofOffice, params } = await createEndedSession([chair, second, third])
   await second.call(contract.putPad, { params, body: { marks: { 1: 8800 }, reasons: {} } })
   const [{ county, path: ofAll }, { path }] = [testApp.node('甲镇党委'), testApp.node('甲村党支部')]
   // Fill the tables that sessions do not write. results.test.ts and appraisal/appraisal.test.ts check real rows.
@@ -451,20 +460,20 @@ test('row-level security shows no rows without a scope or to another unit, and o
   await testApp.inside(async (ctx) => {
     for (const [table, row] of Object.entries(rows)) await ctx.query(insert(`assessments.${table}`, row))
   })
-  expect(await tablesShownIn(testApp, ofAll)).toEqual(walledTables.toSorted())
+  expect(await listVisibleTables(testApp, ofAll)).toEqual(rowSecuredTables.toSorted())
   for (const scope of [undefined, '', testApp.node('乙村党支部').path, testApp.node('乙镇党委').path])
-    expect(await tablesShownIn(testApp, scope), String(scope)).toEqual([])
-  expect((await tablesShownIn(testApp, path)).join(' ')).toBe('acceptance appeal comment finding mending opening result seat session')
+    expect(await listVisibleTables(testApp, scope), String(scope)).toEqual([])
+  expect((await listVisibleTables(testApp, path)).join(' ')).toBe('acceptance appeal comment finding mending opening result seat session')
 })
 
 test('the session of a unit that was merged beforehand creates no task and cannot begin', async () => {
   const expert = await testApp.signIn('EXPERT', '甲镇党委')
-  const { params, ofUnit, ofOffice } = await plant([expert])
+  const { params, ofUnit, ofOffice } = await createSession([expert])
   const endOn = (day: string | null) =>
     testApp.inside((ctx) => ctx.query(sql`update organisations.organisation set dissolved_on = ${day} where id = ${ofUnit.organisationId}`))
   await endOn(dayOf(new Date()))
   onTestFinished(async () => void (await endOn(null)))
   expect(await tasksOf(expert, params)).toEqual([])
-  expect(await refusedStep(expert, params, 'BEGIN')).toBe('WRONG_STATE')
+  expect(await stepErrorCode(expert, params, 'BEGIN')).toBe('WRONG_STATE')
   expect((await office.call(contract.listProgress, { params: ofOffice })).items).toEqual([])
 })

@@ -34,7 +34,7 @@ export const tables: TableDefinition[] = [
 ]
 
 /** Tables with a `path` column, which must be updated when an organisation moves. */
-export const withPath = [
+export const tablesWithPath = [
   'assessments.assessment',
   'assessments.session',
   'assessments.edition',

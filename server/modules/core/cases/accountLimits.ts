@@ -4,25 +4,25 @@
  */
 import { type Context, advisoryLock, type LocalizedText, sql, validationError } from '#platform'
 
-const mostHeld = 4
+const maxOpenCases = 4
 
-interface Held {
+interface OpenCase {
   state: string
   aboutId: string | null
   dueOn: string | null
 }
 
 /** Lists the caller's open cases of a procedure. Takes a lock, so the second of two concurrent requests sees the first. */
-export async function listHeld(ctx: Context, procedure: string): Promise<Held[]> {
+export async function listOpenCasesOfCaller(ctx: Context, procedure: string): Promise<OpenCase[]> {
   const { personId } = ctx.account
   await advisoryLock(ctx, `${procedure} of ${personId}`)
-  return ctx.query(sql<Held>`
+  return ctx.query(sql<OpenCase>`
     select state, about_id, due_on from cases.case where applicant_id = ${personId} and procedure = ${procedure} and closed_on is null`)
 }
 
 /** @throws DomainError INVALID if the account has reached the limit of open cases */
-export function refuseTooMany(held: readonly Held[], says: (most: number) => LocalizedText): void {
-  if (held.length < mostHeld) return
-  const { zh, en } = says(mostHeld)
+export function assertBelowCaseLimit(openCases: readonly OpenCase[], message: (limit: number) => LocalizedText): void {
+  if (openCases.length < maxOpenCases) return
+  const { zh, en } = message(maxOpenCases)
   throw validationError('INVALID', 'body.procedure', zh, en)
 }

@@ -1,12 +1,21 @@
 /** Loads a case with its decrypted entries, its workflow history (`life`) and the office on each side. */
 import { findPlaces, type Office, officesFor, successorOf } from '#modules/directory/agencies'
 import { type Context, DomainError, type Node, type RawBuilder, type Services, sql } from '#platform'
-import { type Answers, type CompiledCondition, isChosen, isOffice, latestOf, type Life, partsOf, type Procedure } from '#procedures'
+import {
+  type Answers,
+  type CompiledCondition,
+  isChosen,
+  isOffice,
+  mergeSubmissions,
+  type CaseHistory,
+  partsOf,
+  type Procedure,
+} from '#procedures'
 import { findProcedure } from '#procedures/definitions'
-import { openKey } from './storage/answers.ts'
-import { type EntryRow, type Kept, openKept, timeLines } from './storage/packed.ts'
+import { decryptCaseKey } from './storage/answers.ts'
+import { type EntryRow, type EncryptedRow, decryptTimelineRow, timelineRows } from './storage/packed.ts'
 
-export interface Stored {
+export interface StoredCase {
   county: string
   id: string
   number: string
@@ -26,35 +35,35 @@ export interface Stored {
 
 export type { EntryRow }
 
-export interface CaseDetail extends Stored {
+export interface CaseDetail extends StoredCase {
   defined: Procedure<CompiledCondition>
   key: Buffer | undefined
   rows: readonly EntryRow[]
-  life: Life
+  life: CaseHistory
   /** The responsible office, by side name. Sides that are not offices are absent. */
   offices: ReadonlyMap<string, Office>
 }
 
 /** @throws Error if this procedure version was removed while cases still use it */
-export function definitionOf(code: string, version: number): Procedure<CompiledCondition> {
+export function getProcedureDefinition(code: string, version: number): Procedure<CompiledCondition> {
   const found = findProcedure(code, version)
   if (found === undefined) throw new Error(`${code} ${version} is no longer defined, but cases still use it`)
   return found
 }
 
 /** Lists the sides whose office is the owner of an item selected in the form. Such an office is known only once the field is answered. */
-export const whoseIn = ({ sides }: Pick<Procedure<CompiledCondition>, 'sides'>): [name: string, field: string][] =>
+export const listOwnerSides = ({ sides }: Pick<Procedure<CompiledCondition>, 'sides'>): [name: string, field: string][] =>
   Object.entries(sides).flatMap(([name, side]) => (isOffice(side) && 'whose' in side ? [[name, side.whose] as [string, string]] : []))
 
 /** Finds the nearest organisation, at or above this one, that decides for branches. General branches and floating organisations do not. */
-async function committeeFrom(ctx: Context, place: Node): Promise<Node> {
+async function findDecidingCommittee(ctx: Context, place: Node): Promise<Node> {
   const [above] =
     ['GENERAL_BRANCH', 'FLOATING_ORG'].includes(place.kind) && place.parentId !== null ? await findPlaces(ctx, [place.parentId]) : []
-  return above === undefined ? place : committeeFrom(ctx, above)
+  return above === undefined ? place : findDecidingCommittee(ctx, above)
 }
 
 /** Resolves the office on each side from the case's area, its organisation and the items selected in its answers. */
-export async function officesOf(
+export async function resolveOffices(
   ctx: Context,
   defined: Pick<Procedure<CompiledCondition>, 'sides'>,
   { areaCode, organisationId }: { areaCode: string; organisationId: string | null },
@@ -88,7 +97,7 @@ export async function officesOf(
   const working = new Map<string, Office>()
   for (const place of places) working.set(place.id, await successorOf(ctx, place))
   const deciding = new Map<string, Office>()
-  for (const place of superiors) deciding.set(place.id, await successorOf(ctx, await committeeFrom(ctx, place)))
+  for (const place of superiors) deciding.set(place.id, await successorOf(ctx, await findDecidingCommittee(ctx, place)))
   return new Map(
     offices.flatMap(({ name, side }, i): [string, Office][] => {
       const place = places.find(({ id }) => id === placeIds[i])
@@ -101,46 +110,53 @@ export async function officesOf(
 }
 
 /** Returns the latest answer to each form field. */
-export const latest = (
+export const latestAnswers = (
   { opens, steps, forms }: Procedure<CompiledCondition>,
   rows: readonly Pick<EntryRow, 'answers' | 'step'>[],
 ): Answers =>
-  latestOf(rows.map(({ step, answers }) => ({ form: forms[(step === 'open' ? opens : steps[step])?.form ?? ''] ?? {}, answers })))
+  mergeSubmissions(rows.map(({ step, answers }) => ({ form: forms[(step === 'open' ? opens : steps[step])?.form ?? ''] ?? {}, answers })))
 
 /**
  * Loads and decrypts one case.
- * @param which SQL condition on `cases.case k`
+ * @param condition SQL condition on `cases.case k`
  * @throws DomainError NOT_FOUND
  */
 export async function readCaseDetail(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
-  which: RawBuilder<unknown>,
+  condition: RawBuilder<unknown>,
   lock = false,
 ): Promise<CaseDetail> {
-  const stored = await ctx.get(sql<Stored>`
+  const stored = await ctx.get(sql<StoredCase>`
     select county, id, number, procedure, version, area_code, organisation_id, received_by, applicant_id, opened_on,
       closed_on, key_sealed
-    from cases.case k where ${which} ${lock ? sql`for update` : sql``}`)
+    from cases.case k where ${condition} ${lock ? sql`for update` : sql``}`)
   const { county, id } = stored
-  const defined = definitionOf(stored.procedure, stored.version)
-  const early = whoseIn(defined).length === 0 ? officesOf(ctx, defined, stored, {}) : undefined
+  const defined = getProcedureDefinition(stored.procedure, stored.version)
+  const earlyOffices = listOwnerSides(defined).length === 0 ? resolveOffices(ctx, defined, stored, {}) : undefined
   const [rows] = await Promise.all([
-    ctx.query(sql<Kept<Omit<EntryRow, 'answers'>>>`
+    ctx.query(sql<EncryptedRow<Omit<EntryRow, 'answers'>>>`
       select id, step, side, node_id, account_id, by_name, on_day as "on", at, state, answers as sealed
-      from ${timeLines} e where county = ${county} and case_id = ${id} order by place`),
-    early,
+      from ${timelineRows} e where county = ${county} and case_id = ${id} order by place`),
+    earlyOffices,
   ])
   // Row-level security hides the entries of a case that the caller may not read.
   if (rows.length === 0) throw new DomainError('NOT_FOUND')
-  const key = openKey(services, stored.keySealed)
-  const opened = rows.flatMap((row): EntryRow[] => openKept(key, row))
-  const life = lifeOf(defined, opened, county)
-  return { ...stored, defined, key, rows: opened, life, offices: await (early ?? officesOf(ctx, defined, stored, life.answers)) }
+  const key = decryptCaseKey(services, stored.keySealed)
+  const entries = rows.flatMap((row): EntryRow[] => decryptTimelineRow(key, row))
+  const life = toCaseHistory(defined, entries, county)
+  return {
+    ...stored,
+    defined,
+    key,
+    rows: entries,
+    life,
+    offices: await (earlyOffices ?? resolveOffices(ctx, defined, stored, life.answers)),
+  }
 }
 
 /** Loads the case that is selected in the given form field, if any. */
-export async function chosenBy(
+export async function findSelectedCase(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
   answers: Answers,
@@ -152,7 +168,7 @@ export async function chosenBy(
 }
 
 /** Returns the answers that an automatic step copies from the selected case (fields with `from`). */
-export async function broughtBy(
+export async function copyFromSelectedCase(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
   { forms, steps }: Procedure<CompiledCondition>,
@@ -162,17 +178,17 @@ export async function broughtBy(
   const form = Object.entries(forms[steps[step]?.form ?? ''] ?? {})
   const wanted = form.flatMap(([key, { from }]) => (from === undefined ? [] : [{ key, ...partsOf(from) }]))
   const [first] = wanted
-  const about = first === undefined ? undefined : await chosenBy(ctx, services, answers, first.field)
-  return Object.fromEntries(wanted.map(({ key, name }) => [key, about?.life.answers[name]]))
+  const selectedCase = first === undefined ? undefined : await findSelectedCase(ctx, services, answers, first.field)
+  return Object.fromEntries(wanted.map(({ key, name }) => [key, selectedCase?.life.answers[name]]))
 }
 
 /**
  * Converts entry rows into the history that the workflow engine reads.
  * @param county the county code
  */
-export const lifeOf = (defined: Procedure<CompiledCondition>, rows: readonly EntryRow[], county: string): Life => ({
+export const toCaseHistory = (defined: Procedure<CompiledCondition>, rows: readonly EntryRow[], county: string): CaseHistory => ({
   entries: rows.map(({ step, side, accountId, on, at, state, answers }) => ({ step, side, who: accountId ?? '', on, at, state, answers })),
-  answers: latest(defined, rows),
+  answers: latestAnswers(defined, rows),
   at: county,
 })
 
@@ -180,9 +196,9 @@ export const lifeOf = (defined: Procedure<CompiledCondition>, rows: readonly Ent
  * Loads a case even if row-level security would hide it from the caller. Use only for internal checks, or for a case that the caller was
  * just shown.
  */
-export const readShown = (
+export const readCaseUnrestricted = (
   ctx: Context,
   services: Pick<Services, 'secrets'>,
   { county, id }: Pick<CaseDetail, 'county' | 'id'>,
 ): Promise<CaseDetail> =>
-  ctx.as({ ...ctx.caller, record: id }, (part) => readCaseDetail(part, services, sql`k.county = ${county} and k.id = ${id}`))
+  ctx.as({ ...ctx.caller, record: id }, (recordCtx) => readCaseDetail(recordCtx, services, sql`k.county = ${county} and k.id = ${id}`))

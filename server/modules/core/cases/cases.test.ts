@@ -9,7 +9,7 @@ import { createTestApp, type TestApp, type Person } from '#test-app'
 import { agencyId } from '#modules/directory/agencies'
 import { sql } from '#platform'
 import { checkCharacter, dayOf } from '#rules'
-import { fillOffices } from '../../../test/offices.ts'
+import { seedOffices } from '../../../test/offices.ts'
 import { runJobToEnd } from '../../../test/passTime.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
@@ -19,7 +19,7 @@ let people: Record<'civil' | 'federation' | 'finance' | 'government' | 'head' | 
 
 beforeAll(async () => {
   testApp = await createTestApp()
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   const at = async (role: 'CASE_OFFICER' | 'AGENCY_HEAD', area: string, matter: string | undefined, name: string) => {
     const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, agencyId(area, matter)))
     if (node === undefined) throw new Error(`no agency ${matter ?? ''}`)
@@ -47,32 +47,32 @@ const offices = {
   finance: agencyId(county, 'FINANCE'),
   government: agencyId(county),
 }
-type Who = keyof typeof offices
+type Officer = keyof typeof offices
 
-let made = 0
+let sequence = 0
 /** Returns a fictitious identity number with a valid check character. */
 function identityNumber(): string {
-  made += 1
-  const digits = `53000019000102${String(made).padStart(3, '0')}`
+  sequence += 1
+  const digits = `53000019000102${String(sequence).padStart(3, '0')}`
   return `${digits}${checkCharacter(digits)}`
 }
-const personCalled = (name: string) => ({ name, identityNumber: identityNumber(), phone: '19800000001' })
-const opening = (name = '李阿香', more: object = {}) => ({
+const makePerson = (name: string) => ({ name, identityNumber: identityNumber(), phone: '19800000001' })
+const applicationBody = (name = '李阿香', more: object = {}) => ({
   procedure: 'disability-subsidy',
   version: 1,
   areaCode: village,
-  answers: { person: personCalled(name), kinds: ['LIVING', 'CARE'], grade: '1', lowIncome: true, account: '6230000000001234', ...more },
+  answers: { person: makePerson(name), kinds: ['LIVING', 'CARE'], grade: '1', lowIncome: true, account: '6230000000001234', ...more },
 })
-const apply = async (body = opening()) => resident.call(contract.openMyCase, { params: { caseId: randomUUID() }, body })
-const acting = (who: Who, caseId: string, step: string, answers: object) => ({
+const apply = async (body = applicationBody()) => resident.call(contract.openMyCase, { params: { caseId: randomUUID() }, body })
+const stepRequest = (who: Officer, caseId: string, step: string, answers: object) => ({
   params: { organisationId: offices[who], caseId, entryId: randomUUID() },
   body: { step, answers: answers as Record<string, unknown>, seen: 99 },
 })
-const takes = (who: Who, caseId: string, step: string, answers = {}) =>
-  people[who].call(contract.takeStep, acting(who, caseId, step, answers))
-const refused = (who: Who, caseId: string, step: string, answers = {}) =>
-  people[who].refusal(contract.takeStep, acting(who, caseId, step, answers))
-const waiting = async (who: Who) =>
+const takeStepAs = (who: Officer, caseId: string, step: string, answers = {}) =>
+  people[who].call(contract.takeStep, stepRequest(who, caseId, step, answers))
+const stepError = (who: Officer, caseId: string, step: string, answers = {}) =>
+  people[who].refusal(contract.takeStep, stepRequest(who, caseId, step, answers))
+const pendingCaseIds = async (who: Officer) =>
   (await people[who].call(contract.listCases, { params: { organisationId: offices[who] } })).items.map(({ id }) => id)
 
 describe('a subsidy application', () => {
@@ -80,7 +80,7 @@ describe('a subsidy application', () => {
     const { id, number, waitsFor } = await apply()
     expect(number).toMatch(/^532530\d{11}$/)
     expect(waitsFor).toMatchObject([{ name: { zh: '金水河镇便民服务中心' }, yours: false }])
-    const way: [Who, string, object?][] = [
+    const steps: [Officer, string, object?][] = [
       ['town', 'accept'],
       ['town', 'plan', { visitOn: dayOf(new Date()) }],
       ['town', 'visit', { found: '情况属实', fits: true }],
@@ -89,11 +89,11 @@ describe('a subsidy application', () => {
       ['head', 'grant', { monthly: 10000 }],
       ['finance', 'pay'],
     ]
-    for (const [who, step, answers] of way) {
-      expect(await waiting(who), `${who} is to ${step}`).toContain(id)
-      await takes(who, id, step, answers)
+    for (const [who, step, answers] of steps) {
+      expect(await pendingCaseIds(who), `${who} is to ${step}`).toContain(id)
+      await takeStepAs(who, id, step, answers)
     }
-    expect(await waiting('finance')).not.toContain(id)
+    expect(await pendingCaseIds('finance')).not.toContain(id)
     const own = await resident.call(contract.getMyCase, { params: { caseId: id } })
     expect(own).toMatchObject({ end: 'done', stateWords: { zh: '已发放' }, waitsFor: [], clocks: [] })
     expect(own.entries.map(({ step }) => step)).toEqual(['open', 'accept', 'plan', 'visit', 'opine', 'opine', 'grant', 'pay'])
@@ -121,7 +121,7 @@ describe('a subsidy application', () => {
   })
 
   test('is idempotent when resent, and another case cannot reuse its id', async () => {
-    const [params, body] = [{ caseId: randomUUID() }, opening()]
+    const [params, body] = [{ caseId: randomUUID() }, applicationBody()]
     const first = await resident.call(contract.openMyCase, { params, body })
     expect(await resident.call(contract.openMyCase, { params, body })).toEqual(first)
     expect(await people.town.refusal(contract.openMyCase, { params, body })).toMatchObject({ code: 'ID_TAKEN' })
@@ -129,7 +129,7 @@ describe('a subsidy application', () => {
     const act = { params: { organisationId: offices.town, caseId: first.id, entryId }, body: { step: 'accept', answers: {}, seen: 1 } }
     await people.town.call(contract.takeStep, act)
     expect((await people.town.call(contract.takeStep, act)).entries).toHaveLength(2)
-    expect(await refused('town', first.id, 'accept')).toMatchObject({
+    expect(await stepError('town', first.id, 'accept')).toMatchObject({
       code: 'WRONG_STATE',
       detail: expect.stringContaining('不能办这一步') as string,
     })
@@ -137,8 +137,8 @@ describe('a subsidy application', () => {
 
   test('can be returned for correction only once, and validation errors name the field', async () => {
     const { id, number } = await apply()
-    expect(await refused('town', id, 'return')).toMatchObject({ fields: [{ path: 'body.answers.what' }] })
-    await takes('town', id, 'return', { what: '请补残疾人证号' })
+    expect(await stepError('town', id, 'return')).toMatchObject({ fields: [{ path: 'body.answers.what' }] })
+    await takeStepAs('town', id, 'return', { what: '请补残疾人证号' })
     const mine = await resident.call(contract.getMyCase, { params: { caseId: id } })
     expect(mine).toMatchObject({
       waitsFor: [{ name: { zh: '您' }, yours: true }],
@@ -149,81 +149,83 @@ describe('a subsidy application', () => {
     expect((await resident.call(listNotifications)).items.map(({ title }) => title.zh)).toContain(
       `残疾人两项补贴（尾号${number.slice(-4)}）：待补正`,
     )
-    const step = { params: { caseId: id, entryId: randomUUID() }, body: { step: 'correct', answers: opening().answers, seen: 2 } }
+    const step = { params: { caseId: id, entryId: randomUUID() }, body: { step: 'correct', answers: applicationBody().answers, seen: 2 } }
     const wrong = { ...step, body: { ...step.body, answers: { ...step.body.answers, grade: '4' } } }
     expect(await resident.refusal(contract.moveMyCase, wrong)).toMatchObject({ fields: [{ path: 'body.answers.grade' }] })
     await resident.call(contract.moveMyCase, step)
-    expect(await refused('town', id, 'return', { what: '还缺' })).toMatchObject({ detail: expect.stringContaining('最多1次') as string })
+    expect(await stepError('town', id, 'return', { what: '还缺' })).toMatchObject({ detail: expect.stringContaining('最多1次') as string })
   })
 
   test('cannot be granted by its reviewer, and is escalated when the office has no other head', async () => {
     const { id } = await apply()
-    await takes('town', id, 'accept')
-    await takes('town', id, 'plan', { visitOn: dayOf(new Date()) })
-    await takes('town', id, 'visit', { found: '情况属实', fits: true })
-    await takes('head', id, 'opine')
-    expect(await refused('head', id, 'opine')).toMatchObject({ code: 'WRONG_STATE' })
-    await takes('federation', id, 'object', { reason: '残疾等级已变更' })
-    expect([...(await waiting('head')), ...(await waiting('civil'))], 'who judged it, and who does not decide').not.toContain(id)
-    expect(await waiting('government'), 'nobody else heads the office').toContain(id)
-    expect(await refused('head', id, 'grant', { monthly: 10000 })).toMatchObject({ code: 'SAME_PERSON' })
-    await takes('government', id, 'refuse', { reason: '残疾等级已变更' })
+    await takeStepAs('town', id, 'accept')
+    await takeStepAs('town', id, 'plan', { visitOn: dayOf(new Date()) })
+    await takeStepAs('town', id, 'visit', { found: '情况属实', fits: true })
+    await takeStepAs('head', id, 'opine')
+    expect(await stepError('head', id, 'opine')).toMatchObject({ code: 'WRONG_STATE' })
+    await takeStepAs('federation', id, 'object', { reason: '残疾等级已变更' })
+    expect([...(await pendingCaseIds('head')), ...(await pendingCaseIds('civil'))], 'who judged it, and who does not decide').not.toContain(
+      id,
+    )
+    expect(await pendingCaseIds('government'), 'nobody else heads the office').toContain(id)
+    expect(await stepError('head', id, 'grant', { monthly: 10000 })).toMatchObject({ code: 'SAME_PERSON' })
+    await takeStepAs('government', id, 'refuse', { reason: '残疾等级已变更' })
   })
 })
 
-const keepTime = async () => {
+const runTimeouts = async () => {
   await runJobToEnd(testApp.app, 'cases.keepTime')
 }
 
 /** Security regression tests. */
 describe('case guards', () => {
-  const toJoint = async (body = opening()) => {
+  const advanceToJointReview = async (body = applicationBody()) => {
     const { id } = await apply(body)
-    await takes('town', id, 'accept')
-    await takes('town', id, 'plan', { visitOn: dayOf(new Date()) })
-    await takes('town', id, 'visit', { found: '情况属实', fits: true })
+    await takeStepAs('town', id, 'accept')
+    await takeStepAs('town', id, 'plan', { visitOn: dayOf(new Date()) })
+    await takeStepAs('town', id, 'visit', { found: '情况属实', fits: true })
     return id
   }
 
   test('an officer cannot decide a case that they reviewed or that concerns them', async () => {
-    const id = await toJoint()
-    await takes('head', id, 'object', { reason: '不符合' })
-    expect(await refused('head', id, 'refuse', { reason: '不符合' })).toMatchObject({ code: 'SAME_PERSON' })
+    const id = await advanceToJointReview()
+    await takeStepAs('head', id, 'object', { reason: '不符合' })
+    expect(await stepError('head', id, 'refuse', { reason: '不符合' })).toMatchObject({ code: 'SAME_PERSON' })
     // Adding a space or a dot to the name must not bypass the check.
-    const own = await toJoint(opening('马 局长.'))
-    await takes('civil', own, 'opine')
+    const own = await advanceToJointReview(applicationBody('马 局长.'))
+    await takeStepAs('civil', own, 'opine')
     // Departments review in parallel, so the second need not have seen the first one's step.
-    const beside = acting('federation', own, 'opine', {})
+    const beside = stepRequest('federation', own, 'opine', {})
     await people.federation.call(contract.takeStep, { ...beside, body: { ...beside.body, seen: 4 } })
-    expect(await refused('head', own, 'grant', { monthly: 10000 })).toMatchObject({ code: 'SAME_PERSON' })
+    expect(await stepError('head', own, 'grant', { monthly: 10000 })).toMatchObject({ code: 'SAME_PERSON' })
   })
 
   test('a clerk cannot act for a lower office, and an escalated step for a head still needs a head', async () => {
-    const id = await toJoint()
+    const id = await advanceToJointReview()
     const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, agencyId(county)))
     const clerk = await testApp.signIn('CASE_OFFICER', node ?? testApp.node('省委'), { name: '李科员' })
-    expect(await clerk.refusal(contract.takeStep, acting('civil', id, 'opine', {}))).toMatchObject({ status: 403 })
-    await takes('civil', id, 'opine')
-    await takes('federation', id, 'opine')
+    expect(await clerk.refusal(contract.takeStep, stepRequest('civil', id, 'opine', {}))).toMatchObject({ status: 403 })
+    await takeStepAs('civil', id, 'opine')
+    await takeStepAs('federation', id, 'opine')
     await testApp.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
     await testApp.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${id}`))
-    await keepTime()
-    expect(await clerk.refusal(contract.takeStep, acting('government', id, 'grant', { monthly: 10000 }))).toMatchObject({
+    await runTimeouts()
+    expect(await clerk.refusal(contract.takeStep, stepRequest('government', id, 'grant', { monthly: 10000 }))).toMatchObject({
       code: 'WRONG_STATE',
     })
-    expect(await waiting('government')).toContain(id)
-    await takes('government', id, 'grant', { monthly: 10000 })
+    expect(await pendingCaseIds('government')).toContain(id)
+    await takeStepAs('government', id, 'grant', { monthly: 10000 })
   })
 
   test('accepting a case that changed after it was read fails with STALE_VERSION', async () => {
     const { id } = await apply()
-    await takes('town', id, 'return', { what: '账号' })
-    const corrected = opening('李老根').answers
+    await takeStepAs('town', id, 'return', { what: '账号' })
+    const corrected = applicationBody('李老根').answers
     await resident.call(contract.moveMyCase, {
       params: { caseId: id, entryId: randomUUID() },
       body: { step: 'correct', answers: corrected, seen: 2 },
     })
-    const act = acting('town', id, 'accept', {})
+    const act = stepRequest('town', id, 'accept', {})
     expect(await people.town.refusal(contract.takeStep, { ...act, body: { ...act.body, seen: 1 } })).toMatchObject({
       code: 'STALE_VERSION',
     })
@@ -232,7 +234,7 @@ describe('case guards', () => {
   })
 
   test('malformed answers are rejected with 400', async () => {
-    const { answers } = opening()
+    const { answers } = applicationBody()
     for (const [key, value] of [
       ['kinds', 5],
       ['kinds', null],
@@ -240,7 +242,7 @@ describe('case guards', () => {
       ['person', { ...answers.person, identityNumber: null }],
       ['person', { ...answers.person, more: 'x' }],
     ] as const) {
-      const body = { ...opening(), answers: { ...answers, [key]: value } }
+      const body = { ...applicationBody(), answers: { ...answers, [key]: value } }
       expect(await resident.refusal(contract.openMyCase, { params: { caseId: randomUUID() }, body })).toMatchObject({
         code: 'INVALID',
         status: 400,
@@ -260,22 +262,22 @@ describe('case guards', () => {
 
 test('pending cases move when a matter is reassigned to another office', async () => {
   const { id } = await apply()
-  await takes('town', id, 'accept')
-  await takes('town', id, 'plan', { visitOn: dayOf(new Date()) })
-  await takes('town', id, 'visit', { found: '情况属实', fits: true })
-  expect(await waiting('federation')).toContain(id)
+  await takeStepAs('town', id, 'accept')
+  await takeStepAs('town', id, 'plan', { visitOn: dayOf(new Date()) })
+  await takeStepAs('town', id, 'visit', { found: '情况属实', fits: true })
+  expect(await pendingCaseIds('federation')).toContain(id)
   const charge = (matter: string) => ({
     params: { agencyId: agencyId(county), matter: 'DISABILITY' as const },
     body: { answeredBy: agencyId(county, matter) },
   })
   await people.government.call(putCharge, charge('FINANCE'))
   await testApp.catchUp()
-  await keepTime()
-  expect(await waiting('federation')).not.toContain(id)
-  expect(await waiting('finance')).toContain(id)
+  await runTimeouts()
+  expect(await pendingCaseIds('federation')).not.toContain(id)
+  expect(await pendingCaseIds('finance')).toContain(id)
   await people.government.call(putCharge, charge('DISABILITY'))
   await testApp.catchUp()
-  await keepTime()
+  await runTimeouts()
 })
 
 describe('timeouts', () => {
@@ -283,20 +285,20 @@ describe('timeouts', () => {
     const { id } = await apply()
     await testApp.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
     await testApp.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${id}`))
-    await keepTime()
+    await runTimeouts()
     const accepted = await resident.call(contract.getMyCase, { params: { caseId: id } })
     expect(accepted).toMatchObject({ state: 'ACCEPTED', entries: [{}, { by: { zh: '系统自动办理' } }] })
     await testApp.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
     await testApp.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${id}`))
-    await keepTime()
-    expect(await waiting('government'), 'one level above').toContain(id)
-    await takes('government', id, 'plan', { visitOn: dayOf(new Date()) })
-    expect(await waiting('town')).toContain(id)
+    await runTimeouts()
+    expect(await pendingCaseIds('government'), 'one level above').toContain(id)
+    await takeStepAs('government', id, 'plan', { visitOn: dayOf(new Date()) })
+    expect(await pendingCaseIds('town')).toContain(id)
   })
 })
 
 test('a senior card is issued at once, but an applicant who is too young is referred to the counter', async () => {
-  const card = { procedure: 'senior-card', version: 1, areaCode: village, answers: { person: personCalled('李阿香') } }
+  const card = { procedure: 'senior-card', version: 1, areaCode: village, answers: { person: makePerson('李阿香') } }
   expect(await apply(card as never)).toMatchObject({ end: 'done', stateWords: { zh: '已发证' } })
   const digits = '53000020200102001'
   const young = { ...card, answers: { person: { name: '李小宝', identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' } } }
@@ -307,7 +309,7 @@ test('a case opened at the counter can be tracked by its number and receipt code
   const caseId = randomUUID()
   const secret = 'K7P29QXM4T'
   const params = { organisationId: offices.town, caseId }
-  const { number } = await people.town.call(contract.openCase, { params, body: { ...opening('盘阿婆'), secret } })
+  const { number } = await people.town.call(contract.openCase, { params, body: { ...applicationBody('盘阿婆'), secret } })
   const by = (code: string) => testApp.stranger.ask(contract.followCase, { params: { number }, secret: code })
   expect((await by(secret)).body).toMatchObject({ id: caseId, entries: [{ by: { zh: '金水河镇便民服务中心代办' } }] })
   const [wrong, nowhere] = [
@@ -328,7 +330,7 @@ test('a case opened at the counter can be tracked by its number and receipt code
 
 test('bulk acceptance reports a reason for each case that fails', async () => {
   const ids = [(await apply()).id, (await apply()).id, (await apply()).id]
-  await takes('town', ids[1] ?? '', 'accept')
+  await takeStepAs('town', ids[1] ?? '', 'accept')
   const body = { step: 'accept', answers: {}, cases: ids.map((caseId) => ({ caseId, seen: 1 })) }
   const { items } = await people.town.call(contract.takeSteps, { params: { organisationId: offices.town, batchId: randomUUID() }, body })
   expect(items.map(({ done }) => done)).toEqual([true, false, true])
@@ -336,7 +338,7 @@ test('bulk acceptance reports a reason for each case that fails', async () => {
 })
 
 test('after erasure no answer, name or identity number is recoverable, even with all keys', async () => {
-  const body = opening('熊消失', { account: '6230000000009999' })
+  const body = applicationBody('熊消失', { account: '6230000000009999' })
   const params = { organisationId: offices.town, caseId: randomUUID() }
   const { number } = await people.town.call(contract.openCase, { params, body })
   const erase = { params, purpose: '本人要求删除' }
@@ -346,7 +348,7 @@ test('after erasure no answer, name or identity number is recoverable, even with
     body: { step: 'withdraw', answers: {}, seen: 99 },
   })
   /** Searches every table for the applicant's data, decrypting the columns that the platform's keys can open. */
-  const everything = () =>
+  const findTraces = () =>
     testApp.inside(async (ctx) => {
       const tables = await ctx.query(sql<{ name: string }>`
         select format('%I.%I', schemaname, tablename) as name from pg_tables where schemaname not in ('pg_catalog', 'information_schema', 'graphile_worker', 'migration')`)
@@ -374,11 +376,11 @@ test('after erasure no answer, name or identity number is recoverable, even with
       }
       return found
     })
-  expect((await everything()).length).toBeGreaterThan(2)
+  expect((await findTraces()).length).toBeGreaterThan(2)
   expect((await people.chief.call(contract.getCase, { params })).personal).toBe('here')
   const { gone } = await people.chief.call(contract.eraseCase, erase)
   expect(gone > new Date().toISOString().slice(0, 10)).toBe(true)
-  expect(await everything()).toEqual([])
+  expect(await findTraces()).toEqual([])
   // The steps and their dates remain readable.
   const left = await people.chief.call(contract.getCase, { params })
   expect([left.personal, left.number, left.entries.map(({ step }) => step)]).toEqual(['erased', number, ['open', 'withdraw']])

@@ -1,9 +1,9 @@
 /** Registry of the functions that supply the choices of form fields declared with `among: { found }`. */
 import { type Context, defineHook, type Node, type LocalizedText, type Services } from '#platform'
 import type { Answers, Found } from '#procedures'
-import type { Offered } from '#modules/directory/registers'
+import type { SelectableEntry } from '#modules/directory/registers'
 
-export interface Search {
+export interface ChoiceSearch {
   /** The organisation that owns the case, or else the node of the caller's post. */
   from: Node | undefined
   /** The case's answers so far. */
@@ -14,7 +14,11 @@ export interface Search {
 }
 
 /** Supplies the choices of a field. Callers need no post, so a provider must return only data that the caller may read. */
-export type Finder = (ctx: Context, search: Search, keys: Pick<Services, 'secrets'>) => Promise<(Offered & { reason?: LocalizedText })[]>
+export type ChoiceProvider = (
+  ctx: Context,
+  search: ChoiceSearch,
+  keys: Pick<Services, 'secrets'>,
+) => Promise<(SelectableEntry & { reason?: LocalizedText })[]>
 
 /** Choice providers, keyed by the name in a question's `among.found`. */
-export const choicesHook = defineHook<Finder, Found>('cases.choices')
+export const choicesHook = defineHook<ChoiceProvider, Found>('cases.choices')

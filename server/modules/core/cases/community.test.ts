@@ -10,7 +10,7 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { catchUp, setClock } from '#platform'
 import { nextWorkingDay } from '#procedures'
 import { addDays, dayOf } from '#rules'
-import { chosen, type Desk, deskAt, deskOf, fillOffices, paperOf } from '../../../test/offices.ts'
+import { nodeAnswer, type Desk, deskAt, deskOf, seedOffices, readLatestDocument } from '../../../test/offices.ts'
 import { runJobToEnd } from '../../../test/passTime.ts'
 import { smallTree } from '../../../test/tree.ts'
 
@@ -34,32 +34,33 @@ beforeAll(async () => {
     { name: '社区党委', kind: 'GRASSROOTS_COMMITTEE', above: '镇党委', county, areaCode: '532530102201' },
     { name: '物业党支部', kind: 'BRANCH', above: '社区党委', county, areaCode: '532530102201' },
   ])
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   await signIn()
   const [memberId = ''] = await testApp.addMembers('物业党支部', 1)
   member = await testApp.signIn('MEMBER', '物业党支部', { memberId })
 })
 afterAll(() => testApp.close())
 
-const named = ({ organisationId }: Desk) => chosen(testApp, organisationId)
-const read = (caseId: string) => community.person.call(contract.getCase, { params: { organisationId: community.organisationId, caseId } })
-const shown = (caseId: string) => testApp.stranger.call(getShown, { params: { caseId } })
+const asChoice = ({ organisationId }: Desk) => nodeAnswer(testApp, organisationId)
+const readCase = (caseId: string) =>
+  community.person.call(contract.getCase, { params: { organisationId: community.organisationId, caseId } })
+const readPublicCase = (caseId: string) => testApp.stranger.call(getShown, { params: { caseId } })
 const choices = async (by: Person, code: string, field: string, query = {}) =>
   (await by.call(listChoices, { params: { code, field }, query })).items
-const blow = async (kind: string, by = community) =>
-  by.open('whistle', { what: '污水外溢', kind, unit: await named(housing), second: await named(estate) })
-const today = async ({ person }: Desk) => (await person.call(listMyTasks)).items
-const stands = (...desks: Desk[]) => Promise.all(desks.map(async (desk) => (await desk.waiting()).join()))
-const own = (procedure: string, answers: Record<string, unknown>) =>
+const openWhistle = async (kind: string, by = community) =>
+  by.open('whistle', { what: '污水外溢', kind, unit: await asChoice(housing), second: await asChoice(estate) })
+const tasksOf = async ({ person }: Desk) => (await person.call(listMyTasks)).items
+const pendingTitles = (...desks: Desk[]) => Promise.all(desks.map(async (desk) => (await desk.waiting()).join()))
+const openAsMember = (procedure: string, answers: Record<string, unknown>) =>
   member.call(contract.openMyCase, { params: { caseId: randomUUID() }, body: { procedure, version: 1, answers } })
 
 /**
  * Posts a resident's comment and the community's reply.
  * @returns the public comments on the case
  */
-async function say(caseId: string, view: string, hurts = false) {
-  const { name, organisationId, leads } = await shown(caseId)
-  const { id } = await own(leads[0]?.procedure ?? '', { about: { entryId: caseId, name, organisationId }, view })
+async function postComment(caseId: string, view: string, hurts = false) {
+  const { name, organisationId, leads } = await readPublicCase(caseId)
+  const { id } = await openAsMember(leads[0]?.procedure ?? '', { about: { entryId: caseId, name, organisationId }, view })
   expect((await community.waiting()).join()).toContain('的意见：待答复')
   await community.take(id, 'answer', { answer: '记下了', hurts })
   return (await testApp.stranger.call(listShown, { query: { about: caseId } })).items.map(({ said }) => said['view'])
@@ -69,20 +70,20 @@ test('a unit can be called once the community approves its agreement, and only c
   expect(await choices(estate.person, 'co-building', 'community')).toMatchObject([{ name: '社区党委' }])
   const id = await estate.open('co-building', {
     contact: '物业 鲁永康',
-    community: await named(community),
+    community: await asChoice(community),
     terms: '出水电工',
     until: inDays(20),
   })
-  await expect(blow('HARD')).rejects.toThrow('不在列表里')
+  await expect(openWhistle('HARD')).rejects.toThrow('不在列表里')
   expect(await community.waiting()).toEqual(['单位报到：待社区同意'])
   await community.take(id, 'agree')
   for (const { person } of [community, town])
     expect((await choices(person, 'whistle', 'unit'))[0]).toMatchObject({ name: '物业党支部', reason: { zh: '共建单位' } })
-  for (const other of [estate, housing]) await expect(blow('HARD', other)).rejects.toThrow('乡镇党组织发起')
+  for (const other of [estate, housing]) await expect(openWhistle('HARD', other)).rejects.toThrow('乡镇党组织发起')
 })
 
 test('a unit can have only one open agreement with a community', async () => {
-  const agreement = { contact: '找办公室', community: await named(community), terms: '修路灯', until: inDays(20) }
+  const agreement = { contact: '找办公室', community: await asChoice(community), terms: '修路灯', until: inDays(20) }
   await expect(estate.open('co-building', agreement)).rejects.toThrow(/已经有一件.*共建中/)
   const id = await town.open('co-building', agreement)
   await expect(town.open('co-building', agreement)).rejects.toThrow('待社区同意')
@@ -91,16 +92,16 @@ test('a unit can have only one open agreement with a community', async () => {
 })
 
 test('each kind of whistle has its own deadlines', async () => {
-  const [urgent, hard] = [await blow('EMERGENCY'), await blow('HARD')]
+  const [urgent, hard] = [await openWhistle('EMERGENCY'), await openWhistle('HARD')]
   expect(await housing.refused(urgent, 'refuse', { reason: '不归我们' })).toContain('不能')
   for (const [step, minutes, days] of [
     ['acknowledge', 10, 1],
     ['arrive', 30, 3],
   ] as const) {
-    const { entries, waitsFor } = await read(urgent)
+    const { entries, waitsFor } = await readCase(urgent)
     const left = Date.parse(`${waitsFor[0]?.due}T${waitsFor[0]?.time}+08:00`) - Date.parse(entries[0]?.at ?? '')
     expect(Math.ceil(left / 60_000), 'from the call').toBe(minutes)
-    const [turn] = (await read(hard)).waitsFor
+    const [turn] = (await readCase(hard)).waitsFor
     expect(turn?.due).toBe(nextWorkingDay(turn?.since ?? '', county, days))
     setClock(new Date(Date.now() + 3 * 60_000))
     for (const id of [urgent, hard]) for (const unit of [housing, estate]) await unit.take(id, step)
@@ -109,30 +110,30 @@ test('each kind of whistle has its own deadlines', async () => {
 })
 
 test('called units progress independently, and an unresponsive unit does not block the others', async () => {
-  const id = await blow('EMERGENCY')
+  const id = await openWhistle('EMERGENCY')
   await housing.take(id, 'acknowledge')
-  expect(await stands(housing, estate)).toEqual(['吹哨报到：待到场', '吹哨报到：待应哨'])
+  expect(await pendingTitles(housing, estate)).toEqual(['吹哨报到：待到场', '吹哨报到：待应哨'])
   await housing.take(id, 'arrive')
-  expect(await stands(housing, estate)).toEqual(['吹哨报到：正在办', '吹哨报到：待应哨'])
+  expect(await pendingTitles(housing, estate)).toEqual(['吹哨报到：正在办', '吹哨报到：待应哨'])
   expect(await estate.refused(id, 'arrive')).toContain('待应哨')
   await housing.take(id, 'finish', { result: '疏通了' })
-  expect(await stands(housing, estate)).toEqual(['', '吹哨报到：待应哨'])
-  await community.take(id, 'release', { whom: await named(estate), reason: '已经通了，不用来了' })
-  expect([await stands(housing, estate), await community.waiting()]).toEqual([['', ''], ['吹哨报到：待评价']])
+  expect(await pendingTitles(housing, estate)).toEqual(['', '吹哨报到：待应哨'])
+  await community.take(id, 'release', { whom: await asChoice(estate), reason: '已经通了，不用来了' })
+  expect([await pendingTitles(housing, estate), await community.waiting()]).toEqual([['', ''], ['吹哨报到：待评价']])
   await community.take(id, 'rate', { solved: 'YES', remark: '来得快' })
 })
 
 test('the caller tracks the whistle on 今天, and sees the overdue unit there, in notifications and in the case', async () => {
-  const id = await blow('EMERGENCY')
+  const id = await openWhistle('EMERGENCY')
   await estate.take(id, 'acknowledge')
-  expect(await today(community)).toMatchObject([{ title: { zh: '吹哨报到（跟进）：待应哨' }, due: null }])
-  const [asked] = await today(housing)
+  expect(await tasksOf(community)).toMatchObject([{ title: { zh: '吹哨报到（跟进）：待应哨' }, due: null }])
+  const [asked] = await tasksOf(housing)
   setClock(new Date(Date.now() + 11 * 60_000))
   await runJobToEnd(testApp.app, 'cases.keepMinutes')
   await catchUp(testApp.app.jobsPool, testApp.app.projections)
   const { due, time } = asked ?? {}
-  expect(await today(housing)).toMatchObject([{ due, time }])
-  expect(await today(community)).toMatchObject([
+  expect(await tasksOf(housing)).toMatchObject([{ due, time }])
+  expect(await tasksOf(community)).toMatchObject([
     { due, time, note: { zh: expect.stringMatching(/还在等金平县住房和城乡建设局$/) as string } },
   ])
   const { items } = await community.person.call(listNotifications, { query: {} })
@@ -142,57 +143,57 @@ test('the caller tracks the whistle on 今天, and sees the overdue unit there, 
       body: { zh: expect.stringMatching(/^还在等金平县住房和城乡建设局。/) as string },
     },
   ])
-  expect((await read(id)).waitsFor.map(({ late }) => late)).toEqual([true, false])
+  expect((await readCase(id)).waitsFor.map(({ late }) => late)).toEqual([true, false])
   await community.take(id, 'withdraw', { reason: '演练' })
-  expect(await today(community)).toEqual([])
+  expect(await tasksOf(community)).toEqual([])
 })
 
 test('the button on 今天 has a neutral label, because it only opens the case', async () => {
-  const id = await community.open('whistle', { what: '污水外溢', kind: 'EMERGENCY', unit: await named(housing) })
+  const id = await community.open('whistle', { what: '污水外溢', kind: 'EMERGENCY', unit: await asChoice(housing) })
   for (const step of ['acknowledge', 'arrive', 'finish']) {
-    expect(await today(housing)).toMatchObject([{ act: { zh: '去办理' }, href: expect.stringMatching(/^\/cases/) as string }])
+    expect(await tasksOf(housing)).toMatchObject([{ act: { zh: '去办理' }, href: expect.stringMatching(/^\/cases/) as string }])
     await housing.take(id, step, step === 'finish' ? { result: '疏通了' } : {})
   }
   await community.take(id, 'rate', { solved: 'YES', remark: '来得快' })
 })
 
 test('while the superior rules on one unit, the other units continue and keep their progress', async () => {
-  const id = await blow('HARD')
+  const id = await openWhistle('HARD')
   await estate.take(id, 'refuse', { reason: '不在小区里' })
-  expect(await stands(housing, estate, town)).toEqual(['吹哨报到：待应哨', '', '吹哨报到：待上级裁定'])
+  expect(await pendingTitles(housing, estate, town)).toEqual(['吹哨报到：待应哨', '', '吹哨报到：待上级裁定'])
   expect(await estate.refused(id, 'acknowledge')).toContain('待上级裁定')
   const params = { organisationId: housing.organisationId, caseId: id, entryId: randomUUID() }
   // The lead unit has not seen the other unit's refusal.
   await housing.person.call(contract.takeStep, { params, body: { step: 'acknowledge', answers: {}, seen: 1 } })
   await housing.take(id, 'arrive')
-  expect(await stands(housing, estate, town)).toEqual(['吹哨报到：正在办', '', '吹哨报到：待上级裁定'])
-  const ruling = { ruling: '都去', unit: await named(housing), second: await named(estate) }
+  expect(await pendingTitles(housing, estate, town)).toEqual(['吹哨报到：正在办', '', '吹哨报到：待上级裁定'])
+  const ruling = { ruling: '都去', unit: await asChoice(housing), second: await asChoice(estate) }
   await town.take(id, 'rule', ruling)
-  expect(await stands(housing, estate, town)).toEqual(['吹哨报到：正在办', '吹哨报到：待到场', ''])
+  expect(await pendingTitles(housing, estate, town)).toEqual(['吹哨报到：正在办', '吹哨报到：待到场', ''])
   await community.take(id, 'appeal', { reason: '物业还是不来' })
   await housing.take(id, 'finish', { result: '疏通了' })
-  expect(await stands(housing, estate, town)).toEqual(['', '吹哨报到：待到场', '吹哨报到：待上级裁定'])
+  expect(await pendingTitles(housing, estate, town)).toEqual(['', '吹哨报到：待到场', '吹哨报到：待上级裁定'])
   await town.take(id, 'rule', { ruling: '物业不用去了', unit: ruling.unit })
-  expect(await stands(housing, estate, town, community)).toEqual(['', '', '', '吹哨报到：待评价'])
+  expect(await pendingTitles(housing, estate, town, community)).toEqual(['', '', '', '吹哨报到：待评价'])
   await community.take(id, 'rate', { solved: 'YES', remark: '通了' })
 })
 
 test('when a ruling swaps the lead and the helper, each keeps its own progress', async () => {
-  const id = await blow('HARD')
+  const id = await openWhistle('HARD')
   for (const step of ['acknowledge', 'arrive']) await housing.take(id, step)
   await estate.take(id, 'refuse', { reason: '不在小区里' })
-  await town.take(id, 'rule', { ruling: '物业牵头', unit: await named(estate), second: await named(housing) })
-  expect(await stands(housing, estate)).toEqual(['吹哨报到：正在办', '吹哨报到：待到场'])
+  await town.take(id, 'rule', { ruling: '物业牵头', unit: await asChoice(estate), second: await asChoice(housing) })
+  expect(await pendingTitles(housing, estate)).toEqual(['吹哨报到：正在办', '吹哨报到：待到场'])
   await estate.take(id, 'arrive')
   await community.take(id, 'withdraw', { reason: '演练' })
 })
 
 test('a refusal goes to the superior for a binding ruling, and the caller rates the result', async () => {
-  const id = await blow('EVERYDAY')
+  const id = await openWhistle('EVERYDAY')
   expect(await housing.waiting()).toEqual(['吹哨报到：待应哨'])
   await housing.take(id, 'refuse', { reason: '小区里的管子归物业' })
   expect(await town.waiting()).toEqual(['吹哨报到：待上级裁定'])
-  const ruling = { ruling: '堵的是市政管', unit: await named(housing) }
+  const ruling = { ruling: '堵的是市政管', unit: await asChoice(housing) }
   expect(await community.refused(id, 'rule', ruling)).toContain('别的部门')
   await town.take(id, 'rule', ruling)
   expect([await housing.waiting(), await estate.waiting()]).toEqual([['吹哨报到：待到场'], []])
@@ -201,12 +202,12 @@ test('a refusal goes to the superior for a binding ruling, and the caller rates 
   await housing.take(id, 'finish', { result: '疏通了' })
   expect(await community.waiting()).toEqual(['吹哨报到：待评价'])
   await community.take(id, 'rate', { solved: 'YES', remark: '不臭了' })
-  const { end, entries } = await read(id)
+  const { end, entries } = await readCase(id)
   expect([end, entries[1]?.by.zh]).toEqual(['done', '金平县住房和城乡建设局 赵住建'])
 })
 
 /** Counts the case lists, of this desk's office and of the community, in which this desk sees the procedure. */
-async function listedFor({ person, organisationId: home }: Desk, procedure: string): Promise<number> {
+async function countListings({ person, organisationId: home }: Desk, procedure: string): Promise<number> {
   const asked = [...new Set([home, community.organisationId])].flatMap((organisationId) =>
     [{ view: 'all' }, { view: 'opened' }, { view: 'closed' }].map((query) =>
       person.ask(contract.listCases, { params: { organisationId }, query: query as { view: 'all' } }),
@@ -214,38 +215,38 @@ async function listedFor({ person, organisationId: home }: Desk, procedure: stri
   )
   return (await Promise.all(asked)).filter(({ body }) => JSON.stringify(body).includes(procedure)).length
 }
-const listed = (procedure: string) => Promise.all([community, town, estate].map((desk) => listedFor(desk, procedure)))
+const countListingsPerDesk = (procedure: string) => Promise.all([community, town, estate].map((desk) => countListings(desk, procedure)))
 
 test("a member's registration with a community is visible only to that community, until the member leaves", async () => {
-  const offer = { community: await named(community), kinds: ['CARE'], times: ['WEEKEND'], contact: '3栋201' }
-  const { id } = await own('neighbour', offer)
-  await expect(own('neighbour', offer)).rejects.toThrow('已经有一件')
+  const offer = { community: await asChoice(community), kinds: ['CARE'], times: ['WEEKEND'], contact: '3栋201' }
+  const { id } = await openAsMember('neighbour', offer)
+  await expect(openAsMember('neighbour', offer)).rejects.toThrow('已经有一件')
   expect(await community.waiting()).toEqual(['党员到社区报到：待社区联系'])
   await community.take(id, 'welcome')
-  expect(await listed('neighbour')).toEqual([1, 0, 0])
+  expect(await countListingsPerDesk('neighbour')).toEqual([1, 0, 0])
   await member.call(contract.moveMyCase, { params: { caseId: id, entryId: randomUUID() }, body: { step: 'leave', seen: 2, answers: {} } })
-  expect(await listed('neighbour')).toEqual([0, 0, 0])
+  expect(await countListingsPerDesk('neighbour')).toEqual([0, 0, 0])
 })
 
 test('confirmed volunteer hours produce a certificate, and no organisation can list or count them', async () => {
-  const service = { community: await named(community), what: '陪老人看病', hours: 2.5 }
-  await expect(own('volunteer-hours', { ...service, day: inDays(1) })).rejects.toThrow('INVALID')
-  const { id: caseId } = await own('volunteer-hours', { ...service, day: inDays(-1) })
+  const service = { community: await asChoice(community), what: '陪老人看病', hours: 2.5 }
+  await expect(openAsMember('volunteer-hours', { ...service, day: inDays(1) })).rejects.toThrow('INVALID')
+  const { id: caseId } = await openAsMember('volunteer-hours', { ...service, day: inDays(-1) })
   expect(await community.waiting()).toEqual(['志愿服务记录：待社区确认'])
-  const said = (await read(caseId)).entries[0]?.answers ?? {}
+  const said = (await readCase(caseId)).entries[0]?.answers ?? {}
   for (const other of [estate, housing]) await expect(other.open('volunteer-hours', said)).rejects.toThrow('NOT_ALLOWED')
   await community.take(caseId, 'confirm')
-  expect(await listed('volunteer-hours')).toEqual([0, 0, 0])
+  expect(await countListingsPerDesk('volunteer-hours')).toEqual([0, 0, 0])
   expect((await town.person.ask(contract.getCase, { params: { organisationId: community.organisationId, caseId } })).status).toBe(404)
   const last = (await member.call(contract.getMyCase, { params: { caseId } })).entries.at(-1)
   expect(last?.paper?.zh).toBe('志愿服务记录证明')
-  expect(await paperOf(testApp, member, caseId)).toMatch(/兹证明.*参加志愿服务，计.*小时/)
+  expect(await readLatestDocument(testApp, member, caseId)).toMatch(/兹证明.*参加志愿服务，计.*小时/)
 })
 
 test('every stage of a topic is public, but insulting comments are hidden', async () => {
   const id = await community.open('topic', { what: '后巷总有垃圾', why: '三个月清了四次' })
-  await say(id, '都怪老王', true)
-  expect(await say(id, '桶太少')).toEqual(['桶太少'])
+  await postComment(id, '都怪老王', true)
+  expect(await postComment(id, '桶太少')).toEqual(['桶太少'])
   for (const [state, step, answers] of [
     ['正在商量', 'sumUp', { views: '多数人说桶不够' }],
     ['待定方案', 'plan', { plan: '加四个桶', dueOn: inDays(9) }],
@@ -254,7 +255,7 @@ test('every stage of a topic is public, but insulting comments are hidden', asyn
   ] as const) {
     expect(await community.waiting()).toEqual([`社区议事：${state}`])
     await community.take(id, step, answers)
-    expect(Object.values((await shown(id)).forms)).toContainEqual(answers)
+    expect(Object.values((await readPublicCase(id)).forms)).toContainEqual(answers)
   }
 })
 
@@ -270,7 +271,7 @@ test('public topics are listed only for their own community or township', async 
 test('今天 includes the year in a date outside the current year', async () => {
   const year = Number(inDays(0).slice(0, 4)) + 1
   const id = await community.open('project', { what: '写春联', kind: 'CARE', day: `${year}-01-01`, time: 'WEEKEND' })
-  expect(await today(community)).toMatchObject([{ note: { zh: `写春联 · ${year}年1月1日`, en: `写春联 · 1 Jan ${year}` } }])
+  expect(await tasksOf(community)).toMatchObject([{ note: { zh: `写春联 · ${year}年1月1日`, en: `写春联 · 1 Jan ${year}` } }])
   await community.take(id, 'drop', { reason: '还早' })
 })
 
@@ -304,8 +305,8 @@ test("a project ranks resources by kind, time and distance, and collects residen
   expect(await housing.waiting()).toEqual(['共建项目：待认领'])
   await housing.take(caseId, 'claim', { plan: '换声控灯', dueOn: inDays(9), budget: 90_000 })
   await housing.take(caseId, 'finish', { result: '换了18盏', spent: 81_000, hours: 12 })
-  expect((await shown(caseId)).forms).toMatchObject({ plan: { budget: 90_000 }, result: { spent: 81_000, hours: 12 } })
-  expect(await say(caseId, '亮堂了')).toEqual(['亮堂了'])
+  expect((await readPublicCase(caseId)).forms).toMatchObject({ plan: { budget: 90_000 }, result: { spent: 81_000, hours: 12 } })
+  expect(await postComment(caseId, '亮堂了')).toEqual(['亮堂了'])
   const verdict = { solved: 'YES', remark: '都说亮了' }
   expect(await community.refused(caseId, 'rate', verdict)).toContain('请居民说说')
   setClock(new Date(`${inDays(30)}T09:00:00+08:00`))
@@ -313,5 +314,5 @@ test("a project ranks resources by kind, time and distance, and collects residen
   await signIn()
   expect(await community.waiting()).toEqual(['共建项目：待社区评价'])
   await community.take(caseId, 'rate', verdict)
-  await expect(blow('HARD'), 'the agreement has ended meanwhile').rejects.toThrow('不在列表里')
+  await expect(openWhistle('HARD'), 'the agreement has ended meanwhile').rejects.toThrow('不在列表里')
 })

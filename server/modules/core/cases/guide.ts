@@ -5,21 +5,21 @@ import { DomainError, type LocalizedText } from '#platform'
 import {
   belongsTo,
   type CompiledCondition,
-  isExact,
+  endsAtExactTime,
   isOffice,
   kindOf,
   list,
   permissionOf,
   type Procedure,
   type Side,
-  stepsAt,
-  timeInWords,
-  timeOf,
+  getAwaitedSteps,
+  formatTimeLimit,
+  resolveTimeLimit,
 } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { cite, dayOf, nationalDefault } from '#rules'
 
-const levels: Readonly<Record<Extract<Side, { matter: string }>['level'], LocalizedText>> = {
+const levelLabels: Readonly<Record<Extract<Side, { matter: string }>['level'], LocalizedText>> = {
   VILLAGE: { zh: '村便民服务站', en: 'the village station' },
   TOWNSHIP: { zh: '乡镇便民服务中心', en: 'the township' },
   COUNTY: { zh: '县级部门', en: 'the county' },
@@ -29,7 +29,7 @@ const levels: Readonly<Record<Extract<Side, { matter: string }>['level'], Locali
 
 const publisher: LocalizedText = { zh: '发布的单位', en: 'whoever published it' }
 
-const whoIs = (side: Side | undefined): LocalizedText =>
+const describeSide = (side: Side | undefined): LocalizedText =>
   side === 'applicant' || side === undefined
     ? { zh: '您', en: 'you' }
     : side === 'machine'
@@ -37,7 +37,7 @@ const whoIs = (side: Side | undefined): LocalizedText =>
       : 'named' in side
         ? { zh: '责任人', en: 'whoever was named' }
         : 'matter' in side
-          ? levels[side.level]
+          ? levelLabels[side.level]
           : 'whose' in side
             ? { zh: '对方单位', en: 'whose it is' }
             : 'above' in side
@@ -45,7 +45,9 @@ const whoIs = (side: Side | undefined): LocalizedText =>
               : { zh: '党组织', en: 'the organisation' }
 
 /** Summarises a procedure: its name, who may open it, and what its cases belong to. */
-export function rowOf(defined: Procedure<CompiledCondition>): Omit<ReturnsOf<typeof listProcedures>['items'][number], 'spelt'> {
+export function summarizeProcedure(
+  defined: Procedure<CompiledCondition>,
+): Omit<ReturnsOf<typeof listProcedures>['items'][number], 'spelt'> {
   const { code, version, words, about, sides, opens, group, local, voluntary, area = 'services', agencies = false } = defined
   const by = list(opens.by).map((name) => sides[name])
   const [office] = by.filter(isOffice)
@@ -67,29 +69,33 @@ export function rowOf(defined: Procedure<CompiledCondition>): Omit<ReturnsOf<typ
 }
 
 /** Lists the usual path from opening to a successful end, by following the first step of each state. */
-function wayOf(defined: Procedure<CompiledCondition>): ReturnsOf<typeof getProcedure>['way'] {
+function listUsualSteps(defined: Procedure<CompiledCondition>): ReturnsOf<typeof getProcedure>['way'] {
   const { opens, states, sides, forms } = defined
   const way: ReturnsOf<typeof getProcedure>['way'] = []
   const when = { ...nationalDefault, on: dayOf(new Date()) }
-  let here = opens.state
-  for (let n = 0; n < 20 && states[here]?.end === undefined; n += 1) {
-    const [, step] = stepsAt(defined, here)[0] ?? []
+  let state = opens.state
+  for (let n = 0; n < 20 && states[state]?.end === undefined; n += 1) {
+    const [, step] = getAwaitedSteps(defined, state)[0] ?? []
     if (step === undefined) break
-    const { within } = states[here] ?? {}
+    const { within } = states[state] ?? {}
     const side = sides[list(step.by)[0] ?? '']
     const { among = {}, short } = (isOffice(side) && 'whose' in side && side.above !== true && forms[opens.form]?.[side.whose]) || {}
     const by = 'shown' in among ? publisher : 'register' in among || ('found' in among && defined.local) ? short : undefined
-    way.push({ words: step.words, by: by ?? whoIs(side), within: within === undefined ? null : timeInWords(timeOf(within, when)) })
-    const to = typeof step.to === 'string' ? step.to : (step.to.at(kindOf(defined.code) === 'service' ? -1 : 0)?.to ?? here)
+    way.push({
+      words: step.words,
+      by: by ?? describeSide(side),
+      within: within === undefined ? null : formatTimeLimit(resolveTimeLimit(within, when)),
+    })
+    const to = typeof step.to === 'string' ? step.to : (step.to.at(kindOf(defined.code) === 'service' ? -1 : 0)?.to ?? state)
     if (to === 'same') break
-    here = to
+    state = to
   }
   return way
 }
 
 /** Finds the step with which an agency completes a new case on the spot, if there is one. */
-function spotOf(defined: Procedure<CompiledCondition>): ReturnsOf<typeof getProcedure>['spot'] {
-  for (const [step, { words, form = null, by, to }] of stepsAt(defined, defined.opens.state)) {
+function findInstantStep(defined: Procedure<CompiledCondition>): ReturnsOf<typeof getProcedure>['spot'] {
+  for (const [step, { words, form = null, by, to }] of getAwaitedSteps(defined, defined.opens.state)) {
     const side = defined.sides[list(by)[0] ?? '']
     if (typeof to !== 'string' || defined.states[to]?.end !== 'done' || !isOffice(side) || !('matter' in side)) continue
     return { step, words, form, matter: side.matter, level: side.level }
@@ -101,21 +107,21 @@ function spotOf(defined: Procedure<CompiledCondition>): ReturnsOf<typeof getProc
  * Returns a procedure's forms, usual path and time limits.
  * @throws DomainError NOT_FOUND
  */
-export function guide(code: string, version: number | undefined): ReturnsOf<typeof getProcedure> {
+export function getProcedureGuide(code: string, version: number | undefined): ReturnsOf<typeof getProcedure> {
   const defined = findProcedure(code, version)
   if (defined === undefined) throw new DomainError('NOT_FOUND')
   const { basis, forms, opens, whole, filed, states } = defined
   const when = { ...nationalDefault, on: dayOf(new Date()) }
   const [promised] = whole
   return {
-    ...rowOf(defined),
+    ...summarizeProcedure(defined),
     source: defined.source ?? cite(basis),
     forms: forms as ReturnsOf<typeof getProcedure>['forms'],
     opens: opens.form,
     filed: filed ?? null,
-    byMinutes: Object.values(states).some(({ within }) => within !== undefined && isExact(timeOf(within, when))),
-    way: wayOf(defined),
-    spot: spotOf(defined),
-    promised: promised === undefined ? null : timeInWords(timeOf(promised.within, when)),
+    byMinutes: Object.values(states).some(({ within }) => within !== undefined && endsAtExactTime(resolveTimeLimit(within, when))),
+    way: listUsualSteps(defined),
+    spot: findInstantStep(defined),
+    promised: promised === undefined ? null : formatTimeLimit(resolveTimeLimit(promised.within, when)),
   }
 }

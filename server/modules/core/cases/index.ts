@@ -1,77 +1,91 @@
 /** Cases (办件): runs applications and other workflows from the form to the decision. The procedures are defined as data in procedures/. */
-import { followingMoves, openWorkHook } from '#modules/directory/organisations'
+import { createMovePathsProjection, openWorkHook } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import type { Found } from '#procedures'
-import { reckon, watchCalendar } from './workflow/recomputeDeadlines.ts'
-import { follow, tellFollowers } from './relatedCases.ts'
-import { ofClasses } from './classes.ts'
-import { keepMinutes, keepTime, openAt } from './workflow/timeouts.ts'
-import { ownFinders } from './community.ts'
+import { recomputeDeadlinesJob, watchCalendarJob } from './workflow/recomputeDeadlines.ts'
+import { triggeredStepJob, relatedCasesProjection } from './relatedCases.ts'
+import { trainingClassHooks } from './trainingClasses.ts'
+import { minuteTimeoutsJob, dailyTimeoutsJob, describePendingCases } from './workflow/timeouts.ts'
+import { builtInChoiceProviders } from './community.ts'
 import { caseStepsHook } from './workflow/stepHooks.ts'
 import { choicesHook } from './choiceProviders.ts'
-import { followClosings } from './workflow/reassign.ts'
+import { agencyClosedProjection } from './workflow/reassign.ts'
 import { measures } from './measures.ts'
-import { packClosed } from './storage/pack.ts'
-import { openPast } from './storage/migrateLegacy.ts'
-import { ofObjections, ofRequests } from './reporting/requests.ts'
+import { packClosedCasesJob } from './storage/pack.ts'
+import { migrateLegacyCaseJob } from './storage/migrateLegacy.ts'
+import { infoObjectionHooks, infoRequestHooks } from './reporting/requests.ts'
 import { routes } from './routes.ts'
-import { remind } from './workflow/reminders.ts'
+import { caseRemindersJob } from './workflow/reminders.ts'
 import { seed } from './demo/seed.ts'
-import { moveStranded, staffingTasks } from './workflow/standIns.ts'
+import { moveStrandedJob, staffingTasks } from './workflow/standIns.ts'
 import { tables } from './tables.ts'
-import { tasksOf } from './tasks.ts'
-import { tellOffices } from './notifications.ts'
+import { listCaseTasks } from './tasks.ts'
+import { caseNotificationsProjection } from './notifications.ts'
 
-export { decidedAbove, openFrom, openWithPast, type Past } from './open.ts'
-export { endsInCases, listedIn, openCasesOf, saidOfMembers } from './list.ts'
-export { alreadyIn, bringIn, type Closed, takeAway } from './storage/bulkImport.ts'
-export { sealPacked } from './storage/packed.ts'
-export { countedAt, countHandled, figuresOf, isCountedFor, isDepartment, itsKind, monthOf, isNamedBy } from './measures.ts'
-export { shownTo } from './publicCases.ts'
-export { asApplicant, asMember, namesAnybody } from './workflow/parties.ts'
+export { decidedAboveError, createFollowUpCase, createCaseWithHistory, type PastStep } from './open.ts'
+export { listIdentitySuffixes, loadListedAnswers, listOwnOpenCaseIds, listMemberCaseAnswers } from './list.ts'
+export { compareWithImported, importClosedCases, type ImportedCase, deleteImportedCases } from './storage/bulkImport.ts'
+export { packEntries } from './storage/packed.ts'
+export {
+  listCountingNodes,
+  countDepartmentCases,
+  sumCaseFigures,
+  isCountedFor,
+  isDepartment,
+  caseKindSql,
+  monthStartSql,
+  isDepartmentOfProcedure,
+} from './measures.ts'
+export { listPublicCaseIds } from './publicCases.ts'
+export { applicantReader, asMember, answersMentionName } from './workflow/parties.ts'
 export { type StepHooks, caseStepsHook } from './workflow/stepHooks.ts'
-export { type Finder, choicesHook } from './choiceProviders.ts'
-export { leadsPlace } from './community.ts'
-export { listHeld, refuseTooMany } from './accountLimits.ts'
-export { guide } from './guide.ts'
+export { type ChoiceProvider, choicesHook } from './choiceProviders.ts'
+export { leadsLocalArea } from './community.ts'
+export { listOpenCasesOfCaller, assertBelowCaseLimit } from './accountLimits.ts'
+export { getProcedureGuide } from './guide.ts'
 export { eraseCase } from './storage/erase.ts'
-export { holdsPhone, numberMeant } from './counter.ts'
-export { move, moveByItself } from './workflow/applyStep.ts'
-export { casesOfPerson } from './otherCases.ts'
-export { refuse, refuseAmiss, refuseOwn } from './workflow/validateStep.ts'
-export { drawNumber } from './numbers.ts'
-export { newKey, openAnswers, sealAnswers } from './storage/answers.ts'
-export { committeeOf, transfersMembers } from './receivers.ts'
+export { accountHasPhone, resolveCaseNumber } from './counter.ts'
+export { applyStep, applyAutomaticStep } from './workflow/applyStep.ts'
+export { findCasesOfPerson } from './otherCases.ts'
+export { assertStepAllowed, assertValidAnswers, assertNotOwnCase } from './workflow/validateStep.ts'
+export { generateCaseNumber } from './numbers.ts'
+export { createCaseKey, decryptAnswers, encryptAnswers } from './storage/answers.ts'
+export { findNearestCommittee, canTransferMembers } from './transferChoices.ts'
 export { agenciesWithStranded } from './workflow/standIns.ts'
-export { present } from './serialize.ts'
-export { asReadBy, isAccused, letLook, readAt, stopLooking, take } from './workflow/takeStep.ts'
-export { type EntryRow, readShown, readCaseDetail, type CaseDetail } from './caseDetail.ts'
+export { serializeCase } from './serialize.ts'
+export { redactForReader, isAccused, grantReadAccess, readOfficeCase, revokeReadAccess, performStep } from './workflow/takeStep.ts'
+export { type EntryRow, readCaseUnrestricted, readCaseDetail, type CaseDetail } from './caseDetail.ts'
 
 export const cases: Module = {
   name: 'cases',
   tables,
   handlers: routes,
-  projections: [followClosings, tellOffices, tellFollowers, followingMoves('cases', ['cases.turn', ['cases.case', 'shown_below']])],
-  tasks: async (ctx, keys) => [...(await tasksOf(ctx, keys)), ...(await staffingTasks(ctx))],
+  projections: [
+    agencyClosedProjection,
+    caseNotificationsProjection,
+    relatedCasesProjection,
+    createMovePathsProjection('cases', ['cases.turn', ['cases.case', 'shown_below']]),
+  ],
+  tasks: async (ctx, keys) => [...(await listCaseTasks(ctx, keys)), ...(await staffingTasks(ctx))],
   hooks: [
-    openWorkHook.implement('cases', openAt),
-    ...Object.entries(ownFinders).map(([name, finder]) => choicesHook.implement(name as Found, finder)),
-    caseStepsHook.implement('training-class', ofClasses),
-    caseStepsHook.implement('info-request', ofRequests),
-    caseStepsHook.implement('info-objection', ofObjections),
+    openWorkHook.implement('cases', describePendingCases),
+    ...Object.entries(builtInChoiceProviders).map(([name, finder]) => choicesHook.implement(name as Found, finder)),
+    caseStepsHook.implement('training-class', trainingClassHooks),
+    caseStepsHook.implement('info-request', infoRequestHooks),
+    caseStepsHook.implement('info-objection', infoObjectionHooks),
   ],
   measures,
   seed,
   jobs: (services) => [
-    keepTime(services),
-    keepMinutes(services),
-    moveStranded,
-    watchCalendar,
-    reckon(services),
-    remind(services),
-    follow(services),
-    openPast(services),
-    packClosed(services),
+    dailyTimeoutsJob(services),
+    minuteTimeoutsJob(services),
+    moveStrandedJob,
+    watchCalendarJob,
+    recomputeDeadlinesJob(services),
+    caseRemindersJob(services),
+    triggeredStepJob(services),
+    migrateLegacyCaseJob(services),
+    packClosedCasesJob(services),
   ],
 }
 export * from './deprecated.ts'

@@ -8,7 +8,7 @@ import { type TestApp, createTestApp } from '#test-app'
 import { setClock } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
 import { smallTree } from '../../../test/tree.ts'
-import { type Desk, deskAt, deskOf, fillOffices, paperOf } from '../../../test/offices.ts'
+import { type Desk, deskAt, deskOf, seedOffices, readLatestDocument } from '../../../test/offices.ts'
 
 const [county, town, elsewhere] = ['532530000000', '532530102000', '530602104000']
 const areas: Record<string, string> = { 甲镇党委: town, 甲村党支部: '532530102201', 乙村党支部: '532530102202' }
@@ -17,7 +17,7 @@ let desks: Record<'clerk' | 'head' | 'government' | 'town' | 'neighbour' | 'vill
 
 beforeAll(async () => {
   testApp = await createTestApp(smallTree.map((each) => ({ ...each, ...(each.name in areas && { areaCode: areas[each.name] ?? '' }) })))
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   desks = {
     clerk: await deskAt(testApp, '杨丽红', county, 'CIVIL_AFFAIRS'),
     head: await deskAt(testApp, '马国栋', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
@@ -31,7 +31,7 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 const today = dayOf(new Date())
-const rest = {
+const requestAnswers = {
   rest: '独居老人用火安全情况',
   level: 'TOWNSHIP',
   why: '县消防通知第3条，冬季排查',
@@ -40,17 +40,17 @@ const rest = {
   firstOn: addDays(today, 10),
 }
 const until = addDays(today, 20)
-const owes = `报材料：${rest.rest}`
-const shownTo = async ({ person }: Desk) => (await person.call(listShown, { query: { procedure: 'info-request' } })).items
-const whole = ({ person, organisationId }: Desk, caseId: string) => person.call(contract.getCase, { params: { organisationId, caseId } })
+const taskTitle = `报材料：${requestAnswers.rest}`
+const visibleRequests = async ({ person }: Desk) => (await person.call(listShown, { query: { procedure: 'info-request' } })).items
+const readCase = ({ person, organisationId }: Desk, caseId: string) => person.call(contract.getCase, { params: { organisationId, caseId } })
 /** Creates an approved request and returns its id. */
-async function asked(more = {}): Promise<string> {
-  const id = await desks.clerk.open('info-request', { known: ['MEMBERS'], ...rest, until, ...more })
+async function createApprovedRequest(more = {}): Promise<string> {
+  const id = await desks.clerk.open('info-request', { known: ['MEMBERS'], ...requestAnswers, until, ...more })
   await desks.head.take(id, 'agree')
   return id
 }
-async function objects(id: string, more = {}): Promise<string> {
-  const row = (await shownTo(desks.town)).find((each) => each.id === id)
+async function openObjection(id: string, more = {}): Promise<string> {
+  const row = (await visibleRequests(desks.town)).find((each) => each.id === id)
   const request = { entryId: id, name: row?.name, organisationId: row?.organisationId }
   const answers = { request, kind: 'TWICE', text: '消防站上个月刚要过一遍', own: false, ...more }
   const body = { procedure: 'info-objection', version: 1, answers }
@@ -59,7 +59,7 @@ async function objects(id: string, more = {}): Promise<string> {
 
 test('a request for data that the platform already has is rejected at once with an explanation', async () => {
   const id = await desks.clerk.open('info-request', { known: ['CASES', 'REGISTERS'] })
-  expect(await whole(desks.clerk, id)).toMatchObject({
+  expect(await readCase(desks.clerk, id)).toMatchObject({
     end: 'refused',
     stateWords: { zh: expect.stringContaining('平台上已经有') as string },
   })
@@ -73,18 +73,21 @@ test.each([
   ['困难党员名单', 'TO_AGREE', { match: 'ALIKE', items: '困难党员名单', found: ['MEMBERS'] }],
   ['敬老院空床位', 'TO_AGREE', { match: 'NONE' }],
 ])('the request text is compared with the data that the platform already has: %s', async (typed, state, answers) => {
-  const id = await desks.clerk.open('info-request', { ...rest, rest: typed, until })
-  expect(await whole(desks.clerk, id)).toMatchObject({ state, entries: [{}, { step: 'sort', answers }] })
+  const id = await desks.clerk.open('info-request', { ...requestAnswers, rest: typed, until })
+  expect(await readCase(desks.clerk, id)).toMatchObject({ state, entries: [{}, { step: 'sort', answers }] })
   if (state === 'TO_AGREE') await desks.clerk.take(id, 'stop')
 })
 
 test('a request can address selected units, and one with no recipient is rejected', async () => {
-  const id = await asked({ only: '金水河镇' })
-  expect((await whole(desks.clerk, id)).entries[0]?.answers).toMatchObject({ whom: '金水河镇便民服务中心', units: 1 })
-  expect([await desks.town.waiting(), await desks.neighbour.waiting()]).toEqual([[owes], []])
+  const id = await createApprovedRequest({ only: '金水河镇' })
+  expect((await readCase(desks.clerk, id)).entries[0]?.answers).toMatchObject({ whom: '金水河镇便民服务中心', units: 1 })
+  expect([await desks.town.waiting(), await desks.neighbour.waiting()]).toEqual([[taskTitle], []])
   await desks.clerk.take(id, 'stop')
   const params = { organisationId: desks.clerk.organisationId, caseId: randomUUID() }
-  const sent = (more: object) => ({ params, body: { procedure: 'info-request', version: 1, answers: { ...rest, until, ...more } } })
+  const sent = (more: object) => ({
+    params,
+    body: { procedure: 'info-request', version: 1, answers: { ...requestAnswers, until, ...more } },
+  })
   const far = { firstOn: addDays(today, 400), until: '2099-12-31' }
   for (const more of [{ only: '金水河镇、盘河镇' }, { only: '金' }, { level: 'COUNTY' }, { until: today }, far]) {
     const { fields } = await desks.clerk.person.refusal(contract.openCase, sent(more))
@@ -98,75 +101,75 @@ test('a request can address selected units, and one with no recipient is rejecte
 
 test("a prefecture department's request goes to the same department in the counties", async () => {
   const above = await deskAt(testApp, '州民政', '532500000000', 'CIVIL_AFFAIRS')
-  const id = await above.open('info-request', { ...rest, level: 'COUNTY', until })
+  const id = await above.open('info-request', { ...requestAnswers, level: 'COUNTY', until })
   await (await deskAt(testApp, '州局长', '532500000000', 'CIVIL_AFFAIRS', 'AGENCY_HEAD')).take(id, 'agree')
-  expect([await desks.clerk.waiting(), await desks.government.waiting(), await desks.town.waiting()]).toEqual([[owes], [], []])
+  expect([await desks.clerk.waiting(), await desks.government.waiting(), await desks.town.waiting()]).toEqual([[taskTitle], [], []])
   await above.take(id, 'stop')
 })
 
 test('a second person sees the workload and approves the request, then the addressed units see it and submit', async () => {
-  const id = await desks.head.open('info-request', { ...rest, until })
+  const id = await desks.head.open('info-request', { ...requestAnswers, until })
   expect(await desks.head.waiting(), 'whoever wrote it does not agree to it').toEqual([])
   expect((await desks.government.person.call(listMyTasks)).items).toMatchObject([
     { title: { zh: '向下级要材料：待同意' }, note: { zh: expect.stringContaining('独居老人用火安全情况') as string } },
   ])
-  expect((await whole(desks.government, id)).entries[0]?.answers).toMatchObject({ units: 14, times: 1, hours: 7 })
-  expect(await shownTo(desks.town)).toEqual([])
+  expect((await readCase(desks.government, id)).entries[0]?.answers).toMatchObject({ units: 14, times: 1, hours: 7 })
+  expect(await visibleRequests(desks.town)).toEqual([])
   await desks.government.take(id, 'agree')
-  expect(await shownTo(desks.town)).toMatchObject([{ id, name: rest.rest, organisationName: '金平县民政局' }])
-  expect(await shownTo(desks.elsewhere), 'another county').toEqual([])
-  expect([await desks.town.waiting(), await desks.government.waiting()], 'those below, and not those above').toEqual([[owes], []])
+  expect(await visibleRequests(desks.town)).toMatchObject([{ id, name: requestAnswers.rest, organisationName: '金平县民政局' }])
+  expect(await visibleRequests(desks.elsewhere), 'another county').toEqual([])
+  expect([await desks.town.waiting(), await desks.government.waiting()], 'those below, and not those above').toEqual([[taskTitle], []])
   expect(await desks.village.waiting(), 'nor those further below').toEqual([])
-  expect(await paperOf(testApp, desks.clerk.person, id, desks.clerk.organisationId)).toMatch(
+  expect(await readLatestDocument(testApp, desks.clerk.person, id, desks.clerk.organisationId)).toMatch(
     /报送材料通知.*请报送：独居老人.*等14个单位.*金平县民政局/s,
   )
   expect((await testApp.stranger.refusal(getShown, { params: { caseId: id } })).status).toBe(404)
 
-  const request = { entryId: id, name: rest.rest, organisationId: desks.clerk.organisationId }
+  const request = { entryId: id, name: requestAnswers.rest, organisationId: desks.clerk.organisationId }
   const answer = await desks.town.open('info-answer', { request, text: '共 23 户，3 户电线老化，已经换了' })
   expect(await desks.town.waiting(), 'it is written').toEqual([])
-  expect(await whole(desks.clerk, answer)).toMatchObject({ end: 'done', entries: [{ answers: { text: expect.any(String) as string } }] })
+  expect(await readCase(desks.clerk, answer)).toMatchObject({ end: 'done', entries: [{ answers: { text: expect.any(String) as string } }] })
   const { items } = await desks.clerk.person.call(contract.listCases, {
     params: { organisationId: desks.clerk.organisationId },
     query: { view: 'all', procedure: 'info-answer' },
   })
   expect(items).toMatchObject([{ id: answer }])
   await desks.clerk.take(id, 'stop')
-  expect(await shownTo(desks.town)).toEqual([])
+  expect(await visibleRequests(desks.town)).toEqual([])
 })
 
 test('a recipient objects anonymously, the requester replies, and the next level can stop the request', async () => {
-  const id = await asked()
-  const objection = await objects(id)
+  const id = await createApprovedRequest()
+  const objection = await openObjection(id)
   expect(await desks.head.waiting()).toEqual(['这份材料不该报：待答复'])
-  expect(JSON.stringify(await whole(desks.head, objection))).not.toContain('罗小琴')
+  expect(JSON.stringify(await readCase(desks.head, objection))).not.toContain('罗小琴')
   await desks.head.take(objection, 'answer', { answer: '消防站要的是单位，不是住户' })
   const step = { params: { caseId: objection, entryId: randomUUID() }, body: { step: 'appeal', seen: 2 } }
   await desks.town.person.call(contract.moveMyCase, step)
   expect(await desks.government.waiting()).toEqual(['这份材料不该报：待上级裁定'])
   await desks.government.take(objection, 'overrule', { ruling: '用消防站的数，民政局不再要' })
-  expect(await whole(desks.clerk, id)).toMatchObject({ end: 'withdrawn', stateWords: { zh: '已停报' } })
-  expect(await shownTo(desks.town)).toEqual([])
+  expect(await readCase(desks.clerk, id)).toMatchObject({ end: 'withdrawn', stateWords: { zh: '已停报' } })
+  expect(await visibleRequests(desks.town)).toEqual([])
 })
 
 test('excusing the objecting unit leaves the request active for the others', async () => {
-  const id = await asked()
-  const nameless = await objects(id)
+  const id = await createApprovedRequest()
+  const nameless = await openObjection(id)
   expect(await desks.head.refused(nameless, 'excuse'), 'nobody knows who').toContain('按现有情况不能')
-  const objection = await objects(id, { own: true })
-  expect(JSON.stringify(await whole(desks.head, objection))).toContain('金水河镇便民服务中心')
-  expect(await desks.town.waiting(), 'not before it is decided').toEqual([owes])
+  const objection = await openObjection(id, { own: true })
+  expect(JSON.stringify(await readCase(desks.head, objection))).toContain('金水河镇便民服务中心')
+  expect(await desks.town.waiting(), 'not before it is decided').toEqual([taskTitle])
   await desks.head.take(objection, 'excuse')
-  expect(await whole(desks.head, objection)).toMatchObject({ end: 'done', stateWords: { zh: '您这里不用报，别处照报' } })
-  expect([await desks.town.waiting(), await desks.neighbour.waiting()]).toEqual([[], [owes]])
+  expect(await readCase(desks.head, objection)).toMatchObject({ end: 'done', stateWords: { zh: '您这里不用报，别处照报' } })
+  expect([await desks.town.waiting(), await desks.neighbour.waiting()]).toEqual([[], [taskTitle]])
   await desks.clerk.take(id, 'stop')
 })
 
 test('a recurring request creates a task for each due date', async () => {
   const day = (n: number) => addDays(today, n)
-  const id = await asked({ every: 'WEEK', firstOn: day(1) })
-  expect((await whole(desks.clerk, id)).entries[0]?.answers).toMatchObject({ times: 3, hours: 21 })
-  const request = { entryId: id, name: rest.rest, organisationId: desks.clerk.organisationId }
+  const id = await createApprovedRequest({ every: 'WEEK', firstOn: day(1) })
+  expect((await readCase(desks.clerk, id)).entries[0]?.answers).toMatchObject({ times: 3, hours: 21 })
+  const request = { entryId: id, name: requestAnswers.rest, organisationId: desks.clerk.organisationId }
   const report = () => desks.town.open('info-answer', { request, text: '没有变化' })
   const dueAt = async (n: number) => {
     if (n > 0) setClock(new Date(`${day(n)}T09:00:00+08:00`))
@@ -183,14 +186,19 @@ test('a recurring request creates a task for each due date', async () => {
 })
 
 test('a request closes automatically after its end date', async () => {
-  const id = await asked({ firstOn: until })
+  const id = await createApprovedRequest({ firstOn: until })
   await testApp.passTime(new Date(`${addDays(until, 1)}T09:00:00+08:00`))
-  expect(await whole(desks.clerk, id)).toMatchObject({ end: 'done', stateWords: { zh: '到期，已停报' } })
+  expect(await readCase(desks.clerk, id)).toMatchObject({ end: 'done', stateWords: { zh: '到期，已停报' } })
 })
 
 test('a request lasts at most a year, even with a later end date', async () => {
-  const id = await desks.clerk.open('info-request', { ...rest, every: 'MONTH', firstOn: addMonths(today, 1), until: '2099-12-31' })
-  expect((await whole(desks.clerk, id)).entries[0]?.answers).toMatchObject({ times: 12 })
+  const id = await desks.clerk.open('info-request', {
+    ...requestAnswers,
+    every: 'MONTH',
+    firstOn: addMonths(today, 1),
+    until: '2099-12-31',
+  })
+  expect((await readCase(desks.clerk, id)).entries[0]?.answers).toMatchObject({ times: 12 })
   await desks.head.take(id, 'agree')
   const { items } = await desks.clerk.person.call(contract.listCases, {
     params: { organisationId: desks.clerk.organisationId },
@@ -202,16 +210,21 @@ test('a request lasts at most a year, even with a later end date', async () => {
 test('a party organisation can make requests in the same way', async () => {
   const writer = deskOf(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' }), testApp.node('甲镇党委').id)
   const above = deskOf(await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '杨志强' }), testApp.node('甲县委').id)
-  const id = await writer.open('info-request', { ...rest, level: 'BRANCH', firstOn: addDays(until, 30), until: addDays(until, 30) })
+  const id = await writer.open('info-request', {
+    ...requestAnswers,
+    level: 'BRANCH',
+    firstOn: addDays(until, 30),
+    until: addDays(until, 30),
+  })
   expect(await above.waiting(), 'nobody else heads the committee').toContain('向下级要材料：待同意')
   await above.take(id, 'agree')
   const secretary = deskOf(await testApp.signIn('BRANCH_SECRETARY', '甲村党支部'), testApp.node('甲村党支部').id)
-  expect(await shownTo(secretary)).toMatchObject([{ id, organisationName: '甲镇党委' }])
-  expect(await secretary.waiting()).toContain(owes)
+  expect(await visibleRequests(secretary)).toMatchObject([{ id, organisationName: '甲镇党委' }])
+  expect(await secretary.waiting()).toContain(taskTitle)
   await writer.take(id, 'stop')
 
-  const second = await above.open('info-request', { ...rest, firstOn: addDays(until, 30), until: addDays(until, 30) })
+  const second = await above.open('info-request', { ...requestAnswers, firstOn: addDays(until, 30), until: addDays(until, 30) })
   await deskOf(await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '孙主任' }), above.organisationId).take(second, 'agree')
-  expect(await writer.waiting()).toContain(owes)
-  expect(await secretary.waiting(), 'the townships are asked, not their branches').not.toContain(owes)
+  expect(await writer.waiting()).toContain(taskTitle)
+  expect(await secretary.waiting(), 'the townships are asked, not their branches').not.toContain(taskTitle)
 })

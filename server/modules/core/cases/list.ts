@@ -1,26 +1,37 @@
 /** Lists the cases of an office or a person. Each list scans one index and returns no total count. */
-import { prefixOf } from '#modules/directory/areas'
+import { areaCodePrefix } from '#modules/directory/areas'
 import type { listCases, listMyCases } from '#contract/core/cases'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isAgency, permissionsOf } from '#contract/roles'
 import { nameDots } from '#modules/directory/members'
-import { type Context, isDay, isId, isOneOf, type Node, type RawBuilder, Scope, type Services, sql, invalidCursor } from '#platform'
-import { type Answers, isAgreed, isChosen, list, isOfOrganisation, type Side, standsInWords } from '#procedures'
-import { procedures, proceduresOf } from '#procedures/definitions'
-import { plainFormer } from '#procedures/services'
+import {
+  type Context,
+  isDay,
+  isId,
+  isContributorSql,
+  type Node,
+  type RawBuilder,
+  Scope,
+  type Services,
+  sql,
+  invalidCursor,
+} from '#platform'
+import { type Answers, isScheduledState, isChosen, list, isOfOrganisation, type Side, getPendingActionLabel } from '#procedures'
+import { procedures, proceduresForRole } from '#procedures/definitions'
+import { normalizeFormerNumber } from '#procedures/services'
 import { addDays, dayOf } from '#rules'
-import { openKey } from './storage/answers.ts'
-import { consequencesOf } from './workflow/stepHooks.ts'
-import { countedAs, isCounted, isCountedFor, isDepartment, itsKind, kindsOf } from './measures.ts'
-import { openKept, timeLines } from './storage/packed.ts'
-import { timeOfDay } from './serialize.ts'
-import { findNamed, hadHand, hadHandWithin, withCase } from './search.ts'
-import { isKeptFrom, mayRead, memberOn } from './workflow/parties.ts'
-import { definitionOf, latest, readShown } from './caseDetail.ts'
+import { decryptCaseKey } from './storage/answers.ts'
+import { findStepHooks } from './workflow/stepHooks.ts'
+import { measureConditions, isCounted, isCountedFor, isDepartment, caseKindSql, kindsOfSystem } from './measures.ts'
+import { decryptTimelineRow, timelineRows } from './storage/packed.ts'
+import { formatTimeOfDay } from './serialize.ts'
+import { findCasesByName, hasTurn, hasTurnWithin, joinCase } from './search.ts'
+import { isExcludedFromCase, mayReadProcedure, findMemberOnSide } from './workflow/parties.ts'
+import { getProcedureDefinition, latestAnswers, readCaseUnrestricted } from './caseDetail.ts'
 
 type Keys = Pick<Services, 'secrets'>
-type Row = ReturnsOf<typeof listMyCases>['items'][number]
-interface Listed {
+type CaseListItem = ReturnsOf<typeof listMyCases>['items'][number]
+interface CaseListRow {
   id: string
   receivedBy: string
   county: string
@@ -44,74 +55,80 @@ const columns = sql`k.id, k.received_by, k.county, k.number, k.procedure, k.vers
     (select e.by_name from cases.entry e where e.county = k.county and e.case_id = k.id and e.place = 1 and k.applicant_id is not null), '') as name`
 
 /** Checks whether the reader acts for a side, either personally or on behalf of a member of their branch. */
-type Speaks = (side: Side | undefined, member: string | undefined, receivedBy: string) => boolean
+type ActsForSide = (side: Side | undefined, member: string | undefined, receivedBy: string) => boolean
 
-async function presented(ctx: Context, services: Keys, rows: readonly Listed[], speaks: Speaks, waiting = false): Promise<Row[]> {
+async function serializeCaseRows(
+  ctx: Context,
+  services: Keys,
+  rows: readonly CaseListRow[],
+  actsFor: ActsForSide,
+  waiting = false,
+): Promise<CaseListItem[]> {
   const today = dayOf(ctx.now)
-  const listed = await listedIn(ctx, services, rows)
+  const listed = await loadListedAnswers(ctx, services, rows)
   return rows.map(({ version, key: _key, receivedBy, stands, dueAt, ...row }) => {
-    const defined = definitionOf(row.procedure, version)
+    const defined = getProcedureDefinition(row.procedure, version)
     const { words, steps } = defined
-    const said = listed.get(row.id) ?? {}
-    const isTheirs = (name: string) =>
-      speaks(defined.sides[name], memberOn({ defined, life: { answers: said } }, name)?.memberId, receivedBy)
+    const answers = listed.get(row.id) ?? {}
+    const canActFor = (name: string) =>
+      actsFor(defined.sides[name], findMemberOnSide({ defined, life: { answers } }, name)?.memberId, receivedBy)
     const own = Object.entries(steps).flatMap(([name, { words: called, from, by, form }]) =>
-      form !== undefined && list(from).includes(row.state) && list(by).some(isTheirs) ? [{ step: name, words: called }] : [],
+      form !== undefined && list(from).includes(row.state) && list(by).some(canActFor) ? [{ step: name, words: called }] : [],
     )
-    const [step, together] = waiting
+    const [step, bulkStep] = waiting
       ? (Object.entries(steps).find(([, { bulk, from }]) => bulk === true && list(from).includes(row.state)) ?? [])
       : []
-    const stateWords = standsInWords(defined, stands ?? row.state)
-    const bulk = step === undefined || together === undefined ? null : { step, words: together.words }
-    const agreed = isAgreed(defined, row.state)
+    const stateWords = getPendingActionLabel(defined, stands ?? row.state)
+    const bulk = step === undefined || bulkStep === undefined ? null : { step, words: bulkStep.words }
+    const agreed = isScheduledState(defined, row.state)
     const late = row.late === true || (dueAt ? new Date(dueAt) < ctx.now : row.due !== null && row.due < today)
     const ended = defined.states[row.state]?.end !== undefined
     return {
       ...row,
       ...(ended && { ended }),
-      ...(dueAt && { time: timeOfDay(dueAt) }),
+      ...(dueAt && { time: formatTimeOfDay(dueAt) }),
       words,
       stateWords,
       agreed,
       late,
       steps: own,
       bulk,
-      said,
+      said: answers,
     }
   })
 }
 
 /**
  * Loads the latest answers to the fields marked `listed`, by case id. Cases without such fields are not decrypted.
- * @param also further fields to include
+ * @param extraFields further fields to include
  */
-export async function listedIn(
+export async function loadListedAnswers(
   ctx: Context,
   services: Keys,
-  rows: readonly Pick<Listed, 'id' | 'county' | 'procedure' | 'version'>[],
-  also: readonly string[] = [],
+  rows: readonly Pick<CaseListRow, 'id' | 'county' | 'procedure' | 'version'>[],
+  extraFields: readonly string[] = [],
 ): Promise<Map<string, Answers>> {
-  const shown = new Map(
+  const listedFields = new Map(
     rows.flatMap(({ id, procedure, version }) => {
-      const defined = definitionOf(procedure, version)
+      const defined = getProcedureDefinition(procedure, version)
       const keys = Object.values(defined.forms).flatMap((form) =>
-        Object.keys(form).filter((key) => form[key]?.listed === true || also.includes(key)),
+        Object.keys(form).filter((key) => form[key]?.listed === true || extraFields.includes(key)),
       )
       return keys.length === 0 ? [] : [[id, { defined, keys }] as const]
     }),
   )
-  if (shown.size === 0) return new Map()
+  if (listedFields.size === 0) return new Map()
   const entries = await ctx.query(sql<{ caseId: string; id: string; step: string; sealed: Buffer; keySealed: Buffer | null }>`
-    select e.case_id, e.id, e.step, e.answers as sealed, k.key_sealed from ${timeLines} e
+    select e.case_id, e.id, e.step, e.answers as sealed, k.key_sealed from ${timelineRows} e
     join cases.case k on k.county = e.county and k.id = e.case_id
-    where e.county = any(${[...new Set(rows.map(({ county }) => county))]}::text[]) and e.case_id = any(${[...shown.keys()]}::uuid[]) and e.answers is not null
+    where e.county = any(${[...new Set(rows.map(({ county }) => county))]}::text[]) and e.case_id = any(${[...listedFields.keys()]}::uuid[]) and e.answers is not null
     order by e.place`)
   return new Map(
     [...Map.groupBy(entries, ({ caseId }) => caseId)].map(([caseId, own]) => {
-      const { defined, keys } = shown.get(caseId) ?? { defined: undefined, keys: [] }
-      const key = openKey(services, own[0]?.keySealed ?? null)
-      const opened = own.flatMap((row) => openKept(key, row))
-      const answers = defined === undefined ? {} : latest(defined, opened)
+      const { defined, keys } = listedFields.get(caseId) ?? { defined: undefined, keys: [] }
+      const key = decryptCaseKey(services, own[0]?.keySealed ?? null)
+      const opened = own.flatMap((row) => decryptTimelineRow(key, row))
+      const answers = defined === undefined ? {} : latestAnswers(defined, opened)
       return [caseId, Object.fromEntries(keys.flatMap((name) => (name in answers ? [[name, answers[name]]] : [])))]
     }),
   )
@@ -121,37 +138,37 @@ export async function listedIn(
  * Returns the ids of the given cases from which the caller is excluded. `turn.hands` contains excluded accounts, but also accounts that
  * only took a step, so each candidate case is loaded to check.
  */
-export async function apartFrom(
+export async function findExcludedCaseIds(
   ctx: Context,
   services: Keys,
-  rows: readonly Pick<Listed, 'id' | 'county' | 'procedure' | 'version'>[],
+  rows: readonly Pick<CaseListRow, 'id' | 'county' | 'procedure' | 'version'>[],
 ): Promise<Set<string>> {
-  const apart = new Set<string>()
-  const guarded = rows.filter(({ procedure, version }) => definitionOf(procedure, version).apart !== undefined)
-  if (guarded.length === 0) return apart
+  const excluded = new Set<string>()
+  const guarded = rows.filter(({ procedure, version }) => getProcedureDefinition(procedure, version).apart !== undefined)
+  if (guarded.length === 0) return excluded
   const hands = await ctx.query(sql<{ caseId: string }>`
     select case_id from cases.turn where county = any(${guarded.map(({ county }) => county)}::text[])
       and case_id = any(${guarded.map(({ id }) => id)}::uuid[]) and ${ctx.account.id} = any(hands)`)
   for (const row of guarded) {
-    const mayBe = consequencesOf(ctx, row.procedure)?.isApart !== undefined || hands.some(({ caseId }) => caseId === row.id)
-    if (mayBe && (await isKeptFrom(ctx, await readShown(ctx, services, row)))) apart.add(row.id)
+    const mayBe = findStepHooks(ctx, row.procedure)?.isApart !== undefined || hands.some(({ caseId }) => caseId === row.id)
+    if (mayBe && (await isExcludedFromCase(ctx, await readCaseUnrestricted(ctx, services, row)))) excluded.add(row.id)
   }
-  return apart
+  return excluded
 }
 
 /** SQL: true if the caller may act on turn `t` at this office: they have the permission, and separation of duties does not bar them. */
-export const isFor = ({ account, post }: Context, node: Pick<Node, 'id'>, turn = 't'): RawBuilder<boolean> => {
+export const isTurnForCaller = ({ account, post }: Context, node: Pick<Node, 'id'>, turn = 't'): RawBuilder<boolean> => {
   const [may, hands] = [sql`${sql.ref(`${turn}.may`)}`, sql`${sql.ref(`${turn}.hands`)}`]
   return sql<boolean>`
     (${may} = any(${permissionsOf(post.role, post.node.id === node.id)}::text[]) and (${hands} = '{}' or not exists (
-      select from platform.account a where a.id = ${account.id} and ${isOneOf({ accounts: hands, subjects: hands })})))`
+      select from platform.account a where a.id = ${account.id} and ${isContributorSql({ accounts: hands, subjects: hands })})))`
 }
 
 /**
  * Parses the cursor of a list that is ordered by date and id.
  * @throws DomainError INVALID
  */
-export function decode(cursor: string): [day: string, id: string] {
+export function decodeDateCursor(cursor: string): [day: string, id: string] {
   const [day, id] = cursor.split('~')
   if (isDay(day) && isId(id)) return [day, id]
   throw invalidCursor()
@@ -161,18 +178,18 @@ export function decode(cursor: string): [day: string, id: string] {
  * Normalises a name for storage and search. Unifies the dot variants in names like 阿卜杜热合曼·买买提依明, and removes spaces between
  * Chinese characters.
  */
-export const withOneDot = (name: string): string =>
+export const normalizePersonName = (name: string): string =>
   name
     .trim()
-    .replaceAll(dotted, '·')
+    .replaceAll(nameDotPattern, '·')
     .replaceAll(/(?<=\p{Script=Han})\s+(?=\p{Script=Han})/gu, '')
-const dotted = new RegExp(`\\s*[${nameDots}]\\s*`, 'g')
+const nameDotPattern = new RegExp(`\\s*[${nameDots}]\\s*`, 'g')
 
 /** SQL: matches case `k` by case number, identity number or phone number. Returns undefined if the search text is none of these. */
-function matching({ secrets }: Pick<Services, 'secrets'>, typed: string): RawBuilder<boolean> | undefined {
+function matchByNumber({ secrets }: Pick<Services, 'secrets'>, searchText: string): RawBuilder<boolean> | undefined {
   const of = (condition: RawBuilder<unknown>) =>
     sql<boolean>`exists (select from cases.concerned c where c.county = k.county and c.case_id = k.id and ${condition})`
-  const plain = typed.normalize('NFKC').replaceAll(/[\s-]/g, '').toUpperCase()
+  const plain = searchText.normalize('NFKC').replaceAll(/[\s-]/g, '').toUpperCase()
   if (/^\d{17}$/.test(plain)) return sql<boolean>`k.county = ${plain.slice(0, 6)} and k.number = ${plain}`
   if (/^\d{17}[\dX]$/.test(plain)) return of(sql`c.identity_hash = any(${secrets.lookups('identity', plain)}::bytea[])`)
   if (/^1\d{10}$/.test(plain)) return of(sql`c.phone_hash = any(${secrets.lookups('phone', plain)}::bytea[])`)
@@ -180,26 +197,27 @@ function matching({ secrets }: Pick<Services, 'secrets'>, typed: string): RawBui
 }
 
 /** SQL: true if case `k` concerns this area or an area within it. */
-function isOfArea(code: string): RawBuilder<unknown> {
-  const stem = prefixOf(code)
+function isInArea(code: string): RawBuilder<unknown> {
+  const stem = areaCodePrefix(code)
   return stem === code ? sql`k.area_code = ${code}` : sql`starts_with(k.area_code, ${stem})`
 }
 
-const voluntary = procedures.filter((defined) => defined.voluntary).map(({ code }) => code)
+const voluntaryCodes = procedures.filter((defined) => defined.voluntary).map(({ code }) => code)
 
 /**
  * Lists an office's cases. The `waiting` view is sorted by due date. The other views (all cases it took part in, or the cases behind a
  * statistic) show the newest first.
  */
-export async function listOfOffice(
+export async function listOfficeCases(
   ctx: Context,
   services: Keys,
   node: Node,
   { view, month, procedure, system, state, filed, about, area, q, cursor, limit }: QueryOf<typeof listCases>,
 ): Promise<ReturnsOf<typeof listCases>> {
-  const [day, id] = cursor === undefined ? [] : decode(cursor)
-  const counts = q !== undefined || view === 'waiting' || view === 'all' ? undefined : countedAs(month ?? dayOf(ctx.now).slice(0, 7))[view]
-  const kinds = proceduresOf(ctx.post.role)
+  const [day, id] = cursor === undefined ? [] : decodeDateCursor(cursor)
+  const counts =
+    q !== undefined || view === 'waiting' || view === 'all' ? undefined : measureConditions(month ?? dayOf(ctx.now).slice(0, 7))[view]
+  const kinds = proceduresForRole(ctx.post.role)
   const seesNumbers = holds(ctx.post.role, 'read:overview') || (counts !== undefined && holds(ctx.post.role, 'handle:case'))
   const filters = sql.join(
     [
@@ -207,21 +225,21 @@ export async function listOfOffice(
       // Statistics count every case, so their readers see a row for each. Name and answers are removed below if they may not read the case.
       ...(counts !== undefined && seesNumbers
         ? []
-        : [sql`${itsKind} = any(${kinds.filter((defined) => mayRead(ctx, defined, node)).map(({ code }) => code)}::text[])`]),
+        : [sql`${caseKindSql} = any(${kinds.filter((defined) => mayReadProcedure(ctx, defined, node)).map(({ code }) => code)}::text[])`]),
       // Cases of lower party organisations are visible only to supervising roles, not to every post at the superior.
       ...(seesNumbers || (q === undefined && counts === undefined)
         ? []
         : [sql`(k.received_by = ${node.id} or k.procedure <> all(${kinds.filter(isOfOrganisation).map(({ code }) => code)}::text[]))`]),
-      sql`(k.procedure <> all(${voluntary}::text[]) or (k.closed_on is null and k.received_by = ${ctx.post.node.id}))`,
+      sql`(k.procedure <> all(${voluntaryCodes}::text[]) or (k.closed_on is null and k.received_by = ${ctx.post.node.id}))`,
       // Agencies are below the top organisation in the tree, but its searches must not find their cases.
       ...(q === undefined || isAgency(node)
         ? []
-        : [hadHand(sql`${new Scope(node.path).covers(sql`t.path`)} and t.path not like '%/gov/%'`)]),
+        : [hasTurn(sql`${new Scope(node.path).covers(sql`t.path`)} and t.path not like '%/gov/%'`)]),
       ...(filed === undefined ? [] : [sql`coalesce(k.filed, to_char(k.opened_on, 'YYYY')) = ${filed}`]),
       ...(about === undefined ? [] : [sql`k.about_id = ${about}`]),
-      ...(area === undefined ? [] : [isOfArea(area)]),
-      ...(procedure === undefined ? [] : [sql`${procedure} in (k.procedure, ${itsKind})`]),
-      ...(system === undefined ? [] : [sql`${itsKind} = any(${kindsOf(system)}::text[])`]),
+      ...(area === undefined ? [] : [isInArea(area)]),
+      ...(procedure === undefined ? [] : [sql`${procedure} in (k.procedure, ${caseKindSql})`]),
+      ...(system === undefined ? [] : [sql`${caseKindSql} = any(${kindsOfSystem(system)}::text[])`]),
       ...(state === undefined ? [] : [sql`k.state = ${state}`]),
     ],
     sql` and `,
@@ -231,39 +249,39 @@ export async function listOfOffice(
   const isNarrow = about !== undefined || (area !== undefined && !area.endsWith('000'))
   const rows =
     q !== undefined
-      ? await found(ctx, services, node, q, page)
+      ? await searchCases(ctx, services, node, q, page)
       : counts !== undefined
-        ? await newest(ctx, isCountedFor(node), page)
+        ? await listNewestCases(ctx, isCountedFor(node), page)
         : view === 'waiting'
-          ? await ctx.query(sql<Listed>`
+          ? await ctx.query(sql<CaseListRow>`
             select ${columns}, t.due_on as due, t.stands, t.due_at, coalesce(t.due_on, '9999-12-31'::date)::text as key
             from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
-            where t.node_id = ${node.id} and t.done_on is null and ${isFor(ctx, node)} and ${filters}
+            where t.node_id = ${node.id} and t.done_on is null and ${isTurnForCaller(ctx, node)} and ${filters}
               and not exists (select from cases.turn b where b.county = t.county and b.case_id = t.case_id and b.node_id = t.node_id and b.done_on is null
-                and ${isFor(ctx, node, 'b')} and (coalesce(b.due_at, 'infinity'), b.side, b.id) < (coalesce(t.due_at, 'infinity'), t.side, t.id))
+                and ${isTurnForCaller(ctx, node, 'b')} and (coalesce(b.due_at, 'infinity'), b.side, b.id) < (coalesce(t.due_at, 'infinity'), t.side, t.id))
               and ${day === undefined ? sql`true` : sql`(coalesce(t.due_on, '9999-12-31'::date), t.case_id) > (${day}::date, ${id}::uuid)`}
             order by coalesce(t.due_on, '9999-12-31'::date), t.case_id limit ${limit + 1}`)
           : isNarrow
-            ? await newest(ctx, hadHand(sql`t.node_id = ${node.id} and t.first`), page)
-            : await ctx.query(sql<Listed>`
+            ? await listNewestCases(ctx, hasTurn(sql`t.node_id = ${node.id} and t.first`), page)
+            : await ctx.query(sql<CaseListRow>`
             select ${columns}, k.due_on as due, t.since::text as key,
               (select min(b.due_at) from cases.turn b where b.county = k.county and b.case_id = k.id
                 and b.done_on is null and b.stands = k.state and b.due_on = k.due_on) as due_at
-            from cases.turn t ${withCase(filters)} where t.node_id = ${node.id} and t.first
+            from cases.turn t ${joinCase(filters)} where t.node_id = ${node.id} and t.first
               and ${day === undefined ? sql`true` : sql`(t.since, t.case_id) < (${day}::date, ${id}::uuid)`}
             order by t.since desc, t.case_id desc limit ${limit + 1}`)
-  const here = rows.slice(0, limit)
-  const last = rows.length > limit ? here.at(-1) : undefined
+  const pageRows = rows.slice(0, limit)
+  const last = rows.length > limit ? pageRows.at(-1) : undefined
   const acts = holds(ctx.post.role, 'take:case', ctx.post.node.id === node.id)
-  const speaks: Speaks = (_side, member, receivedBy) => acts && member !== undefined && receivedBy === node.id
-  const items = await presented(ctx, services, here, speaks, q === undefined && view === 'waiting')
-  const apart = await apartFrom(ctx, services, here)
+  const actsFor: ActsForSide = (_side, member, receivedBy) => acts && member !== undefined && receivedBy === node.id
+  const items = await serializeCaseRows(ctx, services, pageRows, actsFor, q === undefined && view === 'waiting')
+  const excluded = await findExcludedCaseIds(ctx, services, pageRows)
   return {
-    items: here.flatMap(({ receivedBy: first, procedure: code, version }, i) => {
+    items: pageRows.flatMap(({ receivedBy: first, procedure: code, version }, i) => {
       const receivedBy = isDepartment(node) ? node.id : first
       const [row] = items.slice(i, i + 1)
-      if (row === undefined || apart.has(row.id)) return []
-      const reads = counts === undefined || mayRead(ctx, definitionOf(code, version), { id: receivedBy })
+      if (row === undefined || excluded.has(row.id)) return []
+      const reads = counts === undefined || mayReadProcedure(ctx, getProcedureDefinition(code, version), { id: receivedBy })
       return [{ ...row, receivedBy, ...(!reads && { name: '', said: {} }) }]
     }),
     next: last === undefined ? null : `${last.key}~${last.id}`,
@@ -278,68 +296,71 @@ interface Page {
 }
 
 /** Searches the cases that this office or a lower one took part in, newest first. */
-async function found(ctx: Context, services: Keys, node: Node, typed: string, page: Page): Promise<Listed[]> {
+async function searchCases(ctx: Context, services: Keys, node: Node, searchText: string, page: Page): Promise<CaseListRow[]> {
   // Numbers are unique across areas. A former case number can have any format, so it is always looked up.
-  const isOurs = hadHandWithin(node)
-  const numbered = matching(services, typed)
+  const isOurs = hasTurnWithin(node)
+  const numbered = matchByNumber(services, searchText)
   const [formerly, others] = await Promise.all([
-    ctx.query(sql<{ id: string }>`select id from cases.case k where former = ${plainFormer(typed)} and ${isOurs}`),
+    ctx.query(sql<{ id: string }>`select id from cases.case k where former = ${normalizeFormerNumber(searchText)} and ${isOurs}`),
     numbered === undefined
-      ? findNamed(ctx, node, withOneDot(typed), page, (which) => newest(ctx, which, page))
-      : newest(ctx, sql`${numbered} and ${isOurs}`, page),
+      ? findCasesByName(ctx, node, normalizePersonName(searchText), page, (condition) => listNewestCases(ctx, condition, page))
+      : listNewestCases(ctx, sql`${numbered} and ${isOurs}`, page),
   ])
   if (numbered !== undefined && formerly.length === 0) return others
-  const ids = [...[...formerly, ...others].map(({ id }) => id), ...(await saying(ctx, services, node, typed, others[page.limit]?.openedOn))]
-  return newest(ctx, sql`k.id = any(${ids}::uuid[])`, page)
+  const ids = [
+    ...[...formerly, ...others].map(({ id }) => id),
+    ...(await searchAnswers(ctx, services, node, searchText, others[page.limit]?.openedOn)),
+  ]
+  return listNewestCases(ctx, sql`k.id = any(${ids}::uuid[])`, page)
 }
 
 /** Answers are encrypted and cannot be indexed, so text search decrypts at most this many of the office's newest cases. */
-const mostOpened = 500
+const maxCasesToDecrypt = 500
 
 /** How many days back text search goes at an agency. Its older cases are nearly all services, which are found by name or number. */
-const daysOfAgency = 366
+const agencySearchDays = 366
 
 /**
  * Returns the ids of this office's cases whose listed answers contain the search text.
  * @param from cases before this date are skipped, because the page is already full without them
  */
-async function saying(ctx: Context, services: Keys, node: Node, typed: string, from?: string): Promise<string[]> {
-  const first = isAgency(node) ? addDays(dayOf(ctx.now), -daysOfAgency) : '-infinity'
-  const rows = await ctx.query(sql<Pick<Listed, 'id' | 'county' | 'procedure' | 'version'>>`
-    select k.id, k.county, k.procedure, k.version from cases.turn t ${withCase()}
-    where t.node_id = ${node.id} and t.first and t.since >= greatest(${from ?? null}::date, ${first}::date) order by t.since desc limit ${mostOpened}`)
-  const says = (answer: unknown) => (isChosen(answer) ? answer.name : typeof answer === 'string' ? answer : '').includes(typed)
-  return [...(await listedIn(ctx, services, rows))].flatMap(([id, said]) => (Object.values(said).some(says) ? [id] : []))
+async function searchAnswers(ctx: Context, services: Keys, node: Node, searchText: string, from?: string): Promise<string[]> {
+  const first = isAgency(node) ? addDays(dayOf(ctx.now), -agencySearchDays) : '-infinity'
+  const rows = await ctx.query(sql<Pick<CaseListRow, 'id' | 'county' | 'procedure' | 'version'>>`
+    select k.id, k.county, k.procedure, k.version from cases.turn t ${joinCase()}
+    where t.node_id = ${node.id} and t.first and t.since >= greatest(${from ?? null}::date, ${first}::date) order by t.since desc limit ${maxCasesToDecrypt}`)
+  const matches = (answer: unknown) => (isChosen(answer) ? answer.name : typeof answer === 'string' ? answer : '').includes(searchText)
+  return [...(await loadListedAnswers(ctx, services, rows))].flatMap(([id, answers]) => (Object.values(answers).some(matches) ? [id] : []))
 }
 
-const newest = (ctx: Context, which: RawBuilder<unknown>, { day, id, filters, limit }: Page): Promise<Listed[]> =>
-  ctx.query(sql<Listed>`
+const listNewestCases = (ctx: Context, condition: RawBuilder<unknown>, { day, id, filters, limit }: Page): Promise<CaseListRow[]> =>
+  ctx.query(sql<CaseListRow>`
     select ${columns}, k.due_on as due, k.late, k.opened_on::text as key from cases.case k
-    where ${which} and ${filters} and ${day === undefined ? sql`true` : sql`(k.opened_on, k.id) < (${day}::date, ${id}::uuid)`}
+    where ${condition} and ${filters} and ${day === undefined ? sql`true` : sql`(k.opened_on, k.id) < (${day}::date, ${id}::uuid)`}
     order by k.opened_on desc, k.id desc limit ${limit + 1}`)
 
 /** Returns the ids by which cases refer to the caller: the person id and the member id. */
-const selves = ({ account: { personId, subjectId } }: Context): string[] => [personId, subjectId].filter((id) => id !== null)
+const callerIds = ({ account: { personId, subjectId } }: Context): string[] => [personId, subjectId].filter((id) => id !== null)
 
 /** SQL: true if the caller is the applicant of case `k` or is named in it. */
-export const isOwn = (ctx: Context): RawBuilder<boolean> =>
-  sql<boolean>`exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.person_id = any(${selves(ctx)}::uuid[]))`
+export const isOwnCase = (ctx: Context): RawBuilder<boolean> =>
+  sql<boolean>`exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.person_id = any(${callerIds(ctx)}::uuid[]))`
 
 /** Lists the cases in which the caller is the applicant or is named, newest first. */
-export async function listOwn(ctx: Context, services: Keys): Promise<ReturnsOf<typeof listMyCases>> {
-  const rows = await ctx.query(sql<Listed>`
+export async function listOwnCases(ctx: Context, services: Keys): Promise<ReturnsOf<typeof listMyCases>> {
+  const rows = await ctx.query(sql<CaseListRow>`
     select ${columns}, k.due_on as due, '' as key from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
-    where t.person_id = any(${selves(ctx)}::uuid[]) and t.first order by k.opened_on desc, k.id limit 200`)
+    where t.person_id = any(${callerIds(ctx)}::uuid[]) and t.first order by k.opened_on desc, k.id limit 200`)
   const { subjectId } = ctx.account
-  const speaks: Speaks = (side, member) => side === 'applicant' || (member !== undefined && member === subjectId)
-  return { items: await presented(ctx, services, rows, speaks) }
+  const actsFor: ActsForSide = (side, member) => side === 'applicant' || (member !== undefined && member === subjectId)
+  return { items: await serializeCaseRows(ctx, services, rows, actsFor) }
 }
 
 /**
  * Loads the listed answers of the cases that have this procedure, are in one of these states and name these members. Omits cases that the
  * caller may not read.
  */
-export async function saidOfMembers(
+export async function listMemberCaseAnswers(
   ctx: Context,
   services: Keys,
   { procedure, states }: { procedure: string; states: readonly string[] },
@@ -348,15 +369,15 @@ export async function saidOfMembers(
   const rows = await ctx.query(sql<{ id: string; memberId: string; county: string; procedure: string; version: number }>`
     select k.id, t.person_id as "memberId", k.county, k.procedure, k.version from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
     where t.person_id = any(${memberIds}::uuid[]) and t.first and k.procedure = ${procedure} and k.state = any(${states}::text[])`)
-  const said = await listedIn(ctx, services, rows)
-  return rows.flatMap(({ id, memberId }) => (said.has(id) ? [{ id, memberId, said: said.get(id) ?? {} }] : []))
+  const answers = await loadListedAnswers(ctx, services, rows)
+  return rows.flatMap(({ id, memberId }) => (answers.has(id) ? [{ id, memberId, said: answers.get(id) ?? {} }] : []))
 }
 
 /** Returns the ids of the caller's 20 newest open cases. */
-export async function openCasesOf(ctx: Context): Promise<string[]> {
+export async function listOwnOpenCaseIds(ctx: Context): Promise<string[]> {
   const rows = await ctx.query(sql<{ id: string }>`
     select k.id from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
-    where t.person_id = any(${selves(ctx)}::uuid[]) and t.first and k.closed_on is null order by k.opened_on desc, k.id limit 20`)
+    where t.person_id = any(${callerIds(ctx)}::uuid[]) and t.first and k.closed_on is null order by k.opened_on desc, k.id limit 20`)
   return rows.map(({ id }) => id)
 }
 
@@ -364,7 +385,7 @@ export async function openCasesOf(ctx: Context): Promise<string[]> {
  * Returns the last four characters of the identity numbers in a person's applications. An attacker who has only the person's phone does not
  * know them.
  */
-export async function endsInCases(ctx: Context, { secrets }: Pick<Services, 'secrets'>, personId: string): Promise<string[]> {
+export async function listIdentitySuffixes(ctx: Context, { secrets }: Pick<Services, 'secrets'>, personId: string): Promise<string[]> {
   const rows = await ctx.query(sql<{ sealed: Buffer }>`
     select c.identity_sealed as sealed from cases.case k join cases.concerned c on c.county = k.county and c.case_id = k.id and c.identity_sealed is not null
     where k.applicant_id = ${personId} order by k.opened_on desc limit 50`)

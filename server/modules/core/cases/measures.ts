@@ -1,50 +1,52 @@
 /** Case statistics. Each case is counted once, at the office that received it, as `cases.<procedure>.<measure>`. */
 import type { z } from 'zod'
-import { agencyId, placesAll, placesWithin } from '#modules/directory/agencies'
+import { agencyId, selectAllPlaces, placesWithin } from '#modules/directory/agencies'
 import { type CaseMeasure, caseMeasureNames, systems } from '#contract/portal/measures'
 import type { SystemFigures } from '#contract/portal/overview'
-import { type Context, type Counted, type Node, type RawBuilder, sql } from '#platform'
-import { isHandled, isOffice, list, stepsAt } from '#procedures'
+import { type Context, type MeasureSource, type Node, type RawBuilder, sql } from '#platform'
+import { isHandled, isOffice, list, getAwaitedSteps } from '#procedures'
 import { findProcedure, procedures } from '#procedures/definitions'
 import { addMonths, dayOf } from '#rules'
-import { hadHand } from './search.ts'
+import { hasTurn } from './search.ts'
 
 /**
  * Labels of the counted procedures, by code. Excludes record-only procedures (such as pledges), voluntary ones, and confidential (`sealed`)
  * ones, which have their own statistics or none.
  */
-const counted = new Map(
+const countedProcedures = new Map(
   procedures
     .filter((defined) => isHandled(defined) && (defined.sealed ?? defined.voluntary) !== true)
     .map(({ code, words }) => [code, words]),
 )
 
 /** SQL equivalent of `kindOf` for case `k`. */
-export const itsKind = sql<string>`split_part(k.procedure, '.', 1)`
+export const caseKindSql = sql<string>`split_part(k.procedure, '.', 1)`
 
 /** SQL: true if case `k` is included in statistics. */
-export const isCounted = sql<boolean>`${itsKind} = any(${[...counted.keys()]}::text[])`
+export const isCounted = sql<boolean>`${caseKindSql} = any(${[...countedProcedures.keys()]}::text[])`
 
 /** The rows of the statistics. Every counted procedure belongs to one. */
-const lines = [
+const statisticsRows = [
   ...systems,
-  ...[...counted].flatMap(([code, words]) => (systems.some(({ kinds }) => kinds.includes(code)) ? [] : [{ code, words, kinds: [code] }])),
+  ...[...countedProcedures].flatMap(([code, words]) =>
+    systems.some(({ kinds }) => kinds.includes(code)) ? [] : [{ code, words, kinds: [code] }],
+  ),
 ]
 
-export const kindsOf = (system: string): readonly string[] => lines.find(({ code }) => code === system)?.kinds ?? []
+export const kindsOfSystem = (system: string): readonly string[] => statisticsRows.find(({ code }) => code === system)?.kinds ?? []
 
 /** Open states that need no user action, such as a publication that stays visible until its end date. */
-const atRest = procedures.flatMap((defined) =>
+const idleStates = procedures.flatMap((defined) =>
   Object.entries(defined.states).flatMap(([state, { end }]) => {
-    const isWaiting = stepsAt(defined, state).some(([, { by }]) => list(by).some((side) => defined.sides[side] !== 'machine'))
+    const isWaiting = getAwaitedSteps(defined, state).some(([, { by }]) => list(by).some((side) => defined.sides[side] !== 'machine'))
     return end !== undefined || isWaiting ? [] : [`${defined.code} ${state}`]
   }),
 )
 
-const isAwaited = sql<boolean>`${itsKind} || ' ' || k.state <> all(${atRest}::text[])`
+const needsAction = sql<boolean>`${caseKindSql} || ' ' || k.state <> all(${idleStates}::text[])`
 
 /** SQL: true if case `k` is open and needs a user action. */
-const isInHand = sql<boolean>`(k.closed_on is null and ${isAwaited})`
+const isInProgress = sql<boolean>`(k.closed_on is null and ${needsAction})`
 
 /** SQL: true if case `k` was open on or after this date. Indexes find these cases without reading earlier years. */
 const isRecent = (day: string) => sql<boolean>`(k.closed_on is null or k.closed_on >= ${day}::date)`
@@ -53,12 +55,12 @@ const isRecent = (day: string) => sql<boolean>`(k.closed_on is null or k.closed_
  * SQL: the condition on case `k` for each measure.
  * @param month such as `2026-03`
  */
-export function countedAs(month: string): Record<CaseMeasure, RawBuilder<unknown>> {
+export function measureConditions(month: string): Record<CaseMeasure, RawBuilder<unknown>> {
   const first = `${month}-01`
   const inMonth = (day: RawBuilder<unknown>) => sql`${day} >= ${first}::date and ${day} < ${addMonths(first, 1)}::date`
   return {
-    open: isInHand,
-    late: sql`${isInHand} and k.late`,
+    open: isInProgress,
+    late: sql`${isInProgress} and k.late`,
     opened: sql`${inMonth(sql`k.opened_on`)} and ${isRecent(first)}`,
     closed: inMonth(sql`k.closed_on`),
   }
@@ -75,49 +77,51 @@ export function isCountedFor(node: Node): RawBuilder<unknown> {
   const isOwn = sql`t.node_id = ${node.id} and t.first`
   // A county has few counted cases compared with a department's years of turns, so start from the cases. Above county level the reverse is
   // true.
-  if (!node.county.endsWith('00')) return sql`k.county = ${node.county} and ${hadHand(isOwn)}`
+  if (!node.county.endsWith('00')) return sql`k.county = ${node.county} and ${hasTurn(isOwn)}`
   return sql`(k.county, k.id) in (select t.county, t.case_id from cases.turn t where ${isOwn})`
 }
 
 /** Checks whether the procedure names this department as a side, as `event` names the emergency office. */
-export const isNamedBy = (node: Node, code: string): boolean =>
+export const isDepartmentOfProcedure = (node: Node, code: string): boolean =>
   Object.values(findProcedure(code)?.sides ?? {}).some(
     (side) => isOffice(side) && 'matter' in side && side.matter !== 'ANY' && node.id === agencyId(`${node.county}000000`, side.matter),
   )
 
-const nameOf = (measure: RawBuilder<unknown>) => sql`'cases.' || ${itsKind} || '.' || ${measure}`
+const measureKeySql = (measure: RawBuilder<unknown>) => sql`'cases.' || ${caseKindSql} || '.' || ${measure}`
 
 /**
  * Counts a department's cases that are open or were closed this month. Several departments share one case, so no rollup stores these
  * counts.
  */
-export async function countHandled(ctx: Context, department: Node): Promise<Record<string, number>> {
+export async function countDepartmentCases(ctx: Context, department: Node): Promise<Record<string, number>> {
   const month = dayOf(ctx.now).slice(0, 7)
-  const each = Object.entries(countedAs(month)).map(([name, holds]) => sql`(${sql.lit(name)}, ${holds})`)
+  const each = Object.entries(measureConditions(month)).map(([name, condition]) => sql`(${sql.lit(name)}, ${condition})`)
   const rows = await ctx.query(sql<{ measure: string; value: number }>`
-    select ${nameOf(sql`m.name`)} as measure, count(*)::int as value from cases.case k cross join lateral (values ${sql.join(each)}) m(name, holds)
+    select ${measureKeySql(sql`m.name`)} as measure, count(*)::int as value from cases.case k cross join lateral (values ${sql.join(each)}) m(name, holds)
     where ${isCountedFor(department)} and ${isCounted} and ${isRecent(`${month}-01`)} and m.holds group by 1`)
   return Object.fromEntries(rows.map(({ measure, value }) => [measure, value]))
 }
 
-const nothing = (): Record<CaseMeasure, number> => ({ open: 0, late: 0, opened: 0, closed: 0 })
+const zeroFigures = (): Record<CaseMeasure, number> => ({ open: 0, late: 0, opened: 0, closed: 0 })
 
 /** The measure keys of each procedure. */
-const keptAs = new Map([...counted.keys()].map((code) => [code, caseMeasureNames.map((name) => [name, `cases.${code}.${name}`] as const)]))
+const measureKeys = new Map(
+  [...countedProcedures.keys()].map((code) => [code, caseMeasureNames.map((name) => [name, `cases.${code}.${name}`] as const)]),
+)
 
 /** Sums the measures of one or more nodes into statistics rows. */
-export function figuresOf(places: readonly Readonly<Record<string, number>>[]): z.output<typeof SystemFigures>[] {
+export function sumCaseFigures(places: readonly Readonly<Record<string, number>>[]): z.output<typeof SystemFigures>[] {
   const sumOf = (kinds: readonly string[]) => {
-    const figures = nothing()
+    const figures = zeroFigures()
     for (const numbers of places)
-      for (const kind of kinds) for (const [name, key] of keptAs.get(kind) ?? []) figures[name] += numbers[key] ?? 0
+      for (const kind of kinds) for (const [name, key] of measureKeys.get(kind) ?? []) figures[name] += numbers[key] ?? 0
     return figures
   }
-  return lines.map(({ code, words, kinds }) => ({
+  return statisticsRows.map(({ code, words, kinds }) => ({
     code,
     words,
     figures: sumOf(kinds),
-    kinds: kinds.map((kind) => ({ code: kind, words: counted.get(kind) ?? words, figures: sumOf([kind]) })),
+    kinds: kinds.map((kind) => ({ code: kind, words: countedProcedures.get(kind) ?? words, figures: sumOf([kind]) })),
   }))
 }
 
@@ -125,33 +129,33 @@ export function figuresOf(places: readonly Readonly<Record<string, number>>[]): 
  * SQL: the counted cases `k` that match the condition, joined to their receiving nodes `p`. Nodes given in `among` are queried one by one,
  * because the planner would otherwise read every open case in the province.
  */
-const received = (among: RawBuilder<unknown> | undefined, which: RawBuilder<unknown>) =>
+const receivedCases = (among: RawBuilder<unknown> | undefined, condition: RawBuilder<unknown>) =>
   among === undefined
-    ? sql`cases.case k join (${placesAll}) p on p.id = k.received_by and ${isCounted} and ${which}`
-    : sql`(${among}) p(county, id) cross join lateral (select * from cases.case k where k.received_by = p.id and ${isCounted} and ${which} offset 0) k`
+    ? sql`cases.case k join (${selectAllPlaces}) p on p.id = k.received_by and ${isCounted} and ${condition}`
+    : sql`(${among}) p(county, id) cross join lateral (select * from cases.case k where k.received_by = p.id and ${isCounted} and ${condition} offset 0) k`
 
 /** SQL: the start of a date's month. Group by this and format afterwards, because formatting a month costs more than reading a case. */
-export const monthOf = (day: RawBuilder<unknown>) => sql`date_trunc('month', ${day}::timestamp)`
+export const monthStartSql = (day: RawBuilder<unknown>) => sql`date_trunc('month', ${day}::timestamp)`
 
-export const measures: readonly Counted[] = [
+export const measures: readonly MeasureSource[] = [
   {
     span: 'now',
     rows: (among) => sql`
-      select k.county, k.id as organisation_id, 'now' as period, ${nameOf(sql`m.name`)} as measure, k.value from (
-        select p.county, p.id, k.procedure, k.state, k.late, count(*) as value from ${received(among, sql`k.closed_on is null`)} group by 1, 2, 3, 4, 5) k
-      join (values ('open', false), ('late', true)) m(name, late) on k.late or not m.late where ${isAwaited}`,
+      select k.county, k.id as organisation_id, 'now' as period, ${measureKeySql(sql`m.name`)} as measure, k.value from (
+        select p.county, p.id, k.procedure, k.state, k.late, count(*) as value from ${receivedCases(among, sql`k.closed_on is null`)} group by 1, 2, 3, 4, 5) k
+      join (values ('open', false), ('late', true)) m(name, late) on k.late or not m.late where ${needsAction}`,
   },
   {
     span: 'month',
     rows: (among, since) => sql`
-      select k.county, k.id as organisation_id, to_char(m.month, 'YYYY-MM') as period, ${nameOf(sql`m.name`)} as measure, k.value from (
-        select p.county, p.id, ${itsKind} as procedure, ${monthOf(sql`k.opened_on`)} as opened, ${monthOf(sql`k.closed_on`)} as closed, count(*) as value
-        from ${received(among, isRecent(since))} group by 1, 2, 3, 4, 5) k
+      select k.county, k.id as organisation_id, to_char(m.month, 'YYYY-MM') as period, ${measureKeySql(sql`m.name`)} as measure, k.value from (
+        select p.county, p.id, ${caseKindSql} as procedure, ${monthStartSql(sql`k.opened_on`)} as opened, ${monthStartSql(sql`k.closed_on`)} as closed, count(*) as value
+        from ${receivedCases(among, isRecent(since))} group by 1, 2, 3, 4, 5) k
       cross join lateral (values ('opened', k.opened), ('closed', k.closed)) m(name, month) where m.month is not null`,
   },
 ]
 
 /** Returns the nodes at which these cases are counted, with the opening dates. */
-export const countedAt = (ctx: Context, caseIds: readonly string[]) =>
+export const listCountingNodes = (ctx: Context, caseIds: readonly string[]) =>
   ctx.query(sql<{ county: string; organisationId: string; since: string }>`
-    select distinct p.county, p.id as "organisationId", k.opened_on as since from ${received(undefined, sql`k.id = any(${caseIds}::uuid[])`)}`)
+    select distinct p.county, p.id as "organisationId", k.opened_on as since from ${receivedCases(undefined, sql`k.id = any(${caseIds}::uuid[])`)}`)

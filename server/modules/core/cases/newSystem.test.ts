@@ -28,8 +28,8 @@ afterAll(() => testApp.close())
 const read = (path: string) => readFileSync(new URL(`../../../../${path}`, import.meta.url), 'utf8')
 
 test('the example in the document matches the procedure definition', () => {
-  const [, shown] = /```ts\n([\s\S]*?)```/.exec(read('docs/new-system.md')) ?? []
-  expect(shown).toBe(read('procedures/governance/roomLoan.ts'))
+  const [, example] = /```ts\n([\s\S]*?)```/.exec(read('docs/new-system.md')) ?? []
+  expect(example).toBe(read('procedures/governance/roomLoan.ts'))
 })
 
 test('a member requests the room, the branch approves, and a PDF is issued', async () => {

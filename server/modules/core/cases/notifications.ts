@@ -1,11 +1,11 @@
 /** Notifies applicants of progress and officers of pending work. An officer gets one notification for all pending cases at the office. */
 import { holds, innerRoles, type Permission, type Role, roleNames } from '#contract/roles'
 import { addJob, type Context, type Event, deleteNotifications, notify, type Projection, Scope, sql, retractNotifications } from '#platform'
-import { isOffice, list, stepsAt } from '#procedures'
-import { lateIn, stillWaitedFor } from './workflow/overdue.ts'
-import { definitionOf } from './caseDetail.ts'
+import { isOffice, list, getAwaitedSteps } from '#procedures'
+import { overdueOfficesSql, formatStillWaiting } from './workflow/overdue.ts'
+import { getProcedureDefinition } from './caseDetail.ts'
 
-interface Moved {
+interface MovedCase {
   county: string
   id: string
   number: string
@@ -14,20 +14,20 @@ interface Moved {
   state: string
   /** The recipient: the applicant, else the assigned or named member, else the user who opened the case for an organisation. */
   accountId: string
-  tells: keyof typeof because
+  tells: keyof typeof reasons
   organisationId: string | null
   /** The number of entries before the case entered its current state. Distinguishes repeated visits to the same state. */
   arrived: number
 }
 
-const because = {
+const reasons = {
   applicant: { zh: '这是您申请的。', en: 'You applied for it.' },
   owner: { zh: '这件事由您负责。', en: 'You are to see to it.' },
   named: { zh: '这件事是给您办的。', en: 'It is about you.' },
   writer: { zh: '这是您写下的。', en: 'You wrote it down.' },
 }
 
-export const tellOffices: Projection = {
+export const caseNotificationsProjection: Projection = {
   name: 'cases.tell',
   listens: [
     'cases.case.',
@@ -39,10 +39,10 @@ export const tellOffices: Projection = {
   async apply(ctx, events) {
     // An agency or organisation has changed, so its pending cases may need another office (workflow/timeouts.ts).
     const changed = events.filter(({ type }) => !type.startsWith('cases.')).map(({ nodeId }) => nodeId)
-    for (const { type, path } of events) if (type === 'organisations.organisation.moved') await lookBelow(ctx, path)
-    if (changed.length > 0) await lookAgain(ctx, changed)
+    for (const { type, path } of events) if (type === 'organisations.organisation.moved') await recheckCasesBelow(ctx, path)
+    if (changed.length > 0) await recheckCasesAt(ctx, changed)
     const ids = [...new Set(events.filter(({ type }) => type.startsWith('cases.')).map(({ subjectId }) => subjectId))]
-    const moved = await ctx.query(sql<Moved>`
+    const moved = await ctx.query(sql<MovedCase>`
       select k.county, k.id, k.number, k.procedure, k.version, k.state, k.organisation_id, who.account_id, who.tells,
         (select coalesce(max(e.place), 0)::int from cases.entry e where e.county = k.county and e.case_id = k.id and e.state <> k.state) as arrived
       from cases.case k join lateral (
@@ -52,12 +52,12 @@ export const tellOffices: Projection = {
         union all select e.account_id, 'writer', 4 from cases.entry e where e.county = k.county and e.case_id = k.id and e.place = 1 and k.applicant_id is null
         order by n limit 1) who on who.account_id is not null
       where k.id = any(${ids}::uuid[]) and not k.packed`)
-    await tellApplicants(ctx, moved, events)
-    for (const event of events) if (event.type === 'cases.case.raised') await tellFollowers(ctx, event)
+    await notifyApplicants(ctx, moved, events)
+    for (const event of events) if (event.type === 'cases.case.raised') await notifyFollowers(ctx, event)
     const offices = await ctx.query(sql<{ nodeId: string }>`
       select distinct t.node_id from cases.case k join cases.turn t on t.county = k.county and t.case_id = k.id
       where k.id = any(${ids}::uuid[]) and t.node_id is not null`)
-    await tellWaiting(
+    await notifyOfficers(
       ctx,
       offices.map(({ nodeId }) => nodeId),
     )
@@ -67,7 +67,7 @@ export const tellOffices: Projection = {
 }
 
 /** Notifies applicants of progress, except for steps that they took themselves. */
-async function tellApplicants(ctx: Context, moved: readonly Moved[], events: readonly Event[]): Promise<void> {
+async function notifyApplicants(ctx: Context, moved: readonly MovedCase[], events: readonly Event[]): Promise<void> {
   const last = new Map(events.map((event) => [event.subjectId, event]))
   // The user has just acted, so their earlier notification is obsolete.
   await deleteNotifications(
@@ -77,25 +77,28 @@ async function tellApplicants(ctx: Context, moved: readonly Moved[], events: rea
   await notify(
     ctx,
     moved.flatMap(({ id, number, procedure, version, state, accountId, tells, organisationId, arrived }) => {
-      const { words, states, steps } = definitionOf(procedure, version)
+      const { words, states, steps } = getProcedureDefinition(procedure, version)
       const event = last.get(id)
       // A step that reflects a related case or issues a document is notified even though the state is unchanged.
       const followed = steps[String(event?.data['step'])]
       const isNews = followed?.to === 'same' && (followed.follows ?? followed.paper) !== undefined
-      const stands = isNews ? followed.words : states[state]?.words
-      if (stands === undefined || event?.accountId === accountId) return []
+      const statusLabel = isNews ? followed.words : states[state]?.words
+      if (statusLabel === undefined || event?.accountId === accountId) return []
       return [
         {
           accountId,
           kind: 'cases.moved',
-          title: { zh: `${words.zh}（尾号${number.slice(-4)}）：${stands.zh}`, en: `${words.en} (…${number.slice(-4)}): ${stands.en}` },
+          title: {
+            zh: `${words.zh}（尾号${number.slice(-4)}）：${statusLabel.zh}`,
+            en: `${words.en} (…${number.slice(-4)}): ${statusLabel.en}`,
+          },
           body:
             states[state]?.end !== undefined
               ? { zh: '已经办结，点开看结果。', en: 'It has ended: open it to see how.' }
-              : isTheirs(procedure, version, state)
+              : waitsForPerson(procedure, version, state)
                 ? { zh: '现在等您办理，点开就能办。', en: 'It waits for you: open it and go on.' }
                 : { zh: '点开看下一步由谁办、什么时候办完。', en: 'Open it to see who has it now and until when.' },
-          because: because[tells],
+          because: reasons[tells],
           href: tells === 'writer' ? `/cases/${id}?of=${organisationId}` : `/cases/${id}`,
           once: `cases.moved:${id}:${isNews ? event?.id : arrived}`,
           insteadOf: `cases.moved:${id}`,
@@ -106,32 +109,32 @@ async function tellApplicants(ctx: Context, moved: readonly Moved[], events: rea
 }
 
 /** Checks whether a case in this state waits for the applicant or a named member. */
-function isTheirs(procedure: string, version: number, state: string): boolean {
-  const defined = definitionOf(procedure, version)
-  return stepsAt(defined, state).some(([, { by }]) =>
+function waitsForPerson(procedure: string, version: number, state: string): boolean {
+  const defined = getProcedureDefinition(procedure, version)
+  return getAwaitedSteps(defined, state).some(([, { by }]) =>
     list(by).some((side) => defined.sides[side] !== 'machine' && !isOffice(defined.sides[side])),
   )
 }
 
 /** Roles that handle cases at their own node. */
-const working = roleNames.filter((role) => holds(role, 'take:case', true))
+const caseHandlingRoles = roleNames.filter((role) => holds(role, 'take:case', true))
 /** SQL: true if post `p` has such a role and is valid today. */
-const isAtWork = sql`p.role = any(${working}::text[]) and p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
-const mostCounted = 100
+const isActiveHandler = sql`p.role = any(${caseHandlingRoles}::text[]) and p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today())`
+const maxCounted = 100
 
 /** Notifies each officer at these offices of the number of cases they may act on. Omits cases from which separation of duties bars them. */
-async function tellWaiting(ctx: Context, nodeIds: readonly string[]): Promise<void> {
+async function notifyOfficers(ctx: Context, nodeIds: readonly string[]): Promise<void> {
   const keyOf = (nodeId: string, role: Role) => `cases.toHandle:${nodeId}:${role}`
   const [turns, holders] = await Promise.all([
     ctx.query(sql<{ nodeId: string; may: Permission; hands: string[]; count: number }>`
       select o.node_id, t.may, t.hands, count(*)::int as count from unnest(${nodeIds}::uuid[]) as o(node_id)
-      cross join lateral (select may, hands from cases.turn where node_id = o.node_id and done_on is null limit ${mostCounted}) t group by 1, 2, 3`),
+      cross join lateral (select may, hands from cases.turn where node_id = o.node_id and done_on is null limit ${maxCounted}) t group by 1, 2, 3`),
     ctx.query(sql<{ nodeId: string; accountId: string; subjectId: string | null; role: Role }>`
       select distinct p.node_id, a.id as account_id, a.subject_id, p.role from platform.post p join platform.account a on a.id = p.account_id
-      where p.node_id = any(${nodeIds}::uuid[]) and ${isAtWork}`),
+      where p.node_id = any(${nodeIds}::uuid[]) and ${isActiveHandler}`),
     retractNotifications(
       ctx,
-      nodeIds.flatMap((nodeId) => working.map((role) => keyOf(nodeId, role))),
+      nodeIds.flatMap((nodeId) => caseHandlingRoles.map((role) => keyOf(nodeId, role))),
     ),
   ])
   const at = Map.groupBy(turns, ({ nodeId }) => nodeId)
@@ -147,8 +150,8 @@ async function tellWaiting(ctx: Context, nodeIds: readonly string[]): Promise<vo
       accountId,
       kind: 'cases.toHandle',
       title: {
-        zh: `有办件等您办理：${count}${count === mostCounted ? '件以上' : '件'}`,
-        en: `Cases that wait for you: ${count}${count === mostCounted ? ' or more' : ''}`,
+        zh: `有办件等您办理：${count}${count === maxCounted ? '件以上' : '件'}`,
+        en: `Cases that wait for you: ${count}${count === maxCounted ? ' or more' : ''}`,
       },
       body: { zh: '最先到期的排在最前面。', en: 'The first due stands first.' },
       because: { zh: '您在这个单位办理办件。', en: 'You handle cases at this office.' },
@@ -159,16 +162,18 @@ async function tellWaiting(ctx: Context, nodeIds: readonly string[]): Promise<vo
 }
 
 /** Notifies the offices that follow a case of the overdue units. Replaces their previous notification about the case. */
-async function tellFollowers(ctx: Context, { id: eventId, county, subjectId: id }: Event): Promise<void> {
-  const followers = await ctx.query(sql<Pick<Moved, 'number' | 'procedure' | 'version' | 'accountId'> & { nodeId: string; late: string }>`
+async function notifyFollowers(ctx: Context, { id: eventId, county, subjectId: id }: Event): Promise<void> {
+  const followers = await ctx.query(sql<
+    Pick<MovedCase, 'number' | 'procedure' | 'version' | 'accountId'> & { nodeId: string; late: string }
+  >`
     select distinct on (p.account_id) k.number, k.procedure, k.version, p.account_id, t.node_id, l.late
-    from cases.case k join cases.turn t on t.county = k.county and t.case_id = k.id and t.follows join platform.post p on p.node_id = t.node_id, ${lateIn(ctx)} l
-    where k.county = ${county} and k.id = ${id} and l.late is not null and ${isAtWork}
+    from cases.case k join cases.turn t on t.county = k.county and t.case_id = k.id and t.follows join platform.post p on p.node_id = t.node_id, ${overdueOfficesSql(ctx)} l
+    where k.county = ${county} and k.id = ${id} and l.late is not null and ${isActiveHandler}
       and not exists (select from cases.turn o where o.county = k.county and o.case_id = k.id and o.node_id = t.node_id and o.done_on is null)`)
   await notify(
     ctx,
     followers.map(({ number, procedure, version, accountId, nodeId, late }) => {
-      const [{ words }, { zh, en }] = [definitionOf(procedure, version), stillWaitedFor(late)]
+      const [{ words }, { zh, en }] = [getProcedureDefinition(procedure, version), formatStillWaiting(late)]
       return {
         accountId,
         kind: 'cases.moved',
@@ -184,13 +189,13 @@ async function tellFollowers(ctx: Context, { id: eventId, county, subjectId: id 
 }
 
 /** Marks for rechecking the open cases of organisations that moved to another superior. */
-const lookBelow = (ctx: Context, path: string): Promise<unknown> =>
+const recheckCasesBelow = (ctx: Context, path: string): Promise<unknown> =>
   ctx.query(sql`
     update cases.case set look_on = platform.today()
     where closed_on is null and received_by in (select id from organisations.organisation o where ${new Scope(path).covers(sql`o.path`)})`)
 
 /** Schedules a recheck of the open cases pending at the changed nodes, or at agencies in the same areas. */
-async function lookAgain(ctx: Context, changed: readonly string[]): Promise<void> {
+async function recheckCasesAt(ctx: Context, changed: readonly string[]): Promise<void> {
   await ctx.query(sql`
     update cases.case k set look_on = platform.today() from cases.turn t
     where t.county = k.county and t.case_id = k.id and t.done_on is null and k.closed_on is null and t.node_id in (

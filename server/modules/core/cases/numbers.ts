@@ -9,44 +9,44 @@ import { dayOf } from '#rules'
 const firstLeased = 9_000_000
 const beyondLeased = 10_000_000
 /** Monthly limit per account, so that one user cannot exhaust the county's one million leasable numbers. */
-const mostLeasedByOne = 10_000
+const maxLeasedPerAccount = 10_000
 
-const numberOf = (county: string, day: string, digits: number): string =>
+const formatCaseNumber = (county: string, day: string, digits: number): string =>
   `${county}${day.slice(2, 4)}${day.slice(5, 7)}${String(digits).padStart(7, '0')}`
 
 /** Returns a random number outside the leased range. It may already be in use. */
-export const anyNumber = (county: string, day: string): string => numberOf(county, day, randomInt(firstLeased))
+export const randomCaseNumber = (county: string, day: string): string => formatCaseNumber(county, day, randomInt(firstLeased))
 
 /** Returns the keyed hashes used to store and look up a case's secret. */
-export const secretOf = ({ secrets }: Pick<Services, 'secrets'>, number: string, secret: string): Buffer[] =>
+export const hashCaseSecret = ({ secrets }: Pick<Services, 'secrets'>, number: string, secret: string): Buffer[] =>
   secrets.lookups('case', `${number} ${secret}`)
 
 /** Checks whether a case has this number. */
-const isBorne = async (ctx: Context, number: string): Promise<boolean> =>
+const isNumberTaken = async (ctx: Context, number: string): Promise<boolean> =>
   (await ctx.query(sql`select from cases.case where county = ${number.slice(0, 6)} and number = ${number}`)).length > 0
 
 /**
  * Generates an unused case number. With 20,000 cases in a county and month, about 22 need a second attempt. If two concurrent transactions
  * pick the same number, the second violates the unique constraint and is retried.
  */
-export async function drawNumber(ctx: Context, county: string, day: string, draw = () => randomInt(firstLeased)): Promise<string> {
+export async function generateCaseNumber(ctx: Context, county: string, day: string, draw = () => randomInt(firstLeased)): Promise<string> {
   for (;;) {
-    const number = numberOf(county, day, draw())
-    if (!(await isBorne(ctx, number))) return number
+    const number = formatCaseNumber(county, day, draw())
+    if (!(await isNumberTaken(ctx, number))) return number
   }
 }
 
 /** Checks that no case or slip has this leased number, and locks the number until the transaction ends. */
-export async function isUnused(ctx: Context, number: string): Promise<boolean> {
-  const [, borne, slips] = await Promise.all([
+export async function isLeasedNumberUnused(ctx: Context, number: string): Promise<boolean> {
+  const [, taken, slips] = await Promise.all([
     advisoryLock(ctx, `number ${number}`),
-    isBorne(ctx, number),
+    isNumberTaken(ctx, number),
     ctx.query(sql`select from cases.slip where county = ${number.slice(0, 6)} and number = ${number}`),
   ])
-  return !borne && slips.length === 0
+  return !taken && slips.length === 0
 }
 
-interface Range {
+interface NumberRange {
   first: string
   count: number
 }
@@ -55,31 +55,31 @@ interface Range {
  * Leases the next range of numbers for this county and month. Repeating an id returns the same range.
  * @throws DomainError ID_TAKEN, or WRONG_STATE if no numbers are left
  */
-export async function putLease(ctx: Context, { id: nodeId, county }: Node, id: string, count: number): Promise<Range> {
+export async function putLease(ctx: Context, { id: nodeId, county }: Node, id: string, count: number): Promise<NumberRange> {
   const today = dayOf(ctx.now)
-  const [least, most] = [numberOf(county, today, firstLeased), numberOf(county, today, beyondLeased - 1)]
+  const [least, most] = [formatCaseNumber(county, today, firstLeased), formatCaseNumber(county, today, beyondLeased - 1)]
   const ofMonth = sql`county = ${county} and first between ${least} and ${most}`
-  const [, before, last, { own }] = await Promise.all([
+  const [, existing, last, { own }] = await Promise.all([
     advisoryLock(ctx, `leases ${county}`),
-    ctx.find(sql<Range & { nodeId: string; accountId: string }>`
+    ctx.find(sql<NumberRange & { nodeId: string; accountId: string }>`
       select first, count, node_id, account_id from cases.lease where county = ${county} and id = ${id}`),
-    ctx.find(sql<Range>`select first, count from cases.lease where ${ofMonth} order by first desc limit 1`),
+    ctx.find(sql<NumberRange>`select first, count from cases.lease where ${ofMonth} order by first desc limit 1`),
     ctx.get(sql<{ own: number }>`
       select coalesce(sum(count), 0)::int as own from cases.lease where ${ofMonth} and account_id = ${ctx.account.id}`),
   ])
-  if (before !== undefined) {
-    if (before.nodeId !== nodeId || before.accountId !== ctx.account.id || before.count !== count) throw new DomainError('ID_TAKEN')
-    return { first: before.first, count }
+  if (existing !== undefined) {
+    if (existing.nodeId !== nodeId || existing.accountId !== ctx.account.id || existing.count !== count) throw new DomainError('ID_TAKEN')
+    return { first: existing.first, count }
   }
   const digits = last === undefined ? firstLeased : Number(last.first.slice(10)) + last.count
-  if (digits + count > beyondLeased || own + count > mostLeasedByOne) {
+  if (digits + count > beyondLeased || own + count > maxLeasedPerAccount) {
     const sentence = {
       zh: '本月可以预领的编号已经领完。照常收件，编号在送达时给出。',
       en: 'No more numbers can be leased this month. Go on taking cases; each is numbered when it arrives.',
     }
     throw new DomainError('WRONG_STATE', { sentence })
   }
-  const first = numberOf(county, today, digits)
+  const first = formatCaseNumber(county, today, digits)
   await ctx.query(sql`
     insert into cases.lease (county, id, node_id, account_id, first, count, at)
     values (${county}, ${id}, ${nodeId}, ${ctx.account.id}, ${first}, ${count}, ${ctx.now})`)
@@ -90,8 +90,8 @@ export async function putLease(ctx: Context, { id: nodeId, county }: Node, id: s
  * Returns the time at which this number was leased to this office.
  * @throws DomainError INVALID if it was not leased to this office
  */
-export async function leasedAt(ctx: Context, node: Pick<Node, 'id'>, number: string): Promise<Date> {
-  const lease = await ctx.find(sql<Range & { nodeId: string; at: string }>`
+export async function getLeaseTime(ctx: Context, node: Pick<Node, 'id'>, number: string): Promise<Date> {
+  const lease = await ctx.find(sql<NumberRange & { nodeId: string; at: string }>`
     select first, count, node_id, at from cases.lease where county = ${number.slice(0, 6)} and first <= ${number} order by first desc limit 1`)
   if (lease?.nodeId === node.id && BigInt(number) < BigInt(lease.first) + BigInt(lease.count)) return new Date(lease.at)
   throw validationError(

@@ -3,38 +3,46 @@ import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import type { openMyCase } from '#contract/core/cases'
 import type { BodyOf } from '#contract/operation'
-import { locate } from '#modules/directory/organisations'
+import { withGeographicCounty } from '#modules/directory/organisations'
 import { type Context, DomainError, type Node, type Services, sql, validationError, advisoryLock } from '#platform'
 import { assertServed, findPlaces, findServedArea } from '#modules/directory/agencies'
-import { memberOf, rosterOf } from '#modules/directory/members'
-import { keptIn } from '#modules/directory/persons'
+import { findMemberInCounty, rosterOf } from '#modules/directory/members'
+import { addPersonCounty } from '#modules/directory/persons'
 import {
   after,
   type Answers,
   belongsTo,
   type CompiledCondition,
-  chosenIn,
+  getChosenRecords,
   type Form,
-  filled,
-  given,
+  withDerivedAnswers,
+  pickVisibleAnswers,
   isOffice,
   isOfOrganisation,
-  type Life,
-  membersIn,
-  peopleIn,
-  stateOf,
+  type CaseHistory,
+  getMemberAnswers,
+  getPersonAnswers,
+  getCaseState,
 } from '#procedures'
 import { dayOf } from '#rules'
-import { newKey } from './storage/answers.ts'
-import { refuseUnlessLocal } from './community.ts'
-import { consequencesOf } from './workflow/stepHooks.ts'
-import { addEntries, move, setConcerned } from './workflow/applyStep.ts'
-import { refuseAmiss, refuseAwayFromCounter } from './workflow/validateStep.ts'
-import { drawNumber, secretOf } from './numbers.ts'
-import { casesOfPerson } from './otherCases.ts'
-import { refuseUnlisted } from './publicCases.ts'
-import { memberOn } from './workflow/parties.ts'
-import { type EntryRow, latest, lifeOf, officesOf, readCaseDetail, type Stored, type CaseDetail } from './caseDetail.ts'
+import { createCaseKey } from './storage/answers.ts'
+import { assertLocalLeader } from './community.ts'
+import { findStepHooks } from './workflow/stepHooks.ts'
+import { addEntries, applyStep, saveConcernedPeople } from './workflow/applyStep.ts'
+import { assertValidAnswers, assertNoCounterOnlyFields } from './workflow/validateStep.ts'
+import { generateCaseNumber, hashCaseSecret } from './numbers.ts'
+import { findCasesOfPerson } from './otherCases.ts'
+import { assertValidChoicesAndFiles } from './publicCases.ts'
+import { findMemberOnSide } from './workflow/parties.ts'
+import {
+  type EntryRow,
+  latestAnswers,
+  toCaseHistory,
+  resolveOffices,
+  readCaseDetail,
+  type StoredCase,
+  type CaseDetail,
+} from './caseDetail.ts'
 import { findProcedure } from '#procedures/definitions'
 
 type Opening = BodyOf<typeof openMyCase>
@@ -43,7 +51,7 @@ type Opening = BodyOf<typeof openMyCase>
  * Returns the definition of the requested procedure.
  * @throws DomainError INVALID if it is unknown or confidential (`sealed`)
  */
-export function definedIn({ procedure, version }: Pick<Opening, 'procedure' | 'version'>) {
+export function getRequestedProcedure({ procedure, version }: Pick<Opening, 'procedure' | 'version'>) {
   const defined = findProcedure(procedure, version)
   if (defined !== undefined && defined.sealed !== true) return defined
   throw validationError(
@@ -58,14 +66,14 @@ export function definedIn({ procedure, version }: Pick<Opening, 'procedure' | 'v
  * Validates the answers, and returns the procedure with its opening form.
  * @throws DomainError INVALID naming the invalid field
  */
-export function formOf({ answers, ...opening }: Opening) {
-  const defined = definedIn(opening)
+export function validateOpeningForm({ answers, ...opening }: Opening) {
+  const defined = getRequestedProcedure(opening)
   const form = defined.forms[defined.opens.form] ?? {}
-  refuseAmiss(defined, '', form, answers)
+  assertValidAnswers(defined, '', form, answers)
   return { defined, form }
 }
 
-interface New {
+interface NewCase {
   id: string
   /** The side that opens the case, as named in the definition. */
   side: string
@@ -83,48 +91,62 @@ interface New {
  * Validates an application and creates its case.
  * @throws DomainError INVALID naming the invalid field, NO_OFFICE, NOT_ON_ROSTER, ID_TAKEN
  */
-export async function open(ctx: Context, services: Services, { opening, ...about }: New & { opening: Opening }): Promise<CaseDetail> {
-  const defined = definedIn(opening)
+export async function createCase(
+  ctx: Context,
+  services: Services,
+  { opening, ...newCase }: NewCase & { opening: Opening },
+): Promise<CaseDetail> {
+  const defined = getRequestedProcedure(opening)
   const form = defined.forms[defined.opens.form] ?? {}
-  const { organisation, at } = about
+  const { organisation, at } = newCase
   const today = dayOf(ctx.now)
-  refuseAmiss(defined, about.side, form, opening.answers, today)
+  assertValidAnswers(defined, newCase.side, form, opening.answers, today)
   if (belongsTo(defined) === 'place' && opening.areaCode !== undefined)
     assertServed(await findServedArea(ctx), opening.areaCode, 'NO_OFFICE')
-  if (at === null) refuseAwayFromCounter(form, opening.answers)
-  if (organisation !== null && defined.local === true) await refuseUnlessLocal(ctx, organisation)
-  if (organisation !== null) await refuseStrangers(ctx, organisation, form, opening.answers)
-  await refuseUnlisted(ctx, services, form, opening.answers, {}, organisation?.id)
-  await refuseSecond(ctx, services, { ...about, defined, openedOn: today }, opening.answers)
-  if (defined.once === 'at a time') await refuseBeside(ctx, defined, organisation, opening.answers)
-  const brought = await consequencesOf(ctx, defined.code)?.opens?.(
+  if (at === null) assertNoCounterOnlyFields(form, opening.answers)
+  if (organisation !== null && defined.local === true) await assertLocalLeader(ctx, organisation)
+  if (organisation !== null) await assertMembersOnRoster(ctx, organisation, form, opening.answers)
+  await assertValidChoicesAndFiles(ctx, services, form, opening.answers, {}, organisation?.id)
+  await assertOncePerYear(ctx, services, { ...newCase, defined, openedOn: today }, opening.answers)
+  if (defined.once === 'at a time') await assertOneOpenAtATime(ctx, defined, organisation, opening.answers)
+  const hookAnswers = await findStepHooks(ctx, defined.code)?.opens?.(
     ctx,
     services,
     { defined, organisation, areaCode: opening.areaCode, atOffice: at !== null, on: today },
-    given(form, opening.answers),
+    pickVisibleAnswers(form, opening.answers),
   )
-  const answers = filled(form, opening.answers, today, brought)
+  const answers = withDerivedAnswers(form, opening.answers, today, hookAnswers)
   const accountId = ctx.caller.account?.id ?? null
   const byName = organisation === null ? null : ctx.account.name
   const now = ctx.now.toISOString()
-  const first = { id: randomUUID(), step: 'open', side: about.side, nodeId: at?.id ?? null, accountId, byName, on: today, at: now, answers }
-  const whole = await begin(ctx, services, { ...about, defined, areaCode: opening.areaCode, secret: opening.secret, rows: [first] })
-  ctx.audit({ operation: at === null ? 'cases.openMyCase' : 'cases.openCase', county: whole.county, subjectId: whole.id, rows: 1 })
-  return whole
+  const first = {
+    id: randomUUID(),
+    step: 'open',
+    side: newCase.side,
+    nodeId: at?.id ?? null,
+    accountId,
+    byName,
+    on: today,
+    at: now,
+    answers,
+  }
+  const detail = await insertCase(ctx, services, { ...newCase, defined, areaCode: opening.areaCode, secret: opening.secret, rows: [first] })
+  ctx.audit({ operation: at === null ? 'cases.openMyCase' : 'cases.openCase', county: detail.county, subjectId: detail.id, rows: 1 })
+  return detail
 }
 
 /**
  * Enforces `once: 'year'`, per identity number in the form or, if there is none, per applicant. A lock serialises concurrent requests.
  * @throws DomainError INVALID
  */
-export async function refuseSecond(
+export async function assertOncePerYear(
   ctx: Context,
   { secrets }: Pick<Services, 'secrets'>,
   { id, defined, applicantId, openedOn }: Pick<CaseDetail, 'id' | 'defined' | 'applicantId' | 'openedOn'>,
   answers: Answers,
 ): Promise<void> {
   const { code, once, states } = defined
-  const [named] = peopleIn(answers)
+  const [named] = getPersonAnswers(answers)
   if (once !== 'year' || (named === undefined && applicantId === null)) return
   const withdrawn = Object.keys(states).filter((state) => states[state]?.end === 'withdrawn')
   const year = openedOn.slice(0, 4)
@@ -132,15 +154,15 @@ export async function refuseSecond(
     const [field, { identityNumber }] = named
     await advisoryLock(ctx, `once ${code} ${secrets.lookup('identity', identityNumber).toString('hex')}`)
     const thisYear = sql`k.procedure = ${code} and k.id <> ${id} and extract(year from k.opened_on) = ${year}::int and k.state <> all(${withdrawn}::text[])`
-    if ((await casesOfPerson(ctx, sql`${secrets.lookups('identity', identityNumber)}::bytea[]`, thisYear)).length === 0) return
+    if ((await findCasesOfPerson(ctx, sql`${secrets.lookups('identity', identityNumber)}::bytea[]`, thisYear)).length === 0) return
     const zh = '一年只能申请一次，这个身份证号今年已经申请过。'
     throw validationError('INVALID', `body.answers.${field}`, zh, 'Once a year, and this year somebody with this number has applied.')
   }
   await advisoryLock(ctx, `once ${code} ${applicantId}`)
-  const before = await ctx.find(sql<{ number: string }>`
+  const existing = await ctx.find(sql<{ number: string }>`
     select number from cases.case where applicant_id = ${applicantId} and procedure = ${code} and opened_on >= ${`${year}-01-01`} and state <> all(${withdrawn}::text[])`)
-  if (before === undefined) return
-  const end = before.number.slice(-4)
+  if (existing === undefined) return
+  const end = existing.number.slice(-4)
   throw validationError(
     'INVALID',
     'body.procedure',
@@ -150,46 +172,51 @@ export async function refuseSecond(
 }
 
 /** @throws DomainError INVALID if this organisation, or the named member, already has such an open case about the same selected item */
-async function refuseBeside(ctx: Context, { code, words, states }: CaseDetail['defined'], organisation: Node | null, answers: Answers) {
-  const [[field, about] = []] = chosenIn(answers)
-  const whose = organisation?.id ?? membersIn(answers)[0]?.[1].memberId
-  if (about === undefined || whose === undefined) return
-  await advisoryLock(ctx, `once ${code} ${whose}`)
+async function assertOneOpenAtATime(
+  ctx: Context,
+  { code, words, states }: CaseDetail['defined'],
+  organisation: Node | null,
+  answers: Answers,
+) {
+  const [[field, about] = []] = getChosenRecords(answers)
+  const ownerId = organisation?.id ?? getMemberAnswers(answers)[0]?.[1].memberId
+  if (about === undefined || ownerId === undefined) return
+  await advisoryLock(ctx, `once ${code} ${ownerId}`)
   const other = await ctx.find(sql<{ number: string; state: string }>`
     select number, state from cases.case k where about_id = ${about.entryId} and procedure = ${code} and closed_on is null
-      and (organisation_id = ${whose} or exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.person_id = ${whose})) limit 1`)
+      and (organisation_id = ${ownerId} or exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.person_id = ${ownerId})) limit 1`)
   if (other === undefined) return
-  const [end, stands = words] = [other.number.slice(-4), states[other.state]?.words]
+  const [end, stateLabel = words] = [other.number.slice(-4), states[other.state]?.words]
   throw validationError(
     'INVALID',
     `body.answers.${field}`,
-    `在${about.name}已经有一件“${words.zh}”（尾号${end}，${stands.zh}）。等它结束了再写新的。`,
-    `There is one with ${about.name} already (…${end}: ${stands.en}). Write a new one once that has ended.`,
+    `在${about.name}已经有一件“${words.zh}”（尾号${end}，${stateLabel.zh}）。等它结束了再写新的。`,
+    `There is one with ${about.name} already (…${end}: ${stateLabel.en}). Write a new one once that has ended.`,
   )
 }
 
 /** A step that was taken before the case was created here. */
-export type Past = Omit<EntryRow, 'state'>
+export type PastStep = Omit<EntryRow, 'state'>
 
-interface Lived {
+interface CaseWithHistory {
   id: string
   /** The owner of the case, or the office that opened it for an area. Null if the case belongs to a selected item. */
   organisation: Node | null
   procedure: string
-  rows: readonly Past[]
+  rows: readonly PastStep[]
   /** The area code, for a case that belongs to an area. */
   areaCode?: string | undefined
 }
 
 /** Creates a case from an existing list of steps. The first step is the opening. */
-export const openWithPast = (
+export const createCaseWithHistory = (
   ctx: Context,
   services: Services,
-  { id, organisation, procedure, rows, areaCode }: Lived,
+  { id, organisation, procedure, rows, areaCode }: CaseWithHistory,
 ): Promise<CaseDetail> => {
   const defined = findProcedure(procedure)
   if (defined === undefined) throw new Error(`no procedure ${procedure}`)
-  return begin(ctx, services, {
+  return insertCase(ctx, services, {
     id,
     side: rows[0]?.side ?? '',
     applicantId: null,
@@ -203,22 +230,22 @@ export const openWithPast = (
 }
 
 /** Creates a follow-up case with the same applicant, counter and receipt secret as an existing case. */
-export async function openFrom(
+export async function createFollowUpCase(
   ctx: Context,
   services: Services,
   { county, id: fromId, applicantId, areaCode, rows: [first] }: CaseDetail,
-  { id, defined, rows }: Pick<Beginning, 'id' | 'defined' | 'rows'>,
+  { id, defined, rows }: Pick<CaseInsert, 'id' | 'defined' | 'rows'>,
 ): Promise<CaseDetail> {
   const [at = null] = first?.nodeId ? await findPlaces(ctx, [first.nodeId]) : []
   const { sealed } = await ctx.get(
     sql<{ sealed: Buffer | null }>`select secret_sealed as sealed from cases.case where county = ${county} and id = ${fromId}`,
   )
   const secret = sealed === null ? undefined : services.secrets.open(sealed).split(' ')[1]
-  return begin(ctx, services, { id, side: first?.side ?? '', applicantId, at, organisation: null, defined, areaCode, secret, rows })
+  return insertCase(ctx, services, { id, side: first?.side ?? '', applicantId, at, organisation: null, defined, areaCode, secret, rows })
 }
 
 /** Builds the error for a matter that is decided at a level above the served area. */
-export const decidedAbove = (): DomainError =>
+export const decidedAboveError = (): DomainError =>
   validationError(
     'NO_OFFICE',
     'body.procedure',
@@ -226,24 +253,24 @@ export const decidedAbove = (): DomainError =>
     'This is decided at a level above the area that the platform serves. Apply at the service hall of that level, or call 12345.',
   )
 
-interface Beginning extends New {
+interface CaseInsert extends NewCase {
   defined: CaseDetail['defined']
   areaCode: string | undefined
   secret: string | undefined
-  rows: readonly Past[]
+  rows: readonly PastStep[]
 }
 
-async function begin(
+async function insertCase(
   ctx: Context,
   services: Services,
-  { id, side, applicantId, at, organisation, defined, areaCode: place, secret, rows: past, number: leased }: Beginning,
+  { id, side, applicantId, at, organisation, defined, areaCode: place, secret, rows: past, number: leased }: CaseInsert,
 ): Promise<CaseDetail> {
-  const answers = latest(defined, past)
-  const [[, about] = []] = chosenIn(answers)
+  const answers = latestAnswers(defined, past)
+  const [[, about] = []] = getChosenRecords(answers)
   const [chosen] = belongsTo(defined) === 'chosen' && about !== undefined ? await findPlaces(ctx, [about.organisationId]) : []
   const owner = organisation ?? chosen
   // Community cases are stored in the county where the community lies. Other cases are stored with the organisation's members.
-  const own = owner !== undefined && defined.local === true ? await locate(ctx, owner) : owner
+  const own = owner !== undefined && defined.local === true ? await withGeographicCounty(ctx, owner) : owner
   const areaCode = own === undefined ? place : `${own.county}000000`
   if (areaCode === undefined)
     throw validationError('INVALID', 'body.areaCode', '请选择住在哪个乡镇、哪个村。', 'Choose the township or village.')
@@ -251,22 +278,22 @@ async function begin(
   const organisationId = organisation?.id ?? null
   const openedOn = past[0]?.on ?? dayOf(ctx.now)
   const [offices, number] = await Promise.all([
-    officesOf(ctx, defined, { areaCode, organisationId }, answers),
-    leased ?? drawNumber(ctx, county, openedOn),
+    resolveOffices(ctx, defined, { areaCode, organisationId }, answers),
+    leased ?? generateCaseNumber(ctx, county, openedOn),
   ])
   const missing = Object.entries(defined.sides).flatMap(([name, office]) =>
     isOffice(office) && !('whose' in office || 'ifAny' in office) && !offices.has(name) ? [office] : [],
   )
   if (offices.size > 0 && missing.some((office) => 'level' in office && ['PREFECTURE', 'PROVINCE'].includes(office.level)))
-    throw decidedAbove()
+    throw decidedAboveError()
   if (missing.length > 0) {
     const zh = '这个地方还没有办这件事的单位。请选到您所在的乡镇或村。'
     throw validationError('NO_OFFICE', 'body.areaCode', zh, 'No office does this there. Choose your township or village.')
   }
-  const { key, sealed } = newKey(services)
+  const { key, sealed } = createCaseKey(services)
   const { code, version } = defined
   const [received] = offices.values()
-  const stored: Stored = {
+  const stored: StoredCase = {
     county,
     id,
     number,
@@ -282,20 +309,20 @@ async function begin(
   }
   // A step without a node is attributed to the office on its side.
   const acted = past.map((row) => ({ at: ctx.now.toISOString(), ...row, nodeId: row.nodeId ?? offices.get(row.side)?.id ?? null }))
-  const rows = lived(defined, acted, county)
-  const whole = { ...stored, defined, key, rows, life: lifeOf(defined, rows, county), offices }
-  const [secretHash = null] = secret === undefined ? [] : secretOf(services, number, secret)
+  const rows = replaySteps(defined, acted, county)
+  const detail = { ...stored, defined, key, rows, life: toCaseHistory(defined, rows, county), offices }
+  const [secretHash = null] = secret === undefined ? [] : hashCaseSecret(services, number, secret)
   const involved = [
     ...past.slice(1).map((row) => ({ office: offices.get(row.side), as: row.side })),
     ...[at ?? organisation, received].map((office) => ({ office, as: side })),
   ]
-  const looking = [...new Map(involved.flatMap(({ office, as }) => (office ? [[office.id, { ...office, as }]] : []))).values()]
-  const named = Object.keys(defined.sides).flatMap((name) => memberOn(whole, name)?.memberId ?? [])
+  const readers = [...new Map(involved.flatMap(({ office, as }) => (office ? [[office.id, { ...office, as }]] : []))).values()]
+  const named = Object.keys(defined.sides).flatMap((name) => findMemberOnSide(detail, name)?.memberId ?? [])
   await Promise.all([
     ctx.query(sql`
       insert into cases.case (county, id, number, procedure, version, state, area_code, organisation_id, received_by, applicant_id, opened_on, key_sealed,
         secret_sealed, secret_hash)
-      values (${county}, ${id}, ${number}, ${code}, ${version}, ${stateOf(whole.life)}, ${areaCode}, ${organisationId}, ${stored.receivedBy}, ${applicantId}, ${openedOn}, ${sealed},
+      values (${county}, ${id}, ${number}, ${code}, ${version}, ${getCaseState(detail.life)}, ${areaCode}, ${organisationId}, ${stored.receivedBy}, ${applicantId}, ${openedOn}, ${sealed},
         ${secretHash === null ? null : services.secrets.seal(`${number} ${secret}`)}, ${secretHash})`),
     // Completed turns grant read access to the applicant, named members, the counter, the owner, the receiving office and offices in
     // earlier steps.
@@ -303,25 +330,25 @@ async function begin(
       insert into cases.turn (county, id, case_id, side, node_id, path, person_id, since, done_on)
       select ${county}, gen_random_uuid(), ${id}, t.side, t.node_id, t.path, t.person_id, ${openedOn}, ${openedOn} from (
         select side, node_id, path, null::uuid as person_id
-        from unnest(${looking.map(({ as }) => as)}::text[], ${looking.map((office) => office.id)}::uuid[], ${looking.map(({ path }) => path)}::text[]) as n(side, node_id, path)
+        from unnest(${readers.map(({ as }) => as)}::text[], ${readers.map((office) => office.id)}::uuid[], ${readers.map(({ path }) => path)}::text[]) as n(side, node_id, path)
         union all select ${side}, null, null, unnest(${[...named, ...(applicantId === null ? [] : [applicantId])]}::uuid[])) t`),
     addEntries(ctx, { county, id, key }, 0, rows),
-    setConcerned(ctx, services, stored, whole.life.answers),
-    ...(applicantId === null ? [] : [keptIn(ctx, applicantId, county)]),
+    saveConcernedPeople(ctx, services, stored, detail.life.answers),
+    ...(applicantId === null ? [] : [addPersonCounty(ctx, applicantId, county)]),
   ])
-  return move(ctx, services, whole, null, true)
+  return applyStep(ctx, services, detail, null, true)
 }
 
 /** Replays the steps to compute the state after each one. */
-function lived(defined: CaseDetail['defined'], past: readonly Past[], at: string): EntryRow[] {
-  let life: Life = { entries: [], answers: {}, at }
+function replaySteps(defined: CaseDetail['defined'], past: readonly PastStep[], at: string): EntryRow[] {
+  let life: CaseHistory = { entries: [], answers: {}, at }
   return past.map((row) => {
     const act = { step: row.step, side: row.side, who: row.accountId ?? '', on: row.on }
     life =
       row.step === 'open'
         ? { ...life, answers: row.answers, entries: [{ ...act, state: defined.opens.state }] }
         : after(defined, life, act, row.answers)
-    return { ...row, state: stateOf(life) }
+    return { ...row, state: getCaseState(life) }
   })
 }
 
@@ -329,17 +356,17 @@ function lived(defined: CaseDetail['defined'], past: readonly Past[], at: string
  * Checks that every member named in the answers belongs to the organisation.
  * @throws DomainError NOT_ON_ROSTER
  */
-export async function refuseStrangers(
+export async function assertMembersOnRoster(
   ctx: Context,
   organisation: Pick<Node, 'county' | 'id' | 'path'>,
   form: Form<CompiledCondition>,
   answers: Answers,
 ): Promise<void> {
-  const named = membersIn(answers)
+  const named = getMemberAnswers(answers)
   const roster = named.length === 0 ? [] : await rosterOf(ctx, organisation)
   for (const [field, { memberId, name }] of named) {
     if (roster.some((member) => member.memberId === memberId && member.name === name)) continue
-    const filed = form[field]?.onFile === true ? await memberOf(ctx, organisation.county, memberId) : undefined
+    const filed = form[field]?.onFile === true ? await findMemberInCounty(ctx, organisation.county, memberId) : undefined
     if (filed?.organisationId === organisation.id && filed.name === name) continue
     const zh = '这不是本支部的党员，请从名单中选择。'
     throw validationError('NOT_ON_ROSTER', `body.answers.${field}`, zh, 'This is not a member of the branch; choose one from the list.')
@@ -351,21 +378,21 @@ export async function refuseStrangers(
  * across counties. An advisory lock does that, and the lookup starts after the lock is acquired.
  * @throws DomainError ID_TAKEN if a different case has this id
  */
-export async function openedBefore(
+export async function findReplayedCase(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
   { id, applicantId, opening }: { id: string; applicantId: string | null; opening: Opening },
 ): Promise<CaseDetail | undefined> {
-  const [, before] = await Promise.all([
+  const [, existing] = await Promise.all([
     advisoryLock(ctx, `case ${id}`),
     ctx.find(sql<{ applicantId: string | null; seen: boolean }>`
       select applicant_id, cases.sees(county, id) as seen from cases.case where id = ${id}`),
   ])
-  if (before === undefined) return undefined
-  if (!before.seen || before.applicantId !== applicantId) throw new DomainError('ID_TAKEN')
-  const whole = await readCaseDetail(ctx, services, sql`k.id = ${id}`)
-  const form = whole.defined.forms[whole.defined.opens.form] ?? {}
-  const isSame = isDeepStrictEqual(given(form, opening.answers), given(form, whole.rows[0]?.answers ?? {}))
-  if (whole.procedure !== opening.procedure || !isSame) throw new DomainError('ID_TAKEN')
-  return whole
+  if (existing === undefined) return undefined
+  if (!existing.seen || existing.applicantId !== applicantId) throw new DomainError('ID_TAKEN')
+  const detail = await readCaseDetail(ctx, services, sql`k.id = ${id}`)
+  const form = detail.defined.forms[detail.defined.opens.form] ?? {}
+  const isSame = isDeepStrictEqual(pickVisibleAnswers(form, opening.answers), pickVisibleAnswers(form, detail.rows[0]?.answers ?? {}))
+  if (detail.procedure !== opening.procedure || !isSame) throw new DomainError('ID_TAKEN')
+  return detail
 }

@@ -2,20 +2,20 @@
  * Decides which procedures an organisation or agency may open itself. Listing and opening use the same check, so users are offered only
  * what they may open.
  */
-import { areaOf } from '#modules/directory/agencies'
+import { getAgencyAreaCode } from '#modules/directory/agencies'
 import { holds, isAgency } from '#contract/roles'
 import type { Context, Node } from '#platform'
 import { isOffice, isOfOrganisation, list, permissionOf } from '#procedures'
-import { proceduresOf } from '#procedures/definitions'
-import { isLocal } from './community.ts'
-import { consequencesOf } from './workflow/stepHooks.ts'
-import { officesOf, type CaseDetail } from './caseDetail.ts'
+import { proceduresForRole } from '#procedures/definitions'
+import { isLocalLeader } from './community.ts'
+import { findStepHooks } from './workflow/stepHooks.ts'
+import { resolveOffices, type CaseDetail } from './caseDetail.ts'
 
 /**
  * Finds the side on which the caller may open this procedure at the node.
  * @param areaCode the case's area; undefined for a case that belongs to an organisation
  */
-export async function openingSide(
+export async function findOpeningSide(
   ctx: Context,
   node: Node,
   defined: CaseDetail['defined'],
@@ -28,18 +28,18 @@ export async function openingSide(
     return isOffice(office) && holds(ctx.post.role, permissionOf(office), ctx.post.node.id === node.id)
   })
   if (allowed.length === 0 || areaCode === undefined) return allowed[0]
-  const answering = await officesOf(ctx, defined, { areaCode, organisationId: null }, {})
-  return allowed.find((name) => answering.get(name)?.id === node.id)
+  const offices = await resolveOffices(ctx, defined, { areaCode, organisationId: null }, {})
+  return allowed.find((name) => offices.get(name)?.id === node.id)
 }
 
 /** Lists the codes of the procedures that the caller may open at the node. */
 export async function listOpenable(ctx: Context, node: Node): Promise<string[]> {
-  const [area, leads] = isAgency(node) ? [await areaOf(ctx, node.id), false] : [undefined, await isLocal(ctx, node)]
+  const [area, leads] = isAgency(node) ? [await getAgencyAreaCode(ctx, node.id), false] : [undefined, await isLocalLeader(ctx, node)]
   const codes: string[] = []
-  for (const defined of proceduresOf(ctx.post.role)) {
+  for (const defined of proceduresForRole(ctx.post.role)) {
     if (defined.sealed === true || (defined.local === true && !leads)) continue
-    if ((await openingSide(ctx, node, defined, isOfOrganisation(defined) ? undefined : area)) === undefined) continue
-    if ((await consequencesOf(ctx, defined.code)?.isOffered?.(ctx, node)) !== false) codes.push(defined.code)
+    if ((await findOpeningSide(ctx, node, defined, isOfOrganisation(defined) ? undefined : area)) === undefined) continue
+    if ((await findStepHooks(ctx, defined.code)?.isOffered?.(ctx, node)) !== false) codes.push(defined.code)
   }
   return codes
 }

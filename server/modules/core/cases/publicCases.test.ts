@@ -27,9 +27,9 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-const at = () => ({ organisationId: testApp.node(village).id, caseId })
-const step = (name: string, seen: number, answers = {}) => ({
-  params: { ...at(), entryId: randomUUID() },
+const caseParams = () => ({ organisationId: testApp.node(village).id, caseId })
+const stepRequest = (name: string, seen: number, answers = {}) => ({
+  params: { ...caseParams(), entryId: randomUUID() },
   body: { step: name, seen, answers },
 })
 const titles = async (who: Person, query: object = {}) => (await who.call(listShown, { query })).items.map(({ name }) => name)
@@ -53,8 +53,8 @@ test('a disclosure becomes public only after a second person approves it', async
     ...signed,
     until: addDays(dayOf(new Date()), 30),
   }
-  await recorder.call(contract.openCase, { params: at(), body: { procedure: 'disclosure', version: 1, answers } })
-  const theirs = { params: { ...at(), caseId: randomUUID() }, body: { procedure: 'disclosure', version: 1, answers } }
+  await recorder.call(contract.openCase, { params: caseParams(), body: { procedure: 'disclosure', version: 1, answers } })
+  const theirs = { params: { ...caseParams(), caseId: randomUUID() }, body: { procedure: 'disclosure', version: 1, answers } }
   expect(await secretary.refusal(contract.openCase, theirs), 'a file of somebody else').toMatchObject({
     fields: [{ path: 'body.answers.files' }],
   })
@@ -65,9 +65,9 @@ test('a disclosure becomes public only after a second person approves it', async
   expect((await secretary.call(listMyTasks)).items).toMatchObject([
     { title: { zh: '党务、村（居）务、财务公开：待审核' }, note: { zh: '三季度集体收支 · 财务', en: '三季度集体收支 · Accounts' } },
   ])
-  await secretary.call(contract.takeStep, step('sendBack', 1, { fault: '少写了一笔' }))
-  await recorder.call(contract.takeStep, step('correct', 2, answers))
-  await secretary.call(contract.takeStep, step('publish', 3, { clean: true }))
+  await secretary.call(contract.takeStep, stepRequest('sendBack', 1, { fault: '少写了一笔' }))
+  await recorder.call(contract.takeStep, stepRequest('correct', 2, answers))
+  await secretary.call(contract.takeStep, stepRequest('publish', 3, { clean: true }))
   expect((await read(testApp.stranger)).status).toBe(200)
   expect(await titles(testApp.stranger)).toEqual(['三季度集体收支'])
   expect(await titles(testApp.stranger, { county: '532530', procedure: 'disclosure' })).toEqual(['三季度集体收支'])
@@ -83,7 +83,7 @@ test('a disclosure becomes public only after a second person approves it', async
 
 test("a disclosure appears only on its own village's notice screen", async () => {
   await testApp.inside((ctx) =>
-    ctx.query(sql`update organisations.organisation set area_code = '532530102201' where id = ${at().organisationId}`),
+    ctx.query(sql`update organisations.organisation set area_code = '532530102201' where id = ${caseParams().organisationId}`),
   )
   expect(await titles(testApp.stranger, { postedAt: '532530102201' })).toEqual(['三季度集体收支'])
   expect(await titles(testApp.stranger, { postedAt: '532530102202' })).toEqual([])
@@ -105,7 +105,7 @@ test("any user can ask about a disclosure, and the publisher's answer is shown w
   expect(await resident.call(contract.openMyCase, ask({ about, question }))).toMatchObject({ waitsFor: [{ name: { zh: village } }] })
   expect((await recorder.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('对公开事项提问：待答复')
   expect(await titles(testApp.stranger, { about: caseId }), 'not yet answered').toEqual([])
-  const answered = step('answer', 1, { answer: '镇里的补助，收据在村委会。', others: false })
+  const answered = stepRequest('answer', 1, { answer: '镇里的补助，收据在村委会。', others: false })
   await recorder.call(contract.takeStep, { ...answered, params: { ...answered.params, caseId: questionId } })
   const { items } = await testApp.stranger.call(listShown, { query: { about: caseId } })
   expect(items).toMatchObject([{ said: { question, answer: '镇里的补助，收据在村委会。' } }])
@@ -115,7 +115,7 @@ test("any user can ask about a disclosure, and the publisher's answer is shown w
 test('an out-of-range date or a malformed file id is rejected with the name of the field', async () => {
   const put = (answers: Record<string, unknown>) =>
     recorder.refusal(contract.openCase, {
-      params: { ...at(), caseId: randomUUID() },
+      params: { ...caseParams(), caseId: randomUUID() },
       body: { procedure: 'disclosure', version: 1, answers },
     })
   const right = { title: '灯', kind: 'VILLAGE', text: '路灯修好了', ...signed, until: '2027-03-01' }
@@ -129,47 +129,48 @@ test('an answer that names other people is visible only to the asker', async () 
   const id = randomUUID()
   const answers = { about: { entryId: caseId, name, organisationId }, question: '老王家领了多少？' }
   await resident.call(contract.openMyCase, { params: { caseId: id }, body: { procedure: 'open-question', version: 1, answers } })
-  const answered = step('answer', 1, { answer: '他家按规定领的。', others: true })
+  const answered = stepRequest('answer', 1, { answer: '他家按规定领的。', others: true })
   await recorder.call(contract.takeStep, { ...answered, params: { ...answered.params, caseId: id } })
   expect((await testApp.stranger.refusal(getShown, { params: { caseId: id } })).status).toBe(404)
   expect(await resident.call(contract.getMyCase, { params: { caseId: id } })).toMatchObject({ end: 'done' })
 })
 
 test('a retracted disclosure and its questions are hidden while it awaits correction', async () => {
-  expect(await recorder.call(contract.takeStep, step('takeBack', 4, { reason: '数字有误' }))).toMatchObject({ state: 'TAKEN_BACK' })
+  expect(await recorder.call(contract.takeStep, stepRequest('takeBack', 4, { reason: '数字有误' }))).toMatchObject({ state: 'TAKEN_BACK' })
   expect(await titles(testApp.stranger, { procedure: 'disclosure' })).toEqual([])
   for (const gone of [caseId, questionId])
     expect((await testApp.stranger.refusal(getShown, { params: { caseId: gone } })).status, 'nor is what was asked about it').toBe(404)
   expect(await titles(testApp.stranger, { about: caseId })).toEqual([])
 })
 
-const rule = { title: '换灯', kind: 'VILLAGE', text: '三组换了两盏灯', ...signed, until: addDays(dayOf(new Date()), 30) }
+const lampDisclosure = { title: '换灯', kind: 'VILLAGE', text: '三组换了两盏灯', ...signed, until: addDays(dayOf(new Date()), 30) }
 const other = { organisationId: '', caseId: randomUUID() }
-const stepIn = (name: string, seen: number, answers = {}) => ({
+const otherStepRequest = (name: string, seen: number, answers = {}) => ({
   params: { ...other, organisationId: testApp.node(village).id, entryId: randomUUID() },
   body: { step: name, seen, answers },
 })
 
 test('the author is notified of each return, and correcting the disclosure removes the notification', async () => {
-  const told = async () => {
+  const countReturnNotices = async () => {
     await testApp.catchUp()
     return (await recorder.call(listNotifications)).items.filter(({ title }) => title.zh.includes('：待修改')).length
   }
   const params = { ...other, organisationId: testApp.node(village).id }
-  await recorder.call(contract.openCase, { params, body: { procedure: 'disclosure', version: 1, answers: rule } })
-  const before = await told()
+  await recorder.call(contract.openCase, { params, body: { procedure: 'disclosure', version: 1, answers: lampDisclosure } })
+  const before = await countReturnNotices()
   for (const seen of [1, 3]) {
-    await secretary.call(contract.takeStep, stepIn('sendBack', seen, { fault: '哪两盏？' }))
-    expect(await told()).toBe(before + 1)
-    await recorder.call(contract.takeStep, stepIn('correct', seen + 1, rule))
-    expect(await told()).toBe(before)
+    await secretary.call(contract.takeStep, otherStepRequest('sendBack', seen, { fault: '哪两盏？' }))
+    expect(await countReturnNotices()).toBe(before + 1)
+    await recorder.call(contract.takeStep, otherStepRequest('correct', seen + 1, lampDisclosure))
+    expect(await countReturnNotices()).toBe(before)
   }
 })
 
 test('a blank reason and an end date in the past are rejected', async () => {
-  const refused = async (who: Person, asked: ReturnType<typeof stepIn>) => (await who.refusal(contract.takeStep, asked)).fields[0]?.path
-  expect(await refused(secretary, stepIn('sendBack', 5, { fault: ' \n ' }))).toBe('body.answers.fault')
-  const body = { procedure: 'disclosure', version: 1, answers: { ...rule, until: '2025-12-31' } }
+  const refused = async (who: Person, request: ReturnType<typeof otherStepRequest>) =>
+    (await who.refusal(contract.takeStep, request)).fields[0]?.path
+  expect(await refused(secretary, otherStepRequest('sendBack', 5, { fault: ' \n ' }))).toBe('body.answers.fault')
+  const body = { procedure: 'disclosure', version: 1, answers: { ...lampDisclosure, until: '2025-12-31' } }
   const params = { organisationId: testApp.node(village).id, caseId: randomUUID() }
   expect((await recorder.refusal(contract.openCase, { params, body })).fields[0]?.path).toBe('body.answers.until')
 })
@@ -184,6 +185,6 @@ test('the pending cases of a dissolved branch move to its superior', async () =>
   })
   await testApp.catchUp()
   await runJobToEnd(testApp.app, 'cases.keepTime')
-  const stands = (await above.waiting()).map((title) => title.split('：')[1])
-  expect(new Set(stands)).toEqual(new Set(['收回改正中', '待审核']))
+  const states = (await above.waiting()).map((title) => title.split('：')[1])
+  expect(new Set(states)).toEqual(new Set(['收回改正中', '待审核']))
 })

@@ -6,15 +6,15 @@ import { agenciesAbove, agencyId, findPlaces, placeName, searchAgencies } from '
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, isAgency } from '#contract/roles'
 import type * as contract from '#contract/core/publicCases'
-import { standingNotices } from '#modules/core/exchange'
+import { activeNotices } from '#modules/core/exchange'
 import { searchOrganisations, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
-import { type Context, DomainError, isId, leaveToOffice, pageBy, Scope, type Services, sql, validationError } from '#platform'
+import { type Context, DomainError, isId, exemptFromQuota, pageBy, Scope, type Services, sql, validationError } from '#platform'
 import {
   type Answers,
-  calledIn,
+  getCaseTitle,
   type CompiledCondition,
   type Field,
-  filesIn,
+  getAttachedFiles,
   type Form,
   isChosen,
   isOffice,
@@ -24,17 +24,17 @@ import {
   type Procedure,
 } from '#procedures'
 import { findProcedure, procedures } from '#procedures/definitions'
-import { findOffered, listOffered } from '#modules/directory/registers'
+import { findSelectableEntry, listSelectableEntries } from '#modules/directory/registers'
 import { addDays, formatDay } from '#rules'
-import { isOfPlace } from './community.ts'
+import { belongsToLocalArea } from './community.ts'
 import { choicesHook } from './choiceProviders.ts'
-import { definitionOf, latest, readCaseDetail } from './caseDetail.ts'
-import { decode, listedIn } from './list.ts'
+import { getProcedureDefinition, latestAnswers, readCaseDetail } from './caseDetail.ts'
+import { decodeDateCursor, loadListedAnswers } from './list.ts'
 
 type Keys = Pick<Services, 'secrets'>
-type Shown = ReturnsOf<typeof contract.listShown>['items'][number]
+type PublicCase = ReturnsOf<typeof contract.listShown>['items'][number]
 
-interface Row {
+interface PublicCaseRow {
   id: string
   county: string
   procedure: string
@@ -49,7 +49,7 @@ interface Row {
 }
 
 /** SQL: true if case `k` is published to the caller. A case about another case is hidden when that one is retracted. */
-export const isShown = sql`starts_with(coalesce(current_setting('app.scope', true), ''), k.shown_below)
+export const isPublishedToCaller = sql`starts_with(coalesce(current_setting('app.scope', true), ''), k.shown_below)
   and not exists (select from cases.case a where a.id = k.about_id and a.shown_below is null)`
 const columns = sql`k.id, k.county, k.procedure, k.version, k.state, k.received_by as "organisationId", ${placeName(sql`k.received_by`)} as "organisationName", k.shown_on as "on", k.due_on as until, null as title`
 
@@ -57,10 +57,10 @@ const notice = { code: 'released-notice', words: { zh: '公示', en: 'Public not
 const noticeColumns = sql`n.id, n.county, ${notice.code}::text as procedure, 1 as version, '' as state, n.organisation_id, ${placeName(sql`n.organisation_id`)} as "organisationName", n.from_on as "on", n.until_on as until, n.title`
 
 /** Returns the codes of the county, its prefecture and the province. */
-export const countiesAbove = (county: string): string[] => [county, `${county.slice(0, 4)}00`, `${county.slice(0, 2)}0000`]
+export const countyAndAncestors = (county: string): string[] => [county, `${county.slice(0, 4)}00`, `${county.slice(0, 2)}0000`]
 
 /** Filters answers for public readers. Keeps people's names, and removes their personal numbers and all internal forms. */
-function told(defined: Procedure<CompiledCondition>, answers: Answers): Answers {
+function publicAnswers(defined: Procedure<CompiledCondition>, answers: Answers): Answers {
   const open = Object.entries(defined.forms).flatMap(([name, form]) => (defined.inner?.includes(name) === true ? [] : Object.entries(form)))
   const types = new Map(open.map(([key, { type }]) => [key, type]))
   return Object.fromEntries(
@@ -72,27 +72,27 @@ function told(defined: Procedure<CompiledCondition>, answers: Answers): Answers 
   )
 }
 
-function present({ state, title, ...row }: Row, answers: Answers): Shown {
-  const { county: _county, ...shown } = row
-  if (title !== null) return { ...shown, words: notice.words, column: notice.words, state: notice.state, name: title, said: {} }
-  const defined = definitionOf(row.procedure, row.version)
+function serializePublicCase({ state, title, ...row }: PublicCaseRow, answers: Answers): PublicCase {
+  const { county: _county, ...publicCase } = row
+  if (title !== null) return { ...publicCase, words: notice.words, column: notice.words, state: notice.state, name: title, said: {} }
+  const defined = getProcedureDefinition(row.procedure, row.version)
   const listed = new Set(Object.values(defined.forms).flatMap((form) => Object.keys(form).filter((key) => form[key]?.listed === true)))
-  const said = Object.fromEntries(Object.entries(told(defined, answers)).filter(([key]) => listed.has(key)))
+  const values = Object.fromEntries(Object.entries(publicAnswers(defined, answers)).filter(([key]) => listed.has(key)))
   const [column = defined.words] = Object.values(defined.forms).flatMap((form) =>
-    Object.entries(form).flatMap(([key, { type, options }]) => (type === 'one of' ? (options?.[String(said[key])] ?? []) : [])),
+    Object.entries(form).flatMap(([key, { type, options }]) => (type === 'one of' ? (options?.[String(values[key])] ?? []) : [])),
   )
   return {
-    ...shown,
+    ...publicCase,
     words: defined.words,
     column,
     state: defined.states[state]?.words ?? defined.words,
-    name: calledIn(defined, said),
-    said,
+    name: getCaseTitle(defined, values),
+    said: values,
   }
 }
 
 /** Procedures in the main public list. Cases about another published case are listed with that case instead. */
-const onTheirOwn = procedures.flatMap(({ code, forms, opens }) =>
+const standaloneProcedures = procedures.flatMap(({ code, forms, opens }) =>
   Object.values(forms[opens.form] ?? {}).some(({ among }) => among !== undefined && 'shown' in among) ? [] : [code],
 )
 
@@ -100,54 +100,56 @@ const onTheirOwn = procedures.flatMap(({ code, forms, opens }) =>
  * SQL: true if case `k` is fully public and comes from this area or one above it. The result does not depend on the user signed in on a
  * public screen.
  */
-const isPostedAt = (area: string) => sql`k.shown_below = '' and k.county = any(${countiesAbove(area.slice(0, 6))}::text[]) and not exists (
+const isPostedAt = (
+  area: string,
+) => sql`k.shown_below = '' and k.county = any(${countyAndAncestors(area.slice(0, 6))}::text[]) and not exists (
   select from (select area_code from organisations.organisation where id = k.received_by union all select area_code from agencies.agency where id = k.received_by) p
   where p.area_code not like '%000000' and p.area_code not in (${area}, ${`${area.slice(0, 9)}000`}))`
 
-const rowsShown = (
+const queryPublicCases = (
   ctx: Context,
   { procedure, county, area, postedAt, about, cursor, limit }: QueryOf<typeof contract.listShown>,
-): Promise<Row[]> => {
-  const [day, id] = cursor === undefined ? [] : decode(cursor)
+): Promise<PublicCaseRow[]> => {
+  const [day, id] = cursor === undefined ? [] : decodeDateCursor(cursor)
   const around = county ?? postedAt?.slice(0, 6)
-  return ctx.query(sql<Row>`
+  return ctx.query(sql<PublicCaseRow>`
     (select ${columns} from cases.case k
-    where ${isShown} and k.procedure = any(${procedure !== undefined ? [procedure] : about === undefined ? onTheirOwn : procedures.map(({ code }) => code)}::text[])
-      and ${county === undefined ? sql`true` : sql`(k.shown_below <> '' or k.county = any(${countiesAbove(county)}::text[]))`}
-      and ${area === undefined ? sql`true` : isOfPlace(area)}
+    where ${isPublishedToCaller} and k.procedure = any(${procedure !== undefined ? [procedure] : about === undefined ? standaloneProcedures : procedures.map(({ code }) => code)}::text[])
+      and ${county === undefined ? sql`true` : sql`(k.shown_below <> '' or k.county = any(${countyAndAncestors(county)}::text[]))`}
+      and ${area === undefined ? sql`true` : belongsToLocalArea(area)}
       and ${postedAt === undefined ? sql`true` : isPostedAt(postedAt)}
       and ${about === undefined ? sql`true` : sql`k.about_id = ${about}`}
       and ${day === undefined ? sql`true` : sql`(k.shown_on, k.id) < (${day}::date, ${id}::uuid)`}
     order by k.shown_on desc, k.id desc limit ${limit + 1})
-    union all select ${noticeColumns} from ${standingNotices} n
+    union all select ${noticeColumns} from ${activeNotices} n
     where ${(procedure ?? area ?? about) === undefined}
-      and ${around === undefined ? sql`true` : sql`n.county = any(${countiesAbove(around)}::text[])`}
+      and ${around === undefined ? sql`true` : sql`n.county = any(${countyAndAncestors(around)}::text[])`}
       and ${day === undefined ? sql`true` : sql`(n.from_on, n.id) < (${day}::date, ${id}::uuid)`}
     order by "on" desc, id desc limit ${limit + 1}`)
 }
 
 /** Returns the ids of the newest cases published to the caller. */
-export const shownTo = async (ctx: Context, query: { limit: number; county?: string }): Promise<string[]> =>
-  (await rowsShown(ctx, query)).slice(0, query.limit).map(({ id }) => id)
+export const listPublicCaseIds = async (ctx: Context, query: { limit: number; county?: string }): Promise<string[]> =>
+  (await queryPublicCases(ctx, query)).slice(0, query.limit).map(({ id }) => id)
 
 /** Lists the cases and notices published to the caller, newest first. */
-export async function listShown(
+export async function listPublicCases(
   ctx: Context,
   services: Keys,
   query: QueryOf<typeof contract.listShown>,
 ): Promise<ReturnsOf<typeof contract.listShown>> {
-  const rows = await rowsShown(ctx, query)
+  const rows = await queryPublicCases(ctx, query)
   const { items, next } = pageBy(rows, query.limit, (last) => `${last.on}~${last.id}`)
-  const said = await listedIn(
+  const values = await loadListedAnswers(
     ctx,
     services,
     items.filter(({ title }) => title === null),
   )
-  return { items: items.map((row) => present(row, said.get(row.id) ?? {})), next }
+  return { items: items.map((row) => serializePublicCase(row, values.get(row.id) ?? {})), next }
 }
 
 /** Lists the procedures that can be opened about a published case of this procedure. */
-const leadsFrom = ({ caller: { post } }: Context, code: string): ReturnsOf<typeof contract.getShown>['leads'] =>
+const listFollowUpProcedures = ({ caller: { post } }: Context, code: string): ReturnsOf<typeof contract.getShown>['leads'] =>
   procedures.flatMap((defined) => {
     const { forms, opens, sides, invites: words = defined.words, area = 'services' } = defined
     const [field] = Object.entries(forms[opens.form] ?? {}).find(([, { among }]) => among && 'shown' in among && among.shown === code) ?? []
@@ -158,36 +160,37 @@ const leadsFrom = ({ caller: { post } }: Context, code: string): ReturnsOf<typeo
   })
 
 /** @throws DomainError NOT_FOUND if the case is not published to the caller */
-export async function getShown(ctx: Context, services: Keys, id: string): Promise<ReturnsOf<typeof contract.getShown>> {
-  const { text, ...row } = await ctx.get(sql<Row & { text: string | null }>`
-    select ${columns}, null as text from cases.case k where k.id = ${id} and ${isShown}
-    union all select ${noticeColumns}, n.text from ${standingNotices} n where n.id = ${id} limit 1`)
-  if (text !== null) return { ...present(row, {}), text, forms: {}, leads: [] }
+export async function getPublicCase(ctx: Context, services: Keys, id: string): Promise<ReturnsOf<typeof contract.getShown>> {
+  const { text, ...row } = await ctx.get(sql<PublicCaseRow & { text: string | null }>`
+    select ${columns}, null as text from cases.case k where k.id = ${id} and ${isPublishedToCaller}
+    union all select ${noticeColumns}, n.text from ${activeNotices} n where n.id = ${id} limit 1`)
+  if (text !== null) return { ...serializePublicCase(row, {}), text, forms: {}, leads: [] }
   const { defined, rows } = await readCaseDetail(ctx, services, sql`k.county = ${row.county} and k.id = ${id}`)
-  const answers = latest(defined, rows)
-  const shown = present(row, answers)
-  const open = told(defined, answers)
-  const forms = Object.entries(defined.forms).map(([name, form]) => [name, answersTo(form, open)] as const)
+  const answers = latestAnswers(defined, rows)
+  const publicCase = serializePublicCase(row, answers)
+  const open = publicAnswers(defined, answers)
+  const forms = Object.entries(defined.forms).map(([name, form]) => [name, pickFormAnswers(form, open)] as const)
   return {
-    ...shown,
-    forms: Object.fromEntries(forms.filter(([, said]) => Object.keys(said).length > 0)),
-    leads: leadsFrom(ctx, defined.code),
+    ...publicCase,
+    forms: Object.fromEntries(forms.filter(([, values]) => Object.keys(values).length > 0)),
+    leads: listFollowUpProcedures(ctx, defined.code),
   }
 }
 
-const answersTo = (form: Form<CompiledCondition>, answers: Answers): Answers =>
+const pickFormAnswers = (form: Form<CompiledCondition>, answers: Answers): Answers =>
   Object.fromEntries(Object.entries(answers).filter(([key]) => Object.hasOwn(form, key)))
 
-const fieldIn = (code: string, key: string): Field<CompiledCondition> | undefined =>
+const findField = (code: string, key: string): Field<CompiledCondition> | undefined =>
   Object.values(findProcedure(code)?.forms ?? {}).flatMap((form) => form[key] ?? [])[0]
 
 /** Builds a filter for register entries that name the caller in the given field, such as their own shifts. */
-const namingIn = (ctx: Context, { naming: key }: { naming?: string }) => (key === undefined ? undefined : { key, name: ctx.account.name })
+const callerNameFilter = (ctx: Context, { naming: key }: { naming?: string }) =>
+  key === undefined ? undefined : { key, name: ctx.account.name }
 
 type Choice = ReturnsOf<typeof contract.listChoices>['items'][number]
 
 /** Lists the node of the caller's post, its descendants and its ancestors. */
-async function listNear(ctx: Context, q = ''): Promise<Choice[]> {
+async function listRelatedNodes(ctx: Context, q = ''): Promise<Choice[]> {
   const { post } = ctx.caller
   if (post === null) return []
   const { path } = post.node
@@ -210,7 +213,7 @@ async function listNear(ctx: Context, q = ''): Promise<Choice[]> {
 }
 
 /** Finds an active node by id, if it is the caller's node, a descendant or an ancestor. */
-async function findNear(ctx: Context, id: string): Promise<Pick<Choice, 'name' | 'organisationId'> | undefined> {
+async function findRelatedNode(ctx: Context, id: string): Promise<Pick<Choice, 'name' | 'organisationId'> | undefined> {
   const own = ctx.caller.post?.node.path
   const [place] = await findPlaces(ctx, [id])
   const isNear = place !== undefined && own !== undefined && (place.path.startsWith(own) || own.startsWith(place.path))
@@ -218,20 +221,20 @@ async function findNear(ctx: Context, id: string): Promise<Pick<Choice, 'name' |
 }
 
 /** Returns the distinct items selected in the given fields. */
-function answeredTo(keys: readonly string[], answers: Answers): Choice[] {
+function selectedChoices(keys: readonly string[], answers: Answers): Choice[] {
   const chosen = keys.map((key) => answers[key]).filter(isChosen)
   return [...new Map(chosen.map((one) => [one.entryId, { ...one, organisationName: '' }])).values()]
 }
 
 /** Returns the organisation that owns the case, or else the node of the caller's post. */
-const askedFrom = async (ctx: Context, organisationId: string | null) =>
+const findSearchOrigin = async (ctx: Context, organisationId: string | null) =>
   organisationId === null ? ctx.caller.post?.node : (await findPlaces(ctx, [organisationId]))[0]
 
 /**
  * Finds the station of the area in the caller's latest application, unless the caller works at an agency. Bookings record only a county, so
  * they rank last.
  */
-async function homeOf(ctx: Context) {
+async function findHomeStation(ctx: Context) {
   if (ctx.caller.post !== null && isAgency(ctx.caller.post.node)) return undefined
   const last = await ctx.find(sql<{ areaCode: string }>`
     select area_code from cases.case where applicant_id = ${ctx.account.personId} and organisation_id is null
@@ -249,19 +252,19 @@ export async function listChoices(
   { code, field }: { code: string; field: string },
   { county = ctx.caller.post?.node.county, q, caseId }: QueryOf<typeof contract.listChoices>,
 ): Promise<ReturnsOf<typeof contract.listChoices>> {
-  const { among } = fieldIn(code, field) ?? {}
+  const { among } = findField(code, field) ?? {}
   if (among === undefined) throw new DomainError('NOT_FOUND')
-  const counties = county === undefined ? undefined : countiesAbove(county)
+  const counties = county === undefined ? undefined : countyAndAncestors(county)
   if ('register' in among) {
     const { id, path } = ctx.caller.post?.node ?? {}
-    const home = among.register === 'stations' ? await homeOf(ctx) : undefined
-    const around = home === undefined ? counties : countiesAbove(home.county)
+    const home = among.register === 'stations' ? await findHomeStation(ctx) : undefined
+    const around = home === undefined ? counties : countyAndAncestors(home.county)
     // The caller's location is unknown, so they must search for a station by name.
     if (among.register === 'stations' && (around ?? q) === undefined) return { items: [] }
-    const naming = namingIn(ctx, among)
+    const naming = callerNameFilter(ctx, among)
     if (naming !== undefined && id === undefined) return { items: [] }
     return {
-      items: await listOffered(ctx, among.register, {
+      items: await listSelectableEntries(ctx, among.register, {
         counties: q !== undefined && (among.anywhere ?? home) !== undefined ? undefined : around,
         q,
         near: home?.path ?? path,
@@ -271,14 +274,14 @@ export async function listChoices(
     }
   }
   if ('found' in among || 'answered' in among) {
-    const whole = caseId === undefined ? undefined : await readCaseDetail(ctx, services, sql`k.id = ${caseId} and k.procedure = ${code}`)
+    const detail = caseId === undefined ? undefined : await readCaseDetail(ctx, services, sql`k.id = ${caseId} and k.procedure = ${code}`)
     if ('answered' in among)
-      return { items: answeredTo(among.answered, whole?.life.answers ?? {}).filter(({ name }) => name.includes(q ?? '')) }
-    const from = await askedFrom(ctx, whole?.organisationId ?? null)
-    return { items: (await ctx.hooks.find(choicesHook, among.found)?.(ctx, { from, answers: whole?.life.answers, q }, services)) ?? [] }
+      return { items: selectedChoices(among.answered, detail?.life.answers ?? {}).filter(({ name }) => name.includes(q ?? '')) }
+    const from = await findSearchOrigin(ctx, detail?.organisationId ?? null)
+    return { items: (await ctx.hooks.find(choicesHook, among.found)?.(ctx, { from, answers: detail?.life.answers, q }, services)) ?? [] }
   }
-  if ('places' in among) return { items: await listNear(ctx, q) }
-  const { items } = await listShown(ctx, services, { procedure: among.shown, county, limit: 100 })
+  if ('places' in among) return { items: await listRelatedNodes(ctx, q) }
+  const { items } = await listPublicCases(ctx, services, { procedure: among.shown, county, limit: 100 })
   const found = items.map(({ id: entryId, name, organisationId, organisationName }) => ({
     entryId,
     name,
@@ -297,22 +300,26 @@ async function findChoice(
   organisationId: string | null,
   before: Answers,
 ) {
-  if ('answered' in among) return answeredTo(among.answered, before).find(({ entryId }) => entryId === id)
-  if ('register' in among) return findOffered(ctx, among.register, id, namingIn(ctx, among))
-  if ('places' in among) return findNear(ctx, id)
+  if ('answered' in among) return selectedChoices(among.answered, before).find(({ entryId }) => entryId === id)
+  if ('register' in among) return findSelectableEntry(ctx, among.register, id, callerNameFilter(ctx, among))
+  if ('places' in among) return findRelatedNode(ctx, id)
   if ('found' in among)
     return (
-      await ctx.hooks.find(choicesHook, among.found)?.(ctx, { from: await askedFrom(ctx, organisationId), answers: before, id }, services)
+      await ctx.hooks.find(choicesHook, among.found)?.(
+        ctx,
+        { from: await findSearchOrigin(ctx, organisationId), answers: before, id },
+        services,
+      )
     )?.[0]
-  const shown = await getShown(ctx, services, id).catch(() => undefined)
-  return shown?.procedure === among.shown ? shown : undefined
+  const publicCase = await getPublicCase(ctx, services, id).catch(() => undefined)
+  return publicCase?.procedure === among.shown ? publicCase : undefined
 }
 
 /**
  * Checks that the date entered for a shift is a day on which that shift runs.
  * @throws DomainError INVALID
  */
-function refuseOtherDay(form: Form<CompiledCondition>, answers: Answers, shift: string, until: string): void {
+function assertShiftDate(form: Form<CompiledCondition>, answers: Answers, shift: string, until: string): void {
   const key = Object.keys(form).find((one) => form[one]?.dayOf === shift)
   if (key === undefined || answers[key] === until || answers[key] === addDays(until, -1)) return
   const { zh, en } = formatDay(until)
@@ -330,7 +337,7 @@ function refuseOtherDay(form: Form<CompiledCondition>, answers: Answers, shift: 
  * @param organisationId the organisation that owns the case, if any
  * @throws DomainError INVALID naming the field
  */
-export async function refuseUnlisted(
+export async function assertValidChoicesAndFiles(
   ctx: Context,
   services: Keys,
   form: Form<CompiledCondition>,
@@ -338,10 +345,10 @@ export async function refuseUnlisted(
   before: Answers = {},
   organisationId: string | null = null,
 ): Promise<void> {
-  const held = new Set(filesIn(before).map(({ fileId }) => fileId))
+  const attachedIds = new Set(getAttachedFiles(before).map(({ fileId }) => fileId))
   for (const [key, { among }] of Object.entries(form)) {
     const chosen = answers[key]
-    const added = filesIn({ chosen }).flatMap(({ fileId }) => (held.has(fileId) ? [] : [fileId]))
+    const added = getAttachedFiles({ chosen }).flatMap(({ fileId }) => (attachedIds.has(fileId) ? [] : [fileId]))
     if (added.length > 0) {
       const own = !added.every(isId)
         ? []
@@ -354,14 +361,14 @@ export async function refuseUnlisted(
           '没有找到这个文件，请重新上传。',
           'There is no such file of yours; send it again.',
         )
-      if (form[key]?.pages === true && ctx.caller.post && isAgency(ctx.caller.post.node)) await leaveToOffice(ctx, added)
+      if (form[key]?.pages === true && ctx.caller.post && isAgency(ctx.caller.post.node)) await exemptFromQuota(ctx, added)
     }
     if (among === undefined || !isChosen(chosen)) continue
     if (Object.entries(form).some(([other]) => other < key && isChosen(answers[other]) && answers[other].entryId === chosen.entryId))
       throw validationError('INVALID', `body.answers.${key}`, `“${chosen.name}”已经选过了。`, `“${chosen.name}” has been chosen already.`)
     const found = isId(chosen.entryId) ? await findChoice(ctx, services, among, chosen.entryId, organisationId, before) : undefined
     const isTheirs = !('naming' in among) || chosen.organisationId === organisationId
-    if (found !== undefined && 'until' in found && typeof found.until === 'string') refuseOtherDay(form, answers, key, found.until)
+    if (found !== undefined && 'until' in found && typeof found.until === 'string') assertShiftDate(form, answers, key, found.until)
     if (found?.name === chosen.name && found.organisationId === chosen.organisationId && isTheirs) continue
     throw validationError(
       'INVALID',

@@ -6,7 +6,7 @@ import { getShown, listShown } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, dayOf } from '#rules'
-import { paperOf } from '../../../test/offices.ts'
+import { readLatestDocument } from '../../../test/offices.ts'
 
 const [village, town, county] = ['甲村党支部', '甲镇党委', '甲县委']
 let testApp: TestApp
@@ -33,7 +33,7 @@ const today = dayOf(new Date())
 const pass = { verdict: 'PASS' }
 
 /** Creates a test driver for one case. Before each step it checks that the user has the task on 今天. */
-function story(procedure: string, at: string) {
+function createCaseDriver(procedure: string, at: string) {
   const caseId = randomUUID()
   let seen = 0
   const act = (step: string, where: string, answers?: Answers) => ({
@@ -43,7 +43,7 @@ function story(procedure: string, at: string) {
   return {
     caseId,
     /** Returns the text of the case's latest PDF, such as the poster. */
-    paper: (who: Person) => paperOf(testApp, who, caseId, testApp.node(at).id),
+    paper: (who: Person) => readLatestDocument(testApp, who, caseId, testApp.node(at).id),
     async open(who: Person, answers: Answers) {
       const params = { organisationId: testApp.node(at).id, caseId }
       await who.call(contract.openCase, { params, body: { procedure, version: 1, answers } })
@@ -63,9 +63,9 @@ function story(procedure: string, at: string) {
 }
 const titles = async (who: Person, procedure: string) => (await who.call(listShown, { query: { procedure } })).items.map(({ name }) => name)
 
-const inHand = async () => {
-  const asked = { params: { organisationId: testApp.node(village).id }, query: { view: 'open' as const } }
-  return (await people.secretary.call(contract.listCases, asked)).items.map(({ id }) => id)
+const openCaseIds = async () => {
+  const request = { params: { organisationId: testApp.node(village).id }, query: { view: 'open' as const } }
+  return (await people.secretary.call(contract.listCases, request)).items.map(({ id }) => id)
 }
 
 const article = {
@@ -77,39 +77,39 @@ const article = {
 
 test('an article from a village with two officers is reviewed by the secretary, the township and the county, then published', async () => {
   const { recorder, secretary } = people
-  const told = story('article', village)
-  await told.open(recorder, article)
-  expect(await told.refusal(recorder, 'first', pass)).toBe('SAME_PERSON')
-  expect(await told.take(secretary, '资讯：待初审', 'first', { verdict: 'BACK', fault: '老李家门口那盏写错了' })).toBe('RETURNED')
-  expect(await told.take(recorder, '资讯：待修改', 'correct', article)).toBe('FIRST')
-  expect(await told.take(secretary, '资讯：待初审', 'first', pass)).toBe('SECOND')
-  expect(await told.refusal(secretary, 'second', pass), 'two reviews by one person').toBe('SAME_PERSON')
-  expect(await told.take(people.town, '资讯：待复审', 'second', pass, town)).toBe('FINAL')
+  const driver = createCaseDriver('article', village)
+  await driver.open(recorder, article)
+  expect(await driver.refusal(recorder, 'first', pass)).toBe('SAME_PERSON')
+  expect(await driver.take(secretary, '资讯：待初审', 'first', { verdict: 'BACK', fault: '老李家门口那盏写错了' })).toBe('RETURNED')
+  expect(await driver.take(recorder, '资讯：待修改', 'correct', article)).toBe('FIRST')
+  expect(await driver.take(secretary, '资讯：待初审', 'first', pass)).toBe('SECOND')
+  expect(await driver.refusal(secretary, 'second', pass), 'two reviews by one person').toBe('SAME_PERSON')
+  expect(await driver.take(people.town, '资讯：待复审', 'second', pass, town)).toBe('FINAL')
   expect(await titles(testApp.stranger, 'article')).toEqual([])
-  expect(await inHand()).toEqual([told.caseId])
-  expect(await told.take(people.county, '资讯：待终审', 'final', pass, county)).toBe('SHOWN')
-  expect(await inHand(), 'nobody is waited for').toEqual([])
-  const shown = await testApp.stranger.call(getShown, { params: { caseId: told.caseId } })
+  expect(await openCaseIds()).toEqual([driver.caseId])
+  expect(await driver.take(people.county, '资讯：待终审', 'final', pass, county)).toBe('SHOWN')
+  expect(await openCaseIds(), 'nobody is waited for').toEqual([])
+  const shown = await testApp.stranger.call(getShown, { params: { caseId: driver.caseId } })
   expect(shown).toMatchObject({ name: article.title, organisationName: village, forms: { article } })
   expect(JSON.stringify(shown), 'what reviewers wrote').not.toContain('老李家')
 
-  const poster = await told.paper(secretary)
+  const poster = await driver.paper(secretary)
   expect(poster).toMatch(/进村路口装了路灯.*六盏路灯亮了.*甲村党支部/s)
   expect(poster, 'it answers nobody').not.toMatch(/白云芬|通过/)
 
-  expect(await told.take(people.county, null, 'recall', { reason: '是五盏灯', again: true }), 'by a superior, at the village').toBe(
+  expect(await driver.take(people.county, null, 'recall', { reason: '是五盏灯', again: true }), 'by a superior, at the village').toBe(
     'RETURNED',
   )
-  expect((await testApp.stranger.refusal(getShown, { params: { caseId: told.caseId } })).status).toBe(404)
+  expect((await testApp.stranger.refusal(getShown, { params: { caseId: driver.caseId } })).status).toBe(404)
   expect(await titles(testApp.stranger, 'article')).toEqual([])
 })
 
 test('an article for members is visible only in the publishing organisation and below', async () => {
-  const told = story('article', county)
-  await told.open(people.editor, { ...article, title: '下月集中学习安排', reach: 'BELOW', until: addDays(today, 2) })
-  await told.take(people.county, '资讯：待初审', 'first', pass)
-  await told.take(people.director, '资讯：待复审', 'second', pass)
-  expect(await told.take(people.province, '资讯：待终审', 'final', pass, '省委')).toBe('SHOWN_BELOW')
+  const driver = createCaseDriver('article', county)
+  await driver.open(people.editor, { ...article, title: '下月集中学习安排', reach: 'BELOW', until: addDays(today, 2) })
+  await driver.take(people.county, '资讯：待初审', 'first', pass)
+  await driver.take(people.director, '资讯：待复审', 'second', pass)
+  expect(await driver.take(people.province, '资讯：待终审', 'final', pass, '省委')).toBe('SHOWN_BELOW')
   expect(await titles(people.member, 'article')).toEqual(['下月集中学习安排'])
   for (const other of [testApp.stranger, people.elsewhere]) expect(await titles(other, 'article')).toEqual([])
 })
@@ -120,32 +120,32 @@ const cut = { minutes: 18, where: 'JP-2026-031', reach: 'EVERYBODY' }
 const rights = { owner: '县农业技术推广站', licence: '授字2026-12号', ends, agreed: true }
 
 /** Creates a film that has passed all three reviews and awaits the licence check. */
-async function read(title: string) {
+async function createReviewedFilm(title: string) {
   const { county: maker, editor, director, province } = people
-  const told = story('film', county)
-  await told.open(maker, { ...topic, title })
-  expect(await told.refusal(maker, 'approve', { readyOn: addDays(today, 9) })).toBe('SAME_PERSON')
-  expect(await told.take(director, '党员教育片：选题待审批', 'approve', { readyOn: addDays(today, 9) })).toBe('MAKING')
-  expect(await told.take(maker, '党员教育片：采编中', 'deliver', cut)).toBe('FIRST')
-  expect(await told.take(editor, '党员教育片：待初审', 'first', pass)).toBe('SECOND')
-  expect(await told.take(director, '党员教育片：待复审', 'second', pass)).toBe('FINAL')
-  expect(await told.take(province, '党员教育片：待终审', 'final', pass, '省委')).toBe('RIGHTS')
-  return told
+  const driver = createCaseDriver('film', county)
+  await driver.open(maker, { ...topic, title })
+  expect(await driver.refusal(maker, 'approve', { readyOn: addDays(today, 9) })).toBe('SAME_PERSON')
+  expect(await driver.take(director, '党员教育片：选题待审批', 'approve', { readyOn: addDays(today, 9) })).toBe('MAKING')
+  expect(await driver.take(maker, '党员教育片：采编中', 'deliver', cut)).toBe('FIRST')
+  expect(await driver.take(editor, '党员教育片：待初审', 'first', pass)).toBe('SECOND')
+  expect(await driver.take(director, '党员教育片：待复审', 'second', pass)).toBe('FINAL')
+  expect(await driver.take(province, '党员教育片：待终审', 'final', pass, '省委')).toBe('RIGHTS')
+  return driver
 }
 
 test('a film goes from proposal to release, and is unpublished automatically when its licence ends', async () => {
   const { county: maker, editor, director } = people
-  const told = await read('草果怎么种')
-  expect(await told.refusal(maker, 'release', rights), 'its author').toBe('SAME_PERSON')
-  expect(await told.refusal(editor, 'release', { ...rights, agreed: false }), 'somebody has not agreed').toBe('INVALID')
-  expect(await told.take(editor, '党员教育片：待核授权', 'release', rights)).toBe('SHOWN')
-  expect(await told.paper(editor)).toMatch(/播出单.*课程《草果怎么种》.*初审：钱编导；复审：孙主任；终审：王海燕.*授字2026-12号.*甲县委/s)
-  expect(await told.refusal(director, 'renew', { licence: rights.licence, ends: addDays(today, -1) }), 'it has run out').toBe('INVALID')
-  expect(await told.take(director, null, 'renew', { licence: rights.licence, ends: addDays(ends, 1) })).toBe('SHOWN')
-  const other = await read('草果怎么卖')
+  const driver = await createReviewedFilm('草果怎么种')
+  expect(await driver.refusal(maker, 'release', rights), 'its author').toBe('SAME_PERSON')
+  expect(await driver.refusal(editor, 'release', { ...rights, agreed: false }), 'somebody has not agreed').toBe('INVALID')
+  expect(await driver.take(editor, '党员教育片：待核授权', 'release', rights)).toBe('SHOWN')
+  expect(await driver.paper(editor)).toMatch(/播出单.*课程《草果怎么种》.*初审：钱编导；复审：孙主任；终审：王海燕.*授字2026-12号.*甲县委/s)
+  expect(await driver.refusal(director, 'renew', { licence: rights.licence, ends: addDays(today, -1) }), 'it has run out').toBe('INVALID')
+  expect(await driver.take(director, null, 'renew', { licence: rights.licence, ends: addDays(ends, 1) })).toBe('SHOWN')
+  const other = await createReviewedFilm('草果怎么卖')
   await other.take(editor, '党员教育片：待核授权', 'release', rights)
   expect((await titles(testApp.stranger, 'film')).toSorted()).toEqual(['草果怎么卖', '草果怎么种'])
-  const { forms } = await testApp.stranger.call(getShown, { params: { caseId: told.caseId } })
+  const { forms } = await testApp.stranger.call(getShown, { params: { caseId: driver.caseId } })
   expect(Object.keys(forms), 'neither the licence nor the reviews').toEqual(['topic', 'film'])
   expect(await other.take(maker, null, 'recall', { reason: '价格过时了', again: false })).toBe('RECALLED')
 

@@ -31,8 +31,8 @@ beforeAll(async () => {
   const ids = await testApp.addMembers(branch, 10)
   const names = await testApp.inside((ctx) => ctx.query(sql<{ id: string; name: string }>`select id, name from members.member`))
   roster = ids.map((memberId) => ({ memberId, name: names.find(({ id }) => id === memberId)?.name ?? '' }))
-  secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: one(0).memberId })
-  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬', memberId: one(1).memberId })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: rosterEntry(0).memberId })
+  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬', memberId: rosterEntry(1).memberId })
   superior = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '罗书记' })
   // Adding the members created another secretary post at the branch. End it.
   await testApp.inside((ctx) =>
@@ -45,29 +45,29 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-const one = (n: number) => roster[n] ?? { memberId: '', name: '' }
+const rosterEntry = (n: number) => roster[n] ?? { memberId: '', name: '' }
 const member = (n: number): Person => members[n] ?? testApp.stranger
 const organisationId = () => testApp.node(branch).id
 const item = (owner: number, more: object = {}) => ({
   procedure: 'rectification',
   version: 1,
-  answers: { year, problem: '排班表贴出晚', measure: '每月25日前贴出', owner: one(owner), dueOn: addDays(today, 5), ...more },
+  answers: { year, problem: '排班表贴出晚', measure: '每月25日前贴出', owner: rosterEntry(owner), dueOn: addDays(today, 5), ...more },
 })
 const list = async (by: Person, query: object = {}) =>
   (await by.call(contract.listCases, { params: { organisationId: organisationId() }, query: { procedure: 'rectification', ...query } }))
     .items
-const write = async (owner: number, more: object = {}) =>
+const createItem = async (owner: number, more: object = {}) =>
   (await recorder.call(contract.openCase, { params: { organisationId: organisationId(), caseId: randomUUID() }, body: item(owner, more) }))
     .id
-const step = (caseId: string, name: string, answers: Record<string, unknown>) => ({
+const officeStepRequest = (caseId: string, name: string, answers: Record<string, unknown>) => ({
   params: { organisationId: organisationId(), caseId, entryId: randomUUID() },
   body: { step: name, answers, seen: 99 },
 })
-const own = (caseId: string, name: string, answers: Record<string, unknown>) => ({
+const memberStepRequest = (caseId: string, name: string, answers: Record<string, unknown>) => ({
   params: { caseId, entryId: randomUUID() },
   body: { step: name, answers, seen: 99 },
 })
-const asked = async (by: Person) => {
+const countPendingNotices = async (by: Person) => {
   await testApp.catchUp()
   return (await by.call(listNotifications)).items.filter(({ kind }) => kind === 'cases.toHandle').length
 }
@@ -87,24 +87,26 @@ describe('a rectification item', () => {
       fields: [{ path: 'body.answers.owner' }],
     })
     expect(await member(5).refusal(contract.openMyCase, { params: { caseId: randomUUID() }, body: item(5) })).toMatchObject({ status: 403 })
-    expect(await member(5).refusal(contract.moveMyCase, own(id, 'finish', { done: '办好了' }))).toMatchObject({ status: 404 })
+    expect(await member(5).refusal(contract.moveMyCase, memberStepRequest(id, 'finish', { done: '办好了' }))).toMatchObject({ status: 404 })
     expect((await member(0).call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('整改事项：报办结')
-    await member(0).call(contract.moveMyCase, own(id, 'finish', { done: '连续三个月按时' }))
-    expect(await secretary.refusal(contract.takeStep, step(id, 'verify', { verdict: '属实' }))).toMatchObject({
+    await member(0).call(contract.moveMyCase, memberStepRequest(id, 'finish', { done: '连续三个月按时' }))
+    expect(await secretary.refusal(contract.takeStep, officeStepRequest(id, 'verify', { verdict: '属实' }))).toMatchObject({
       code: 'SAME_PERSON',
       detail: expect.stringContaining('白云芬') as string,
     })
-    expect(await asked(recorder)).toBe(1)
-    expect(await asked(secretary), 'it is about themselves').toBe(0)
+    expect(await countPendingNotices(recorder)).toBe(1)
+    expect(await countPendingNotices(secretary), 'it is about themselves').toBe(0)
     expect((await recorder.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('整改事项：待核实')
-    await recorder.call(contract.takeStep, step(id, 'sendBack', { verdict: '还差一户' }))
-    expect(await asked(recorder)).toBe(0)
+    await recorder.call(contract.takeStep, officeStepRequest(id, 'sendBack', { verdict: '还差一户' }))
+    expect(await countPendingNotices(recorder)).toBe(0)
 
-    await recorder.call(contract.takeStep, step(id, 'finish', { done: '都通知到了' }))
-    expect(await recorder.refusal(contract.takeStep, step(id, 'verify', { verdict: '属实' }))).toMatchObject({ code: 'SAME_PERSON' })
+    await recorder.call(contract.takeStep, officeStepRequest(id, 'finish', { done: '都通知到了' }))
+    expect(await recorder.refusal(contract.takeStep, officeStepRequest(id, 'verify', { verdict: '属实' }))).toMatchObject({
+      code: 'SAME_PERSON',
+    })
     // No officer of the branch may verify it any more, so it goes to the superior.
-    expect(await asked(superior)).toBe(1)
-    const note = step(id, 'follow', { note: '问过四户' })
+    expect(await countPendingNotices(superior)).toBe(1)
+    const note = officeStepRequest(id, 'follow', { note: '问过四户' })
     await recorder.call(contract.takeStep, note)
     expect((await recorder.call(contract.takeStep, note)).entries).toHaveLength(5)
     const at = { organisationId: testApp.node('甲镇党委').id, caseId: id, entryId: randomUUID() }
@@ -113,9 +115,9 @@ describe('a rectification item', () => {
   })
 
   test('rejects a change from a stale form', async () => {
-    const id = await write(3)
+    const id = await createItem(3)
     const change = (problem: string, seen: number) => {
-      const { params, body } = step(id, 'change', item(3, { problem }).answers)
+      const { params, body } = officeStepRequest(id, 'change', item(3, { problem }).answers)
       return { params, body: { ...body, seen } }
     }
     await secretary.call(contract.takeStep, change('排班表没有贴出', 1))
@@ -124,78 +126,84 @@ describe('a rectification item', () => {
   })
 
   test('is listed by year for all members of the branch, and hidden from other branches', async () => {
-    const id = await write(2, { year: '2021', problem: '学习少' })
-    expect(await list(member(9), { view: 'all', filed: '2021' })).toMatchObject([{ id, said: { problem: '学习少', owner: one(2) } }])
+    const id = await createItem(2, { year: '2021', problem: '学习少' })
+    expect(await list(member(9), { view: 'all', filed: '2021' })).toMatchObject([
+      { id, said: { problem: '学习少', owner: rosterEntry(2) } },
+    ])
     const other = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
     expect(await other.refusal(contract.getCase, { params: { organisationId: organisationId(), caseId: id } })).toMatchObject({
       status: 404,
     })
     const elsewhere = { organisationId: testApp.node('乙村党支部').id, caseId: id }
     expect(await other.refusal(contract.getCase, { params: elsewhere })).toMatchObject({ status: 404 })
-    expect(await member(9).refusal(contract.takeStep, step(id, 'finish', { done: '好' }))).toMatchObject({ status: 403 })
+    expect(await member(9).refusal(contract.takeStep, officeStepRequest(id, 'finish', { done: '好' }))).toMatchObject({ status: 403 })
   })
 
   test('is hidden from ordinary members of the superior organisation', async () => {
-    await write(6)
+    await createItem(6)
     const above = await testApp.signIn('MEMBER', '甲镇党委')
     const params = { organisationId: testApp.node('甲镇党委').id }
-    for (const query of [{ q: one(6).name }, { view: 'open' as const }])
+    for (const query of [{ q: rosterEntry(6).name }, { view: 'open' as const }])
       expect((await above.call(contract.listCases, { params, query })).items).toEqual([])
-    expect((await superior.call(contract.listCases, { params, query: { q: one(6).name } })).items).toHaveLength(1)
+    expect((await superior.call(contract.listCases, { params, query: { q: rosterEntry(6).name } })).items).toHaveLength(1)
   })
 
   test('cannot be verified by its previous owner', async () => {
-    const id = await write(0)
-    await secretary.call(contract.takeStep, step(id, 'change', item(5).answers))
-    await member(5).call(contract.moveMyCase, own(id, 'finish', { done: '好' }))
-    expect(await secretary.refusal(contract.takeStep, step(id, 'verify', { verdict: '属实' }))).toMatchObject({ code: 'SAME_PERSON' })
+    const id = await createItem(0)
+    await secretary.call(contract.takeStep, officeStepRequest(id, 'change', item(5).answers))
+    await member(5).call(contract.moveMyCase, memberStepRequest(id, 'finish', { done: '好' }))
+    expect(await secretary.refusal(contract.takeStep, officeStepRequest(id, 'verify', { verdict: '属实' }))).toMatchObject({
+      code: 'SAME_PERSON',
+    })
   })
 
   test('a secretary cannot approve a room loan requested from their second account', async () => {
     const caseId = randomUUID()
     const body = { procedure: 'room-loan', version: 1, answers: { purpose: '写春联', usedOn: today } }
     await member(0).call(contract.openMyCase, { params: { caseId }, body })
-    expect(await secretary.refusal(contract.takeStep, step(caseId, 'lend', {}))).toMatchObject({ code: 'SAME_PERSON' })
-    await recorder.call(contract.takeStep, step(caseId, 'lend', {}))
+    expect(await secretary.refusal(contract.takeStep, officeStepRequest(caseId, 'lend', {}))).toMatchObject({ code: 'SAME_PERSON' })
+    await recorder.call(contract.takeStep, officeStepRequest(caseId, 'lend', {}))
   })
 
   test('can get a new owner and due date only while it is open', async () => {
-    const id = await write(3)
+    const id = await createItem(3)
     const { answers } = item(4, { dueOn: addDays(today, 9) })
-    const { waitsFor } = await recorder.call(contract.takeStep, step(id, 'change', answers))
-    expect(waitsFor).toMatchObject([{ name: { zh: one(4).name }, due: addDays(today, 9) }])
-    expect(await member(3).refusal(contract.moveMyCase, own(id, 'finish', { done: '好' }))).toMatchObject({ code: 'WRONG_STATE' })
-    await member(4).call(contract.moveMyCase, own(id, 'finish', { done: '好' }))
-    expect(await recorder.refusal(contract.takeStep, step(id, 'change', answers))).toMatchObject({ code: 'WRONG_STATE' })
+    const { waitsFor } = await recorder.call(contract.takeStep, officeStepRequest(id, 'change', answers))
+    expect(waitsFor).toMatchObject([{ name: { zh: rosterEntry(4).name }, due: addDays(today, 9) }])
+    expect(await member(3).refusal(contract.moveMyCase, memberStepRequest(id, 'finish', { done: '好' }))).toMatchObject({
+      code: 'WRONG_STATE',
+    })
+    await member(4).call(contract.moveMyCase, memberStepRequest(id, 'finish', { done: '好' }))
+    expect(await recorder.refusal(contract.takeStep, officeStepRequest(id, 'change', answers))).toMatchObject({ code: 'WRONG_STATE' })
   })
 
   test('reminds its owner once per reminder date, and never at night', async () => {
-    await write(8)
+    await createItem(8)
     await testApp.catchUp()
     expect((await member(8).call(listNotifications)).items.map(({ kind }) => kind)).toEqual(['cases.moved'])
     const remindAt = (moment: string) =>
       transact(testApp.app.jobsPool, (ctx) => remindMembers(ctx, testApp.app.services), { now: new Date(moment) })
-    const told = async () => (await member(8).call(listNotifications)).items.filter(({ kind }) => kind === 'cases.due').length
+    const countReminders = async () => (await member(8).call(listNotifications)).items.filter(({ kind }) => kind === 'cases.due').length
     await remindAt(`${today}T22:00:00+08:00`)
-    expect(await told()).toBe(0)
+    expect(await countReminders()).toBe(0)
     await remindAt(`${today}T09:20:00+08:00`)
     await remindAt(`${today}T14:20:00+08:00`)
     await remindAt(`${addDays(today, 1)}T09:20:00+08:00`)
-    expect(await told()).toBe(1)
+    expect(await countReminders()).toBe(1)
     await remindAt(`${addDays(today, 4)}T09:20:00+08:00`)
-    expect(await told()).toBe(2)
+    expect(await countReminders()).toBe(2)
   })
 
   test('is escalated to the branch when overdue, and no further', async () => {
-    const id = await write(6, { dueOn: today })
+    const id = await createItem(6, { dueOn: today })
     await testApp.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${id}`))
-    const keepTime = async () => {
+    const runTimeouts = async () => {
       await runJobToEnd(testApp.app, 'cases.keepTime')
     }
-    const late = step(id, 'change', item(6, { year: '2020', dueOn: '2020-12-31' }).answers)
+    const late = officeStepRequest(id, 'change', item(6, { year: '2020', dueOn: '2020-12-31' }).answers)
     await recorder.call(contract.takeStep, late)
-    await keepTime()
-    await keepTime()
+    await runTimeouts()
+    await runTimeouts()
     expect((await list(recorder)).map((row) => row.id)).toContain(id)
     expect(
       (await superior.call(contract.listCases, { params: { organisationId: testApp.node('甲镇党委').id } })).items.map((row) => row.id),
@@ -210,7 +218,7 @@ describe('a rectification item', () => {
     const owner = new pg.Client({ connectionString: testApp.url })
     await owner.connect()
     await owner.query([...before].join('\n'))
-    const { memberId, name } = one(7)
+    const { memberId, name } = rosterEntry(7)
     await owner.query(
       `insert into reviews.rectification (county, id, organisation_id, path, year, problem, measure, member_id, name, due_on, state, done_on, done_account_id, done_name, done_note,
          verified_on, verified_name, verified_note)
@@ -239,32 +247,32 @@ describe('a rectification item', () => {
     for (const { payload } of [...rows, ...rows])
       for (const job of testApp.app.jobs) if (job.name === 'cases.openPast') await runJobBatch(testApp.app.jobsPool, job, payload)
     expect((await list(recorder, { view: 'all', filed: '2022' })).map(({ id }) => id).toSorted()).toEqual([open, verified].toSorted())
-    const lifeOf = async (caseId: string) => {
-      const whole = await recorder.call(contract.getCase, { params: { organisationId: organisation, caseId } })
+    const timelineOf = async (caseId: string) => {
+      const detail = await recorder.call(contract.getCase, { params: { organisationId: organisation, caseId } })
       return [
-        whole.end,
-        ...whole.entries.map(({ step: taken, on, by, answers }) => [
+        detail.end,
+        ...detail.entries.map(({ step: taken, on, by, answers }) => [
           taken,
           on,
           by.zh,
-          Object.values(answers).find((said) => typeof said === 'string'),
+          Object.values(answers).find((value) => typeof value === 'string'),
         ]),
       ]
     }
-    expect(await lifeOf(verified)).toEqual([
+    expect(await timelineOf(verified)).toEqual([
       'done',
       ['open', '2022-08-10', '', '2022'],
       ['follow', '2022-08-10', '白云芬', '管材已到'],
       ['finish', '2022-08-20', '白云芬', '换好了'],
       ['verify', '2022-08-25', '李阿普', '看过'],
     ])
-    expect(await lifeOf(promise)).toEqual([
+    expect(await timelineOf(promise)).toEqual([
       'done',
       ['open', '2022-01-01', name, '巡护两次'],
       ['follow', '2022-10-10', '白云芬', '去了一次'],
       ['close', '2022-12-20', '', '去了三次'],
     ])
     expect(await list(member(7), { view: 'all', procedure: 'promise', filed: '2022' })).toMatchObject([{ id: promise, name }])
-    await member(7).call(contract.moveMyCase, own(open, 'finish', { done: '换了' }))
+    await member(7).call(contract.moveMyCase, memberStepRequest(open, 'finish', { done: '换了' }))
   })
 })

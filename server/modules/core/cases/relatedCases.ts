@@ -2,11 +2,22 @@
  * Handles cases that refer to another case, such as enrolments in a class: capacity limits, and automatic steps when the other case changes
  * or ends.
  */
-import { addJob, type Context, DomainError, type Event, hashOf, idOf, type Job, type Projection, type Services, sql } from '#platform'
-import { list, membersIn, partsOf } from '#procedures'
+import {
+  addJob,
+  type Context,
+  DomainError,
+  type Event,
+  hashOf,
+  uuidFromHash,
+  type Job,
+  type Projection,
+  type Services,
+  sql,
+} from '#platform'
+import { list, getMemberAnswers, partsOf } from '#procedures'
 import { procedures } from '#procedures/definitions'
-import { moveByItself } from './workflow/applyStep.ts'
-import { chosenBy, readCaseDetail, type CaseDetail } from './caseDetail.ts'
+import { applyAutomaticStep } from './workflow/applyStep.ts'
+import { findSelectedCase, readCaseDetail, type CaseDetail } from './caseDetail.ts'
 
 type Keys = Pick<Services, 'secrets'>
 
@@ -15,26 +26,26 @@ type Keys = Pick<Services, 'secrets'>
  * can get a place through an `anytime` step form the waiting list, and have priority over new requests.
  * @throws DomainError WRONG_STATE
  */
-export async function refuseFull(ctx: Context, services: Keys, whole: CaseDetail, step: string): Promise<void> {
-  const { steps, states } = whole.defined
+export async function assertCapacity(ctx: Context, services: Keys, detail: CaseDetail, step: string): Promise<void> {
+  const { steps, states } = detail.defined
   const { room, to, anytime } = steps[step] ?? {}
   if (room === undefined) return
   const moveUp =
     anytime === true ? undefined : Object.values(steps).find((other) => other.anytime && other.room === room && other.to === to)
   const queue = list(moveUp?.from ?? [])
   const { field, name } = partsOf(room)
-  const about = await chosenBy(ctx, services, whole.life.answers, field, true)
-  if (about === undefined) return
-  const places = Number(about.life.answers[name])
-  const members = membersIn(whole.life.answers).map(([, { memberId }]) => memberId)
+  const related = await findSelectedCase(ctx, services, detail.life.answers, field, true)
+  if (related === undefined) return
+  const places = Number(related.life.answers[name])
+  const members = getMemberAnswers(detail.life.answers).map(([, { memberId }]) => memberId)
   const { taken, twice, waiting } = await ctx.get(sql<{ taken: number; twice: boolean; waiting: number }>`
     select count(*) filter (where k.state = ${to})::int as taken, count(*) filter (where k.state <> ${to})::int as waiting,
       coalesce(bool_or(k.state = ${to} and exists (
         select from cases.concerned c where c.county = k.county and c.case_id = k.id and c.member_id = any(${members}::uuid[]))), false) as twice
-    from cases.case k where k.about_id = ${about.id} and k.procedure = ${whole.procedure} and k.state = any(${[to, ...queue]}::text[])`)
+    from cases.case k where k.about_id = ${related.id} and k.procedure = ${detail.procedure} and k.state = any(${[to, ...queue]}::text[])`)
   const waits = states[queue[0] ?? '']?.words
   const sentence =
-    about.closedOn !== null
+    related.closedOn !== null
       ? { zh: '它已经结束或取消了。', en: 'It is over, or was called off.' }
       : twice
         ? { zh: '这个人已经有名额了，是重复报名。', en: 'This person has a place already, and was enrolled twice.' }
@@ -50,7 +61,7 @@ export async function refuseFull(ctx: Context, services: Keys, whole: CaseDetail
 }
 
 /** Steps that are triggered by a step of another procedure (`follows` in the definition). */
-const followers = procedures.flatMap(({ code, forms, steps }) =>
+const triggeredSteps = procedures.flatMap(({ code, forms, steps }) =>
   Object.entries(steps).flatMap(([step, { follows }]) => {
     if (follows === undefined) return []
     const { field, name } = partsOf(follows)
@@ -60,34 +71,34 @@ const followers = procedures.flatMap(({ code, forms, steps }) =>
 )
 
 /** Queues one job per dependent case. A class may have hundreds of enrolments, and cancelling it should not wait for them. */
-export const tellFollowers: Projection = {
+export const relatedCasesProjection: Projection = {
   name: 'cases.follow',
   listens: ['cases.case.moved'],
   async apply(ctx, events) {
-    for (const event of events) await followFrom(ctx, event)
+    for (const event of events) await queueTriggeredSteps(ctx, event)
   },
   // Steps already taken are not undone.
   async reset() {},
   refills: true,
 }
 
-async function followFrom(ctx: Context, { id: eventId, subjectId, data }: Event): Promise<void> {
-  const own = followers.filter(({ cause }) => cause === `${String(data['procedure'])} ${String(data['step'])}`)
-  if (own.length === 0) return
+async function queueTriggeredSteps(ctx: Context, { id: eventId, subjectId, data }: Event): Promise<void> {
+  const matching = triggeredSteps.filter(({ cause }) => cause === `${String(data['procedure'])} ${String(data['step'])}`)
+  if (matching.length === 0) return
   const cases = await ctx.query(sql<{ county: string; id: string; procedure: string }>`
     select county, id, procedure from cases.case
-    where about_id = ${subjectId} and closed_on is null and procedure = any(${own.map(({ procedure }) => procedure)}::text[])`)
+    where about_id = ${subjectId} and closed_on is null and procedure = any(${matching.map(({ procedure }) => procedure)}::text[])`)
   for (const { county, id, procedure } of cases)
-    for (const { step } of own.filter((follower) => follower.procedure === procedure))
-      await addJob(ctx, 'cases.follow', { county, id, step, entryId: idOf(hashOf([eventId, id, step])) })
+    for (const { step } of matching.filter((triggered) => triggered.procedure === procedure))
+      await addJob(ctx, 'cases.follow', { county, id, step, entryId: uuidFromHash(hashOf([eventId, id, step])) })
 }
 
 /** Job that takes the triggered step in one dependent case. It is idempotent. */
-export const follow = (services: Services): Job => ({
+export const triggeredStepJob = (services: Services): Job => ({
   name: 'cases.follow',
   async work(ctx, payload) {
     const { county, id, step, entryId } = payload as { county: string; id: string; step: string; entryId: string }
-    const whole = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
-    if (!whole.rows.some((row) => row.id === entryId)) await moveByItself(ctx, services, whole, step, entryId)
+    const detail = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+    if (!detail.rows.some((row) => row.id === entryId)) await applyAutomaticStep(ctx, services, detail, step, entryId)
   },
 })

@@ -5,98 +5,100 @@ import type { Case } from '#contract/core/cases'
 import { type Context, type LocalizedText, sql } from '#platform'
 import {
   type Answers,
-  type Clock,
-  clocksOf,
-  isAgreed,
+  type CaseClock,
+  calculateCaseClocks,
+  isScheduledState,
   isOffice,
   isPerson,
   kindOf,
   list,
-  refusalOf,
-  sourceOf,
-  standsInWords,
-  stateOf,
-  timeInWords,
-  waitOf,
-  waitsFor,
-  timeOf,
+  validateStep,
+  citeTimeLimit,
+  getPendingActionLabel,
+  getCaseState,
+  formatTimeLimit,
+  getPendingAction,
+  getAwaitedSides,
+  resolveTimeLimit,
 } from '#procedures'
 import { changesBetween, formatDay, dayOf, maskIdentity, maskPhone } from '#rules'
-import { itsKind } from './measures.ts'
-import { casesOfPerson } from './otherCases.ts'
-import { memberOn, type Reader } from './workflow/parties.ts'
-import { definitionOf, type CaseDetail, whoseIn } from './caseDetail.ts'
+import { caseKindSql } from './measures.ts'
+import { findCasesOfPerson } from './otherCases.ts'
+import { findMemberOnSide, type CaseReader } from './workflow/parties.ts'
+import { getProcedureDefinition, type CaseDetail, listOwnerSides } from './caseDetail.ts'
 
 /** Removes the list of excluded accounts, which no reader may see. */
-export function withoutApart({ defined }: Pick<CaseDetail, 'defined'>, answers: Answers): Answers {
-  const { [defined.apart ?? '']: _apart, ...shown } = answers
-  return shown
+export function omitExcludedAccounts({ defined }: Pick<CaseDetail, 'defined'>, answers: Answers): Answers {
+  const { [defined.apart ?? '']: _apart, ...visible } = answers
+  return visible
 }
 
 /** Masks identity, phone and bank account numbers. An officer must state a purpose to see them in full. */
-export function masked({ defined }: Pick<CaseDetail, 'defined'>, answers: Answers): Answers {
+export function maskAnswers({ defined }: Pick<CaseDetail, 'defined'>, answers: Answers): Answers {
   const accounts = new Set(
     Object.values(defined.forms).flatMap((form) => Object.entries(form).flatMap(([key, { type }]) => (type === 'account' ? [key] : []))),
   )
   return Object.fromEntries(
-    Object.entries(withoutApart({ defined }, answers)).map(([key, value]) => {
+    Object.entries(omitExcludedAccounts({ defined }, answers)).map(([key, value]) => {
       if (isPerson(value)) return [key, { ...value, identityNumber: maskIdentity(value.identityNumber), phone: maskPhone(value.phone) }]
       return [key, accounts.has(key) && typeof value === 'string' ? `****${value.slice(-4)}` : value]
     }),
   )
 }
 
-const opened: LocalizedText = { zh: '申请', en: 'Applied' }
-const written: LocalizedText = { zh: '写下', en: 'Written down' }
+const appliedLabel: LocalizedText = { zh: '申请', en: 'Applied' }
+const recordedLabel: LocalizedText = { zh: '写下', en: 'Written down' }
 const byReceipt: LocalizedText = { zh: '凭回执办理', en: 'by the receipt' }
 const you: LocalizedText = { zh: '您', en: 'you' }
 const theApplicant: LocalizedText = { zh: '申请人', en: 'the applicant' }
 const theReporter: LocalizedText = { zh: '反映人', en: 'whoever reported it' }
-const reported: LocalizedText = { zh: '反映', en: 'Reported' }
-const machine: LocalizedText = { zh: '系统自动办理', en: 'done by the system' }
-const provisional: LocalizedText = {
+const reportedLabel: LocalizedText = { zh: '反映', en: 'Reported' }
+const systemLabel: LocalizedText = { zh: '系统自动办理', en: 'done by the system' }
+const provisionalNote: LocalizedText = {
   zh: '（当年节假日公布后再核定）',
   en: ' (to be confirmed when the holidays of that year are published)',
 }
 
-const dated = (day: string | null): LocalizedText => (day === null ? { zh: '', en: '' } : formatDay(day, ''))
+const formatOptionalDay = (day: string | null): LocalizedText => (day === null ? { zh: '', en: '' } : formatDay(day, ''))
 
 /** Explains a deadline, such as 自2026年3月10日起15个工作日，到2026年3月31日。 */
-function clockInWords({ since, time, within, due, stops, stopped }: Clock, county: string): LocalizedText {
-  const span = timeInWords(time)
-  const source = sourceOf(within)
+function formatDeadline({ since, time, within, due, stops, stopped }: CaseClock, county: string): LocalizedText {
+  const span = formatTimeLimit(time)
+  const source = citeTimeLimit(within)
   if (since === null) return { zh: `受理后${span.zh}。依据：${source.zh}`, en: `${span.en} from its acceptance. Source: ${source.en}` }
   if (due === null)
     return {
       zh: `现在不计时：${stopped?.zh ?? ''}。依据：${source.zh}`,
       en: `The clock stands still: ${stopped?.en ?? ''}. Source: ${source.en}`,
     }
-  const unsure = due.provisional ? provisional : { zh: '', en: '' }
+  const unsure = due.provisional ? provisionalNote : { zh: '', en: '' }
   const skipped = stops.filter(({ from, until }) => from !== until)
   const spans = (to: string, language: keyof LocalizedText) =>
-    skipped.map(({ from, until }) => `${dated(from)[language]}${to}${dated(until)[language]}`)
+    skipped.map(({ from, until }) => `${formatOptionalDay(from)[language]}${to}${formatOptionalDay(until)[language]}`)
   const without =
     skipped.length === 0
       ? { zh: '', en: '' }
       : { zh: `，${spans('至', 'zh').join('、')}不计`, en: `, without ${spans(' to ', 'en').join(', ')}` }
   const late = changesBetween(since, due.day, county)
   const changed = {
-    zh: late.map(({ day, works, source: by }) => `，${dated(day).zh}按${by}改为${works ? '上班' : '放假'}`).join(''),
-    en: late.map(({ day, works, source: by }) => `, ${dated(day).en} made a day of ${works ? 'work' : 'rest'} by ${by}`).join(''),
+    zh: late.map(({ day, works, source: by }) => `，${formatOptionalDay(day).zh}按${by}改为${works ? '上班' : '放假'}`).join(''),
+    en: late
+      .map(({ day, works, source: by }) => `, ${formatOptionalDay(day).en} made a day of ${works ? 'work' : 'rest'} by ${by}`)
+      .join(''),
   }
   return {
-    zh: `自${dated(since).zh}起${span.zh}${without.zh}${changed.zh}，到${dated(due.day).zh}${unsure.zh}。依据：${source.zh}`,
-    en: `${span.en} from ${dated(since).en}${without.en}${changed.en}: by ${dated(due.day).en}${unsure.en}. Source: ${source.en}`,
+    zh: `自${formatOptionalDay(since).zh}起${span.zh}${without.zh}${changed.zh}，到${formatOptionalDay(due.day).zh}${unsure.zh}。依据：${source.zh}`,
+    en: `${span.en} from ${formatOptionalDay(since).en}${without.en}${changed.en}: by ${formatOptionalDay(due.day).en}${unsure.en}. Source: ${source.en}`,
   }
 }
 
 /** Returns each entry's answers as this reader may see them. Internal forms are hidden from the applicant. */
-export function toldTo(whole: CaseDetail, reader: Reader): Answers[] {
-  const { defined, rows } = whole
+export function visibleAnswers(detail: CaseDetail, reader: CaseReader): Answers[] {
+  const { defined, rows } = detail
   return rows.map(({ step, answers }) => {
-    if (!reader.own) return masked(whole, answers)
+    if (!reader.own) return maskAnswers(detail, answers)
     if (defined.inner?.includes(defined.steps[step]?.form ?? '') === true) return {}
-    return reader.bySecret === true ? masked(whole, answers) : withoutApart(whole, answers)
+    return reader.bySecret === true ? maskAnswers(detail, answers) : omitExcludedAccounts(detail, answers)
   })
 }
 
@@ -120,9 +122,9 @@ function staffingNotice(
 }
 
 /** Builds the API view of a case: its timeline, pending sides, deadlines, and the steps that the reader can take. */
-export async function present(ctx: Context, whole: CaseDetail, reader: Reader): Promise<z.output<typeof Case>> {
-  const { defined, life, rows, offices, id, county, number } = whole
-  const state = defined.states[stateOf(life)]
+export async function serializeCase(ctx: Context, detail: CaseDetail, reader: CaseReader): Promise<z.output<typeof Case>> {
+  const { defined, life, rows, offices, id, county, number } = detail
+  const state = defined.states[getCaseState(life)]
   const today = dayOf(ctx.now)
   const names = new Map([...offices.values()].map((office) => [office.id, office.name]))
   const [turns, alike] = await Promise.all([
@@ -131,65 +133,66 @@ export async function present(ctx: Context, whole: CaseDetail, reader: Reader): 
         exists (select from agencies.agency g where g.id = t.node_id and not ${isStaffed(sql`g.id`, sql`t.may`)}) as unstaffed
       from cases.turn t
       where county = ${county} and case_id = ${id} and done_on is null and node_id is not null order by length(path) desc`),
-    reader.own ? [] : numbersAlike(ctx, whole),
+    reader.own ? [] : findSimilarCaseNumbers(ctx, detail),
   ])
   const others = [...rows, ...turns].flatMap(({ nodeId }) => (nodeId === null || names.has(nodeId) ? [] : [nodeId]))
   for (const place of others.length === 0 ? [] : await findPlaces(ctx, others)) names.set(place.id, place.name)
-  const asker = reader.own ? you : defined.sealed === true ? theReporter : theApplicant
+  const applicantLabel = reader.own ? you : defined.sealed === true ? theReporter : theApplicant
   // Staff of different units do not know each other, so names are prefixed with the unit.
-  const isJoint = defined.agencies === true && whoseIn(defined).length > 0
+  const isJoint = defined.agencies === true && listOwnerSides(defined).length > 0
   const by = ({ side, nodeId, accountId, byName }: CaseDetail['rows'][number]): LocalizedText => {
     const name = names.get(nodeId ?? '')
     const signed = isJoint && name !== undefined ? `${name} ${byName}` : (byName ?? '')
     if (byName !== null) return { zh: signed, en: signed }
-    if (defined.sides[side] === 'machine') return machine
-    if (defined.sides[side] === 'applicant' && defined.sealed === true) return asker
-    if (defined.sides[side] === 'applicant' && name === undefined && accountId === null && whole.key !== undefined) return byReceipt
-    if (defined.sides[side] === 'applicant') return name === undefined ? asker : { zh: `${name}代办`, en: `${name}, for the applicant` }
-    const known = name ?? memberOn(whole, side)?.name ?? ''
+    if (defined.sides[side] === 'machine') return systemLabel
+    if (defined.sides[side] === 'applicant' && defined.sealed === true) return applicantLabel
+    if (defined.sides[side] === 'applicant' && name === undefined && accountId === null && detail.key !== undefined) return byReceipt
+    if (defined.sides[side] === 'applicant')
+      return name === undefined ? applicantLabel : { zh: `${name}代办`, en: `${name}, for the applicant` }
+    const known = name ?? findMemberOnSide(detail, side)?.name ?? ''
     return { zh: known, en: known }
   }
   const who = ctx.caller.account?.id ?? ''
-  const told = toldTo(whole, reader)
-  const agreed = isAgreed(defined, stateOf(life))
-  const waits = waitsFor(defined, life)
+  const entryAnswers = visibleAnswers(detail, reader)
+  const agreed = isScheduledState(defined, getCaseState(life))
+  const waits = getAwaitedSides(defined, life)
   const awaited = [...waits].filter(([side]) => !agreed || reader.sides.includes(side))
-  const until = waits.size === 0 && state?.end === undefined ? waitOf(defined, life).due?.day : undefined
+  const until = waits.size === 0 && state?.end === undefined ? getPendingAction(defined, life).due?.day : undefined
   const can = (step: string, side: string) =>
-    refusalOf(defined, life, { step, side, who, on: today, at: ctx.now.toISOString() }) === undefined
+    validateStep(defined, life, { step, side, who, on: today, at: ctx.now.toISOString() }) === undefined
   return {
     id,
     county,
-    areaCode: whole.areaCode,
+    areaCode: detail.areaCode,
     number,
     procedure: defined.code,
     version: defined.version,
     words: defined.words,
-    state: stateOf(life),
-    stateWords: state?.words ?? opened,
+    state: getCaseState(life),
+    stateWords: state?.words ?? appliedLabel,
     end: state?.end ?? null,
-    openedOn: whole.openedOn,
+    openedOn: detail.openedOn,
     office: [...offices.values()][0]?.name ?? '',
-    organisationId: whole.organisationId,
+    organisationId: detail.organisationId,
     waitsFor: awaited.map(([side, steps]) => {
-      const { stands, since, due, moment } = waitOf(defined, life, side)
-      const member = memberOn(whole, side)
+      const { stands, since, due, moment } = getPendingAction(defined, life, side)
+      const member = findMemberOnSide(detail, side)
       // The turn may have been escalated to a superior.
       const places = turns.flatMap((turn) => (turn.side === side ? (names.get(turn.nodeId) ?? []) : []))
       const known = member?.name ?? (places.length === 0 ? offices.get(side)?.name : places.join('、'))
       // A branch may act for its members, but the task still belongs to the member.
-      const isTheirs = member === undefined ? reader.sides.includes(side) : member.memberId === ctx.caller.account?.subjectId
+      const isReadersSide = member === undefined ? reader.sides.includes(side) : member.memberId === ctx.caller.account?.subjectId
       // Separation of duties may bar the caller, while colleagues at the same office can still act.
-      const yours = isTheirs && (!isOffice(defined.sides[side]) || steps.some((step) => can(step, side)))
+      const yours = isReadersSide && (!isOffice(defined.sides[side]) || steps.some((step) => can(step, side)))
       const isHere = turns.some((turn) => turn.side === side && turn.nodeId === ctx.caller.post?.node.id)
-      const called = isHere && isTheirs && !yours ? { zh: `${known}的另一位同事`, en: `another person at ${known}` } : undefined
-      const name = called ?? (known === undefined ? asker : { zh: known, en: known })
+      const called = isHere && isReadersSide && !yours ? { zh: `${known}的另一位同事`, en: `another person at ${known}` } : undefined
+      const name = called ?? (known === undefined ? applicantLabel : { zh: known, en: known })
       return {
         name,
-        ...(stands !== stateOf(life) && { stands: standsInWords(defined, stands) }),
-        since: rows[since]?.on ?? whole.openedOn,
+        ...(stands !== getCaseState(life) && { stands: getPendingActionLabel(defined, stands) }),
+        since: rows[since]?.on ?? detail.openedOn,
         due: due?.day ?? null,
-        ...(moment && { time: timeOfDay(moment) }),
+        ...(moment && { time: formatTimeOfDay(moment) }),
         late: !agreed && (moment === undefined ? due !== null && due.day < today : moment < ctx.now),
         yours,
       }
@@ -197,38 +200,38 @@ export async function present(ctx: Context, whole: CaseDetail, reader: Reader): 
     ...staffingNotice(turns, names),
     ...(until !== undefined && { until }),
     agreed,
-    clocks: (state?.end === undefined ? clocksOf(defined, life) : []).map((clock) => ({
+    clocks: (state?.end === undefined ? calculateCaseClocks(defined, life) : []).map((clock) => ({
       words: clock.words,
-      sentence: clockInWords(clock, county),
+      sentence: formatDeadline(clock, county),
       due: clock.due?.day ?? null,
       provisional: clock.due?.provisional ?? false,
     })),
-    personal: whole.key === undefined ? 'erased' : reader.keeps === true && state?.end !== undefined ? 'here' : 'kept',
+    personal: detail.key === undefined ? 'erased' : reader.keeps === true && state?.end !== undefined ? 'here' : 'kept',
     certified: rows.some((row) => defined.states[row.state]?.certificate !== undefined),
     alike,
-    ...(kindOf(defined.code) === 'life' && { parts: await partsOf(ctx, whole) }),
+    ...(kindOf(defined.code) === 'life' && { parts: await listBundleParts(ctx, detail) }),
     entries: rows.map((row, i) => {
       const [step, side] = [defined.steps[row.step], defined.sides[row.side]]
-      const isAbove = whole.organisationId !== null && typeof side === 'object' && 'above' in side
+      const isAbove = detail.organisationId !== null && typeof side === 'object' && 'above' in side
       return {
         id: row.id,
         step: row.step,
         words:
           step?.words ??
           defined.opens.words ??
-          (defined.sealed === true ? reported : defined.sides[row.side] === 'applicant' ? opened : written),
+          (defined.sealed === true ? reportedLabel : defined.sides[row.side] === 'applicant' ? appliedLabel : recordedLabel),
         by: by(row),
         ...(isAbove && { superior: offices.get(row.side)?.name }),
         on: row.on,
         at: row.at ?? ctx.now.toISOString(),
-        answers: told[i] ?? {},
+        answers: entryAnswers[i] ?? {},
         form: step === undefined ? defined.opens.form : (step.form ?? null),
         paper: (row.state === rows[i - 1]?.state ? step?.paper : defined.states[row.state]?.paper) ?? null,
       }
     }),
     steps: Object.entries(defined.steps).flatMap(([name, step]) => {
       const sides = list(step.by).filter((one) => reader.sides.includes(one) && defined.sides[one] !== 'machine')
-      if (whole.key === undefined || !sides.some((side) => can(name, side))) return []
+      if (detail.key === undefined || !sides.some((side) => can(name, side))) return []
       const { words, form = null, anytime = false, owed, again = form === defined.opens.form } = step
       const isSettled = owed !== undefined && !sides.some((side) => waits.has(side))
       return [{ step: name, words, form, quiet: anytime || isSettled, again }]
@@ -237,15 +240,16 @@ export async function present(ctx: Context, whole: CaseDetail, reader: Reader): 
 }
 
 /** Formats a time as `14:05`, in Asia/Shanghai. */
-export const timeOfDay = (moment: Date | string): string => new Date(new Date(moment).getTime() + 8 * 3_600_000).toISOString().slice(11, 16)
+export const formatTimeOfDay = (moment: Date | string): string =>
+  new Date(new Date(moment).getTime() + 8 * 3_600_000).toISOString().slice(11, 16)
 
 /** Lists the cases that a life-event bundle (一件事) has started so far. */
-async function partsOf(ctx: Context, { county, id }: CaseDetail): Promise<NonNullable<z.output<typeof Case>['parts']>> {
+async function listBundleParts(ctx: Context, { county, id }: CaseDetail): Promise<NonNullable<z.output<typeof Case>['parts']>> {
   const parts = await ctx.query(sql<Pick<CaseDetail, 'id' | 'number' | 'procedure' | 'version'> & { state: string }>`
     select id, number, procedure, version, state from cases.case k
-    where county = ${county} and about_id = ${id} and ${itsKind} = 'service' order by opened_on, procedure`)
+    where county = ${county} and about_id = ${id} and ${caseKindSql} = 'service' order by opened_on, procedure`)
   return parts.map(({ procedure, version, state, ...part }) => {
-    const { words, states } = definitionOf(procedure, version)
+    const { words, states } = getProcedureDefinition(procedure, version)
     return { ...part, words, stateWords: states[state]?.words ?? words }
   })
 }
@@ -254,10 +258,10 @@ async function partsOf(ctx: Context, { county, id }: CaseDetail): Promise<NonNul
  * Returns the numbers of the same people's other open cases of this procedure. For a service item, includes cases granted within the
  * look-back period (SVC-EARLIER).
  */
-async function numbersAlike(ctx: Context, { county, id, procedure, defined: { states } }: CaseDetail): Promise<string[]> {
-  const { n: days } = timeOf('SVC-EARLIER.paid', { on: dayOf(ctx.now), at: county })
+async function findSimilarCaseNumbers(ctx: Context, { county, id, procedure, defined: { states } }: CaseDetail): Promise<string[]> {
+  const { n: days } = resolveTimeLimit('SVC-EARLIER.paid', { on: dayOf(ctx.now), at: county })
   const granted = kindOf(procedure) === 'service' ? Object.keys(states).filter((state) => states[state]?.end === 'done') : []
-  const found = await casesOfPerson(
+  const found = await findCasesOfPerson(
     ctx,
     sql`array(select identity_hash from cases.concerned where county = ${county} and case_id = ${id} and field <> 'proxy')`,
     sql`c.field <> 'proxy' and k.procedure = ${procedure} and k.id <> ${id}

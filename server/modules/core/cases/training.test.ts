@@ -14,7 +14,7 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { runJobBatch, sql } from '#platform'
 import type { Chosen } from '#procedures'
 import { addDays, formatDay, dayOf } from '#rules'
-import { paperOf } from '../../../test/offices.ts'
+import { readLatestDocument } from '../../../test/offices.ts'
 import { smallTree } from '../../../test/tree.ts'
 import { runJobToEnd } from '../../../test/passTime.ts'
 
@@ -33,7 +33,7 @@ const enrolments = [randomUUID(), randomUUID(), randomUUID()] as const
 
 let testApp: TestApp
 let recorder: Person
-let holder: Person
+let organiser: Person
 let members: { memberId: string; name: string; person: Person }[]
 let room: Chosen
 
@@ -47,9 +47,9 @@ beforeAll(async () => {
     members.push({ memberId, name, person: await testApp.signIn('MEMBER', branch, { name, memberId }) })
   }
   recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬' })
-  holder = await testApp.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' })
+  organiser = await testApp.signIn('COMMITTEE_ADMIN', town, { name: '周丽萍' })
   room = { entryId: randomUUID(), name: '镇党校教室', organisationId: testApp.node(town).id }
-  await holder.call(putEntry, {
+  await organiser.call(putEntry, {
     params: { organisationId: room.organisationId, register: 'rooms', entryId: room.entryId },
     body: { answers: { name: room.name, address: '镇政府二楼', seats: 40 }, until: null },
   })
@@ -58,15 +58,15 @@ afterAll(() => testApp.close())
 
 const open = (by: Person, at: string, caseId: string, procedure: string, answers: Record<string, unknown>) =>
   by.call(contract.openCase, { params: { organisationId: testApp.node(at).id, caseId }, body: { procedure, version: 1, answers } })
-const step = (at: string, caseId: string, name: string, answers: Record<string, unknown> = {}) => ({
+const officeStepRequest = (at: string, caseId: string, name: string, answers: Record<string, unknown> = {}) => ({
   params: { organisationId: testApp.node(at).id, caseId, entryId: randomUUID() },
   body: { step: name, seen: 99, answers },
 })
-const own = (caseId: string, name: string, answers: Record<string, unknown> = {}) => ({
+const memberStepRequest = (caseId: string, name: string, answers: Record<string, unknown> = {}) => ({
   params: { caseId, entryId: randomUUID() },
   body: { step: name, seen: 99, answers },
 })
-const waitsFor = async (by: Person) =>
+const taskTitles = async (by: Person) =>
   (await by.call(listMyTasks)).items.filter(({ kind }) => kind.startsWith('cases.')).map(({ title }) => title.zh)
 const member = (n: number) => members[n] ?? { memberId: '', name: '', person: testApp.stranger }
 const content = (more: object = {}) => ({
@@ -79,10 +79,10 @@ const content = (more: object = {}) => ({
   room,
   ...more,
 })
-const chosen = (): Chosen => ({ entryId: classId, name: content().subject, organisationId: testApp.node(town).id })
+const classChoice = (): Chosen => ({ entryId: classId, name: content().subject, organisationId: testApp.node(town).id })
 
 /** Runs the jobs for dependent cases, twice to check that they are idempotent. */
-async function letFollow() {
+async function runTriggeredSteps() {
   await testApp.catchUp()
   const jobs = await testApp.inside((ctx) =>
     ctx.query(
@@ -96,17 +96,17 @@ async function letFollow() {
 
 test('a branch reports a training need and gets a task when a class is offered', async () => {
   await open(recorder, branch, needId, 'training-need', { subject: '怎么开好组织生活会', people: 3 })
-  expect(await waitsFor(holder), 'past the general branch').toEqual(['培训需求：待答复'])
+  expect(await taskTitles(organiser), 'past the general branch').toEqual(['培训需求：待答复'])
   for (const openBy of [addDays(today, -365), addDays(today, 730)])
-    expect((await holder.refusal(contract.takeStep, step(town, needId, 'plan', { openBy }))).fields).toMatchObject([
+    expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, needId, 'plan', { openBy }))).fields).toMatchObject([
       { path: 'body.answers.openBy' },
     ])
-  await holder.call(contract.takeStep, step(town, needId, 'plan', { openBy: addDays(today, 20) }))
-  await open(holder, town, classId, 'training-class', content())
+  await organiser.call(contract.takeStep, officeStepRequest(town, needId, 'plan', { openBy: addDays(today, 20) }))
+  await open(organiser, town, classId, 'training-class', content())
   expect((await recorder.call(listShown, { query: { procedure: 'training-class' } })).items).toMatchObject([{ id: classId }])
   expect((await testApp.stranger.call(listShown, { query: { procedure: 'training-class' } })).items).toEqual([])
-  await holder.call(contract.takeStep, step(town, needId, 'offer', { class: chosen() }))
-  expect(await waitsFor(recorder)).toEqual(['培训需求：培训通知已发，请报名'])
+  await organiser.call(contract.takeStep, officeStepRequest(town, needId, 'offer', { class: classChoice() }))
+  expect(await taskTitles(recorder)).toEqual(['培训需求：培训通知已发，请报名'])
 })
 
 test.each([
@@ -116,54 +116,60 @@ test.each([
   ['places', { places: 2.5 }, '之间的整数'],
   ['firstDay', { firstDay: addDays(today, -730) }, '请核对年份'],
   ['lastDay', { firstDay: addDays(today, -3), lastDay: addDays(today, -2) }, '已经过去'],
-])('a class with invalid %s is rejected on creation and on change', async (key, more, says) => {
-  const fields = [{ path: `body.answers.${key}`, message: expect.stringContaining(says) as string }]
+])('a class with invalid %s is rejected on creation and on change', async (key, more, message) => {
+  const fields = [{ path: `body.answers.${key}`, message: expect.stringContaining(message) as string }]
   const params = { organisationId: testApp.node(town).id, caseId: randomUUID() }
   const body = { procedure: 'training-class', version: 1, answers: content(more) }
-  expect(await holder.refusal(contract.openCase, { params, body })).toMatchObject({ fields })
-  expect(await holder.refusal(contract.takeStep, step(town, classId, 'change', content(more)))).toMatchObject({ fields })
+  expect(await organiser.refusal(contract.openCase, { params, body })).toMatchObject({ fields })
+  expect(await organiser.refusal(contract.takeStep, officeStepRequest(town, classId, 'change', content(more)))).toMatchObject({ fields })
 })
 
 describe('an enrolled member', () => {
   const enrol = (n: 0 | 1 | 2) =>
-    open(recorder, branch, enrolments[n], 'enrolment', { class: chosen(), member: { memberId: member(n).memberId, name: member(n).name } })
-  const stands = async (n: 0 | 1 | 2) =>
+    open(recorder, branch, enrolments[n], 'enrolment', {
+      class: classChoice(),
+      member: { memberId: member(n).memberId, name: member(n).name },
+    })
+  const stateLabel = async (n: 0 | 1 | 2) =>
     (await member(n).person.call(contract.getMyCase, { params: { caseId: enrolments[n] } })).stateWords.zh
-  const told = async (n: number) =>
+  const notificationTitles = async (n: number) =>
     (await member(n).person.call(listNotifications)).items.map(({ title }) => title.zh.replace(/（.*）/, ''))
 
   test('gets a place while places are free', async () => {
     for (const n of [0, 1, 2] as const) await enrol(n)
-    expect(await waitsFor(holder)).toEqual(['培训报名3件：待安排名额'])
+    expect(await taskTitles(organiser)).toEqual(['培训报名3件：待安排名额'])
     const cases = enrolments.map((caseId) => ({ caseId, seen: 2 }))
     const params = { organisationId: testApp.node(town).id, batchId: randomUUID() }
-    const { items } = await holder.call(contract.takeSteps, { params, body: { step: 'place', cases } })
+    const { items } = await organiser.call(contract.takeSteps, { params, body: { step: 'place', cases } })
     expect(items.map(({ done, why }) => why?.zh ?? done)).toEqual([true, true, '一共2个名额，已经满了。'])
-    await holder.call(contract.takeStep, step(town, enrolments[2], 'queue'))
+    await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[2], 'queue'))
     const again = randomUUID()
-    const answers = { class: chosen(), member: { memberId: member(0).memberId, name: member(0).name } }
+    const answers = { class: classChoice(), member: { memberId: member(0).memberId, name: member(0).name } }
     await open(recorder, branch, again, 'enrolment', answers)
-    expect((await holder.refusal(contract.takeStep, step(town, again, 'place'))).detail).toContain('重复报名')
-    await holder.call(contract.takeStep, step(town, again, 'refuse', { reason: '重复' }))
+    expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, again, 'place'))).detail).toContain('重复报名')
+    await organiser.call(contract.takeStep, officeStepRequest(town, again, 'refuse', { reason: '重复' }))
     await testApp.catchUp()
-    expect(await told(0)).toContain('培训报名：有名额，请按时参加')
-    expect(await told(2)).toContain('培训报名：候补')
+    expect(await notificationTitles(0)).toContain('培训报名：有名额，请按时参加')
+    expect(await notificationTitles(2)).toContain('培训报名：候补')
   })
 
   test('moves up from the waiting list when a place is released', async () => {
-    await member(0).person.call(contract.moveMyCase, own(enrolments[0], 'giveBack'))
-    expect(await waitsFor(holder)).toEqual(['培训报名：让出了名额，可以安排候补'])
-    await holder.call(contract.takeStep, step(town, enrolments[0], 'noted'))
+    await member(0).person.call(contract.moveMyCase, memberStepRequest(enrolments[0], 'giveBack'))
+    expect(await taskTitles(organiser)).toEqual(['培训报名：让出了名额，可以安排候补'])
+    await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[0], 'noted'))
     const newcomer = randomUUID()
-    await open(recorder, branch, newcomer, 'enrolment', { class: chosen(), member: { memberId: member(0).memberId, name: member(0).name } })
-    const { detail } = await holder.refusal(contract.takeStep, step(town, newcomer, 'place'))
+    await open(recorder, branch, newcomer, 'enrolment', {
+      class: classChoice(),
+      member: { memberId: member(0).memberId, name: member(0).name },
+    })
+    const { detail } = await organiser.refusal(contract.takeStep, officeStepRequest(town, newcomer, 'place'))
     expect(detail, 'whoever waits comes first').toBe('还有1件是“候补”，请先给它们办“递补”。')
-    await holder.call(contract.takeStep, step(town, enrolments[2], 'moveUp'))
-    expect((await holder.refusal(contract.takeStep, step(town, newcomer, 'place'))).detail).toContain('已经满了')
-    await holder.call(contract.takeStep, step(town, newcomer, 'queue'))
-    await holder.call(contract.takeStep, step(town, newcomer, 'refuse', { reason: '来电话说来不了' }))
-    expect(await waitsFor(holder)).toEqual([])
-    const { items } = await holder.call(contract.listCases, {
+    await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[2], 'moveUp'))
+    expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, newcomer, 'place'))).detail).toContain('已经满了')
+    await organiser.call(contract.takeStep, officeStepRequest(town, newcomer, 'queue'))
+    await organiser.call(contract.takeStep, officeStepRequest(town, newcomer, 'refuse', { reason: '来电话说来不了' }))
+    expect(await taskTitles(organiser)).toEqual([])
+    const { items } = await organiser.call(contract.listCases, {
       params: { organisationId: testApp.node(town).id },
       query: { view: 'all', about: classId, state: 'PLACED' },
     })
@@ -172,9 +178,9 @@ describe('an enrolled member', () => {
 
   test('is notified when the class is rescheduled', async () => {
     const answers = content({ firstDay: tomorrow, lastDay: tomorrow, hours: 8 })
-    await holder.call(contract.takeStep, step(town, classId, 'change', answers))
-    await letFollow()
-    expect(await told(1)).toContain('培训报名：培训班有变动，请看时间和地点')
+    await organiser.call(contract.takeStep, officeStepRequest(town, classId, 'change', answers))
+    await runTriggeredSteps()
+    expect(await notificationTitles(1)).toContain('培训报名：培训班有变动，请看时间和地点')
     const { entries } = await member(1).person.call(contract.getMyCase, { params: { caseId: enrolments[1] } })
     expect(entries.at(-1)?.answers).toEqual({ firstDay: answers.firstDay, lastDay: answers.lastDay, hours: 8, room })
     expect(entries.filter((entry) => entry.step === 'changed')).toHaveLength(1)
@@ -182,21 +188,21 @@ describe('an enrolled member', () => {
 
   test('is credited with the hours after the class ends and another person confirms attendance', async () => {
     await testApp.passTime(new Date(`${addDays(today, 2)}T12:00:00+08:00`))
-    await letFollow()
-    expect(await waitsFor(holder)).toEqual(['培训报名2件：待登记是否参加'])
+    await runTriggeredSteps()
+    expect(await taskTitles(organiser)).toEqual(['培训报名2件：待登记是否参加'])
     const self = await testApp.signIn('COMMITTEE_ADMIN', town, { name: member(1).name, memberId: member(1).memberId })
-    expect(await self.refusal(contract.takeStep, step(town, enrolments[1], 'attended'))).toMatchObject({ code: 'SAME_PERSON' })
-    await holder.call(contract.takeStep, step(town, enrolments[1], 'attended'))
-    await holder.call(contract.takeStep, step(town, enrolments[2], 'missed'))
+    expect(await self.refusal(contract.takeStep, officeStepRequest(town, enrolments[1], 'attended'))).toMatchObject({ code: 'SAME_PERSON' })
+    await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[1], 'attended'))
+    await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[2], 'missed'))
     const ledger = async (n: number) => member(n).person.call(getMyLedger, { query: { year } })
     expect(await ledger(1)).toMatchObject({ learning: { tenths: 80 }, classes: [{ title: content().subject, minutes: 480 }] })
     expect(await ledger(2)).toMatchObject({ learning: { tenths: 0 }, classes: [] })
 
-    await member(2).person.call(contract.moveMyCase, own(enrolments[2], 'object', { fault: '第一天我在' }))
-    expect(await waitsFor(holder)).toEqual(['培训报名：待登记是否参加'])
-    const { fields } = await holder.refusal(contract.takeStep, step(town, enrolments[2], 'attended', { part: 80 }))
+    await member(2).person.call(contract.moveMyCase, memberStepRequest(enrolments[2], 'object', { fault: '第一天我在' }))
+    expect(await taskTitles(organiser)).toEqual(['培训报名：待登记是否参加'])
+    const { fields } = await organiser.refusal(contract.takeStep, officeStepRequest(town, enrolments[2], 'attended', { part: 80 }))
     expect(fields, 'more than the class had').toMatchObject([{ path: 'body.answers.part' }])
-    await holder.call(contract.takeStep, step(town, enrolments[2], 'attended', { part: 4 }))
+    await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[2], 'attended', { part: 4 }))
     expect(await ledger(2)).toMatchObject({ learning: { tenths: 40 } })
     const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
     const { items } = await secretary.call(listLedgers, { params: { organisationId: testApp.node(branch).id }, query: { year } })
@@ -208,12 +214,12 @@ describe('an enrolled member', () => {
     await testApp.inside((ctx) => ctx.query(sql`update cases.entry set on_day = on_day - 30 where case_id = ${enrolments[1]}`))
     await testApp.inside((ctx) => ctx.query(sql`update cases.case set look_on = platform.today() where id = ${enrolments[1]}`))
     await runJobToEnd(testApp.app, 'cases.keepTime')
-    expect(await stands(1)).toBe('已发培训证明')
+    expect(await stateLabel(1)).toBe('已发培训证明')
     const { entries } = await member(1).person.call(contract.getMyCase, { params: { caseId: enrolments[1] } })
     const certificate = entries.at(-1)
     expect(certificate?.paper).toEqual({ zh: '培训证明', en: 'Certificate of training' })
     const day = `${year}年${formatDay(tomorrow).zh}`
-    expect(await paperOf(testApp, member(1).person, enrolments[1])).toContain(
+    expect(await readLatestDocument(testApp, member(1).person, enrolments[1])).toContain(
       `兹证明${member(1).name}同志于${day}参加甲镇党委举办的“${content().subject}”，计8学时。`,
     )
     expect((await member(1).person.call(getMyLedger, { query: { year } })).learning.tenths).toBe(80)
@@ -223,12 +229,12 @@ describe('an enrolled member', () => {
 test('cancelling a class closes its enrolments and shows the reason', async () => {
   const [offId, caseId] = [randomUUID(), randomUUID()]
   const on = dayOf(new Date())
-  await open(holder, town, offId, 'training-class', content({ subject: '电脑使用', firstDay: on, lastDay: addDays(on, 1) }))
-  const about = { ...chosen(), entryId: offId, name: '电脑使用' }
+  await open(organiser, town, offId, 'training-class', content({ subject: '电脑使用', firstDay: on, lastDay: addDays(on, 1) }))
+  const about = { ...classChoice(), entryId: offId, name: '电脑使用' }
   await open(recorder, branch, caseId, 'enrolment', { class: about, member: { memberId: member(0).memberId, name: member(0).name } })
-  await holder.call(contract.takeStep, step(town, offId, 'callOff', { reason: '进村的路塌方' }))
-  expect((await holder.refusal(contract.takeStep, step(town, caseId, 'place'))).detail).toContain('已经结束或取消')
-  await letFollow()
+  await organiser.call(contract.takeStep, officeStepRequest(town, offId, 'callOff', { reason: '进村的路塌方' }))
+  expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, caseId, 'place'))).detail).toContain('已经结束或取消')
+  await runTriggeredSteps()
   const off = await member(0).person.call(contract.getMyCase, { params: { caseId } })
   expect(off).toMatchObject({ end: 'withdrawn', stateWords: { zh: '培训班取消了' } })
   expect(off.entries.at(-1)?.answers).toEqual({ off: '进村的路塌方' })

@@ -7,9 +7,9 @@ import { listChoices } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { addDays, dayOf } from '#rules'
-import { paperOf } from '../../../test/offices.ts'
+import { readLatestDocument } from '../../../test/offices.ts'
 
-import { deskAt, fillOffices } from '../../../test/offices.ts'
+import { deskAt, seedOffices } from '../../../test/offices.ts'
 
 const [county, branch] = ['甲县委', '丙村党支部']
 const today = dayOf(new Date())
@@ -33,7 +33,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-const asks = (more: object = {}) => ({
+const visitAnswers = (more: object = {}) => ({
   who: '三年级一班',
   hall,
   day: addDays(today, 3),
@@ -44,37 +44,37 @@ const asks = (more: object = {}) => ({
   contact: '李老师 19800000001',
   ...more,
 })
-const step = (by: Person, id: string, name: string, answers: Record<string, unknown> = {}) =>
+const takeHallStep = (by: Person, id: string, name: string, answers: Record<string, unknown> = {}) =>
   by.call(contract.takeStep, {
     params: { organisationId: hall.organisationId, caseId: id, entryId: randomUUID() },
     body: { step: name, seen: 99, answers },
   })
-const own = (name: string, answers: Record<string, unknown> = {}) =>
+const takeVisitorStep = (name: string, answers: Record<string, unknown> = {}) =>
   teacher.call(contract.moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step: name, seen: 99, answers } })
-const waitsFor = async (by: Person) => (await by.call(listMyTasks)).items.filter(({ kind }) => kind.startsWith('cases.'))
+const caseTasks = async (by: Person) => (await by.call(listMyTasks)).items.filter(({ kind }) => kind.startsWith('cases.'))
 
 test('a school accepts a proposed date, visits and leaves feedback', async () => {
   const choice = { params: { code: 'visit', field: 'hall' }, query: { county: '532530' } }
   expect((await teacher.call(listChoices, choice)).items).toMatchObject([{ name: hall.name, organisationName: county }])
-  await teacher.call(contract.openMyCase, { params: { caseId }, body: { procedure: 'visit', version: 1, answers: asks() } })
-  const [asked] = await waitsFor(guide)
-  expect(asked).toMatchObject({
+  await teacher.call(contract.openMyCase, { params: { caseId }, body: { procedure: 'visit', version: 1, answers: visitAnswers() } })
+  const [task] = await caseTasks(guide)
+  expect(task).toMatchObject({
     title: { zh: '预约参观展厅：待答复' },
     note: { zh: expect.stringMatching(/^三年级一班 · \d+月\d+日 · 上午$/) },
   })
-  await step(guide, caseId, 'propose', { day: addDays(today, 4), half: 'AFTERNOON', guide: '罗美花', meet, reason: '那天检修' })
-  expect((await waitsFor(teacher)).map(({ title }) => title.zh)).toEqual(['预约参观展厅：这天可以'])
+  await takeHallStep(guide, caseId, 'propose', { day: addDays(today, 4), half: 'AFTERNOON', guide: '罗美花', meet, reason: '那天检修' })
+  expect((await caseTasks(teacher)).map(({ title }) => title.zh)).toEqual(['预约参观展厅：这天可以'])
   const seen = () => teacher.call(contract.getMyCase, { params: { caseId } })
   expect(await seen()).toMatchObject({ agreed: false, waitsFor: [{ yours: true }] })
-  await own('agree')
+  await takeVisitorStep('agree')
   expect(await seen(), 'the hall owes no answer any more').toMatchObject({ agreed: true, waitsFor: [] })
   expect((await teacher.call(contract.listMyCases)).items).toMatchObject([{ due: addDays(today, 4), agreed: true }])
-  expect(await paperOf(testApp, teacher, caseId)).toMatch(/参观预约单.*已约好\d+年.*参观.*集合地点和电话/s)
+  expect(await readLatestDocument(testApp, teacher, caseId)).toMatch(/参观预约单.*已约好\d+年.*参观.*集合地点和电话/s)
   const day = { zh: expect.stringMatching(/\d+月\d+日/) }
-  expect(await waitsFor(guide), 'on that day, not by it').toMatchObject([{ title: { zh: '预约参观展厅：已约好' }, note: day, due: null }])
-  await step(guide, caseId, 'guided', { came: 40 })
-  expect(await waitsFor(teacher), 'nobody has to say anything').toEqual([])
-  expect(await own('remark', { remark: '孩子们问还能不能再来' })).toMatchObject({ end: 'done' })
+  expect(await caseTasks(guide), 'on that day, not by it').toMatchObject([{ title: { zh: '预约参观展厅：已约好' }, note: day, due: null }])
+  await takeHallStep(guide, caseId, 'guided', { came: 40 })
+  expect(await caseTasks(teacher), 'nobody has to say anything').toEqual([])
+  expect(await takeVisitorStep('remark', { remark: '孩子们问还能不能再来' })).toMatchObject({ end: 'done' })
   const { items } = await guide.call(contract.listCases, { params: { organisationId: hall.organisationId }, query: { view: 'all' } })
   expect(items).toMatchObject([{ said: { came: 40, remark: '孩子们问还能不能再来' } }])
 })
@@ -82,22 +82,22 @@ test('a school accepts a proposed date, visits and leaves feedback', async () =>
 test('a branch books a visit, and another of its officers can accept the proposed date', async () => {
   const recorder = await testApp.signIn('RECORDER', branch, { name: '赵德明' })
   const id = randomUUID()
-  const body = { procedure: 'branch-visit', version: 1, answers: asks({ who: '丙村党支部党员', heads: 12, language: 'zh' }) }
+  const body = { procedure: 'branch-visit', version: 1, answers: visitAnswers({ who: '丙村党支部党员', heads: 12, language: 'zh' }) }
   await recorder.call(contract.openCase, { params: { organisationId: testApp.node(branch).id, caseId: id }, body })
-  await step(guide, id, 'propose', { day: addDays(today, 5), half: 'MORNING', guide: '罗美花', meet, reason: '那天检修' })
+  await takeHallStep(guide, id, 'propose', { day: addDays(today, 5), half: 'MORNING', guide: '罗美花', meet, reason: '那天检修' })
   const secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '陈国安' })
-  expect((await waitsFor(secretary)).map(({ title }) => title.zh)).toEqual(['组织党员参观展厅：另提了日期，待答复'])
+  expect((await caseTasks(secretary)).map(({ title }) => title.zh)).toEqual(['组织党员参观展厅：另提了日期，待答复'])
   const at = { organisationId: testApp.node(branch).id, caseId: id, entryId: randomUUID() }
   expect(await secretary.call(contract.takeStep, { params: at, body: { step: 'agree', seen: 2, answers: {} } })).toMatchObject({
     state: 'BOOKED',
   })
-  await step(guide, id, 'callOff', { reason: '停电' })
+  await takeHallStep(guide, id, 'callOff', { reason: '停电' })
 })
 
 test("a booking made at a counter without an account appears in the hall's worklist", async () => {
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   const counter = await deskAt(testApp, '罗小琴', '532530102000')
-  const id = await counter.open('visit', asks({ who: '老年协会' }))
+  const id = await counter.open('visit', visitAnswers({ who: '老年协会' }))
   const { items } = await guide.call(contract.listCases, { params: { organisationId: hall.organisationId }, query: {} })
   expect(items.map((row) => row.id)).toContain(id)
 })

@@ -1,8 +1,8 @@
 /** Derives a certificate from its case and its stored editions. */
-import { openAnswers, type CaseDetail } from '#modules/core/cases'
+import { decryptAnswers, type CaseDetail } from '#modules/core/cases'
 import type { certificateStatus } from '#pass'
 import { type Context, advisoryLock, type LocalizedText, sql } from '#platform'
-import { isOffice, permissionOf, type Side, stateOf, subjectOf } from '#procedures'
+import { isOffice, permissionOf, type Side, getCaseState, findCaseSubject } from '#procedures'
 import { addDays, addMonths, dayOf } from '#rules'
 
 export interface Edition {
@@ -34,16 +34,16 @@ export interface Certificate {
 }
 
 /** Checks whether the case ended with nothing granted. */
-export const isUndone = (end: string | undefined): boolean => end === 'refused' || end === 'withdrawn'
+export const isRefusedOrWithdrawn = (end: string | undefined): boolean => end === 'refused' || end === 'withdrawn'
 
 /**
  * Returns the office whose head decides the procedure, regardless of who took the step. Falls back to the office that took it, then to the
  * receiving office.
  */
-function issuerOf({ defined: { sides }, offices }: CaseDetail, took: string): Certificate['issuer'] {
-  const standing = [took, ...offices.keys()].filter((name) => offices.has(name))
+function issuerOf({ defined: { sides }, offices }: CaseDetail, actingSide: string): Certificate['issuer'] {
+  const candidates = [actingSide, ...offices.keys()].filter((name) => offices.has(name))
   const decides = (side: Side | undefined) => isOffice(side) && permissionOf(side) === 'decide:case'
-  const side = standing.find((name) => decides(sides[name])) ?? standing[0] ?? ''
+  const side = candidates.find((name) => decides(sides[name])) ?? candidates[0] ?? ''
   const { id = '', path = '', name = '' } = offices.get(side) ?? {}
   return { side, id, path, name }
 }
@@ -52,47 +52,47 @@ function issuerOf({ defined: { sides }, offices }: CaseDetail, took: string): Ce
  * Returns the last day of a period of months: the day before the same date, or the month's last day if it has no such date. Source: 民法典
  * 202.
  */
-function lastDayAfter(from: string, months: number): string {
+function lastValidDay(from: string, months: number): string {
   const same = addMonths(from, months)
   return same.slice(8) === from.slice(8) ? addDays(same, -1) : same
 }
 
 /** Finds the certificate that a case has produced, if any. Read-only. */
-export async function findCertificate(ctx: Context, whole: CaseDetail): Promise<Certificate | undefined> {
-  const { county, id, defined, rows, life, key } = whole
+export async function findCertificate(ctx: Context, detail: CaseDetail): Promise<Certificate | undefined> {
+  const { county, id, defined, rows, life, key } = detail
   const entry = rows.find(({ state }) => defined.states[state]?.certificate !== undefined)
   if (entry === undefined) return undefined
   const { paper = defined.words, certificate: { validMonths } = {} } = defined.states[entry.state] ?? {}
-  const issuer = issuerOf(whole, entry.side)
+  const issuer = issuerOf(detail, entry.side)
   const stored = await ctx.query(sql<Omit<Edition, 'reason'> & { sealed: Buffer | null }>`
     select edition, place, office, issued_at, state, ended_on, act_id, reason as sealed
     from certificates.edition where county = ${county} and case_id = ${id} order by edition`)
   const editions = stored.map(({ sealed, ...row }): Edition => {
-    const { reason = '' } = openAnswers(key, row.actId ?? '', sealed) as { reason?: string }
+    const { reason = '' } = decryptAnswers(key, row.actId ?? '', sealed) as { reason?: string }
     return { ...row, reason }
   })
   const issuedAt = entry.at ?? `${entry.on}T00:00:00+08:00`
   const first = { edition: 1, place: null, office: issuer.name, issuedAt, state: 'VALID', endedOn: null, actId: null, reason: '' } as const
   const last = editions.at(-1) ?? first
-  const stands = defined.states[stateOf(life)]
-  // `followCases` updates the status list asynchronously, so derive the revocation from the case here.
-  const isOver = isUndone(stands?.end) && last.actId === null
-  const said = rows.at(-1)?.answers['reason']
-  const reason = typeof said === 'string' ? said : (stands?.words.zh ?? '')
+  const caseState = defined.states[getCaseState(life)]
+  // `revocationProjection` updates the status list asynchronously, so derive the revocation from the case here.
+  const isRevokedByCase = isRefusedOrWithdrawn(caseState?.end) && last.actId === null
+  const statedReason = rows.at(-1)?.answers['reason']
+  const reason = typeof statedReason === 'string' ? statedReason : (caseState?.words.zh ?? '')
   return {
-    whole,
+    whole: detail,
     entryId: entry.id,
     title: paper,
-    holder: subjectOf(life.answers)?.[1].name ?? '',
+    holder: findCaseSubject(life.answers)?.[1].name ?? '',
     issuer,
     validFrom: entry.on,
-    validUntil: validMonths === undefined ? null : lastDayAfter(entry.on, validMonths),
+    validUntil: validMonths === undefined ? null : lastValidDay(entry.on, validMonths),
     earlier: editions.slice(0, -1),
-    present: isOver ? { ...last, state: 'TAKEN_BACK', endedOn: whole.closedOn, reason } : last,
+    present: isRevokedByCase ? { ...last, state: 'TAKEN_BACK', endedOn: detail.closedOn, reason } : last,
   }
 }
 
-export function stateNow(ctx: Context, { present, validUntil }: Certificate): 'VALID' | 'EXPIRED' | 'TAKEN_BACK' {
+export function currentCertificateState(ctx: Context, { present, validUntil }: Certificate): 'VALID' | 'EXPIRED' | 'TAKEN_BACK' {
   if (present.state !== 'VALID') return 'TAKEN_BACK'
   return validUntil !== null && validUntil < dayOf(ctx.now) ? 'EXPIRED' : 'VALID'
 }
@@ -101,7 +101,7 @@ export function stateNow(ctx: Context, { present, validUntil }: Certificate): 'V
  * Locks the case until commit, blocking steps and other certificate changes. Otherwise an edition could be inserted after the case's end
  * was processed, and stay valid. Call this before reading the case.
  */
-export async function holdCase(ctx: Context, caseId: string): Promise<void> {
+export async function lockCase(ctx: Context, caseId: string): Promise<void> {
   await ctx.query(sql`select from cases.case where id = ${caseId} for no key update`)
 }
 

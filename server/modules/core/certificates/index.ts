@@ -1,11 +1,12 @@
 /** Certificates (证照): signed documents produced by cases. They can be verified without an account, reissued and revoked. */
 import type { Module } from '#platform'
-import { followCases } from './change.ts'
+import { revocationProjection } from './reissueAndRevoke.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
-export { findCertificate, stateNow } from './certificate.ts'
-export { reissue } from './change.ts'
-export { type HandedOut, handOut } from './signing.ts'
+export { findCertificate, currentCertificateState } from './certificate.ts'
+export { reissueEdition } from './reissueAndRevoke.ts'
+export { type SignedCertificate, signCaseCertificate } from './signing.ts'
 
-export const certificates: Module = { name: 'certificates', tables, handlers: routes, projections: [followCases] }
+export const certificates: Module = { name: 'certificates', tables, handlers: routes, projections: [revocationProjection] }
+export * from './deprecated.ts'

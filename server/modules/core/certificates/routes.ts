@@ -1,20 +1,20 @@
-import { readAt, readShown, type CaseDetail } from '#modules/core/cases'
+import { readOfficeCase, readCaseUnrestricted, type CaseDetail } from '#modules/core/cases'
 import { followCase, getMyCase } from '#contract/core/cases'
 import * as contract from '#contract/core/certificates'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import { type Call, domainError, type Context, handle, type RouteHandler, type Node, type Services } from '#platform'
-import { type Certificate, findCertificate, holdCase, stateNow } from './certificate.ts'
-import { refusalOfReissue, reissue, takeBack } from './change.ts'
-import { publicKeys, signList } from './signing.ts'
+import { type Certificate, findCertificate, lockCase, currentCertificateState } from './certificate.ts'
+import { findReissueError, reissueEdition, revokeCertificate } from './reissueAndRevoke.ts'
+import { publicKeys, signCertificateStatusList } from './signing.ts'
 
 /** The caller's relation to a certificate. `holder` is the applicant, or the counter that applied for them. */
-type Part = 'head' | 'issuer' | 'holder' | 'onlooker'
+type CertificateRole = 'head' | 'issuer' | 'holder' | 'onlooker'
 
-interface Read {
+interface CertificateAccess {
   whole: CaseDetail
   certificate: Certificate | undefined
-  part: Part
+  part: CertificateRole
 }
 
 export function routes(services: Services): RouteHandler[] {
@@ -26,15 +26,15 @@ export function routes(services: Services): RouteHandler[] {
     ctx: Context,
     read: Operation,
     { caller, network, params }: Pick<Call<Operation>, 'caller' | 'network' | 'params'>,
-  ): Promise<Read> {
-    const shown = (await services.perform(ctx, read, caller, { params, network })) as ReturnsOf<typeof getMyCase>
-    const whole = await readShown(ctx, services, shown)
-    const isHolder = read === getMyCase && whole.applicantId !== null && whole.applicantId === ctx.account.personId
-    return { whole, certificate: await findCertificate(ctx, whole), part: isHolder ? 'holder' : 'onlooker' }
+  ): Promise<CertificateAccess> {
+    const visibleCase = (await services.perform(ctx, read, caller, { params, network })) as ReturnsOf<typeof getMyCase>
+    const detail = await readCaseUnrestricted(ctx, services, visibleCase)
+    const isHolder = read === getMyCase && detail.applicantId !== null && detail.applicantId === ctx.account.personId
+    return { whole: detail, certificate: await findCertificate(ctx, detail), part: isHolder ? 'holder' : 'onlooker' }
   }
 
-  async function readAtOffice(ctx: Context, node: Node, caseId: string): Promise<Read> {
-    const { whole, reader } = await readAt(ctx, services, node, caseId)
+  async function readAtOffice(ctx: Context, node: Node, caseId: string): Promise<CertificateAccess> {
+    const { whole, reader } = await readOfficeCase(ctx, services, node, caseId)
     const certificate = await findCertificate(ctx, whole)
     const may = (permission: 'take:case' | 'decide:case') => holds(ctx.post.role, permission, ctx.post.node.id === node.id)
     if (certificate?.issuer.id === node.id && may('take:case')) return { whole, certificate, part: may('decide:case') ? 'head' : 'issuer' }
@@ -43,46 +43,49 @@ export function routes(services: Services): RouteHandler[] {
   }
 
   return [
-    handle(contract.getMyCertificate, async (ctx, call) => shownAs(ctx, await readBy(ctx, getMyCase, call))),
-    handle(contract.getFollowedCertificate, async (ctx, call) => shownAs(ctx, await readBy(ctx, followCase, call))),
-    handle(contract.getCertificate, async (ctx, { node, params }) => shownAs(ctx, await readAtOffice(ctx, node, params.caseId))),
+    handle(contract.getMyCertificate, async (ctx, call) => serializeCertificate(ctx, await readBy(ctx, getMyCase, call))),
+    handle(contract.getFollowedCertificate, async (ctx, call) => serializeCertificate(ctx, await readBy(ctx, followCase, call))),
+    handle(contract.getCertificate, async (ctx, { node, params }) =>
+      serializeCertificate(ctx, await readAtOffice(ctx, node, params.caseId)),
+    ),
     handle(contract.reissueMyCertificate, async (ctx, { params: { caseId, actId }, body, ...call }) => {
-      await holdCase(ctx, caseId)
+      await lockCase(ctx, caseId)
       const read = await readBy(ctx, getMyCase, { ...call, params: { caseId } })
-      await reissue(ctx, mustBe(read, ['holder']), { actId, ...body }, false)
-      return shownAfter(ctx, read)
+      await reissueEdition(ctx, requireCertificateRole(read, ['holder']), { actId, ...body }, false)
+      return reloadAndSerialize(ctx, read)
     }),
     handle(contract.reissueCertificate, async (ctx, { node, params: { caseId, actId }, body }) => {
-      await holdCase(ctx, caseId)
+      await lockCase(ctx, caseId)
       const read = await readAtOffice(ctx, node, caseId)
-      await reissue(ctx, mustBe(read, ['head', 'issuer', 'holder']), { actId, ...body }, read.part !== 'holder')
-      return shownAfter(ctx, read)
+      await reissueEdition(ctx, requireCertificateRole(read, ['head', 'issuer', 'holder']), { actId, ...body }, read.part !== 'holder')
+      return reloadAndSerialize(ctx, read)
     }),
     handle(contract.takeBackCertificate, async (ctx, { node, params: { caseId, actId }, body }) => {
-      await holdCase(ctx, caseId)
+      await lockCase(ctx, caseId)
       const read = await readAtOffice(ctx, node, caseId)
-      await takeBack(ctx, services, mustBe(read, ['head']), { actId, ...body })
-      return shownAfter(ctx, read)
+      await revokeCertificate(ctx, services, requireCertificateRole(read, ['head']), { actId, ...body })
+      return reloadAndSerialize(ctx, read)
     }),
     handle(contract.getCertificateIssuer, (_ctx, { origin }) => publicKeys(services, origin)),
     handle(contract.getCertificateStatuses, async (ctx, { params, origin, answer }) => {
-      answer.bytes(Buffer.from(await signList(ctx, services, params, origin)), 'application/statuslist+jwt')
+      answer.bytes(Buffer.from(await signCertificateStatusList(ctx, services, params, origin)), 'application/statuslist+jwt')
       return undefined
     }),
   ]
 }
 
 /** @throws DomainError WRONG_STATE if there is no certificate, or the caller has none of the given roles */
-function mustBe({ certificate, part }: Read, parts: readonly Part[]): Certificate {
+function requireCertificateRole({ certificate, part }: CertificateAccess, roles: readonly CertificateRole[]): Certificate {
   if (certificate === undefined) throw domainError('WRONG_STATE', '这个办件没有发过证照。', 'This case has given no certificate.')
-  if (parts.includes(part)) return certificate
+  if (roles.includes(part)) return certificate
   const { name } = certificate.issuer
   throw domainError('WRONG_STATE', `这份证照是${name}发的，请找发证机关办理。`, `${name} issued this certificate; ask there.`)
 }
 
-const shownAfter = async (ctx: Context, read: Read) => shownAs(ctx, { ...read, certificate: await findCertificate(ctx, read.whole) })
+const reloadAndSerialize = async (ctx: Context, read: CertificateAccess) =>
+  serializeCertificate(ctx, { ...read, certificate: await findCertificate(ctx, read.whole) })
 
-function shownAs(ctx: Context, { certificate, part }: Read): ReturnsOf<typeof contract.getCertificate> {
+function serializeCertificate(ctx: Context, { certificate, part }: CertificateAccess): ReturnsOf<typeof contract.getCertificate> {
   if (certificate === undefined) return { certificate: null }
   const { entryId, title, validFrom, validUntil, earlier, present } = certificate
   return {
@@ -90,7 +93,7 @@ function shownAs(ctx: Context, { certificate, part }: Read): ReturnsOf<typeof co
       entryId,
       title,
       office: present.office,
-      state: stateNow(ctx, certificate),
+      state: currentCertificateState(ctx, certificate),
       edition: present.edition,
       validFrom,
       validUntil,
@@ -98,7 +101,7 @@ function shownAs(ctx: Context, { certificate, part }: Read): ReturnsOf<typeof co
         state === 'VALID' || on === null ? [] : [{ state, on, reason }],
       ),
       may: {
-        reissue: part !== 'onlooker' && refusalOfReissue(ctx, certificate, part !== 'holder') === undefined,
+        reissue: part !== 'onlooker' && findReissueError(ctx, certificate, part !== 'holder') === undefined,
         takeBack: part === 'head' && present.state === 'VALID',
       },
     },

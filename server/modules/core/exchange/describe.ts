@@ -1,10 +1,10 @@
 /** Inspects and verifies a package file without a server or a database. */
 import { zones } from '#contract/core/exchange'
 import type { Secrets } from '#platform'
-import { decrypt, fingerprintOf, look } from './envelope.ts'
-import { mayLeave } from './protocol.ts'
+import { decryptPayload, fingerprintOf, parseEnvelope } from './envelope.ts'
+import { mayLeaveZone } from './protocol.ts'
 
-const faults = {
+const errorMessages = {
   NOT_A_PACKAGE: '这不是交换包，请换一个 .yglx 文件 / not a package: specify a .yglx file',
   DAMAGED: '已损坏或不完整，请重新下载、刻盘 / damaged or incomplete: have it downloaded and written again',
   FORGED: '签名之后被改动过，请保留介质并报告安全管理员 / altered after it was signed: keep the disc and tell the security administrator',
@@ -13,7 +13,7 @@ const faults = {
   NOT_RELEASED: '含有不准带出内网的内容，请报告安全管理员 / contains data that may not leave the intranet: tell the security administrator',
 }
 
-const fault = (code: keyof typeof faults, before: string[] = []) => ({ isSound: false, lines: [...before, faults[code]] })
+const failure = (code: keyof typeof errorMessages, before: string[] = []) => ({ isSound: false, lines: [...before, errorMessages[code]] })
 
 /**
  * Describes a package file as lines for the terminal.
@@ -21,22 +21,22 @@ const fault = (code: keyof typeof faults, before: string[] = []) => ({ isSound: 
  * @param fingerprint of the expected sender; a valid signature alone proves nothing, because an attacker can sign with their own keys
  */
 export async function describeFile(file: Buffer, secrets?: Secrets, fingerprint?: string): Promise<{ isSound: boolean; lines: string[] }> {
-  const outside = look(file)
-  if (typeof outside === 'string') return fault(outside)
-  if (!outside.isSigned) return fault('FORGED')
-  const { from, number, stamp } = outside.manifest
+  const envelope = parseEnvelope(file)
+  if (typeof envelope === 'string') return failure(envelope)
+  if (!envelope.isSigned) return failure('FORGED')
+  const { from, number, stamp } = envelope.manifest
   const lines = [
     `${number === 0 ? '回执 / receipt' : `第 ${number} 号包 / package ${number}`} · ${new Date(stamp).toJSON()}`,
     `来自${zones.words[from.zone].zh} / from the ${from.zone}`,
     `完整，签名者的指纹 / intact, signed by ${fingerprintOf(from)}`,
   ]
-  if (fingerprint !== undefined && fingerprint.toUpperCase() !== fingerprintOf(from)) return fault('UNKNOWN_SENDER', lines)
+  if (fingerprint !== undefined && fingerprint.toUpperCase() !== fingerprintOf(from)) return failure('UNKNOWN_SENDER', lines)
   lines.push(
     fingerprint === undefined ? '指纹与发出方的一致才是真件 / genuine only if that is the fingerprint of its zone' : '真件 / genuine',
   )
-  const letter = secrets && (await decrypt(outside, secrets))
-  if (letter === undefined) return { isSound: true, lines: [...lines, '没有能打开它的密钥（KEY_FILE） / no available key can decrypt it'] }
+  const payload = secrets && (await decryptPayload(envelope, secrets))
+  if (payload === undefined) return { isSound: true, lines: [...lines, '没有能打开它的密钥（KEY_FILE） / no available key can decrypt it'] }
   // Print as JSON, so that the content cannot inject terminal control sequences.
-  const all = [...lines, ...letter.items.map(({ stream, key, value }) => JSON.stringify([stream, key, value]))]
-  return letter.items.every((item) => mayLeave(from.zone, item)) ? { isSound: true, lines: all } : fault('NOT_RELEASED', all)
+  const all = [...lines, ...payload.items.map(({ stream, key, value }) => JSON.stringify([stream, key, value]))]
+  return payload.items.every((item) => mayLeaveZone(from.zone, item)) ? { isSound: true, lines: all } : failure('NOT_RELEASED', all)
 }

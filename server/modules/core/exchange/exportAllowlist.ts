@@ -4,7 +4,7 @@
  * The only other data that leaves is each item's UUID key, and each package's receipt: which packages have arrived, and how many items were
  * rejected.
  */
-export const released: Readonly<Record<string, readonly string[]>> = {
+export const exportAllowlist: Readonly<Record<string, readonly string[]>> = {
   /** Public notice (公示): its organisation, title and text, and its first and last day. */
   notice: ['organisationId', 'title', 'text', 'fromOn', 'untilOn'],
   /** Talent review result (人才评审结果): the case number and whether the applicant was selected. No reviewers or opinions. */

@@ -6,17 +6,17 @@ import { lstat, mkdir, readdir, readFile, rename, writeFile } from 'node:fs/prom
 import { join } from 'node:path'
 import { mostBytes } from '#contract/core/exchange'
 import { DomainError, type Job, type Services, sql, type RunInTransaction } from '#platform'
-import { take } from './inbound.ts'
-import { look } from './envelope.ts'
-import { writePackage, writeReceipt, type Written } from './outbound.ts'
-import { keepLink, lockLink } from './pairing.ts'
+import { importPackageFile } from './inbound.ts'
+import { parseEnvelope } from './envelope.ts'
+import { writePackage, writeReceipt, type PackageFile } from './outbound.ts'
+import { saveLink, lockLink } from './pairing.ts'
 import { isPaired } from './streams.ts'
 
 /** An incomplete file may still be arriving, so it is skipped until it has been unchanged for this long. */
-const restMilliseconds = 60_000
-const audited = { county: '000000', subjectId: null, rows: 1 }
+const settleMilliseconds = 60_000
+const auditFields = { county: '000000', subjectId: null, rows: 1 }
 
-async function readFolder(within: RunInTransaction, services: Services, folder: string): Promise<void> {
+async function importFromFolder(within: RunInTransaction, services: Services, folder: string): Promise<void> {
   await mkdir(join(folder, 'seen'), { recursive: true })
   for (const name of (await readdir(folder)).toSorted()) {
     const path = join(folder, name)
@@ -24,11 +24,11 @@ async function readFolder(within: RunInTransaction, services: Services, folder: 
     if (name.startsWith('.') || stat?.isFile() !== true) continue
     // Treat an unreadable file as an invalid one, so that it is logged and blocks no others.
     const file = stat.size > mostBytes ? Buffer.alloc(0) : await readFile(path).catch(() => Buffer.alloc(0))
-    if (typeof look(file) === 'string' && Date.now() - stat.mtimeMs < restMilliseconds) continue
+    if (typeof parseEnvelope(file) === 'string' && Date.now() - stat.mtimeMs < settleMilliseconds) continue
     try {
       await within(async (ctx) => {
-        await take(ctx, services, file)
-        ctx.audit({ operation: 'exchange.file.imported', ...audited })
+        await importPackageFile(ctx, services, file)
+        ctx.audit({ operation: 'exchange.file.imported', ...auditFields })
       })
       await rename(path, join(folder, 'seen', name))
     } catch (error) {
@@ -39,20 +39,20 @@ async function readFolder(within: RunInTransaction, services: Services, folder: 
 }
 
 /** Writes a temporary file and renames it, so that readers never see a partial file. */
-async function lay(folder: string, { name, bytes }: Written): Promise<void> {
+async function writeAtomically(folder: string, { name, bytes }: PackageFile): Promise<void> {
   await writeFile(join(folder, `.${name}`), bytes, { flush: true })
   await rename(join(folder, `.${name}`), join(folder, name))
 }
 
-async function fillFolder(within: RunInTransaction, services: Services, folder: string): Promise<void> {
+async function exportToFolder(within: RunInTransaction, services: Services, folder: string): Promise<void> {
   await mkdir(folder, { recursive: true })
   const due = await within((ctx) =>
     ctx.query(sql<{ id: string }>`select id from exchange.package where approved_by_name is not null and not has_left order by number`),
   )
   for (const { id } of due) {
     await within(async (ctx) => {
-      await lay(folder, await writePackage(ctx, services, id))
-      ctx.audit({ operation: 'exchange.getPackageFile', ...audited, subjectId: id })
+      await writeAtomically(folder, await writePackage(ctx, services, id))
+      ctx.audit({ operation: 'exchange.getPackageFile', ...auditFields, subjectId: id })
     }).catch((error: unknown) => {
       // The package stays on 今天, and downloading it shows the error.
       if (!(error instanceof DomainError)) throw error
@@ -60,12 +60,12 @@ async function fillFolder(within: RunInTransaction, services: Services, folder: 
   }
   await within(async (ctx) => {
     if (!(await lockLink(ctx)).owesReceipt) return
-    await lay(folder, await writeReceipt(ctx, services))
-    await keepLink(ctx, { owesReceipt: false })
+    await writeAtomically(folder, await writeReceipt(ctx, services))
+    await saveLink(ctx, { owesReceipt: false })
   })
 }
 
-export function watchFolders(services: Services): Job {
+export function watchFoldersJob(services: Services): Job {
   const { inward, outward } = services.exchangeFolders
   return {
     name: 'exchange.watchFolders',
@@ -73,8 +73,8 @@ export function watchFolders(services: Services): Job {
     slow: true,
     async steps(within) {
       if (!(await within(isPaired))) return
-      if (inward !== undefined) await readFolder(within, services, inward)
-      if (outward !== undefined) await fillFolder(within, services, outward)
+      if (inward !== undefined) await importFromFolder(within, services, inward)
+      if (outward !== undefined) await exportToFolder(within, services, outward)
     },
   }
 }

@@ -11,36 +11,52 @@ import {
   sql,
   validationError,
 } from '#platform'
-import { emptyConfirmed } from './retention.ts'
-import { type Letter, open } from './envelope.ts'
-import { isAmong, listSent } from './outbound.ts'
-import { keepLink, listHeld, lockLink, note, peerOf } from './pairing.ts'
-import { arrive, type Finding, hear, hearCode, type Known, type Mark, mayLeave, newerOf } from './protocol.ts'
+import { purgeConfirmedPackages } from './retention.ts'
+import { type PackagePayload, decodePackage } from './envelope.ts'
+import { isAmongItems, listSentPackages } from './outbound.ts'
+import { saveLink, listReceivedPackages, lockLink, recordFindings, getPeerCard } from './pairing.ts'
+import {
+  classifyArrival,
+  type Finding,
+  applyReceipt,
+  applyReceiptCode,
+  type Acknowledgements,
+  type PackageHeader,
+  mayLeaveZone,
+  filterNewerItems,
+} from './protocol.ts'
 import { isBulk, streamsHook } from './streams.ts'
 
 /** Queues the rejected items again, because they may depend on data that has just arrived. */
-export async function retry(ctx: Context): Promise<void> {
+export async function retryRejectedItems(ctx: Context): Promise<void> {
   await ctx.query(sql`update exchange.incoming set waits = true where refusal is not null`)
   await addJob(ctx, 'exchange.enterItems', {}, { key: 'exchange.enterItems' })
 }
 
-async function putBy(ctx: Context, { zone, secrets }: Services, mark: Mark, { code, items }: Letter): Promise<Finding[]> {
-  const allowed = items.filter((item) => mayLeave(zone === 'extranet' ? 'intranet' : 'extranet', item))
+async function stageItems(
+  ctx: Context,
+  { zone, secrets }: Services,
+  mark: PackageHeader,
+  { code, items }: PackagePayload,
+): Promise<Finding[]> {
+  const allowed = items.filter((item) => mayLeaveZone(zone === 'extranet' ? 'intranet' : 'extranet', item))
   const known = await ctx.query(sql<{ stream: string; key: string; stamp: number }>`
-    select stream, key, stamp from exchange.incoming where ${isAmong(allowed)}`)
+    select stream, key, stamp from exchange.incoming where ${isAmongItems(allowed)}`)
   const stamps = new Map(known.map(({ stream, key, stamp }) => [`${stream} ${key}`, stamp]))
-  const rows = newerOf(allowed, mark.stamp, ({ stream, key }) => stamps.get(`${stream} ${key}`)).map(({ stream, key, value }, place) => ({
-    stream,
-    key,
-    stamp: mark.stamp,
-    place,
-    valueSealed: secrets.seal(JSON.stringify(value)),
-    waits: true,
-    refusal: null,
-  }))
+  const rows = filterNewerItems(allowed, mark.stamp, ({ stream, key }) => stamps.get(`${stream} ${key}`)).map(
+    ({ stream, key, value }, place) => ({
+      stream,
+      key,
+      stamp: mark.stamp,
+      place,
+      valueSealed: secrets.seal(JSON.stringify(value)),
+      waits: true,
+      refusal: null,
+    }),
+  )
   await ctx.query(put('exchange.incoming', ['stream', 'key'], rows))
   await ctx.query(insert('exchange.held', { ...mark, code }))
-  await retry(ctx)
+  await retryRejectedItems(ctx)
   return allowed.length < items.length ? [{ code: 'NOT_RELEASED', numbers: [items.length - allowed.length] }] : []
 }
 
@@ -48,41 +64,46 @@ async function putBy(ctx: Context, { zone, secrets }: Services, mark: Mark, { co
  * Stores the peer's acknowledgements and marks the requested packages for resending.
  * @returns all findings
  */
-async function keepKnown(ctx: Context, services: Services, { known, findings }: { known: Known; findings: Finding[] }): Promise<Finding[]> {
-  await keepLink(ctx, { heard: known.heard, typed: known.typed, reach: known.reach })
-  const asked = findings.flatMap(({ code, numbers }) => (code === 'ASKED' ? numbers : []))
-  await ctx.query(sql`update exchange.package set has_left = false where number = any(${asked}::int[])`)
-  return [...findings, ...(await emptyConfirmed(ctx, services, known))]
+async function saveAcknowledgements(
+  ctx: Context,
+  services: Services,
+  { known, findings }: { known: Acknowledgements; findings: Finding[] },
+): Promise<Finding[]> {
+  await saveLink(ctx, { heard: known.heard, typed: known.typed, reach: known.reach })
+  const requested = findings.flatMap(({ code, numbers }) => (code === 'ASKED' ? numbers : []))
+  await ctx.query(sql`update exchange.package set has_left = false where number = any(${requested}::int[])`)
+  return [...findings, ...(await purgeConfirmedPackages(ctx, services, known))]
 }
 
 /** The furthest that a receipt can advance this zone's logical clock: ten years, in milliseconds. */
-const mostAhead = 3653 * 86_400_000
+const maxClockAdvanceMs = 3653 * 86_400_000
 
 /** Imports a package or receipt file. A faulty file gives a finding instead of an error, so that its journal entry is committed. */
-export async function take(ctx: Context, services: Services, file: Buffer) {
+export async function importPackageFile(ctx: Context, services: Services, file: Buffer) {
   const link = await lockLink(ctx)
-  const opened = await open(services.zone, services.secrets, peerOf(link), file)
-  if ('fault' in opened) return note(ctx, [{ code: opened.fault, numbers: [] }])
+  const opened = await decodePackage(services.zone, services.secrets, getPeerCard(link), file)
+  if ('fault' in opened) return recordFindings(ctx, [{ code: opened.fault, numbers: [] }])
   const { mark, from, letter } = opened
-  const findings: Finding[] = mark.number === 0 ? [{ code: 'RECEIPT', numbers: [] }] : arrive(await listHeld(ctx), mark)
+  const findings: Finding[] =
+    mark.number === 0 ? [{ code: 'RECEIPT', numbers: [] }] : classifyArrival(await listReceivedPackages(ctx), mark)
   if (mark.number > 0) {
-    if (findings[0]?.code !== 'TWICE') findings.push(...(await putBy(ctx, services, mark, letter)))
-    await keepLink(ctx, { owesReceipt: true })
+    if (findings[0]?.code !== 'TWICE') findings.push(...(await stageItems(ctx, services, mark, letter)))
+    await saveLink(ctx, { owesReceipt: true })
   }
-  const heard = hear(link, await listSent(ctx), letter.receipt)
-  if (heard !== undefined) {
-    findings.push(...(await keepKnown(ctx, services, heard)))
+  const update = applyReceipt(link, await listSentPackages(ctx), letter.receipt)
+  if (update !== undefined) {
+    findings.push(...(await saveAcknowledgements(ctx, services, update)))
     // Accept the new keys, which a known key has signed. Only a newer receipt gets here, so an old file cannot restore an old key.
-    await keepLink(ctx, { peer: from, clock: Math.max(link.clock, Math.min(heard.known.reach, ctx.now.getTime() + mostAhead)) })
+    await saveLink(ctx, { peer: from, clock: Math.max(link.clock, Math.min(update.known.reach, ctx.now.getTime() + maxClockAdvanceMs)) })
   }
-  return note(ctx, findings)
+  return recordFindings(ctx, findings)
 }
 
 /** Processes a typed receipt code, which confirms its package and all earlier ones. */
-export async function takeCode(ctx: Context, services: Services, typed: string) {
+export async function acceptReceiptCode(ctx: Context, services: Services, typed: string) {
   const link = await lockLink(ctx)
   const code = typed.normalize('NFKC').toUpperCase().replaceAll(/[\s-]/g, '').replaceAll('O', '0').replaceAll(/[IL]/g, '1')
-  const sent = await listSent(ctx)
+  const sent = await listSentPackages(ctx)
   const one = sent.find((mark) => mark.code === code)
   if (one === undefined)
     throw validationError(
@@ -91,61 +112,64 @@ export async function takeCode(ctx: Context, services: Services, typed: string) 
       '回执码不对。请对照对方屏幕上的八位字符再输一次。',
       'The code is not right. Compare it with the eight characters on the screen of the other zone.',
     )
-  return note(ctx, await keepKnown(ctx, services, hearCode(link, sent, one)))
+  return recordFindings(ctx, await saveAcknowledgements(ctx, services, applyReceiptCode(link, sent, one)))
 }
 
-interface Waiting {
+interface StagedItem {
   stream: string
   key: string
   stamp: number
   valueSealed: Buffer
 }
 
-const refuse = (zh: string, en: string) => new DomainError('REFUSED', { sentence: { zh, en } })
+const rejectionError = (zh: string, en: string) => new DomainError('REFUSED', { sentence: { zh, en } })
 
-async function enter(ctx: Context, services: Services, { stream: name, key, valueSealed }: Waiting): Promise<void> {
+async function applyItem(ctx: Context, services: Services, { stream: name, key, valueSealed }: StagedItem): Promise<void> {
   const stream = ctx.hooks.find(streamsHook, name)
   if (stream === undefined || stream.from === services.zone)
-    throw refuse('本网不接收这类内容。请核对两个网的版本。', 'This zone takes nothing of the kind. Compare the versions of both.')
+    throw rejectionError('本网不接收这类内容。请核对两个网的版本。', 'This zone takes nothing of the kind. Compare the versions of both.')
   const parsed = stream.schema.nullable().safeParse(JSON.parse(services.secrets.open(valueSealed)))
   if (!parsed.success) {
     const field = parsed.error.issues[0]?.path.join('.') ?? ''
-    throw refuse(`内容不合格式（${field}）。请对方改正后再发。`, `It is not as it must be (${field}). Have it corrected and sent again.`)
+    throw rejectionError(
+      `内容不合格式（${field}）。请对方改正后再发。`,
+      `It is not as it must be (${field}). Have it corrected and sent again.`,
+    )
   }
   await stream.receive(ctx, services, key, parsed.data)
 }
 
-const unexpected: LocalizedText = {
+const unexpectedErrorMessage: LocalizedText = {
   zh: '入库时出错，已记入日志。请重试；仍不行请联系系统管理员。',
   en: 'Entering it failed, which was logged. Try again, then ask the system administrator.',
 }
 
-const settle = (ctx: Context, { stream, key, stamp }: Waiting, refusal: LocalizedText | null) =>
+const markItemProcessed = (ctx: Context, { stream, key, stamp }: StagedItem, refusal: LocalizedText | null) =>
   ctx.query(sql`
     update exchange.incoming set waits = false, refusal = ${refusal && JSON.stringify(refusal)}::jsonb
       ${refusal === null ? sql`, value_sealed = null` : sql``}
     where stream = ${stream} and key = ${key} and stamp = ${stamp}`)
 
-export const enterItems = (services: Services): Job => ({
+export const applyItemsJob = (services: Services): Job => ({
   name: 'exchange.enterItems',
   slow: true,
   async steps(within) {
     for (let count = 0; count < 200; count++) {
-      const tried: { item?: Waiting | undefined } = {}
+      const tried: { item?: StagedItem | undefined } = {}
       try {
         await within(async (ctx) => {
-          tried.item = await ctx.find(sql<Waiting>`
+          tried.item = await ctx.find(sql<StagedItem>`
             select stream, key, stamp, value_sealed from exchange.incoming where waits
             order by refusal is not null, ${isBulk}, stamp, place limit 1 for update`)
           if (tried.item === undefined) return
-          await enter(ctx, services, tried.item)
-          await settle(ctx, tried.item, null)
+          await applyItem(ctx, services, tried.item)
+          await markItemProcessed(ctx, tried.item, null)
         })
       } catch (error) {
         const { item } = tried
         if (item === undefined) throw error
         if (!(error instanceof DomainError)) services.log.error({ error, stream: item.stream }, 'failed to apply an imported item')
-        await within((ctx) => settle(ctx, item, error instanceof DomainError ? error.sentence : unexpected))
+        await within((ctx) => markItemProcessed(ctx, item, error instanceof DomainError ? error.sentence : unexpectedErrorMessage))
       }
       if (tried.item === undefined) return undefined
     }

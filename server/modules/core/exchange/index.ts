@@ -4,20 +4,20 @@
  */
 import { findings } from '#contract/core/exchange'
 import type { Module } from '#platform'
-import { enterItems } from './inbound.ts'
-import { watchFolders } from './folders.ts'
-import { notices, noticesShown } from './notice.ts'
-import { followRosters, rosters, sendRosters } from './roster.ts'
+import { applyItemsJob } from './inbound.ts'
+import { watchFoldersJob } from './folders.ts'
+import { noticeStream, noticePublicationStream } from './notice.ts'
+import { rosterChangesProjection, rosterStream, sendRostersJob } from './roster.ts'
 import { exchangeHandlers } from './routes.ts'
 import { exchangeTasks } from './status.ts'
 import { streamsHook } from './streams.ts'
 
-export { enterItems }
+export { applyItemsJob }
 export { describeFile } from './describe.ts'
 export { backupDays } from './retention.ts'
-export { release, shownSince, standingNotices, noticeShownHook, withdrawNotice } from './notice.ts'
+export { releaseNotice, findPublicationPeriod, activeNotices, noticeShownHook, withdrawNotice } from './notice.ts'
 export { pairDemo } from './roster.ts'
-export { isPaired, send, type Stream, streamsHook } from './streams.ts'
+export { isPaired, sendToOtherZone, type Stream, streamsHook } from './streams.ts'
 
 export const exchange: Module = {
   name: 'exchange',
@@ -38,14 +38,18 @@ export const exchange: Module = {
     { table: 'exchange.roster_due', placement: 'local', open: 'no persons' },
   ],
   hooks: [
-    streamsHook.implement(notices.name, notices),
-    streamsHook.implement(noticesShown.name, noticesShown),
-    streamsHook.implement(rosters.name, rosters),
+    streamsHook.implement(noticeStream.name, noticeStream),
+    streamsHook.implement(noticePublicationStream.name, noticePublicationStream),
+    streamsHook.implement(rosterStream.name, rosterStream),
   ],
-  projections: [followRosters],
+  projections: [rosterChangesProjection],
   handlers: exchangeHandlers,
   tasks: exchangeTasks,
-  jobs: (services) => [enterItems(services), watchFolders(services), ...(services.zone === 'extranet' ? [sendRosters(services)] : [])],
+  jobs: (services) => [
+    applyItemsJob(services),
+    watchFoldersJob(services),
+    ...(services.zone === 'extranet' ? [sendRostersJob(services)] : []),
+  ],
 }
 
 export * from './deprecated.ts'

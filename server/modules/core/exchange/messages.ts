@@ -2,7 +2,7 @@
 import type { LocalizedText } from '#platform'
 import type { Finding } from './protocol.ts'
 
-const sentences: Record<Finding['code'], [string, string]> = {
+const messages: Record<Finding['code'], [string, string]> = {
   TAKEN: ['第 # 号包已导入。', 'Package # was imported.'],
   RECEIPT: ['对方已收到第 # 号及以前的包。', 'The other zone holds every package up to #.'],
   TWICE: ['第 # 号包以前导入过，这次没有任何改动。', 'Package # was imported before; nothing was changed.'],
@@ -51,9 +51,9 @@ const sentences: Record<Finding['code'], [string, string]> = {
   ],
 }
 
-export function sentenceOf({ code, numbers }: Finding): LocalizedText {
+export function formatFinding({ code, numbers }: Finding): LocalizedText {
   if (code === 'RECEIPT' && numbers.length === 0) return { zh: '回执已读取。', en: 'The receipt was read.' }
   const few = [...numbers.slice(0, 10), ...(numbers.length > 10 ? ['…'] : [])]
-  const [zh, en] = sentences[code]
+  const [zh, en] = messages[code]
   return { zh: zh.replace('#', few.join('、')), en: en.replace('#', few.join(', ')) }
 }

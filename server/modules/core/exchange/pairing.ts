@@ -2,14 +2,14 @@
  * This zone's state about the other zone, and pairing: one person uploads the other zone's key card, and a second types the fingerprint
  * displayed there.
  */
-import { domainError, type Context, insert, isOneOf, type Node, put, type Services, sql, validationError } from '#platform'
-import { type Card, fingerprintOf, readCard } from './envelope.ts'
-import { type Finding, type Known, type Mark, nextStamp, type Receipt, runsOf } from './protocol.ts'
-import { sentenceOf } from './messages.ts'
+import { domainError, type Context, insert, isContributorSql, type Node, put, type Services, sql, validationError } from '#platform'
+import { type KeyCard, fingerprintOf, parseKeyCard } from './envelope.ts'
+import { type Finding, type Acknowledgements, type PackageHeader, nextStamp, type Receipt, contiguousRuns } from './protocol.ts'
+import { formatFinding } from './messages.ts'
 
-interface Link extends Known {
-  peer: Card | null
-  offered: Card | null
+interface Link extends Acknowledgements {
+  peer: KeyCard | null
+  offered: KeyCard | null
   offeredBy: string | null
   offeredByName: string | null
   clock: number
@@ -24,17 +24,17 @@ export const findLink = (ctx: Context): Promise<Link | undefined> => ctx.find(sq
 export const lockLink = (ctx: Context): Promise<Link> =>
   ctx.get(sql<Link>`insert into exchange.link default values on conflict (is_it) do update set is_it = true returning ${columns}`)
 
-export const keepLink = (ctx: Context, link: Partial<Link>) => ctx.query(put('exchange.link', ['isIt'], { isIt: true, ...link }))
+export const saveLink = (ctx: Context, link: Partial<Link>) => ctx.query(put('exchange.link', ['isIt'], { isIt: true, ...link }))
 
-export function peerOf(link: Link | undefined): Card {
+export function getPeerCard(link: Link | undefined): KeyCard {
   if (link?.peer) return link.peer
   throw domainError('NOT_PAIRED', '两个网还没有配对。请先交换公钥名片。', 'The zones are not paired yet. Exchange their cards first.')
 }
 
-export const listHeld = (ctx: Context) =>
-  ctx.query(sql<Mark & { code: string }>`select number, stamp, previous, code from exchange.held order by stamp`)
+export const listReceivedPackages = (ctx: Context) =>
+  ctx.query(sql<PackageHeader & { code: string }>`select number, stamp, previous, code from exchange.held order by stamp`)
 
-export const countRefused = async (ctx: Context): Promise<number> =>
+export const countRejectedItems = async (ctx: Context): Promise<number> =>
   (await ctx.get(sql<{ count: number }>`select count(*)::int as count from exchange.incoming where refusal is not null`)).count
 
 /**
@@ -43,33 +43,33 @@ export const countRefused = async (ctx: Context): Promise<number> =>
  */
 export async function makeReceipt(ctx: Context, link: Link): Promise<Receipt> {
   const stamp = nextStamp(link.clock, ctx.now.getTime())
-  await keepLink(ctx, { clock: stamp })
-  return { stamp, runs: runsOf(await listHeld(ctx)), refused: await countRefused(ctx) }
+  await saveLink(ctx, { clock: stamp })
+  return { stamp, runs: contiguousRuns(await listReceivedPackages(ctx)), refused: await countRejectedItems(ctx) }
 }
 
 /**
  * Writes findings to the journal.
  * @returns the findings with their messages
  */
-export async function note(ctx: Context, findings: readonly Finding[]) {
+export async function recordFindings(ctx: Context, findings: readonly Finding[]) {
   await ctx.query(
     insert(
       'exchange.journal',
       findings.map((finding) => ({ ...finding, at: ctx.now })),
     ),
   )
-  return findings.map((finding) => ({ code: finding.code, sentence: sentenceOf(finding) }))
+  return findings.map((finding) => ({ code: finding.code, sentence: formatFinding(finding) }))
 }
 
 /** SQL: true if this account belongs to the same person as the caller's account. */
-export const isMine = (ctx: Context, account: ReturnType<typeof sql>) =>
-  sql<boolean>`exists (select from platform.account a where a.id = ${ctx.account.id} and ${isOneOf({ accounts: sql`array[${account}]` })})`
+export const isCallersAccount = (ctx: Context, account: ReturnType<typeof sql>) =>
+  sql<boolean>`exists (select from platform.account a where a.id = ${ctx.account.id} and ${isContributorSql({ accounts: sql`array[${account}]` })})`
 
-export const hasOffered = async (ctx: Context): Promise<boolean> =>
-  (await ctx.find(sql`select from exchange.link l where ${isMine(ctx, sql`l.offered_by`)}`)) !== undefined
+export const callerOfferedCard = async (ctx: Context): Promise<boolean> =>
+  (await ctx.find(sql`select from exchange.link l where ${isCallersAccount(ctx, sql`l.offered_by`)}`)) !== undefined
 
-export async function offer(ctx: Context, { zone, secrets }: Services, node: Node, text: string): Promise<void> {
-  const offered = readCard(text)
+export async function offerPeerCard(ctx: Context, { zone, secrets }: Services, node: Node, text: string): Promise<void> {
+  const offered = parseKeyCard(text)
   if (offered === undefined)
     throw validationError(
       'NOT_A_CARD',
@@ -84,7 +84,7 @@ export async function offer(ctx: Context, { zone, secrets }: Services, node: Nod
       '这张名片不是对方的，或两个网用了同一份密钥。请用对方下载的名片。',
       'This is not the card of the other zone, or both have the same keys. Use the one downloaded there.',
     )
-  await keepLink(ctx, { offered, offeredBy: ctx.account.id, offeredByName: ctx.account.name })
+  await saveLink(ctx, { offered, offeredBy: ctx.account.id, offeredByName: ctx.account.name })
   ctx.happened('exchange.card.offered', node, node.id)
 }
 
@@ -92,19 +92,19 @@ export async function offer(ctx: Context, { zone, secrets }: Services, node: Nod
  * Resets the link on re-pairing, because the old keys may have been stolen. Discards future timestamps, and prevents earlier files from
  * restoring their keys.
  */
-async function beginAnew(ctx: Context, { heard, reach }: Link): Promise<void> {
+async function resetLink(ctx: Context, { heard, reach }: Link): Promise<void> {
   const now = ctx.now.getTime()
   await ctx.query(sql`delete from exchange.held where stamp > ${now}`)
   await ctx.query(sql`update exchange.incoming set stamp = 0 where stamp > ${now}`)
-  await keepLink(ctx, { heard: { runs: [], refused: 0, ...heard, stamp: now }, reach: Math.min(reach, now) })
+  await saveLink(ctx, { heard: { runs: [], refused: 0, ...heard, stamp: now }, reach: Math.min(reach, now) })
 }
 
-export async function confirm(ctx: Context, node: Node, typed: string): Promise<void> {
+export async function confirmPeerCard(ctx: Context, node: Node, typed: string): Promise<void> {
   const link = await lockLink(ctx)
   const { offered, peer } = link
   const card = offered ?? peer
-  const bare = (text: string) => text.normalize('NFKC').toUpperCase().replaceAll(/[\s-]/g, '')
-  if (card === null || bare(fingerprintOf(card)) !== bare(typed))
+  const normalize = (text: string) => text.normalize('NFKC').toUpperCase().replaceAll(/[\s-]/g, '')
+  if (card === null || normalize(fingerprintOf(card)) !== normalize(typed))
     throw validationError(
       'WRONG_FINGERPRINT',
       'body.fingerprint',
@@ -112,13 +112,13 @@ export async function confirm(ctx: Context, node: Node, typed: string): Promise<
       'The fingerprint is not that of the card. Type it again from the other screen; if it still differs, the card was swapped: enter it anew.',
     )
   if (offered === null) return
-  if (await hasOffered(ctx))
+  if (await callerOfferedCard(ctx))
     throw domainError(
       'SAME_PERSON',
       '录入名片的人不能自己核对，须由另一个人办理。',
       'Whoever entered the card cannot confirm it; another person does.',
     )
-  if (peer !== null) await beginAnew(ctx, link)
-  await keepLink(ctx, { peer: offered, offered: null, offeredBy: null, offeredByName: null })
+  if (peer !== null) await resetLink(ctx, link)
+  await saveLink(ctx, { peer: offered, offered: null, offeredBy: null, offeredByName: null })
   ctx.happened('exchange.zones.paired', node, node.id)
 }

@@ -5,7 +5,7 @@
  * A missing package blocks nothing. For each key the value with the latest stamp wins, in any order of arrival.
  */
 import type { findings, Zone } from '#contract/core/exchange'
-import { released } from './exportAllowlist.ts'
+import { exportAllowlist } from './exportAllowlist.ts'
 
 export interface Item {
   stream: string
@@ -14,7 +14,7 @@ export interface Item {
   value: unknown
 }
 
-export interface Mark {
+export interface PackageHeader {
   number: number
   stamp: number
   /** The previous package's stamp, or 0 for the first package. */
@@ -29,7 +29,7 @@ export interface Receipt {
 }
 
 /** The acknowledgements that a sender has received. `heard` is the latest receipt. */
-export interface Known {
+export interface Acknowledgements {
   heard: Receipt | null
   /** The stamp up to which a typed receipt code has confirmed all packages. A newer receipt clears it. */
   typed: number | null
@@ -42,31 +42,32 @@ export interface Finding {
   numbers: number[]
 }
 
-const found = (code: Finding['code'], numbers: number[]): Finding[] => (numbers.length === 0 ? [] : [{ code, numbers }])
-const numbersOf = (marks: readonly Mark[]) => marks.map(({ number }) => number)
-const newestOf = <M extends Mark>(marks: readonly M[]) => marks.reduce<M | undefined>((a, b) => (a && a.stamp > b.stamp ? a : b), undefined)
+const findingIfAny = (code: Finding['code'], numbers: number[]): Finding[] => (numbers.length === 0 ? [] : [{ code, numbers }])
+const numbersOf = (headers: readonly PackageHeader[]) => headers.map(({ number }) => number)
+const newestOf = <M extends PackageHeader>(headers: readonly M[]) =>
+  headers.reduce<M | undefined>((a, b) => (a && a.stamp > b.stamp ? a : b), undefined)
 
-function fieldsOf(value: unknown, path = ''): string[] {
-  if (Array.isArray(value)) return value.flatMap((one) => fieldsOf(one, path))
+function listFieldPaths(value: unknown, path = ''): string[] {
+  if (Array.isArray(value)) return value.flatMap((one) => listFieldPaths(one, path))
   if (typeof value !== 'object' || value === null) return [path]
   return Object.entries(value).flatMap(([name, one]) => {
     const inner = path === '' ? name : `${path}.${name}`
-    const fields = fieldsOf(one, inner)
+    const fields = listFieldPaths(one, inner)
     // Even the name of an empty field could leak information.
     return fields.length === 0 ? [inner] : fields
   })
 }
 
 /** Checks whether the item may leave the given zone. Only the intranet restricts exports. */
-export function mayLeave(from: Zone, { stream, key, value }: Item): boolean {
+export function mayLeaveZone(from: Zone, { stream, key, value }: Item): boolean {
   if (from === 'extranet') return true
-  const fields = Object.hasOwn(released, stream) ? released[stream] : undefined
+  const fields = Object.hasOwn(exportAllowlist, stream) ? exportAllowlist[stream] : undefined
   if (fields === undefined || !/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(key)) return false
-  return value === null || fieldsOf(value).every((field) => fields.includes(field))
+  return value === null || listFieldPaths(value).every((field) => fields.includes(field))
 }
 
 /** The results of checking a file before decryption (envelope.ts). */
-export interface Seen {
+export interface EnvelopeChecks {
   isWhole: boolean
   /** The signatures match the keys in the manifest. */
   isSigned: boolean
@@ -76,7 +77,7 @@ export interface Seen {
 }
 
 /** Returns the reason to reject a file in this zone, or undefined if it may be decrypted. */
-export function faultOf(zone: Zone, { isWhole, isSigned, signer, from, isForUs }: Seen): Finding['code'] | undefined {
+export function findEnvelopeFault(zone: Zone, { isWhole, isSigned, signer, from, isForUs }: EnvelopeChecks): Finding['code'] | undefined {
   if (!isWhole) return 'DAMAGED'
   if (!isSigned) return 'FORGED'
   if (signer === 'us') return 'CARRIED_BACK'
@@ -86,44 +87,46 @@ export function faultOf(zone: Zone, { isWhole, isSigned, signer, from, isForUs }
 
 export const nextStamp = (last: number, now: number): number => Math.max(last + 1, now)
 
-export const markAfter = (last: Mark | undefined, stamp: number): Mark => ({
+export const nextHeader = (last: PackageHeader | undefined, stamp: number): PackageHeader => ({
   number: (last?.number ?? 0) + 1,
   stamp,
   previous: last?.stamp ?? 0,
 })
 
 /** Limits the missing packages reported (earliest first), because package numbers from the other zone are untrusted. */
-const mostMissing = 1000
+const maxMissingReported = 1000
 
 /**
  * Summarises the packages received from the sender's current history: the newest number, the missing numbers, and the last package before
  * the first gap.
  */
-export function standingOf<M extends Mark>(held: readonly M[]): { newest: number; missing: number[]; whole: M | undefined } {
-  const byNumber = Map.groupBy(held, ({ number }) => number)
-  const newest = newestOf(held)
+export function summariseReceived<M extends PackageHeader>(
+  received: readonly M[],
+): { newest: number; missing: number[]; whole: M | undefined } {
+  const byNumber = Map.groupBy(received, ({ number }) => number)
+  const newest = newestOf(received)
   const missing: number[] = []
-  let [whole, later] = [newest, newest]
+  let [lastContiguous, later] = [newest, newest]
   for (let number = (newest?.number ?? 0) - 1; number > 0 && later !== undefined; number--) {
-    const { previous, number: its }: Mark = later
+    const { previous, number: its }: PackageHeader = later
     const one: M | undefined = newestOf(
       (byNumber.get(number) ?? []).filter(({ stamp }) => (its === number + 1 ? stamp === previous : stamp < previous)),
     )
     if (one === undefined) missing.push(number)
-    whole = one && (whole ?? one)
+    lastContiguous = one && (lastContiguous ?? one)
     later = one ?? later
   }
-  return { newest: newest?.number ?? 0, missing: missing.slice(-mostMissing).toReversed(), whole }
+  return { newest: newest?.number ?? 0, missing: missing.slice(-maxMissingReported).toReversed(), whole: lastContiguous }
 }
 
 /** Returns the findings for a verified package. The caller should import it unless the finding is `TWICE`. */
-export function arrive(held: readonly Mark[], mark: Mark): Finding[] {
-  if (held.some(({ stamp }) => stamp === mark.stamp)) return found('TWICE', [mark.number])
-  const isFork = held.some(({ number, stamp }) => (stamp < mark.stamp ? number >= mark.number : number <= mark.number))
+export function classifyArrival(received: readonly PackageHeader[], header: PackageHeader): Finding[] {
+  if (received.some(({ stamp }) => stamp === header.stamp)) return findingIfAny('TWICE', [header.number])
+  const isFork = received.some(({ number, stamp }) => (stamp < header.stamp ? number >= header.number : number <= header.number))
   return [
-    ...found(held.some(({ stamp }) => stamp > mark.stamp) ? 'LATE' : 'TAKEN', [mark.number]),
-    ...found('THEY_WERE_RESTORED', isFork ? [mark.number] : []),
-    ...found('GAP', standingOf([...held, mark]).missing),
+    ...findingIfAny(received.some(({ stamp }) => stamp > header.stamp) ? 'LATE' : 'TAKEN', [header.number]),
+    ...findingIfAny('THEY_WERE_RESTORED', isFork ? [header.number] : []),
+    ...findingIfAny('GAP', summariseReceived([...received, header]).missing),
   ]
 }
 
@@ -131,42 +134,55 @@ export function arrive(held: readonly Mark[], mark: Mark): Finding[] {
  * Keeps the items that no later package has superseded.
  * @param stampOf returns the stamp of a key's current value
  */
-export const newerOf = (items: readonly Item[], stamp: number, stampOf: (item: Item) => number | undefined): Item[] =>
+export const filterNewerItems = (items: readonly Item[], stamp: number, stampOf: (item: Item) => number | undefined): Item[] =>
   items.filter((item) => (stampOf(item) ?? 0) < stamp)
 
-export function runsOf(held: readonly Mark[]): Receipt['runs'] {
+export function contiguousRuns(received: readonly PackageHeader[]): Receipt['runs'] {
   const firsts = new Map<number, number>()
-  for (const { stamp, previous } of held.toSorted((a, b) => a.stamp - b.stamp)) firsts.set(stamp, firsts.get(previous) ?? stamp)
-  const followed = new Set(held.map(({ previous }) => previous))
+  for (const { stamp, previous } of received.toSorted((a, b) => a.stamp - b.stamp)) firsts.set(stamp, firsts.get(previous) ?? stamp)
+  const followed = new Set(received.map(({ previous }) => previous))
   return [...firsts].filter(([last]) => !followed.has(last)).map(([last, first]) => [first, last])
 }
 
-const holds = (receipt: Receipt | null, { stamp }: Mark) => receipt?.runs.some(([first, last]) => first <= stamp && stamp <= last) === true
+const receiptCovers = (receipt: Receipt | null, { stamp }: PackageHeader) =>
+  receipt?.runs.some(([first, last]) => first <= stamp && stamp <= last) === true
 
 /** Returns whether an approved package has arrived (`CONFIRMED`) or is missing (`ASKED`). Undefined while it may be in transit. */
-export function fateOf({ heard, typed, reach }: Known, mark: Mark): 'CONFIRMED' | 'ASKED' | undefined {
-  if (typed === null ? holds(heard, mark) : mark.stamp <= typed) return 'CONFIRMED'
-  return mark.stamp <= reach ? 'ASKED' : undefined
+export function deliveryStatus({ heard, typed, reach }: Acknowledgements, header: PackageHeader): 'CONFIRMED' | 'ASKED' | undefined {
+  if (typed === null ? receiptCovers(heard, header) : header.stamp <= typed) return 'CONFIRMED'
+  return header.stamp <= reach ? 'ASKED' : undefined
 }
 
-const askedOf = (known: Known, sent: readonly Mark[]) => found('ASKED', numbersOf(sent.filter((mark) => fateOf(known, mark) === 'ASKED')))
+const resendFindings = (known: Acknowledgements, sent: readonly PackageHeader[]) =>
+  findingIfAny('ASKED', numbersOf(sent.filter((header) => deliveryStatus(known, header) === 'ASKED')))
 
 /** Applies a receipt. Returns undefined if it is not newer than the previous one. */
-export function hear(before: Known, sent: readonly Mark[], receipt: Receipt): { known: Known; findings: Finding[] } | undefined {
+export function applyReceipt(
+  before: Acknowledgements,
+  sent: readonly PackageHeader[],
+  receipt: Receipt,
+): { known: Acknowledgements; findings: Finding[] } | undefined {
   if (receipt.stamp <= (before.heard?.stamp ?? 0)) return undefined
   const lasts = receipt.runs.map(([, last]) => last)
   const known = { heard: receipt, typed: null, reach: Math.max(before.reach, ...lasts) }
-  const isForgotten = lasts.some((last) => last > before.reach && !sent.some(({ stamp }) => stamp === last))
+  const confirmsUnknownPackage = lasts.some((last) => last > before.reach && !sent.some(({ stamp }) => stamp === last))
   const findings = [
-    ...found('THEY_WERE_RESTORED', numbersOf(sent.filter((mark) => holds(before.heard, mark) && !holds(receipt, mark)))),
-    ...(isForgotten ? [{ code: 'WE_WERE_RESTORED' as const, numbers: [] }] : []),
-    ...askedOf(known, sent),
+    ...findingIfAny(
+      'THEY_WERE_RESTORED',
+      numbersOf(sent.filter((header) => receiptCovers(before.heard, header) && !receiptCovers(receipt, header))),
+    ),
+    ...(confirmsUnknownPackage ? [{ code: 'WE_WERE_RESTORED' as const, numbers: [] }] : []),
+    ...resendFindings(known, sent),
   ]
   return { known, findings }
 }
 
 /** Applies a package's typed receipt code. The other zone displays that code only when it has all packages up to this one. */
-export function hearCode(before: Known, sent: readonly Mark[], { number, stamp }: Mark): { known: Known; findings: Finding[] } {
+export function applyReceiptCode(
+  before: Acknowledgements,
+  sent: readonly PackageHeader[],
+  { number, stamp }: PackageHeader,
+): { known: Acknowledgements; findings: Finding[] } {
   const known = { ...before, typed: stamp, reach: Math.max(before.reach, stamp) }
-  return { known, findings: [...found('RECEIPT', [number]), ...askedOf(known, sent)] }
+  return { known, findings: [...findingIfAny('RECEIPT', [number]), ...resendFindings(known, sent)] }
 }

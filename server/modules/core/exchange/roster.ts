@@ -4,13 +4,20 @@
  */
 import { z } from 'zod'
 import type { Zone } from '#contract/core/exchange'
-import { copyRosters, keepRoster, MemberCopy } from '#modules/directory/members'
-import { copiesOf, keepCopy, OrganisationCopy, pathUnder, superiorPaths, touchedBy } from '#modules/directory/organisations'
+import { copyRosters, storeRosterCopy, MemberCopy } from '#modules/directory/members'
+import {
+  listOrganisationCopies,
+  storeOrganisationCopy,
+  OrganisationCopy,
+  pathUnder,
+  superiorPaths,
+  affectedOrganisationIds,
+} from '#modules/directory/organisations'
 import { domainError, type Context, type Job, type Node, type Projection, Scope, type Secrets, type Services, sql } from '#platform'
-import { cardOf } from './envelope.ts'
-import { findLink, keepLink } from './pairing.ts'
+import { keyCardOf } from './envelope.ts'
+import { findLink, saveLink } from './pairing.ts'
 import { isAtTop } from './status.ts'
-import { isPaired, send, type Stream } from './streams.ts'
+import { isPaired, sendToOtherZone, type Stream } from './streams.ts'
 
 const Roster = OrganisationCopy.extend({ members: z.array(MemberCopy) })
 
@@ -18,20 +25,21 @@ const Roster = OrganisationCopy.extend({ members: z.array(MemberCopy) })
  * Rejects tree changes that would alter the scope of intranet posts. An organisation cannot take another's path, and the top cannot change.
  * An organisation with a post cannot be dissolved, or move to another superior or county.
  */
-async function mustFit(ctx: Context, id: string, copy: z.output<typeof OrganisationCopy>): Promise<void> {
-  const known = await ctx.find(sql<Pick<Node, 'parentId' | 'path' | 'kind' | 'county'>>`
+async function assertSafeTreeChange(ctx: Context, id: string, copy: z.output<typeof OrganisationCopy>): Promise<void> {
+  const existing = await ctx.find(sql<Pick<Node, 'parentId' | 'path' | 'kind' | 'county'>>`
     select parent_id, path, kind, county from organisations.organisation where id = ${id}`)
-  const isOwn = copy.path === pathUnder(superiorPaths(copy.path).at(-1) ?? '', id)
-  const stays = known === undefined || (isAtTop(known) ? isAtTop(copy) && copy.dissolvedOn === null : !isAtTop({ ...copy, parentId: null }))
-  if (!isOwn || !stays)
+  const hasOwnPath = copy.path === pathUnder(superiorPaths(copy.path).at(-1) ?? '', id)
+  const keepsTop =
+    existing === undefined || (isAtTop(existing) ? isAtTop(copy) && copy.dissolvedOn === null : !isAtTop({ ...copy, parentId: null }))
+  if (!hasOwnPath || !keepsTop)
     throw domainError(
       'REFUSED',
       '这样的组织变动在外网办不出来，没有入库。请报告安全管理员。',
       'No act in the extranet changes the tree in this way, so it was not entered. Tell the security administrator.',
     )
-  const held = sql`select from platform.post where node_id = ${id} and coalesce(until_day >= platform.today(), true) limit 1`
-  const changes = known !== undefined && (known.path !== copy.path || known.county !== copy.county || copy.dissolvedOn !== null)
-  if (changes && (await ctx.find(held)) !== undefined)
+  const activePosts = sql`select from platform.post where node_id = ${id} and coalesce(until_day >= platform.today(), true) limit 1`
+  const changes = existing !== undefined && (existing.path !== copy.path || existing.county !== copy.county || copy.dissolvedOn !== null)
+  if (changes && (await ctx.find(activePosts)) !== undefined)
     throw domainError(
       'REFUSED',
       '这个组织撤销了，或换了上级、所在县，而内网有人在这里任岗。请安全管理员核实后结束这些岗位，再重试，然后重新授予。',
@@ -39,7 +47,7 @@ async function mustFit(ctx: Context, id: string, copy: z.output<typeof Organisat
     )
 }
 
-export const rosters: Stream<z.output<typeof Roster>> = {
+export const rosterStream: Stream<z.output<typeof Roster>> = {
   name: 'roster',
   words: { zh: '党组织和党员名册', en: 'Organisations and their rosters' },
   from: 'extranet',
@@ -50,53 +58,53 @@ export const rosters: Stream<z.output<typeof Roster>> = {
     // Organisations are dissolved, never deleted.
     if (value === null) return
     const { members, ...copy } = value
-    await mustFit(ctx, id, copy)
-    await keepCopy(ctx, id, copy)
-    await keepRoster(ctx, secrets, { id, ...copy }, members)
+    await assertSafeTreeChange(ctx, id, copy)
+    await storeOrganisationCopy(ctx, id, copy)
+    await storeRosterCopy(ctx, secrets, { id, ...copy }, members)
     ctx.after(() => forget())
   },
 }
 
 /**
  * Queues organisations for sending.
- * @param which a condition on `o`
+ * @param condition a condition on `o`
  */
-async function markDue(ctx: Context, which: ReturnType<typeof sql>): Promise<void> {
+async function queueOrganisations(ctx: Context, condition: ReturnType<typeof sql>): Promise<void> {
   await ctx.query(sql`
-    insert into exchange.roster_due select o.id from organisations.organisation o where ${which}
+    insert into exchange.roster_due select o.id from organisations.organisation o where ${condition}
     on conflict (organisation_id) do update set organisation_id = excluded.organisation_id`)
 }
 
 /** Queues all organisations. Runs after pairing, and on `npm run rebuild -- exchange.followRosters`. */
-const sendWholeTree = (ctx: Context): Promise<void> => markDue(ctx, sql`true`)
+const sendWholeTree = (ctx: Context): Promise<void> => queueOrganisations(ctx, sql`true`)
 
 /** Pairs the zones of the demo, which has both sets of keys. In production, pairing needs two people in each zone. */
 export async function pairDemo(ctx: Context, other: Zone, itsSecrets: Secrets): Promise<void> {
   if (await isPaired(ctx)) return
-  await keepLink(ctx, { peer: cardOf(other, itsSecrets) })
+  await saveLink(ctx, { peer: keyCardOf(other, itsSecrets) })
   if (other === 'intranet') await sendWholeTree(ctx)
 }
 
-const paired = 'exchange.zones.paired'
+const pairedEvent = 'exchange.zones.paired'
 
 const hasIntranet = async (ctx: Context) => (await findLink(ctx))?.peer?.zone === 'intranet'
 
-export const followRosters: Projection = {
+export const rosterChangesProjection: Projection = {
   name: 'exchange.followRosters',
-  listens: ['organisations.organisation.', 'members.member.', paired],
+  listens: ['organisations.organisation.', 'members.member.', pairedEvent],
   async apply(ctx, events) {
     if (!(await hasIntranet(ctx))) return
-    if (events.some(({ type }) => type === paired)) return sendWholeTree(ctx)
-    await markDue(ctx, sql`o.id = any(${[...touchedBy(events)]}::uuid[])`)
+    if (events.some(({ type }) => type === pairedEvent)) return sendWholeTree(ctx)
+    await queueOrganisations(ctx, sql`o.id = any(${[...affectedOrganisationIds(events)]}::uuid[])`)
     const registered = events.filter(({ type }) => type === 'organisations.organisation.registered')
     if (registered.length > 0)
-      await markDue(ctx, sql`o.path = any(${[...new Set(registered.flatMap(({ path }) => superiorPaths(path)))]}::text[])`)
+      await queueOrganisations(ctx, sql`o.path = any(${[...new Set(registered.flatMap(({ path }) => superiorPaths(path)))]}::text[])`)
     for (const { type, path, data } of events) {
       if (!/\.(created|moved|merged|split|dissolved)$/.test(type)) continue
       // Also send the ancestors, whose counts change, and the descendants, which move with their superior.
       const paths = [path, data.oldPath, data.newPath, data.intoPath].filter((one) => typeof one === 'string')
-      await markDue(ctx, sql`o.path = any(${paths.flatMap(superiorPaths)}::text[])`)
-      for (const one of paths) await markDue(ctx, new Scope(one).covers(sql`o.path`))
+      await queueOrganisations(ctx, sql`o.path = any(${paths.flatMap(superiorPaths)}::text[])`)
+      for (const one of paths) await queueOrganisations(ctx, new Scope(one).covers(sql`o.path`))
     }
   },
   reset: async (ctx) => void ((await hasIntranet(ctx)) && (await sendWholeTree(ctx))),
@@ -104,23 +112,24 @@ export const followRosters: Projection = {
 }
 
 /** Organisations per transaction. */
-const portion = 100
+const batchSize = 100
 
-export const sendRosters = (services: Services): Job => ({
+export const sendRostersJob = (services: Services): Job => ({
   name: 'exchange.sendRosters',
   cron: '* * * * *',
   slow: true,
   async work(ctx) {
     const due = await ctx.query(sql<{ id: string }>`
-      delete from exchange.roster_due where organisation_id in (select organisation_id from exchange.roster_due limit ${portion} for update)
+      delete from exchange.roster_due where organisation_id in (select organisation_id from exchange.roster_due limit ${batchSize} for update)
       returning organisation_id as id`)
     if (due.length === 0) return undefined
-    const copies = await copiesOf(
+    const copies = await listOrganisationCopies(
       ctx,
       due.map(({ id }) => id),
     )
     const members = await copyRosters(ctx, services.secrets, copies)
-    for (const { id, ...copy } of copies) await send(ctx, services, rosters, id, { ...copy, members: members.get(id) ?? [] })
+    for (const { id, ...copy } of copies)
+      await sendToOtherZone(ctx, services, rosterStream, id, { ...copy, members: members.get(id) ?? [] })
     return 'again'
   },
 })

@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { Zone } from '#contract/core/exchange'
 import { type Context, defineHook, DomainError, put, type LocalizedText, type Services, sql } from '#platform'
-import { mayLeave } from './protocol.ts'
+import { mayLeaveZone } from './protocol.ts'
 
 export interface Stream<T> {
   name: string
@@ -20,10 +20,10 @@ export interface Stream<T> {
 /** The streams that the app sends or receives, keyed by stream name. */
 export const streamsHook = defineHook<Stream<unknown>>('exchange.streams')
 
-export const wordsOf = (ctx: Context, name: string): LocalizedText => ctx.hooks.find(streamsHook, name)?.words ?? { zh: name, en: name }
+export const streamLabel = (ctx: Context, name: string): LocalizedText => ctx.hooks.find(streamsHook, name)?.words ?? { zh: name, en: name }
 
 /** Formats an item for display. Returns null for a deletion, and an empty string for a value that this zone cannot parse. */
-export function lineOf(ctx: Context, name: string, value: unknown): string | null {
+export function formatItem(ctx: Context, name: string, value: unknown): string | null {
   if (value === null) return null
   const stream = ctx.hooks.find(streamsHook, name)
   const parsed = stream?.schema.safeParse(value)
@@ -34,7 +34,7 @@ export function lineOf(ctx: Context, name: string, value: unknown): string | nul
 export const isBulk = sql`stream = 'roster'`
 
 /** The maximum size of one value. A package also takes no more items once it reaches this size. */
-export const portionBytes = 4 * 1024 * 1024
+export const sizeLimitBytes = 4 * 1024 * 1024
 
 export const isPaired = async (ctx: Context): Promise<boolean> =>
   (await ctx.find(sql`select from exchange.link where peer is not null`)) !== undefined
@@ -43,7 +43,7 @@ export const isPaired = async (ctx: Context): Promise<boolean> =>
  * Queues a key's new value for the next package, in the caller's transaction. A null value deletes the key.
  * @throws Error if the value may not leave this zone
  */
-export async function send<T>(
+export async function sendToOtherZone<T>(
   ctx: Context,
   { zone, secrets }: Pick<Services, 'zone' | 'secrets'>,
   stream: Stream<T>,
@@ -53,9 +53,9 @@ export async function send<T>(
   if (stream.from !== zone) throw new Error(`${stream.name} is sent by the ${stream.from} only`)
   if (key.length > 200) throw new Error(`a key of ${stream.name} is too long`)
   const text = JSON.stringify(value === null ? null : stream.schema.parse(value))
-  if (!mayLeave(zone, { stream: stream.name, key, value: JSON.parse(text) }))
+  if (!mayLeaveZone(zone, { stream: stream.name, key, value: JSON.parse(text) }))
     throw new Error(`${stream.name}, a field of it or its key is not on the list of released things`)
-  if (Buffer.byteLength(text) > portionBytes) throw new DomainError('TOO_LARGE')
+  if (Buffer.byteLength(text) > sizeLimitBytes) throw new DomainError('TOO_LARGE')
   await ctx.query(
     put('exchange.outgoing', ['stream', 'key'], {
       stream: stream.name,

@@ -1,24 +1,24 @@
 /** A media connection outlives the request that authorised it, so every participant's access is rechecked each minute. */
 import { type Context, DomainError, onBehalfOf, type Job, type Services } from '#platform'
-import { revokeAll } from './invitations.ts'
+import { revokeAllInvitations } from './invitations.ts'
 import { inRoom, type Room } from './room.ts'
-import { getSeat, partOf } from './seats.ts'
+import { getSeat, getRoomRole } from './seats.ts'
 
 /** Checks that a participant is still signed in and still allowed in the room. If a host is no longer allowed, revokes all invitations. */
 async function mayStay(ctx: Context, services: Services, room: Room, seatId: string, sessionId: string): Promise<boolean> {
   const account = await services.identity.ofSession(ctx, sessionId)
   if (account === undefined) return false
   try {
-    await ctx.as({ ...onBehalfOf(account), record: room.id }, (own) => partOf(own, room))
+    await ctx.as({ ...onBehalfOf(account), record: room.id }, (userCtx) => getRoomRole(userCtx, room))
     return true
   } catch (error) {
     if (!(error instanceof DomainError)) throw error
-    if ((await getSeat(ctx, room, seatId)).part === 'HOST') await revokeAll(ctx, services, room)
+    if ((await getSeat(ctx, room, seatId)).part === 'HOST') await revokeAllInvitations(ctx, services, room)
     return false
   }
 }
 
-export const lapsedJob = (services: Services): Job => ({
+export const expireAccessJob = (services: Services): Job => ({
   name: 'rooms.putOutLapsed',
   cron: '* * * * *',
   async steps(within) {

@@ -2,31 +2,31 @@
 import type { BodyOf } from '#contract/operation'
 import { reaches } from '#contract/roles'
 import { callers, type putCall } from '#contract/core/rooms'
-import { findOffered } from '#modules/directory/registers'
+import { findSelectableEntry } from '#modules/directory/registers'
 import {
   rateLimit,
   domainError,
   type Context,
   DomainError,
   hashOf,
-  holdersOf,
-  idOf,
+  listPostHolders,
+  uuidFromHash,
   type Node,
   type Post,
   type Services,
   sql,
 } from '#platform'
-import { ringInto } from './rings.ts'
-import { findRoom, happened, inRoom, of, openRoom, type RoomKind } from './room.ts'
+import { startRinging } from './rings.ts'
+import { findRoom, recordRoomEvent, inRoom, belongsToRoom, openRoom, type RoomKind } from './room.ts'
 
 /** Rate limits per caller, as [calls, seconds]: in total, and to one node. */
-const most = { inAll: [40, 3600], toOne: [5, 600] } as const
+const callLimits = { inAll: [40, 3600], toOne: [5, 600] } as const
 
 /** A post may call nodes in its scope, its direct superior, and any organisation or agency in its own county, prefecture or province. */
 const mayCall = (post: Post, place: Node): boolean =>
   reaches(post, place) || post.node.parentId === place.id || place.county.startsWith(post.node.county.replace(/(00){1,2}$/, ''))
 
-const outOfReach = () =>
+const outOfReachError = () =>
   domainError(
     'OUT_OF_REACH',
     '视频呼叫要用工作岗位，可以打给下级、直接上级和本地区的单位。请切换岗位，或改打电话。',
@@ -34,25 +34,25 @@ const outOfReach = () =>
   )
 
 /** Returns those of the accounts whose names are on the shift. */
-async function onDuty(ctx: Context, place: Node, shiftId: string, accountIds: readonly string[]) {
+async function filterOnDuty(ctx: Context, place: Node, shiftId: string, accountIds: readonly string[]) {
   const people = await ctx.query(
     sql<{ id: string; name: string }>`select id, name from platform.account where id = any(${accountIds}::uuid[])`,
   )
-  const shifts = await Promise.all(people.map(({ name }) => findOffered(ctx, 'shifts', shiftId, { key: 'who', name })))
+  const shifts = await Promise.all(people.map(({ name }) => findSelectableEntry(ctx, 'shifts', shiftId, { key: 'who', name })))
   return people.filter((_person, n) => shifts[n]?.organisationId === place.id)
 }
 
-export async function call(ctx: Context, services: Services, callId: string, { organisationId, shiftId }: BodyOf<typeof putCall>) {
+export async function startCall(ctx: Context, services: Services, callId: string, { organisationId, shiftId }: BodyOf<typeof putCall>) {
   const { post } = ctx.caller
-  if (post === null || !callers.includes(post.role)) throw outOfReach()
+  if (post === null || !callers.includes(post.role)) throw outOfReachError()
   const me = ctx.account.id
-  const id = idOf(hashOf(['call', me, callId.toLowerCase()]))
+  const id = uuidFromHash(hashOf(['call', me, callId.toLowerCase()]))
   if ((await findRoom(ctx, id)) !== undefined) return { roomId: id }
   const place = await services.hierarchy.find(ctx, organisationId)
   if (place === undefined || place.ended) throw new DomainError('NOT_FOUND')
-  if (!mayCall(post, place)) throw outOfReach()
-  const holders = (await holdersOf(ctx, place.id, callers)).filter((each) => each !== me)
-  const duty = shiftId === undefined ? undefined : await onDuty(ctx, place, shiftId, holders)
+  if (!mayCall(post, place)) throw outOfReachError()
+  const holders = (await listPostHolders(ctx, place.id, callers)).filter((each) => each !== me)
+  const duty = shiftId === undefined ? undefined : await filterOnDuty(ctx, place, shiftId, holders)
   const people = duty?.map((person) => person.id) ?? holders
   if (people.length === 0)
     throw duty === undefined
@@ -66,26 +66,28 @@ export async function call(ctx: Context, services: Services, callId: string, { o
           '这个班的值班人在这里没有账号，或就是您自己。请打值班电话。',
           'Who is on duty has no account here, or is you. Ring the duty telephone.',
         )
-  await rateLimit(ctx, 'call', services.secrets.passing('caller', me), ...most.inAll)
-  await rateLimit(ctx, 'call', services.secrets.passing('called', `${me} ${place.id}`), ...most.toOne)
+  await rateLimit(ctx, 'call', services.secrets.passing('caller', me), ...callLimits.inAll)
+  await rateLimit(ctx, 'call', services.secrets.passing('called', `${me} ${place.id}`), ...callLimits.toOne)
   await openRoom(ctx, { id, at: place, kind: 'call', subjectId: me, title: [...new Set([post.node.name, place.name])].join(' — ') })
-  await inRoom(ctx, id, async (part, room) => {
-    await ringInto(part, room, people, duty?.map(({ name }) => name).join('、') ?? place.name)
-    await happened(part, 'rooms.call.made', room)
+  await inRoom(ctx, id, async (roomCtx, room) => {
+    await startRinging(roomCtx, room, people, duty?.map(({ name }) => name).join('、') ?? place.name)
+    await recordRoomEvent(roomCtx, 'rooms.call.made', room)
   })
   return { roomId: id }
 }
 
 /** The caller hosts a call, and the users who were rung take part. Each has access only while holding a post that allows calls. */
-export const ofCalls: RoomKind = {
+export const callRoomKind: RoomKind = {
   async partOf(ctx, room) {
     const offices = ctx.account.posts.filter(({ role }) => callers.includes(role))
     if (room.subjectId === ctx.account.id) return offices.length > 0 ? 'HOST' : undefined
     if (!offices.some(({ node }) => node.id === room.organisationId)) return undefined
-    return (await ctx.find(sql`select from rooms.ring where ${of(room)} and account_id = ${ctx.account.id}`)) ? 'MEMBER' : undefined
+    return (await ctx.find(sql`select from rooms.ring where ${belongsToRoom(room)} and account_id = ${ctx.account.id}`))
+      ? 'MEMBER'
+      : undefined
   },
   mayReview: async (ctx, room) =>
     (await ctx.find(
-      sql`select from rooms.seat where ${of(room)} and account_id = ${ctx.account.id} and part <> 'WATCHER' and not removed`,
+      sql`select from rooms.seat where ${belongsToRoom(room)} and account_id = ${ctx.account.id} and part <> 'WATCHER' and not removed`,
     )) !== undefined,
 }

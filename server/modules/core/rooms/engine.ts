@@ -17,24 +17,24 @@ import {
   type RunInTransaction,
 } from '#platform'
 import { stopRinging } from './rings.ts'
-import { findRoom, inRoom, keyOf, of, type Room } from './room.ts'
+import { findRoom, inRoom, roomKey, belongsToRoom, type Room } from './room.ts'
 
-export type Engine = Pick<Services, 'video' | 'pool' | 'log'>
+export type VideoServices = Pick<Services, 'video' | 'pool' | 'log'>
 
 /** Clients reload the room when they receive this message. */
-const news = { changed: true }
+const changedMessage = { changed: true }
 
 /** The running sync of each room. Syncs are chained, so that newer state reaches the engine last. */
-const aligning = new Map<string, Promise<void>>()
+const pendingSyncs = new Map<string, Promise<void>>()
 
 /** Tells the engine whether the room is open, which seats are removed, and which are recorded. */
-export function align({ video, pool }: Engine, id: string): Promise<void> {
+export function syncEngine({ video, pool }: VideoServices, id: string): Promise<void> {
   const work = async () => {
     const { room, seats } = await transact(pool, (outer) =>
       inRoom(outer, id, async (ctx, found) => ({
         room: found,
         seats: await ctx.query(
-          sql<{ id: string; removed: boolean }>`select id, removed from rooms.seat where ${of(found)} and (removed or consents)`,
+          sql<{ id: string; removed: boolean }>`select id, removed from rooms.seat where ${belongsToRoom(found)} and (removed or consents)`,
         ),
       })),
     )
@@ -46,49 +46,54 @@ export function align({ video, pool }: Engine, id: string): Promise<void> {
     await video.record(id, room.recordingSince === null ? [] : seats.filter(({ removed }) => !removed).map((seat) => seat.id))
     for (const seat of seats) if (seat.removed) await video.throwOut(id, seat.id)
   }
-  const mine = (aligning.get(id) ?? Promise.resolve()).then(work, work).finally(() => aligning.get(id) === mine && aligning.delete(id))
-  aligning.set(id, mine)
-  return mine
+  const sync = (pendingSyncs.get(id) ?? Promise.resolve())
+    .then(work, work)
+    .finally(() => pendingSyncs.get(id) === sync && pendingSyncs.delete(id))
+  pendingSyncs.set(id, sync)
+  return sync
 }
 
-const alignAndTell = (engine: Engine, id: string) => align(engine, id).then(() => engine.video.send(id, news))
+const syncAndNotify = (engine: VideoServices, id: string) => syncEngine(engine, id).then(() => engine.video.send(id, changedMessage))
 
 /** Tells the room's clients to reload, after the commit. */
-export function tellRoom(ctx: Context, { video, log }: Engine, { id }: Room): void {
-  ctx.after(() => void video.send(id, news).catch((error: unknown) => log.warn({ error }, 'failed to notify room')))
+export function notifyRoom(ctx: Context, { video, log }: VideoServices, { id }: Room): void {
+  ctx.after(() => void video.send(id, changedMessage).catch((error: unknown) => log.warn({ error }, 'failed to notify room')))
 }
 
 /**
  * Synchronises the engine right after the commit, and again in a job, because a withdrawn consent must take effect even if this process
  * dies.
  */
-export async function alignAfter(ctx: Context, engine: Engine, { id }: Room): Promise<void> {
+export async function syncEngineAfterCommit(ctx: Context, engine: VideoServices, { id }: Room): Promise<void> {
   await addJob(ctx, 'rooms.align', { id }, { key: `rooms.align:${id}` })
   ctx.after(
-    () => void alignAndTell(engine, id).catch((error: unknown) => engine.log.warn({ error }, 'failed to sync room; the job will retry')),
+    () => void syncAndNotify(engine, id).catch((error: unknown) => engine.log.warn({ error }, 'failed to sync room; the job will retry')),
   )
 }
 
-export const alignJob = (engine: Engine): Job => ({ name: 'rooms.align', steps: (_within, { id }) => alignAndTell(engine, String(id)) })
+export const syncEngineJob = (engine: VideoServices): Job => ({
+  name: 'rooms.align',
+  steps: (_within, { id }) => syncAndNotify(engine, String(id)),
+})
 
-interface Sitter {
+interface SeatOwner {
   name: string
   accountId: string | null
   consentedAt: string | null
 }
 
 /** Stores the engine's join, leave and recording events. An event may be delivered twice. */
-export async function hear(services: Services, event: VideoEvent): Promise<void> {
+export async function handleVideoEvent(services: Services, event: VideoEvent): Promise<void> {
   if (!isId(event.room) || !isId(event.person)) return
   const within: RunInTransaction = (work) => transact(services.pool, work)
   const room = await within((ctx) => findRoom(ctx, event.room))
   if (room === undefined) return
   const inside = <T>(work: (ctx: Context) => Promise<T>) => within((ctx) => inRoom(ctx, room.id, work))
   const seat = await inside((ctx) =>
-    ctx.find(sql<Sitter>`select name, account_id, consented_at from rooms.seat where ${of(room)} and id = ${event.person}`),
+    ctx.find(sql<SeatOwner>`select name, account_id, consented_at from rooms.seat where ${belongsToRoom(room)} and id = ${event.person}`),
   )
   if (seat === undefined) return
-  const key = { ...keyOf(room), id: event.id }
+  const key = { ...roomKey(room), id: event.id }
   if (event.type !== 'recorded') {
     const span = { ...key, seatId: event.person }
     await inside(async (ctx) => {
@@ -99,7 +104,7 @@ export async function hear(services: Services, event: VideoEvent): Promise<void>
       )
       // The caller closed the page without hanging up.
       if (event.type === 'left' && event.why === 'left' && seat.accountId === room.subjectId) await stopRinging(ctx, room)
-      tellRoom(ctx, services, room)
+      notifyRoom(ctx, services, room)
     })
     return
   }

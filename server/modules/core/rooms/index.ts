@@ -3,27 +3,43 @@
  * retention.
  */
 import type { Module } from '#platform'
-import { ofCalls } from './calls.ts'
-import { alignJob, hear } from './engine.ts'
-import { forgetJob, tidyJob } from './retention.ts'
-import { lapsedJob } from './accessExpiry.ts'
-import { toAnswer, wakeJob } from './rings.ts'
+import { callRoomKind } from './calls.ts'
+import { syncEngineJob, handleVideoEvent } from './engine.ts'
+import { purgeExpiredJob, endAbandonedRoomsJob } from './retention.ts'
+import { expireAccessJob } from './accessExpiry.ts'
+import { incomingCallTasks, pushRingJob } from './rings.ts'
 import { roomKindsHook } from './room.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
-export { closeRoom, peopleOf, picturesOf, putOut, recordingsOf, ring, type RoomNow, roomsNow, sayInRoom } from './moduleApi.ts'
+export {
+  closeRoom,
+  listRoomParticipants,
+  listRoomSnapshots,
+  removeFromRoom,
+  listRoomRecordings,
+  ringAccounts,
+  type RoomStatus,
+  getRoomStatuses,
+  postRoomAnnouncement,
+} from './moduleApi.ts'
 export { findRoom, openRoom, type Room, type RoomKind, roomKindsHook } from './room.ts'
-export type { InRoom } from './view.ts'
+export type { RoomParticipant } from './view.ts'
 
 export const rooms: Module = {
   name: 'rooms',
   tables,
   handlers: routes,
-  hooks: [roomKindsHook.implement('call', ofCalls)],
-  whileOpen: (services) => Promise.resolve(services.video.listen((event) => hear(services, event))),
-  tasks: toAnswer,
-  jobs: (services) => [alignJob(services), wakeJob(services), forgetJob, tidyJob(services), lapsedJob(services)],
+  hooks: [roomKindsHook.implement('call', callRoomKind)],
+  whileOpen: (services) => Promise.resolve(services.video.listen((event) => handleVideoEvent(services, event))),
+  tasks: incomingCallTasks,
+  jobs: (services) => [
+    syncEngineJob(services),
+    pushRingJob(services),
+    purgeExpiredJob,
+    endAbandonedRoomsJob(services),
+    expireAccessJob(services),
+  ],
 }
 
 export * from './deprecated.ts'

@@ -1,46 +1,48 @@
 /** Invitation links for guests without an account. The secret is in the URL fragment, which browsers do not send to servers or proxies. */
-import { domainError, type Context, DomainError, hashOf, idOf, insert, type Services, sql } from '#platform'
-import { alignAfter, type Engine } from './engine.ts'
-import { announce, happened, inRoom, keyOf, mustBeOpen, of, type Room } from './room.ts'
-import { getSeat, removed, roomBySecret, type Seat, secretOf } from './seats.ts'
+import { domainError, type Context, DomainError, hashOf, uuidFromHash, insert, type Services, sql } from '#platform'
+import { syncEngineAfterCommit, type VideoServices } from './engine.ts'
+import { announce, recordRoomEvent, inRoom, roomKey, assertRoomOpen, belongsToRoom, type Room } from './room.ts'
+import { getSeat, removedError, getRoomIdBySecret, type Seat, deriveRoomSecret } from './seats.ts'
 
 /** The maximum links per room, and guests per link. */
-const most = { links: 20, guests: 30 }
+const limits = { links: 20, guests: 30 }
 
-export const linkOf = ({ secrets, origin }: Services, room: Room, id: string): string =>
-  `${origin()}/invited/${id}#${secretOf(secrets, 'invitation', room.id, id)}`
+export const invitationUrl = ({ secrets, origin }: Services, room: Room, id: string): string =>
+  `${origin()}/invited/${id}#${deriveRoomSecret(secrets, 'invitation', room.id, id)}`
 
-export async function invite(ctx: Context, services: Services, room: Room, host: Seat, id: string, hours: number) {
-  const made = await ctx.query(sql<{ id: string; until: string }>`select id, until from rooms.invitation where ${of(room)}`)
-  const before = made.find((each) => each.id === id.toLowerCase())
-  const until = before?.until ?? new Date(ctx.now.getTime() + hours * 3_600_000).toISOString()
-  if (before === undefined) {
-    if (made.length >= most.links) throw new DomainError('TOO_MANY_ATTEMPTS')
-    await ctx.query(insert('rooms.invitation', { ...keyOf(room), id, byName: host.name, until }))
+export async function createInvitation(ctx: Context, services: Services, room: Room, host: Seat, id: string, hours: number) {
+  const invitations = await ctx.query(
+    sql<{ id: string; until: string }>`select id, until from rooms.invitation where ${belongsToRoom(room)}`,
+  )
+  const existing = invitations.find((each) => each.id === id.toLowerCase())
+  const until = existing?.until ?? new Date(ctx.now.getTime() + hours * 3_600_000).toISOString()
+  if (existing === undefined) {
+    if (invitations.length >= limits.links) throw new DomainError('TOO_MANY_ATTEMPTS')
+    await ctx.query(insert('rooms.invitation', { ...roomKey(room), id, byName: host.name, until }))
     await announce(ctx, room, { zh: `${host.name}生成了邀请链接。`, en: `${host.name} has made an invitation link.` })
-    await happened(ctx, 'rooms.invitation.made', room)
+    await recordRoomEvent(ctx, 'rooms.invitation.made', room)
   }
-  return { url: linkOf(services, room, id), until }
+  return { url: invitationUrl(services, room, id), until }
 }
 
 /** Revokes an invitation and removes the guests who used it. */
-export async function revoke(ctx: Context, services: Services, room: Room, id: string): Promise<void> {
+export async function revokeInvitation(ctx: Context, services: Services, room: Room, id: string): Promise<void> {
   const ended = await ctx.query(
-    sql`update rooms.invitation set until = ${ctx.now} where ${of(room)} and id = ${id} and until > ${ctx.now} returning 1`,
+    sql`update rooms.invitation set until = ${ctx.now} where ${belongsToRoom(room)} and id = ${id} and until > ${ctx.now} returning 1`,
   )
-  await ctx.query(sql`update rooms.seat set removed = true where ${of(room)} and invitation_id = ${id}`)
-  if (ended.length > 0) await happened(ctx, 'rooms.invitation.revoked', room)
-  await alignAfter(ctx, services, room)
+  await ctx.query(sql`update rooms.seat set removed = true where ${belongsToRoom(room)} and invitation_id = ${id}`)
+  if (ended.length > 0) await recordRoomEvent(ctx, 'rooms.invitation.revoked', room)
+  await syncEngineAfterCommit(ctx, services, room)
 }
 
 /** Revokes all invitations and removes all guests. Used when a host loses access, because a host has seen every link. */
-export async function revokeAll(ctx: Context, engine: Engine, room: Room): Promise<void> {
-  await ctx.query(sql`update rooms.invitation set until = least(until, ${ctx.now}) where ${of(room)}`)
-  await ctx.query(sql`update rooms.seat set removed = true where ${of(room)} and part = 'GUEST'`)
-  await alignAfter(ctx, engine, room)
+export async function revokeAllInvitations(ctx: Context, engine: VideoServices, room: Room): Promise<void> {
+  await ctx.query(sql`update rooms.invitation set until = least(until, ${ctx.now}) where ${belongsToRoom(room)}`)
+  await ctx.query(sql`update rooms.seat set removed = true where ${belongsToRoom(room)} and part = 'GUEST'`)
+  await syncEngineAfterCommit(ctx, engine, room)
 }
 
-const over = () =>
+const invitationExpiredError = () =>
   domainError(
     'INVITATION_OVER',
     '这个邀请已过期或已作废，请向邀请您的人要一个新的。',
@@ -51,38 +53,40 @@ const over = () =>
  * Runs `work` for the holder of a valid invitation. Validity is checked after any wait for the room lock, because the link may be revoked
  * meanwhile.
  */
-export const invited = <T>(
+export const withInvitation = <T>(
   outer: Context,
   services: Services,
   id: string,
   work: (ctx: Context, room: Room, byName: string) => Promise<T>,
-  changes = false,
+  lock = false,
 ) =>
   inRoom(
     outer,
-    roomBySecret(outer, services.secrets, 'invitation', id),
+    getRoomIdBySecret(outer, services.secrets, 'invitation', id),
     async (ctx, room) => {
-      mustBeOpen(room)
-      const good = await ctx.find(
-        sql<{ byName: string }>`select by_name from rooms.invitation where ${of(room)} and id = ${id} and until > ${new Date()}`,
+      assertRoomOpen(room)
+      const invitation = await ctx.find(
+        sql<{ byName: string }>`select by_name from rooms.invitation where ${belongsToRoom(room)} and id = ${id} and until > ${new Date()}`,
       )
-      if (good === undefined) throw over()
-      return work(ctx, room, good.byName)
+      if (invitation === undefined) throw invitationExpiredError()
+      return work(ctx, room, invitation.byName)
     },
-    changes,
+    lock,
   )
 
 /** @param guestId a secret id generated by the guest's device, so that the same guest gets the same seat */
 export const enterAsGuest = (outer: Context, services: Services, invitationId: string, guestId: string, name: string) => {
   const work = async (ctx: Context, room: Room) => {
-    const id = idOf(hashOf([room.id, 'guest', invitationId.toLowerCase(), guestId]))
-    const others = await ctx.query(sql`select from rooms.seat where ${of(room)} and invitation_id = ${invitationId} and id <> ${id}`)
-    if (others.length >= most.guests) throw over()
-    await ctx.query(
-      sql`${insert('rooms.seat', { ...keyOf(room), id, invitationId, name, part: 'GUEST', since: ctx.now })} on conflict do nothing`,
+    const id = uuidFromHash(hashOf([room.id, 'guest', invitationId.toLowerCase(), guestId]))
+    const others = await ctx.query(
+      sql`select from rooms.seat where ${belongsToRoom(room)} and invitation_id = ${invitationId} and id <> ${id}`,
     )
-    if ((await getSeat(ctx, room, id)).removed) throw removed()
-    return { seatId: id, key: secretOf(services.secrets, 'seat', room.id, id) }
+    if (others.length >= limits.guests) throw invitationExpiredError()
+    await ctx.query(
+      sql`${insert('rooms.seat', { ...roomKey(room), id, invitationId, name, part: 'GUEST', since: ctx.now })} on conflict do nothing`,
+    )
+    if ((await getSeat(ctx, room, id)).removed) throw removedError()
+    return { seatId: id, key: deriveRoomSecret(services.secrets, 'seat', room.id, id) }
   }
-  return invited(outer, services, invitationId, work, true)
+  return withInvitation(outer, services, invitationId, work, true)
 }

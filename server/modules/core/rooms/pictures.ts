@@ -5,31 +5,31 @@ import {
   DomainError,
   hashOf,
   claimAnonymousFiles,
-  idOf,
+  uuidFromHash,
   insert,
   type Services,
   sql,
   anonymousOwner,
 } from '#platform'
-import { notForThisPart } from './actions.ts'
-import { announce, happened, itself, keyOf, of, type Room } from './room.ts'
-import { getSeat, isThere, type Seat } from './seats.ts'
+import { wrongRoleError } from './actions.ts'
+import { announce, recordRoomEvent, isRoom, roomKey, belongsToRoom, type Room } from './room.ts'
+import { getSeat, isSeatConnected, type Seat } from './seats.ts'
 
 /** The limit per room, separately for documents and snapshots. */
-const mostPictures = 200
+const maxPictures = 200
 
 /** Runs one transaction as the caller's seat, in an open room. */
-export type Seated = <T>(work: (ctx: Context, room: Room, seat: Seat) => Promise<T>) => Promise<T>
+export type RunAtSeat = <T>(work: (ctx: Context, room: Room, seat: Seat) => Promise<T>) => Promise<T>
 
 /**
  * Returns the seat to photograph. Its user must be connected, and must have consented to the running recording or, if none runs, not have
  * refused the last one.
  */
-async function subjectOf(ctx: Context, room: Room, seat: Seat, ofId: string): Promise<Seat> {
-  if (seat.part === 'GUEST') throw notForThisPart('来宾不能拍照留证。', 'A guest takes no pictures for the evidence.')
-  const subject = await getSeat(ctx, room, ofId)
-  if (subject.part === 'WATCHER' || subject.removed || !(await isThere(ctx, room, subject)))
-    throw notForThisPart(
+async function getSnapshotSubject(ctx: Context, room: Room, seat: Seat, subjectSeatId: string): Promise<Seat> {
+  if (seat.part === 'GUEST') throw wrongRoleError('来宾不能拍照留证。', 'A guest takes no pictures for the evidence.')
+  const subject = await getSeat(ctx, room, subjectSeatId)
+  if (subject.part === 'WATCHER' || subject.removed || !(await isSeatConnected(ctx, room, subject)))
+    throw wrongRoleError(
       `${subject.name}现在没有画面，等这一方连上再拍。`,
       `${subject.name} shows nothing now; take the picture when they are connected.`,
     )
@@ -44,28 +44,28 @@ async function subjectOf(ctx: Context, room: Room, seat: Seat, ofId: string): Pr
 
 /**
  * Stores a shared document or a snapshot.
- * @param given the id chosen by the client
- * @param ofId the seat whose camera it shows; undefined for a document
+ * @param clientId the id chosen by the client
+ * @param subjectSeatId the seat whose camera it shows; undefined for a document
  */
 export async function putPicture(
   { files }: Services,
-  seated: Seated,
-  given: string,
-  ofId: string | undefined,
-  sent: Buffer,
+  runAtSeat: RunAtSeat,
+  clientId: string,
+  subjectSeatId: string | undefined,
+  bytes: Buffer,
 ): Promise<void> {
-  const use = ofId === undefined ? 'DOCUMENT' : 'EVIDENCE'
-  const judge = async (ctx: Context, room: Room, seat: Seat) => {
-    if (seat.part === 'WATCHER') throw notForThisPart('旁看的人不能发图片。', 'Who only watches sends no pictures.')
-    const id = idOf(hashOf([seat.id, given.toLowerCase()]))
-    const there = await ctx.query(sql<{ id: string }>`select id from rooms.picture where ${of(room)} and use = ${use}`)
-    if (there.some((picture) => picture.id === id)) return undefined
-    if (there.length >= mostPictures) throw new DomainError('TOO_MANY_ATTEMPTS')
-    return { id, subject: ofId === undefined ? undefined : await subjectOf(ctx, room, seat, ofId) }
+  const use = subjectSeatId === undefined ? 'DOCUMENT' : 'EVIDENCE'
+  const validate = async (ctx: Context, room: Room, seat: Seat) => {
+    if (seat.part === 'WATCHER') throw wrongRoleError('旁看的人不能发图片。', 'Who only watches sends no pictures.')
+    const id = uuidFromHash(hashOf([seat.id, clientId.toLowerCase()]))
+    const existing = await ctx.query(sql<{ id: string }>`select id from rooms.picture where ${belongsToRoom(room)} and use = ${use}`)
+    if (existing.some((picture) => picture.id === id)) return undefined
+    if (existing.length >= maxPictures) throw new DomainError('TOO_MANY_ATTEMPTS')
+    return { id, subject: subjectSeatId === undefined ? undefined : await getSnapshotSubject(ctx, room, seat, subjectSeatId) }
   }
-  if ((await seated(judge)) === undefined) return
+  if ((await runAtSeat(validate)) === undefined) return
   // Process it like an anonymous upload, which gives a JPEG small enough for a slow connection.
-  const prepared = await files.prepare(sent, anonymousOwner).catch((error: unknown) => {
+  const prepared = await files.prepare(bytes, anonymousOwner).catch((error: unknown) => {
     if (error instanceof DomainError && error.code === 'FILE_TYPE_REFUSED') return undefined
     throw error
   })
@@ -77,26 +77,26 @@ export async function putPicture(
         en: 'Only JPG and PNG pictures can be shown. Photograph anything else, or share the screen of a computer.',
       },
     })
-  await seated(async (ctx, room, seat) => {
-    const { id, subject } = (await judge(ctx, room, seat)) ?? {}
+  await runAtSeat(async (ctx, room, seat) => {
+    const { id, subject } = (await validate(ctx, room, seat)) ?? {}
     if (id === undefined) return
     await files.put(ctx, id, `${id}.jpg`, prepared, anonymousOwner)
     await claimAnonymousFiles(ctx, [id])
-    const whose = { seatId: seat.id, byName: seat.name, ofName: subject?.name ?? '', ofAccountId: subject?.accountId }
-    await ctx.query(insert('rooms.picture', { ...keyOf(room), id, at: ctx.now, use, ...whose }))
-    if (subject === undefined) await ctx.query(sql`update rooms.room set shown_id = ${id} where ${itself(room)}`)
+    const attribution = { seatId: seat.id, byName: seat.name, ofName: subject?.name ?? '', ofAccountId: subject?.accountId }
+    await ctx.query(insert('rooms.picture', { ...roomKey(room), id, at: ctx.now, use, ...attribution }))
+    if (subject === undefined) await ctx.query(sql`update rooms.room set shown_id = ${id} where ${isRoom(room)}`)
     else {
       await announce(ctx, room, {
         zh: `${seat.name}拍下了${subject.name}的画面，留作佐证。`,
         en: `${seat.name} has taken a picture of what ${subject.name} shows, for the evidence.`,
       })
-      await happened(ctx, 'rooms.picture.taken', room)
+      await recordRoomEvent(ctx, 'rooms.picture.taken', room)
     }
   })
 }
 
 /** Stops sharing a document. Only its uploader or a host can do so. */
-export const putAway = (ctx: Context, room: Room, seat: Seat, id: string): Promise<unknown> =>
+export const stopSharing = (ctx: Context, room: Room, seat: Seat, id: string): Promise<unknown> =>
   ctx.query(sql`
-    update rooms.room set shown_id = null where ${itself(room)} and shown_id = ${id}
-      and (${seat.part === 'HOST'} or exists (select from rooms.picture where ${of(room)} and id = ${id} and seat_id = ${seat.id}))`)
+    update rooms.room set shown_id = null where ${isRoom(room)} and shown_id = ${id}
+      and (${seat.part === 'HOST'} or exists (select from rooms.picture where ${belongsToRoom(room)} and id = ${id} and seat_id = ${seat.id}))`)

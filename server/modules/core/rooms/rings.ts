@@ -7,20 +7,20 @@ import {
   type Context,
   type Job,
   put,
-  sendAtOnce,
+  sendUrgently,
   type Services,
   sql,
   type Task,
   notifyAll,
   transact,
 } from '#platform'
-import { findRoom, keyOf, mustBeOpen, of, type Room } from './room.ts'
+import { findRoom, roomKey, assertRoomOpen, belongsToRoom, type Room } from './room.ts'
 
 const ringSeconds = 60
 /** How long the task stays on 今天. The caller may wait longer than the ring lasts. */
-const waitedMinutes = 30
+const taskMinutes = 30
 
-const since = (ctx: Context, seconds: number) => new Date(ctx.now.getTime() - seconds * 1000)
+const secondsAgo = (ctx: Context, seconds: number) => new Date(ctx.now.getTime() - seconds * 1000)
 
 /**
  * Rings these accounts in the caller's name, skipping those that are already ringing. Does not grant access; the room's owning record
@@ -28,15 +28,15 @@ const since = (ctx: Context, seconds: number) => new Date(ctx.now.getTime() - se
  * @param whom the callee's name as shown to the caller, a person or a branch; when one account answers, the others stop ringing
  * @throws DomainError ROOM_ENDED
  */
-export async function ringInto(ctx: Context, room: Room, accountIds: readonly string[], whom: string): Promise<void> {
-  mustBeOpen(room)
+export async function startRinging(ctx: Context, room: Room, accountIds: readonly string[], whom: string): Promise<void> {
+  assertRoomOpen(room)
   const ringing = await ctx.query(sql<{ accountId: string }>`
-    select account_id from rooms.ring where ${of(room)} and state = 'RINGING' and at > ${since(ctx, ringSeconds)}`)
+    select account_id from rooms.ring where ${belongsToRoom(room)} and state = 'RINGING' and at > ${secondsAgo(ctx, ringSeconds)}`)
   const people = [...new Set(accountIds)].filter((id) => !ringing.some(({ accountId }) => accountId === id))
   if (people.length === 0) return
   const { account, post } = ctx.caller
   const byName = [post?.node.name, account?.name].filter(Boolean).join(' ')
-  const rings = people.map((accountId) => ({ ...keyOf(room), accountId, whom, byName, at: ctx.now, state: 'RINGING' }))
+  const rings = people.map((accountId) => ({ ...roomKey(room), accountId, whom, byName, at: ctx.now, state: 'RINGING' }))
   await ctx.query(put('rooms.ring', ['county', 'roomId', 'accountId'], rings))
   await notifyAll(ctx, people, {
     kind: 'rooms.called',
@@ -51,39 +51,39 @@ export async function ringInto(ctx: Context, room: Room, accountIds: readonly st
 }
 
 /** Marks the current user's ring as answered, and all other rings for the same callee. */
-export const answer = (ctx: Context, room: Room): Promise<unknown> =>
+export const answerRing = (ctx: Context, room: Room): Promise<unknown> =>
   ctx.query(sql`
-    update rooms.ring set state = 'ANSWERED' where ${of(room)} and state <> 'ANSWERED'
-      and whom in (select whom from rooms.ring where ${of(room)} and account_id = ${ctx.account.id})`)
+    update rooms.ring set state = 'ANSWERED' where ${belongsToRoom(room)} and state <> 'ANSWERED'
+      and whom in (select whom from rooms.ring where ${belongsToRoom(room)} and account_id = ${ctx.account.id})`)
 
 /** @returns true if the call was ringing for the current user */
-export const decline = async (ctx: Context, room: Room): Promise<boolean> =>
+export const declineRing = async (ctx: Context, room: Room): Promise<boolean> =>
   (await ctx.find(sql`
-    update rooms.ring set state = 'DECLINED' where ${of(room)} and account_id = ${ctx.account.id} and state = 'RINGING' returning 1`)) !==
+    update rooms.ring set state = 'DECLINED' where ${belongsToRoom(room)} and account_id = ${ctx.account.id} and state = 'RINGING' returning 1`)) !==
   undefined
 
 /** Marks all unanswered rings as missed. */
 export const stopRinging = (ctx: Context, room: Room): Promise<unknown> =>
-  ctx.query(sql`update rooms.ring set state = 'MISSED' where ${of(room)} and state = 'RINGING'`)
+  ctx.query(sql`update rooms.ring set state = 'MISSED' where ${belongsToRoom(room)} and state = 'RINGING'`)
 
 /** Lists the ring state per callee. A callee is ringing while any of its accounts is. */
-export const rungIn = (ctx: Context, room: Room): Promise<z.output<typeof RoomView>['rung']> =>
+export const listRingStates = (ctx: Context, room: Room): Promise<z.output<typeof RoomView>['rung']> =>
   ctx.query(sql<z.output<typeof RoomView>['rung'][number]>`
-    select whom, case when bool_or(state = 'RINGING' and at > ${since(ctx, ringSeconds)}) then 'RINGING' when bool_or(state = 'ANSWERED') then 'ANSWERED'
+    select whom, case when bool_or(state = 'RINGING' and at > ${secondsAgo(ctx, ringSeconds)}) then 'RINGING' when bool_or(state = 'ANSWERED') then 'ANSWERED'
       when bool_or(state = 'DECLINED') then 'DECLINED' else 'MISSED' end as state
-    from rooms.ring where ${of(room)} group by whom order by min(at), whom`)
+    from rooms.ring where ${belongsToRoom(room)} group by whom order by min(at), whom`)
 
 type Ringing = z.output<typeof Ring> & { accountId: string }
 
-const unanswered = (ctx: Context, seconds: number, accountId?: string) =>
+const listUnanswered = (ctx: Context, seconds: number, accountId?: string) =>
   ctx.query(sql<Ringing>`
     select g.account_id, g.room_id, r.title, g.by_name, r.href from rooms.ring g join rooms.room r on r.county = g.county and r.id = g.room_id
-    where g.at > ${since(ctx, seconds)} and g.state = 'RINGING' and r.ended_at is null
+    where g.at > ${secondsAgo(ctx, seconds)} and g.state = 'RINGING' and r.ended_at is null
       ${accountId === undefined ? sql`` : sql`and g.account_id = ${accountId}`} order by g.at, g.room_id`)
 
-export async function toAnswer(ctx: Context): Promise<Task[]> {
+export async function incomingCallTasks(ctx: Context): Promise<Task[]> {
   if (ctx.caller.post !== null) return []
-  return (await unanswered(ctx, waitedMinutes * 60, ctx.account.id)).map(({ roomId, title, byName, href }) => ({
+  return (await listUnanswered(ctx, taskMinutes * 60, ctx.account.id)).map(({ roomId, title, byName, href }) => ({
     key: `rooms.answer:${roomId}`,
     kind: 'rooms.answer',
     title: { zh: `${byName}在视频里等您`, en: `${byName} is waiting for you by video` },
@@ -98,29 +98,29 @@ export async function toAnswer(ctx: Context): Promise<Task[]> {
 }
 
 /** Sends the push notifications. A late run skips accounts that are no longer ringing. */
-export const wakeJob = ({ digests }: Services): Job => ({
+export const pushRingJob = ({ digests }: Services): Job => ({
   name: 'rooms.wake',
   async steps(within, { id, people }) {
-    const [room, ringing] = await within((ctx) => Promise.all([findRoom(ctx, String(id)), unanswered(ctx, ringSeconds)]))
+    const [room, ringing] = await within((ctx) => Promise.all([findRoom(ctx, String(id)), listUnanswered(ctx, ringSeconds)]))
     const still = ringing.filter(({ roomId, accountId }) => roomId === id && (people as string[]).includes(accountId))
     if (room === undefined) return
     const accountIds = still.map(({ accountId }) => accountId)
-    await sendAtOnce(within, digests, accountIds, { title: { zh: room.title, en: room.title }, href: room.href })
+    await sendUrgently(within, digests, accountIds, { title: { zh: room.title, en: room.title }, href: room.href })
   },
 })
 
-const lookMilliseconds = 700
+const pollMilliseconds = 700
 
 /** Streams incoming calls to open apps. Each process polls with one query for all its listeners, and not at all when it has none. */
-export function bells({ pool, log }: Services): (accountId: string, channel: Channel) => void {
+export function createRingNotifier({ pool, log }: Services): (accountId: string, channel: Channel) => void {
   const listeners = new Set<{ accountId: string; channel: Channel; told?: string }>()
-  let isLooking = false
-  async function look(): Promise<void> {
-    isLooking = listeners.size > 0
-    if (!isLooking) return
+  let isPolling = false
+  async function poll(): Promise<void> {
+    isPolling = listeners.size > 0
+    if (!isPolling) return
     try {
       const ringing = Map.groupBy(
-        await transact(pool, (ctx) => unanswered(ctx, ringSeconds), { reads: true }),
+        await transact(pool, (ctx) => listUnanswered(ctx, ringSeconds), { reads: true }),
         ({ accountId }) => accountId,
       )
       for (const listener of listeners) {
@@ -132,12 +132,12 @@ export function bells({ pool, log }: Services): (accountId: string, channel: Cha
     } catch (error) {
       log.warn({ error }, 'failed to poll incoming calls')
     }
-    setTimeout(() => void look(), lookMilliseconds).unref()
+    setTimeout(() => void poll(), pollMilliseconds).unref()
   }
   return (accountId, channel) => {
     const listener = { accountId, channel }
     listeners.add(listener)
     channel.closed.addEventListener('abort', () => listeners.delete(listener))
-    if (!isLooking) void look()
+    if (!isPolling) void poll()
   }
 }

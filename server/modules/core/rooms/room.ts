@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import type { RoomPart } from '#contract/core/rooms'
 import { findPlaces } from '#modules/directory/agencies'
 import { defineHook, domainError, type Context, DomainError, insert, type Node, type LocalizedText, sql } from '#platform'
-import { count, nationalDefault } from '#rules'
+import { ruleInteger, nationalDefault } from '#rules'
 
 export interface Room {
   county: string
@@ -33,7 +33,7 @@ export interface RoomKind {
 /** The access rules of each kind of room, keyed by `Room.kind`. */
 export const roomKindsHook = defineHook<RoomKind>('rooms.kinds')
 
-export const keptMonths = (): number => count('ROOM-KEEP', 'months', nationalDefault)
+export const retentionMonths = (): number => ruleInteger('ROOM-KEEP', 'months', nationalDefault)
 
 const columns = sql`county, id, organisation_id, kind, subject_id, title, href, ended_at, recording_since, recording_seat_id, shown_id`
 
@@ -41,22 +41,22 @@ export const findRoom = (ctx: Context, id: string): Promise<Room | undefined> =>
   ctx.find(sql<Room>`select ${columns} from rooms.room where id = ${id}`)
 
 /** SQL: matches this room's rows in any child table. */
-export const of = ({ county, id }: Room) => sql<boolean>`county = ${county} and room_id = ${id}`
-export const keyOf = ({ county, id }: Room) => ({ county, roomId: id })
+export const belongsToRoom = ({ county, id }: Room) => sql<boolean>`county = ${county} and room_id = ${id}`
+export const roomKey = ({ county, id }: Room) => ({ county, roomId: id })
 /** SQL: matches this room's row in `rooms.room`. */
-export const itself = ({ county, id }: Room) => sql<boolean>`county = ${county} and id = ${id}`
+export const isRoom = ({ county, id }: Room) => sql<boolean>`county = ${county} and id = ${id}`
 
 /**
  * Runs `work` with row-level access to this room. The calling code must check the user's access. Never run two concurrently on one `ctx`.
- * @param changes locks the room against other writers
+ * @param lock locks the room against other writers
  * @throws DomainError NOT_FOUND
  */
-export async function inRoom<T>(ctx: Context, id: string, work: (part: Context, room: Room) => Promise<T>, changes = false): Promise<T> {
-  const room = await ctx.get(sql<Room>`select ${columns} from rooms.room where id = ${id} ${changes ? sql`for no key update` : sql``}`)
-  return ctx.as({ ...ctx.caller, record: room.id }, (part) => work(part, room))
+export async function inRoom<T>(ctx: Context, id: string, work: (roomCtx: Context, room: Room) => Promise<T>, lock = false): Promise<T> {
+  const room = await ctx.get(sql<Room>`select ${columns} from rooms.room where id = ${id} ${lock ? sql`for no key update` : sql``}`)
+  return ctx.as({ ...ctx.caller, record: room.id }, (roomCtx) => work(roomCtx, room))
 }
 
-export interface Opening {
+export interface NewRoom {
   /** The owning record's id, or one derived from it. Must be unique across all room kinds. */
   id: string
   at: Pick<Node, 'id' | 'county'>
@@ -71,25 +71,25 @@ export interface Opening {
  * Creates a room, which uses no media resources until a user joins. Updates the title of an open room, and reopens an ended one with its
  * data.
  */
-export async function openRoom(ctx: Context, { id, at, kind, subjectId, title, href = `/rooms/${id}` }: Opening): Promise<void> {
-  const before = await findRoom(ctx, id)
-  if (before !== undefined && (before.kind !== kind || before.county !== at.county)) throw new DomainError('ID_TAKEN')
+export async function openRoom(ctx: Context, { id, at, kind, subjectId, title, href = `/rooms/${id}` }: NewRoom): Promise<void> {
+  const existing = await findRoom(ctx, id)
+  if (existing !== undefined && (existing.kind !== kind || existing.county !== at.county)) throw new DomainError('ID_TAKEN')
   await ctx.query(sql`
     ${insert('rooms.room', { county: at.county, id, organisationId: at.id, kind, subjectId, title, href, openedAt: ctx.now })}
     on conflict (county, id) do update set title = excluded.title, href = excluded.href, ended_at = null,
       opened_at = case when room.ended_at is null then room.opened_at else excluded.opened_at end`)
 }
 
-export function mustBeOpen({ endedAt }: Room): void {
+export function assertRoomOpen({ endedAt }: Room): void {
   if (endedAt !== null) throw domainError('ROOM_ENDED', '这次视频已经结束。', 'This video room has ended.')
 }
 
 /** Posts a system message for current and later participants. */
 export const announce = (ctx: Context, room: Room, text: LocalizedText): Promise<unknown> =>
-  ctx.query(insert('rooms.message', { ...keyOf(room), id: randomUUID(), at: ctx.now, text }))
+  ctx.query(insert('rooms.message', { ...roomKey(room), id: randomUUID(), at: ctx.now, text }))
 
 /** Records an event and an audit row at the room's organisation. */
-export async function happened(ctx: Context, type: string, room: Room): Promise<void> {
+export async function recordRoomEvent(ctx: Context, type: string, room: Room): Promise<void> {
   const [place] = await findPlaces(ctx, [room.organisationId])
   if (place === undefined) throw new DomainError('NOT_FOUND')
   ctx.happened(type, place, room.id)

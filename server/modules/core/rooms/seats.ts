@@ -5,9 +5,9 @@
 import { timingSafeEqual } from 'node:crypto'
 import type { z } from 'zod'
 import type { RoomPart, Seat as Given } from '#contract/core/rooms'
-import { domainError, type Context, DomainError, hashOf, idOf, insert, isId, type Secrets, sql } from '#platform'
-import { answer } from './rings.ts'
-import { inRoom, keyOf, mustBeOpen, of, type Room, roomKindsHook } from './room.ts'
+import { domainError, type Context, DomainError, hashOf, uuidFromHash, insert, isId, type Secrets, sql } from '#platform'
+import { answerRing } from './rings.ts'
+import { inRoom, roomKey, assertRoomOpen, belongsToRoom, type Room, roomKindsHook } from './room.ts'
 
 export interface Seat {
   id: string
@@ -19,19 +19,19 @@ export interface Seat {
   removed: boolean
 }
 
-type Opens = 'seat' | 'invitation'
+type SecretKind = 'seat' | 'invitation'
 
-export const secretOf = (secrets: Secrets, opens: Opens, roomId: string, id: string): string =>
-  `${roomId}.${secrets.passing(`room-${opens}`, `${roomId} ${id.toLowerCase()}`).toString('base64url')}`
+export const deriveRoomSecret = (secrets: Secrets, kind: SecretKind, roomId: string, id: string): string =>
+  `${roomId}.${secrets.passing(`room-${kind}`, `${roomId} ${id.toLowerCase()}`).toString('base64url')}`
 
 /**
  * Returns the room id of a seat or invitation, if the caller has its secret. The secret is too long to guess, so attempts are not
  * rate-limited.
  * @throws DomainError NOT_FOUND
  */
-export function roomBySecret({ caller }: Context, secrets: Secrets, opens: Opens, id: string): string {
+export function getRoomIdBySecret({ caller }: Context, secrets: Secrets, kind: SecretKind, id: string): string {
   const [roomId = ''] = (caller.secret ?? '').split('.')
-  if (isId(roomId) && timingSafeEqual(hashOf(caller.secret), hashOf(secretOf(secrets, opens, roomId, id)))) return roomId
+  if (isId(roomId) && timingSafeEqual(hashOf(caller.secret), hashOf(deriveRoomSecret(secrets, kind, roomId, id)))) return roomId
   throw new DomainError('NOT_FOUND', {
     sentence: {
       zh: '这个链接不对或不完整，请向邀请您的人再要一次。',
@@ -43,23 +43,23 @@ export function roomBySecret({ caller }: Context, secrets: Secrets, opens: Opens
 export const seatColumns = sql`id, account_id, name, part, since, consents, removed`
 
 export const getSeat = (ctx: Context, room: Room, id: string): Promise<Seat> =>
-  ctx.get(sql<Seat>`select ${seatColumns} from rooms.seat where ${of(room)} and id = ${id}`)
+  ctx.get(sql<Seat>`select ${seatColumns} from rooms.seat where ${belongsToRoom(room)} and id = ${id}`)
 
 /** SQL: true if this row of `rooms.seat` is connected now. */
-export const isHere = sql<boolean>`exists (
+export const isConnectedSql = sql<boolean>`exists (
   select from rooms.span s where s.county = seat.county and s.room_id = seat.room_id and s.seat_id = seat.id and s.went_at is null)`
 
-export const isThere = async (ctx: Context, room: Room, { id }: Seat): Promise<boolean> =>
-  (await ctx.find(sql`select from rooms.seat where ${of(room)} and id = ${id} and ${isHere}`)) !== undefined
+export const isSeatConnected = async (ctx: Context, room: Room, { id }: Seat): Promise<boolean> =>
+  (await ctx.find(sql`select from rooms.seat where ${belongsToRoom(room)} and id = ${id} and ${isConnectedSql}`)) !== undefined
 
 /**
  * Returns the signed-in user's current role in the room.
  * @throws DomainError NOT_FOUND if they have none, to hide that the room exists
  */
-export async function partOf(ctx: Context, room: Room) {
-  const may = await ctx.hooks.find(roomKindsHook, room.kind)?.partOf(ctx, room)
-  if (may === undefined) throw new DomainError('NOT_FOUND')
-  return may
+export async function getRoomRole(ctx: Context, room: Room) {
+  const role = await ctx.hooks.find(roomKindsHook, room.kind)?.partOf(ctx, room)
+  if (role === undefined) throw new DomainError('NOT_FOUND')
+  return role
 }
 
 /**
@@ -71,44 +71,45 @@ export function atSeat<T>(
   secrets: Secrets,
   seatId: string,
   work: (ctx: Context, room: Room, seat: Seat) => Promise<T>,
-  changes: boolean,
+  lock: boolean,
 ): Promise<T> {
   const seated = async (ctx: Context, room: Room) => {
     const seat = await getSeat(ctx, room, seatId)
     if (seat.accountId === null) return ctx.as({ ...ctx.caller, account: null, post: null }, (part) => work(part, room, seat))
     if (seat.accountId !== ctx.account.id) throw new DomainError('NOT_FOUND')
     if (seat.removed || room.endedAt !== null) return work(ctx, room, seat)
-    const may = await partOf(ctx, room)
-    const part = seat.part === 'WATCHER' ? seat.part : may
-    if (part !== seat.part) await ctx.query(sql`update rooms.seat set part = ${part} where ${of(room)} and id = ${seat.id}`)
+    const role = await getRoomRole(ctx, room)
+    const part = seat.part === 'WATCHER' ? seat.part : role
+    if (part !== seat.part) await ctx.query(sql`update rooms.seat set part = ${part} where ${belongsToRoom(room)} and id = ${seat.id}`)
     return work(ctx, room, { ...seat, part })
   }
-  return inRoom(outer, roomBySecret(outer, secrets, 'seat', seatId), seated, changes)
+  return inRoom(outer, getRoomIdBySecret(outer, secrets, 'seat', seatId), seated, lock)
 }
 
-export const removed = (): DomainError =>
+export const removedError = (): DomainError =>
   domainError('REMOVED', '主持人已请您离开。要再进来，请联系主持人。', 'The host has removed you. To come in again, ask the host.')
 
-export function mustHost({ part }: Seat): void {
+export function assertHost({ part }: Seat): void {
   if (part !== 'HOST') throw domainError('NOT_HOST', '这件事只有主持人能做。', 'Only a host can do that.')
 }
 
 /** Gives the signed-in user a seat with their role. Locks the room, so that a second seat cannot escape a concurrent removal. */
-export function enter(outer: Context, secrets: Secrets, roomId: string, watches: boolean): Promise<z.output<typeof Given>> {
+export function enterRoom(outer: Context, secrets: Secrets, roomId: string, watches: boolean): Promise<z.output<typeof Given>> {
   const work = async (ctx: Context, room: Room) => {
-    const may = await partOf(ctx, room)
-    mustBeOpen(room)
+    const role = await getRoomRole(ctx, room)
+    assertRoomOpen(room)
     const { id: accountId, name } = ctx.account
-    if (await ctx.find(sql`select from rooms.seat where ${of(room)} and account_id = ${accountId} and removed`)) throw removed()
-    const part = watches ? 'WATCHER' : may
+    if (await ctx.find(sql`select from rooms.seat where ${belongsToRoom(room)} and account_id = ${accountId} and removed`))
+      throw removedError()
+    const part = watches ? 'WATCHER' : role
     const id = seatIdOf(room, accountId, part === 'WATCHER')
     await ctx.query(sql`
-      ${insert('rooms.seat', { ...keyOf(room), id, accountId, name, part, since: ctx.now })}
+      ${insert('rooms.seat', { ...roomKey(room), id, accountId, name, part, since: ctx.now })}
       on conflict (county, room_id, id) do update set name = excluded.name, part = excluded.part`)
-    if (part !== 'WATCHER') await answer(ctx, room)
-    return { seatId: id, key: secretOf(secrets, 'seat', room.id, id) }
+    if (part !== 'WATCHER') await answerRing(ctx, room)
+    return { seatId: id, key: deriveRoomSecret(secrets, 'seat', room.id, id) }
   }
   return inRoom(outer, roomId, work, true)
 }
 
-export const seatIdOf = (room: Room, accountId: string, watches = false): string => idOf(hashOf([room.id, accountId, watches]))
+export const seatIdOf = (room: Room, accountId: string, watches = false): string => uuidFromHash(hashOf([room.id, accountId, watches]))

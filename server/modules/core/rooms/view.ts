@@ -2,20 +2,20 @@
 import type { z } from 'zod'
 import type { RoomPerson, RoomView } from '#contract/core/rooms'
 import { type Context, type Services, sql } from '#platform'
-import { linkOf } from './invitations.ts'
-import { rungIn } from './rings.ts'
-import { keptMonths, of, type Room } from './room.ts'
+import { invitationUrl } from './invitations.ts'
+import { listRingStates } from './rings.ts'
+import { retentionMonths, belongsToRoom, type Room } from './room.ts'
 import { type Seat, seatColumns } from './seats.ts'
 
 type View = z.output<typeof RoomView>
-export type InRoom = z.output<typeof RoomPerson> & { accountId: string | null }
+export type RoomParticipant = z.output<typeof RoomPerson> & { accountId: string | null }
 
 /** Lists everyone admitted, in order of admission, with their connection times in this room. */
-export async function peopleIn(ctx: Context, room: Room): Promise<InRoom[]> {
+export async function listParticipants(ctx: Context, room: Room): Promise<RoomParticipant[]> {
   const [seats, spans] = await Promise.all([
-    ctx.query(sql<Seat>`select ${seatColumns} from rooms.seat where ${of(room)} order by since, id`),
+    ctx.query(sql<Seat>`select ${seatColumns} from rooms.seat where ${belongsToRoom(room)} order by since, id`),
     ctx.query(sql<{ seatId: string; from: string; until: string | null }>`
-      select seat_id, came_at as "from", coalesce(went_at, ${room.endedAt}) as until from rooms.span where ${of(room)} order by came_at`),
+      select seat_id, came_at as "from", coalesce(went_at, ${room.endedAt}) as until from rooms.span where ${belongsToRoom(room)} order by came_at`),
   ])
   return seats.map(({ id, since: _since, ...seat }) => {
     const own = spans.filter(({ seatId }) => seatId === id).map(({ from, until }) => ({ from, until }))
@@ -23,10 +23,10 @@ export async function peopleIn(ctx: Context, room: Room): Promise<InRoom[]> {
   })
 }
 
-const mostMessages = 300
+const maxMessages = 300
 
-export async function view(ctx: Context, services: Services, room: Room, me: Seat): Promise<View> {
-  const head = { id: room.id, title: room.title, isCall: room.kind === 'call', keptMonths: keptMonths() }
+export async function getRoomView(ctx: Context, services: Services, room: Room, me: Seat): Promise<View> {
+  const head = { id: room.id, title: room.title, isCall: room.kind === 'call', keptMonths: retentionMonths() }
   if (me.removed || room.endedAt !== null)
     return {
       ...head,
@@ -38,41 +38,41 @@ export async function view(ctx: Context, services: Services, room: Room, me: Sea
       shown: null,
       invitations: [],
     }
-  const people = await peopleIn(ctx, room)
-  const mine = people.find(({ seatId }) => seatId === me.id)
+  const people = await listParticipants(ctx, room)
+  const self = people.find(({ seatId }) => seatId === me.id)
   // Guests must not read along invisibly. A disconnected guest sees only the messages up to when they left, and their own.
-  const isAway = me.part === 'GUEST' && mine?.here !== true
-  const [rung, messages, shown, invitations] = await Promise.all([
-    rungIn(ctx, room),
+  const isAway = me.part === 'GUEST' && self?.here !== true
+  const [rung, messages, sharedPicture, invitations] = await Promise.all([
+    listRingStates(ctx, room),
     ctx.query(sql<Omit<View['messages'][number], 'name'>>`
-      select id, at, seat_id, text from rooms.message where ${of(room)} ${me.part === 'GUEST' ? sql`and at >= ${me.since}` : sql``}
-        ${isAway ? sql`and (seat_id = ${me.id} or at <= ${mine?.spans.at(-1)?.until ?? null})` : sql``}
-      order by at desc, id limit ${mostMessages}`),
+      select id, at, seat_id, text from rooms.message where ${belongsToRoom(room)} ${me.part === 'GUEST' ? sql`and at >= ${me.since}` : sql``}
+        ${isAway ? sql`and (seat_id = ${me.id} or at <= ${self?.spans.at(-1)?.until ?? null})` : sql``}
+      order by at desc, id limit ${maxMessages}`),
     ctx.find(
       sql<
         NonNullable<View['shown']>
-      >`select id as "pictureId", seat_id, by_name from rooms.picture where ${of(room)} and id = ${room.shownId}`,
+      >`select id as "pictureId", seat_id, by_name from rooms.picture where ${belongsToRoom(room)} and id = ${room.shownId}`,
     ),
     me.part === 'HOST'
       ? ctx.query(
           sql<{
             id: string
             until: string
-          }>`select id, until from rooms.invitation where ${of(room)} and until > ${ctx.now} order by until`,
+          }>`select id, until from rooms.invitation where ${belongsToRoom(room)} and until > ${ctx.now} order by until`,
         )
       : [],
   ])
   const nameOf = (seatId: string | null) => people.find((person) => person.seatId === seatId)?.name ?? ''
   // A guest sees only the participants who are connected now.
-  const seen = me.part === 'GUEST' ? people.filter(({ here, seatId }) => here || seatId === me.id) : people
+  const visible = me.part === 'GUEST' ? people.filter(({ here, seatId }) => here || seatId === me.id) : people
   return {
     ...head,
     state: 'OPEN',
-    people: seen.map(({ accountId: _accountId, ...person }) => (me.part === 'GUEST' ? { ...person, spans: [] } : person)),
+    people: visible.map(({ accountId: _accountId, ...person }) => (me.part === 'GUEST' ? { ...person, spans: [] } : person)),
     rung: rung.filter(({ state }) => state !== 'ANSWERED'),
     messages: messages.toReversed().map((message) => ({ ...message, name: nameOf(message.seatId) })),
     recording: room.recordingSince === null ? null : { since: room.recordingSince, byName: nameOf(room.recordingSeatId) },
-    shown: isAway ? null : (shown ?? null),
-    invitations: invitations.map((invitation) => ({ ...invitation, url: linkOf(services, room, invitation.id) })),
+    shown: isAway ? null : (sharedPicture ?? null),
+    invitations: invitations.map((invitation) => ({ ...invitation, url: invitationUrl(services, room, invitation.id) })),
   }
 }

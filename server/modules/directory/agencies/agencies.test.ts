@@ -31,19 +31,19 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-const answering = async (area: string, matter?: 'DISABILITY') =>
+const responsibleNames = async (area: string, matter?: 'DISABILITY') =>
   (await testApp.stranger.call(listAnswering, { query: { area, matter } })).items.map(({ name }) => name)
 
 test('lists the agencies responsible for a matter in an area, nearest first', async () => {
-  expect(await answering(village, 'DISABILITY')).toEqual([
+  expect(await responsibleNames(village, 'DISABILITY')).toEqual([
     '金水河村便民服务站',
     '金水河镇便民服务中心',
     '金平县残疾人联合会',
     '红河州残疾人联合会',
     '云南省残疾人联合会',
   ])
-  expect((await answering(county)).slice(0, 2)).toEqual(['金平县政务服务管理局', '红河州政务服务管理局'])
-  expect(await answering('440000000000')).toEqual([])
+  expect((await responsibleNames(county)).slice(0, 2)).toEqual(['金平县政务服务管理局', '红河州政务服务管理局'])
+  expect(await responsibleNames('440000000000')).toEqual([])
 })
 
 test('the head of a government can reassign a matter, only within its area', async () => {
@@ -51,7 +51,7 @@ test('the head of a government can reassign a matter, only within its area', asy
   const civil = agencyId(county, 'CIVIL_AFFAIRS')
   const charge = { params: { agencyId: agencyId(county), matter: 'DISABILITY' as const }, body: { answeredBy: civil } }
   expect((await head.call(putCharge, charge)).departments.find(({ id }) => id === civil)?.matters).toEqual(['CIVIL_AFFAIRS', 'DISABILITY'])
-  expect((await answering(village, 'DISABILITY'))[2]).toBe('金平县民政局')
+  expect((await responsibleNames(village, 'DISABILITY'))[2]).toBe('金平县民政局')
   const elsewhere = { ...charge, body: { answeredBy: agencyId('530602000000', 'CIVIL_AFFAIRS') } }
   expect(await head.refusal(putCharge, elsewhere)).toMatchObject({ fields: [{ path: 'body.answeredBy' }] })
   const other = { params: { ...charge.params, agencyId: agencyId('530602000000') }, body: charge.body }
@@ -71,8 +71,8 @@ test('agency posts are granted like organisation posts, and each kind accepts on
   const atBranch = { params: { ...params, organisationId: testApp.node('甲镇党委').id }, body }
   expect(await security.refusal(grantPost, atBranch)).toMatchObject({ fields: [{ path: 'body.role' }] })
   expect(await security.refusal(grantPost, { params, body })).toMatchObject({ code: 'AGREEMENT_NEEDED' })
-  const [wish] = (await second.call(listAgreements)).others
-  await second.call(decideAgreement, { params: { agreementId: wish?.id ?? '' }, body: { agreed: true } })
+  const [approvalRequest] = (await second.call(listAgreements)).others
+  await second.call(decideAgreement, { params: { agreementId: approvalRequest?.id ?? '' }, body: { agreed: true } })
   expect((await security.call(listPosts, { params: { organisationId: agencyId(town) } })).items).toMatchObject([
     { personName: '李窗口', role: 'AGENCY_HEAD' },
   ])

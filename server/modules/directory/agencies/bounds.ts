@@ -3,14 +3,14 @@ import type { Bounds } from '#contract/directory/directory'
 import { type Context, type Node, sql, validationError } from '#platform'
 import { getServedArea } from './servedArea.ts'
 
-type Box = readonly [west: number, east: number, south: number, north: number]
+type BoundingBox = readonly [west: number, east: number, south: number, north: number]
 
-const china: Box = [73, 135.5, 3, 54]
+const china: BoundingBox = [73, 135.5, 3, 54]
 
 /**
  * Bounding boxes by the first two digits of an area code. Written from general knowledge and rounded outwards; they are not survey data.
  */
-const provinces: Readonly<Record<string, Box>> = {
+const provinces: Readonly<Record<string, BoundingBox>> = {
   11: [115.2, 117.7, 39.2, 41.3],
   12: [116.5, 118.3, 38.3, 40.5],
   13: [113.2, 120.1, 35.8, 42.9],

@@ -22,12 +22,12 @@ import { agencyId } from './seed.ts'
 type Input = BodyOf<typeof contract.closeAgency>
 
 /** The ID of the county's discipline office. No other agency may read its complaints, and it cannot be a successor. */
-const confidedIn = ({ county }: Node) => agencyId(`${county}000000`, 'DISCIPLINE')
+const disciplineOfficeId = ({ county }: Node) => agencyId(`${county}000000`, 'DISCIPLINE')
 
 /** @throws DomainError ASK_SUPERIOR, KIND_NOT_APPLICABLE */
-async function refuseClosing(ctx: Context, node: Node): Promise<void> {
+async function assertCanClose(ctx: Context, node: Node): Promise<void> {
   if (ctx.post.node.id === node.id) throw domainError('ASK_SUPERIOR', '撤销本机构，请由上级机构办理。', 'The agency above closes this one.')
-  if (node.id === confidedIn(node))
+  if (node.id === disciplineOfficeId(node))
     throw domainError(
       'KIND_NOT_APPLICABLE',
       '纪委监委信访室的办件不能交给别的机构，不能撤销。',
@@ -48,12 +48,12 @@ export async function closeAgency(ctx: Context, services: Services, node: Node, 
   const { successorId } = await ctx.get(sql<{ successorId: string | null }>`select successor_id from agencies.agency where id = ${id}`)
   if (successorId === input.successorId) return
   if (successorId !== null) throw new DomainError('ENDED')
-  await refuseClosing(ctx, node)
-  const next = await ctx.find(sql<Pick<Node, 'id' | 'name' | 'path'>>`
+  await assertCanClose(ctx, node)
+  const successor = await ctx.find(sql<Pick<Node, 'id' | 'name' | 'path'>>`
     select id, name, path from agencies.agency
-    where id = ${input.successorId} and id not in (${id}, ${confidedIn(node)}) and closed_on is null
+    where id = ${input.successorId} and id not in (${id}, ${disciplineOfficeId(node)}) and closed_on is null
       and (id = ${parentId} or (parent_id = ${parentId} and kind = ${kind}))`)
-  if (next === undefined)
+  if (successor === undefined)
     throw validationError(
       'INVALID',
       'body.successorId',
@@ -65,25 +65,25 @@ export async function closeAgency(ctx: Context, services: Services, node: Node, 
     needs: 'change:agency',
     node,
     about: {
-      zh: `撤销${name}，由${next.name}接办；它的岗位和对接密钥随即结束，不能恢复。依据：${input.source}`,
-      en: `Close ${name} for good; ${next.name} takes over, and its posts and keys end. ${input.source}`,
+      zh: `撤销${name}，由${successor.name}接办；它的岗位和对接密钥随即结束，不能恢复。依据：${input.source}`,
+      en: `Close ${name} for good; ${successor.name} takes over, and its posts and keys end. ${input.source}`,
     },
     asked: { params: { agencyId: id }, body: input },
   })
   await ctx.query(sql`
-    update agencies.agency set successor_id = ${next.id}, closed_on = coalesce(closed_on, ${dayOf(ctx.now)}) where id = ${id} or successor_id = ${id}`)
-  await ctx.query(sql`update agencies.charge set agency_id = ${next.id} where agency_id = ${id}`)
+    update agencies.agency set successor_id = ${successor.id}, closed_on = coalesce(closed_on, ${dayOf(ctx.now)}) where id = ${id} or successor_id = ${id}`)
+  await ctx.query(sql`update agencies.charge set agency_id = ${successor.id} where agency_id = ${id}`)
   await notifyAll(ctx, await endPostsAt(ctx, id), {
     kind: 'agencies.closed',
     title: { zh: `${name}已经撤销`, en: `${name} has been closed` },
     body: {
-      zh: `它的事由${next.name}接办。您在那里的岗位随之结束；新的岗位请找安全管理员授予。`,
-      en: `${next.name} takes over. Your post there ends with it; the security administrator grants a new one.`,
+      zh: `它的事由${successor.name}接办。您在那里的岗位随之结束；新的岗位请找安全管理员授予。`,
+      en: `${successor.name} takes over. Your post there ends with it; the security administrator grants a new one.`,
     },
     because: { zh: `您在${name}有岗位。`, en: `You held a post at ${name}.` },
     href: '/me',
     once: `agencies.closed:${id}`,
   })
-  ctx.happened('agencies.agency.closed', node, id, { data: { into: next.id, intoPath: next.path, source: input.source } })
+  ctx.happened('agencies.agency.closed', node, id, { data: { into: successor.id, intoPath: successor.path, source: input.source } })
   ctx.after(() => services.forget())
 }

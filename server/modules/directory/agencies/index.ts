@@ -1,26 +1,26 @@
 /** Agencies (办事机构): government offices and stations by area, and the matters that each is responsible for. */
 import { type Module, transact } from '#platform'
 import { routes } from './routes.ts'
-import { agencyId, fillOnce, seed } from './seed.ts'
+import { agencyId, seedMissingAgencies, seed } from './seed.ts'
 import { tables } from './tables.ts'
 
 export { agencyId }
 export {
   agenciesAbove,
   agenciesOf,
-  agencyPlacesOf,
-  andSucceeded,
+  selectAgencyAncestry,
+  withPredecessorIds,
   findPlaces,
   findPlacesNamed,
   placeName,
-  placesAll,
+  selectAllPlaces,
   placesWithin,
-  reachOf,
+  audiencePathOf,
   searchAgencies,
   successorOf,
 } from './nodes.ts'
-export { areaOf, listAnswering, type Office, officesFor, sayOfAgencies } from './read.ts'
-export { assertServed, findCatalogueKeeper, findServedArea, findTopArea } from './servedArea.ts'
+export { getAgencyAreaCode, listResponsibleAgencies, type Office, officesFor, updateAgencyContacts } from './read.ts'
+export { assertServed, findCatalogueOffice, findServedArea, findTopArea } from './servedArea.ts'
 export { findStandIn, isStaffed, receiverOf, staffOf } from './staffing.ts'
 export { getBounds } from './bounds.ts'
 export {
@@ -41,7 +41,7 @@ export const agencies: Module = {
   handlers: routes,
   // Creates the agencies at start-up for an installation that predates this module.
   async whileOpen({ pool }) {
-    await transact(pool, fillOnce)
+    await transact(pool, seedMissingAgencies)
     return () => {}
   },
   seed,

@@ -31,11 +31,11 @@ export const successorOf = async (
     : undefined) ?? place
 
 /** SQL: an array of the given ID and the IDs of the closed agencies that it succeeds. */
-export const andSucceeded = (id: string) =>
+export const withPredecessorIds = (id: string) =>
   sql<string[]>`(${id}::uuid || array(select g.id from agencies.agency g where g.successor_id = ${id}))`
 
 /** Returns the path that covers a node's audience. A department addresses all offices and stations below its government. */
-export const reachOf = (path: string): string => path.replace(/(?<=\/)d\d{1,6}\/$/, '')
+export const audiencePathOf = (path: string): string => path.replace(/(?<=\/)d\d{1,6}\/$/, '')
 
 /** SQL: the short name of a party organisation, or the name of an agency. */
 export const placeName = (id: RawBuilder<unknown>) =>
@@ -54,7 +54,7 @@ export async function findPlacesNamed(ctx: Context, place: Pick<Node, 'kind' | '
 }
 
 /** SQL: `id` and `county` of all organisations and agencies, including closed ones. */
-export const placesAll = sql`select id, county from organisations.organisation union all select id, county from agencies.agency`
+export const selectAllPlaces = sql`select id, county from organisations.organisation union all select id, county from agencies.agency`
 
 /** SQL: the IDs of a node and its descendants in the same tree (party or agency), including closed ones. */
 export const placesWithin = (place: Pick<Node, 'kind' | 'path'>): RawBuilder<unknown> =>
@@ -68,7 +68,7 @@ export const agenciesOf = (county: string): RawBuilder<unknown> =>
  * SQL: the ancestors of agencies, in the format that `placesOf` uses for organisations. Agencies never move.
  * @param among a relation of IDs, or undefined for all
  */
-export const agencyPlacesOf = (among: RawBuilder<unknown> | undefined): RawBuilder<unknown> => sql`
+export const selectAgencyAncestry = (among: RawBuilder<unknown> | undefined): RawBuilder<unknown> => sql`
   with recursive climbed as (
     select county, id as organisation_id, parent_id as above, array[id] as adds_to, array[county] as adds_to_counties
     from agencies.agency where ${among === undefined ? sql`true` : sql`id in (${among})`}
@@ -78,9 +78,9 @@ export const agencyPlacesOf = (among: RawBuilder<unknown> | undefined): RawBuild
   select county, organisation_id, '' as since, null::text as until, adds_to, adds_to_counties from climbed where above is null`
 
 /** Searches open agencies in a scope by part of the name, highest level first. `trail` names the areas above each agency's area. */
-export const searchAgencies = (ctx: Context, scope: Scope, words: string, limit: number) =>
+export const searchAgencies = (ctx: Context, scope: Scope, text: string, limit: number) =>
   ctx.query(sql<{ id: string; name: string; trail: string }>`
     select g.id, g.name, (select string_agg(a.short_name, ' › ' order by a.code) from areas.area a, areas.area own
       where own.code = g.area_code and a.code = any(own.above)) as trail
-    from agencies.agency g where ${scope.covers(sql`g.path`)} and position(${words} in g.name) > 0 and g.closed_on is null
+    from agencies.agency g where ${scope.covers(sql`g.path`)} and position(${text} in g.name) > 0 and g.closed_on is null
     order by length(g.path), g.path limit ${limit}`)

@@ -7,18 +7,18 @@ import { type Context, DomainError, type RawBuilder, relation, sql } from '#plat
 
 type Agency = ReturnsOf<typeof contract.getAgency>['departments'][number]
 
-const read = (ctx: Context, which: RawBuilder<unknown>): Promise<Agency[]> =>
+const queryAgencies = (ctx: Context, clauses: RawBuilder<unknown>): Promise<Agency[]> =>
   ctx.query(sql<Agency>`
     select g.id, g.name, g.kind, a.level, g.area_code, a.short_name as "areaName", g.address, g.phone, g.hours,
       array(select c.matter from agencies.charge c where c.agency_id = g.id and c.area_code = g.area_code order by c.matter) as matters
-    from agencies.agency g join areas.area a on a.code = g.area_code ${which}`)
+    from agencies.agency g join areas.area a on a.code = g.area_code ${clauses}`)
 
 /**
  * Lists the responsible agency at each level, nearest first: the one assigned to the matter, or else the office for general matters
  * (`ANY`).
  */
-export const listAnswering = (ctx: Context, area: string, matter: string): Promise<Agency[]> =>
-  read(
+export const listResponsibleAgencies = (ctx: Context, area: string, matter: string): Promise<Agency[]> =>
+  queryAgencies(
     ctx,
     sql`
     where g.id in (select distinct on (c.area_code) c.agency_id from agencies.charge c
@@ -27,8 +27,8 @@ export const listAnswering = (ctx: Context, area: string, matter: string): Promi
   )
 
 /** @throws DomainError NOT_FOUND */
-export async function find(ctx: Context, id: string): Promise<Agency> {
-  const [agency] = await read(ctx, sql`where g.id = ${id}`)
+export async function getAgencySummary(ctx: Context, id: string): Promise<Agency> {
+  const [agency] = await queryAgencies(ctx, sql`where g.id = ${id}`)
   if (agency === undefined) throw new DomainError('NOT_FOUND')
   return agency
 }
@@ -37,17 +37,17 @@ export async function find(ctx: Context, id: string): Promise<Agency> {
  * Returns the code of the area that an agency serves.
  * @throws DomainError NOT_FOUND
  */
-export const areaOf = async (ctx: Context, id: string): Promise<string> =>
+export const getAgencyAreaCode = async (ctx: Context, id: string): Promise<string> =>
   (await ctx.get(sql<{ areaCode: string }>`select area_code from agencies.agency where id = ${id}`)).areaCode
 
 /**
  * Loads an agency with its departments and stations.
  * @throws DomainError NOT_FOUND
  */
-export async function get(ctx: Context, id: string): Promise<ReturnsOf<typeof contract.getAgency>> {
+export async function getAgencyDetail(ctx: Context, id: string): Promise<ReturnsOf<typeof contract.getAgency>> {
   const [agency, below, alsoFor] = await Promise.all([
-    find(ctx, id),
-    read(
+    getAgencySummary(ctx, id),
+    queryAgencies(
       ctx,
       sql`where g.parent_id = ${id} and g.kind in ('DEPARTMENT', 'STATION') and g.closed_on is null order by length(g.path), g.path`,
     ),
@@ -60,11 +60,11 @@ export async function get(ctx: Context, id: string): Promise<ReturnsOf<typeof co
 }
 
 /** Updates agencies' names and contact details from their register entries. */
-export const sayOfAgencies = (ctx: Context, cards: readonly Pick<Agency, 'id' | 'name' | 'address' | 'phone' | 'hours'>[]) =>
+export const updateAgencyContacts = (ctx: Context, contacts: readonly Pick<Agency, 'id' | 'name' | 'address' | 'phone' | 'hours'>[]) =>
   ctx.query(sql`
     update agencies.agency g set name = c.name, address = c.address, phone = c.phone, hours = c.hours,
       version = g.version + ((g.name, g.address, g.phone, g.hours) <> (c.name, c.address, c.phone, c.hours))::int
-    from ${relation('agencies.agency', cards)} c where g.id = c.id`)
+    from ${relation('agencies.agency', contacts)} c where g.id = c.id`)
 
 /** An agency that is responsible for a matter in an area. */
 export interface Office {

@@ -5,40 +5,40 @@ import { type Context, DomainError, done, handle, type RouteHandler, type Node, 
 import { getBounds, putBounds } from './bounds.ts'
 import { closeAgency } from './close.ts'
 import { putArea } from './editAreas.ts'
-import { find, get, listAnswering } from './read.ts'
+import { getAgencySummary, getAgencyDetail, listResponsibleAgencies } from './read.ts'
 import { assignMatter, putAgency } from './save.ts'
-import { findCatalogueKeeper, findServedArea } from './servedArea.ts'
+import { findCatalogueOffice, findServedArea } from './servedArea.ts'
 
 /**
  * Sets the agency responsible for a matter in this agency's area.
  * @throws DomainError KIND_NOT_APPLICABLE, INVALID
  */
-async function charge(ctx: Context, node: Node, matter: string, answeredBy: string) {
-  const here = await find(ctx, node.id)
-  if (here.kind === 'DEPARTMENT') {
+async function setResponsibleAgency(ctx: Context, node: Node, matter: string, answeredBy: string) {
+  const agency = await getAgencySummary(ctx, node.id)
+  if (agency.kind === 'DEPARTMENT') {
     throw new DomainError('KIND_NOT_APPLICABLE', {
       sentence: { zh: '部门分工由本级政府规定，请由政府办理。', en: 'Who answers for what is laid down by the government of the place.' },
     })
   }
-  const there = await ctx.find(
-    sql`select id from agencies.agency where id = ${answeredBy} and area_code = ${here.areaCode} and closed_on is null`,
+  const target = await ctx.find(
+    sql`select id from agencies.agency where id = ${answeredBy} and area_code = ${agency.areaCode} and closed_on is null`,
   )
-  if (there === undefined) throw validationError('INVALID', 'body.answeredBy', '请选本地的部门。', 'Choose an agency of this place.')
-  await assignMatter(ctx, here.areaCode, matter, answeredBy)
+  if (target === undefined) throw validationError('INVALID', 'body.answeredBy', '请选本地的部门。', 'Choose an agency of this place.')
+  await assignMatter(ctx, agency.areaCode, matter, answeredBy)
   ctx.happened('agencies.agency.charged', node, node.id)
-  return get(ctx, node.id)
+  return getAgencyDetail(ctx, node.id)
 }
 
 export const routes = (services: Services): RouteHandler[] => [
-  handle(contract.listAnswering, async (ctx, { query }) => ({ items: await listAnswering(ctx, query.area, query.matter) })),
-  handle(contract.getAgency, (ctx, { params }) => get(ctx, params.agencyId)),
-  handle(contract.putCharge, (ctx, { node, params, body }) => charge(ctx, node, params.matter, body.answeredBy)),
+  handle(contract.listAnswering, async (ctx, { query }) => ({ items: await listResponsibleAgencies(ctx, query.area, query.matter) })),
+  handle(contract.getAgency, (ctx, { params }) => getAgencyDetail(ctx, params.agencyId)),
+  handle(contract.putCharge, (ctx, { node, params, body }) => setResponsibleAgency(ctx, node, params.matter, body.answeredBy)),
   handle(contract.closeAgency, (ctx, { node, body }) => done(closeAgency(ctx, services, node, body))),
   handle(directory.getServedArea, async (ctx) => {
     const area = await findServedArea(ctx)
     return {
       area: area === undefined ? null : { ...area, bounds: await getBounds(ctx, area.code) },
-      catalogueKeeperId: (await findCatalogueKeeper(ctx))?.id ?? null,
+      catalogueKeeperId: (await findCatalogueOffice(ctx))?.id ?? null,
     }
   }),
   handle(directory.putServedBounds, (ctx, { node, body }) => {

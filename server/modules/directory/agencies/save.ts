@@ -69,7 +69,7 @@ export function findMattersProblem(before: readonly string[], after: readonly st
 export async function assignMatter(ctx: Context, areaCode: string, matter: string, to: string | null): Promise<void> {
   const holder = sql`(select agency_id from agencies.charge where area_code = ${areaCode} and matter = ${matter})`
   await ctx.query(sql`update agencies.agency set version = version + 1 where id = ${holder} or id = ${to}::uuid`)
-  // Do not delete the row: `fillOnce` would give an unassigned matter back to its default department.
+  // Do not delete the row: `seedMissingAgencies` would give an unassigned matter back to its default department.
   await ctx.query(sql`
     insert into agencies.charge (area_code, matter, agency_id)
     select area_code, ${matter}, coalesce(${to}::uuid, agency_id) from agencies.charge where area_code = ${areaCode} and matter = 'ANY'
@@ -77,7 +77,7 @@ export async function assignMatter(ctx: Context, areaCode: string, matter: strin
 }
 
 /** Paths up to d99 are reserved for the built-in departments. */
-const firstAdded = 100
+const firstCustomDepartmentNumber = 100
 
 /**
  * Writes an agency that has been checked; a new one is a department of its area. Call `lockAgencies` before and `syncRegister` afterwards.
@@ -92,7 +92,7 @@ export async function writeAgency(
     await ctx.query(sql`
       insert into agencies.agency (id, name, kind, area_code, county, parent_id, path)
       select ${id}, ${name}, 'DEPARTMENT', p.area_code, p.county, p.id,
-        p.path || 'd' || (${firstAdded}::int + (select count(*) from agencies.agency where parent_id = p.id)) || '/'
+        p.path || 'd' || (${firstCustomDepartmentNumber}::int + (select count(*) from agencies.agency where parent_id = p.id)) || '/'
       from agencies.agency p where p.id = ${agencyId(areaCode)}`)
   const had = before?.matters ?? []
   for (const matter of had) if (!matters.includes(matter)) await assignMatter(ctx, areaCode, matter, null)

@@ -3,7 +3,7 @@ import { hash } from 'node:crypto'
 import { isGrouping } from '#modules/directory/areas'
 import { matters } from '#contract/directory/agencies'
 import type { areaLevels } from '#contract/directory/areas'
-import { type Context, idOf, insert, sql } from '#platform'
+import { type Context, uuidFromHash, insert, sql } from '#platform'
 import { syncRegister } from './syncRegister.ts'
 
 type Level = (typeof areaLevels)[number]
@@ -34,7 +34,7 @@ const departments: readonly [matter: Matter, name: string, provincial?: string][
   ['DISCIPLINE', '纪委监委信访室'],
 ]
 
-const ownAgency: Record<Level, readonly [kind: string, name: string]> = {
+const mainAgencyByLevel: Record<Level, readonly [kind: string, name: string]> = {
   PROVINCE: ['GOVERNMENT', '人民政府'],
   PREFECTURE: ['GOVERNMENT', '人民政府'],
   COUNTY: ['GOVERNMENT', '人民政府'],
@@ -43,7 +43,7 @@ const ownAgency: Record<Level, readonly [kind: string, name: string]> = {
 }
 
 /** Returns the deterministic ID of an area's main agency, or of its department for a matter. */
-export const agencyId = (areaCode: string, matter = ''): string => idOf(hash('sha256', `agency ${areaCode} ${matter}`, 'buffer'))
+export const agencyId = (areaCode: string, matter = ''): string => uuidFromHash(hash('sha256', `agency ${areaCode} ${matter}`, 'buffer'))
 
 interface NewAgency {
   id: string
@@ -63,14 +63,14 @@ interface Area {
   above: string[]
 }
 
-function agenciesOf({ code, name, level, above }: Area, top: { path: string; areaCode: string }): NewAgency[] {
+function buildAgencies({ code, name, level, above }: Area, top: { path: string; areaCode: string }): NewAgency[] {
   if (isGrouping(code) && code !== top.areaCode) return []
-  const [kind, called] = ownAgency[level]
+  const [kind, suffix] = mainAgencyByLevel[level]
   const path = `${top.path}gov/${[...above, code].join('/')}/`
   const parent = code === top.areaCode ? undefined : above.findLast((each) => each === top.areaCode || !isGrouping(each))
   const own: NewAgency = {
     id: agencyId(code),
-    name: `${name}${called}`,
+    name: `${name}${suffix}`,
     kind,
     areaCode: code,
     parentId: parent === undefined ? null : agencyId(parent),
@@ -94,7 +94,7 @@ function agenciesOf({ code, name, level, above }: Area, top: { path: string; are
  * Seeds the agencies if areas exist and some matter has no agency anywhere: at the first start, or after a department is added to the list
  * above.
  */
-export async function fillOnce(ctx: Context): Promise<void> {
+export async function seedMissingAgencies(ctx: Context): Promise<void> {
   const { lacks } = await ctx.get(sql<{ lacks: boolean }>`
     select exists (select from areas.area) and exists (select unnest(${matters}::text[]) except select matter from agencies.charge) as lacks`)
   if (lacks) await seed(ctx)
@@ -117,7 +117,7 @@ export async function createAgencies(ctx: Context, within?: string): Promise<voi
   const areas = await ctx.query(sql<Area>`
     select code, short_name as name, level, above from areas.area where ${within ?? top.areaCode} = any(above || code) order by code`)
   if (areas.length === 0) return
-  const rows = areas.flatMap((area) => agenciesOf(area, top))
+  const rows = areas.flatMap((area) => buildAgencies(area, top))
   const agencies = rows.map(({ matter: _matter, ...agency }) => ({ ...agency, county: agency.areaCode.slice(0, 6) }))
   await ctx.query(sql`${insert('agencies.agency', agencies)} on conflict do nothing`)
   const charges = rows.flatMap(({ areaCode, matter, id }) => (matter === null ? [] : { areaCode, matter, agencyId: id }))

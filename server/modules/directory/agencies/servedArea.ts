@@ -1,5 +1,5 @@
 /** The served area: the top organisation's area and all areas below it. */
-import { prefixOf } from '#modules/directory/areas'
+import { areaCodePrefix } from '#modules/directory/areas'
 import type { areaLevels } from '#contract/directory/areas'
 import { type Context, DomainError, sql, validationError } from '#platform'
 import { type Office, officesFor } from './read.ts'
@@ -29,7 +29,7 @@ export async function getServedArea(ctx: Context): Promise<ServedArea> {
  * @throws DomainError at `body.areaCode`
  */
 export function assertServed(served: ServedArea | undefined, areaCode: string, code: 'INVALID' | 'NO_OFFICE'): void {
-  if (served === undefined || areaCode.startsWith(prefixOf(served.code))) return
+  if (served === undefined || areaCode.startsWith(areaCodePrefix(served.code))) return
   throw validationError(
     code,
     'body.areaCode',
@@ -45,7 +45,7 @@ export const findTopArea = (ctx: Context): Promise<ServedArea | undefined> =>
     where g.parent_id is null order by a.code limit 1`)
 
 /** Finds the office whose head amends the service catalogue: the office for general matters at the highest level that has agencies. */
-export async function findCatalogueKeeper(ctx: Context): Promise<Office | undefined> {
+export async function findCatalogueOffice(ctx: Context): Promise<Office | undefined> {
   const top = await findTopArea(ctx)
   return top && (await officesFor(ctx, top.code, [{ matter: 'ANY', level: top.level }]))[0]
 }

@@ -1,6 +1,6 @@
 /** An office without staff receives no cases. The next staffed office, its stand-in, receives them instead. */
 import { type Permission, permissionsOf } from '#contract/roles'
-import { type Context, type Contributors, isOneOf, type RawBuilder, sql } from '#platform'
+import { type Context, type Contributors, isContributorSql, type RawBuilder, sql } from '#platform'
 import type { Office } from './read.ts'
 
 /** Whether a materialised path is that of an agency and not of a party organisation. */
@@ -23,7 +23,7 @@ export const isStaffed = (
 ): RawBuilder<boolean> => sql<boolean>`
   exists (select ${staffOf(agencyId)}
     and (staff.role = 'AGENCY_HEAD' or ${permission} = any(${permissionsOf('CASE_OFFICER', true)}::text[]))
-    and ${excluded === undefined ? sql`true` : sql`not ${isOneOf(excluded)}`})`
+    and ${excluded === undefined ? sql`true` : sql`not ${isContributorSql(excluded)}`})`
 
 /**
  * SQL: `id`, `path` and `name` of the office that takes the cases of an agency; no row when no level is staffed.

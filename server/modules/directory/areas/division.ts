@@ -15,7 +15,7 @@ export interface Division {
   above: string[]
 }
 
-const lists: readonly { level: Level; file: string; digits: number }[] = [
+const levelFiles: readonly { level: Level; file: string; digits: number }[] = [
   { level: 'PROVINCE', file: 'provinces', digits: 2 },
   { level: 'PREFECTURE', file: 'cities', digits: 4 },
   { level: 'COUNTY', file: 'areas', digits: 6 },
@@ -53,10 +53,12 @@ async function readList(file: string, prefix: string): Promise<{ code: string; n
  */
 export async function readDivisions(province: string, lowest: Level = 'VILLAGE'): Promise<Division[]> {
   const found = new Map<string, Division>()
-  for (const [depth, { level, file, digits }] of lists.entries()) {
+  for (const [depth, { level, file, digits }] of levelFiles.entries()) {
     for (const { code, name } of await readList(file, province)) {
       if (code.length !== digits || found.has(pad(code))) continue
-      const above = [...new Set(lists.slice(0, depth).map((list) => pad(code.slice(0, list.digits))))].filter((each) => found.has(each))
+      const above = [...new Set(levelFiles.slice(0, depth).map((list) => pad(code.slice(0, list.digits))))].filter((each) =>
+        found.has(each),
+      )
       const suffix = level === 'PREFECTURE' ? groupings[name] : undefined
       const fullName = suffix === undefined ? name : `${found.get(above[0] ?? '')?.name ?? ''}${suffix}`
       found.set(pad(code), { code: pad(code), name: fullName, level, parentCode: above.at(-1) ?? null, above })

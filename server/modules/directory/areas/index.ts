@@ -4,10 +4,10 @@ import { routes } from './routes.ts'
 import { putAreas } from './seed.ts'
 import { tables } from './tables.ts'
 
-export { byName, shortName, spell, spellPerson } from './names.ts'
+export { byName, shortName, toPinyin, personNameToPinyin } from './names.ts'
 export { type Division, isGrouping, readDivisions } from './division.ts'
 export { putAreas }
-export { actsAsCounty, areaNames, listLevel, prefixOf } from './read.ts'
+export { actsAsCounty, areaNames, listAreasOfLevel, areaCodePrefix } from './read.ts'
 export { saveArea } from './save.ts'
 
 export const areas: Module = {
@@ -16,3 +16,4 @@ export const areas: Module = {
   handlers: routes,
   seed: (ctx) => putAreas(ctx),
 }
+export * from './deprecated.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { shortName, spell } from './names.ts'
+import { shortName, toPinyin } from './names.ts'
 
 test.each([
   ['金平苗族瑶族傣族自治县', '金平县'],
@@ -22,7 +22,7 @@ test.each([
 })
 
 test('pinyin has no tones or spaces', () => {
-  expect(spell('金平县')).toEqual({ pinyin: 'jinpingxian', initials: 'jpx' })
-  expect(spell('绿春')).toEqual({ pinyin: 'lvchun', initials: 'lc' })
-  expect(spell('第1党支部')).toEqual({ pinyin: 'di1dangzhibu', initials: 'd1dzb' })
+  expect(toPinyin('金平县')).toEqual({ pinyin: 'jinpingxian', initials: 'jpx' })
+  expect(toPinyin('绿春')).toEqual({ pinyin: 'lvchun', initials: 'lc' })
+  expect(toPinyin('第1党支部')).toEqual({ pinyin: 'di1dangzhibu', initials: 'd1dzb' })
 })

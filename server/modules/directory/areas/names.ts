@@ -1,14 +1,14 @@
 /** Short names of areas, and pinyin for the names of areas and people. */
 import { pinyin } from 'pinyin-pro'
 
-const peoples = [
+const ethnicGroups = [
   '蒙古|回|藏|苗|彝|壮|布依|满|侗|瑶|白|哈尼|傣|傈僳|佤|拉祜|水|纳西|景颇|阿昌|普米|怒|德昂|独龙|基诺|布朗',
   '土家|朝鲜|黎|畲|羌|土|仡佬|仫佬|毛南|撒拉|东乡|保安|裕固|哈萨克|柯尔克孜|塔吉克|锡伯|达斡尔|鄂温克|各',
 ].join('|')
-const autonomous = new RegExp(`^(.+?)(?:(?:${peoples})族)+(?:自治)?(州|县|乡)$`)
+const autonomousAreaPattern = new RegExp(`^(.+?)(?:(?:${ethnicGroups})族)+(?:自治)?(州|县|乡)$`)
 
 /** Name endings of residents' and villagers' committees, longest first, with the everyday ending that replaces each. */
-const committees: readonly [ending: RegExp, place: string][] = [
+const committeeEndings: readonly [ending: RegExp, place: string][] = [
   [/社区(?:居民委员会|居委会|村民委员会|村委会)$/, '社区'],
   [/(?:居民委员会|居委会)$/, '社区'],
   [/村?(?:村民委员会|村委会)$/, '村'],
@@ -19,9 +19,9 @@ const committees: readonly [ending: RegExp, place: string][] = [
  * Other names stay as they are.
  */
 export function shortName(name: string): string {
-  const parts = autonomous.exec(name)
+  const parts = autonomousAreaPattern.exec(name)
   if (parts !== null) return `${parts[1]}${parts[2]}`
-  for (const [ending, place] of committees) {
+  for (const [ending, place] of committeeEndings) {
     const stem = name.replace(ending, '')
     if (stem !== name && stem !== '') return stem.endsWith('村') && place === '社区' ? stem : `${stem}${place}`
   }
@@ -29,17 +29,17 @@ export function shortName(name: string): string {
 }
 
 /** Returns lower-case pinyin without tones or spaces, and the initials: 金平 → jinping, jp. */
-export const spell = (name: string): Spelt => spellAs(name, 'off')
+export const toPinyin = (name: string): PinyinForms => convertToPinyin(name, 'off')
 
-/** Like `spell`, but uses the special readings of surnames: 曾志强 → zengzhiqiang, 单晓梅 → shanxiaomei. */
-export const spellPerson = (name: string): Spelt => spellAs(name, 'head')
+/** Like `toPinyin`, but uses the special readings of surnames: 曾志强 → zengzhiqiang, 单晓梅 → shanxiaomei. */
+export const personNameToPinyin = (name: string): PinyinForms => convertToPinyin(name, 'head')
 
-interface Spelt {
+interface PinyinForms {
   pinyin: string
   initials: string
 }
 
-function spellAs(name: string, surname: 'off' | 'head'): Spelt {
+function convertToPinyin(name: string, surname: 'off' | 'head'): PinyinForms {
   const syllables = pinyin(name, { toneType: 'none', type: 'array', nonZh: 'consecutive', v: true, surname }).map((s) =>
     s.toLowerCase().replaceAll(/[^a-z0-9]/g, ''),
   )
@@ -47,20 +47,20 @@ function spellAs(name: string, surname: 'off' | 'head'): Spelt {
 }
 
 /** Cached because converting a name takes about 0.05 ms and the same people are listed repeatedly. */
-const spelt = new Map<string, string>()
-const mostSpelt = 50_000
+const pinyinCache = new Map<string, string>()
+const maxCachedNames = 50_000
 
-function keyOf(name: string): string {
-  const known = spelt.get(name)
-  if (known !== undefined) return known
-  if (spelt.size >= mostSpelt) spelt.clear()
-  const key = spellPerson(name).pinyin
-  spelt.set(name, key)
+function sortKeyOf(name: string): string {
+  const cached = pinyinCache.get(name)
+  if (cached !== undefined) return cached
+  if (pinyinCache.size >= maxCachedNames) pinyinCache.clear()
+  const key = personNameToPinyin(name).pinyin
+  pinyinCache.set(name, key)
   return key
 }
 
 /** Compares people by the pinyin of their names, the order used in all lists and PDFs. Names with the same pinyin compare as equal. */
 export function byName(one: { name: string }, other: { name: string }): number {
-  const [a, b] = [keyOf(one.name), keyOf(other.name)]
+  const [a, b] = [sortKeyOf(one.name), sortKeyOf(other.name)]
   return a === b ? 0 : a < b ? -1 : 1
 }

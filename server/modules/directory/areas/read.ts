@@ -3,13 +3,13 @@ import type { z } from 'zod'
 import type { Area } from '#contract/directory/areas'
 import { type Context, type RawBuilder, sql } from '#platform'
 
-export type AreaFound = z.output<typeof Area>
+export type AreaView = z.output<typeof Area>
 
 interface Row {
   code: string
   name: string
   shortName: string
-  level: AreaFound['level']
+  level: AreaView['level']
   parentCode: string | null
   trail: string[]
   children: number
@@ -18,7 +18,7 @@ interface Row {
 const columns = sql`a.code, a.name, a.short_name, a.level, a.parent_code, a.above as trail, a.children`
 
 /** Adds the everyday names of the areas above, the province first. */
-async function present(ctx: Context, rows: Row[]): Promise<AreaFound[]> {
+async function serializeAreas(ctx: Context, rows: Row[]): Promise<AreaView[]> {
   const codes = [...new Set(rows.flatMap((row) => row.trail))]
   const named = await ctx.query(
     sql<{ code: string; name: string }>`select code, short_name as name from areas.area where code = any(${codes}::text[])`,
@@ -27,53 +27,53 @@ async function present(ctx: Context, rows: Row[]): Promise<AreaFound[]> {
   return rows.map((row) => ({ ...row, trail: row.trail.map((code) => ({ code, name: names.get(code) ?? '' })) }))
 }
 
-const read = async (ctx: Context, query: RawBuilder<Row>) => present(ctx, await ctx.query(query))
+const queryAreas = async (ctx: Context, query: RawBuilder<Row>) => serializeAreas(ctx, await ctx.query(query))
 
-export async function find(ctx: Context, code: string): Promise<AreaFound | undefined> {
-  return (await read(ctx, sql`select ${columns} from areas.area a where a.code = ${code}`))[0]
+export async function findArea(ctx: Context, code: string): Promise<AreaView | undefined> {
+  return (await queryAreas(ctx, sql`select ${columns} from areas.area a where a.code = ${code}`))[0]
 }
 
 /** Lists an area's direct children, ordered by code. */
-export function listChildren(ctx: Context, code: string): Promise<AreaFound[]> {
-  return read(ctx, sql`select ${columns} from areas.area a where a.parent_code = ${code} order by a.code`)
+export function listChildren(ctx: Context, code: string): Promise<AreaView[]> {
+  return queryAreas(ctx, sql`select ${columns} from areas.area a where a.parent_code = ${code} order by a.code`)
 }
 
 /** Search is public, so one request tries at most this many ways to split the text into parent areas and a name. */
-const mostLooks = 12
+const maxAttempts = 12
 
 /**
  * Searches areas by characters, pinyin or initials. Ranks exact names first, then prefixes, then substrings, with higher levels first. Then
  * adds matches where the text starts with a parent area: 昆明西山, 昆明市西山区, kmxs.
  * @param within limits the search to this area and its descendants
  */
-export async function search(ctx: Context, text: string, within: string | undefined, limit: number): Promise<AreaFound[]> {
-  const found: AreaFound[] = []
-  const open = [{ rest: text.replaceAll(/\s/g, ''), above: [] as string[] }]
-  for (let looks = 0; looks < mostLooks; looks += 1) {
-    const next = open.shift()
+export async function searchAreas(ctx: Context, text: string, within: string | undefined, limit: number): Promise<AreaView[]> {
+  const found: AreaView[] = []
+  const queue = [{ rest: text.replaceAll(/\s/g, ''), above: [] as string[] }]
+  for (let attempts = 0; attempts < maxAttempts; attempts += 1) {
+    const next = queue.shift()
     if (next === undefined) break
     const { rest, above } = next
-    found.push(...(await byOwnName(ctx, rest, within === undefined ? above : [within, ...above], limit)))
+    found.push(...(await searchByName(ctx, rest, within === undefined ? above : [within, ...above], limit)))
     if (found.length >= limit) break
-    for (const place of await beginnings(ctx, rest, above)) open.push({ rest: place.rest, above: [...above, place.code] })
+    for (const place of await findParentPrefixes(ctx, rest, above)) queue.push({ rest: place.rest, above: [...above, place.code] })
   }
   return [...new Map(found.map((area) => [area.code, area])).values()].slice(0, limit)
 }
 
 /** Finds parent areas whose full or shortened name starts the search text, and returns the remaining text for each. */
-const beginnings = (ctx: Context, typed: string, above: readonly string[]) =>
+const findParentPrefixes = (ctx: Context, typed: string, above: readonly string[]) =>
   ctx.query(sql<{ code: string; rest: string }>`
     select a.code, substr(${typed}, max(length(part)) + 1) as rest
     from areas.area a, unnest(array[name, short_name, regexp_replace(short_name, '.$', ''), pinyin,
       regexp_replace(pinyin, '(sheng|shi|zhou|xian|qu|zhen|xiang|jiedao)$', ''), initials, regexp_replace(initials, '.$', '')]) as part
     where a.children > 0 and a.above @> ${above}::text[] and length(part) between 2 and length(${typed}) - 1 and starts_with(lower(${typed}), part)
-    group by a.code, a.above order by array_length(a.above, 1) nulls first, a.code limit ${mostLooks}`)
+    group by a.code, a.above order by array_length(a.above, 1) nulls first, a.code limit ${maxAttempts}`)
 
-async function byOwnName(ctx: Context, typed: string, within: readonly string[], limit: number): Promise<AreaFound[]> {
+async function searchByName(ctx: Context, typed: string, within: readonly string[], limit: number): Promise<AreaView[]> {
   const letters = typed.toLowerCase().replaceAll("'", '')
   if (letters === '') return []
   const inside = sql`and (a.above || a.code) @> ${within}::text[]`
-  return read(
+  return queryAreas(
     ctx,
     sql`
     select ${columns} from (
@@ -91,7 +91,7 @@ async function byOwnName(ctx: Context, typed: string, within: readonly string[],
 }
 
 /** Lists all areas of one level, ordered by code. For other modules. */
-export function listLevel(ctx: Context, level: AreaFound['level']) {
+export function listAreasOfLevel(ctx: Context, level: AreaView['level']) {
   return ctx.query(sql<{ code: string; name: string; shortName: string; parentCode: string | null }>`
     select code, name, short_name, parent_code from areas.area where level = ${level} order by code`)
 }
@@ -109,7 +109,7 @@ export async function areaNames(ctx: Context, codes: readonly string[]): Promise
 }
 
 /** Returns the code prefix shared by an area and its descendants: 532530 for 532530000000. */
-export const prefixOf = (code: string): string => code.replace(/(0{10}|0{8}|0{6}|0{3})$/, '')
+export const areaCodePrefix = (code: string): string => code.replace(/(0{10}|0{8}|0{6}|0{3})$/, '')
 
 /** SQL: the area is a county, or a city without counties (东莞), which does a county's work itself. @param alias of `areas.area` */
 export const actsAsCounty = (alias: string): RawBuilder<boolean> => sql<boolean>`(${sql.ref(`${alias}.level`)} = 'COUNTY'

@@ -1,13 +1,13 @@
 import * as contract from '#contract/directory/areas'
 import { DomainError, handle, type RouteHandler } from '#platform'
-import { find, listChildren, search } from './read.ts'
+import { findArea, listChildren, searchAreas } from './read.ts'
 
 export const routes = (): RouteHandler[] => [
   handle(contract.getArea, async (ctx, { params }) => {
-    const area = await find(ctx, params.code)
+    const area = await findArea(ctx, params.code)
     if (area === undefined) throw new DomainError('NOT_FOUND')
     return area
   }),
   handle(contract.listChildAreas, async (ctx, { params }) => ({ items: await listChildren(ctx, params.code) })),
-  handle(contract.searchAreas, async (ctx, { query }) => ({ items: await search(ctx, query.q, query.within, query.limit) })),
+  handle(contract.searchAreas, async (ctx, { query }) => ({ items: await searchAreas(ctx, query.q, query.within, query.limit) })),
 ]

@@ -1,6 +1,6 @@
 /** Adds or renames a township or village. */
 import { type Context, insert, sql, validationError } from '#platform'
-import { shortName, spell } from './names.ts'
+import { shortName, toPinyin } from './names.ts'
 
 /**
  * The parent follows from the code: 6 digits of the county, 3 of the township, 3 of the village.
@@ -41,7 +41,7 @@ export async function saveArea(
 
   const place = { level: isTownship ? 'TOWNSHIP' : 'VILLAGE', parentCode, above: [...parent.above, parentCode] }
   await ctx.query(sql`
-    ${insert('areas.area', { code, name, shortName: short, ...spell(short), ...place })}
+    ${insert('areas.area', { code, name, shortName: short, ...toPinyin(short), ...place })}
     on conflict (code) do update set name = excluded.name, short_name = excluded.short_name, pinyin = excluded.pinyin, initials = excluded.initials`)
   if (stored === undefined) await ctx.query(sql`update areas.area set children = children + 1 where code = ${parentCode}`)
   return { before: stored?.shortName, after: short }

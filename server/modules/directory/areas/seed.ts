@@ -1,7 +1,7 @@
 /** Loads the areas of one province. */
 import { type Context, insert, sql } from '#platform'
 import { readDivisions } from './division.ts'
-import { shortName, spell } from './names.ts'
+import { shortName, toPinyin } from './names.ts'
 
 /** Yunnan, where the demo is set. */
 const demoProvince = '53'
@@ -19,7 +19,7 @@ export async function putAreas(ctx: Context, counties?: readonly string[], provi
   const children = Map.groupBy(areas, (area) => area.parentCode)
   const rows = areas.map((area) => {
     const short = shortName(area.name)
-    return { ...area, shortName: short, children: children.get(area.code)?.length ?? 0, ...spell(short) }
+    return { ...area, shortName: short, children: children.get(area.code)?.length ?? 0, ...toPinyin(short) }
   })
   await ctx.query(sql`${insert('areas.area', rows)} on conflict (code) do nothing`)
 }

@@ -4,8 +4,8 @@ import { listHolidaySchedules, putHolidaySchedule } from '#contract/directory/ho
 import { listMyTasks } from '#contract/portal/tasks'
 import { createTestApp, type TestApp } from '#test-app'
 import { setClock } from '#platform'
-import { checkCharacter, setEnteredSchedules, worksOn } from '#rules'
-import { deskAt, fillOffices } from '../../../test/offices.ts'
+import { checkCharacter, setEnteredSchedules, isWorkingDay } from '#rules'
+import { deskAt, seedOffices } from '../../../test/offices.ts'
 import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
 import { smallTree } from '../../../test/tree.ts'
 
@@ -31,7 +31,7 @@ const schedule = {
   ],
   workdays: ['2035-02-04'],
 }
-const at = (name: string, year = '2035') => ({ organisationId: testApp.node(name).id, year })
+const paramsFor = (name: string, year = '2035') => ({ organisationId: testApp.node(name).id, year })
 
 async function holidayTasks(role: 'SECURITY_ADMIN' | 'AUDITOR', organisation: string): Promise<string[]> {
   const { items } = await (await testApp.signIn(role, organisation)).call(listMyTasks)
@@ -48,19 +48,21 @@ test('top administrators have a task for a missing current year, and from 1 Nove
 
 test('an invalid schedule, a distant year and a lower organisation are rejected, and nothing is stored', async () => {
   const [top, county] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('ORG_DEPARTMENT', '甲县委')]
-  expect(await top.refusal(putHolidaySchedule, { params: at('省委'), body: { ...schedule, workdays: ['2035-02-05'] } })).toMatchObject({
+  expect(
+    await top.refusal(putHolidaySchedule, { params: paramsFor('省委'), body: { ...schedule, workdays: ['2035-02-05'] } }),
+  ).toMatchObject({
     fields: [{ path: 'body.workdays.0' }],
   })
-  expect(await top.refusal(putHolidaySchedule, { params: at('省委', '2053'), body: schedule })).toMatchObject({
+  expect(await top.refusal(putHolidaySchedule, { params: paramsFor('省委', '2053'), body: schedule })).toMatchObject({
     fields: [{ path: 'params.year' }],
   })
-  expect((await county.refusal(putHolidaySchedule, { params: at('甲县委'), body: schedule })).code).toBe('KIND_NOT_APPLICABLE')
+  expect((await county.refusal(putHolidaySchedule, { params: paramsFor('甲县委'), body: schedule })).code).toBe('KIND_NOT_APPLICABLE')
   expect((await testApp.stranger.call(listHolidaySchedules)).items).toEqual([])
 })
 
 test('an entered year ends the task and moves the deadline of an open case, also in a worker that has not reloaded', async () => {
   setClock('2034-12-29T10:00:00+08:00')
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   const desk = await deskAt(testApp, '罗窗口', '532530102000')
   const digits = '53000019400102001'
   const applicant = { name: '李老根', identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' }
@@ -72,7 +74,7 @@ test('an entered year ends the task and moves the deadline of an open case, also
   expect(await due()).toBe('2035-01-08')
 
   const top = await testApp.signIn('SYSTEM_ADMIN', '省委')
-  expect(await top.call(putHolidaySchedule, { params: at('省委'), body: schedule })).toMatchObject({ year: 2035, version: 1 })
+  expect(await top.call(putHolidaySchedule, { params: paramsFor('省委'), body: schedule })).toMatchObject({ year: 2035, version: 1 })
   expect(await holidayTasks('SECURITY_ADMIN', '省委')).toEqual(['录入2034年节假日安排'])
   for (const run of [() => runJobToEnd(testApp.app, 'cases.watchCalendar'), () => runQueuedJobs(testApp.app, 'cases.reckon')]) {
     setEnteredSchedules([])
@@ -83,7 +85,7 @@ test('an entered year ends the task and moves the deadline of an open case, also
 
 test('the same request again changes nothing, a correction needs the current version, and a new process loads it', async () => {
   const top = await testApp.signIn('ORG_DEPARTMENT', '省委')
-  const params = at('省委')
+  const params = paramsFor('省委')
   expect(await top.call(putHolidaySchedule, { params, body: schedule })).toMatchObject({ version: 1 })
   const corrected = { ...schedule, workdays: ['2035-02-04', '2035-02-17'] }
   expect((await top.refusal(putHolidaySchedule, { params, body: corrected })).code).toBe('STALE_VERSION')
@@ -91,9 +93,9 @@ test('the same request again changes nothing, a correction needs the current ver
   expect((await testApp.stranger.call(listHolidaySchedules)).items).toMatchObject([{ ...corrected, year: 2035, version: 2 }])
 
   setEnteredSchedules([])
-  expect(worksOn('2035-02-17', '532530')).toBe(false)
+  expect(isWorkingDay('2035-02-17', '532530')).toBe(false)
   const second = await testApp.openBeside(testApp.dataDir)
-  const works = worksOn('2035-02-17', '532530')
+  const works = isWorkingDay('2035-02-17', '532530')
   await second.close()
   expect(works).toBe(true)
 })

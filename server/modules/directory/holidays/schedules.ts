@@ -29,7 +29,7 @@ const selectSchedules = sql<Schedule>`select year, source, holidays, workdays, v
 /** All entered schedules, by year. */
 export const listSchedules = (ctx: Context): Promise<Schedule[]> => ctx.query(sql<Schedule>`${selectSchedules} order by year`)
 
-const contentOf = ({ source, holidays, workdays }: Pick<Schedule, 'source' | 'holidays' | 'workdays'>) =>
+const contentHashOf = ({ source, holidays, workdays }: Pick<Schedule, 'source' | 'holidays' | 'workdays'>) =>
   hashOf([source, holidays.map(({ name, from, until }) => [name, from, until]), workdays])
 
 /**
@@ -51,7 +51,7 @@ export async function putSchedule(ctx: Context, node: Node, year: number, input:
   await advisoryLock(ctx, 'holiday schedules')
   const selectYear = sql<Schedule>`${selectSchedules} where year = ${year}`
   const before = await ctx.find(selectYear)
-  if (before !== undefined && contentOf(before).equals(contentOf(content))) return before
+  if (before !== undefined && contentHashOf(before).equals(contentHashOf(content))) return before
   if (input.version !== (before?.version ?? 0)) throw new DomainError('STALE_VERSION')
   await ctx.query(save('holidays.schedule', before, { year }, { ...content, updatedAt: ctx.now }))
   ctx.happened('holidays.schedule.saved', node, node.id, { data: { year, ...content } })

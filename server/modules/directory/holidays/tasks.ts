@@ -1,6 +1,6 @@
 /** Reminds the top administrators of years that have no holiday schedule. */
 import { isTopAdministrator } from '#modules/directory/organisations'
-import type { Context, TasksOf } from '#platform'
+import type { Context, TaskSource } from '#platform'
 import { dayOf, isPublished } from '#rules'
 
 /** Years that need a schedule today and have none, entered or built in: this year, and from 1 November the next. */
@@ -10,7 +10,7 @@ export function missingHolidayYears(ctx: Pick<Context, 'now'>): number[] {
   return (today >= `${year}-11-01` ? [year, year + 1] : [year]).filter((each) => !isPublished(`${each}-01-01`))
 }
 
-export const holidayTasks: TasksOf = async (ctx) => {
+export const holidayTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !isTopAdministrator(post)) return []
   return missingHolidayYears(ctx).map((year) => ({

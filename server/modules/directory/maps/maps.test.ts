@@ -6,9 +6,9 @@ import { listEntries, putEntries, putEntry, undoEntries } from '#contract/direct
 import { agencyId } from '#modules/directory/agencies'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
-import { groundIn, type Spot } from '#procedures'
+import { parseCoordinates, type Spot } from '#procedures'
 import { findGrid } from '#modules/directory/registers'
-import { deskAt, fillOffices } from '../../../test/offices.ts'
+import { deskAt, seedOffices } from '../../../test/offices.ts'
 
 const [county, township, village] = ['532530000000', '532530102000', '532530102201']
 const params = { agencyId: agencyId(county) }
@@ -18,7 +18,7 @@ let head: Person
 
 beforeAll(async () => {
   testApp = await createTestApp()
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   head = (await deskAt(testApp, '段永平', county, undefined, 'AGENCY_HEAD')).person
 })
 afterEach(() => void vi.unstubAllGlobals())
@@ -26,17 +26,24 @@ afterAll(() => testApp.close())
 
 const mapOf = (code: string) => testApp.stranger.call(getMap, { params: { code } })
 const gridAt = async (spot: Spot, within?: string) => (await testApp.inside((ctx) => findGrid(ctx, spot, within)))?.name
-const grid = (name: string, corners: string, area = village) => ({
+const gridRequest = (name: string, corners: string, area = village) => ({
   params: { organisationId: agencyId(area), register: 'grids', entryId: randomUUID() },
   body: {
-    answers: { name, worker: '刀春梅', phone: '0870-1', supervision: '12345', matters: '卫生', outline: groundIn('outline', corners) },
+    answers: {
+      name,
+      worker: '刀春梅',
+      phone: '0870-1',
+      supervision: '12345',
+      matters: '卫生',
+      outline: parseCoordinates('outline', corners),
+    },
   },
 })
 const triangle = '103.15,22.62 103.151,22.62 103.15,22.621'
 
 test('a point resolves to the smallest active grid that contains it, accurate to about 10 cm', async () => {
-  const small = grid('小', triangle)
-  await head.call(putEntry, grid('大', '103.14,22.61 103.14,22.63 103.16,22.63 103.16,22.61'))
+  const small = gridRequest('小', triangle)
+  await head.call(putEntry, gridRequest('大', '103.14,22.61 103.14,22.63 103.16,22.63 103.16,22.61'))
   await head.call(putEntry, small)
   expect(await testApp.inside((ctx) => findGrid(ctx, [103.1501, 22.6201]))).toEqual({
     id: small.params.entryId,
@@ -55,7 +62,7 @@ test('a point resolves to the smallest active grid that contains it, accurate to
 
   const at = { organisationId: agencyId(village), register: 'grids' }
   const sheet = { ...at, batchId: randomUUID() }
-  await head.call(putEntries, { params: sheet, body: { trial: false, asks: [], rows: [grid('大', triangle).body] } })
+  await head.call(putEntries, { params: sheet, body: { trial: false, asks: [], rows: [gridRequest('大', triangle).body] } })
   expect(await gridAt([103.14, 22.61])).toBeUndefined()
   await head.call(undoEntries, { params: sheet })
   expect(await gridAt([103.14, 22.61])).toBe('大')
@@ -70,8 +77,8 @@ test('a grid must be a valid polygon and belong to a village', async () => {
     '22,103 23,103 23,104',
     '河边',
   ])
-    expect((await head.refusal(putEntry, grid('错', corners))).fields, corners).toMatchObject([{ path: 'body.answers.outline' }])
-  expect((await head.refusal(putEntry, grid('错', triangle, township))).detail).toContain('服务站')
+    expect((await head.refusal(putEntry, gridRequest('错', corners))).fields, corners).toMatchObject([{ path: 'body.answers.outline' }])
+  expect((await head.refusal(putEntry, gridRequest('错', triangle, township))).detail).toContain('服务站')
 })
 
 test('the public map shows the grids and sites of an area and its descendants', async () => {
@@ -85,17 +92,17 @@ test('the public map shows the grids and sites of an area and its descendants', 
 
 const feature = (properties: object, corners = triangle) => ({
   properties,
-  geometry: { type: 'MultiPolygon', coordinates: [[groundIn('outline', corners)]] },
+  geometry: { type: 'MultiPolygon', coordinates: [[parseCoordinates('outline', corners)]] },
 })
-const file = (...features: unknown[]) => JSON.stringify({ features })
+const geoJson = (...features: unknown[]) => JSON.stringify({ features })
 
 test('official boundaries need an approval number; each area shows its own part until they are removed', async () => {
-  const source = file(feature({ name: '金平\0县', adcode: 532_530 }), feature({ XZQMC: '金水河村', XZQDM: village }))
+  const source = geoJson(feature({ name: '金平\0县', adcode: 532_530 }), feature({ XZQMC: '金水河村', XZQDM: village }))
   const body = { kind: 'BOUNDARIES' as const, source, approval }
   await head.call(putBase, { params, body })
   expect((await head.refusal(putBase, { params, body: { ...body, approval: '无' } })).fields).toMatchObject([{ path: 'body.approval' }])
   const wrongCorners = ['500000,2500000 1,1 2,2', '1,1 2,1 2,2', `${triangle} `.repeat(17_000)]
-  for (const wrong of ['', 'null', file(null, 1, { geometry: null }), ...wrongCorners.map((corners) => file(feature({}, corners)))])
+  for (const wrong of ['', 'null', geoJson(null, 1, { geometry: null }), ...wrongCorners.map((corners) => geoJson(feature({}, corners)))])
     expect((await head.refusal(putBase, { params, body: { ...body, source: wrong } })).fields).toMatchObject([{ path: 'body.source' }])
   expect((await head.refusal(putBase, { params: { agencyId: agencyId(county, 'HEALTH') }, body })).code).toBe('KIND_NOT_APPLICABLE')
   expect(await mapOf(village)).toMatchObject({ boundaries: [{ name: '金水河村', own: true }], bases: [{ areaCode: county, approval }] })
@@ -122,15 +129,15 @@ test('tiles are fetched only from 天地图, must be small images of the provinc
   expect(JSON.stringify([stored, await mapOf(village)])).not.toContain(key)
 
   const png = Buffer.from('89504e470d0a1a0a', 'hex')
-  const outside = vi.fn<typeof fetch>().mockRejectedValue(new Error(key)).mockResolvedValueOnce(new Response(png))
-  vi.stubGlobal('fetch', outside)
+  const fetchMock = vi.fn<typeof fetch>().mockRejectedValue(new Error(key)).mockResolvedValueOnce(new Response(png))
+  vi.stubGlobal('fetch', fetchMock)
   const tile = (x: number) => testApp.app.http.inject(`/api/maps/${county}/tile?layer=names&z=10&y=445&x=${x}`)
   for (const answer of [await tile(805), await tile(805)]) expect(answer.rawPayload).toEqual(png)
   expect((await tile(1)).statusCode).toBe(404)
-  expect(outside.mock.calls).toMatchObject([
+  expect(fetchMock.mock.calls).toMatchObject([
     [expect.stringMatching(/^https:\/\/t0.tianditu.gov.cn\/cva_w\/.*TILEROW=445&TILECOL=805$/), { redirect: 'error' }],
   ])
-  outside.mockResolvedValueOnce(new Response(`<p>${key}`)).mockResolvedValueOnce(new Response(Buffer.concat([png], 300_000)))
+  fetchMock.mockResolvedValueOnce(new Response(`<p>${key}`)).mockResolvedValueOnce(new Response(Buffer.concat([png], 300_000)))
   for (const what of ['no picture', 'too large', 'away']) {
     const { statusCode, body } = await tile(806)
     expect([statusCode, body.includes(key)], what).toEqual([404, false])

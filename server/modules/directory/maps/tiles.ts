@@ -3,21 +3,21 @@ import { type getTile, province } from '#contract/directory/maps'
 import type { QueryOf } from '#contract/operation'
 import { DomainError, assertNoTransaction, validationError } from '#platform'
 
-type Asked = QueryOf<typeof getTile>
+type TileQuery = QueryOf<typeof getTile>
 interface Tile {
   bytes: Buffer
   mediaType: string
 }
 
-const mostBytes = 256 * 1024
-const mostKeptBytes = 32 * 1024 * 1024
-const patienceMilliseconds = 5000
+const maxTileBytes = 256 * 1024
+const maxCacheBytes = 32 * 1024 * 1024
+const timeoutMilliseconds = 5000
 
 /**
  * Validates a Tianditu URL and reduces it to host, layer and key, always with https.
  * @throws DomainError INVALID
  */
-export function addressIn(text: string): string {
+export function parseTileUrl(text: string): string {
   const url = URL.parse(text.trim())
   const key = url?.searchParams.get('tk') ?? ''
   if (
@@ -37,14 +37,14 @@ export function addressIn(text: string): string {
 }
 
 /** Builds the URL of one tile. Place names are a separate layer. Source: OGC WMTS 1.0, GetTile. */
-function addressOf(address: string, { layer, z, x, y }: Asked): string {
+function buildTileUrl(address: string, { layer, z, x, y }: TileQuery): string {
   const { origin, pathname, search } = new URL(address)
   const name = (pathname.startsWith('/vec') ? { ground: 'vec', names: 'cva' } : { ground: 'img', names: 'cia' })[layer]
   return `${origin}/${name}_w/wmts${search}&SERVICE=WMTS&REQUEST=GetTile&VERSION=1.0.0&LAYER=${name}&STYLE=default&TILEMATRIXSET=w&FORMAT=tiles&TILEMATRIX=${z}&TILEROW=${y}&TILECOL=${x}`
 }
 
 /** Prevents use of the API key for tiles outside the province. */
-function touchesProvince({ z, x, y }: Asked): boolean {
+function touchesProvince({ z, x, y }: TileQuery): boolean {
   const eastAt = (column: number) => (column / 2 ** z) * 360 - 180
   const northAt = (row: number) => (Math.atan(Math.sinh(Math.PI * (1 - (2 * row) / 2 ** z))) * 180) / Math.PI
   return eastAt(x) < province.east && eastAt(x + 1) > province.west && northAt(y) > province.south && northAt(y + 1) < province.north
@@ -52,37 +52,37 @@ function touchesProvince({ z, x, y }: Asked): boolean {
 
 /** Returns undefined unless the response is a PNG or JPEG within the size limit. */
 async function download(address: string): Promise<Tile | undefined> {
-  const answer = await fetch(address, { redirect: 'error', signal: AbortSignal.timeout(patienceMilliseconds) })
+  const response = await fetch(address, { redirect: 'error', signal: AbortSignal.timeout(timeoutMilliseconds) })
   let bytes = Buffer.alloc(0)
-  for await (const part of answer.body ?? []) {
+  for await (const part of response.body ?? []) {
     bytes = Buffer.concat([bytes, part])
-    if (bytes.length > mostBytes) return undefined
+    if (bytes.length > maxTileBytes) return undefined
   }
   const mediaType = { '89504e': 'image/png', ffd8ff: 'image/jpeg' }[bytes.toString('hex', 0, 3)]
-  return answer.ok && mediaType !== undefined ? { bytes, mediaType } : undefined
+  return response.ok && mediaType !== undefined ? { bytes, mediaType } : undefined
 }
 
-const notGiven = {
+const tileUnavailableMessage = {
   zh: '天地图没有给出底图。请管理员检查密钥、配额和服务器的网络。',
   en: 'Tianditu gave no tile. The administrator should check the key, its quota and the network of the server.',
 }
 
 /** Caches recent tiles in memory, because an API key has a daily quota. */
-export class Tiles {
+export class TileCache {
   readonly #kept = new Map<string, Tile>()
   #bytes = 0
 
   /** @throws DomainError NOT_FOUND, without the cause, which may contain the key */
-  async get(base: string, asked: Asked): Promise<Tile> {
+  async get(base: string, query: TileQuery): Promise<Tile> {
     assertNoTransaction('a tile of a map')
-    if (!touchesProvince(asked)) throw new DomainError('NOT_FOUND')
-    const address = addressOf(base, asked)
+    if (!touchesProvince(query)) throw new DomainError('NOT_FOUND')
+    const address = buildTileUrl(base, query)
     const tile = this.#kept.get(address) ?? (await download(address).catch(() => undefined))
-    if (tile === undefined) throw new DomainError('NOT_FOUND', { sentence: notGiven })
+    if (tile === undefined) throw new DomainError('NOT_FOUND', { sentence: tileUnavailableMessage })
     if (this.#kept.has(address)) return tile
     // Even a tiny tile retains a whole block of Node's buffer pool.
     this.#bytes += Math.max(tile.bytes.length, Buffer.poolSize)
-    if (this.#bytes > mostKeptBytes) {
+    if (this.#bytes > maxCacheBytes) {
       this.#kept.clear()
       this.#bytes = 0
     }

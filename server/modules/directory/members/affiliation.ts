@@ -4,7 +4,7 @@
  */
 import { type Context, DomainError, type RawBuilder, sql } from '#platform'
 
-interface Place {
+interface BranchAndGroup {
   organisationId: string
   groupId: string | null
 }
@@ -13,16 +13,16 @@ interface Place {
  * Sets the member's branch and group from `day` (Asia/Shanghai); null ends the affiliation. Idempotent.
  * @param said true if a user entered the day; otherwise a newly registered member may have belonged earlier
  */
-export async function belongs(
+export async function setAffiliation(
   ctx: Context,
   county: string,
   memberId: string,
-  place: Place | null,
+  place: BranchAndGroup | null,
   day: string,
   said = false,
 ): Promise<void> {
-  const of = sql`county = ${county} and member_id = ${memberId}`
-  const here =
+  const matchesMember = sql`county = ${county} and member_id = ${memberId}`
+  const isUnchanged =
     place === null
       ? sql`false`
       : sql`(organisation_id, group_id) is not distinct from (${place.organisationId}::uuid, ${place.groupId}::uuid)`
@@ -30,21 +30,21 @@ export async function belongs(
   if (place !== null)
     await ctx.query(sql`
       update members.affiliation set group_id = ${place.groupId}::uuid
-      where ${of} and valid_to is null and organisation_id = ${place.organisationId} and valid_from >= ${day}::date`)
+      where ${matchesMember} and valid_to is null and organisation_id = ${place.organisationId} and valid_from >= ${day}::date`)
   // A backdated departure also ends any group affiliations after that day.
   const since = place === null ? sql`valid_to > ${day}::date` : sql`false`
   await ctx.query(sql`
-    update members.affiliation set valid_to = greatest(valid_from, ${day}::date) where ${of} and (valid_to is null or ${since}) and not (${here})`)
+    update members.affiliation set valid_to = greatest(valid_from, ${day}::date) where ${matchesMember} and (valid_to is null or ${since}) and not (${isUnchanged})`)
   if (place === null) return
   await ctx.query(sql`
     insert into members.affiliation (county, member_id, organisation_id, group_id, valid_from, said)
     select ${county}, ${memberId}::uuid, ${place.organisationId}::uuid, ${place.groupId}::uuid, ${day}::date,
-      exists (select from members.affiliation where ${of} or (${said} and county = ${county} and organisation_id = ${place.organisationId}))
-    where not exists (select from members.affiliation where ${of} and valid_to is null)`)
+      exists (select from members.affiliation where ${matchesMember} or (${said} and county = ${county} and organisation_id = ${place.organisationId}))
+    where not exists (select from members.affiliation where ${matchesMember} and valid_to is null)`)
 }
 
 /** SQL: the day on which the member's last affiliation with another branch ended. Later rows belong to the current stay. */
-export const lastElsewhere = (county: unknown, memberId: unknown, organisationId: unknown): RawBuilder<unknown> => sql`
+export const lastDayInOtherBranch = (county: unknown, memberId: unknown, organisationId: unknown): RawBuilder<unknown> => sql`
   coalesce((select max(b.valid_to) from members.affiliation b where b.county = ${county} and b.member_id = ${memberId}
     and b.organisation_id <> ${organisationId}), '-infinity'::date)`
 
@@ -52,12 +52,18 @@ export const lastElsewhere = (county: unknown, memberId: unknown, organisationId
  * Corrects the day on which a member joined this branch.
  * @throws DomainError DATES_DISAGREE if they belonged to another branch on that day
  */
-export async function isHereSince(ctx: Context, county: string, memberId: string, organisationId: string, day: string): Promise<void> {
-  const of = sql`county = ${county} and member_id = ${memberId}`
+export async function correctBranchSince(
+  ctx: Context,
+  county: string,
+  memberId: string,
+  organisationId: string,
+  day: string,
+): Promise<void> {
+  const matchesMember = sql`county = ${county} and member_id = ${memberId}`
   // Change only the current stay: the member may have left this branch earlier and returned.
-  const lately = sql`organisation_id = ${organisationId} and valid_from >= ${lastElsewhere(county, memberId, organisationId)}`
+  const isCurrentStay = sql`organisation_id = ${organisationId} and valid_from >= ${lastDayInOtherBranch(county, memberId, organisationId)}`
   const elsewhere = await ctx.find(sql`
-    select from members.affiliation where ${of} and organisation_id <> ${organisationId} and (valid_to is null or valid_to > greatest(valid_from, ${day}::date))`)
+    select from members.affiliation where ${matchesMember} and organisation_id <> ${organisationId} and (valid_to is null or valid_to > greatest(valid_from, ${day}::date))`)
   if (elsewhere !== undefined) {
     const [zh, en] = ['这一天党员还在别的支部，请核对日期', 'the member belonged to another branch on that day']
     throw new DomainError('DATES_DISAGREE', {
@@ -69,10 +75,10 @@ export async function isHereSince(ctx: Context, county: string, memberId: string
   await ctx.query(sql`
     update members.affiliation a set said = said or (a.id = first.id and valid_from <> ${day}::date), valid_from = case when a.id = first.id then ${day}::date else greatest(valid_from, ${day}::date) end,
       valid_to = case when valid_to is not null then greatest(valid_to, ${day}::date) end
-    from (select id from members.affiliation where ${of} and ${lately} order by valid_from, valid_to nulls last limit 1) first
-    where ${of} and ${lately}`)
+    from (select id from members.affiliation where ${matchesMember} and ${isCurrentStay} order by valid_from, valid_to nulls last limit 1) first
+    where ${matchesMember} and ${isCurrentStay}`)
   await ctx.query(sql`
     update members.change c set on_day = greatest(${day}::date, m.joined_on) from members.member m
     where c.county = ${county} and c.member_id = ${memberId} and c.organisation_id = ${organisationId} and c.kind = 'REGISTERED'
-      and m.county = c.county and m.id = c.member_id and c.on_day >= ${lastElsewhere(county, memberId, organisationId)}`)
+      and m.county = c.county and m.id = c.member_id and c.on_day >= ${lastDayInOtherBranch(county, memberId, organisationId)}`)
 }

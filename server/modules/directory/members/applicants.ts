@@ -3,10 +3,10 @@ import { randomUUID } from 'node:crypto'
 import { MemberInput } from '#contract/directory/members'
 import { type Context, DomainError, type Node, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
-import { belongs } from './affiliation.ts'
-import { checkedIdentity, sealPersonal } from './personal.ts'
-import { mustBeFreeToGo } from './transfer.ts'
-import { countHit, write } from './write.ts'
+import { setAffiliation } from './affiliation.ts'
+import { parseIdentityNumber, encryptPersonalNumbers } from './personalNumbers.ts'
+import { assertNoPendingDecision } from './transfer.ts'
+import { recordIdentityHit, saveMember } from './write.ts'
 
 interface Applicant {
   name: string
@@ -27,7 +27,7 @@ interface Applicant {
  * @returns the member ID, and the day on which a former membership ended
  * @throws DomainError IDENTITY_NUMBER_TAKEN
  */
-export async function enterApplicant(ctx: Context, services: Services, branch: Node, applicant: Applicant) {
+export async function registerApplicant(ctx: Context, services: Services, branch: Node, applicant: Applicant) {
   const memberId = randomUUID()
   const input = MemberInput.parse({
     ...applicant,
@@ -45,15 +45,15 @@ export async function enterApplicant(ctx: Context, services: Services, branch: N
     mobility: 'RESIDENT',
   })
   const { secrets } = services
-  const other = sealPersonal(secrets, randomUUID(), null)
+  const placeholder = encryptPersonalNumbers(secrets, randomUUID(), null)
   const former = await ctx.find(sql<{ id: string; county: string; organisationId: string; path: string; endedOn: string | null }>`
     select id, county, organisation_id, path, ended_on from members.give_up_number(
-      ${secrets.lookups('identity', checkedIdentity(input.identityNumber))}::bytea[], ${input.name}, ${other.identitySealed}, ${other.identityHash})`)
-  await write(ctx, services, branch, memberId, input)
+      ${secrets.lookups('identity', parseIdentityNumber(input.identityNumber))}::bytea[], ${input.name}, ${placeholder.identitySealed}, ${placeholder.identityHash})`)
+  await saveMember(ctx, services, branch, memberId, input)
   if (former !== undefined) {
-    await countHit(ctx, secrets, former.county, former.id)
+    await recordIdentityHit(ctx, secrets, former.county, former.id)
     // While the former member may still appeal, the record and account must not change. The error hides the reason.
-    await mustBeFreeToGo(ctx, { ...former, id: former.organisationId, name: '' }, former.id).catch((error: unknown) => {
+    await assertNoPendingDecision(ctx, { ...former, id: former.organisationId, name: '' }, former.id).catch((error: unknown) => {
       throw error instanceof DomainError ? new DomainError('IDENTITY_NUMBER_TAKEN') : error
     })
     await ctx.query(sql`update platform.account set subject_id = ${memberId}
@@ -77,14 +77,14 @@ export const correctStageEnd = (ctx: Context, county: string, memberId: string, 
  * branch.
  */
 export async function releaseApplicant(ctx: Context, { secrets }: Services, county: string, memberId: string): Promise<void> {
-  const { identitySealed, identityHash } = sealPersonal(secrets, memberId, null)
-  const file = await ctx.find(sql<{ nodeId: string; path: string }>`
+  const { identitySealed, identityHash } = encryptPersonalNumbers(secrets, memberId, null)
+  const released = await ctx.find(sql<{ nodeId: string; path: string }>`
     update members.member set membership = 'TERMINATED', identity_sealed = ${identitySealed}, identity_hash = ${identityHash},
       phone_sealed = null, phone_hash = null, phone_masked = '', content_hash = ''::bytea, version = version + 1
     where county = ${county} and id = ${memberId} and stage in ('APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET') returning organisation_id as "nodeId", path`)
-  if (file === undefined) return
-  await belongs(ctx, county, memberId, null, dayOf(ctx.now))
-  ctx.emit({ type: 'members.member.changed', county, ...file, subjectId: memberId })
+  if (released === undefined) return
+  await setAffiliation(ctx, county, memberId, null, dayOf(ctx.now))
+  ctx.emit({ type: 'members.member.changed', county, ...released, subjectId: memberId })
 }
 
 /**

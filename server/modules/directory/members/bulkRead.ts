@@ -1,19 +1,27 @@
 /** Member queries across many branches, for accounts, imports and the demo. */
 import { type Context, type Node, type Scope, type Secrets, sql } from '#platform'
 import { dayOf } from '#rules'
-import { plain } from './list.ts'
-import { onRoster, type RosterMember, type RosterRow } from './roster.ts'
+import { normalizeMemberName } from './list.ts'
+import { toRosterMember, type RosterMember, type RosterRow } from './roster.ts'
 
 /**
  * Returns the meeting roster of each branch in the scope, ordered by member ID, with each member's arrival day and whether they work away.
  */
-export async function rostersWithin(ctx: Context, scope: Scope): Promise<Map<string, (RosterMember & { since: string; away: boolean })[]>> {
+export async function listRostersInScope(
+  ctx: Context,
+  scope: Scope,
+): Promise<Map<string, (RosterMember & { since: string; away: boolean })[]>> {
   const rows = await ctx.query(sql<RosterRow & { organisationId: string; since: string; away: boolean }>`
     select m.organisation_id, m.id as "memberId", m.name, m.group_id, m.stage,
       m.rights_suspended_until, a.valid_from as since, m.mobility = 'FLOW_OUT' as away
     from members.member m join members.affiliation a on a.county = m.county and a.member_id = m.id and a.valid_to is null
     where ${scope.covers(sql`m.path`)} and m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL' order by m.id`)
-  const people = rows.map(({ organisationId, since, away, ...row }) => ({ organisationId, since, away, ...onRoster(dayOf(ctx.now), row) }))
+  const people = rows.map(({ organisationId, since, away, ...row }) => ({
+    organisationId,
+    since,
+    away,
+    ...toRosterMember(dayOf(ctx.now), row),
+  }))
   return Map.groupBy(people, (person) => person.organisationId)
 }
 
@@ -26,7 +34,13 @@ export async function listPhones(ctx: Context, secrets: Secrets, scope: Scope) {
 }
 
 /** Returns the ID of the branch member who signs in with this number, or whose record has this name and number; otherwise null. */
-export async function memberWith(ctx: Context, secrets: Secrets, branch: Node, name: string, phone: string): Promise<string | null> {
+export async function findMemberIdByPhone(
+  ctx: Context,
+  secrets: Secrets,
+  branch: Node,
+  name: string,
+  phone: string,
+): Promise<string | null> {
   const hashes = secrets.lookups('phone', phone)
   const found = await ctx.find(sql<{ id: string }>`
     select id from members.member m where county = ${branch.county} and organisation_id = ${branch.id} and membership = 'NORMAL'
@@ -39,7 +53,7 @@ export async function memberWith(ctx: Context, secrets: Secrets, branch: Node, n
  * Lists members in any organisation who have this phone number and no account yet. Only for a caller who has proved that they own the
  * number.
  */
-export async function membersWithNumber(ctx: Context, secrets: Secrets, phone: string) {
+export async function listUnlinkedMembersByPhone(ctx: Context, secrets: Secrets, phone: string) {
   const rows = await ctx.query(sql<{ id: string; name: string; organisationId: string; identitySealed: Buffer }>`
     select id, name, organisation_id, identity_sealed from members.with_number(${secrets.lookups('phone', phone)}::bytea[])`)
   return rows.map(({ identitySealed, ...member }) => ({ ...member, idEnd: secrets.open(identitySealed).slice(-4) }))
@@ -49,22 +63,22 @@ export async function membersWithNumber(ctx: Context, secrets: Secrets, phone: s
  * Finds members in the scope by name, ignoring name dots, with one row per current or former county. Only for audit queries; never display
  * the result.
  */
-export const membersCalled = (ctx: Context, scope: Scope, name: string): Promise<{ id: string; county: string }[]> =>
+export const findMembersByName = (ctx: Context, scope: Scope, name: string): Promise<{ id: string; county: string }[]> =>
   ctx.query(sql<{ id: string; county: string }>`
-    select id, unnest(former_counties || county) as county from members.member m where plain = ${plain(name)} and ${scope.covers(sql`m.path`)} order by id limit 1000`)
+    select id, unnest(former_counties || county) as county from members.member m where plain = ${normalizeMemberName(name)} and ${scope.covers(sql`m.path`)} order by id limit 1000`)
 
 /**
  * Returns the branch and decrypted phone number (or null) of a member in the caller's scope. Only for account handling; never display the
  * number.
  */
-export async function phoneOf(ctx: Context, secrets: Secrets, memberId: string) {
-  const { phone, ...known } = await ctx.get(sql<{ organisationId: string; phone: Buffer | null; phoneBy: string | null }>`
+export async function getMemberPhone(ctx: Context, secrets: Secrets, memberId: string) {
+  const { phone, ...member } = await ctx.get(sql<{ organisationId: string; phone: Buffer | null; phoneBy: string | null }>`
     select organisation_id, phone_sealed as phone, phone_by from members.member m where m.id = ${memberId} and ${ctx.scope.covers(sql`m.path`)}`)
-  return { ...known, phone: phone === null ? null : secrets.open(phone) }
+  return { ...member, phone: phone === null ? null : secrets.open(phone) }
 }
 
 /** Lists those of the given members whose phone number was replaced by one user without a second person's approval. */
-export const listRenumbered = (ctx: Context, memberIds: readonly string[]) =>
+export const listMembersWithReplacedPhone = (ctx: Context, memberIds: readonly string[]) =>
   ctx.query(sql<{ name: string; phoneMasked: string }>`
     select name, phone_masked from members.member m
     where m.id = any(${memberIds}::uuid[]) and m.phone_by is not null and m.phone_hash is not null and ${ctx.scope.covers(sql`m.path`)} order by m.pinyin`)

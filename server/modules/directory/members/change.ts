@@ -3,33 +3,40 @@ import type { memberChanges } from '#contract/directory/members'
 import { findNode } from '#modules/directory/organisations'
 import { domainError, type Context, DomainError, type Node, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
-import { belongs, isHereSince } from './affiliation.ts'
+import { setAffiliation, correctBranchSince } from './affiliation.ts'
 import { checkDates } from './dates.ts'
-import { type Change, noteChange, noteStage } from './ledger.ts'
-import { readStanding, type StandingNow as OnFile } from './currentStatus.ts'
-import { findPerson, isInFile, isMember, type Person, refuseOffices, settlePosts } from './standing.ts'
-import { recount } from './tallies.ts'
+import { type MemberLedgerEntry, recordMemberChange, recordStageEnd } from './ledger.ts'
+import { lockMemberStatus, type MemberStatus as OnFile } from './currentStatus.ts'
+import {
+  loadMemberAccounts,
+  hasActiveRecord,
+  isMember,
+  type MemberAccounts,
+  assertNoProtectedPost,
+  syncMembershipPosts,
+} from './membership.ts'
+import { recountBranch } from './tallies.ts'
 
 type Kind = (typeof memberChanges)[number]
 
-const wantsToJoin = (m: OnFile) => isInFile(m) && !isMember(m)
+const isCandidate = (m: OnFile) => hasActiveRecord(m) && !isMember(m)
 const isOnProbation = (m: OnFile) => isMember(m) && m.stage === 'PROBATIONARY'
 const isSuspended = (m: OnFile) => m.membership === 'SUSPENDED' && m.stage !== 'FORMER'
 const hasMembership = (m: OnFile) => isMember(m) || isSuspended(m)
-const ends = (): Partial<OnFile> => ({ stage: 'FORMER', membership: 'TERMINATED' })
+const terminated = (): Partial<OnFile> => ({ stage: 'FORMER', membership: 'TERMINATED' })
 const inContact = { contact: 'IN_CONTACT', lostContactSince: null } as const
 
 /** The precondition and effect of each decision. The four status axes (stage, membership, contact, mobility) are independent. */
 const decisions = {
-  ADMITTED: [wantsToJoin, (on) => ({ stage: 'PROBATIONARY', membership: 'NORMAL', joinedOn: on, fullMemberOn: null })],
+  ADMITTED: [isCandidate, (on) => ({ stage: 'PROBATIONARY', membership: 'NORMAL', joinedOn: on, fullMemberOn: null })],
   MADE_FULL: [isOnProbation, (on) => ({ stage: 'FULL', fullMemberOn: on })],
-  DISQUALIFIED: [isOnProbation, ends],
+  DISQUALIFIED: [isOnProbation, terminated],
   SUSPENDED: [isMember, () => ({ membership: 'SUSPENDED' })],
   RESTORED: [isSuspended, () => ({ membership: 'NORMAL', ...inContact })],
-  DIED: [(m) => hasMembership(m) || wantsToJoin(m), ends],
-  RESIGNED: [hasMembership, ends],
-  REMOVED: [hasMembership, ends],
-  OTHER_END: [hasMembership, ends],
+  DIED: [(m) => hasMembership(m) || isCandidate(m), terminated],
+  RESIGNED: [hasMembership, terminated],
+  REMOVED: [hasMembership, terminated],
+  OTHER_END: [hasMembership, terminated],
   CORRECTED_IN: [
     (m) => m.stage === 'FORMER',
     (_on, m) => ({ stage: m.fullMemberOn === null ? 'PROBATIONARY' : 'FULL', membership: 'NORMAL' }),
@@ -54,16 +61,16 @@ export interface Decision {
 }
 
 /** Returns true if the decision applies to a member in this status. */
-export const canHappen = (kind: Decision['kind'] | 'RIGHTS_REST', member: OnFile): boolean =>
+export const isDecisionApplicable = (kind: Decision['kind'] | 'RIGHTS_REST', member: OnFile): boolean =>
   kind === 'RIGHTS_REST' ? hasMembership(member) : decisions[kind][0](member)
 
-async function lock(ctx: Context, county: string, memberId: string): Promise<OnFile> {
-  const member = await readStanding(ctx, county, memberId)
+async function lockMember(ctx: Context, county: string, memberId: string): Promise<OnFile> {
+  const member = await lockMemberStatus(ctx, county, memberId)
   if (member === undefined) throw new DomainError('NOT_FOUND')
   return member
 }
 
-const doesNotFit = ({ name }: OnFile) =>
+const notApplicableError = ({ name }: OnFile) =>
   domainError(
     'KIND_NOT_APPLICABLE',
     `${name}现在的党籍情况不能这样变更，请打开党员信息核对。`,
@@ -76,13 +83,13 @@ async function branchOf(ctx: Context, { organisationId }: OnFile): Promise<Node>
   return branch
 }
 
-async function save(ctx: Context, { county, id: nodeId, path }: Node, memberId: string, m: OnFile): Promise<void> {
+async function saveStatus(ctx: Context, { county, id: nodeId, path }: Node, memberId: string, m: OnFile): Promise<void> {
   await ctx.query(sql`
     update members.member set stage = ${m.stage}, membership = ${m.membership}, joined_on = ${m.joinedOn}, full_member_on = ${m.fullMemberOn},
       contact = ${m.contact}, lost_contact_since = ${m.lostContactSince}, mobility = ${m.mobility},
       flow_destination = case when ${m.mobility === 'RESIDENT'} then '' else flow_destination end, content_hash = ''::bytea, version = version + 1
     where county = ${county} and id = ${memberId}`)
-  await recount(ctx, county, nodeId, path)
+  await recountBranch(ctx, county, nodeId, path)
   ctx.emit({ type: 'members.member.changed', county, nodeId, path, subjectId: memberId })
 }
 
@@ -92,31 +99,32 @@ async function save(ctx: Context, { county, id: nodeId, path }: Node, memberId: 
  * @param agree the approval check, run after all other checks pass
  * @throws DomainError DATES_DISAGREE, ASK_SUPERIOR
  */
-export async function carryOut(
+export async function applyStatusChange(
   ctx: Context,
   services: Services,
   [before, after]: [OnFile, OnFile],
-  { kind, on, paper }: Pick<Change, 'kind' | 'on'> & { paper: string },
-  agree?: (person: Person) => Promise<void>,
+  { kind, on, paper }: Pick<MemberLedgerEntry, 'kind' | 'on'> & { paper: string },
+  agree?: (person: MemberAccounts) => Promise<void>,
 ): Promise<void> {
   checkDates(after, dayOf(ctx.now))
   const branch = await branchOf(ctx, before)
   const [{ county }, { memberId }] = [branch, before]
-  if (!isInFile(before) && (isInFile(after) || hasMembership(after))) await refuseSecondRecord(ctx, county, memberId)
-  const person = await findPerson(ctx, services, memberId)
-  const gain = gainOf(before, after)
-  if (gain < 0) refuseOffices(ctx, branch, person)
+  if (!hasActiveRecord(before) && (hasActiveRecord(after) || hasMembership(after))) await assertNoSecondRecord(ctx, county, memberId)
+  const person = await loadMemberAccounts(ctx, services, memberId)
+  const gain = memberCountDelta(before, after)
+  if (gain < 0) assertNoProtectedPost(ctx, branch, person)
   await agree?.(person)
-  const day = gain === 0 ? on : await countsFrom(ctx, county, memberId, on)
+  const day = gain === 0 ? on : await effectiveDay(ctx, county, memberId, on)
   // The member's group may have been dissolved while they were off the roster.
-  if (!isInFile(before)) await ctx.query(sql`update members.member set group_id = null where county = ${county} and id = ${memberId}`)
-  await save(ctx, branch, memberId, after)
-  await noteStage(ctx, { county, memberId, on: day }, before.stage, after.stage)
-  if (kind === 'ADMITTED') await wasHereBy(ctx, branch, memberId, day)
-  else if (isInFile(after) !== isInFile(before))
-    await belongs(ctx, county, memberId, isInFile(after) ? { organisationId: branch.id, groupId: null } : null, day)
-  if (gain !== 0) await settlePosts(ctx, services, branch, memberId, after, person, kind !== 'DIED')
-  await noteChange(ctx, { county, memberId, organisationId: branch.id, on: day, kind, gain, paper })
+  if (!hasActiveRecord(before))
+    await ctx.query(sql`update members.member set group_id = null where county = ${county} and id = ${memberId}`)
+  await saveStatus(ctx, branch, memberId, after)
+  await recordStageEnd(ctx, { county, memberId, on: day }, before.stage, after.stage)
+  if (kind === 'ADMITTED') await backdateAffiliation(ctx, branch, memberId, day)
+  else if (hasActiveRecord(after) !== hasActiveRecord(before))
+    await setAffiliation(ctx, county, memberId, hasActiveRecord(after) ? { organisationId: branch.id, groupId: null } : null, day)
+  if (gain !== 0) await syncMembershipPosts(ctx, services, branch, memberId, after, person, kind !== 'DIED')
+  await recordMemberChange(ctx, { county, memberId, organisationId: branch.id, on: day, kind, gain, paper })
   ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
 }
 
@@ -124,7 +132,7 @@ export async function carryOut(
  * A person may have only one active record.
  * @throws DomainError KIND_NOT_APPLICABLE if they have applied again and have a new record
  */
-async function refuseSecondRecord(ctx: Context, county: string, memberId: string): Promise<void> {
+async function assertNoSecondRecord(ctx: Context, county: string, memberId: string): Promise<void> {
   const old = await ctx.find(sql`select from members.member where county = ${county} and id = ${memberId} and former_sealed is not null`)
   if (old === undefined) return
   throw domainError(
@@ -135,13 +143,13 @@ async function refuseSecondRecord(ctx: Context, county: string, memberId: string
 }
 
 /** The change in the member count: 1, 0 or -1. */
-export const gainOf = (before: OnFile, after: OnFile): number => Number(isMember(after)) - Number(isMember(before))
+export const memberCountDelta = (before: OnFile, after: OnFile): number => Number(isMember(after)) - Number(isMember(before))
 
 /**
  * Applies a decision about a member. Requests no approval, because the calling procedure has already obtained it.
  * @throws DomainError NOT_FOUND, KIND_NOT_APPLICABLE if it does not fit the current status, DATES_DISAGREE, ASK_SUPERIOR
  */
-export async function changeStanding(
+export async function changeMemberStatus(
   ctx: Context,
   services: Services,
   county: string,
@@ -149,20 +157,20 @@ export async function changeStanding(
   decision: Decision,
 ): Promise<void> {
   const { kind, on, approvedOn = on } = decision
-  const before = await lock(ctx, county, memberId)
-  const [can, does] = decisions[kind]
-  if (!can(before)) throw doesNotFit(before)
+  const before = await lockMember(ctx, county, memberId)
+  const [applies, effect] = decisions[kind]
+  if (!applies(before)) throw notApplicableError(before)
   if (on > dayOf(ctx.now))
     throw domainError('DATES_DISAGREE', '这一天还没有到，请到那天再办。', 'That day has not come yet. Do this when it has.')
-  await carryOut(ctx, services, [before, { ...before, ...does(on, before) }], decision)
-  if (kind === 'MADE_FULL' && approvedOn > on) await noteRest(ctx, county, memberId, on, addDays(approvedOn, -1))
+  await applyStatusChange(ctx, services, [before, { ...before, ...effect(on, before) }], decision)
+  if (kind === 'MADE_FULL' && approvedOn > on) await recordRightsSuspension(ctx, county, memberId, on, addDays(approvedOn, -1))
 }
 
 /** Records a period without voting rights. Replaces all entries from `from` on, so it can also restore rights early. */
-async function noteRest(ctx: Context, county: string, memberId: string, from: string, until: string): Promise<void> {
-  const of = sql`county = ${county} and member_id = ${memberId}`
-  await ctx.query(sql`delete from members.rest where ${of} and from_day >= ${from}`)
-  await ctx.query(sql`update members.rest set until_day = ${from}::date - 1 where ${of} and until_day >= ${from}`)
+async function recordRightsSuspension(ctx: Context, county: string, memberId: string, from: string, until: string): Promise<void> {
+  const matchesMember = sql`county = ${county} and member_id = ${memberId}`
+  await ctx.query(sql`delete from members.rest where ${matchesMember} and from_day >= ${from}`)
+  await ctx.query(sql`update members.rest set until_day = ${from}::date - 1 where ${matchesMember} and until_day >= ${from}`)
   await ctx.query(sql`insert into members.rest (county, member_id, from_day, until_day) values (${county}, ${memberId}, ${from}, ${until})`)
 }
 
@@ -170,16 +178,16 @@ async function noteRest(ctx: Context, county: string, memberId: string, from: st
  * Suspends the rights to vote and be elected, from `from` to `until` inclusive. The reason is not stored here.
  * @throws DomainError NOT_FOUND
  */
-export async function letRightsRest(ctx: Context, county: string, memberId: string, from: string, until: string): Promise<void> {
-  const member = await lock(ctx, county, memberId)
-  await noteRest(ctx, county, memberId, from, until)
+export async function suspendVotingRights(ctx: Context, county: string, memberId: string, from: string, until: string): Promise<void> {
+  const member = await lockMember(ctx, county, memberId)
+  await recordRightsSuspension(ctx, county, memberId, from, until)
   await ctx.query(sql`update members.member set rights_suspended_until = ${until} where county = ${county} and id = ${memberId}`)
-  await save(ctx, await branchOf(ctx, member), memberId, member)
+  await saveStatus(ctx, await branchOf(ctx, member), memberId, member)
   ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
 }
 
 /** Returns the later of `on` and the day on which the member last joined or left a branch. */
-const countsFrom = async (ctx: Context, county: string, memberId: string, on: string): Promise<string> =>
+const effectiveDay = async (ctx: Context, county: string, memberId: string, on: string): Promise<string> =>
   (
     await ctx.get(sql<{ day: string }>`
       select greatest(${on}::date, max(on_day)) as day from members.change
@@ -187,10 +195,10 @@ const countsFrom = async (ctx: Context, county: string, memberId: string, on: st
   ).day
 
 /** Backdates the affiliation if the person was registered only after the meeting that admitted them. */
-async function wasHereBy(ctx: Context, { county, id }: Node, memberId: string, day: string): Promise<void> {
+async function backdateAffiliation(ctx: Context, { county, id }: Node, memberId: string, day: string): Promise<void> {
   const was = await ctx.find(sql`
     select from members.affiliation where county = ${county} and member_id = ${memberId} and organisation_id = ${id} and valid_from <= ${day}::date`)
-  if (was === undefined) await isHereSince(ctx, county, memberId, id, day)
+  if (was === undefined) await correctBranchSince(ctx, county, memberId, id, day)
 }
 
 /**
@@ -204,11 +212,11 @@ export async function setStage(
   stage: 'APPLICANT' | 'ACTIVIST' | 'DEVELOPMENT_TARGET',
   on: string,
 ): Promise<void> {
-  const before = await lock(ctx, county, memberId)
-  if (hasMembership(before)) throw doesNotFit(before)
-  if (before.stage === stage && isInFile(before)) return
+  const before = await lockMember(ctx, county, memberId)
+  if (hasMembership(before)) throw notApplicableError(before)
+  if (before.stage === stage && hasActiveRecord(before)) return
   const branch = await branchOf(ctx, before)
-  await save(ctx, branch, memberId, { ...before, stage, membership: 'NONE' })
-  await noteStage(ctx, { county, memberId, on }, before.stage, stage)
-  if (!isInFile(before)) await belongs(ctx, county, memberId, { organisationId: branch.id, groupId: null }, dayOf(ctx.now))
+  await saveStatus(ctx, branch, memberId, { ...before, stage, membership: 'NONE' })
+  await recordStageEnd(ctx, { county, memberId, on }, before.stage, stage)
+  if (!hasActiveRecord(before)) await setAffiliation(ctx, county, memberId, { organisationId: branch.id, groupId: null }, dayOf(ctx.now))
 }

@@ -2,10 +2,10 @@
 import type { mobilities } from '#contract/directory/members'
 import { type Context, type Node, type RawBuilder, sql } from '#platform'
 import type { checkDates } from './dates.ts'
-import type { OnRecord } from './standing.ts'
+import type { RecordedIdentity } from './membership.ts'
 
-export interface StandingNow
-  extends Omit<Parameters<typeof checkDates>[0], 'branchSince'>, Pick<OnRecord, 'name' | 'identityMasked' | 'membership'> {
+export interface MemberStatus
+  extends Omit<Parameters<typeof checkDates>[0], 'branchSince'>, Pick<RecordedIdentity, 'name' | 'identityMasked' | 'membership'> {
   memberId: string
   organisationId: string
   mobility: (typeof mobilities)[number]
@@ -15,25 +15,25 @@ export interface StandingNow
   abroadOn: string | null
 }
 
-const last = (...kinds: string[]) => sql`(
+const lastChangeDay = (...kinds: string[]) => sql`(
   select max(c.on_day) from members.change c where c.county = m.county and c.member_id = m.id and c.kind = any(${kinds}::text[]))`
 
 /** For a suspension that predates the ledger, the date is the day on which the affiliation ended. */
 const columns = sql`m.id as "memberId", m.name, m.identity_masked, m.organisation_id, m.stage, m.membership, m.born_on, m.joined_on, m.full_member_on, m.contact,
-  m.lost_contact_since, m.mobility, ${last('ABROAD')} as abroad_on, case when m.membership = 'SUSPENDED' then coalesce(${last('SUSPENDED', 'CORRECTED_OUT')},
+  m.lost_contact_since, m.mobility, ${lastChangeDay('ABROAD')} as abroad_on, case when m.membership = 'SUSPENDED' then coalesce(${lastChangeDay('SUSPENDED', 'CORRECTED_OUT')},
     (select max(a.valid_to) from members.affiliation a where a.county = m.county and a.member_id = m.id)) end as suspended_on`
 
 /** Locks and reads a member's status. Returns undefined if the caller may not see the member. */
-export const readStanding = (ctx: Context, county: string, memberId: string): Promise<StandingNow | undefined> =>
-  ctx.find(sql<StandingNow>`select ${columns} from members.member m where m.county = ${county} and m.id = ${memberId} for update of m`)
+export const lockMemberStatus = (ctx: Context, county: string, memberId: string): Promise<MemberStatus | undefined> =>
+  ctx.find(sql<MemberStatus>`select ${columns} from members.member m where m.county = ${county} and m.id = ${memberId} for update of m`)
 
 /** Lists the current and former members of these branches that the caller may see. Branch records can refer to any of them. */
-export const listEver = (
+export const listCurrentAndFormerMembers = (
   ctx: Context,
   county: string,
   branchIds: readonly string[],
-): Promise<Pick<StandingNow, 'memberId' | 'name' | 'stage'>[]> =>
-  ctx.query(sql<StandingNow>`
+): Promise<Pick<MemberStatus, 'memberId' | 'name' | 'stage'>[]> =>
+  ctx.query(sql<MemberStatus>`
     select id as "memberId", name, stage from members.member where county = ${county} and id in (
       select id from members.member where county = ${county} and organisation_id = any(${branchIds}::uuid[])
       union select member_id from members.affiliation where county = ${county} and organisation_id = any(${branchIds}::uuid[]))`)
@@ -43,7 +43,7 @@ export const listEver = (
  * registration.
  * @param and an extra SQL condition on `m`
  */
-export const listLost = (ctx: Context, { county, id }: Node, and: RawBuilder<unknown>): Promise<StandingNow[]> =>
-  ctx.query(sql<StandingNow>`
+export const listOutOfContactMembers = (ctx: Context, { county, id }: Node, and: RawBuilder<unknown>): Promise<MemberStatus[]> =>
+  ctx.query(sql<MemberStatus>`
     select ${columns} from members.member m where m.county = ${county} and m.organisation_id = ${id} and m.contact = 'LOST_CONTACT'
       and m.stage in ('FULL', 'PROBATIONARY') and m.membership in ('NORMAL', 'SUSPENDED') and ${and} order by m.pinyin, m.id`)

@@ -5,10 +5,10 @@ import { DomainError } from '#platform'
 
 type Input = Pick<BodyOf<typeof putMember>, 'stage' | 'bornOn' | 'joinedOn' | 'fullMemberOn' | 'contact' | 'lostContactSince'> &
   Partial<Pick<BodyOf<typeof putMember>, 'branchSince'>>
-type Disagreement = readonly [wrong: boolean, field: keyof Input, zh: string, en: string]
+type DateCheck = readonly [wrong: boolean, field: keyof Input, zh: string, en: string]
 
 /** Dates that must not be in the future. */
-const ahead = [
+const pastDateFields = [
   ['bornOn', '出生日期', 'birth'],
   ['branchSince', '进入当前党支部日期', 'coming to the branch'],
   ['joinedOn', '入党日期', 'joining'],
@@ -23,8 +23,8 @@ const ahead = [
 export function checkDates(input: Input, today: string): void {
   const { stage, bornOn, joinedOn, fullMemberOn, contact, lostContactSince } = input
   const isMember = stage === 'FULL' || stage === 'PROBATIONARY'
-  const all: readonly Disagreement[] = [
-    ...ahead.map(([field, zh, en]): Disagreement => [
+  const all: readonly DateCheck[] = [
+    ...pastDateFields.map(([field, zh, en]): DateCheck => [
       (input[field] ?? '') > today,
       field,
       `${zh}不能晚于今天`,
@@ -58,12 +58,12 @@ export function checkDates(input: Input, today: string): void {
       'a member who lost contact needs the date',
     ],
   ]
-  const wrong = all.filter(([isWrong]) => isWrong)
-  const [first] = wrong
+  const failures = all.filter(([isWrong]) => isWrong)
+  const [first] = failures
   if (first === undefined) return
   throw new DomainError('DATES_DISAGREE', {
     status: 400,
     sentence: { zh: `${first[2]}，请核对日期。`, en: `Please check the dates: ${first[3]}.` },
-    fields: wrong.map(([, field, zh, en]) => ({ path: `body.${field}`, message: `${zh} / ${en}` })),
+    fields: failures.map(([, field, zh, en]) => ({ path: `body.${field}`, message: `${zh} / ${en}` })),
   })
 }

@@ -13,17 +13,17 @@ interface Person {
  * Returns a distinguishing label for each namesake: their group, or else their birth year.
  * @param tellsYears whether the reader may see birth years; ordinary members may not
  */
-export async function apart(
+export async function disambiguateNames(
   ctx: Context,
   county: string,
   people: readonly { memberId: string; name: string }[],
   tellsYears: boolean,
 ): Promise<Map<string, LocalizedText>> {
-  const twins = [...Map.groupBy(people, ({ name }) => name).values()].filter(({ length }) => length > 1).flat()
-  if (twins.length === 0) return new Map()
+  const namesakes = [...Map.groupBy(people, ({ name }) => name).values()].filter(({ length }) => length > 1).flat()
+  if (namesakes.length === 0) return new Map()
   const rows = await ctx.query(sql<Person>`
     select id, name, group_id, extract(year from born_on)::int as born from members.member
-    where county = ${county} and id = any(${twins.map(({ memberId }) => memberId)}::uuid[])`)
+    where county = ${county} and id = any(${namesakes.map(({ memberId }) => memberId)}::uuid[])`)
   const groups = await namesOf(
     ctx,
     rows.flatMap(({ groupId }) => groupId ?? []),

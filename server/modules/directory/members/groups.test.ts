@@ -24,11 +24,11 @@ afterAll(() => testApp.close())
 const organisationId = () => testApp.node(branch).id
 const versionOf = async (groupId: string) =>
   (await secretary.call(listGroups, { params: { organisationId: organisationId() } })).items.find(({ id }) => id === groupId)?.version
-const put = async (groupId: string, name: string, memberIds: string[], leaderId: string | null = null, ended = false) => {
+const saveGroup = async (groupId: string, name: string, memberIds: string[], leaderId: string | null = null, ended = false) => {
   const body = { name, memberIds, leaderId, ended, version: await versionOf(groupId) }
   return secretary.call(putGroup, { params: { organisationId: organisationId(), groupId }, body })
 }
-const inside = async (groupId: string) =>
+const memberIdsOf = async (groupId: string) =>
   (await secretary.call(listGroups, { params: { organisationId: organisationId() } })).people
     .filter((person) => person.groupId === groupId)
     .map(({ id }) => id)
@@ -40,8 +40,8 @@ test('creating a group gives its leader a post and notifies its members, who for
     await testApp.signIn('MEMBER', branch, { memberId: leaderId, name: '白世志' }),
     await testApp.signIn('MEMBER', branch, { memberId, name: '黄开才' }),
   ]
-  await put(first, '第一党小组', [leaderId, memberId, other], leaderId)
-  expect(await put(first, '第一党小组', [leaderId, memberId, other], leaderId)).toMatchObject({
+  await saveGroup(first, '第一党小组', [leaderId, memberId, other], leaderId)
+  expect(await saveGroup(first, '第一党小组', [leaderId, memberId, other], leaderId)).toMatchObject({
     items: [{ id: first, name: '第一党小组', leaderId }],
   })
   const below = await secretary.call(listChildOrganisations, { params: { organisationId: organisationId() } })
@@ -61,9 +61,9 @@ test('creating a group gives its leader a post and notifies its members, who for
   expect((await secretary.call(getGathering, { params })).roster).toHaveLength(3)
 
   // A member who moves is no longer expected at the meeting. Past days keep their groups.
-  await put(second, '第二党小组', [other])
+  await saveGroup(second, '第二党小组', [other])
   await testApp.catchUp()
-  expect([await inside(first), await inside(second)]).toEqual([expect.arrayContaining([leaderId, memberId]), [other]])
+  expect([await memberIdsOf(first), await memberIdsOf(second)]).toEqual([expect.arrayContaining([leaderId, memberId]), [other]])
   expect((await secretary.call(getGathering, { params })).roster).toHaveLength(2)
   const asOf = addDays(dayOf(new Date()), -1)
   const before = await secretary.call(listMembers, { params: { organisationId: organisationId() }, query: { asOf } })
@@ -74,7 +74,7 @@ test('creating a group gives its leader a post and notifies its members, who for
 test('saving a member list from a stale version is rejected', async () => {
   const [, , , fourth = '', fifth = ''] = people
   const groupId = randomUUID()
-  await put(groupId, '流动党小组', [fourth])
+  await saveGroup(groupId, '流动党小组', [fourth])
   const version = await versionOf(groupId)
   const ask = (memberIds: string[], seen = version) =>
     secretary.ask(putGroup, {
@@ -83,14 +83,14 @@ test('saving a member list from a stale version is rejected', async () => {
     })
   const answers = await Promise.all([ask([fourth, fifth]), ask([])])
   expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200, 409]))
-  await put(groupId, '流动党小组', [fourth, fifth])
+  await saveGroup(groupId, '流动党小组', [fourth, fifth])
   expect((await ask([fourth, fifth])).status, 'the same again').toBe(200)
   expect((await ask([fourth])).body).toMatchObject({ code: 'STALE_VERSION' })
   // Moving a member to another group also changes this group's version.
   const seen = await versionOf(groupId)
-  await put(second, '第二党小组', [fifth])
+  await saveGroup(second, '第二党小组', [fifth])
   expect((await ask([fourth, fifth], seen)).body).toMatchObject({ code: 'STALE_VERSION' })
-  await put(groupId, '流动党小组', [], null, true)
+  await saveGroup(groupId, '流动党小组', [], null, true)
 })
 
 test('rejects duplicate names and outsiders; dissolving a group releases its members and cancels its meetings', async () => {
@@ -102,9 +102,9 @@ test('rejects duplicate names and outsiders; dissolving a group releases its mem
   expect(await refused({ name: '第三党小组', memberIds: [], leaderId: people[0] ?? '' })).toMatchObject({
     fields: [{ path: 'body.leaderId' }],
   })
-  expect(await put(first, '第一党小组', [], null, true)).toMatchObject({ items: [{ id: second }] })
+  expect(await saveGroup(first, '第一党小组', [], null, true)).toMatchObject({ items: [{ id: second }] })
   await testApp.catchUp()
-  expect(await inside(first)).toEqual([])
+  expect(await memberIdsOf(first)).toEqual([])
   // Otherwise the meeting would stay on the calendar with an empty roster.
   const { state } = await secretary.call(getGathering, { params: { organisationId: organisationId(), gatheringId: meeting } })
   expect(state).toBe('CANCELLED')

@@ -3,9 +3,9 @@ import type { z } from 'zod'
 import type { Groups, putGroup } from '#contract/directory/groups'
 import type { BodyOf } from '#contract/operation'
 import { apart as apartFromOffices, roles } from '#contract/roles'
-import { endGroup, findNode, groupsOf, leadGroup, nameGroup } from '#modules/directory/organisations'
+import { endGroup, findNode, groupsOf, setGroupLeader, createOrRenameGroup } from '#modules/directory/organisations'
 import {
-  accountsOf,
+  findAccountsBySubject,
   type Context,
   DomainError,
   endPosts,
@@ -13,16 +13,16 @@ import {
   type Node,
   type Services,
   sql,
-  subjectsAt,
+  listPostSubjects,
   notifyAll,
   validationError,
   advisoryLock,
 } from '#platform'
 import { dayOf } from '#rules'
-import { belongs } from './affiliation.ts'
-import { apart } from './disambiguateNames.ts'
+import { setAffiliation } from './affiliation.ts'
+import { disambiguateNames } from './disambiguateNames.ts'
 import { rosterOf } from './roster.ts'
-import { holdsMembers, holdsNone } from './write.ts'
+import { holdsMembers, noDirectMembersError } from './write.ts'
 
 /** The version is a hash of the group's content, because many different operations change its members. */
 const versionOf = ({ name, leaderId, memberIds }: Pick<BodyOf<typeof putGroup>, 'name' | 'leaderId' | 'memberIds'>): string =>
@@ -32,10 +32,10 @@ const versionOf = ({ name, leaderId, memberIds }: Pick<BodyOf<typeof putGroup>, 
  * Lists a branch's groups and all members who can be assigned to one.
  * @throws DomainError KIND_NOT_APPLICABLE
  */
-export async function list(ctx: Context, branch: Node): Promise<z.output<typeof Groups>> {
-  if (!holdsMembers(branch.kind)) throw holdsNone(branch.name)
+export async function listBranchGroups(ctx: Context, branch: Node): Promise<z.output<typeof Groups>> {
+  if (!holdsMembers(branch.kind)) throw noDirectMembersError(branch.name)
   const [groups, people] = await Promise.all([groupsOf(ctx, branch.id), rosterOf(ctx, branch)])
-  const twins = await apart(ctx, branch.county, people, true)
+  const namesakes = await disambiguateNames(ctx, branch.county, people, true)
   const leads = (leaderId: string | null, groupId: string) =>
     people.some((person) => person.memberId === leaderId && person.groupId === groupId)
   return {
@@ -44,7 +44,7 @@ export async function list(ctx: Context, branch: Node): Promise<z.output<typeof 
       const memberIds = people.filter(({ groupId }) => groupId === id).map(({ memberId }) => memberId)
       return { id, name, leaderId, version: versionOf({ name, leaderId, memberIds }) }
     }),
-    people: people.map(({ memberId, name, groupId }) => ({ id: memberId, name, groupId, apart: twins.get(memberId) ?? null })),
+    people: people.map(({ memberId, name, groupId }) => ({ id: memberId, name, groupId, apart: namesakes.get(memberId) ?? null })),
   }
 }
 
@@ -52,9 +52,15 @@ export async function list(ctx: Context, branch: Node): Promise<z.output<typeof 
  * Creates, updates or dissolves a group, including its members and leader. Idempotent.
  * @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, STALE_VERSION, CHANGE_NOT_POSSIBLE
  */
-export async function put(ctx: Context, services: Services, branch: Node, groupId: string, input: BodyOf<typeof putGroup>): Promise<void> {
+export async function saveGroup(
+  ctx: Context,
+  services: Services,
+  branch: Node,
+  groupId: string,
+  input: BodyOf<typeof putGroup>,
+): Promise<void> {
   await advisoryLock(ctx, `groups of ${branch.id}`)
-  const { items, people } = await list(ctx, branch)
+  const { items, people } = await listBranchGroups(ctx, branch)
   const version = items.find(({ id }) => id === groupId)?.version
   const isSame = !input.ended && version === versionOf(input)
   if (version !== undefined && version !== input.version && !isSame)
@@ -70,31 +76,31 @@ export async function put(ctx: Context, services: Services, branch: Node, groupI
     )
   if (leaderId !== null && !memberIds.includes(leaderId))
     throw validationError('INVALID', 'body.leaderId', '组长从本小组的党员中选择', 'the leader is one of the members of the group')
-  if (!input.ended) await nameGroup(ctx, branch, groupId, input.name)
+  if (!input.ended) await createOrRenameGroup(ctx, branch, groupId, input.name)
   const group = await findNode(ctx, groupId)
   if (group?.kind !== 'GROUP' || group.parentId !== branch.id) throw new DomainError('NOT_FOUND')
   if (group.ended && !input.ended) throw new DomainError('ENDED')
-  const came = people.filter(({ id, groupId: before }) => memberIds.includes(id) && before !== groupId).map(({ id }) => id)
+  const joined = people.filter(({ id, groupId: before }) => memberIds.includes(id) && before !== groupId).map(({ id }) => id)
   const left = people.filter(({ id, groupId: before }) => !memberIds.includes(id) && before === groupId).map(({ id }) => id)
-  await place(ctx, branch, came, groupId)
-  await place(ctx, branch, left, null)
-  await leadGroup(ctx, groupId, leaderId)
-  await giveToLeader(ctx, services, group, leaderId)
+  await assignToGroup(ctx, branch, joined, groupId)
+  await assignToGroup(ctx, branch, left, null)
+  await setGroupLeader(ctx, groupId, leaderId)
+  await assignLeaderPost(ctx, services, group, leaderId)
   if (input.ended) await endGroup(ctx, group)
-  await tellNewcomers(ctx, group, came, people.find(({ id }) => id === leaderId)?.name)
-  ctx.audit({ operation: 'members.putGroup', county: branch.county, subjectId: groupId, rows: came.length + left.length })
+  await notifyNewMembers(ctx, group, joined, people.find(({ id }) => id === leaderId)?.name)
+  ctx.audit({ operation: 'members.putGroup', county: branch.county, subjectId: groupId, rows: joined.length + left.length })
   ctx.after(() => services.forget())
 }
 
 /** Assigns members to a group from today; null removes them from their group. */
-async function place(ctx: Context, branch: Node, memberIds: readonly string[], groupId: string | null): Promise<void> {
+async function assignToGroup(ctx: Context, branch: Node, memberIds: readonly string[], groupId: string | null): Promise<void> {
   const { id: organisationId, county, path } = branch
   // Clear the idempotency hash, because the record no longer matches the last request.
   await ctx.query(sql`
     update members.member set group_id = ${groupId}, content_hash = ''::bytea, version = version + 1
     where county = ${county} and id = any(${memberIds}::uuid[]) and organisation_id = ${organisationId}`)
   for (const memberId of memberIds) {
-    await belongs(ctx, county, memberId, { organisationId, groupId }, dayOf(ctx.now))
+    await setAffiliation(ctx, county, memberId, { organisationId, groupId }, dayOf(ctx.now))
     ctx.emit({ type: 'members.member.changed', county, nodeId: organisationId, path, subjectId: memberId })
   }
 }
@@ -103,13 +109,13 @@ async function place(ctx: Context, branch: Node, memberIds: readonly string[], g
  * Moves the GROUP_LEADER post, which plans and records group meetings, to the new leader. If the leader has no account, the branch does
  * that work.
  */
-async function giveToLeader(ctx: Context, services: Services, group: Node, leaderId: string | null): Promise<void> {
+async function assignLeaderPost(ctx: Context, services: Services, group: Node, leaderId: string | null): Promise<void> {
   const role = 'GROUP_LEADER'
-  const held = await subjectsAt(ctx, group.id, role)
-  const former = held.filter((memberId) => memberId !== leaderId)
+  const holders = await listPostSubjects(ctx, group.id, role)
+  const former = holders.filter((memberId) => memberId !== leaderId)
   await endPosts(ctx, former, { roles: [role], nodeId: group.id })
-  if (leaderId === null || held.length > former.length) return
-  const accountId = (await accountsOf(ctx, [leaderId])).get(leaderId)
+  if (leaderId === null || holders.length > former.length) return
+  const accountId = (await findAccountsBySubject(ctx, [leaderId])).get(leaderId)
   if (accountId === undefined) return
   // System, security and audit administrators (三员) may not have another office.
   if ((await services.identity.posts(ctx, accountId)).some((post) => apartFromOffices.includes(post.role))) return
@@ -129,8 +135,8 @@ async function giveToLeader(ctx: Context, services: Services, group: Node, leade
 }
 
 /** Notifies new members of their group and its leader. */
-async function tellNewcomers(ctx: Context, group: Node, memberIds: readonly string[], leader: string | undefined): Promise<void> {
-  const accounts = [...(await accountsOf(ctx, memberIds)).values()].filter((id) => id !== ctx.account.id)
+async function notifyNewMembers(ctx: Context, group: Node, memberIds: readonly string[], leader: string | undefined): Promise<void> {
+  const accounts = [...(await findAccountsBySubject(ctx, memberIds)).values()].filter((id) => id !== ctx.account.id)
   await notifyAll(ctx, accounts, {
     kind: 'members.group',
     title: { zh: `您编入${group.name}`, en: `You are in ${group.name} now` },

@@ -2,7 +2,7 @@
 import type { memberChanges } from '#contract/directory/members'
 import { type Context, sql } from '#platform'
 
-export interface Change {
+export interface MemberLedgerEntry {
   county: string
   memberId: string
   /** The branch whose statistics include the change. */
@@ -18,7 +18,7 @@ export interface Change {
 }
 
 /** Appends a ledger row. Does not update the member's record. */
-export async function noteChange(ctx: Context, change: Change): Promise<void> {
+export async function recordMemberChange(ctx: Context, change: MemberLedgerEntry): Promise<void> {
   const { county, memberId, organisationId, on, kind, gain, otherId = null, paper = '' } = change
   await ctx.query(sql`
     insert into members.change (county, member_id, organisation_id, on_day, kind, gain, other_id, paper)
@@ -26,14 +26,14 @@ export async function noteChange(ctx: Context, change: Change): Promise<void> {
 }
 
 /** Records the end of a pre-admission stage, so that yearly statistics can use the stage at the end of each year. */
-export async function noteStage(
+export async function recordStageEnd(
   ctx: Context,
-  { county, memberId, on }: Pick<Change, 'county' | 'memberId' | 'on'>,
-  was: string | undefined,
-  is: string,
+  { county, memberId, on }: Pick<MemberLedgerEntry, 'county' | 'memberId' | 'on'>,
+  previous: string | undefined,
+  next: string,
 ): Promise<void> {
-  if (was === is || !['APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET'].includes(was ?? '')) return
-  const left = JSON.stringify([{ stage: was, until: on }])
+  if (previous === next || !['APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET'].includes(previous ?? '')) return
+  const left = JSON.stringify([{ stage: previous, until: on }])
   await ctx.query(
     sql`update members.member set earlier_stages = earlier_stages || ${left}::jsonb where county = ${county} and id = ${memberId}`,
   )

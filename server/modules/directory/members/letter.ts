@@ -3,9 +3,9 @@ import { randomUUID } from 'node:crypto'
 import { MemberInput } from '#contract/directory/members'
 import { type Context, type Node, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
-import { write } from './write.ts'
+import { saveMember } from './write.ts'
 
-interface Introduced {
+interface IntroductionDetails {
   name: string
   gender: string
   ethnicity: string
@@ -20,8 +20,8 @@ interface Introduced {
  * Loads the data for a letter. The identity and phone numbers stay encrypted.
  * @throws DomainError NOT_FOUND if row-level security hides the member
  */
-export const introduced = (ctx: Context, county: string, memberId: string) =>
-  ctx.get(sql<Introduced & { identityMasked: string; identitySealed: Buffer; phoneSealed: Buffer | null }>`
+export const getIntroductionDetails = (ctx: Context, county: string, memberId: string) =>
+  ctx.get(sql<IntroductionDetails & { identityMasked: string; identitySealed: Buffer; phoneSealed: Buffer | null }>`
     select name, gender, ethnicity, education, born_on, stage, joined_on, full_member_on, identity_masked, identity_sealed, phone_sealed
     from members.member where county = ${county} and id = ${memberId}`)
 
@@ -33,12 +33,12 @@ export async function transferIn(
   ctx: Context,
   services: Services,
   branch: Node,
-  person: Introduced & { identityNumber: string; phone: string | null },
+  person: IntroductionDetails & { identityNumber: string; phone: string | null },
   paper: string,
 ): Promise<void> {
   const id = randomUUID()
-  const axes = { membership: 'NORMAL', contact: 'IN_CONTACT', mobility: 'RESIDENT' }
-  const input = MemberInput.parse({ ...person, ...axes, work: '', address: '', sharesPhone: true, branchSince: dayOf(ctx.now) })
-  await write(ctx, services, branch, id, input)
+  const status = { membership: 'NORMAL', contact: 'IN_CONTACT', mobility: 'RESIDENT' }
+  const input = MemberInput.parse({ ...person, ...status, work: '', address: '', sharesPhone: true, branchSince: dayOf(ctx.now) })
+  await saveMember(ctx, services, branch, id, input)
   await ctx.query(sql`update members.change set kind = 'MOVED_IN', paper = ${paper} where county = ${branch.county} and member_id = ${id}`)
 }

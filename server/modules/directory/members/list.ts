@@ -2,13 +2,13 @@
 import type { QueryOf } from '#contract/operation'
 import type { listMembers } from '#contract/directory/members'
 import { type Context, isDay, isId, type Node, pageBy, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
-import { presentRow, rowColumns, type StoredRow } from './rows.ts'
-import { isCounted } from './tallies.ts'
+import { serializeMemberRow, rowColumns, type MemberListDbRow } from './rows.ts'
+import { isVoterSql } from './tallies.ts'
 
 type Query = QueryOf<typeof listMembers>
 
 /** Decodes a page cursor into the last row's sort key and ID. */
-function decode(cursor: string, sort: Query['sort']): [key: string, id: string] {
+function decodeCursor(cursor: string, sort: Query['sort']): [key: string, id: string] {
   const [key, id] = Buffer.from(cursor, 'base64url').toString().split('~')
   const isKey = sort === 'name' ? key !== undefined && !key.includes('\0') : isDay(key)
   if (key !== undefined && isKey && isId(id)) return [key, id]
@@ -16,14 +16,14 @@ function decode(cursor: string, sort: Query['sort']): [key: string, id: string] 
 }
 
 /** SQL: a prefix match. Uses a range instead of `like`, because under row-level security only leakproof operators can use an index. */
-const begins = (column: RawBuilder<unknown>, typed: string) =>
+const hasPrefix = (column: RawBuilder<unknown>, typed: string) =>
   sql`(${column} collate "C" >= ${typed} and ${column} collate "C" < ${`${typed}\u{10ffff}`})`
 
 /**
  * SQL: the subtree's members as relation `m`. With `asOf`, the members on that day, each with the organisation of that day.
  * Queries for the whole tree and for a county each use a dedicated index that gives the sort order.
  */
-function source(node: Node, asOf: string | undefined): RawBuilder<unknown> {
+function memberRelation(node: Node, asOf: string | undefined): RawBuilder<unknown> {
   const scope = new Scope(node.path)
   const isInside = scope.covers(sql`m.path`)
   if (asOf === undefined) {
@@ -45,40 +45,40 @@ const isCounty = ({ path }: Node): boolean => path.length === 27
 
 /** Separator dots used in names such as 阿卜杜热合曼·买买提依明. */
 export const nameDots = '·•・‧.．∙⋅'
-const beside = new RegExp(`[${nameDots}\\s]`, 'g')
+const separatorPattern = new RegExp(`[${nameDots}\\s]`, 'g')
 
 /** Removes dots and spaces, as the column members.member.plain does. Users write 阿卜杜热合曼·买买提依明 with different dots or none. */
-export const plain = (typed: string): string => typed.replaceAll(beside, '')
+export const normalizeMemberName = (typed: string): string => typed.replaceAll(separatorPattern, '')
 
 /** Latin letters also match pinyin and initials. Chinese characters match only the name. */
-const isSpelling = (typed: string): boolean => /^[a-z]/i.test(typed)
+const isPinyinQuery = (typed: string): boolean => /^[a-z]/i.test(typed)
 
 /**
  * SQL: conditions that match the search text as a prefix of the name, pinyin or initials. They are mutually exclusive and each has its own
  * index. Empty for an empty search.
  */
-function matches(typed: string): RawBuilder<unknown>[] {
+function searchConditions(typed: string): RawBuilder<unknown>[] {
   if (typed === '') return []
-  const name = begins(sql`m.plain`, typed)
-  if (!isSpelling(typed)) return [name]
+  const name = hasPrefix(sql`m.plain`, typed)
+  if (!isPinyinQuery(typed)) return [name]
   const letters = typed.toLowerCase()
-  const [spelt, initials] = [begins(sql`m.pinyin`, letters), begins(sql`m.initials`, letters)]
-  return [spelt, sql`${initials} and not ${spelt}`, sql`${name} and not ${spelt} and not ${initials}`]
+  const [byPinyin, initials] = [hasPrefix(sql`m.pinyin`, letters), hasPrefix(sql`m.initials`, letters)]
+  return [byPinyin, sql`${initials} and not ${byPinyin}`, sql`${name} and not ${byPinyin} and not ${initials}`]
 }
 
 /** SQL: the sort key. A search by Chinese characters sorts by the name itself, to match its index. */
-function keyOf(sort: Query['sort'], typed: string): RawBuilder<unknown> {
+function sortKey(sort: Query['sort'], typed: string): RawBuilder<unknown> {
   if (sort === 'joinedOn') return sql`coalesce(m.joined_on, '9999-12-31'::date)`
-  return typed === '' || isSpelling(typed) ? sql`m.pinyin` : sql`m.plain`
+  return typed === '' || isPinyinQuery(typed) ? sql`m.pinyin` : sql`m.plain`
 }
 
 /** Lists the members of a subtree with keyset pagination. Without filters, the totals come from the tallies. */
-export async function list(ctx: Context, node: Node, query: Query) {
+export async function queryMembers(ctx: Context, node: Node, query: Query) {
   const scope = new Scope(node.path)
   const { asOf, stage, membership, mobility, sort, limit } = query
-  const typed = plain(query.q)
-  const [afterKey, afterId] = query.cursor === undefined ? [] : decode(query.cursor, sort)
-  const key = keyOf(sort, typed)
+  const typed = normalizeMemberName(query.q)
+  const [afterKey, afterId] = query.cursor === undefined ? [] : decodeCursor(query.cursor, sort)
+  const key = sortKey(sort, typed)
   const filters = [
     ...(stage === undefined ? [] : [sql`m.stage = any(${stage === 'MEMBER' ? ['FULL', 'PROBATIONARY'] : [stage]}::text[])`]),
     ...(membership === undefined ? [] : [sql`m.membership = ${membership}`]),
@@ -86,27 +86,27 @@ export async function list(ctx: Context, node: Node, query: Query) {
   ]
   // For other nodes, the best query plan depends on the size of the scope.
   if (asOf === undefined && (node.parentId === null || isCounty(node))) ctx.keepPlans()
-  const from = source(node, asOf)
-  const found = matches(typed)
+  const from = memberRelation(node, asOf)
+  const found = searchConditions(typed)
   const wheres = (found.length === 0 ? [sql`true`] : found).map((match) => sql.join([match, ...filters], sql` and `))
   const after = afterKey === undefined ? sql`` : sql`and (${key}, m.id) > (${afterKey}, ${afterId}::uuid)`
-  const firsts = united(
+  const firsts = unionAll(
     wheres,
     (where) => sql`select ${rowColumns}, ${key} as key from ${from} where ${where} ${after} order by ${key}, m.id limit ${limit + 1}`,
   )
-  const isWhole = found.length === 0 && filters.length === 0 && asOf === undefined
-  const first = ctx.query(sql<StoredRow & { key: string }>`select * from (${firsts}) m order by key, id limit ${limit + 1}`)
-  const counted = isWhole ? undefined : countFound(ctx, from, wheres, found.length === 0 ? countedAtMost.filtered : countedAtMost.byName)
+  const isUnfiltered = found.length === 0 && filters.length === 0 && asOf === undefined
+  const first = ctx.query(sql<MemberListDbRow & { key: string }>`select * from (${firsts}) m order by key, id limit ${limit + 1}`)
+  const counted = isUnfiltered ? undefined : countMatches(ctx, from, wheres, found.length === 0 ? countLimits.filtered : countLimits.byName)
   ctx.keepPlans()
-  const [rows, totals] = await Promise.all([first, counted ?? tally(ctx, scope)])
+  const [rows, totals] = await Promise.all([first, counted ?? sumTallies(ctx, scope)])
   const { items, next } = pageBy(rows, limit, (last) => Buffer.from(`${last.key}~${last.id}`).toString('base64url'))
-  return { items: items.map(({ key: _key, ...row }) => presentRow(ctx, row)), next, ...totals }
+  return { items: items.map(({ key: _key, ...row }) => serializeMemberRow(ctx, row)), next, ...totals }
 }
 
 /** SQL: `union all` of the same query for each condition. */
-const united = (wheres: readonly RawBuilder<unknown>[], ask: (where: RawBuilder<unknown>) => RawBuilder<unknown>) =>
+const unionAll = (wheres: readonly RawBuilder<unknown>[], buildQuery: (where: RawBuilder<unknown>) => RawBuilder<unknown>) =>
   sql.join(
-    wheres.map((where) => sql`(${ask(where)})`),
+    wheres.map((where) => sql`(${buildQuery(where)})`),
     sql` union all `,
   )
 
@@ -118,21 +118,21 @@ interface Totals {
 }
 
 /** Counting stops at these limits. Users do not read that many rows; they refine the search instead. */
-const countedAtMost = { byName: 200, filtered: 10_000 }
+const countLimits = { byName: 200, filtered: 10_000 }
 
-function countFound(ctx: Context, from: RawBuilder<unknown>, wheres: readonly RawBuilder<unknown>[], most: number) {
-  const some = united(
+function countMatches(ctx: Context, from: RawBuilder<unknown>, wheres: readonly RawBuilder<unknown>[], limit: number) {
+  const some = unionAll(
     wheres,
-    (where) => sql`select m.stage, m.membership, m.rights_suspended_until from ${from} where ${where} limit ${most + 1}`,
+    (where) => sql`select m.stage, m.membership, m.rights_suspended_until from ${from} where ${where} limit ${limit + 1}`,
   )
   return ctx.get(sql<Totals>`
-    select least(count(*), ${most})::int as total, count(*) filter (where stage = 'FULL')::int as full,
-      count(*) filter (where ${isCounted})::int as counts, count(*) > ${most} as more
-    from (select * from (${some}) m limit ${most + 1}) m`)
+    select least(count(*), ${limit})::int as total, count(*) filter (where stage = 'FULL')::int as full,
+      count(*) filter (where ${isVoterSql})::int as counts, count(*) > ${limit} as more
+    from (select * from (${some}) m limit ${limit + 1}) m`)
 }
 
 /** Sums the tallies in a scope. `counts` is the number of voters: full members minus the few whose rights are suspended. */
-const tally = (ctx: Context, scope: Scope) =>
+const sumTallies = (ctx: Context, scope: Scope) =>
   ctx.get(sql<Totals>`
     select total, "full", "full" - suspended as counts, false as more from
       (select coalesce(sum(all_members), 0)::int as total, coalesce(sum(full_members), 0)::int as "full" from members.tally t where ${scope.covers(sql`t.path`)}) sums,

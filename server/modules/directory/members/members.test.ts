@@ -13,27 +13,27 @@ import { addDays, addMonths, checkCharacter, dayOf } from '#rules'
 
 let testApp: TestApp
 let secretary: Person
-let elsewhere: Person
+let otherSecretary: Person
 
 beforeAll(async () => {
   testApp = await createTestApp()
   secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { name: '李阿普' })
-  elsewhere = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部', { name: '赵书记' })
+  otherSecretary = await testApp.signIn('BRANCH_SECRETARY', '丙村党支部', { name: '赵书记' })
 })
 afterAll(() => testApp.close())
 
-let numbers = 0
+let identityCounter = 0
 /** Returns a unique fake identity number: birth year 1900 and no real county. */
-function number(): string {
-  numbers += 1
-  const digits = `53000019001231${String(numbers).padStart(3, '0')}`
+function nextIdentityNumber(): string {
+  identityCounter += 1
+  const digits = `53000019001231${String(identityCounter).padStart(3, '0')}`
   return digits + checkCharacter(digits)
 }
 
-const someone = (more: Partial<BodyIn<typeof putMember>> = {}): BodyIn<typeof putMember> => ({
+const memberInput = (more: Partial<BodyIn<typeof putMember>> = {}): BodyIn<typeof putMember> => ({
   name: '白云芬',
   gender: '2',
-  identityNumber: number(),
+  identityNumber: nextIdentityNumber(),
   ethnicity: '16',
   bornOn: '1988-03-05',
   education: '41',
@@ -50,9 +50,9 @@ const someone = (more: Partial<BodyIn<typeof putMember>> = {}): BodyIn<typeof pu
   ...more,
 })
 
-const within = (branch: string, memberId: string) => ({ organisationId: testApp.node(branch).id, memberId })
+const memberParams = (branch: string, memberId: string) => ({ organisationId: testApp.node(branch).id, memberId })
 const register = async (body: BodyIn<typeof putMember>, memberId: string = randomUUID()) => {
-  await secretary.call(putMember, { params: within('甲村党支部', memberId), body })
+  await secretary.call(putMember, { params: memberParams('甲村党支部', memberId), body })
   return memberId
 }
 const events = (memberId: string) =>
@@ -67,15 +67,15 @@ const totals = async (branch: string, by: Person) => {
 // Otherwise a member who lost the old number would be locked out permanently.
 test('a new phone number becomes the sign-in number after the superior approves', async () => {
   const [old, now] = ['19900000088', '19900000089']
-  const body = someone({ phone: old })
+  const body = memberInput({ phone: old })
   const id = await register(body)
   const { identity } = testApp.app.services
   const account = await testApp.inside((ctx) =>
     identity.ensureAccount(ctx, { id: randomUUID(), name: body.name, phone: old, subjectId: id }),
   )
-  const change = { params: within('甲村党支部', id), body: { ...body, phone: now, version: 1 } }
-  const asked = await secretary.refusal(putMember, change)
-  expect(asked).toMatchObject({ code: 'AGREEMENT_NEEDED', detail: expect.stringContaining('以后用手机号199****0089登录') as string })
+  const change = { params: memberParams('甲村党支部', id), body: { ...body, phone: now, version: 1 } }
+  const error = await secretary.refusal(putMember, change)
+  expect(error).toMatchObject({ code: 'AGREEMENT_NEEDED', detail: expect.stringContaining('以后用手机号199****0089登录') as string })
   await withApproval(await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委'), () => secretary.call(putMember, change))
   const opened = (phone: string) => testApp.inside(async (ctx) => (await identity.findAccount(ctx, phone))?.id)
   expect([await opened(now), await opened(old)]).toEqual([account, undefined])
@@ -89,7 +89,7 @@ test('a new phone number becomes the sign-in number after the superior approves'
 
 // Otherwise one user could enter their own spare number in a committee member's record and sign in as that member.
 test('setting the first phone number or the name of a committee member needs a second approver, for any editor', async () => {
-  const body = someone({ name: '罗正明', phone: null })
+  const body = memberInput({ name: '罗正明', phone: null })
   const id = await register(body)
   const town = testApp.node('甲镇党委')
   await testApp.inside(async (ctx) => {
@@ -99,7 +99,7 @@ test('setting the first phone number or the name of a committee member needs a s
     const seat = { role: '委员' as const, memberId: id, name: '-', from: '2024-01-01', until: null, source: 'ELECTED' as const }
     await setSeats(ctx, [{ organisationId: town.id, seats: [seat] }])
   })
-  const change = { params: within('甲村党支部', id), body: { ...body, phone: '19900000093', version: 1 } }
+  const change = { params: memberParams('甲村党支部', id), body: { ...body, phone: '19900000093', version: 1 } }
   const clerk = await testApp.signIn('COMMITTEE_ADMIN', town)
   for (const one of [secretary, clerk]) expect(await one.refusal(putMember, change)).toMatchObject({ code: 'AGREEMENT_NEEDED' })
   const renamed = { ...change, body: { ...change.body, name: '罗正民' } }
@@ -113,21 +113,21 @@ test('setting the first phone number or the name of a committee member needs a s
 // A mistyped number would make the call button ring the wrong member.
 test('a phone number that another member uses is rejected until it is confirmed as shared', async () => {
   const phone = '19900000091'
-  const one = someone({ name: '刀玉香', phone, sharesPhone: false })
+  const one = memberInput({ name: '刀玉香', phone, sharesPhone: false })
   const id = await register(one)
-  const other = { params: within('甲村党支部', randomUUID()), body: someone({ name: '盘文亮', phone, sharesPhone: false }) }
+  const other = { params: memberParams('甲村党支部', randomUUID()), body: memberInput({ name: '盘文亮', phone, sharesPhone: false }) }
   const detail = expect.stringContaining('刀玉香登记的也是这个手机号') as string
   expect(await secretary.refusal(putMember, other)).toMatchObject({ code: 'PHONE_SHARED', detail, fields: [{ path: 'body.phone' }] })
   await secretary.call(putMember, { ...other, body: { ...other.body, sharesPhone: true } })
-  await secretary.call(putMember, { params: within('甲村党支部', id), body: { ...one, work: '村医，兼护林员', version: 1 } })
+  await secretary.call(putMember, { params: memberParams('甲村党支部', id), body: { ...one, work: '村医，兼护林员', version: 1 } })
 })
 
 describe('registering', () => {
   test('masks and encrypts personal numbers, and increments the branch count', async () => {
     const before = await totals('甲村党支部', secretary)
-    const body = someone()
+    const body = memberInput()
     const id = await register(body)
-    const member = await secretary.call(getMember, { params: within('甲村党支部', id) })
+    const member = await secretary.call(getMember, { params: memberParams('甲村党支部', id) })
     expect(member).toMatchObject({ name: '白云芬', organisationName: '甲村党支部', phoneMasked: '199****0002', counts: true, version: 1 })
     // With the birthday beside it, the usual mask would give away the whole number.
     expect(member.identityMasked).toBe(`530000***********${body.identityNumber.slice(-1)}`)
@@ -142,35 +142,38 @@ describe('registering', () => {
   })
 
   test('a repeated request, sequential or concurrent, creates one member and one event', async () => {
-    const [id, body] = [randomUUID(), someone()]
+    const [id, body] = [randomUUID(), memberInput()]
     await register(body, id)
     await register(body, id)
-    const [other, otherBody] = [randomUUID(), someone({ name: '陶正学' })]
+    const [other, otherBody] = [randomUUID(), memberInput({ name: '陶正学' })]
     await Promise.all([register(otherBody, other), register(otherBody, other), register(otherBody, other)])
     for (const memberId of [id, other]) {
       expect((await events(memberId)).map((event) => event.type)).toEqual(['members.member.registered'])
-      expect(await secretary.call(getMember, { params: within('甲村党支部', memberId) })).toMatchObject({ version: 1 })
+      expect(await secretary.call(getMember, { params: memberParams('甲村党支部', memberId) })).toMatchObject({ version: 1 })
     }
   })
 
   test('an update with a stale or missing version is rejected and writes nothing', async () => {
-    const body = someone()
+    const body = memberInput()
     const id = await register(body)
     await register({ ...body, work: '村主任', version: 1 }, id)
-    const refused = await secretary.refusal(putMember, { params: within('甲村党支部', id), body: { ...body, work: '会计', version: 1 } })
+    const refused = await secretary.refusal(putMember, {
+      params: memberParams('甲村党支部', id),
+      body: { ...body, work: '会计', version: 1 },
+    })
     expect(refused).toMatchObject({ status: 409, code: 'STALE_VERSION' })
-    expect(await secretary.call(getMember, { params: within('甲村党支部', id) })).toMatchObject({ work: '村主任', version: 2 })
-    expect(await secretary.refusal(putMember, { params: within('甲村党支部', id), body: { ...body, work: '会计' } })).toMatchObject({
+    expect(await secretary.call(getMember, { params: memberParams('甲村党支部', id) })).toMatchObject({ work: '村主任', version: 2 })
+    expect(await secretary.refusal(putMember, { params: memberParams('甲村党支部', id), body: { ...body, work: '会计' } })).toMatchObject({
       code: 'ID_TAKEN',
     })
-    expect(await secretary.refusal(putMember, { params: within('甲村党支部', randomUUID()), body: someone({ version: 1 }) })).toMatchObject(
-      { code: 'NOT_FOUND' },
-    )
+    expect(
+      await secretary.refusal(putMember, { params: memberParams('甲村党支部', randomUUID()), body: memberInput({ version: 1 }) }),
+    ).toMatchObject({ code: 'NOT_FOUND' })
   })
 
   test('an invalid identity number is explained; its birth date may differ from the declared one', async () => {
     const refuse = (identityNumber: string) =>
-      secretary.refusal(putMember, { params: within('甲村党支部', randomUUID()), body: someone({ identityNumber }) })
+      secretary.refusal(putMember, { params: memberParams('甲村党支部', randomUUID()), body: memberInput({ identityNumber }) })
     expect(await refuse('530000190001010003')).toMatchObject({
       status: 400,
       code: 'IDENTITY_NUMBER_INVALID',
@@ -179,29 +182,34 @@ describe('registering', () => {
     expect((await refuse('530628190002290025')).detail).toContain('1900-02-29')
     expect((await refuse('53062819000229002')).detail).toContain('17位')
     for (const identityNumber of ['530000190001010002', '530000190001010010'])
-      await register(someone({ identityNumber, bornOn: '1990-01-01' }))
+      await register(memberInput({ identityNumber, bornOn: '1990-01-01' }))
   })
 
   test('an identity number registered in another county is rejected without revealing its owner', async () => {
-    const body = someone()
+    const body = memberInput()
     await register(body)
-    const refused = await elsewhere.refusal(putMember, { params: within('丙村党支部', randomUUID()), body: { ...body, name: '另一人' } })
+    const refused = await otherSecretary.refusal(putMember, {
+      params: memberParams('丙村党支部', randomUUID()),
+      body: { ...body, name: '另一人' },
+    })
     expect(refused).toMatchObject({ status: 409, code: 'IDENTITY_NUMBER_TAKEN', fields: [{ path: 'body.identityNumber' }] })
     expect(JSON.stringify(refused)).not.toContain('甲村')
   })
 
   test('when two counties register the same identity number concurrently, one is rejected', async () => {
-    const body = someone()
+    const body = memberInput()
     const answers = await Promise.all([
-      secretary.ask(putMember, { params: within('甲村党支部', randomUUID()), body }),
-      elsewhere.ask(putMember, { params: within('丙村党支部', randomUUID()), body }),
+      secretary.ask(putMember, { params: memberParams('甲村党支部', randomUUID()), body }),
+      otherSecretary.ask(putMember, { params: memberParams('丙村党支部', randomUUID()), body }),
     ])
     expect(answers.map((answer) => answer.status).toSorted((a, b) => a - b)).toEqual([200, 409])
   })
 
   test('a member ID used in another county is rejected', async () => {
-    const id = await register(someone())
-    expect(await elsewhere.refusal(putMember, { params: within('丙村党支部', id), body: someone() })).toMatchObject({ code: 'ID_TAKEN' })
+    const id = await register(memberInput())
+    expect(await otherSecretary.refusal(putMember, { params: memberParams('丙村党支部', id), body: memberInput() })).toMatchObject({
+      code: 'ID_TAKEN',
+    })
   })
 
   test.each([
@@ -214,7 +222,7 @@ describe('registering', () => {
     [{ lostContactSince: '2026-01-01' }, ['body.lostContactSince']],
     [{ contact: 'LOST_CONTACT' as const }, ['body.lostContactSince']],
   ])('inconsistent dates are reported by field: %j', async (more, paths) => {
-    const refused = await secretary.refusal(putMember, { params: within('甲村党支部', randomUUID()), body: someone(more) })
+    const refused = await secretary.refusal(putMember, { params: memberParams('甲村党支部', randomUUID()), body: memberInput(more) })
     expect(refused).toMatchObject({ status: 400, code: 'DATES_DISAGREE' })
     expect(refused.fields.map((field) => field.path)).toEqual(paths)
   })
@@ -222,26 +230,26 @@ describe('registering', () => {
   test('members cannot be registered at a committee, or in a group outside the branch', async () => {
     const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const params = { organisationId: testApp.node('甲镇党委').id, memberId: randomUUID() }
-    expect(await admin.refusal(putMember, { params, body: someone() })).toMatchObject({ status: 409, code: 'KIND_NOT_APPLICABLE' })
+    expect(await admin.refusal(putMember, { params, body: memberInput() })).toMatchObject({ status: 409, code: 'KIND_NOT_APPLICABLE' })
     const refused = await secretary.refusal(putMember, {
-      params: within('甲村党支部', randomUUID()),
-      body: someone({ groupId: testApp.node('乙村党支部').id }),
+      params: memberParams('甲村党支部', randomUUID()),
+      body: memberInput({ groupId: testApp.node('乙村党支部').id }),
     })
     expect(refused).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.groupId' }] })
   })
 
   test('probationary members, non-members and members with suspended rights are not counted as voters', async () => {
     const before = await totals('甲村党支部', secretary)
-    await register(someone({ stage: 'PROBATIONARY', fullMemberOn: null }))
-    await register(someone({ membership: 'SUSPENDED' }))
-    await register(someone({ stage: 'ACTIVIST', membership: 'NONE', joinedOn: null, fullMemberOn: null }))
-    const suspended = await register(someone())
+    await register(memberInput({ stage: 'PROBATIONARY', fullMemberOn: null }))
+    await register(memberInput({ membership: 'SUSPENDED' }))
+    await register(memberInput({ stage: 'ACTIVIST', membership: 'NONE', joinedOn: null, fullMemberOn: null }))
+    const suspended = await register(memberInput())
     await testApp.inside((ctx) =>
       ctx.query(sql`update members.member set rights_suspended_until = platform.today() + 30 where id = ${suspended}`),
     )
-    await register(someone({ name: '重新计数' }))
+    await register(memberInput({ name: '重新计数' }))
     expect(await totals('甲村党支部', secretary)).toEqual({ total: before.total + 3, full: before.full + 2, counts: before.counts + 1 })
-    expect(await secretary.call(getMember, { params: within('甲村党支部', suspended) })).toMatchObject({ counts: false })
+    expect(await secretary.call(getMember, { params: memberParams('甲村党支部', suspended) })).toMatchObject({ counts: false })
   })
 })
 
@@ -273,7 +281,7 @@ describe('searching', () => {
 
   // For example, the surname 曾 is read "zeng", not "ceng".
   test('uses surname readings for pinyin and ignores dots in names', async () => {
-    for (const name of ['曾志强', '单晓梅', '仇大山', '解小平', '阿卜杜热合曼·买买提依明']) await register(someone({ name }))
+    for (const name of ['曾志强', '单晓梅', '仇大山', '解小平', '阿卜杜热合曼·买买提依明']) await register(memberInput({ name }))
     const found = async (q: string) =>
       (await secretary.call(listMembers, { params: { organisationId: testApp.node('甲村党支部').id }, query: { q } })).items.map(
         ({ name }) => name,
@@ -291,18 +299,18 @@ describe('searching', () => {
   })
 
   test("finds an exact identity or phone number, only in the caller's scope", async () => {
-    const body = someone({ name: '刀玉香', phone: '19900000077' })
+    const body = memberInput({ name: '刀玉香', phone: '19900000077' })
     const id = await register(body)
     const ids = async (by: Person, what: BodyIn<typeof findMember>) =>
       (await by.call(findMember, { body: what })).items.map((member) => member.id)
     expect(await ids(secretary, { identityNumber: body.identityNumber })).toEqual([id])
     expect(await ids(secretary, { phone: '19900000077' })).toEqual([id])
-    expect(await ids(elsewhere, { identityNumber: body.identityNumber })).toEqual([])
+    expect(await ids(otherSecretary, { identityNumber: body.identityNumber })).toEqual([])
     expect(await secretary.refusal(findMember, { body: {} })).toMatchObject({ status: 400 })
   })
 
   test('matches a name that starts with a Latin letter, by prefix only', async () => {
-    const id = await register(someone({ name: 'K·古丽', phone: '19900000078' }))
+    const id = await register(memberInput({ name: 'K·古丽', phone: '19900000078' }))
     const found = async (q: string) =>
       (await secretary.call(listMembers, { params: { organisationId: testApp.node('甲村党支部').id }, query: { q } })).items.map(
         (member) => member.id,
@@ -332,11 +340,13 @@ describe('searching', () => {
   })
 
   test('a member of another branch returns 404 with either organisation ID in the URL', async () => {
-    const id = await register(someone())
+    const id = await register(memberInput())
     for (const branch of ['甲村党支部', '丙村党支部']) {
-      expect(await elsewhere.refusal(getMember, { params: within(branch, id) })).toMatchObject({ status: 404 })
+      expect(await otherSecretary.refusal(getMember, { params: memberParams(branch, id) })).toMatchObject({ status: 404 })
     }
-    expect(await elsewhere.refusal(revealIdentity, { params: within('丙村党支部', id), purpose: '核对' })).toMatchObject({ status: 404 })
+    expect(await otherSecretary.refusal(revealIdentity, { params: memberParams('丙村党支部', id), purpose: '核对' })).toMatchObject({
+      status: 404,
+    })
   })
 
   test("row-level security shows no rows without a scope, and only the scope's rows with one", async () => {
@@ -373,16 +383,16 @@ describe('reading personal data', () => {
   })
 
   test('revealing a full number needs a purpose; the member sees the reader, post and purpose', async () => {
-    const body = someone({ name: '盘文亮' })
+    const body = memberInput({ name: '盘文亮' })
     const id = await register(body)
-    expect(await secretary.refusal(revealIdentity, { params: within('甲村党支部', id) })).toMatchObject({ code: 'PURPOSE_NEEDED' })
-    expect(await secretary.call(revealIdentity, { params: within('甲村党支部', id), purpose: '办理边民证' })).toEqual({
+    expect(await secretary.refusal(revealIdentity, { params: memberParams('甲村党支部', id) })).toMatchObject({ code: 'PURPOSE_NEEDED' })
+    expect(await secretary.call(revealIdentity, { params: memberParams('甲村党支部', id), purpose: '办理边民证' })).toEqual({
       identityNumber: body.identityNumber,
       phone: body.phone,
     })
     // Revealing a phone number must not also return the identity number.
-    const rung = await secretary.call(revealPhone, { params: within('甲村党支部', id), purpose: '打电话' })
-    expect(rung).toEqual({ phone: body.phone })
+    const revealed = await secretary.call(revealPhone, { params: memberParams('甲村党支部', id), purpose: '打电话' })
+    expect(revealed).toEqual({ phone: body.phone })
     const person = await testApp.signIn('MEMBER', '甲村党支部', { memberId: id, name: '盘文亮' })
     expect(await person.call(getMyMember)).toMatchObject({ id, name: '盘文亮' })
     const { items } = await person.call(listWhoLooked)
@@ -394,7 +404,7 @@ describe('reading personal data', () => {
       operationName: revealIdentity.summary,
     })
     expect(items.find((entry) => entry.operation === 'members.revealPhone')).toMatchObject({ purpose: '打电话', times: 1 })
-    expect(await person.refusal(getMember, { params: within('甲村党支部', id) })).toMatchObject({ status: 403 })
+    expect(await person.refusal(getMember, { params: memberParams('甲村党支部', id) })).toMatchObject({ status: 403 })
   })
 })
 
@@ -421,7 +431,7 @@ describe('affiliation', () => {
     })
     const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const id = randomUUID()
-    await town.call(putMember, { params: { organisationId: newBranch, memberId: id }, body: someone({ name: '罗家旺' }) })
+    await town.call(putMember, { params: { organisationId: newBranch, memberId: id }, body: memberInput({ name: '罗家旺' }) })
     await testApp.inside((ctx) =>
       ctx.query(sql`update members.affiliation set valid_from = ${addMonths(today, -6)} where member_id = ${id}`),
     )
@@ -446,7 +456,7 @@ describe('affiliation', () => {
 })
 
 test("committee seats accept only the organisation's members, and use their recorded names", async () => {
-  const memberId = await register(someone({ name: '普秀兰' }))
+  const memberId = await register(memberInput({ name: '普秀兰' }))
   const [stranger = ''] = await testApp.addMembers('丙村党支部', 1)
   const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
   const today = dayOf(new Date())

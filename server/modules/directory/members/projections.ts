@@ -1,27 +1,27 @@
 /** Updates members when their branch is moved, merged, split or dissolved. */
-import { findNode, followMove, namesOf, type OpenWork } from '#modules/directory/organisations'
+import { findNode, updatePathsAfterMove, namesOf, type OpenWork } from '#modules/directory/organisations'
 import { type Context, endPostsAt, type Event, movePostsAt, type Projection, sql, notifyAll } from '#platform'
-import { transfer } from './transfer.ts'
+import { transferMembersToBranch } from './transfer.ts'
 
-const text = (event: Event, key: string) => (typeof event.data[key] === 'string' ? event.data[key] : '')
+const eventString = (event: Event, key: string) => (typeof event.data[key] === 'string' ? event.data[key] : '')
 
 /** Transfers members to the branch that the change document names, from its effective day. */
-async function follow(ctx: Context, event: Event, to: { id: string; path: string }, memberIds: string[] | null): Promise<void> {
+async function transferMembers(ctx: Context, event: Event, to: { id: string; path: string }, memberIds: string[] | null): Promise<void> {
   const names = await namesOf(ctx, [event.nodeId, to.id])
   const place = (id: string, path: string) => ({ id, path, county: event.county, name: names.get(id) ?? '' })
-  const move = { on: text(event, 'effectiveOn') || event.at.slice(0, 10), paper: memberIds === null ? '党组织合并' : '党组织拆分' }
-  await transfer(ctx, place(event.nodeId, event.path), place(to.id, to.path), memberIds, move)
+  const move = { on: eventString(event, 'effectiveOn') || event.at.slice(0, 10), paper: memberIds === null ? '党组织合并' : '党组织拆分' }
+  await transferMembersToBranch(ctx, place(event.nodeId, event.path), place(to.id, to.path), memberIds, move)
 }
 
 /** Ends the posts at a dissolved or merged organisation and notifies their holders. MEMBER posts have already moved to the new branch. */
 async function endOffices(ctx: Context, event: Event): Promise<void> {
   const { nodeId } = event
   // Guest posts move to the organisation that the host merged into.
-  if (event.type.endsWith('.merged')) await movePostsAt(ctx, 'GUEST', nodeId, text(event, 'into'))
-  const held = await endPostsAt(ctx, nodeId)
+  if (event.type.endsWith('.merged')) await movePostsAt(ctx, 'GUEST', nodeId, eventString(event, 'into'))
+  const holders = await endPostsAt(ctx, nodeId)
   const name = (await findNode(ctx, nodeId))?.name ?? ''
-  const into = event.type.endsWith('.merged') ? await findNode(ctx, text(event, 'into')) : undefined
-  await notifyAll(ctx, held, {
+  const into = event.type.endsWith('.merged') ? await findNode(ctx, eventString(event, 'into')) : undefined
+  await notifyAll(ctx, holders, {
     kind: 'members.officeEnded',
     title: { zh: `${name}已经撤销`, en: `${name} has been dissolved` },
     body: {
@@ -34,17 +34,23 @@ async function endOffices(ctx: Context, event: Event): Promise<void> {
   })
 }
 
-const followed = ['moved', 'merged', 'split', 'dissolved'] as const
+const handledEvents = ['moved', 'merged', 'split', 'dissolved'] as const
 
-export const followBranches: Projection = {
+export const branchChangesProjection: Projection = {
   name: 'members.followBranches',
-  listens: followed.map((what) => `organisations.organisation.${what}`),
+  listens: handledEvents.map((what) => `organisations.organisation.${what}`),
   async apply(ctx, events) {
     for (const event of events) {
-      if (event.type.endsWith('.moved')) await followMove(ctx, event, ['members.member', 'members.tally'])
-      else if (event.type.endsWith('.merged')) await follow(ctx, event, { id: text(event, 'into'), path: text(event, 'intoPath') }, null)
+      if (event.type.endsWith('.moved')) await updatePathsAfterMove(ctx, event, ['members.member', 'members.tally'])
+      else if (event.type.endsWith('.merged'))
+        await transferMembers(ctx, event, { id: eventString(event, 'into'), path: eventString(event, 'intoPath') }, null)
       else if (event.type.endsWith('.split'))
-        await follow(ctx, event, { id: text(event, 'newId'), path: text(event, 'newPath') }, event.data.memberIds as string[])
+        await transferMembers(
+          ctx,
+          event,
+          { id: eventString(event, 'newId'), path: eventString(event, 'newPath') },
+          event.data.memberIds as string[],
+        )
       if (event.type.endsWith('.merged') || event.type.endsWith('.dissolved')) await endOffices(ctx, event)
     }
   },
@@ -53,7 +59,7 @@ export const followBranches: Projection = {
 }
 
 // Blocks changes to a group that still has members. They belong to the branch, so the group's own member count is always 0.
-export async function whoIsInGroup(ctx: Context, { id, county }: { id: string; county: string }): Promise<OpenWork> {
+export async function findGroupMemberBlockers(ctx: Context, { id, county }: { id: string; county: string }): Promise<OpenWork> {
   const { inGroup } = await ctx.get(sql<{ inGroup: number }>`
     select count(*)::int as "inGroup" from members.member where county = ${county} and group_id = ${id} and membership in ('NORMAL', 'NONE')`)
   const blocker = {

@@ -2,26 +2,26 @@
 import type { z } from 'zod'
 import type { Member } from '#contract/directory/members'
 import { type Context, DomainError, type Node, Scope, type Services, sql } from '#platform'
-import { checkedIdentity } from './personal.ts'
-import { allColumns, present, presentRow, rowColumns, type Stored, type StoredRow } from './rows.ts'
+import { parseIdentityNumber } from './personalNumbers.ts'
+import { allColumns, serializeMember, serializeMemberRow, rowColumns, type MemberDbRow, type MemberListDbRow } from './rows.ts'
 
 /**
  * Loads a member of this node or its descendants.
  * @throws DomainError NOT_FOUND
  */
-export async function get(ctx: Context, node: Node, memberId: string): Promise<z.output<typeof Member>> {
-  const row = await ctx.get(sql<Stored>`
+export async function getMemberDetail(ctx: Context, node: Node, memberId: string): Promise<z.output<typeof Member>> {
+  const row = await ctx.get(sql<MemberDbRow>`
     select ${allColumns} from members.member m where m.id = ${memberId} and ${new Scope(node.path).covers(sql`m.path`)}`)
   ctx.audit({ operation: 'members.getMember', county: row.county, subjectId: row.id, rows: 1 })
-  return present(ctx, row)
+  return serializeMember(ctx, row)
 }
 
 /** Loads the caller's own record, or null. Row-level security always lets a member read their own row. */
-export async function getOwn(ctx: Context): Promise<z.output<typeof Member> | null> {
+export async function findOwnMemberDetail(ctx: Context): Promise<z.output<typeof Member> | null> {
   const id = ctx.account.subjectId
   if (id === null) return null
-  const row = await ctx.find(sql<Stored>`select ${allColumns} from members.member m where m.id = ${id}`)
-  return row === undefined ? null : present(ctx, row)
+  const row = await ctx.find(sql<MemberDbRow>`select ${allColumns} from members.member m where m.id = ${id}`)
+  return row === undefined ? null : serializeMember(ctx, row)
 }
 
 /** Lists the counties that store, or used to store, the caller's record. */
@@ -39,7 +39,7 @@ export async function namesOf(ctx: Context, ids: readonly string[], scope = ctx.
 }
 
 /** Exact search by identity number or phone inside the caller's scope. */
-export async function findExactly(
+export async function findMembersByNumber(
   ctx: Context,
   services: Services,
   by: { identityNumber?: string | undefined; phone?: string | undefined },
@@ -50,12 +50,12 @@ export async function findExactly(
   const condition =
     by.identityNumber === undefined
       ? sql`m.phone_hash = any(${services.secrets.lookups('phone', by.phone ?? '')}::bytea[])`
-      : sql`m.identity_hash = any(${services.secrets.lookups('identity', checkedIdentity(by.identityNumber))}::bytea[])`
+      : sql`m.identity_hash = any(${services.secrets.lookups('identity', parseIdentityNumber(by.identityNumber))}::bytea[])`
   const rows = await ctx.query(
-    sql<StoredRow>`select ${rowColumns} from members.member m where ${condition} and ${ctx.scope.covers(sql`m.path`)} limit 5`,
+    sql<MemberListDbRow>`select ${rowColumns} from members.member m where ${condition} and ${ctx.scope.covers(sql`m.path`)} limit 5`,
   )
   for (const row of rows) ctx.audit({ operation: 'members.findMember', county: row.county, subjectId: row.id, rows: 1 })
-  return { items: rows.map((row) => presentRow(ctx, row)) }
+  return { items: rows.map((row) => serializeMemberRow(ctx, row)) }
 }
 
 /**
@@ -63,10 +63,10 @@ export async function findExactly(
  * @param operation the operation name for the audit row
  * @throws DomainError NOT_FOUND
  */
-export async function sealedOf(ctx: Context, node: Node, memberId: string, operation: string) {
-  const { county, ...sealed } = await ctx.get(sql<{ county: string; identity: Buffer; phone: Buffer | null }>`
+export async function getEncryptedNumbers(ctx: Context, node: Node, memberId: string, operation: string) {
+  const { county, ...encrypted } = await ctx.get(sql<{ county: string; identity: Buffer; phone: Buffer | null }>`
     select county, coalesce(former_sealed, identity_sealed) as identity, phone_sealed as phone from members.member m
     where m.id = ${memberId} and ${new Scope(node.path).covers(sql`m.path`)}`)
   ctx.audit({ operation, county, subjectId: memberId, rows: 1 })
-  return sealed
+  return encrypted
 }

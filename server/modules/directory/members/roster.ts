@@ -1,5 +1,5 @@
 /** The roster of a branch on a day: who is expected, and who counts in a vote. */
-import { type Context, type Counted, type Node, type RawBuilder, sql } from '#platform'
+import { type Context, type MeasureSource, type Node, type RawBuilder, sql } from '#platform'
 import { dayOf } from '#rules'
 import { countsInVote } from './rights.ts'
 
@@ -32,16 +32,16 @@ export async function rosterOf(
   const rows = await ctx.query(sql<RosterRow>`
     select id as "memberId", name, group_id, stage, rights_suspended_until
     from members.roster(${county}, ${path}, ${groupId}, ${day}) order by pinyin, id`)
-  return rows.map((row) => onRoster(day, row))
+  return rows.map((row) => toRosterMember(day, row))
 }
 
 /** Converts a row to a roster entry, with the voting right on that day. */
-export const onRoster = (day: string, { memberId, name, groupId, ...axes }: RosterRow): RosterMember => ({
+export const toRosterMember = (day: string, { memberId, name, groupId, ...status }: RosterRow): RosterMember => ({
   memberId,
   name,
   groupId,
-  probationary: axes.stage === 'PROBATIONARY',
-  hasVote: countsInVote({ ...axes, membership: 'NORMAL' }, day),
+  probationary: status.stage === 'PROBATIONARY',
+  hasVote: countsInVote({ ...status, membership: 'NORMAL' }, day),
 })
 
 /**
@@ -54,12 +54,12 @@ export async function memberCounts(ctx: Context, among: RawBuilder<unknown>): Pr
     where (county, organisation_id) in (${among})`)
 }
 
-/** SQL: counts per branch as a relation: `county`, `organisation_id`, `members`, `full_members`, `floating`. @param among a relation (county, organisation id) */
+/** SQL: counts per branch as a relation: `county`, `organisation_id`, `members`, `full_members`, `floatingMembers`. @param among a relation (county, organisation id) */
 export const talliesOf = (among?: RawBuilder<unknown>): RawBuilder<unknown> => sql`
   select t.county, t.organisation_id, t.all_members as members, t.full_members, t.floating from members.tally t
   where ${among === undefined ? sql`true` : sql`(t.county, t.organisation_id) in (${among})`}`
 
-export const measures: readonly Counted[] = [
+export const measures: readonly MeasureSource[] = [
   {
     span: 'now',
     rows: (among) => sql`

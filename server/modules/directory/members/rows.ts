@@ -1,19 +1,20 @@
 /** Column lists and serializers for member responses. */
 import type { z } from 'zod'
 import type { Member, MemberRow } from '#contract/directory/members'
-import { nameOf, rolesOf } from '#modules/directory/organisations'
+import { nameOf, selectSeatTitles } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
 import { dayOf } from '#rules'
-import { lastElsewhere } from './affiliation.ts'
+import { lastDayInOtherBranch } from './affiliation.ts'
 import { listMonthOnly, type MonthOnly } from './monthOnly.ts'
 import { countsInVote } from './rights.ts'
 
-export type Stored = Omit<z.output<typeof Member>, 'counts' | 'monthOnlyDates'> & { monthOnly: MonthOnly }
-export type StoredRow = Omit<z.output<typeof MemberRow>, 'counts' | 'monthOnlyDates'> & Pick<Stored, 'rightsSuspendedUntil' | 'monthOnly'>
+export type MemberDbRow = Omit<z.output<typeof Member>, 'counts' | 'monthOnlyDates'> & { monthOnly: MonthOnly }
+export type MemberListDbRow = Omit<z.output<typeof MemberRow>, 'counts' | 'monthOnlyDates'> &
+  Pick<MemberDbRow, 'rightsSuspendedUntil' | 'monthOnly'>
 
 export const rowColumns = sql`m.id, m.county, m.organisation_id, m.group_id, m.name, m.gender, m.stage, m.membership,
   m.contact, m.mobility, m.joined_on, m.month_only, m.phone_masked, m.rights_suspended_until,
-  ${nameOf(sql`m.organisation_id`)} as "organisationName", ${rolesOf(sql`m.organisation_id`, sql`m.id`)} as seats`
+  ${nameOf(sql`m.organisation_id`)} as "organisationName", ${selectSeatTitles(sql`m.organisation_id`, sql`m.id`)} as seats`
 
 /** `signIn` detects a number shared with another member only if row-level security lets the reader see that member. */
 export const allColumns = sql`${rowColumns}, m.ethnicity, m.born_on, m.education, m.full_member_on, m.work, m.landline,
@@ -26,22 +27,22 @@ export const allColumns = sql`${rowColumns}, m.ethnicity, m.born_on, m.education
       or exists (select from platform.post p where p.account_id = a.id and p.node_id = m.organisation_id))) then 'NUMBER_SHARED'
     else 'READY' end as "signIn",
   (select min(a.valid_from) from members.affiliation a where a.county = m.county and a.member_id = m.id and a.organisation_id = m.organisation_id
-    and a.valid_from >= ${lastElsewhere(sql`m.county`, sql`m.id`, sql`m.organisation_id`)}
+    and a.valid_from >= ${lastDayInOtherBranch(sql`m.county`, sql`m.id`, sql`m.organisation_id`)}
     and exists (select from members.affiliation o where o.county = m.county and o.member_id = m.id and o.valid_to is null)) as "branchSince"`
 
-function withPrecision<Row extends StoredRow>({ monthOnly, ...row }: Row) {
+function withPrecision<Row extends MemberListDbRow>({ monthOnly, ...row }: Row) {
   const monthOnlyDates = listMonthOnly(row, monthOnly)
   return { ...row, ...(monthOnlyDates.length > 0 && { monthOnlyDates }) }
 }
 
 /** Adds whether the member counts in a vote today. */
-export const present = (ctx: Context, row: Stored): z.output<typeof Member> => ({
+export const serializeMember = (ctx: Context, row: MemberDbRow): z.output<typeof Member> => ({
   ...withPrecision(row),
   counts: countsInVote(row, dayOf(ctx.now)),
 })
 
 /** Serializes a member for a list. */
-export function presentRow(ctx: Context, row: StoredRow): z.output<typeof MemberRow> {
-  const { rightsSuspendedUntil, ...shown } = withPrecision(row)
-  return { ...shown, counts: countsInVote({ ...shown, rightsSuspendedUntil }, dayOf(ctx.now)) }
+export function serializeMemberRow(ctx: Context, row: MemberListDbRow): z.output<typeof MemberRow> {
+  const { rightsSuspendedUntil, ...fields } = withPrecision(row)
+  return { ...fields, counts: countsInVote({ ...fields, rightsSuspendedUntil }, dayOf(ctx.now)) }
 }

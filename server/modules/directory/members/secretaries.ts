@@ -2,12 +2,12 @@
  * Notifies the responsible administrators when a branch has no secretary, and retracts the notification once it has one. Source:
  * ORG-NO-COMMITTEE.
  */
-import { findNode, findTerm, touchedBy, listAlternateApprovers } from '#modules/directory/organisations'
+import { findNode, findTerm, affectedOrganisationIds, listAlternateApprovers } from '#modules/directory/organisations'
 import { type Context, type Projection, sql, retractNotifications, notifyAll } from '#platform'
 import { dayOf, lacksSecretary } from '#rules'
 import { memberCounts } from './roster.ts'
 
-export const seekSecretaries: Projection = {
+export const missingSecretaryProjection: Projection = {
   name: 'members.seekSecretaries',
   listens: [
     'organisations.organisation.termSet',
@@ -17,13 +17,13 @@ export const seekSecretaries: Projection = {
     'members.member.transferred',
   ],
   async apply(ctx, events) {
-    for (const id of touchedBy(events)) await seek(ctx, id)
+    for (const id of affectedOrganisationIds(events)) await checkSecretary(ctx, id)
   },
   // Notifications already sent stay valid, so there is nothing to clear.
   async reset() {},
 }
 
-async function seek(ctx: Context, id: string): Promise<void> {
+async function checkSecretary(ctx: Context, id: string): Promise<void> {
   const branch = await findNode(ctx, id)
   if (branch === undefined) return
   const once = `members.toSeat:${id}`

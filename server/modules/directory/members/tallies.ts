@@ -2,10 +2,10 @@
 import { type Context, put, sql } from '#platform'
 
 /** SQL condition: this row of members.member counts in the denominator of a vote today. Must match `rightsOf`. */
-export const isCounted = sql`stage = 'FULL' and membership = 'NORMAL' and (rights_suspended_until is null or rights_suspended_until < platform.today())`
+export const isVoterSql = sql`stage = 'FULL' and membership = 'NORMAL' and (rights_suspended_until is null or rights_suspended_until < platform.today())`
 
 /** SQL: the aggregates for all, full and floating members, over rows of members.member. */
-export const tallied = sql`
+export const tallyAggregates = sql`
   count(*) filter (where stage in ('FULL', 'PROBATIONARY') and membership = 'NORMAL'),
   count(*) filter (where stage = 'FULL' and membership = 'NORMAL'),
   count(*) filter (where mobility = 'FLOW_OUT' and membership = 'NORMAL')`
@@ -14,18 +14,18 @@ export const tallied = sql`
  * Recounts one branch. This is cheap: a branch has tens of members, rarely hundreds. A separate statement locks the tally row first, so a
  * transaction that waited for the lock then counts the other's changes too.
  */
-export async function recount(ctx: Context, county: string, organisationId: string, path: string): Promise<void> {
-  const one = sql`county = ${county} and organisation_id = ${organisationId}`
+export async function recountBranch(ctx: Context, county: string, organisationId: string, path: string): Promise<void> {
+  const matchesBranch = sql`county = ${county} and organisation_id = ${organisationId}`
   await Promise.all([
     ctx.query(sql`
       insert into members.tally (county, organisation_id, path) values (${county}, ${organisationId}, ${path})
       on conflict (county, organisation_id) do update set path = excluded.path`),
     ctx.query(sql`
-      update members.tally set (all_members, full_members, floating) = (select ${tallied} from members.member where ${one}) where ${one}`),
+      update members.tally set (all_members, full_members, floating) = (select ${tallyAggregates} from members.member where ${matchesBranch}) where ${matchesBranch}`),
   ])
 }
 
-/** `recount` for the branches of many members, in two statements. */
+/** `recountBranch` for the branches of many members, in two statements. */
 export async function recountBranches(
   ctx: Context,
   members: readonly { county: string; organisationId: string; path: string }[],
@@ -37,6 +37,6 @@ export async function recountBranches(
   await ctx.query(put('members.tally', ['county', 'organisationId'], branches))
   await ctx.query(sql`
     update members.tally t set (all_members, full_members, floating) = (
-      select ${tallied} from members.member m where m.county = t.county and m.organisation_id = t.organisation_id)
+      select ${tallyAggregates} from members.member m where m.county = t.county and m.organisation_id = t.organisation_id)
     where t.county = any(${[...new Set(branches.map(({ county }) => county))]}::text[]) and t.organisation_id = any(${ids}::uuid[])`)
 }

@@ -11,7 +11,7 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 import { rosterOf } from '#modules/directory/members'
 import { sql } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
-import { foundGroup } from '../../../test/group.ts'
+import { createTestGroup } from '../../../test/group.ts'
 import { memberBody } from '../../../test/membership.ts'
 
 let testApp: TestApp
@@ -29,15 +29,15 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 const id = (name: string) => testApp.node(name).id
-const going = (memberId: string, branch: string, since = today) => ({
+const transferRequest = (memberId: string, branch: string, since = today) => ({
   params: { organisationId: id('甲镇党委'), memberId },
   body: { branchId: id(branch), since },
 })
-const told = async (person: Person) => (await person.call(listNotifications)).items.map(({ title }) => title.zh)
-const counted = async (branch: string) => (await town.call(listMembers, { params: { organisationId: id(branch) } })).total
+const notificationTitles = async (person: Person) => (await person.call(listNotifications)).items.map(({ title }) => title.zh)
+const memberCount = async (branch: string) => (await town.call(listMembers, { params: { organisationId: id(branch) } })).total
 
 /** Registers who leads a branch. */
-const seat = (branch: string, memberId: string) =>
+const setSecretary = (branch: string, memberId: string) =>
   town.call(putChange, {
     params: { organisationId: id(branch), changeId: randomUUID() },
     body: {
@@ -61,11 +61,11 @@ describe('transfer to another branch', () => {
   test('by the common superior updates the record, counts, rosters and posts, and notifies both branches', async () => {
     const [memberId = ''] = people
     const member = await testApp.signIn('MEMBER', old, { memberId, name: '白世志' })
-    const [left, came] = [await testApp.signIn('BRANCH_SECRETARY', old), await testApp.signIn('BRANCH_SECRETARY', next)]
+    const [oldSecretary, newSecretary] = [await testApp.signIn('BRANCH_SECRETARY', old), await testApp.signIn('BRANCH_SECRETARY', next)]
     const gatherings = { [old]: randomUUID(), [next]: randomUUID() }
     for (const [branch, secretary] of [
-      [old, left],
-      [next, came],
+      [old, oldSecretary],
+      [next, newSecretary],
     ] as const) {
       const params = { organisationId: id(branch), gatheringId: gatherings[branch] ?? '' }
       const plannedStart = new Date(Date.now() + 3 * 86_400_000).toISOString()
@@ -77,19 +77,19 @@ describe('transfer to another branch', () => {
       const params = { organisationId: id(branch), gatheringId: gatherings[branch] ?? '' }
       return (await town.call(getGathering, { params })).roster.some((row) => row.memberId === memberId)
     }
-    const before = [await counted(old), await counted(next)] as const
+    const before = [await memberCount(old), await memberCount(next)] as const
     await testApp.catchUp()
     expect([await expected(old), await expected(next)]).toEqual([true, false])
 
-    expect(await town.call(transferMember, going(memberId, next))).toMatchObject({ organisationId: id(next), branchSince: today })
-    expect(await town.call(transferMember, going(memberId, next))).toMatchObject({ organisationId: id(next), version: 2 })
+    expect(await town.call(transferMember, transferRequest(memberId, next))).toMatchObject({ organisationId: id(next), branchSince: today })
+    expect(await town.call(transferMember, transferRequest(memberId, next))).toMatchObject({ organisationId: id(next), version: 2 })
     await testApp.catchUp()
 
-    expect([await counted(old), await counted(next)]).toEqual([before[0] - 1, before[1] + 1])
+    expect([await memberCount(old), await memberCount(next)]).toEqual([before[0] - 1, before[1] + 1])
     expect([await expected(old), await expected(next)]).toEqual([false, true])
-    expect(await told(member)).toContain(`您的组织关系转到了${next}`)
-    expect(await told(left)).toContain(`1名党员转出${old}`)
-    expect(await told(came)).toContain(`1名党员转入${next}`)
+    expect(await notificationTitles(member)).toContain(`您的组织关系转到了${next}`)
+    expect(await notificationTitles(oldSecretary)).toContain(`1名党员转出${old}`)
+    expect(await notificationTitles(newSecretary)).toContain(`1名党员转入${next}`)
     // The post in the new branch starts on the day of the transfer.
     const { items } = await town.call(listPosts, { params: { organisationId: id(next) } })
     expect(items.find(({ personName }) => personName === '白世志')).toMatchObject({ role: 'MEMBER', from: today })
@@ -101,7 +101,7 @@ describe('transfer to another branch', () => {
   // Moving an ended post would make it start after its end, which would block transfers and mergers for once-suspended members.
   test('leaves ended posts unchanged and ends the group leader post', async () => {
     const [, , , memberId = ''] = people
-    const group = await foundGroup(testApp, testApp.node(old), '甲村第一党小组')
+    const group = await createTestGroup(testApp, testApp.node(old), '甲村第一党小组')
     const member = await testApp.signIn('MEMBER', old, { memberId, name: '黄开才' })
     const posts = () =>
       testApp.inside((ctx) =>
@@ -123,7 +123,7 @@ describe('transfer to another branch', () => {
       )
     await add('MEMBER', id(old), '2020-01-01', '2020-12-31')
     await add('GROUP_LEADER', group.id, '2021-01-01', null)
-    await town.call(transferMember, going(memberId, next))
+    await town.call(transferMember, transferRequest(memberId, next))
     expect(await posts()).toEqual([
       { role: 'GROUP_LEADER', nodeId: group.id, ended: true },
       { role: 'MEMBER', nodeId: id(old), ended: true },
@@ -134,11 +134,11 @@ describe('transfer to another branch', () => {
   test('is rejected from a branch user, outside the scope, into a committee, before the arrival or in the future', async () => {
     const [, memberId = ''] = people
     const secretary = await testApp.signIn('BRANCH_SECRETARY', old)
-    expect(await secretary.refusal(transferMember, going(memberId, next))).toMatchObject({ status: 403 })
-    expect(await town.refusal(transferMember, going(memberId, '丙村党支部'))).toMatchObject({ status: 404 })
-    expect(await town.refusal(transferMember, going(memberId, '甲镇党委'))).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
+    expect(await secretary.refusal(transferMember, transferRequest(memberId, next))).toMatchObject({ status: 403 })
+    expect(await town.refusal(transferMember, transferRequest(memberId, '丙村党支部'))).toMatchObject({ status: 404 })
+    expect(await town.refusal(transferMember, transferRequest(memberId, '甲镇党委'))).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
     for (const since of [addDays(today, 1), addDays(today, -1)])
-      expect(await town.refusal(transferMember, going(memberId, next, since))).toMatchObject({ fields: [{ path: 'body.since' }] })
+      expect(await town.refusal(transferMember, transferRequest(memberId, next, since))).toMatchObject({ fields: [{ path: 'body.since' }] })
     expect(await town.call(getMember, { params: { organisationId: id(old), memberId } })).toMatchObject({ version: 1 })
   })
 
@@ -162,33 +162,38 @@ describe('transfer to another county', () => {
     const body = memberBody({ name: '罗远行', branchSince: addDays(today, -400), phone: '10000007001', address: '甲村一组' })
     await town.call(putMember, { params: { organisationId: id(old), memberId }, body })
     const member = await testApp.signIn('MEMBER', old, { memberId, name: '罗远行' })
-    const [province, left] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('BRANCH_SECRETARY', old)]
-    const came = await testApp.signIn('BRANCH_SECRETARY', far)
+    const [province, oldSecretary] = [await testApp.signIn('ORG_DEPARTMENT', '省委'), await testApp.signIn('BRANCH_SECRETARY', old)]
+    const newSecretary = await testApp.signIn('BRANCH_SECRETARY', far)
     const to = (branch: string, since: string) =>
       province.call(transferMember, { params: { organisationId: id('省委'), memberId }, body: { branchId: id(branch), since } })
     const listed = async (who: Person, branch: string, asOf?: string) =>
       (await who.call(listMembers, { params: { organisationId: id(branch) }, query: { asOf, q: '罗远' } })).items.map((row) => row.name)
-    await left.call(getMember, { params: { organisationId: id(old), memberId } })
-    const before = await counted(old)
+    await oldSecretary.call(getMember, { params: { organisationId: id(old), memberId } })
+    const before = await memberCount(old)
 
     expect(await to(far, addDays(today, -10))).toMatchObject({ id: memberId, county: '530602', address: '甲村一组' })
-    expect(await counted(old)).toBe(before - 1)
+    expect(await memberCount(old)).toBe(before - 1)
     expect(await member.call(getMyMember)).toMatchObject({ organisationId: id(far), branchSince: addDays(today, -10) })
     expect((await member.call(me)).posts).toMatchObject([{ role: 'MEMBER', organisationId: id(far) }])
-    expect(await left.refusal(getMember, { params: { organisationId: id(old), memberId } })).toMatchObject({ status: 404 })
+    expect(await oldSecretary.refusal(getMember, { params: { organisationId: id(old), memberId } })).toMatchObject({ status: 404 })
     const [earlier, later] = [addDays(today, -11), addDays(today, -10)]
-    expect([await listed(left, old), await listed(left, old, later), await listed(left, old, earlier)]).toEqual([[], [], ['罗远行']])
-    expect([await listed(came, far), await listed(came, far, earlier)]).toEqual([['罗远行'], []])
+    expect([await listed(oldSecretary, old), await listed(oldSecretary, old, later), await listed(oldSecretary, old, earlier)]).toEqual([
+      [],
+      [],
+      ['罗远行'],
+    ])
+    expect([await listed(newSecretary, far), await listed(newSecretary, far, earlier)]).toEqual([['罗远行'], []])
     for (const asOf of [undefined, earlier, later]) expect(await listed(province, '省委', asOf)).toEqual(['罗远行'])
     const roster = await testApp.inside((ctx) => rosterOf(ctx, testApp.node(old), { day: earlier }))
     expect(roster).toContainEqual(expect.objectContaining({ name: '罗远行', hasVote: true }))
     // The old branch cannot register the identity number or the ID again.
-    const again = (as: string, more = body) => left.refusal(putMember, { params: { organisationId: id(old), memberId: as }, body: more })
+    const again = (as: string, more = body) =>
+      oldSecretary.refusal(putMember, { params: { organisationId: id(old), memberId: as }, body: more })
     expect(await again(randomUUID())).toMatchObject({ code: 'IDENTITY_NUMBER_TAKEN' })
     expect(await again(memberId, memberBody())).toMatchObject({ code: 'ID_TAKEN' })
 
     expect(await to(next, addDays(today, -5))).toMatchObject({ county: '532530', organisationId: id(next), address: '甲村一组' })
-    expect(await listed(came, far, later)).toEqual(['罗远行'])
+    expect(await listed(newSecretary, far, later)).toEqual(['罗远行'])
     const ledger = await testApp.inside((ctx) =>
       ctx.query(sql<{ line: string }>`
         select concat_ws(' ', county, kind, gain, platform.today() - on_day) as line from members.change where member_id = ${memberId} order by place`),
@@ -206,18 +211,18 @@ describe('transfer to another county', () => {
 describe('transfer of a secretary', () => {
   test('vacates the seat from today and notifies the superior until a new secretary is entered', async () => {
     const [, , memberId = ''] = people
-    await seat(old, memberId)
+    await setSecretary(old, memberId)
     const branch = async (asOf?: string) => town.call(getOrganisation, { params: { organisationId: id(old) }, query: { asOf } })
     expect((await branch()).findings.map(({ ruleId }) => ruleId)).not.toContain('ORG-NO-COMMITTEE')
-    await town.call(transferMember, going(memberId, next))
+    await town.call(transferMember, transferRequest(memberId, next))
     await testApp.catchUp()
-    expect(await told(town)).toContain(`${old}没有书记`)
+    expect(await notificationTitles(town)).toContain(`${old}没有书记`)
     const now = await branch()
     expect(now.term?.seats).toEqual([])
     expect(now.findings.map(({ sentence }) => sentence.zh).join()).toContain('现在没有书记')
     expect((await branch(addDays(today, -1))).term?.seats).toMatchObject([{ role: '书记', memberId }])
-    await seat(old, people[1] ?? '')
+    await setSecretary(old, people[1] ?? '')
     await testApp.catchUp()
-    expect(await told(town)).not.toContain(`${old}没有书记`)
+    expect(await notificationTitles(town)).not.toContain(`${old}没有书记`)
   })
 })

@@ -12,7 +12,7 @@ import {
   defineSingleHook,
   DomainError,
   endPosts,
-  holdersOf,
+  listPostHolders,
   movePosts,
   type Node,
   notify,
@@ -22,13 +22,13 @@ import {
   validationError,
 } from '#platform'
 import { dayOf } from '#rules'
-import { noteChange } from './ledger.ts'
-import { findPerson, refuseOffices } from './standing.ts'
-import { recount } from './tallies.ts'
-import { holdsMembers, holdsNone } from './write.ts'
+import { recordMemberChange } from './ledger.ts'
+import { loadMemberAccounts, assertNoProtectedPost } from './membership.ts'
+import { recountBranch } from './tallies.ts'
+import { holdsMembers, noDirectMembersError } from './write.ts'
 
 type Branch = Pick<Node, 'id' | 'path' | 'county' | 'name'>
-interface Leaving {
+interface DepartingMember {
   id: string
   name: string
   accountId: string | null
@@ -40,9 +40,9 @@ interface Leaving {
 }
 
 /** Elected branch offices, which end when the holder leaves. */
-const ofBranch: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'GROUP_LEADER']
+const branchOfficeRoles: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'GROUP_LEADER']
 
-interface Move {
+interface TransferOptions {
   /** The first day in the new branch, Asia/Shanghai. For a member who joined the old branch after that day, their arrival day is used. */
   on: string
   /** Title or number of the supporting document. */
@@ -55,7 +55,7 @@ interface Move {
  * Runs `work` with the row-level security scope of a branch that may be outside the caller's scope. A transfer involves two branches, and
  * the caller belongs to only one side. The caller must already be authorised, for example by a case step.
  */
-export function atBranch<T>(ctx: Context, branch: Branch, work: (there: Context) => Promise<T>): Promise<T> {
+export function withBranchScope<T>(ctx: Context, branch: Branch, work: (branchCtx: Context) => Promise<T>): Promise<T> {
   const { post } = ctx.caller
   if (post === null || ctx.scope.contains(branch.path)) return work(ctx)
   return ctx.as({ ...ctx.caller, post: { ...post, node: { ...post.node, ...branch } } }, work)
@@ -69,43 +69,58 @@ export const transferGuardHook =
  * Checks that no pending decision blocks one member's transfer. Mergers and splits skip this check.
  * @throws DomainError WRONG_STATE
  */
-export const mustBeFreeToGo = (ctx: Context, from: Branch, memberId: string): Promise<void> =>
-  atBranch(ctx, from, async (there) => there.hooks.find(transferGuardHook)?.(there, from.county, memberId))
+export const assertNoPendingDecision = (ctx: Context, from: Branch, memberId: string): Promise<void> =>
+  withBranchScope(ctx, from, async (branchCtx) => branchCtx.hooks.find(transferGuardHook)?.(branchCtx, from.county, memberId))
 
 /**
  * Ends the members' affiliations, offices and seats in a branch, and moves their records.
  * @param to null for a destination outside the province
  */
-async function leave(ctx: Context, from: Branch, to: Branch | null, memberIds: readonly string[] | null, move: Move): Promise<Leaving[]> {
+async function leaveBranch(
+  ctx: Context,
+  from: Branch,
+  to: Branch | null,
+  memberIds: readonly string[] | null,
+  move: TransferOptions,
+): Promise<DepartingMember[]> {
   const { county } = from
   const { on: day, paper = '', settles = false } = move
   const chosen = memberIds === null ? sql`` : sql`and m.id = any(${memberIds}::uuid[])`
-  const held = await ctx.query(sql<{ id: string }>`
+  const locked = await ctx.query(sql<{ id: string }>`
     select id from members.member m where m.county = ${county} and m.organisation_id = ${from.id} ${chosen} order by id for update`)
-  const ids = held.map(({ id }) => id)
+  const ids = locked.map(({ id }) => id)
   if (ids.length === 0) return []
-  const its = sql`county = m.county and member_id = m.id`
-  const people = await ctx.query(sql<Leaving>`
+  const matchesMember = sql`county = m.county and member_id = m.id`
+  const people = await ctx.query(sql<DepartingMember>`
     select m.id, m.name, (m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL')::int as gain,
       (select a.id from platform.account a where a.subject_id = m.id and a.closed_at is null limit 1) as "accountId",
-      exists (select from members.affiliation where ${its} and valid_to is null) as "isInFile",
-      greatest(${day}::date, (select max(valid_from) from members.affiliation where ${its}),
-        (select max(on_day) from members.change where ${its} and gain <> 0)) as "on"
+      exists (select from members.affiliation where ${matchesMember} and valid_to is null) as "isInFile",
+      greatest(${day}::date, (select max(valid_from) from members.affiliation where ${matchesMember}),
+        (select max(on_day) from members.change where ${matchesMember} and gain <> 0)) as "on"
     from members.member m where m.county = ${county} and m.id = any(${ids}::uuid[]) order by m.pinyin, m.id`)
   await ctx.query(sql`
     update members.affiliation a set valid_to = p.day from ${daysOf(people)} where a.county = ${county} and a.member_id = p.id and a.valid_to is null`)
   for (const { id: memberId, on, gain } of people.filter(({ isInFile }) => isInFile))
-    await noteChange(ctx, { county, memberId, organisationId: from.id, on, kind: 'MOVED_OUT', gain: -gain, otherId: to?.id ?? null, paper })
+    await recordMemberChange(ctx, {
+      county,
+      memberId,
+      organisationId: from.id,
+      on,
+      kind: 'MOVED_OUT',
+      gain: -gain,
+      otherId: to?.id ?? null,
+      paper,
+    })
   await ctx.query(
     sql`select members.rehome(${county}, ${ids}::uuid[], ${to?.county ?? null}, ${to?.id ?? null}, ${to?.path ?? null}, ${day})`,
   )
   if (memberIds !== null) {
     // A group leader's post is at the group, not at the branch.
     const groups = await ctx.query(sql<{ id: string }>`select o.id from (${directlyBelow([from.id])}) o where o.kind = 'GROUP'`)
-    for (const nodeId of [from.id, ...groups.map(({ id }) => id)]) await endPosts(ctx, ids, { roles: ofBranch, nodeId })
+    for (const nodeId of [from.id, ...groups.map(({ id }) => id)]) await endPosts(ctx, ids, { roles: branchOfficeRoles, nodeId })
   }
   await endSeats(ctx, ids, from.path, to?.path ?? null, day)
-  await recount(ctx, county, from.id, from.path)
+  await recountBranch(ctx, county, from.id, from.path)
   const at = to ?? from
   for (const { id: subjectId, on } of people) {
     const data = { from: from.id, fromCounty: county, on, outside: to === null, settles: settles || to?.county !== county }
@@ -115,7 +130,7 @@ async function leave(ctx: Context, from: Branch, to: Branch | null, memberIds: r
 }
 
 /** SQL: a relation `p` of these people and their days. */
-const daysOf = (people: readonly Leaving[]) =>
+const daysOf = (people: readonly DepartingMember[]) =>
   sql`unnest(${people.map(({ id }) => id)}::uuid[], ${people.map(({ on }) => on)}::date[]) as p(id, day)`
 
 /**
@@ -123,19 +138,34 @@ const daysOf = (people: readonly Leaving[]) =>
  * @param memberIds null for all members, when the branch has ended
  * @returns the number of members moved from `from`
  */
-export async function transfer(ctx: Context, from: Branch, to: Branch, memberIds: readonly string[] | null, move: Move): Promise<number> {
-  const people = await atBranch(ctx, from, (there) => leave(there, from, to, memberIds, move))
+export async function transferMembersToBranch(
+  ctx: Context,
+  from: Branch,
+  to: Branch,
+  memberIds: readonly string[] | null,
+  move: TransferOptions,
+): Promise<number> {
+  const people = await withBranchScope(ctx, from, (branchCtx) => leaveBranch(branchCtx, from, to, memberIds, move))
   const { county, id: organisationId } = to
-  const kept = people.filter(({ isInFile }) => isInFile)
+  const active = people.filter(({ isInFile }) => isInFile)
   await ctx.query(sql`
-    insert into members.affiliation (county, member_id, organisation_id, valid_from, said) select ${county}, id, ${to.id}, day, true from ${daysOf(kept)}`)
-  for (const { id: memberId, on, gain } of kept)
-    await noteChange(ctx, { county, memberId, organisationId, on, kind: 'MOVED_IN', gain, otherId: from.id, paper: move.paper ?? '' })
-  await atBranch(ctx, to, (there) => recount(there, county, to.id, to.path))
+    insert into members.affiliation (county, member_id, organisation_id, valid_from, said) select ${county}, id, ${to.id}, day, true from ${daysOf(active)}`)
+  for (const { id: memberId, on, gain } of active)
+    await recordMemberChange(ctx, {
+      county,
+      memberId,
+      organisationId,
+      on,
+      kind: 'MOVED_IN',
+      gain,
+      otherId: from.id,
+      paper: move.paper ?? '',
+    })
+  await withBranchScope(ctx, to, (branchCtx) => recountBranch(branchCtx, county, to.id, to.path))
   if (people.length === 0) return 0
   const ids = people.map(({ id }) => id)
   await movePosts(ctx, ids, 'MEMBER', from.id, to.id, move.on)
-  await tellEverybody(ctx, from, to, people, move.on)
+  await notifyTransfer(ctx, from, to, people, move.on)
   return people.length
 }
 
@@ -152,27 +182,27 @@ export async function transferOut(
   from: Node,
   memberId: string,
   name: string,
-  move: Move,
+  move: TransferOptions,
 ): Promise<boolean> {
-  refuseOffices(ctx, from, await findPerson(ctx, services, memberId))
-  const people = await atBranch(ctx, from, (there) => leave(there, from, null, [memberId], move))
+  assertNoProtectedPost(ctx, from, await loadMemberAccounts(ctx, services, memberId))
+  const people = await withBranchScope(ctx, from, (branchCtx) => leaveBranch(branchCtx, from, null, [memberId], move))
   if (people.length === 0) return false
   await endPosts(ctx, [memberId])
-  await tellEverybody(ctx, from, { name }, people, move.on)
+  await notifyTransfer(ctx, from, { name }, people, move.on)
   await ctx.query(sql`update platform.account set subject_id = null where subject_id = ${memberId}`)
   return true
 }
 
 /** @param to has no ID if it is outside the province */
-async function tellEverybody(
+async function notifyTransfer(
   ctx: Context,
   from: Branch,
   to: { id?: string; name: string },
-  people: readonly Leaving[],
+  people: readonly DepartingMember[],
   day: string,
 ): Promise<void> {
   const names = people.map(({ name }) => name)
-  const went: LocalizedText = {
+  const message: LocalizedText = {
     zh: `${names.join('、')}自${day}起从${from.name}转到${to.name}。`,
     en: `From ${day} on ${names.join(', ')} belong${names.length === 1 ? 's' : ''} to ${to.name}, no longer to ${from.name}.`,
   }
@@ -180,7 +210,7 @@ async function tellEverybody(
   const common = { kind: 'members.transferred', once }
   const own = people.flatMap(({ accountId }) => accountId ?? [])
   const offices = async (nodeId: string | undefined) =>
-    nodeId === undefined ? [] : (await holdersOf(ctx, nodeId, ['BRANCH_SECRETARY', 'RECORDER'])).filter((id) => !own.includes(id))
+    nodeId === undefined ? [] : (await listPostHolders(ctx, nodeId, ['BRANCH_SECRETARY', 'RECORDER'])).filter((id) => !own.includes(id))
   const [old, next] = [await offices(from.id), await offices(to.id)]
   await notify(ctx, [
     ...own.map((accountId) => ({
@@ -198,7 +228,7 @@ async function tellEverybody(
       ...common,
       accountId,
       title: { zh: `${people.length}名党员转出${from.name}`, en: `Members who left ${from.name}: ${people.length}` },
-      body: went,
+      body: message,
       because: { zh: `您负责${from.name}。`, en: `You look after ${from.name}.` },
       href: '/meetings',
     })),
@@ -206,7 +236,7 @@ async function tellEverybody(
       ...common,
       accountId,
       title: { zh: `${people.length}名党员转入${to.name}`, en: `Members who came to ${to.name}: ${people.length}` },
-      body: went,
+      body: message,
       because: { zh: `您负责${to.name}。`, en: `You look after ${to.name}.` },
       href: '/meetings',
     })),
@@ -234,7 +264,7 @@ export async function transferOne(
   if (member.organisationId === to.id) return to
   const from = await findNode(ctx, member.organisationId)
   if (from === undefined || !from.path.startsWith(node.path)) throw new DomainError('NOT_FOUND')
-  if (!holdsMembers(to.kind)) throw holdsNone(to.name)
+  if (!holdsMembers(to.kind)) throw noDirectMembersError(to.name)
   if (to.ended) throw new DomainError('ENDED')
   if (since > dayOf(ctx.now)) throw validationError('DATES_DISAGREE', 'body.since', '这一天还没有到', 'this day has not come yet')
   if (member.came !== null && since < member.came)
@@ -244,8 +274,8 @@ export async function transferOne(
       `党员${member.came}才到${from.name}`,
       `the member came to ${from.name} on ${member.came}`,
     )
-  await mustBeFreeToGo(ctx, from, memberId)
-  await transfer(ctx, from, to, [memberId], { on: since })
+  await assertNoPendingDecision(ctx, from, memberId)
+  await transferMembersToBranch(ctx, from, to, [memberId], { on: since })
   ctx.audit({ operation: 'members.transferMember', county: from.county, subjectId: memberId, rows: 1 })
   ctx.after(() => services.forget())
   return to

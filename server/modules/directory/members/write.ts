@@ -1,6 +1,6 @@
 /** Registering and updating a member. The branch's counts are updated in the same transaction. */
-import { spellPerson } from '#modules/directory/areas'
-import { findNode, mustBeGroup, seatsOf, superiorsOf } from '#modules/directory/organisations'
+import { personNameToPinyin } from '#modules/directory/areas'
+import { findNode, assertGroupOfBranch, seatsOf, superiorsOf } from '#modules/directory/organisations'
 import type { BodyOf } from '#contract/operation'
 import type { putMember } from '#contract/directory/members'
 import {
@@ -20,31 +20,31 @@ import {
   advisoryLock,
 } from '#platform'
 import { dayOf, maskPhone } from '#rules'
-import { belongs, isHereSince } from './affiliation.ts'
-import { correct } from './correct.ts'
+import { setAffiliation, correctBranchSince } from './affiliation.ts'
+import { correctMemberStatus } from './correct.ts'
 import { checkDates } from './dates.ts'
-import { noteChange } from './ledger.ts'
+import { recordMemberChange } from './ledger.ts'
 import { listMonthOnly, type MonthOnly, toMonthOnly } from './monthOnly.ts'
-import { checkedIdentity, sealPersonal } from './personal.ts'
+import { parseIdentityNumber, encryptPersonalNumbers } from './personalNumbers.ts'
 import {
-  agreeOnPerson,
-  agreeOnPhone,
-  findPerson,
-  isInFile,
+  requireIdentityChangeApproval,
+  requirePhoneChangeApproval,
+  loadMemberAccounts,
+  hasActiveRecord,
   isMember,
-  moveAccount,
-  onRecord,
-  type OnRecord,
-  refuseOffices,
-  settlePosts,
-} from './standing.ts'
-import { recount } from './tallies.ts'
+  changeAccountPhone,
+  recordedIdentityColumns,
+  type RecordedIdentity,
+  assertNoProtectedPost,
+  syncMembershipPosts,
+} from './membership.ts'
+import { recountBranch } from './tallies.ts'
 
 type Input = BodyOf<typeof putMember>
 
 /** Returns true for the kinds of organisation that have direct members. */
 export const holdsMembers = (kind: string): boolean => ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG'].includes(kind)
-export const holdsNone = (name: string) =>
+export const noDirectMembersError = (name: string) =>
   domainError('KIND_NOT_APPLICABLE', `${name}不直接管理党员，请选择一个党支部。`, `No members belong to ${name} directly; choose a branch.`)
 
 /**
@@ -52,9 +52,9 @@ export const holdsNone = (name: string) =>
  * @throws DomainError KIND_NOT_APPLICABLE, IDENTITY_NUMBER_INVALID, IDENTITY_NUMBER_TAKEN, DATES_DISAGREE, STALE_VERSION, ID_TAKEN,
  * PHONE_SHARED, AGREEMENT_NEEDED
  */
-export async function write(ctx: Context, services: Services, branch: Node, memberId: string, input: Input): Promise<void> {
-  if (!holdsMembers(branch.kind)) throw holdsNone(branch.name)
-  const identity = checkedIdentity(input.identityNumber)
+export async function saveMember(ctx: Context, services: Services, branch: Node, memberId: string, input: Input): Promise<void> {
+  if (!holdsMembers(branch.kind)) throw noDirectMembersError(branch.name)
+  const identity = parseIdentityNumber(input.identityNumber)
   const today = dayOf(ctx.now)
   checkDates(input, today)
   const { version, sharesPhone = false, reason: _reason, ...content } = input
@@ -67,93 +67,101 @@ export async function write(ctx: Context, services: Services, branch: Node, memb
       phoneHash: Buffer | null
       identityHash: Buffer
       monthOnly: MonthOnly
-    } & OnRecord
+    } & RecordedIdentity
   >`
-    select ${onRecord}, version, organisation_id, content_hash, phone_hash, identity_hash, month_only from members.member
+    select ${recordedIdentityColumns}, version, organisation_id, content_hash, phone_hash, identity_hash, month_only from members.member
     where county = ${branch.county} and id = ${memberId} for update`)
   // A replayed request succeeds even if the member has since moved to another branch.
   if (before?.contentHash.equals(contentHash) === true) return
   checkIdempotency(before, { organisationId: branch.id }, { contentHash }, version)
-  if (input.groupId !== null) await mustBeGroup(ctx, branch, input.groupId)
-  const sealed = sealPersonal(services.secrets, identity, input.phone)
-  if (before?.identityHash.equals(sealed.identityHash) !== true) await refuseTaken(ctx, services, branch, identity, memberId)
-  const isOtherPhone = sealed.phoneHash !== null && before?.phoneHash?.equals(sealed.phoneHash) !== true
-  if (isOtherPhone && !sharesPhone) await askIfShared(ctx, services, memberId, input.phone)
-  if (before !== undefined) await correct(ctx, services, branch, memberId, input)
-  const person = await findPerson(ctx, services, memberId)
-  if (before === undefined && !isMember(input)) refuseOffices(ctx, branch, person)
-  let moving: string | undefined
+  if (input.groupId !== null) await assertGroupOfBranch(ctx, branch, input.groupId)
+  const encrypted = encryptPersonalNumbers(services.secrets, identity, input.phone)
+  if (before?.identityHash.equals(encrypted.identityHash) !== true)
+    await assertIdentityNumberFree(ctx, services, branch, identity, memberId)
+  const isOtherPhone = encrypted.phoneHash !== null && before?.phoneHash?.equals(encrypted.phoneHash) !== true
+  if (isOtherPhone && !sharesPhone) await assertPhoneNotShared(ctx, services, memberId, input.phone)
+  if (before !== undefined) await correctMemberStatus(ctx, services, branch, memberId, input)
+  const person = await loadMemberAccounts(ctx, services, memberId)
+  if (before === undefined && !isMember(input)) assertNoProtectedPost(ctx, branch, person)
+  let accountToMove: string | undefined
   if (before !== undefined) {
     const isOther = !services.secrets.lookups('identity', identity).some((hash) => hash.equals(before.identityHash))
     const isRenamed = before.name !== input.name
     // The first sign-in uses this number and name, and a committee member can then confirm other people's records.
-    const opensSeat = (isOtherPhone || isRenamed) && person.accounts.length === 0 && (await isSeatedAbove(ctx, branch, memberId))
-    if (isOther || (opensSeat && isRenamed)) await agreeOnPerson(ctx, services, branch, memberId, before, input, sealed, person)
+    const opensSeat = (isOtherPhone || isRenamed) && person.accounts.length === 0 && (await hasCommitteeSeat(ctx, branch, memberId))
+    if (isOther || (opensSeat && isRenamed))
+      await requireIdentityChangeApproval(ctx, services, branch, memberId, before, input, encrypted, person)
     else {
       // Move the account only if the record still describes the same person.
-      if (before.phoneHash && input.phone) moving = await services.identity.findToMove(ctx, memberId, before.phoneHash, input.phone)
-      if (moving !== undefined || opensSeat) await agreeOnPhone(ctx, services, branch, memberId, before, input, person)
+      if (before.phoneHash && input.phone) accountToMove = await services.identity.findToMove(ctx, memberId, before.phoneHash, input.phone)
+      if (accountToMove !== undefined || opensSeat) await requirePhoneChangeApproval(ctx, services, branch, memberId, before, input, person)
     }
   }
   const { identityNumber: _number, phone: _phone, branchSince: since, monthOnlyDates, ...columns } = content
   const dates = { ...columns, branchSince: since ?? before?.monthOnly.branchSince ?? null }
   const monthOnly = toMonthOnly(dates, monthOnlyDates ?? listMonthOnly(dates, before?.monthOnly ?? {}))
-  const isWayIn = before !== undefined && isOtherPhone && person.accounts.length === 0
-  const chosenBy = moving === undefined ? isWayIn && { phoneBy: ctx.account.id } : { phoneBy: null }
-  const member = { ...columns, monthOnly, ...spellPerson(input.name), ...sealed, formerSealed: null, ...chosenBy, contentHash }
+  const setsSignInPhone = before !== undefined && isOtherPhone && person.accounts.length === 0
+  const chosenBy = accountToMove === undefined ? setsSignInPhone && { phoneBy: ctx.account.id } : { phoneBy: null }
+  const member = { ...columns, monthOnly, ...personNameToPinyin(input.name), ...encrypted, formerSealed: null, ...chosenBy, contentHash }
   const { county, id: nodeId, path } = branch
   await ctx.query(save('members.member', before, { county, id: memberId }, member, { organisationId: nodeId, path }))
-  if (moving !== undefined && input.phone) await moveAccount(ctx, services, moving, input.phone)
-  const place = isInFile(input) ? { organisationId: branch.id, groupId: input.groupId } : null
-  await belongs(ctx, branch.county, memberId, place, before === undefined ? (since ?? today) : today, since !== null)
-  if (before !== undefined && since !== null) await isHereSince(ctx, branch.county, memberId, branch.id, since)
-  await settlePosts(ctx, services, branch, memberId, input, person)
+  if (accountToMove !== undefined && input.phone) await changeAccountPhone(ctx, services, accountToMove, input.phone)
+  const place = hasActiveRecord(input) ? { organisationId: branch.id, groupId: input.groupId } : null
+  await setAffiliation(ctx, branch.county, memberId, place, before === undefined ? (since ?? today) : today, since !== null)
+  if (before !== undefined && since !== null) await correctBranchSince(ctx, branch.county, memberId, branch.id, since)
+  await syncMembershipPosts(ctx, services, branch, memberId, input, person)
   if (before === undefined && isMember(input)) {
     const on = since === null ? today : since > (input.joinedOn ?? '') ? since : (input.joinedOn ?? since)
-    await noteChange(ctx, { county, memberId, organisationId: nodeId, on, kind: 'REGISTERED', gain: 1 })
+    await recordMemberChange(ctx, { county, memberId, organisationId: nodeId, on, kind: 'REGISTERED', gain: 1 })
   }
-  await recount(ctx, branch.county, branch.id, branch.path)
+  await recountBranch(ctx, branch.county, branch.id, branch.path)
   ctx.emit({ type: `members.member.${before === undefined ? 'registered' : 'changed'}`, county, nodeId, path, subjectId: memberId })
   ctx.audit({ operation: 'members.putMember', county: branch.county, subjectId: memberId, rows: 1 })
 }
 
 /** Has this member a seat in the committee of their branch, or of one above it? */
-async function isSeatedAbove(ctx: Context, { id, path }: Node, memberId: string): Promise<boolean> {
+async function hasCommitteeSeat(ctx: Context, { id, path }: Node, memberId: string): Promise<boolean> {
   const above = [...(await superiorsOf(ctx, [path])).values()]
   return (await seatsOf(ctx, [id, ...above.map((superior) => superior.id)])).some((seat) => seat.memberId === memberId)
 }
 
 /** Copies the caller's new sign-in phone number to their member record, if they have one. */
-export async function keepOwnPhone(ctx: Context, { secrets }: Services, phone: string): Promise<void> {
-  const file = await ctx.find(sql<{ county: string; nodeId: string; path: string; subjectId: string }>`
+export async function updateOwnMemberPhone(ctx: Context, { secrets }: Services, phone: string): Promise<void> {
+  const member = await ctx.find(sql<{ county: string; nodeId: string; path: string; subjectId: string }>`
     update members.member set phone_sealed = ${secrets.seal(phone)}, phone_hash = ${secrets.lookup('phone', phone)}, phone_masked = ${maskPhone(phone)},
       content_hash = ''::bytea, version = version + 1
     where id = ${ctx.account.subjectId} returning county, organisation_id as "nodeId", path, id as "subjectId"`)
-  if (file !== undefined) ctx.emit({ type: 'members.member.changed', ...file })
+  if (member !== undefined) ctx.emit({ type: 'members.member.changed', ...member })
 }
 
 /** Daily limit per account on entering identity numbers that are already registered. */
-const takenADay = 10
+const maxIdentityHitsPerDay = 10
 
 /**
  * Audits and rate-limits a hit on a registered identity number, because it reveals that a person is or was a member. That person sees it in
  * their access log.
  * @throws DomainError TOO_MANY_ATTEMPTS
  */
-export async function countHit(ctx: Context, secrets: Services['secrets'], county: string, whose: string | null): Promise<void> {
+export async function recordIdentityHit(ctx: Context, secrets: Services['secrets'], county: string, whose: string | null): Promise<void> {
   ctx.writeDespiteRollback((again) => again.audit({ operation: 'members.putMember', county, subjectId: whose, rows: 0 }))
-  await rateLimit(ctx, 'identity-taken', secrets.passing('account', ctx.account.id), takenADay, 86_400)
+  await rateLimit(ctx, 'identity-taken', secrets.passing('account', ctx.account.id), maxIdentityHitsPerDay, 86_400)
 }
 
 /**
  * Checks that the identity number and member ID are unique in the province. A security definer function bypasses row-level security for the
  * lookup. It runs after taking a lock, so two counties cannot register the same number concurrently.
  */
-export async function refuseTaken(ctx: Context, { secrets }: Services, branch: Node, identity: string, memberId: string): Promise<void> {
+export async function assertIdentityNumberFree(
+  ctx: Context,
+  { secrets }: Services,
+  branch: Node,
+  identity: string,
+  memberId: string,
+): Promise<void> {
   const hashes = secrets.lookups('identity', identity)
   const who = secrets.passing('account', ctx.account.id)
   // Over the limit, reveal neither hits nor misses.
-  await assertWithinRateLimit(ctx, 'identity-taken', who, takenADay, 86_400)
+  await assertWithinRateLimit(ctx, 'identity-taken', who, maxIdentityHitsPerDay, 86_400)
   const [, { taken, whose, county }] = await Promise.all([
     advisoryLock(ctx, hashes.at(-1)?.toString('hex') ?? ''),
     ctx.get(sql<{ taken: 'IDENTITY_NUMBER' | 'ID' | null; whose: string | null; county: string | null }>`
@@ -161,8 +169,8 @@ export async function refuseTaken(ctx: Context, { secrets }: Services, branch: N
   ])
   if (taken === null) return
   if (taken === 'ID') throw new DomainError('ID_TAKEN')
-  await countHit(ctx, secrets, county ?? branch.county, whose)
-  const { zh, en } = (await whereTheyAre(ctx, whose)) ?? {
+  await recordIdentityHit(ctx, secrets, county ?? branch.county, whose)
+  const { zh, en } = (await describeExistingMember(ctx, whose)) ?? {
     zh: '这个身份证号已登记在册。请核对号码，或联系上级党组织查找该党员的组织关系。',
     en: 'This identity number is already registered. Check it, or ask the superior organisation to find the member.',
   }
@@ -176,7 +184,7 @@ export async function refuseTaken(ctx: Context, { secrets }: Services, branch: N
  * Builds a message that names the existing member's branch and suggests a transfer. Returns undefined for a member outside the caller's
  * scope.
  */
-async function whereTheyAre(ctx: Context, memberId: string | null): Promise<LocalizedText | undefined> {
+async function describeExistingMember(ctx: Context, memberId: string | null): Promise<LocalizedText | undefined> {
   const member = await ctx.find(sql<{ name: string; organisationId: string }>`
     select m.name, m.organisation_id from members.member m where m.id = ${memberId} and ${ctx.scope.covers(sql`m.path`)}`)
   if (member === undefined) return undefined
@@ -192,7 +200,7 @@ async function whereTheyAre(ctx: Context, memberId: string | null): Promise<Loca
  * wrong person.
  * @throws DomainError PHONE_SHARED
  */
-async function askIfShared(ctx: Context, { secrets }: Services, memberId: string, phone: string | null): Promise<void> {
+async function assertPhoneNotShared(ctx: Context, { secrets }: Services, memberId: string, phone: string | null): Promise<void> {
   const other = await ctx.find(sql<{ name: string }>`
     select m.name from members.member m where m.phone_hash = any(${secrets.lookups('phone', phone ?? '')}::bytea[]) and m.id <> ${memberId}
       and ${ctx.scope.covers(sql`m.path`)} order by m.id limit 1`)

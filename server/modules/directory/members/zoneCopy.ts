@@ -3,12 +3,12 @@
  * employment, documents, non-members and former members.
  */
 import { z } from 'zod'
-import { spellPerson } from '#modules/directory/areas'
+import { personNameToPinyin } from '#modules/directory/areas'
 import { contacts, genders, mobilities } from '#contract/directory/members'
 import { Day, Id, line } from '#contract/schemas'
 import { type Context, insert, type Node, type Secrets, sql } from '#platform'
-import { sealPersonal } from './personal.ts'
-import { recount } from './tallies.ts'
+import { encryptPersonalNumbers } from './personalNumbers.ts'
+import { recountBranch } from './tallies.ts'
 
 export const MemberCopy = z.strictObject({
   id: Id,
@@ -55,8 +55,8 @@ export async function copyRosters(ctx: Context, secrets: Secrets, branches: read
  * @throws DomainError NOT_FOUND
  */
 export async function getFromRoster(ctx: Context, secrets: Secrets, memberId: string, operation: string) {
-  type Told = Pick<Copy, 'name' | 'gender' | 'ethnicity' | 'bornOn' | 'education' | 'joinedOn'>
-  const { county, sealed, ...member } = await ctx.get(sql<Told & { county: string; sealed: Buffer }>`
+  type PersonalDetails = Pick<Copy, 'name' | 'gender' | 'ethnicity' | 'bornOn' | 'education' | 'joinedOn'>
+  const { county, sealed, ...member } = await ctx.get(sql<PersonalDetails & { county: string; sealed: Buffer }>`
     select county, identity_sealed as sealed, name, gender, ethnicity, born_on, education, joined_on from members.member m
     where id = ${memberId} and ${ctx.scope.covers(sql`m.path`)}`)
   ctx.audit({ operation, county, subjectId: memberId, rows: 1 })
@@ -67,39 +67,45 @@ export async function getFromRoster(ctx: Context, secrets: Secrets, memberId: st
  * Replaces a branch's stored roster, encrypting it with this zone's keys. Rosters may arrive in any order: if a member is in two, the
  * higher record version wins.
  */
-export async function keepRoster(ctx: Context, secrets: Secrets, branch: Branch, roster: readonly Copy[]): Promise<void> {
+export async function storeRosterCopy(ctx: Context, secrets: Secrets, branch: Branch, roster: readonly Copy[]): Promise<void> {
   const { county, id: organisationId, path } = branch
-  const known = await ctx.query(sql<{ id: string; version: number; county: string; organisationId: string; path: string }>`
+  const stored = await ctx.query(sql<{ id: string; version: number; county: string; organisationId: string; path: string }>`
     select id, version, county, organisation_id, path from members.member
     where (county = ${county} and organisation_id = ${organisationId}) or id = any(${roster.map(({ id }) => id)}::uuid[])`)
-  if (known.length + roster.length === 0) return
+  if (stored.length + roster.length === 0) return
   const versions = new Map(roster.map(({ id, version }) => [id, version]))
-  const isLater = (one: (typeof known)[number]) => one.organisationId !== organisationId && one.version > (versions.get(one.id) ?? 0)
-  const later = new Set(known.filter(isLater).map(({ id }) => id))
-  const replaced = known.filter(({ id }) => !later.has(id))
-  const here = roster.filter(({ id }) => !later.has(id))
-  const members = here.map(({ identityNumber, since: _since, ...member }) => ({
+  const isLater = (one: (typeof stored)[number]) => one.organisationId !== organisationId && one.version > (versions.get(one.id) ?? 0)
+  const later = new Set(stored.filter(isLater).map(({ id }) => id))
+  const replaced = stored.filter(({ id }) => !later.has(id))
+  const accepted = roster.filter(({ id }) => !later.has(id))
+  const members = accepted.map(({ identityNumber, since: _since, ...member }) => ({
     ...member,
-    ...spellPerson(member.name),
-    ...sealPersonal(secrets, identityNumber, null),
+    ...personNameToPinyin(member.name),
+    ...encryptPersonalNumbers(secrets, identityNumber, null),
     county,
     organisationId,
     path,
     membership: 'NORMAL',
     contentHash: Buffer.alloc(0),
   }))
-  const them = sql`unnest(${replaced.map((one) => one.county)}::text[], ${replaced.map(({ id }) => id)}::uuid[])`
-  const stays = here.map(({ id: memberId, groupId, since: validFrom }) => ({ county, memberId, organisationId, groupId, validFrom }))
+  const replacedKeys = sql`unnest(${replaced.map((one) => one.county)}::text[], ${replaced.map(({ id }) => id)}::uuid[])`
+  const affiliations = accepted.map(({ id: memberId, groupId, since: validFrom }) => ({
+    county,
+    memberId,
+    organisationId,
+    groupId,
+    validFrom,
+  }))
   await Promise.all([
-    ctx.query(sql`delete from members.affiliation where (county, member_id) in (select * from ${them})`),
-    ctx.query(sql`delete from members.member where (county, id) in (select * from ${them})`),
+    ctx.query(sql`delete from members.affiliation where (county, member_id) in (select * from ${replacedKeys})`),
+    ctx.query(sql`delete from members.member where (county, id) in (select * from ${replacedKeys})`),
     // A corrected identity number may still be stored for a member whose updated roster has not arrived yet.
     ctx.query(sql`
       update members.member set identity_hash = uuid_send(id)
       where county = ${county} and identity_hash = any(${members.map(({ identityHash }) => identityHash)}::bytea[])`),
     ctx.query(insert('members.member', members)),
-    ctx.query(insert('members.affiliation', stays)),
+    ctx.query(insert('members.affiliation', affiliations)),
   ])
   const touched = new Map([...replaced, { county, organisationId, path }].map((one) => [one.organisationId, one]))
-  for (const one of touched.values()) await recount(ctx, one.county, one.organisationId, one.path)
+  for (const one of touched.values()) await recountBranch(ctx, one.county, one.organisationId, one.path)
 }

@@ -1,7 +1,7 @@
 /** Bulk insertion of organisations and their first affiliations, with one statement for each table. */
 import type { z } from 'zod'
 import type { sectors, Unit, unitSituations } from '#contract/directory/organisations'
-import { spell } from '#modules/directory/areas'
+import { toPinyin } from '#modules/directory/areas'
 import { type Context, insert, sql } from '#platform'
 import type { Founding } from './founding.ts'
 import type { Kind } from './kinds.ts'
@@ -29,13 +29,13 @@ export interface NewOrganisation {
 
 /**
  * Inserts organisations with their first affiliation. Parents must come before their children. The caller updates the counters:
- * `recountAll` after a bulk insert, or `countAbove` for one organisation.
+ * `recountAll` after a bulk insert, or `adjustAncestorCounts` for one organisation.
  */
 export async function addOrganisations(ctx: Context, rows: readonly NewOrganisation[]): Promise<void> {
   await ctx.query(
     insert(
       'organisations.organisation',
-      rows.map((row) => ({ particulars: {}, establishedPrecision: 'DAY', ...row, ...spell(row.shortName) })),
+      rows.map((row) => ({ particulars: {}, establishedPrecision: 'DAY', ...row, ...toPinyin(row.shortName) })),
     ),
   )
   await ctx.query(sql`

@@ -3,7 +3,7 @@ import { type Context, type RawBuilder, sql } from '#platform'
 import { isWithin, superiorPaths } from './paths.ts'
 
 /** Closes the open affiliations of the matching organisations and opens new ones from `day`, with their current values. */
-async function beginAgain(ctx: Context, which: RawBuilder<boolean>, day: string): Promise<number> {
+async function restartAffiliations(ctx: Context, which: RawBuilder<boolean>, day: string): Promise<number> {
   await ctx.query(sql`
     update organisations.affiliation a set valid_to = ${day} from organisations.organisation o
     where o.id = a.organisation_id and ${which} and o.dissolved_on is null and a.valid_to is null and a.valid_from < ${day}`)
@@ -18,7 +18,8 @@ async function beginAgain(ctx: Context, which: RawBuilder<boolean>, day: string)
 }
 
 /** Records the organisation's new name in its history from `day`. */
-export const renamed = (ctx: Context, id: string, day: string): Promise<number> => beginAgain(ctx, sql<boolean>`o.id = ${id}`, day)
+export const recordRename = (ctx: Context, id: string, day: string): Promise<number> =>
+  restartAffiliations(ctx, sql<boolean>`o.id = ${id}`, day)
 
 /**
  * Moves a subtree to a new path with set-based SQL.
@@ -27,14 +28,14 @@ export const renamed = (ctx: Context, id: string, day: string): Promise<number> 
 export async function moveSubtree(ctx: Context, oldPath: string, newPath: string, day: string): Promise<number> {
   await ctx.query(sql`
     update organisations.organisation o set path = ${newPath} || substr(o.path, ${oldPath.length + 1}) where ${isWithin(sql`o.path`, oldPath)}`)
-  return beginAgain(ctx, isWithin(sql`o.path`, newPath), day)
+  return restartAffiliations(ctx, isWithin(sql`o.path`, newPath), day)
 }
 
 /** Ends the organisation and its affiliation from this day on. */
-export async function end(ctx: Context, id: string, path: string, day: string): Promise<void> {
+export async function endOrganisation(ctx: Context, id: string, path: string, day: string): Promise<void> {
   await ctx.query(sql`update organisations.organisation set dissolved_on = ${day}, version = version + 1 where id = ${id}`)
   await ctx.query(sql`update organisations.affiliation set valid_to = ${day} where organisation_id = ${id} and valid_to is null`)
-  await countAbove(ctx, path, -1, -1)
+  await adjustAncestorCounts(ctx, path, -1, -1)
 }
 
 /**
@@ -42,7 +43,7 @@ export async function end(ctx: Context, id: string, path: string, day: string): 
  * @param below the change in the number of active descendants
  * @param children the change in the parent's number of direct children
  */
-export async function countAbove(ctx: Context, path: string, below: number, children: number): Promise<void> {
+export async function adjustAncestorCounts(ctx: Context, path: string, below: number, children: number): Promise<void> {
   const superiors = superiorPaths(path)
   await ctx.query(sql`
     update organisations.organisation set below = below + ${below}, children = children + case when path = ${superiors.at(-1) ?? ''} then ${children} else 0 end
@@ -50,7 +51,7 @@ export async function countAbove(ctx: Context, path: string, below: number, chil
 }
 
 /** Returns the latest start day of an affiliation in this subtree. A change dated earlier would contradict the history. */
-export async function latestBeginning(ctx: Context, path: string): Promise<string> {
+export async function latestAffiliationStart(ctx: Context, path: string): Promise<string> {
   const { day } = await ctx.get(sql<{ day: string | null }>`
     select max(a.valid_from) as day from organisations.affiliation a
     where ${isWithin(sql`a.path`, path)} and a.valid_to is null`)
@@ -58,7 +59,7 @@ export async function latestBeginning(ctx: Context, path: string): Promise<strin
 }
 
 /** Returns the day since which the organisation has had its current path. */
-export async function standsSince(ctx: Context, id: string): Promise<string> {
+export async function currentPathSince(ctx: Context, id: string): Promise<string> {
   const { day } = await ctx.get(sql<{ day: string }>`
     select coalesce(max(a.valid_to) filter (where a.path <> o.path), o.established_on) as day
     from organisations.organisation o join organisations.affiliation a on a.organisation_id = o.id where o.id = ${id} group by o.id`)

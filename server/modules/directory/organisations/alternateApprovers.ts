@@ -1,10 +1,10 @@
 /** Finds other users who can approve when separation of duties excludes a contributor. */
 import { holds, ofMembership, type Permission, type Role, roleNames, roles } from '#contract/roles'
-import { type Context, opaqueArray, type Contributors, isOneOf, type Node, type LocalizedText, sql } from '#platform'
+import { type Context, opaqueArray, type Contributors, isContributorSql, type Node, type LocalizedText, sql } from '#platform'
 import { superiorsOf, ancestorsOf } from './nodes.ts'
 import { seatsOf } from './terms.ts'
 
-export interface Other {
+export interface AlternateApprover {
   accountId: string
   name: string
   /** The post's display name. */
@@ -13,11 +13,11 @@ export interface Other {
   organisationName: string
 }
 
-type Place = Pick<Node, 'id' | 'name'>
-type Standing = Place & Pick<Node, 'path'> & { ended?: boolean | undefined; above?: readonly Place[] | undefined }
+type NamedNode = Pick<Node, 'id' | 'name'>
+type ApprovalNode = NamedNode & Pick<Node, 'path'> & { ended?: boolean | undefined; above?: readonly NamedNode[] | undefined }
 
 /** Returns true if the caller is currently on this organisation's committee. */
-export const isSeated = async (ctx: Context, organisationId: string): Promise<boolean> =>
+export const isCallerOnCommittee = async (ctx: Context, organisationId: string): Promise<boolean> =>
   (await seatsOf(ctx, [organisationId])).some(({ memberId }) => memberId === ctx.account.subjectId)
 
 /**
@@ -29,23 +29,23 @@ export const isSeated = async (ctx: Context, organisationId: string): Promise<bo
  */
 export async function listAlternateApprovers(
   ctx: Context,
-  { id, name, path, ended, above }: Standing,
+  { id, name, path, ended, above }: ApprovalNode,
   permission: Permission,
-  hands: Contributors,
+  contributors: Contributors,
   isAble: (role: Role) => boolean = () => true,
-): Promise<Other[]> {
+): Promise<AlternateApprover[]> {
   const superiors = above ?? ancestorsOf(path, await superiorsOf(ctx, [path])).toReversed()
   const places = [...(ended === true ? [] : [{ id, name }]), ...superiors]
-  const able = roleNames.filter((role) => holds(role, permission, true) && isAble(role))
-  const seats = able.some((role) => ofMembership.includes(role)) ? await seatsOf(ctx, [id]) : []
+  const eligibleRoles = roleNames.filter((role) => holds(role, permission, true) && isAble(role))
+  const seats = eligibleRoles.some((role) => ofMembership.includes(role)) ? await seatsOf(ctx, [id]) : []
   const rows = await ctx.query(sql<{ accountId: string; name: string; memberId: string; nodeId: string; role: (typeof roleNames)[number] }>`
     select distinct on (a.id, p.node_id) a.id as "accountId", a.name, a.subject_id as "memberId", p.node_id, p.role
     from platform.post p join platform.account a on a.id = p.account_id
     where p.node_id = any(${opaqueArray(
       places.map((place) => place.id),
       'uuid',
-    )}) and p.role = any(${opaqueArray(able, 'text')}) and a.closed_at is null
-      and p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today()) and not ${isOneOf(hands)}
+    )}) and p.role = any(${opaqueArray(eligibleRoles, 'text')}) and a.closed_at is null
+      and p.from_day <= platform.today() and (p.until_day is null or p.until_day >= platform.today()) and not ${isContributorSql(contributors)}
       and (p.role <> all(${ofMembership}::text[]) or (p.node_id = ${id} and a.subject_id = any(${opaqueArray(
         seats.map(({ memberId }) => memberId),
         'uuid',
@@ -64,19 +64,24 @@ export async function listAlternateApprovers(
 }
 
 /** Extends the contributors for `handleGuarded` with a message that names alternate approvers. */
-export const another = (ctx: Context, node: Standing, permission: Permission, hands: Contributors): Contributors => ({
-  ...hands,
-  instead: async () => inWords(await listAlternateApprovers(ctx, node, permission, hands)),
+export const withAlternateApprovers = (
+  ctx: Context,
+  node: ApprovalNode,
+  permission: Permission,
+  contributors: Contributors,
+): Contributors => ({
+  ...contributors,
+  instead: async () => formatApprovers(await listAlternateApprovers(ctx, node, permission, contributors)),
 })
 
-function inWords(others: readonly Other[]): LocalizedText {
-  if (others.length === 0) {
+function formatApprovers(approvers: readonly AlternateApprover[]): LocalizedText {
+  if (approvers.length === 0) {
     return {
       zh: '现在没有别人可以办理：请上级党组织为另一名同志授予岗位。',
       en: 'Nobody else holds such a post now: ask the superior organisation to give one to another person.',
     }
   }
-  const named = others.slice(0, 3)
+  const named = approvers.slice(0, 3)
   return {
     zh: `可以办理的是${named.map(({ name, organisationName, role }) => `${name}（${organisationName}${role.zh}）`).join('、')}。`,
     en: `It is up to ${named.map(({ name, organisationName, role }) => `${name} (${role.en}, ${organisationName})`).join(', ')}.`,

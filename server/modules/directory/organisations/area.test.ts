@@ -2,10 +2,10 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { putBasics, putChange } from '#contract/directory/organisations'
 import {
-  correct,
-  creation,
+  updateBasics,
+  creationRequest,
   expectLeadsCommunity,
-  found,
+  createOrganisation,
   getNode,
   type Installation,
   openInstallation,
@@ -20,9 +20,9 @@ test.each([
 ] as const)('under a %s committee, a community committee founded with its area leads that community', async (_, kind, county) => {
   const installation = await openInstallation(kind, county)
   onTestFinished(() => installation.app.close())
-  const townshipId = await found(installation, installation.top.id, '镇党委', { sector: 'GOV', areaCode: township })
-  const communityId = await found(installation, townshipId, '社区党委', { areaCode: community })
-  const branchId = await found(installation, communityId, '一支部', { organisationKind: 'BRANCH' })
+  const townshipId = await createOrganisation(installation, installation.top.id, '镇党委', { sector: 'GOV', areaCode: township })
+  const communityId = await createOrganisation(installation, townshipId, '社区党委', { areaCode: community })
+  const branchId = await createOrganisation(installation, communityId, '一支部', { organisationKind: 'BRANCH' })
   expect(await readOrganisation(installation, branchId)).toMatchObject({ areaCode: community, county: '532301' })
   await expectLeadsCommunity(installation, townshipId, communityId)
 })
@@ -30,11 +30,11 @@ test.each([
 test('a community committee with records leads its community after a correction to another county', async () => {
   const installation = await openInstallation('LOCAL_COMMITTEE', '530000')
   onTestFinished(() => installation.app.close())
-  const townshipId = await found(installation, installation.top.id, '镇党委', { sector: 'GOV' })
-  const communityId = await found(installation, townshipId, '社区党支部', { organisationKind: 'BRANCH' })
+  const townshipId = await createOrganisation(installation, installation.top.id, '镇党委', { sector: 'GOV' })
+  const communityId = await createOrganisation(installation, townshipId, '社区党支部', { organisationKind: 'BRANCH' })
   await installation.app.addMembers(await getNode(installation, communityId), 3)
-  await correct(installation, townshipId, { areaCode: township })
-  await correct(installation, communityId, { areaCode: community })
+  await updateBasics(installation, townshipId, { areaCode: township })
+  await updateBasics(installation, communityId, { areaCode: community })
   expect(await readOrganisation(installation, communityId)).toMatchObject({ areaCode: community, county: '530000' })
   await expectLeadsCommunity(installation, townshipId, communityId)
 })
@@ -46,22 +46,22 @@ describe('under a prefecture committee whose subordinates copied its area', () =
 
   beforeAll(async () => {
     installation = await openInstallation('LOCAL_COMMITTEE', '532300')
-    countyId = await found(installation, installation.top.id, '市委', { organisationKind: 'LOCAL_COMMITTEE', sector: 'GOV' })
-    townshipId = await found(installation, countyId, '镇党委', { sector: 'GOV' })
-    communityId = await found(installation, townshipId, '社区党委')
-    emptyId = await found(installation, communityId, '一支部', { organisationKind: 'BRANCH' })
-    staffedId = await found(installation, communityId, '二支部', { organisationKind: 'BRANCH' })
-    otherId = await found(installation, countyId, '驻外支部', { organisationKind: 'BRANCH', areaCode: '532322000000' })
+    countyId = await createOrganisation(installation, installation.top.id, '市委', { organisationKind: 'LOCAL_COMMITTEE', sector: 'GOV' })
+    townshipId = await createOrganisation(installation, countyId, '镇党委', { sector: 'GOV' })
+    communityId = await createOrganisation(installation, townshipId, '社区党委')
+    emptyId = await createOrganisation(installation, communityId, '一支部', { organisationKind: 'BRANCH' })
+    staffedId = await createOrganisation(installation, communityId, '二支部', { organisationKind: 'BRANCH' })
+    otherId = await createOrganisation(installation, countyId, '驻外支部', { organisationKind: 'BRANCH', areaCode: '532322000000' })
     await installation.app.addMembers(await getNode(installation, staffedId), 3)
     await installation.app.catchUp()
   })
   afterAll(() => installation.app.close())
 
   test('a correction also applies to descendants that inherited the area', async () => {
-    expect(await correct(installation, countyId, { areaCode: city, includeBelow: true })).toMatchObject({ corrected: 5 })
+    expect(await updateBasics(installation, countyId, { areaCode: city, includeBelow: true })).toMatchObject({ corrected: 5 })
     expect(await read(emptyId)).toMatchObject({ areaCode: city, county: '532301' })
     expect(await read(otherId)).toMatchObject({ areaCode: '532322000000', county: '532322' })
-    expect(await correct(installation, countyId, { areaCode: city })).toMatchObject({ corrected: 0 })
+    expect(await updateBasics(installation, countyId, { areaCode: city })).toMatchObject({ corrected: 0 })
   })
 
   test('a branch with members keeps its storage key and its members', async () => {
@@ -71,8 +71,8 @@ describe('under a prefecture committee whose subordinates copied its area', () =
   })
 
   test('the corrected community committee leads its community', async () => {
-    await correct(installation, townshipId, { areaCode: township, includeBelow: true })
-    await correct(installation, communityId, { areaCode: community })
+    await updateBasics(installation, townshipId, { areaCode: township, includeBelow: true })
+    await updateBasics(installation, communityId, { areaCode: community })
     expect(await read(emptyId)).toMatchObject({ areaCode: township })
     await expectLeadsCommunity(installation, townshipId, communityId)
   })
@@ -86,13 +86,13 @@ describe('under a prefecture committee whose subordinates copied its area', () =
     expect(await refusal(emptyId, '999999000000')).toContain('没有代码为')
     expect(await refusal(emptyId, city)).toContain('不在镇党委所在的行政区划内')
     expect(await refusal(townshipId, community)).toContain('由上级党组织更正')
-    expect((await admin.refusal(putChange, creation(townshipId, '某党委', { areaCode: city }))).detail).toContain('不在镇党委')
+    expect((await admin.refusal(putChange, creationRequest(townshipId, '某党委', { areaCode: city }))).detail).toContain('不在镇党委')
   })
 
   test('a branch may be older than its superior, and its founding date partly known or unknown', async () => {
-    const id = await found(installation, townshipId, '老支部', { organisationKind: 'BRANCH', establishedOn: '1985-03' })
+    const id = await createOrganisation(installation, townshipId, '老支部', { organisationKind: 'BRANCH', establishedOn: '1985-03' })
     expect(await read(id)).toMatchObject({ establishedOn: '1985-03-01', establishedPrecision: 'MONTH' })
-    await correct(installation, id, { establishedOn: null })
+    await updateBasics(installation, id, { establishedOn: null })
     expect(await read(id)).toMatchObject({ establishedPrecision: 'UNKNOWN' })
     for (const establishedOn of ['2150', '1985-13', '85']) {
       const request = { params: { organisationId: id }, body: { establishedOn, version: 2 } }

@@ -24,7 +24,7 @@ export async function findAreaProblem(ctx: Context, code: string, anywhere = fal
  * Returns the node with its geographic county, for lookups by location such as reports and government offices. `node.county` is a storage
  * key, which differs if an organisation with records was corrected to another county. Agencies are returned unchanged.
  */
-export async function locate<Place extends Pick<Node, 'id' | 'county'>>(ctx: Context, node: Place): Promise<Place> {
+export async function withGeographicCounty<Place extends Pick<Node, 'id' | 'county'>>(ctx: Context, node: Place): Promise<Place> {
   const found = await ctx.find(
     sql<{ county: string }>`select left(area_code, 6) as county from organisations.organisation where id = ${node.id}`,
   )

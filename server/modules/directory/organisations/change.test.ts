@@ -17,16 +17,16 @@ import {
   withHooks,
 } from '#platform'
 import { addOrganisations, recountAll } from './add.ts'
-import { list, preview, put } from './change.ts'
+import { listChangeDocuments, previewChangeDocument, putChangeDocument } from './change.ts'
 import { memberCountsHook, memberNamesHook } from './hooks.ts'
 import type { Kind } from './kinds.ts'
 import { findNode } from './nodes.ts'
 import { pathUnder } from './paths.ts'
-import type { Document } from './plan.ts'
-import { get, listChildren } from './read.ts'
+import type { ChangeDocument } from './plan.ts'
+import { getOrganisationDetail, listChildren } from './read.ts'
 import { seatsOf } from './terms.ts'
 
-let place: TestDatabase
+let database: TestDatabase
 let pool: Pool
 const now = new Date('2026-03-31T12:00:00+08:00')
 const members = new Map<string, number>()
@@ -38,7 +38,7 @@ const node = (name: string): Node => {
   return found
 }
 
-function plant(name: string, kind: Kind, above: string | null, county: string): void {
+function addNode(name: string, kind: Kind, above: string | null, county: string): void {
   const id = randomUUID()
   nodes.set(name, {
     id,
@@ -52,19 +52,19 @@ function plant(name: string, kind: Kind, above: string | null, county: string): 
 }
 
 const secrets = new Secrets(newKeys())
-const inTree = <T>(work: (ctx: Context) => Promise<T>, caller?: Caller) =>
+const inTransaction = <T>(work: (ctx: Context) => Promise<T>, caller?: Caller) =>
   transact(pool, work, { now, ...(caller === undefined ? {} : { caller }) })
 
 /** Loads an organisation's current node. */
-async function placeOf(ctx: Context, id: string): Promise<Node> {
+async function currentNode(ctx: Context, id: string): Promise<Node> {
   const found = await findNode(ctx, id)
   if (found === undefined) throw new Error(id)
   return found
 }
 
 /** Builds a caller who is an administrator at this organisation. */
-async function at(name: string): Promise<Caller> {
-  const found = await inTree((ctx) => placeOf(ctx, node(name).id))
+async function adminAt(name: string): Promise<Caller> {
+  const found = await inTransaction((ctx) => currentNode(ctx, node(name).id))
   const account = {
     id: randomUUID(),
     name: '李主任',
@@ -82,7 +82,7 @@ async function at(name: string): Promise<Caller> {
   }
 }
 
-const document = (change: Document['change'], more: Partial<Document> = {}): Document => ({
+const document = (change: ChangeDocument['change'], more: Partial<ChangeDocument> = {}): ChangeDocument => ({
   documentNo: '金组发〔2026〕3号',
   decidedOn: '2026-03-30',
   effectiveOn: '2026-03-31',
@@ -92,17 +92,23 @@ const document = (change: Document['change'], more: Partial<Document> = {}): Doc
 })
 
 /** Applies a change document, and grants the second approval if one is needed. */
-async function decide(by: string, name: string, change: Document['change'], more: Partial<Document> = {}, id: string = randomUUID()) {
-  const caller = await at(by)
-  const attempt = () => inTree((ctx) => put(ctx, { secrets }, node(name), id, document(change, more)), caller)
+async function applyDocument(
+  by: string,
+  name: string,
+  change: ChangeDocument['change'],
+  more: Partial<ChangeDocument> = {},
+  id: string = randomUUID(),
+) {
+  const caller = await adminAt(by)
+  const attempt = () => inTransaction((ctx) => putChangeDocument(ctx, { secrets }, node(name), id, document(change, more)), caller)
   return attempt().catch(async (error: unknown) => {
     if (!(error instanceof DomainError) || error.code !== 'AGREEMENT_NEEDED') throw error
-    await inTree((ctx) => ctx.query(sql`update platform.agreement set state = 'AGREED' where state = 'ASKED'`))
+    await inTransaction((ctx) => ctx.query(sql`update platform.agreement set state = 'AGREED' where state = 'ASKED'`))
     return attempt()
   })
 }
 
-const refusal = async (attempt: Promise<unknown>): Promise<DomainError> => {
+const captureError = async (attempt: Promise<unknown>): Promise<DomainError> => {
   const error: unknown = await attempt.then(
     () => undefined,
     (e: unknown) => e,
@@ -112,35 +118,35 @@ const refusal = async (attempt: Promise<unknown>): Promise<DomainError> => {
 }
 
 const events = (name: string) =>
-  inTree((ctx) =>
+  inTransaction((ctx) =>
     ctx.query(sql<{ type: string; data: Record<string, unknown> }>`
     select type, data from platform.event where node_id = ${node(name).id} and starts_with(type, 'organisations.') order by position`),
   )
 
 beforeAll(async () => {
-  place = await createTestDatabase()
+  database = await createTestDatabase()
   const counts = memberCountsHook.implement(async (ctx, among) => {
     const rows = await ctx.query(sql<{ id: string }>`select id from (${among}) as counted(county, id)`)
     const sum = rows.reduce((all, { id }) => all + (members.get(id) ?? 0), 0)
     return { full: sum, all: sum }
   })
   const names = memberNamesHook.implement(async (_ctx, ids) => new Map(ids.map((id) => [id, '王秀英'])))
-  pool = withHooks(openPool(place.url, 'app', 4), createHookRegistry([{ name: 'members', hooks: [counts, names] }]))
-  plant('省委', 'LOCAL_COMMITTEE', null, '530000')
-  plant('甲州委', 'LOCAL_COMMITTEE', '省委', '532500')
-  plant('乙州委', 'LOCAL_COMMITTEE', '省委', '532600')
-  plant('甲县委', 'LOCAL_COMMITTEE', '甲州委', '532530')
-  plant('乙县委', 'LOCAL_COMMITTEE', '乙州委', '532601')
-  plant('东镇党委', 'GRASSROOTS_COMMITTEE', '甲县委', '532530')
-  plant('西镇党委', 'GRASSROOTS_COMMITTEE', '甲县委', '532530')
-  plant('南镇党委', 'GRASSROOTS_COMMITTEE', '乙县委', '532601')
-  plant('大村党总支', 'GENERAL_BRANCH', '东镇党委', '532530')
-  plant('上组党支部', 'BRANCH', '大村党总支', '532530')
-  plant('下组党支部', 'BRANCH', '大村党总支', '532530')
-  plant('独村党支部', 'BRANCH', '西镇党委', '532530')
-  plant('学校党支部', 'BRANCH', '西镇党委', '532530')
-  plant('南村党支部', 'BRANCH', '南镇党委', '532601')
-  await inTree(async (ctx) => {
+  pool = withHooks(openPool(database.url, 'app', 4), createHookRegistry([{ name: 'members', hooks: [counts, names] }]))
+  addNode('省委', 'LOCAL_COMMITTEE', null, '530000')
+  addNode('甲州委', 'LOCAL_COMMITTEE', '省委', '532500')
+  addNode('乙州委', 'LOCAL_COMMITTEE', '省委', '532600')
+  addNode('甲县委', 'LOCAL_COMMITTEE', '甲州委', '532530')
+  addNode('乙县委', 'LOCAL_COMMITTEE', '乙州委', '532601')
+  addNode('东镇党委', 'GRASSROOTS_COMMITTEE', '甲县委', '532530')
+  addNode('西镇党委', 'GRASSROOTS_COMMITTEE', '甲县委', '532530')
+  addNode('南镇党委', 'GRASSROOTS_COMMITTEE', '乙县委', '532601')
+  addNode('大村党总支', 'GENERAL_BRANCH', '东镇党委', '532530')
+  addNode('上组党支部', 'BRANCH', '大村党总支', '532530')
+  addNode('下组党支部', 'BRANCH', '大村党总支', '532530')
+  addNode('独村党支部', 'BRANCH', '西镇党委', '532530')
+  addNode('学校党支部', 'BRANCH', '西镇党委', '532530')
+  addNode('南村党支部', 'BRANCH', '南镇党委', '532601')
+  await inTransaction(async (ctx) => {
     await addOrganisations(
       ctx,
       [...nodes.values()].map(({ ended: _ended, ...n }) => ({
@@ -161,27 +167,31 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await pool.end()
-  await place.close()
+  await database.close()
 })
 
 describe('a rename', () => {
   test('applies from its effective day, and earlier days keep the old name', async () => {
     const id = randomUUID()
-    const change: Document['change'] = { kind: 'RENAME', name: '西镇中心学校党支部', shortName: '中心学校党支部' }
-    const record = await decide('甲县委', '学校党支部', change, { version: 1 }, id)
+    const change: ChangeDocument['change'] = { kind: 'RENAME', name: '西镇中心学校党支部', shortName: '中心学校党支部' }
+    const record = await applyDocument('甲县委', '学校党支部', change, { version: 1 }, id)
     expect(record).toMatchObject({ id, organisationName: '学校党支部', documentNo: '金组发〔2026〕3号', byName: '李主任', change })
-    const [today, before] = await inTree(
-      async (ctx) => [await get(ctx, node('学校党支部'), undefined), await get(ctx, node('学校党支部'), '2026-03-30')] as const,
+    const [today, before] = await inTransaction(
+      async (ctx) =>
+        [
+          await getOrganisationDetail(ctx, node('学校党支部'), undefined),
+          await getOrganisationDetail(ctx, node('学校党支部'), '2026-03-30'),
+        ] as const,
     )
     expect(today).toMatchObject({ shortName: '中心学校党支部', nameFull: '中共西镇中心学校党支部', version: 2 })
     expect(before).toMatchObject({ shortName: '学校党支部', nameFull: '中共学校党支部' })
 
     // A replay returns the same record. The same ID with other content, or a stale version, is rejected.
-    expect(await decide('甲县委', '学校党支部', change, { version: 1 }, id)).toEqual(record)
-    expect((await refusal(decide('甲县委', '学校党支部', { ...change, shortName: '别名' }, {}, id))).code).toBe('ID_TAKEN')
-    expect((await refusal(decide('甲县委', '学校党支部', change, { version: 1 }))).code).toBe('STALE_VERSION')
+    expect(await applyDocument('甲县委', '学校党支部', change, { version: 1 }, id)).toEqual(record)
+    expect((await captureError(applyDocument('甲县委', '学校党支部', { ...change, shortName: '别名' }, {}, id))).code).toBe('ID_TAKEN')
+    expect((await captureError(applyDocument('甲县委', '学校党支部', change, { version: 1 }))).code).toBe('STALE_VERSION')
     expect((await events('学校党支部')).map((event) => event.type)).toEqual(['organisations.organisation.renamed'])
-    const audits = await inTree((ctx) =>
+    const audits = await inTransaction((ctx) =>
       ctx.query(sql`select from platform.audit where subject_id = ${node('学校党支部').id} and row_count > 0`),
     )
     expect(audits).toHaveLength(1)
@@ -191,30 +201,30 @@ describe('a rename', () => {
 describe('a move', () => {
   test('includes all descendants, updates the counters and leaves past days unchanged', async () => {
     const old = node('大村党总支').path
-    const plan = await inTree(
-      (ctx) => preview(ctx, node('大村党总支'), document({ kind: 'MOVE', newParentId: node('西镇党委').id })),
-      await at('甲县委'),
+    const plan = await inTransaction(
+      (ctx) => previewChangeDocument(ctx, node('大村党总支'), document({ kind: 'MOVE', newParentId: node('西镇党委').id })),
+      await adminAt('甲县委'),
     )
     expect(plan).toMatchObject({ organisationsAffected: 3, blockers: [] })
-    await decide('甲县委', '大村党总支', { kind: 'MOVE', newParentId: node('西镇党委').id })
+    await applyDocument('甲县委', '大村党总支', { kind: 'MOVE', newParentId: node('西镇党委').id })
     const moved = pathUnder(node('西镇党委').path, node('大村党总支').id)
     expect((await events('大村党总支'))[0]).toMatchObject({
       type: 'organisations.organisation.moved',
       data: { oldPath: old, newPath: moved },
     })
-    await inTree(async (ctx) => {
+    await inTransaction(async (ctx) => {
       expect(await findNode(ctx, node('上组党支部').id)).toMatchObject({ path: pathUnder(moved, node('上组党支部').id) })
-      expect(await get(ctx, node('东镇党委'), undefined)).toMatchObject({ children: 0, below: 0 })
-      expect(await get(ctx, node('西镇党委'), undefined)).toMatchObject({ children: 3, below: 5 })
-      expect(await get(ctx, node('东镇党委'), '2026-03-30')).toMatchObject({ children: 1, below: 3 })
-      expect((await get(ctx, node('上组党支部'), '2026-03-30')).trail.map((s) => s.name)).toEqual([
+      expect(await getOrganisationDetail(ctx, node('东镇党委'), undefined)).toMatchObject({ children: 0, below: 0 })
+      expect(await getOrganisationDetail(ctx, node('西镇党委'), undefined)).toMatchObject({ children: 3, below: 5 })
+      expect(await getOrganisationDetail(ctx, node('东镇党委'), '2026-03-30')).toMatchObject({ children: 1, below: 3 })
+      expect((await getOrganisationDetail(ctx, node('上组党支部'), '2026-03-30')).trail.map((s) => s.name)).toEqual([
         '省委',
         '甲州委',
         '甲县委',
         '东镇党委',
         '大村党总支',
       ])
-      expect((await get(ctx, node('上组党支部'), undefined)).trail.map((s) => s.name)).toEqual([
+      expect((await getOrganisationDetail(ctx, node('上组党支部'), undefined)).trail.map((s) => s.name)).toEqual([
         '省委',
         '甲州委',
         '甲县委',
@@ -223,7 +233,7 @@ describe('a move', () => {
       ])
       expect((await listChildren(ctx, node('东镇党委').id, '2026-03-30')).map((row) => row.shortName)).toEqual(['大村党总支'])
       expect(await listChildren(ctx, node('东镇党委').id, undefined)).toEqual([])
-      const { items } = await list(ctx, node('西镇党委'), undefined, 10)
+      const { items } = await listChangeDocuments(ctx, node('西镇党委'), undefined, 10)
       // The list also includes changes to descendants.
       expect(items.map(({ organisationName }) => organisationName)).toEqual(['大村党总支', '学校党支部'])
     })
@@ -234,31 +244,33 @@ describe('a move', () => {
     ['大村党总支', '西镇党委', '已经隶属于'],
     ['西镇党委', '独村党支部', '不能设在党支部之下'],
   ])('of %s under %s is rejected with the reason', async (what, where, reason) => {
-    const error = await refusal(decide('省委', what, { kind: 'MOVE', newParentId: node(where).id }))
+    const error = await captureError(applyDocument('省委', what, { kind: 'MOVE', newParentId: node(where).id }))
     expect(error.code).toBe('CHANGE_NOT_POSSIBLE')
     expect(error.sentence.zh).toContain(reason)
   })
 
   test("cannot take effect before the new parent's own last move", async () => {
     const under = { kind: 'MOVE', newParentId: node('大村党总支').id } as const
-    const error = await refusal(decide('省委', '独村党支部', under, { decidedOn: '2026-03-01', effectiveOn: '2026-03-30' }))
+    const error = await captureError(applyDocument('省委', '独村党支部', under, { decidedOn: '2026-03-01', effectiveOn: '2026-03-30' }))
     expect(error.sentence.zh).toContain('已有自2026-03-31起生效的记录')
   })
 
   test("to a parent outside the caller's scope returns NOT_FOUND", async () => {
-    expect((await refusal(decide('甲州委', '独村党支部', { kind: 'MOVE', newParentId: node('南镇党委').id }))).code).toBe('NOT_FOUND')
-    expect((await refusal(decide('甲州委', '独村党支部', { kind: 'MOVE', newParentId: randomUUID() }))).code).toBe('NOT_FOUND')
+    expect((await captureError(applyDocument('甲州委', '独村党支部', { kind: 'MOVE', newParentId: node('南镇党委').id }))).code).toBe(
+      'NOT_FOUND',
+    )
+    expect((await captureError(applyDocument('甲州委', '独村党支部', { kind: 'MOVE', newParentId: randomUUID() }))).code).toBe('NOT_FOUND')
   })
 
   test('means that the former superior can no longer change the organisation through a cached node', async () => {
-    expect((await refusal(decide('东镇党委', '上组党支部', { kind: 'DISSOLVE' }))).code).toBe('NOT_FOUND')
+    expect((await captureError(applyDocument('东镇党委', '上组党支部', { kind: 'DISSOLVE' }))).code).toBe('NOT_FOUND')
   })
 })
 
 describe('a document', () => {
   test('preview reports a reused number, a name taken by a sibling, and the need for a second approver', async () => {
     const change = { kind: 'RENAME', name: '西镇中心学校党支部', shortName: '中心学校党支部' } as const
-    const seen = await inTree((ctx) => preview(ctx, node('独村党支部'), document(change)), await at('西镇党委'))
+    const seen = await inTransaction((ctx) => previewChangeDocument(ctx, node('独村党支部'), document(change)), await adminAt('西镇党委'))
     expect(seen.effects.map(({ zh }) => zh).join('')).toContain(
       '文号金组发〔2026〕3号已经用过：大村党总支（2026-03-31）、学校党支部（2026-03-31）',
     )
@@ -267,17 +279,17 @@ describe('a document', () => {
   })
 
   test('cannot be entered before its effective day', async () => {
-    const error = await refusal(decide('省委', '独村党支部', { kind: 'DISSOLVE' }, { effectiveOn: '2026-04-01' }))
+    const error = await captureError(applyDocument('省委', '独村党支部', { kind: 'DISSOLVE' }, { effectiveOn: '2026-04-01' }))
     expect(error.sentence.zh).toContain('还没有到，请在当天或之后录入')
   })
 
   test('cannot take effect before the latest recorded change or its own decision date', async () => {
     const early = { decidedOn: '2026-03-01', effectiveOn: '2026-03-02' }
-    expect((await refusal(decide('省委', '大村党总支', { kind: 'MOVE', newParentId: node('东镇党委').id }, early))).sentence.zh).toContain(
-      '已有自2026-03-31起生效的记录',
-    )
     expect(
-      (await refusal(decide('省委', '独村党支部', { kind: 'DISSOLVE' }, { ...early, decidedOn: '2026-03-03' }))).sentence.zh,
+      (await captureError(applyDocument('省委', '大村党总支', { kind: 'MOVE', newParentId: node('东镇党委').id }, early))).sentence.zh,
+    ).toContain('已有自2026-03-31起生效的记录')
+    expect(
+      (await captureError(applyDocument('省委', '独村党支部', { kind: 'DISSOLVE' }, { ...early, decidedOn: '2026-03-03' }))).sentence.zh,
     ).toContain('晚于生效日期')
   })
 })
@@ -287,41 +299,49 @@ describe('members', () => {
     members.set(node('独村党支部').id, 9)
     const newId = randomUUID()
     const memberIds = [randomUUID(), randomUUID(), randomUUID()]
-    await decide('西镇党委', '独村党支部', { kind: 'SPLIT', newId, name: '西镇新寨党支部', shortName: '新寨党支部', memberIds })
+    await applyDocument('西镇党委', '独村党支部', { kind: 'SPLIT', newId, name: '西镇新寨党支部', shortName: '新寨党支部', memberIds })
     const [split] = await events('独村党支部')
     expect(split).toMatchObject({
       type: 'organisations.organisation.split',
       data: { newId, newPath: pathUnder(node('西镇党委').path, newId), memberIds },
     })
-    expect((await inTree(async (ctx) => get(ctx, await placeOf(ctx, newId), undefined))).trail.at(-1)?.name).toBe('西镇党委')
+    expect(
+      (await inTransaction(async (ctx) => getOrganisationDetail(ctx, await currentNode(ctx, newId), undefined))).trail.at(-1)?.name,
+    ).toBe('西镇党委')
   })
 
   test('block the dissolution of their branch, but not a merger within the county', async () => {
-    expect((await refusal(decide('西镇党委', '独村党支部', { kind: 'DISSOLVE' }))).sentence.zh).toContain('还有9名党员')
-    expect((await refusal(decide('西镇党委', '大村党总支', { kind: 'DISSOLVE' }))).sentence.zh).toContain('还有2个直接下级党组织')
-    expect((await refusal(decide('省委', '独村党支部', { kind: 'MERGE', into: node('南村党支部').id }))).sentence.zh).toContain(
+    expect((await captureError(applyDocument('西镇党委', '独村党支部', { kind: 'DISSOLVE' }))).sentence.zh).toContain('还有9名党员')
+    expect((await captureError(applyDocument('西镇党委', '大村党总支', { kind: 'DISSOLVE' }))).sentence.zh).toContain(
+      '还有2个直接下级党组织',
+    )
+    expect((await captureError(applyDocument('省委', '独村党支部', { kind: 'MERGE', into: node('南村党支部').id }))).sentence.zh).toContain(
       '不在同一县',
     )
-    await decide('西镇党委', '独村党支部', { kind: 'MERGE', into: node('学校党支部').id })
+    await applyDocument('西镇党委', '独村党支部', { kind: 'MERGE', into: node('学校党支部').id })
     expect((await events('独村党支部')).at(-1)).toMatchObject({
       type: 'organisations.organisation.merged',
       data: { into: node('学校党支部').id, intoPath: node('学校党支部').path },
     })
-    const [ended, before] = await inTree(
-      async (ctx) => [await get(ctx, node('独村党支部'), undefined), await get(ctx, node('独村党支部'), '2026-03-30')] as const,
+    const [ended, before] = await inTransaction(
+      async (ctx) =>
+        [
+          await getOrganisationDetail(ctx, node('独村党支部'), undefined),
+          await getOrganisationDetail(ctx, node('独村党支部'), '2026-03-30'),
+        ] as const,
     )
     expect([ended.dissolvedOn, before.dissolvedOn]).toEqual(['2026-03-31', null])
-    expect((await refusal(decide('西镇党委', '独村党支部', { kind: 'RENAME', name: '甲', shortName: '甲' }))).sentence.zh).toContain(
-      '已经撤销',
-    )
+    expect(
+      (await captureError(applyDocument('西镇党委', '独村党支部', { kind: 'RENAME', name: '甲', shortName: '甲' }))).sentence.zh,
+    ).toContain('已经撤销')
   })
 })
 
 describe('exceptions and terms', () => {
   test('an exception is approved by the superior, never by the organisation itself', async () => {
-    const change: Document['change'] = { kind: 'EXCEPTION', ruleId: 'ORG-BRANCH-MIN', reason: '边境一线', until: '2027-03-31' }
-    expect((await refusal(decide('上组党支部', '上组党支部', change))).sentence.zh).toContain('由上级党组织批准')
-    expect((await decide('西镇党委', '上组党支部', change)).change).toEqual(change)
+    const change: ChangeDocument['change'] = { kind: 'EXCEPTION', ruleId: 'ORG-BRANCH-MIN', reason: '边境一线', until: '2027-03-31' }
+    expect((await captureError(applyDocument('上组党支部', '上组党支部', change))).sentence.zh).toContain('由上级党组织批准')
+    expect((await applyDocument('西镇党委', '上组党支部', change)).change).toEqual(change)
   })
 
   test('a term can have only one secretary', async () => {
@@ -329,15 +349,15 @@ describe('exceptions and terms', () => {
     const term = { seq: 1, startOn: '2026-03-31', nominalEndOn: '2031-03-31', extendedTo: null, seats: [seat] }
     expect(
       (
-        await refusal(
-          decide('西镇党委', '上组党支部', { kind: 'TERM', term: { ...term, seats: [seat, { ...seat, memberId: randomUUID() }] } }),
+        await captureError(
+          applyDocument('西镇党委', '上组党支部', { kind: 'TERM', term: { ...term, seats: [seat, { ...seat, memberId: randomUUID() }] } }),
         )
       ).sentence.zh,
     ).toContain('只能有一名书记')
-    await decide('西镇党委', '上组党支部', { kind: 'TERM', term })
-    expect(await inTree((ctx) => seatsOf(ctx, [node('上组党支部').id]))).toMatchObject([{ role: '书记', name: '王秀英' }])
+    await applyDocument('西镇党委', '上组党支部', { kind: 'TERM', term })
+    expect(await inTransaction((ctx) => seatsOf(ctx, [node('上组党支部').id]))).toMatchObject([{ role: '书记', name: '王秀英' }])
     const { startOn, nominalEndOn } = term
-    expect(await inTree((ctx) => get(ctx, node('上组党支部'), undefined))).toMatchObject({
+    expect(await inTransaction((ctx) => getOrganisationDetail(ctx, node('上组党支部'), undefined))).toMatchObject({
       term: { startOn, nominalEndOn, extendedTo: null },
     })
   })
@@ -348,7 +368,7 @@ test('after founding a branch and all earlier changes, paths and counters match 
   // The last code has an invalid check digit, like some real ones. It is stored as printed on the licence.
   const codes = ['91350100M000100Y43', '91110000101623741K', '115300000000000020', '91350100M000100Y44']
   const units = codes.map((creditCode, n) => ({ name: `第${n + 1}茶厂`, creditCode }))
-  await decide('甲县委', '东镇党委', {
+  await applyDocument('甲县委', '东镇党委', {
     kind: 'CREATE',
     newId,
     parentId: node('东镇党委').id,
@@ -360,17 +380,17 @@ test('after founding a branch and all earlier changes, paths and counters match 
     contactName: '',
     contactPhone: '',
   })
-  await inTree(async (ctx) => {
-    expect(await get(ctx, await placeOf(ctx, newId), undefined)).toMatchObject({
+  await inTransaction(async (ctx) => {
+    expect(await getOrganisationDetail(ctx, await currentNode(ctx, newId), undefined)).toMatchObject({
       unitSituation: 'JOINT',
       units,
       county: '532530',
       nameFull: '中共东镇茶厂联合党支部',
     })
     const counters = sql<{ id: string }>`select id, children, below from organisations.organisation order by id`
-    const kept = await ctx.query(counters)
+    const stored = await ctx.query(counters)
     await recountAll(ctx)
-    expect(await ctx.query(counters)).toEqual(kept)
+    expect(await ctx.query(counters)).toEqual(stored)
     const astray = await ctx.query(sql`
       select o.id from organisations.organisation o left join organisations.organisation p on p.id = o.parent_id
       where o.path <> coalesce(p.path, '') || right(o.id::text, 8) || '/'`)

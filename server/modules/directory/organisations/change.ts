@@ -10,7 +10,7 @@ import {
   DomainError,
   hashOf,
   insert,
-  keyOfMoment,
+  timestampKey,
   requireApproval,
   type Node,
   pageOf,
@@ -24,51 +24,51 @@ import {
 import { dayOf } from '#rules'
 import { findOpenWork } from './hooks.ts'
 import { findingsOf } from './findings.ts'
-import { merge, split } from './membership.ts'
+import { planMerge, planSplit } from './mergeAndSplit.ts'
 import { findNodes } from './nodes.ts'
-import { except, rename, setTerm } from './documentChanges.ts'
-import { type Case, type Document, endedAlready, type Plan, present } from './plan.ts'
-import { getStored } from './read.ts'
-import type { Stored } from './rows.ts'
-import { create, dissolve, move } from './structure.ts'
+import { planException, planRename, planTerm } from './documentChanges.ts'
+import { type ChangeContext, type ChangeDocument, alreadyDissolvedMessage, type ChangePlan, compactMessages } from './plan.ts'
+import { getStoredOrganisation } from './read.ts'
+import type { StoredOrganisation } from './rows.ts'
+import { planCreate, planDissolve, planMove } from './structure.ts'
 import { findTerm } from './terms.ts'
 
-export type Recorded = z.output<typeof ChangeRecord>
+export type RecordedChange = z.output<typeof ChangeRecord>
 
 /** These changes need a second approver, because they change members' branch, their superiors or the organisation's name. */
-const takesTwo: readonly Document['change']['kind'][] = ['MOVE', 'MERGE', 'SPLIT', 'DISSOLVE', 'RENAME']
+const kindsNeedingApproval: readonly ChangeDocument['change']['kind'][] = ['MOVE', 'MERGE', 'SPLIT', 'DISSOLVE', 'RENAME']
 
 /** These changes end the organisation. */
-const endsWith: readonly Document['change']['kind'][] = ['MERGE', 'DISSOLVE']
+const endingKinds: readonly ChangeDocument['change']['kind'][] = ['MERGE', 'DISSOLVE']
 
 /** Serialises changes to the tree. They are rare, and each must see the result of the previous one. */
 export const lockTree = (ctx: Context): Promise<unknown> => ctx.query(sql`select pg_advisory_xact_lock(7164031)`)
 
-function planOf(of: Case): Promise<Plan> {
-  const { change } = of.document
+function planChange(request: ChangeContext): Promise<ChangePlan> {
+  const { change } = request.document
   switch (change.kind) {
     case 'CREATE':
-      return create(of, change)
+      return planCreate(request, change)
     case 'RENAME':
-      return rename(of, change)
+      return planRename(request, change)
     case 'MOVE':
-      return move(of, change)
+      return planMove(request, change)
     case 'MERGE':
-      return merge(of, change)
+      return planMerge(request, change)
     case 'SPLIT':
-      return split(of, change)
+      return planSplit(request, change)
     case 'DISSOLVE':
-      return dissolve(of)
+      return planDissolve(request)
     case 'EXCEPTION':
-      return except(of, change)
+      return planException(request, change)
     case 'TERM':
-      return setTerm(of, change)
+      return planTerm(request, change)
   }
 }
 
 /** Date checks common to all documents. */
-function checkDates(document: Document, today: string): LocalizedText[] {
-  return present(
+function checkDates(document: ChangeDocument, today: string): LocalizedText[] {
+  return compactMessages(
     document.effectiveOn > today && {
       zh: `生效日期${document.effectiveOn}还没有到，请在当天或之后录入。`,
       en: `The change takes effect on ${document.effectiveOn}; please enter it on that day or later.`,
@@ -80,14 +80,18 @@ function checkDates(document: Document, today: string): LocalizedText[] {
   )
 }
 
-async function prepare(ctx: Context, node: Node, document: Document): Promise<{ organisation: Stored; plan: Plan }> {
-  const organisation = await getStored(ctx, node.id)
+async function prepareChange(
+  ctx: Context,
+  node: Node,
+  document: ChangeDocument,
+): Promise<{ organisation: StoredOrganisation; plan: ChangePlan }> {
+  const organisation = await getStoredOrganisation(ctx, node.id)
   // The node may have been cached before a move, so check the stored path.
   if (!ctx.scope.contains(organisation.path)) throw new DomainError('NOT_FOUND')
   const today = dayOf(ctx.now)
-  const plan = await planOf({ ctx, organisation, document, today })
-  if (organisation.dissolvedOn !== null) plan.blockers.unshift(endedAlready(organisation.shortName))
-  else if (endsWith.includes(document.change.kind) || (organisation.kind === 'GROUP' && document.change.kind === 'MOVE')) {
+  const plan = await planChange({ ctx, organisation, document, today })
+  if (organisation.dissolvedOn !== null) plan.blockers.unshift(alreadyDissolvedMessage(organisation.shortName))
+  else if (endingKinds.includes(document.change.kind) || (organisation.kind === 'GROUP' && document.change.kind === 'MOVE')) {
     const { effects, blockers } = await findOpenWork(ctx, organisation, document.change.kind === 'MERGE')
     plan.effects.push(...effects)
     plan.blockers.push(...blockers)
@@ -96,7 +100,7 @@ async function prepare(ctx: Context, node: Node, document: Document): Promise<{ 
   return { organisation, plan }
 }
 
-function refuseBlocked({ blockers }: Plan): void {
+function assertNoBlockers({ blockers }: ChangePlan): void {
   if (blockers.length === 0) return
   const sentence = { zh: blockers.map((b) => b.zh).join(''), en: blockers.map((b) => b.en).join(' ') }
   throw new DomainError('CHANGE_NOT_POSSIBLE', { sentence })
@@ -105,7 +109,7 @@ function refuseBlocked({ blockers }: Plan): void {
 /**
  * Warns if the document number was used before. One document may cover several changes, so only the user can tell whether it is a mistake.
  */
-async function usedBefore(ctx: Context, documentNo: string): Promise<LocalizedText | undefined> {
+async function findReusedNumberWarning(ctx: Context, documentNo: string): Promise<LocalizedText | undefined> {
   const rows = await ctx.query(sql<{ name: string; day: string }>`
     select c.organisation_name as name, c.effective_on as day from organisations.change c join organisations.organisation o on o.id = c.organisation_id
     where c.document_no = ${documentNo} and ${ctx.scope.covers(sql`o.path`)} order by c.at desc limit 3`)
@@ -118,15 +122,15 @@ async function usedBefore(ctx: Context, documentNo: string): Promise<LocalizedTe
 }
 
 /** Returns a change's effects and blockers without applying it. */
-export async function preview(ctx: Context, node: Node, document: Document): Promise<z.output<typeof Preview>> {
-  const { organisation, plan } = await prepare(ctx, node, document)
+export async function previewChangeDocument(ctx: Context, node: Node, document: ChangeDocument): Promise<z.output<typeof Preview>> {
+  const { organisation, plan } = await prepareChange(ctx, node, document)
   const { change } = document
   const term = change.kind === 'TERM' ? change.term : await findTerm(ctx, organisation.id, dayOf(ctx.now))
   // Thresholds do not apply to an organisation that is ending.
-  const findings = endsWith.includes(change.kind) ? [] : await findingsOf(ctx, { ...organisation, term })
+  const findings = endingKinds.includes(change.kind) ? [] : await findingsOf(ctx, { ...organisation, term })
   const { blockers, organisationsAffected = 1, membersAffected = 0 } = plan
-  const effects = present(...plan.effects, await usedBefore(ctx, document.documentNo))
-  return { effects, blockers, organisationsAffected, membersAffected, findings, takesTwo: takesTwo.includes(change.kind) }
+  const effects = compactMessages(...plan.effects, await findReusedNumberWarning(ctx, document.documentNo))
+  return { effects, blockers, organisationsAffected, membersAffected, findings, takesTwo: kindsNeedingApproval.includes(change.kind) }
 }
 
 const recordColumns = sql`c.id, c.organisation_id, c.organisation_name, c.document_no,
@@ -136,34 +140,34 @@ const recordColumns = sql`c.id, c.organisation_id, c.organisation_name, c.docume
  * Applies a change document, with a second approval where required. Idempotent for the same ID and content.
  * @throws DomainError NOT_FOUND, ID_TAKEN, STALE_VERSION, CHANGE_NOT_POSSIBLE with the reasons as its message
  */
-export const put = (
+export const putChangeDocument = (
   ctx: Context,
   services: Pick<Services, 'secrets'>,
   node: Node,
   changeId: string,
-  document: Document,
-): Promise<Recorded> => carryOut(ctx, node, changeId, document, services)
+  document: ChangeDocument,
+): Promise<RecordedChange> => applyChangeDocument(ctx, node, changeId, document, services)
 
 /**
  * Applies a change document.
  * @param services pass it to require the second approval; omit it if a procedure has already obtained that
  */
-export async function carryOut(
+export async function applyChangeDocument(
   ctx: Context,
   node: Node,
   changeId: string,
-  document: Document,
+  document: ChangeDocument,
   services?: Pick<Services, 'secrets'>,
-): Promise<Recorded> {
+): Promise<RecordedChange> {
   await lockTree(ctx)
   const contentHash = hashOf([node.id, document])
   const before = await ctx.find(sql<{ contentHash: Buffer }>`select content_hash from organisations.change where id = ${changeId}`)
-  const recorded = () => ctx.get(sql<Recorded>`select ${recordColumns} from organisations.change c where c.id = ${changeId}`)
+  const recorded = () => ctx.get(sql<RecordedChange>`select ${recordColumns} from organisations.change c where c.id = ${changeId}`)
   if (checkIdempotency(before, {}, { contentHash }) !== undefined) return recorded()
-  const { organisation, plan } = await prepare(ctx, node, document)
+  const { organisation, plan } = await prepareChange(ctx, node, document)
   if (document.version !== undefined && document.version !== organisation.version) throw new DomainError('STALE_VERSION')
-  refuseBlocked(plan)
-  if (services !== undefined && takesTwo.includes(document.change.kind)) {
+  assertNoBlockers(plan)
+  if (services !== undefined && kindsNeedingApproval.includes(document.change.kind)) {
     const { id, path, county } = organisation
     const effects = (language: keyof LocalizedText) => plan.effects.map((effect) => effect[language])
     await requireApproval(ctx, services, {
@@ -171,7 +175,7 @@ export async function carryOut(
       needs: 'agree:change',
       node: { id, path, county },
       about: { zh: `${document.documentNo}：${effects('zh').join('')}`, en: `${document.documentNo}: ${effects('en').join(' ')}` },
-      beside: await usedBefore(ctx, document.documentNo),
+      beside: await findReusedNumberWarning(ctx, document.documentNo),
       asked: { params: { organisationId: node.id, changeId }, body: document },
       matter: [id, document.documentNo, document.change.kind],
     })
@@ -180,8 +184,8 @@ export async function carryOut(
   const { county, id: organisationId, shortName: organisationName } = organisation
   const { documentNo, decidedOn, effectiveOn, note, change: content } = document
   const by = { byAccount: ctx.account.id, byName: ctx.account.name }
-  const paper = { documentNo, decidedOn, effectiveOn, note, kind: content.kind, content, contentHash, otherId: plan.otherId }
-  await ctx.query(insert('organisations.change', { id: changeId, organisationId, organisationName, ...paper, ...by }))
+  const documentColumns = { documentNo, decidedOn, effectiveOn, note, kind: content.kind, content, contentHash, otherId: plan.otherId }
+  await ctx.query(insert('organisations.change', { id: changeId, organisationId, organisationName, ...documentColumns, ...by }))
   ctx.audit({ operation: 'organisations.putChange', county, subjectId: organisationId, rows: plan.organisationsAffected ?? 1 })
   return recorded()
 }
@@ -191,11 +195,11 @@ export async function carryOut(
  * @param node the group, or the branch that creates one
  * @throws DomainError CHANGE_NOT_POSSIBLE with the reasons as its message
  */
-export async function decide(ctx: Context, node: Node, change: Document['change']): Promise<void> {
+export async function applyGroupChange(ctx: Context, node: Node, change: ChangeDocument['change']): Promise<void> {
   await lockTree(ctx)
   const today = dayOf(ctx.now)
-  const { plan } = await prepare(ctx, node, { documentNo: '', decidedOn: today, effectiveOn: today, note: '', change })
-  refuseBlocked(plan)
+  const { plan } = await prepareChange(ctx, node, { documentNo: '', decidedOn: today, effectiveOn: today, note: '', change })
+  assertNoBlockers(plan)
   await plan.apply()
 }
 
@@ -203,23 +207,23 @@ export async function decide(ctx: Context, node: Node, change: Document['change'
  * Lists change documents of this organisation and its descendants, newest first. Includes those in which it is the other party (founded,
  * merged into, new parent).
  */
-export async function list(
+export async function listChangeDocuments(
   ctx: Context,
   { id, path }: Node,
   cursor: string | undefined,
   limit: number,
-): Promise<{ items: Recorded[]; next: string | null }> {
+): Promise<{ items: RecordedChange[]; next: string | null }> {
   // A union lets each half use its own index. With "or", the query would scan every document in the province.
   const first = (condition: RawBuilder<boolean>) => sql`(
-    select ${recordColumns}, ${keyOfMoment(sql`c.at`)} as key from organisations.change c join organisations.organisation o on o.id = c.organisation_id
+    select ${recordColumns}, ${timestampKey(sql`c.at`)} as key from organisations.change c join organisations.organisation o on o.id = c.organisation_id
     where ${condition} and ${afterCursor(cursor, { at: sql`c.at`, id: sql`c.id` })} order by c.at desc, c.id desc limit ${limit + 1})`
-  const rows = await ctx.query(sql<Recorded & { key: string }>`
+  const rows = await ctx.query(sql<RecordedChange & { key: string }>`
     ${first(new Scope(path).covers(sql`o.path`))} union ${first(sql`c.other_id = ${id}`)} order by at desc, id desc limit ${limit + 1}`)
   return pageOf(rows, limit)
 }
 
 /** Lists the organisations that were merged into this one. */
-export async function mergedInto(ctx: Context, organisationId: string): Promise<Node[]> {
+export async function listMergedPredecessors(ctx: Context, organisationId: string): Promise<Node[]> {
   const merged = await ctx.query(sql<{ id: string }>`
     select organisation_id as id from organisations.change where other_id = ${organisationId} and kind = 'MERGE'`)
   return merged.length === 0

@@ -9,22 +9,22 @@ import { findAreaProblem } from './area.ts'
 import { lockTree } from './change.ts'
 import { toFounding } from './founding.ts'
 import { isWithin } from './paths.ts'
-import { getStored } from './read.ts'
-import { allColumns, type Stored } from './rows.ts'
+import { getStoredOrganisation } from './read.ts'
+import { allColumns, type StoredOrganisation } from './rows.ts'
 
 const correctable = ['areaCode', 'sector', 'establishedOn', 'establishedPrecision', 'particulars', 'orgCode'] as const
-export type Basics = Pick<Stored, (typeof correctable)[number]>
+export type Basics = Pick<StoredOrganisation, (typeof correctable)[number]>
 
 export const basicsOf = (organisation: Basics): Basics =>
   Object.fromEntries(correctable.map((name) => [name, organisation[name]])) as Basics
 
 interface Correction {
-  before: Stored
+  before: StoredOrganisation
   after: Basics
 }
 
 /** An organisation with the latest founding date that its history allows, or null when there is no limit. */
-export type Correctable = Stored & { foundedBy: string | null }
+export type Correctable = StoredOrganisation & { foundedBy: string | null }
 
 /** Lists the active organisations of a subtree, parents first. */
 export const listSubtree = (ctx: Context, path: string): Promise<Correctable[]> =>
@@ -73,18 +73,18 @@ export async function applyCorrections(ctx: Context, corrections: readonly Corre
 }
 
 /** @throws DomainError INVALID */
-async function checkArea(ctx: Context, organisation: Stored, code: string): Promise<void> {
-  const refuse = (zh: string, en: string) => validationError('INVALID', 'body.areaCode', zh, en)
+async function checkArea(ctx: Context, organisation: StoredOrganisation, code: string): Promise<void> {
+  const areaError = (zh: string, en: string) => validationError('INVALID', 'body.areaCode', zh, en)
   const isTop = organisation.parentId === null && holds(ctx.post.role, 'manage:installation')
   if (organisation.kind === 'GROUP')
-    throw refuse('党小组的行政区划与所在党支部相同，请更正党支部的行政区划。', 'A group has the area of its branch; correct the branch.')
+    throw areaError('党小组的行政区划与所在党支部相同，请更正党支部的行政区划。', 'A group has the area of its branch; correct the branch.')
   if (organisation.id === ctx.post.node.id && !isTop)
-    throw refuse(
+    throw areaError(
       '本组织的行政区划由上级党组织更正，请联系上级管理员。',
       'Ask an administrator of the superior organisation to correct your area.',
     )
   const problem = await findAreaProblem(ctx, code, isTop)
-  if (problem !== undefined) throw refuse(problem.zh, problem.en)
+  if (problem !== undefined) throw areaError(problem.zh, problem.en)
 }
 
 /** @throws DomainError INVALID for a day in the future, or on or after the first rename or move */
@@ -102,7 +102,7 @@ async function checkFounding(ctx: Context, id: string, day: string): Promise<voi
 }
 
 /** Lists the descendants that inherited the area: they and every organisation in between have the same area code. */
-async function listInheriting(ctx: Context, organisation: Stored): Promise<Stored[]> {
+async function listInheriting(ctx: Context, organisation: StoredOrganisation): Promise<StoredOrganisation[]> {
   const ids = new Set([organisation.id])
   return (await listSubtree(ctx, organisation.path)).filter(({ id, parentId, areaCode }) => {
     const inherits = ids.has(parentId ?? '') && areaCode === organisation.areaCode
@@ -114,7 +114,7 @@ async function listInheriting(ctx: Context, organisation: Stored): Promise<Store
 /** Corrects one organisation. Sending the stored values changes nothing. @throws DomainError INVALID, STALE_VERSION */
 export async function correctBasics(ctx: Context, node: Node, body: BodyOf<typeof putBasics>) {
   await lockTree(ctx)
-  const before = await getStored(ctx, node.id)
+  const before = await getStoredOrganisation(ctx, node.id)
   const { areaCode = before.areaCode, sector = before.sector, establishedOn } = body
   const after = { ...basicsOf(before), areaCode, sector, ...(establishedOn === undefined ? {} : toFounding(establishedOn)) }
   if (isDeepStrictEqual(after, basicsOf(before))) return { corrected: 0, version: before.version }
@@ -123,7 +123,7 @@ export async function correctBasics(ctx: Context, node: Node, body: BodyOf<typeo
   if (isNewArea) await checkArea(ctx, before, areaCode)
   if (after.establishedOn !== before.establishedOn) await checkFounding(ctx, before.id, after.establishedOn)
   const below = isNewArea && body.includeBelow ? await listInheriting(ctx, before) : []
-  const following = below.filter(({ kind }) => kind !== 'GROUP').map((each) => ({ before: each, after: { ...basicsOf(each), areaCode } }))
-  await applyCorrections(ctx, [{ before, after }, ...following])
-  return { corrected: 1 + following.length, version: before.version + 1 }
+  const inherited = below.filter(({ kind }) => kind !== 'GROUP').map((each) => ({ before: each, after: { ...basicsOf(each), areaCode } }))
+  await applyCorrections(ctx, [{ before, after }, ...inherited])
+  return { corrected: 1 + inherited.length, version: before.version + 1 }
 }

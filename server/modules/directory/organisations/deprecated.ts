@@ -1,7 +1,7 @@
 /** The names that these exports had in earlier releases, for code outside this repository. */
 import { legacyHookMap, legacyHookSetter } from '#platform'
 import { type FindOpenWork, memberCountsHook, memberNamesHook, openWorkHook } from './hooks.ts'
-import { assignPostsHook } from './seated.ts'
+import { assignPostsHook } from './committeePosts.ts'
 
 /** @deprecated Use `ancestorsOf`. */
 export { ancestorsOf as trailOf } from './nodes.ts'
@@ -22,3 +22,59 @@ export function provideOpenWork(find: FindOpenWork): void {
   if (!openWorkFinders.includes(find)) openWorkFinders.push(find)
   legacyHookMap(openWorkHook).set(`legacy.${openWorkFinders.indexOf(find)}`, find)
 }
+/** @deprecated Use `findParentKindProblem`. */
+export { findParentKindProblem as misplaced } from './kinds.ts'
+/** @deprecated Use `CommitteeSeat`. */
+export type { CommitteeSeat as SeatHeld } from './terms.ts'
+/** @deprecated Use `loadOrganisationFacts`. */
+export { loadOrganisationFacts as factsOf } from './facts.ts'
+/** @deprecated Use `createMovePathsProjection`. */
+export { createMovePathsProjection as followingMoves } from './movePaths.ts'
+/** @deprecated Use `withAlternateApprovers`. */
+export { withAlternateApprovers as another } from './alternateApprovers.ts'
+/** @deprecated Use `listOrganisationCopies`. */
+export { listOrganisationCopies as copiesOf } from './zoneCopy.ts'
+/** @deprecated Use `storeOrganisationCopy`. */
+export { storeOrganisationCopy as keepCopy } from './zoneCopy.ts'
+/** @deprecated Use `affectedOrganisationIds`. */
+export { affectedOrganisationIds as touchedBy } from './movePaths.ts'
+/** @deprecated Use `setGroupLeader`. */
+export { setGroupLeader as leadGroup } from './groups.ts'
+/** @deprecated Use `createOrRenameGroup`. */
+export { createOrRenameGroup as nameGroup } from './groups.ts'
+/** @deprecated Use `updatePathsAfterMove`. */
+export { updatePathsAfterMove as followMove } from './movePaths.ts'
+/** @deprecated Use `selectSeatTitles`. */
+export { selectSeatTitles as rolesOf } from './terms.ts'
+/** @deprecated Use `assertGroupOfBranch`. */
+export { assertGroupOfBranch as mustBeGroup } from './groups.ts'
+/** @deprecated Use `AlternateApprover`. */
+export type { AlternateApprover as Other } from './alternateApprovers.ts'
+/** @deprecated Use `isCallerOnCommittee`. */
+export { isCallerOnCommittee as isSeated } from './alternateApprovers.ts'
+/** @deprecated Use `listMergedPredecessors`. */
+export { listMergedPredecessors as mergedInto } from './change.ts'
+/** @deprecated Use `syncCommitteeGuestPosts`. */
+export { syncCommitteeGuestPosts as seatGuests } from './committeePosts.ts'
+/** @deprecated Use `CommitteeTerm`. */
+export type { CommitteeTerm as TermHeld } from './terms.ts'
+/** @deprecated Use `findNoElectionReason`. */
+export { findNoElectionReason as whyNoElection } from './elected.ts'
+/** @deprecated Use `installElectedTerm`. */
+export { installElectedTerm as seatElected } from './elected.ts'
+/** @deprecated Use `loadOrganisationFactsAfter`. */
+export { loadOrganisationFactsAfter as factsAfter } from './facts.ts'
+/** @deprecated Use `formatBreadcrumbBetween`. */
+export { formatBreadcrumbBetween as trailBetween } from './nodes.ts'
+/** @deprecated Use `selectPastAndPresentSubtreeIds`. */
+export { selectPastAndPresentSubtreeIds as everBelow } from './hierarchyQueries.ts'
+/** @deprecated Use `selectActiveSubtreeIds`. */
+export { selectActiveSubtreeIds as livingWithin } from './hierarchyQueries.ts'
+/** @deprecated Use `selectAncestryByMonth`. */
+export { selectAncestryByMonth as placesOf } from './hierarchyQueries.ts'
+/** @deprecated Use `selectChildrenInMonth`. */
+export { selectChildrenInMonth as stoodBelow } from './hierarchyQueries.ts'
+/** @deprecated Use `organisationDisplayOrder`. */
+export { organisationDisplayOrder as asListed } from './rows.ts'
+/** @deprecated Use `ElectionHandover`. */
+export type { ElectionHandover as Elected } from './committeePosts.ts'

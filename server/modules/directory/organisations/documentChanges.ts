@@ -1,17 +1,24 @@
 /** Plans the changes that move no members: a rename, an approved exception, a term of office. */
 import { addYears, findRule, rule } from '#rules'
 import { type Context, put, Scope, sql, update } from '#platform'
-import { spell } from '#modules/directory/areas'
-import { renamed } from './affiliations.ts'
+import { toPinyin } from '#modules/directory/areas'
+import { recordRename } from './affiliations.ts'
 import { memberNamesHook } from './hooks.ts'
-import { thresholds } from './findings.ts'
-import { kinds, nameOfKind } from './kinds.ts'
-import { type Case, type ChangeOf, type Plan, present, sameNameBeside, emitOrganisationEvent } from './plan.ts'
-import { fullName, tooEarly } from './structure.ts'
-import { findTerm, putTerm, type SeatHeld } from './terms.ts'
+import { thresholdRuleIds } from './findings.ts'
+import { kindRules, nameOfKind } from './kinds.ts'
+import {
+  type ChangeContext,
+  type ChangeOf,
+  type ChangePlan,
+  compactMessages,
+  findSiblingNameBlocker,
+  emitOrganisationEvent,
+} from './plan.ts'
+import { fullName, findTooEarlyBlocker } from './structure.ts'
+import { findTerm, putTerm, type CommitteeSeat } from './terms.ts'
 
 /** Plans a rename (更名). */
-export async function rename({ ctx, organisation, document }: Case, change: ChangeOf<'RENAME'>): Promise<Plan> {
+export async function planRename({ ctx, organisation, document }: ChangeContext, change: ChangeOf<'RENAME'>): Promise<ChangePlan> {
   const { begins } = await ctx.get(sql<{ begins: string }>`
     select coalesce(max(valid_from), ${organisation.establishedOn}::date) as begins from organisations.affiliation where organisation_id = ${organisation.id}`)
   return {
@@ -21,15 +28,15 @@ export async function rename({ ctx, organisation, document }: Case, change: Chan
         en: `${organisation.shortName} is called ${change.shortName} from ${document.effectiveOn}; earlier records keep the old name.`,
       },
     ],
-    blockers: present(
-      tooEarly(document.effectiveOn, begins),
-      await sameNameBeside(ctx, organisation.parentId, organisation.id, change.shortName),
+    blockers: compactMessages(
+      findTooEarlyBlocker(document.effectiveOn, begins),
+      await findSiblingNameBlocker(ctx, organisation.parentId, organisation.id, change.shortName),
     ),
     async apply() {
       const { name, shortName } = change
-      const named = { name, shortName, nameFull: fullName(name), ...spell(shortName) }
+      const named = { name, shortName, nameFull: fullName(name), ...toPinyin(shortName) }
       await ctx.query(update('organisations.organisation', { id: organisation.id }, named))
-      await renamed(ctx, organisation.id, document.effectiveOn)
+      await recordRename(ctx, organisation.id, document.effectiveOn)
       emitOrganisationEvent(ctx, 'renamed', organisation, {
         oldName: organisation.shortName,
         newName: change.shortName,
@@ -40,7 +47,7 @@ export async function rename({ ctx, organisation, document }: Case, change: Chan
 }
 
 /** Plans an exception (例外): the superior allows a threshold to be missed. */
-export async function except({ ctx, organisation, document }: Case, change: ChangeOf<'EXCEPTION'>): Promise<Plan> {
+export async function planException({ ctx, organisation, document }: ChangeContext, change: ChangeOf<'EXCEPTION'>): Promise<ChangePlan> {
   const until = change.until === null ? '' : `，至${change.until}止`
   return {
     effects: [
@@ -49,8 +56,8 @@ export async function except({ ctx, organisation, document }: Case, change: Chan
         en: `${organisation.shortName} is excepted from ${change.ruleId}${change.until === null ? '' : ` until ${change.until}`}; the approval is shown.`,
       },
     ],
-    blockers: present(
-      !thresholds.includes(change.ruleId) && {
+    blockers: compactMessages(
+      !thresholdRuleIds.includes(change.ruleId) && {
         zh: `“${change.ruleId}”不是可以批准例外的设置标准，请从列表中选择。`,
         en: `${change.ruleId} is not a threshold that can be excepted; choose one from the list.`,
       },
@@ -79,19 +86,19 @@ export async function except({ ctx, organisation, document }: Case, change: Chan
   }
 }
 
-const nameOfRule = (ruleId: string) => (thresholds.includes(ruleId) ? (findRule(ruleId)?.name_zh ?? ruleId) : ruleId)
+const nameOfRule = (ruleId: string) => (thresholdRuleIds.includes(ruleId) ? (findRule(ruleId)?.name_zh ?? ruleId) : ruleId)
 
 /**
  * Replaces seat names with the recorded member names, and lists holders from outside the subtree as `strangers`. Current seat holders are
  * accepted wherever they belong now.
  */
-async function seated(ctx: Context, path: string, wanted: readonly SeatHeld[], before: readonly SeatHeld[]) {
+async function resolveSeats(ctx: Context, path: string, wanted: readonly CommitteeSeat[], before: readonly CommitteeSeat[]) {
   const names = await ctx.hooks.find(memberNamesHook)?.(
     ctx,
     wanted.map(({ memberId }) => memberId),
     new Scope(path),
   )
-  const isKnown = ({ memberId }: SeatHeld) =>
+  const isKnown = ({ memberId }: CommitteeSeat) =>
     names === undefined || names.has(memberId) || before.some((seat) => seat.memberId === memberId)
   return {
     seats: wanted.map((seat) => ({ ...seat, name: names?.get(seat.memberId) ?? seat.name })),
@@ -100,14 +107,15 @@ async function seated(ctx: Context, path: string, wanted: readonly SeatHeld[], b
 }
 
 /** Plans a term of office with its seats (班子). The same term number replaces the current term; the next number begins a new one. */
-export async function setTerm({ ctx, organisation, document, today }: Case, change: ChangeOf<'TERM'>): Promise<Plan> {
+export async function planTerm({ ctx, organisation, document, today }: ChangeContext, change: ChangeOf<'TERM'>): Promise<ChangePlan> {
   const current = await findTerm(ctx, organisation.id, today)
-  const { seats: named, strangers } = await seated(ctx, organisation.path, change.term.seats, current?.seats ?? [])
+  const { seats: named, strangers } = await resolveSeats(ctx, organisation.path, change.term.seats, current?.seats ?? [])
   // A new seat on an existing committee cannot start before the document's effective day.
-  const sat = ({ memberId, role }: SeatHeld) => current?.seats.some((seat) => seat.memberId === memberId && seat.role === role) === true
-  const sits = current !== null && current.seats.length > 0 && current.seq === change.term.seq
+  const alreadySeated = ({ memberId, role }: CommitteeSeat) =>
+    current?.seats.some((seat) => seat.memberId === memberId && seat.role === role) === true
+  const amendsCurrentTerm = current !== null && current.seats.length > 0 && current.seq === change.term.seq
   const day = document.effectiveOn
-  const seats = named.map((seat) => (sits && !sat(seat) && seat.from < day ? { ...seat, from: day } : seat))
+  const seats = named.map((seat) => (amendsCurrentTerm && !alreadySeated(seat) && seat.from < day ? { ...seat, from: day } : seat))
   const term = { ...change.term, seats }
   const secretaries = term.seats.filter((seat) => seat.role === '书记' && seat.until === null)
   const years = Number(rule('ORG-TERM-EXTEND', { on: day, at: organisation.county }).params['maxYears'])
@@ -119,7 +127,7 @@ export async function setTerm({ ctx, organisation, document, today }: Case, chan
         en: `Term ${term.seq} of ${organisation.shortName} runs from ${term.startOn} to ${term.extendedTo ?? term.nominalEndOn}, with ${term.seats.length} seats.`,
       },
     ],
-    blockers: present(
+    blockers: compactMessages(
       term.nominalEndOn <= term.startOn && { zh: '任期届满日期应晚于开始日期。', en: 'The term must end after it begins.' },
       term.extendedTo !== null &&
         term.extendedTo < term.nominalEndOn && {
@@ -142,7 +150,7 @@ export async function setTerm({ ctx, organisation, document, today }: Case, chan
         en: `Not among the members of ${organisation.shortName} or below: ${strangers.join(', ')}. Have their membership transferred here first.`,
       },
       secretaries.length > 1 && { zh: '同一时间只能有一名书记。', en: 'There can be only one secretary at a time.' },
-      !kinds[organisation.kind].elects &&
+      !kindRules[organisation.kind].elects &&
         term.seats.some((seat) => seat.source !== 'APPOINTED') && {
           zh: `${nameOfKind(organisation.kind).zh}的负责人由上级指定，不经选举。`,
           en: `Leaders of a ${nameOfKind(organisation.kind).en} are appointed, not elected.`,

@@ -1,16 +1,16 @@
 /** Which organisations hold elections, and how an election result becomes a term. */
 import type { Context, Node, LocalizedText, Services } from '#platform'
 import { dayOf } from '#rules'
-import { put } from './change.ts'
-import { type Kind, kinds, nameOfKind } from './kinds.ts'
-import { endedAlready } from './plan.ts'
-import { assignPostsHook, seatGuests } from './seated.ts'
-import { findTerm, putTerm, type TermHeld } from './terms.ts'
+import { putChangeDocument } from './change.ts'
+import { type Kind, kindRules, nameOfKind } from './kinds.ts'
+import { alreadyDissolvedMessage } from './plan.ts'
+import { assignPostsHook, syncCommitteeGuestPosts } from './committeePosts.ts'
+import { findTerm, putTerm, type CommitteeTerm } from './terms.ts'
 
 /** The reason why this organisation holds no member election, or undefined if it holds one. Source: 基层组织选举工作条例 2. */
-export function whyNoElection({ kind, name, ended }: Node): LocalizedText | undefined {
-  if (ended) return endedAlready(name)
-  if (!(kind in kinds))
+export function findNoElectionReason({ kind, name, ended }: Node): LocalizedText | undefined {
+  if (ended) return alreadyDissolvedMessage(name)
+  if (!(kind in kindRules))
     return {
       zh: `${name}不是党组织。村（居）民委员会由村（居）民依法选举，不在这里办。`,
       en: `${name} is no party organisation. Villagers' and residents' committees are elected under their own law, not here.`,
@@ -20,7 +20,7 @@ export function whyNoElection({ kind, name, ended }: Node): LocalizedText | unde
     return { zh: `${zh}由党的代表大会选举，不在这里办。`, en: `A ${en} is elected by its congress, not here.` }
   if (kind === 'GROUP')
     return { zh: '党小组长由支部指定或本组推荐，不办换届。', en: 'The leader of a group is named by its branch; there is no election.' }
-  if (kinds[kind as Kind].elects) return undefined
+  if (kindRules[kind as Kind].elects) return undefined
   return {
     zh: `${zh}不换届，负责人由上级指定：请上级在“调整文件”里登记。`,
     en: `A ${en} holds no election: the superior appoints its leaders, and enters them by a document.`,
@@ -32,19 +32,25 @@ export function whyNoElection({ kind, name, ended }: Node): LocalizedText | unde
  * holders lose theirs.
  * @throws DomainError CHANGE_NOT_POSSIBLE
  */
-export async function seatElected(
+export async function installElectedTerm(
   ctx: Context,
   services: Services,
   node: Node,
-  { id, documentNo, term, vouched }: { id: string; documentNo: string; term: TermHeld; vouched: readonly string[] },
+  { id, documentNo, term, vouched }: { id: string; documentNo: string; term: CommitteeTerm; vouched: readonly string[] },
 ): Promise<void> {
   const today = dayOf(ctx.now)
   const before = await findTerm(ctx, node.id, today)
-  await put(ctx, services, node, id, { documentNo, decidedOn: today, effectiveOn: today, note: '', change: { kind: 'TERM', term } })
+  await putChangeDocument(ctx, services, node, id, {
+    documentNo,
+    decidedOn: today,
+    effectiveOn: today,
+    note: '',
+    change: { kind: 'TERM', term },
+  })
   if (before !== null && before.seq !== term.seq) await putTerm(ctx, node.id, { ...before, seats: [] }, term.startOn)
   // An extension changes no posts.
   if (before?.seq === term.seq && before.extendedTo !== term.extendedTo) return
   await ctx.hooks.find(assignPostsHook)?.(ctx, services, node, { outgoing: before?.seats ?? [], vouched })
-  await seatGuests(ctx, services, node)
+  await syncCommitteeGuestPosts(ctx, services, node)
   ctx.after(() => services.forget())
 }

@@ -2,7 +2,7 @@
 import { type Context, type RawBuilder, sql } from '#platform'
 import type { Exception } from './findings.ts'
 import type { Kind } from './kinds.ts'
-import type { TermHeld } from './terms.ts'
+import type { CommitteeTerm } from './terms.ts'
 
 export interface OrganisationFacts {
   id: string
@@ -15,7 +15,7 @@ export interface OrganisationFacts {
   /** First day on which it no longer exists. */
   dissolvedOn: string | null
   /** All recorded terms, oldest first. */
-  terms: TermHeld[]
+  terms: CommitteeTerm[]
   /** Groups (党小组), including dissolved ones. */
   groups: { id: string; establishedOn: string; dissolvedOn: string | null }[]
   /** All approved exceptions, also those not in force today. */
@@ -33,7 +33,7 @@ const factsWhere = (condition: RawBuilder<boolean>, order: RawBuilder<unknown>) 
   from organisations.organisation o where ${condition} ${order}`
 
 /** Loads the given organisations that are of the given kinds, including dissolved ones. A group's ID selects its branch. */
-export function factsOf(ctx: Context, ids: readonly string[], ofKinds: readonly string[]): Promise<OrganisationFacts[]> {
+export function loadOrganisationFacts(ctx: Context, ids: readonly string[], ofKinds: readonly string[]): Promise<OrganisationFacts[]> {
   return ctx.query(
     factsWhere(
       sql<boolean>`o.kind = any(${ofKinds}::text[]) and o.id in (
@@ -45,6 +45,11 @@ export function factsOf(ctx: Context, ids: readonly string[], ofKinds: readonly 
 }
 
 /** Loads the next page of organisations of these kinds, ordered by path. Pass an empty path for the first page. */
-export function factsAfter(ctx: Context, path: string, ofKinds: readonly string[], limit: number): Promise<OrganisationFacts[]> {
+export function loadOrganisationFactsAfter(
+  ctx: Context,
+  path: string,
+  ofKinds: readonly string[],
+  limit: number,
+): Promise<OrganisationFacts[]> {
   return ctx.query(factsWhere(sql<boolean>`o.path > ${path} and o.kind = any(${ofKinds}::text[])`, sql`order by o.path limit ${limit}`))
 }

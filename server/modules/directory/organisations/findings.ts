@@ -2,14 +2,14 @@
 import type { z } from 'zod'
 import type { Finding } from '#contract/directory/organisations'
 import { type Context, type RawBuilder, sql } from '#platform'
-import { dayOf, isSized, organisationFindings } from '#rules'
+import { dayOf, hasSizeThreshold, organisationFindings } from '#rules'
 import { countMembers, countMembersWithin, type MemberCounts } from './hooks.ts'
-import { kinds } from './kinds.ts'
-import type { Stored } from './rows.ts'
-import type { TermHeld } from './terms.ts'
+import { kindRules } from './kinds.ts'
+import type { StoredOrganisation } from './rows.ts'
+import type { CommitteeTerm } from './terms.ts'
 
 /** Rules an organisation may be excepted from by its superior. */
-export const thresholds: readonly string[] = [
+export const thresholdRuleIds: readonly string[] = [
   'ORG-BRANCH-MIN',
   'ORG-BRANCH-MAX',
   'ORG-JOINT-UNITS',
@@ -34,25 +34,30 @@ export const exceptionsOn = (organisationId: RawBuilder<unknown>, day: string) =
 /** Counts members only for kinds that have a size threshold. Returns zero for others, such as a prefecture committee. */
 export function headcountOf(
   ctx: Context,
-  organisation: Pick<Stored, 'id' | 'county' | 'kind' | 'path'>,
+  organisation: Pick<StoredOrganisation, 'id' | 'county' | 'kind' | 'path'>,
 ): Promise<MemberCounts> | MemberCounts {
-  if (!isSized(organisation.kind)) return { full: 0, all: 0 }
-  return kinds[organisation.kind].holdsMembers ? countMembers(ctx, organisation) : countMembersWithin(ctx, organisation.path)
+  if (!hasSizeThreshold(organisation.kind)) return { full: 0, all: 0 }
+  return kindRules[organisation.kind].holdsMembers ? countMembers(ctx, organisation) : countMembersWithin(ctx, organisation.path)
 }
 
-type Judged = Pick<Stored, 'county' | 'kind' | 'units' | 'establishedOn' | 'dissolvedOn'> & { term: TermHeld | null }
+type ThresholdSubject = Pick<StoredOrganisation, 'county' | 'kind' | 'units' | 'establishedOn' | 'dissolvedOn'> & {
+  term: CommitteeTerm | null
+}
 
 /** Evaluates the thresholds for a day from loaded data. A dissolved organisation has no findings. */
-export const judge = (
-  of: Judged,
+export const evaluateThresholds = (
+  organisation: ThresholdSubject,
   counts: MemberCounts,
   exceptions: readonly { ruleId: string }[],
   day: string,
-): z.output<typeof Finding>[] => (of.dissolvedOn === null ? organisationFindings(of, counts, exceptions, day) : [])
+): z.output<typeof Finding>[] => (organisation.dissolvedOn === null ? organisationFindings(organisation, counts, exceptions, day) : [])
 
 /** Loads the counts and exceptions, and evaluates the thresholds for today. */
-export async function findingsOf(ctx: Context, organisation: Stored & { term: TermHeld | null }): Promise<z.output<typeof Finding>[]> {
+export async function findingsOf(
+  ctx: Context,
+  organisation: StoredOrganisation & { term: CommitteeTerm | null },
+): Promise<z.output<typeof Finding>[]> {
   const today = dayOf(ctx.now)
   const [counts, exceptions] = await Promise.all([headcountOf(ctx, organisation), ctx.query(exceptionsOn(sql`${organisation.id}`, today))])
-  return judge(organisation, counts, exceptions, today)
+  return evaluateThresholds(organisation, counts, exceptions, today)
 }

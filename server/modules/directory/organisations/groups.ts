@@ -1,8 +1,8 @@
 /** Groups (党小组), which their branch creates, renames and dissolves. */
 import { type Context, DomainError, type Node, sql, validationError } from '#platform'
-import { decide } from './change.ts'
+import { applyGroupChange } from './change.ts'
 import { findNode } from './nodes.ts'
-import { getStored } from './read.ts'
+import { getStoredOrganisation } from './read.ts'
 
 export interface Group {
   id: string
@@ -17,7 +17,7 @@ export const groupsOf = (ctx: Context, branchId: string): Promise<Group[]> =>
     where parent_id = ${branchId} and kind = 'GROUP' and dissolved_on is null order by established_on, path`)
 
 /** @throws DomainError INVALID if the ID is not a group of this branch */
-export async function mustBeGroup(ctx: Context, branch: Pick<Node, 'id'>, groupId: string): Promise<void> {
+export async function assertGroupOfBranch(ctx: Context, branch: Pick<Node, 'id'>, groupId: string): Promise<void> {
   const group = await findNode(ctx, groupId)
   if (group?.kind === 'GROUP' && group.parentId === branch.id) return
   const en = 'This is not a group of the branch; choose one from the list.'
@@ -28,20 +28,20 @@ export async function mustBeGroup(ctx: Context, branch: Pick<Node, 'id'>, groupI
  * Creates a group in this branch, or renames it.
  * @throws DomainError ID_TAKEN, INVALID, CHANGE_NOT_POSSIBLE
  */
-export async function nameGroup(ctx: Context, branch: Node, id: string, name: string): Promise<void> {
-  const known = await findNode(ctx, id)
-  if (known !== undefined && (known.kind !== 'GROUP' || known.parentId !== branch.id)) throw new DomainError('ID_TAKEN')
-  if (known?.name === name) return
+export async function createOrRenameGroup(ctx: Context, branch: Node, id: string, name: string): Promise<void> {
+  const existing = await findNode(ctx, id)
+  if (existing !== undefined && (existing.kind !== 'GROUP' || existing.parentId !== branch.id)) throw new DomainError('ID_TAKEN')
+  if (existing?.name === name) return
   const groups = await groupsOf(ctx, branch.id)
   if (groups.some((group) => group.id !== id && group.name === name))
     throw validationError('INVALID', 'body.name', '支部已经有这个名称的党小组', 'the branch has a group of this name')
-  if (known !== undefined) return decide(ctx, known, { kind: 'RENAME', name, shortName: name })
-  const { sector } = await getStored(ctx, branch.id)
+  if (existing !== undefined) return applyGroupChange(ctx, existing, { kind: 'RENAME', name, shortName: name })
+  const { sector } = await getStoredOrganisation(ctx, branch.id)
   const to = { parentId: branch.id, name, shortName: name, organisationKind: 'GROUP', sector } as const
-  await decide(ctx, branch, { kind: 'CREATE', newId: id, units: [], contactName: '', contactPhone: '', ...to })
+  await applyGroupChange(ctx, branch, { kind: 'CREATE', newId: id, units: [], contactName: '', contactPhone: '', ...to })
 }
 
-export const leadGroup = (ctx: Context, groupId: string, leaderId: string | null): Promise<unknown> =>
+export const setGroupLeader = (ctx: Context, groupId: string, leaderId: string | null): Promise<unknown> =>
   ctx.query(sql`update organisations.organisation set leader_id = ${leaderId} where id = ${groupId}`)
 
 /**
@@ -49,4 +49,4 @@ export const leadGroup = (ctx: Context, groupId: string, leaderId: string | null
  * @throws DomainError CHANGE_NOT_POSSIBLE
  */
 export const endGroup = async (ctx: Context, group: Node): Promise<void> =>
-  group.ended ? undefined : decide(ctx, group, { kind: 'DISSOLVE' })
+  group.ended ? undefined : applyGroupChange(ctx, group, { kind: 'DISSOLVE' })

@@ -1,6 +1,6 @@
 /** What organisations ask of the modules after them, which they may not import: those hand it down (`Module.hooks`). */
 import { type Context, defineHook, defineSingleHook, type RawBuilder, type Scope, type LocalizedText, sql } from '#platform'
-import { type Kind, kinds } from './kinds.ts'
+import { type Kind, kindRules } from './kinds.ts'
 import { isWithin } from './paths.ts'
 
 /** `full` counts full members (正式党员); `all` also includes probationary members. */
@@ -43,11 +43,11 @@ const counted = async (ctx: Context, among: RawBuilder<unknown>): Promise<Member
 export const countMembers = (ctx: Context, { county, id }: { county: string; id: string }): Promise<MemberCounts> =>
   counted(ctx, sql`select ${county}::text, ${id}::uuid`)
 
-const holders: readonly Kind[] = (Object.keys(kinds) as Kind[]).filter((kind) => kinds[kind].holdsMembers)
+const kindsWithMembers: readonly Kind[] = (Object.keys(kindRules) as Kind[]).filter((kind) => kindRules[kind].holdsMembers)
 
 /** Counts the members of the organisation and its descendants. */
 export const countMembersWithin = (ctx: Context, path: string): Promise<MemberCounts> =>
   counted(
     ctx,
-    sql`select county, id from organisations.organisation o where ${isWithin(sql`o.path`, path)} and kind = any(${holders}::text[]) and dissolved_on is null`,
+    sql`select county, id from organisations.organisation o where ${isWithin(sql`o.path`, path)} and kind = any(${kindsWithMembers}::text[]) and dissolved_on is null`,
   )

@@ -1,36 +1,49 @@
 /** The tree of party organisations, with its history, change documents, terms and seats. Other modules attach their data to it. */
 import type { Module } from '#platform'
-import { measures } from './places.ts'
+import { measures } from './hierarchyQueries.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 
 export { addOrganisations, type NewOrganisation, recountAll } from './add.ts'
-export { locate } from './area.ts'
+export { withGeographicCounty } from './area.ts'
 export { applyCorrections, type Basics, basicsOf, type Correctable, listSubtree } from './correct.ts'
 export { toFounding } from './founding.ts'
 export { addOpeningTerms, listLatestTerms, type OpeningTerm, registerOrganisations, removeOpeningTerms, removeUnused } from './register.ts'
 export { fullName } from './structure.ts'
 export { type MemberCounts, type OpenWork, memberCountsHook, memberNamesHook, openWorkHook } from './hooks.ts'
-export { copiesOf, keepCopy, OrganisationCopy } from './zoneCopy.ts'
-export { followingMoves, followMove, touchedBy } from './movePaths.ts'
+export { listOrganisationCopies, storeOrganisationCopy, OrganisationCopy } from './zoneCopy.ts'
+export { createMovePathsProjection, updatePathsAfterMove, affectedOrganisationIds } from './movePaths.ts'
 export { findGoLiveDay, setGoLiveDay } from './goLive.ts'
 export { pathUnder, superiorPaths } from './paths.ts'
 export { demoId } from './demo/data.ts'
-export { type Kind, misplaced } from './kinds.ts'
-export { findNode, findNodes, listNodes, nameOf, namesOf, superiorsOf, trailBetween, ancestorsOf } from './nodes.ts'
-export { branchesOf, directlyBelow, everBelow, livingWithin, organisationsOf, placesOf, stoodBelow } from './places.ts'
-export { getStored as getOrganisation } from './read.ts'
-export { endGroup, groupsOf, leadGroup, mustBeGroup, nameGroup } from './groups.ts'
-export { carryOut as carryOutChange, lockTree, mergedInto, preview as previewChange } from './change.ts'
-export { asListed } from './rows.ts'
-export { seatElected, whyNoElection } from './elected.ts'
-export { factsAfter, factsOf, type OrganisationFacts } from './facts.ts'
-export { type Elected, assignPostsHook, seatGuests } from './seated.ts'
+export { type Kind, findParentKindProblem } from './kinds.ts'
+export { findNode, findNodes, listNodes, nameOf, namesOf, superiorsOf, formatBreadcrumbBetween, ancestorsOf } from './nodes.ts'
+export {
+  branchesOf,
+  directlyBelow,
+  selectPastAndPresentSubtreeIds,
+  selectActiveSubtreeIds,
+  organisationsOf,
+  selectAncestryByMonth,
+  selectChildrenInMonth,
+} from './hierarchyQueries.ts'
+export { getStoredOrganisation as getOrganisation } from './read.ts'
+export { endGroup, groupsOf, setGroupLeader, assertGroupOfBranch, createOrRenameGroup } from './groups.ts'
+export {
+  applyChangeDocument as carryOutChange,
+  lockTree,
+  listMergedPredecessors,
+  previewChangeDocument as previewChange,
+} from './change.ts'
+export { organisationDisplayOrder } from './rows.ts'
+export { installElectedTerm, findNoElectionReason } from './elected.ts'
+export { loadOrganisationFactsAfter, loadOrganisationFacts, type OrganisationFacts } from './facts.ts'
+export { type ElectionHandover, assignPostsHook, syncCommitteeGuestPosts } from './committeePosts.ts'
 export { search as searchOrganisations } from './search.ts'
 export { assertTopOrganisation, isTopAdministrator } from './top.ts'
-export { another, isSeated, type Other, listAlternateApprovers } from './alternateApprovers.ts'
-export { endSeats, findTerm, rolesOf, type SeatHeld, seatsOf, setSeats, type TermHeld, termYears } from './terms.ts'
+export { withAlternateApprovers, isCallerOnCommittee, type AlternateApprover, listAlternateApprovers } from './alternateApprovers.ts'
+export { endSeats, findTerm, selectSeatTitles, type CommitteeSeat, seatsOf, setSeats, type CommitteeTerm, termYears } from './terms.ts'
 
 export const organisations: Module = {
   name: 'organisations',

@@ -2,18 +2,18 @@
 import { type Context, type Event, type Projection, sql } from '#platform'
 import { isWithin } from './paths.ts'
 
-const moved = 'organisations.organisation.moved'
+const movedEvent = 'organisations.organisation.moved'
 
 /**
  * Rewrites paths after a move event and ignores other events. Idempotent.
  * @param tables names of tables with a `path` column, or [table, column] pairs
  */
-export async function followMove(
+export async function updatePathsAfterMove(
   ctx: Context,
   { type, data }: Event,
   tables: readonly (string | readonly [table: string, column: string])[],
 ): Promise<void> {
-  if (type !== moved) return
+  if (type !== movedEvent) return
   const [from, to] = [String(data.oldPath), String(data.newPath)]
   for (const each of tables) {
     const [table, column] = typeof each === 'string' ? [each, 'path'] : each
@@ -24,16 +24,16 @@ export async function followMove(
 }
 
 /** Builds the projection for a module that only needs its paths updated after moves. */
-export const followingMoves = (module: string, tables: Parameters<typeof followMove>[2]): Projection => ({
+export const createMovePathsProjection = (module: string, tables: Parameters<typeof updatePathsAfterMove>[2]): Projection => ({
   name: `${module}.followOrganisations`,
-  listens: [moved],
+  listens: [movedEvent],
   async apply(ctx, events) {
-    for (const event of events) await followMove(ctx, event, tables)
+    for (const event of events) await updatePathsAfterMove(ctx, event, tables)
   },
   // Nothing to clear: paths are updated in place, and a replay changes nothing.
   async reset() {},
 })
 
 /** Returns the IDs of the organisations that the events concern, including the source of a transfer or split. */
-export const touchedBy = (events: Parameters<Projection['apply']>[1]): Set<string> =>
+export const affectedOrganisationIds = (events: Parameters<Projection['apply']>[1]): Set<string> =>
   new Set(events.flatMap(({ nodeId, data }) => (typeof data.from === 'string' ? [nodeId, data.from] : [nodeId])))

@@ -52,7 +52,7 @@ export const ancestorsOf = (path: string, superiors: ReadonlyMap<string, Superio
   superiorPaths(path).flatMap((above) => superiors.get(above) ?? [])
 
 /** Formats the names of the organisations between a node and a descendant path, as a breadcrumb. */
-export const trailBetween = (node: Pick<Node, 'path'>, path: string, superiors: ReadonlyMap<string, Superior>): string =>
+export const formatBreadcrumbBetween = (node: Pick<Node, 'path'>, path: string, superiors: ReadonlyMap<string, Superior>): string =>
   ancestorsOf(path, superiors)
     .filter((superior) => superior.path.length > node.path.length)
     .map(({ name }) => name)

@@ -25,12 +25,12 @@ const read = (person: Person) => person.call(getOrganisation, { params })
 
 test.each(particulars)('%s can be updated, and members see it only if it is public', async (name) => {
   const { type, open } = particularFields[name]
-  const said = type === 'phone' ? '0873-5221234' : '某处12号'
+  const value = type === 'phone' ? '0873-5221234' : '某处12号'
   const { particulars: before, version } = await read(secretary)
-  await secretary.call(putParticulars, { params, body: { [name]: said, version } })
-  expect((await read(secretary)).particulars).toEqual({ ...before, [name]: said })
+  await secretary.call(putParticulars, { params, body: { [name]: value, version } })
+  expect((await read(secretary)).particulars).toEqual({ ...before, [name]: value })
   const member = await testApp.signIn('MEMBER', '甲村党支部')
-  expect((await read(member)).particulars[name]).toBe(open ? said : undefined)
+  expect((await read(member)).particulars[name]).toBe(open ? value : undefined)
 })
 
 test('a stale version is rejected, a repeat changes nothing, and each change is audited', async () => {

@@ -10,10 +10,11 @@ import { type Context, DomainError, type Node, sql } from '#platform'
 
 export type Particulars = z.output<typeof Schema>
 
-export const known = (given: Particulars): Particulars => Object.fromEntries(Object.entries(given).filter(([, text]) => text !== ''))
+export const omitEmptyParticulars = (given: Particulars): Particulars =>
+  Object.fromEntries(Object.entries(given).filter(([, text]) => text !== ''))
 
 /** Returns the fields that the caller may see. Some are only for office holders. */
-export const shownTo = ({ caller }: Context, all: Particulars): Particulars =>
+export const visibleParticulars = ({ caller }: Context, all: Particulars): Particulars =>
   caller.post === null || isOffice(caller.post.role)
     ? all
     : Object.fromEntries(particulars.flatMap((name) => (particularFields[name].open && name in all ? [[name, all[name]]] : [])))
@@ -22,10 +23,10 @@ export const shownTo = ({ caller }: Context, all: Particulars): Particulars =>
  * Updates the given fields. Idempotent.
  * @throws DomainError NOT_FOUND, STALE_VERSION
  */
-export async function correct(ctx: Context, node: Node, { version, ...given }: BodyOf<typeof putParticulars>) {
+export async function updateParticulars(ctx: Context, node: Node, { version, ...given }: BodyOf<typeof putParticulars>) {
   const before = await ctx.get(sql<{ particulars: Particulars; version: number }>`
     select particulars, version from organisations.organisation where id = ${node.id}`)
-  const after = known({ ...before.particulars, ...given })
+  const after = omitEmptyParticulars({ ...before.particulars, ...given })
   if (isDeepStrictEqual(after, before.particulars)) return before
   if (version !== before.version) throw new DomainError('STALE_VERSION')
   const saved = await ctx.find(sql<{ version: number }>`

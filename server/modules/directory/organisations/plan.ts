@@ -5,14 +5,14 @@
 import type { BodyOf } from '#contract/operation'
 import type { putChange } from '#contract/directory/organisations'
 import { type Context, DomainError, type Node, type LocalizedText, sql } from '#platform'
-import { allColumns, type Stored } from './rows.ts'
+import { allColumns, type StoredOrganisation } from './rows.ts'
 
-export type Document = BodyOf<typeof putChange>
+export type ChangeDocument = BodyOf<typeof putChange>
 
 /** The change of one kind. */
-export type ChangeOf<K extends Document['change']['kind']> = Extract<Document['change'], { kind: K }>
+export type ChangeOf<K extends ChangeDocument['change']['kind']> = Extract<ChangeDocument['change'], { kind: K }>
 
-export interface Plan {
+export interface ChangePlan {
   /** Descriptions of the change's effects. */
   effects: LocalizedText[]
   /** Reasons why the change is not possible; empty if it is. */
@@ -28,10 +28,10 @@ export interface Plan {
 }
 
 /** The input common to all kinds of change. */
-export interface Case {
+export interface ChangeContext {
   ctx: Context
-  organisation: Stored
-  document: Document
+  organisation: StoredOrganisation
+  document: ChangeDocument
   /** Today, Asia/Shanghai. */
   today: string
 }
@@ -40,23 +40,23 @@ export interface Case {
  * Loads the other organisation of a change.
  * @throws DomainError NOT_FOUND if it does not exist or is outside the caller's scope
  */
-export async function getOther(ctx: Context, id: string): Promise<Stored> {
+export async function getOtherOrganisation(ctx: Context, id: string): Promise<StoredOrganisation> {
   return ctx.get(
-    sql<Stored>`select ${allColumns} from organisations.organisation o where o.id = ${id} and ${ctx.scope.covers(sql`o.path`)}`,
+    sql<StoredOrganisation>`select ${allColumns} from organisations.organisation o where o.id = ${id} and ${ctx.scope.covers(sql`o.path`)}`,
   )
 }
 
 /** @throws DomainError ID_TAKEN if an organisation already has this ID or path */
-export async function refuseTaken(ctx: Context, id: string, path: string): Promise<void> {
+export async function assertOrganisationIdFree(ctx: Context, id: string, path: string): Promise<void> {
   const taken = await ctx.find(sql`select from organisations.organisation where id = ${id} or path = ${path}`)
   if (taken !== undefined) throw new DomainError('ID_TAKEN')
 }
 
 /** Drops false and undefined entries. */
-export const present = (...sentences: (LocalizedText | false | undefined)[]): LocalizedText[] =>
+export const compactMessages = (...sentences: (LocalizedText | false | undefined)[]): LocalizedText[] =>
   sentences.filter((s): s is LocalizedText => s !== undefined && s !== false)
 
-export const endedAlready = (name: string): LocalizedText => ({
+export const alreadyDissolvedMessage = (name: string): LocalizedText => ({
   zh: `${name}已经撤销，不能再调整。`,
   en: `${name} has been dissolved and cannot be changed.`,
 })
@@ -65,7 +65,7 @@ export const endedAlready = (name: string): LocalizedText => ({
  * Returns a blocker if an active sibling has the same short name, because users could not tell them apart.
  * @param id the organisation that will have the name
  */
-export async function sameNameBeside(
+export async function findSiblingNameBlocker(
   ctx: Context,
   parentId: string | null,
   id: string,
@@ -84,9 +84,9 @@ export async function sameNameBeside(
 /** Emits an organisation event without an audit row. The change document has its own. */
 export function emitOrganisationEvent(
   ctx: Context,
-  what: string,
+  eventName: string,
   { id, county, path }: Pick<Node, 'id' | 'county' | 'path'>,
   data: object,
 ): void {
-  ctx.emit({ type: `organisations.organisation.${what}`, county, nodeId: id, path, subjectId: id, data: { ...data } })
+  ctx.emit({ type: `organisations.organisation.${eventName}`, county, nodeId: id, path, subjectId: id, data: { ...data } })
 }

@@ -3,23 +3,23 @@ import type { z } from 'zod'
 import type { Organisation } from '#contract/directory/organisations'
 import { type Context, type Node, sql } from '#platform'
 import { dayOf } from '#rules'
-import { exceptionsOn, headcountOf, judge } from './findings.ts'
+import { exceptionsOn, headcountOf, evaluateThresholds } from './findings.ts'
 import type { Kind } from './kinds.ts'
 import { superiorsOf, ancestorsOf } from './nodes.ts'
-import { shownTo } from './particulars.ts'
+import { visibleParticulars } from './particulars.ts'
 import { superiorPathsOf } from './paths.ts'
-import { allColumns, asListed, type OrganisationRow, rowColumns, type Stored } from './rows.ts'
-import { findTerm, seatedOn, termOn } from './terms.ts'
+import { allColumns, organisationDisplayOrder, type OrganisationRow, rowColumns, type StoredOrganisation } from './rows.ts'
+import { findTerm, withSeatsOn, termOn } from './terms.ts'
 
 /**
  * Loads the current row, even of a dissolved organisation.
  * @throws DomainError NOT_FOUND
  */
-export const getStored = (ctx: Context, id: string) =>
-  ctx.get(sql<Stored>`select ${allColumns} from organisations.organisation o where o.id = ${id}`)
+export const getStoredOrganisation = (ctx: Context, id: string) =>
+  ctx.get(sql<StoredOrganisation>`select ${allColumns} from organisations.organisation o where o.id = ${id}`)
 
 /** SQL condition: affiliation `a` is valid on the day. */
-const holdsOn = (day: string) => sql`a.valid_from <= ${day} and (a.valid_to is null or a.valid_to > ${day})`
+const isValidOn = (day: string) => sql`a.valid_from <= ${day} and (a.valid_to is null or a.valid_to > ${day})`
 
 /** SQL: each organisation's affiliation on a day. After a dissolution it is the last one; before the founding there is none. */
 const affiliationOn = (day: string) => sql`
@@ -27,8 +27,8 @@ const affiliationOn = (day: string) => sql`
 
 /** SQL: the counts of descendants (`below`) and direct children (`children`) on a day. */
 const countsOn = (day: string) => sql`
-  (select count(*)::int from organisations.affiliation a where a.parent_id = o.id and ${holdsOn(day)}) as children,
-  (select count(*)::int from organisations.affiliation a where a.path > o.path and a.path < rtrim(o.path, '/') || '0' and ${holdsOn(day)}) as below`
+  (select count(*)::int from organisations.affiliation a where a.parent_id = o.id and ${isValidOn(day)}) as children,
+  (select count(*)::int from organisations.affiliation a where a.path > o.path and a.path < rtrim(o.path, '/') || '0' and ${isValidOn(day)}) as below`
 
 /** SQL: the stored columns, with name, parent and path as of the day. */
 const asOfColumns = (
@@ -37,7 +37,7 @@ const asOfColumns = (
   o.unit_situation, o.units, o.particulars, o.established_on, o.established_precision,
   case when o.dissolved_on <= ${day} then o.dissolved_on end as dissolved_on, o.version`
 
-type Whole = z.output<typeof Organisation>
+type OrganisationDetail = z.output<typeof Organisation>
 
 /**
  * Loads an organisation with its ancestors, term and threshold findings.
@@ -45,16 +45,16 @@ type Whole = z.output<typeof Organisation>
  * @param asOf a past day returns the state on that day; thresholds are evaluated only for today
  * @throws DomainError NOT_FOUND for a day before its founding
  */
-export async function get(ctx: Context, node: Node, asOf: string | undefined): Promise<Whole> {
+export async function getOrganisationDetail(ctx: Context, node: Node, asOf: string | undefined): Promise<OrganisationDetail> {
   const today = dayOf(ctx.now)
-  const whole = await (asOf === undefined || asOf >= today ? getToday(ctx, node, today) : getPast(ctx, node.id, asOf))
-  return { ...whole, particulars: shownTo(ctx, whole.particulars) }
+  const detail = await (asOf === undefined || asOf >= today ? getToday(ctx, node, today) : getPast(ctx, node.id, asOf))
+  return { ...detail, particulars: visibleParticulars(ctx, detail.particulars) }
 }
 
 /** Uses one statement, plus one for member counts, because every organisation page starts with this call. */
-async function getToday(ctx: Context, node: Node, today: string): Promise<Whole> {
+async function getToday(ctx: Context, node: Node, today: string): Promise<OrganisationDetail> {
   const [{ path: _path, exceptions, term, ...organisation }, counts] = await Promise.all([
-    ctx.get(sql<Stored & Pick<Whole, 'term' | 'trail'> & { exceptions: { ruleId: string }[] }>`
+    ctx.get(sql<StoredOrganisation & Pick<OrganisationDetail, 'term' | 'trail'> & { exceptions: { ruleId: string }[] }>`
       select ${allColumns},
         (select to_jsonb(t) from (${termOn(sql`o.id`, today)}) t) as term,
         (select coalesce(jsonb_agg(to_jsonb(e)), '[]') from (${exceptionsOn(sql`o.id`, today)}) e) as exceptions,
@@ -63,13 +63,13 @@ async function getToday(ctx: Context, node: Node, today: string): Promise<Whole>
       from organisations.organisation o where o.id = ${node.id}`),
     headcountOf(ctx, node as Node & { kind: Kind }),
   ])
-  const whole = { ...organisation, term: term === null ? null : seatedOn(today, term) }
-  return { ...whole, findings: judge(whole, counts, exceptions, today) }
+  const detail = { ...organisation, term: term === null ? null : withSeatsOn(today, term) }
+  return { ...detail, findings: evaluateThresholds(detail, counts, exceptions, today) }
 }
 
-async function getPast(ctx: Context, id: string, day: string): Promise<Whole> {
+async function getPast(ctx: Context, id: string, day: string): Promise<OrganisationDetail> {
   const [{ path, ...organisation }, term] = await Promise.all([
-    ctx.get(sql<Stored>`
+    ctx.get(sql<StoredOrganisation>`
       select ${allColumns} from (select o.*, ${countsOn(day)} from (
         select ${asOfColumns(day)} from organisations.organisation o join (${affiliationOn(day)}) a on a.organisation_id = o.id
         where o.id = ${id}) o) o`),
@@ -83,11 +83,11 @@ async function getPast(ctx: Context, id: string, day: string): Promise<Whole> {
 export async function listChildren(ctx: Context, id: string, asOf: string | undefined): Promise<OrganisationRow[]> {
   if (asOf === undefined || asOf >= dayOf(ctx.now)) {
     return ctx.query(sql<OrganisationRow>`
-      select ${rowColumns} from organisations.organisation o where o.parent_id = ${id} and o.dissolved_on is null order by ${asListed}`)
+      select ${rowColumns} from organisations.organisation o where o.parent_id = ${id} and o.dissolved_on is null order by ${organisationDisplayOrder}`)
   }
   return ctx.query(sql<OrganisationRow>`
     select ${rowColumns} from (select o.*, ${countsOn(asOf)} from (
       select ${asOfColumns(asOf)} from organisations.organisation o join organisations.affiliation a on a.organisation_id = o.id
-      where a.parent_id = ${id} and ${holdsOn(asOf)}) o) o
-    order by ${asListed}`)
+      where a.parent_id = ${id} and ${isValidOn(asOf)}) o) o
+    order by ${organisationDisplayOrder}`)
 }

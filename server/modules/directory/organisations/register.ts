@@ -2,7 +2,7 @@
 import { type Context, insert, relation, sql } from '#platform'
 import { addOrganisations, type NewOrganisation, recountAll } from './add.ts'
 import { emitOrganisationEvent } from './plan.ts'
-import type { Stored } from './rows.ts'
+import type { StoredOrganisation } from './rows.ts'
 
 export interface OpeningTerm {
   organisationId: string
@@ -52,7 +52,7 @@ export async function removeOpeningTerms(ctx: Context, terms: readonly OpeningTe
  * Deletes those of these organisations that no record refers to and that have no remaining subordinate. The caller holds `lockTree`.
  * @returns the ids of those that were deleted
  */
-export async function removeUnused(ctx: Context, organisations: readonly Stored[]): Promise<Set<string>> {
+export async function removeUnused(ctx: Context, organisations: readonly StoredOrganisation[]): Promise<Set<string>> {
   const ids = organisations.map(({ id }) => id)
   const used = await ctx.query(sql<{ id: string }>`
     with asked as (select unnest(${ids}::uuid[]) as id)

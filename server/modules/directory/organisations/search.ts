@@ -5,43 +5,43 @@
  */
 import type { QueryOf } from '#contract/operation'
 import type { searchOrganisations } from '#contract/directory/organisations'
-import { spell } from '#modules/directory/areas'
+import { toPinyin } from '#modules/directory/areas'
 import { contains, type Context, DomainError, pageBy, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
 import { findNode, superiorsOf, ancestorsOf } from './nodes.ts'
-import { branchKinds } from './places.ts'
+import { branchKinds } from './hierarchyQueries.ts'
 import { type OrganisationRow, rowColumns } from './rows.ts'
 
 type Query = QueryOf<typeof searchOrganisations>
-type Found = OrganisationRow & { path: string }
+type SearchRow = OrganisationRow & { path: string }
 
-const parts = ['exact', 'sound', 'rest'] as const
+const resultGroups = ['exact', 'sound', 'rest'] as const
 
 /** The end of the previous page: its result group and its last path. */
 interface Cursor {
-  part: (typeof parts)[number]
+  part: (typeof resultGroups)[number]
   after: string
 }
 
 const start: Cursor = { part: 'exact', after: '' }
 
-const encode = ({ part, after }: Cursor) => Buffer.from(`${part}:${after}`).toString('base64url')
+const encodeCursor = ({ part, after }: Cursor) => Buffer.from(`${part}:${after}`).toString('base64url')
 
-function decode(cursor: string | undefined): Cursor {
+function decodeCursor(cursor: string | undefined): Cursor {
   if (cursor === undefined) return start
   const [name = '', after = ''] = /^(\w+):((?:[0-9a-z]+\/)*)$/.exec(Buffer.from(cursor, 'base64url').toString())?.slice(1) ?? []
-  const part = parts.find((one) => one === name)
+  const part = resultGroups.find((one) => one === name)
   if (part === undefined) throw invalidCursor()
   return { part, after }
 }
 
 /** The number of rows scanned in path order before falling back to the text index. A common word fills a page from these rows. */
-const walked = 3000
+const scanLimit = 3000
 
 /**
  * Narrows the scope to the subtree of `under`.
  * @throws DomainError NOT_FOUND outside the scope
  */
-async function partOf(ctx: Context, scope: Scope, under: string | undefined): Promise<Scope> {
+async function narrowScope(ctx: Context, scope: Scope, under: string | undefined): Promise<Scope> {
   if (under === undefined) return scope
   const node = await findNode(ctx, under)
   if (node === undefined || !scope.contains(node.path)) throw new DomainError('NOT_FOUND')
@@ -50,21 +50,24 @@ async function partOf(ctx: Context, scope: Scope, under: string | undefined): Pr
 
 /** @returns one page of active organisations in the scope, each with a breadcrumb of its ancestors */
 export async function search(ctx: Context, within: Scope, query: Query) {
-  const scope = await partOf(ctx, within, query.under)
+  const scope = await narrowScope(ctx, within, query.under)
   const typed = query.q.trim().replaceAll(/\s+/g, '')
-  const from = decode(query.cursor)
+  const from = decodeCursor(query.cursor)
   const inside = sql`${scope.covers(sql`o.path`)} and o.dissolved_on is null ${query.kind === undefined ? sql`` : sql`and o.kind = any(${query.kind === 'ANY_BRANCH' ? branchKinds : [query.kind]}::text[])`}`
   const wanted = query.limit + 1
-  const found: (Found & { part: Cursor['part'] })[] = []
-  const take = (part: Cursor['part'], rows: Found[]) => found.push(...rows.map((row) => ({ ...row, part })))
-  if (typed === '') take('rest', await page(ctx, sql`${inside} and o.path > ${from.after}`, wanted))
+  const found: (SearchRow & { part: Cursor['part'] })[] = []
+  const take = (part: Cursor['part'], rows: SearchRow[]) => found.push(...rows.map((row) => ({ ...row, part })))
+  if (typed === '') take('rest', await queryInPathOrder(ctx, sql`${inside} and o.path > ${from.after}`, wanted))
   else {
     const exact = sql`(o.short_name = ${typed} or o.pinyin = ${typed.toLowerCase()} or o.initials = ${typed.toLowerCase()})`
-    const sound = beginningWith(typed)
+    const sound = pinyinPrefixCondition(typed)
     const after = (part: Cursor['part']) => sql`o.path > ${from.part === part ? from.after : ''}`
-    if (from.part === 'exact') take('exact', await gather(ctx, sql`${inside} and ${exact} and ${after('exact')}`, wanted))
+    if (from.part === 'exact') take('exact', await queryByFilterIndex(ctx, sql`${inside} and ${exact} and ${after('exact')}`, wanted))
     if (sound !== undefined && from.part !== 'rest' && found.length < wanted) {
-      take('sound', await gather(ctx, sql`${inside} and ${sound} and not ${exact} and ${after('sound')}`, wanted - found.length))
+      take(
+        'sound',
+        await queryByFilterIndex(ctx, sql`${inside} and ${sound} and not ${exact} and ${after('sound')}`, wanted - found.length),
+      )
     }
     if (found.length < wanted) {
       take(
@@ -78,7 +81,7 @@ export async function search(ctx: Context, within: Scope, query: Query) {
       )
     }
   }
-  const { items, next } = pageBy(found, query.limit, (last) => encode({ part: last.part, after: last.path }))
+  const { items, next } = pageBy(found, query.limit, (last) => encodeCursor({ part: last.part, after: last.path }))
   const superiors = await superiorsOf(
     ctx,
     items.map((row) => row.path),
@@ -91,30 +94,30 @@ export async function search(ctx: Context, within: Scope, query: Query) {
  * SQL condition: the short name starts with the pinyin of these characters. Undefined for Latin letters, and for a single character, which
  * has too many homophones.
  */
-function beginningWith(typed: string): RawBuilder<unknown> | undefined {
+function pinyinPrefixCondition(typed: string): RawBuilder<unknown> | undefined {
   if (!/^\p{Script=Han}{2,}$/u.test(typed)) return undefined
-  const { pinyin } = spell(typed)
+  const { pinyin } = toPinyin(typed)
   return sql`(o.pinyin >= ${pinyin} and o.pinyin < ${`${pinyin}{`})`
 }
 
-const page = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
-  ctx.query(sql<Found>`select ${rowColumns}, o.path from organisations.organisation o where ${where} order by o.path limit ${limit}`)
+const queryInPathOrder = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
+  ctx.query(sql<SearchRow>`select ${rowColumns}, o.path from organisations.organisation o where ${where} order by o.path limit ${limit}`)
 
 /** For queries with few matches: `offset 0` makes PostgreSQL use the filter's indexes and then sort, instead of scanning in path order. */
-const gather = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
-  ctx.query(sql<Found>`
+const queryByFilterIndex = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
+  ctx.query(sql<SearchRow>`
     select ${rowColumns}, o.path from (select * from organisations.organisation o where ${where} offset 0) o order by o.path limit ${limit}`)
 
 /** Matches any text as a substring of a name. Latin letters also match a prefix of the pinyin or initials. */
-async function listMatches(ctx: Context, where: RawBuilder<unknown>, typed: string, limit: number): Promise<Found[]> {
+async function listMatches(ctx: Context, where: RawBuilder<unknown>, typed: string, limit: number): Promise<SearchRow[]> {
   const text = typed.toLowerCase()
   const end = `${text}{`
   const named = contains(sql`(o.name_full || ' ' || o.name || ' ' || o.short_name)`, text)
   const matches = /^[a-z0-9]+$/.test(text)
     ? sql`((o.pinyin >= ${text} and o.pinyin < ${end}) or (o.initials >= ${text} and o.initials < ${end}) or ${named})`
     : named
-  const near = await ctx.query(sql<Found>`
-    select ${rowColumns}, o.path from (select * from organisations.organisation o where ${where} order by o.path limit ${walked}) o
+  const near = await ctx.query(sql<SearchRow>`
+    select ${rowColumns}, o.path from (select * from organisations.organisation o where ${where} order by o.path limit ${scanLimit}) o
     where ${matches} order by o.path limit ${limit}`)
-  return near.length === limit ? near : gather(ctx, sql`${where} and ${matches}`, limit)
+  return near.length === limit ? near : queryByFilterIndex(ctx, sql`${where} and ${matches}`, limit)
 }

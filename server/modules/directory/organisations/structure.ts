@@ -3,28 +3,28 @@ import { type Context, type LocalizedText, sql } from '#platform'
 import { cite } from '#rules'
 import { areaNames } from '#modules/directory/areas'
 import { addOrganisations } from './add.ts'
-import { countAbove, end, latestBeginning, moveSubtree, standsSince } from './affiliations.ts'
+import { adjustAncestorCounts, endOrganisation, latestAffiliationStart, moveSubtree, currentPathSince } from './affiliations.ts'
 import { findAreaProblem } from './area.ts'
 import { countMembers, countMembersWithin } from './hooks.ts'
 import { toFounding } from './founding.ts'
-import { misplaced } from './kinds.ts'
-import { known } from './particulars.ts'
+import { findParentKindProblem } from './kinds.ts'
+import { omitEmptyParticulars } from './particulars.ts'
 import { pathUnder } from './paths.ts'
 import {
-  type Case,
+  type ChangeContext,
   type ChangeOf,
-  endedAlready,
-  getOther,
-  type Plan,
-  present,
-  sameNameBeside,
-  refuseTaken,
+  alreadyDissolvedMessage,
+  getOtherOrganisation,
+  type ChangePlan,
+  compactMessages,
+  findSiblingNameBlocker,
+  assertOrganisationIdFree,
   emitOrganisationEvent,
 } from './plan.ts'
 
 /** Plans a founding (成立): a new organisation under a parent in the caller's scope. */
-export async function create({ ctx, document }: Case, change: ChangeOf<'CREATE'>): Promise<Plan> {
-  const superior = await getOther(ctx, change.parentId)
+export async function planCreate({ ctx, document }: ChangeContext, change: ChangeOf<'CREATE'>): Promise<ChangePlan> {
+  const superior = await getOtherOrganisation(ctx, change.parentId)
   const path = pathUnder(superior.path, change.newId)
   const affected = {
     zh: `${superior.shortName}之下成立${change.shortName}，自${document.effectiveOn}起。`,
@@ -43,32 +43,32 @@ export async function create({ ctx, document }: Case, change: ChangeOf<'CREATE'>
     en: `${change.shortName} is entered under ${superior.shortName}; founded: ${change.establishedOn ?? 'unknown'}.`,
   }
   return {
-    effects: present(
+    effects: compactMessages(
       isNew ? affected : registered,
       areaName !== undefined && { zh: `所在行政区划：${areaName}。`, en: `Its area is ${areaName}.` },
     ),
-    blockers: present(
-      superior.dissolvedOn !== null && endedAlready(superior.shortName),
-      misplaced(change.organisationKind, superior.kind),
-      change.organisationKind === 'FLOATING_ORG' && !approvesFloating(ctx) && needsCounty(),
+    blockers: compactMessages(
+      superior.dissolvedOn !== null && alreadyDissolvedMessage(superior.shortName),
+      findParentKindProblem(change.organisationKind, superior.kind),
+      change.organisationKind === 'FLOATING_ORG' && !approvesFloating(ctx) && needsCountyBlocker(),
       hasOwnArea && (await findAreaProblem(ctx, areaCode)),
       founding.establishedOn > document.effectiveOn && {
         zh: '成立日期晚于生效日期，请核对。',
         en: 'The founding date is after the effective date; check the dates.',
       },
-      await sameNameBeside(ctx, superior.id, change.newId, change.shortName),
+      await findSiblingNameBlocker(ctx, superior.id, change.newId, change.shortName),
     ),
     otherId: change.newId,
     async apply() {
-      await refuseTaken(ctx, change.newId, path)
-      const { kind: _change, parentId: _superior, newId, organisationKind: kind, contactName, contactPhone, ...said } = change
-      const { sector, units } = said
+      await assertOrganisationIdFree(ctx, change.newId, path)
+      const { kind: _change, parentId: _superior, newId, organisationKind: kind, contactName, contactPhone, ...input } = change
+      const { sector, units } = input
       await addOrganisations(ctx, [
         {
           id: newId,
-          nameFull: fullName(said.name),
-          ...said,
-          particulars: known({ contactName, contactPhone }),
+          nameFull: fullName(input.name),
+          ...input,
+          particulars: omitEmptyParticulars({ contactName, contactPhone }),
           kind,
           path,
           unitSituation: units.length > 1 ? 'JOINT' : units.length === 1 ? 'LEGAL_UNIT' : 'SAME_AS_SUPERIOR',
@@ -78,10 +78,10 @@ export async function create({ ctx, document }: Case, change: ChangeOf<'CREATE'>
           ...founding,
         },
       ])
-      await countAbove(ctx, path, 1, 1)
+      await adjustAncestorCounts(ctx, path, 1, 1)
       const { effectiveOn } = document
-      const made = { id: newId, county, path }
-      emitOrganisationEvent(ctx, isNew ? 'created' : 'registered', made, {
+      const created = { id: newId, county, path }
+      emitOrganisationEvent(ctx, isNew ? 'created' : 'registered', created, {
         newPath: path,
         parentId: superior.id,
         kind,
@@ -97,7 +97,7 @@ export async function create({ ctx, document }: Case, change: ChangeOf<'CREATE'>
  * enters the document. Source: ORG-FLOAT-ORG.
  */
 const approvesFloating = ({ caller }: Context): boolean => caller.post?.role === 'ORG_DEPARTMENT'
-const needsCounty = (): LocalizedText => {
+const needsCountyBlocker = (): LocalizedText => {
   const { zh, en } = cite('ORG-FLOAT-ORG')
   return {
     zh: `流动党员党组织须经县级以上党委批准，请县委组织部办理。${zh}`,
@@ -105,7 +105,7 @@ const needsCounty = (): LocalizedText => {
   }
 }
 
-const beforeSuperior = (day: string, superior: { shortName: string; establishedOn: string }): LocalizedText | undefined =>
+const findBeforeParentBlocker = (day: string, superior: { shortName: string; establishedOn: string }): LocalizedText | undefined =>
   day >= superior.establishedOn
     ? undefined
     : {
@@ -117,11 +117,11 @@ const beforeSuperior = (day: string, superior: { shortName: string; establishedO
 export const fullName = (name: string): string => (/^(中共|中国共产党)/.test(name) ? name : `中共${name}`)
 
 /** Plans a move (隶属关系调整): the organisation and its descendants get another parent. */
-export async function move({ ctx, organisation, document }: Case, change: ChangeOf<'MOVE'>): Promise<Plan> {
-  const superior = await getOther(ctx, change.newParentId)
+export async function planMove({ ctx, organisation, document }: ChangeContext, change: ChangeOf<'MOVE'>): Promise<ChangePlan> {
+  const superior = await getOtherOrganisation(ctx, change.newParentId)
   const newPath = pathUnder(superior.path, organisation.id)
-  const latest = await latestBeginning(ctx, organisation.path)
-  const standing = await standsSince(ctx, superior.id)
+  const latest = await latestAffiliationStart(ctx, organisation.path)
+  const parentPathSince = await currentPathSince(ctx, superior.id)
   const collision = await ctx.find(sql`select from organisations.organisation where path = ${newPath} and id <> ${organisation.id}`)
   const moved = organisation.below + 1
   const members = await countMembersWithin(ctx, organisation.path)
@@ -136,9 +136,9 @@ export async function move({ ctx, organisation, document }: Case, change: Change
         en: `${members.all} members go along with their branches and need do nothing.`,
       },
     ],
-    blockers: present(
-      superior.dissolvedOn !== null && endedAlready(superior.shortName),
-      misplaced(organisation.kind, superior.kind),
+    blockers: compactMessages(
+      superior.dissolvedOn !== null && alreadyDissolvedMessage(superior.shortName),
+      findParentKindProblem(organisation.kind, superior.kind),
       superior.path.startsWith(organisation.path) && {
         zh: `${superior.shortName}在${organisation.shortName}之内，不能隶属于自己的下级。`,
         en: `${superior.shortName} is part of ${organisation.shortName}; nothing can stand under its own subordinate.`,
@@ -156,20 +156,20 @@ export async function move({ ctx, organisation, document }: Case, change: Change
         en: 'The highest organisation has no superior and cannot be moved.',
       },
       // A date before the new parent's own last move would rewrite its history, or create a cycle in the past.
-      tooEarly(document.effectiveOn, standing > latest ? standing : latest),
-      beforeSuperior(document.effectiveOn, superior),
+      findTooEarlyBlocker(document.effectiveOn, parentPathSince > latest ? parentPathSince : latest),
+      findBeforeParentBlocker(document.effectiveOn, superior),
     ),
     organisationsAffected: moved,
     membersAffected: members.all,
     otherId: superior.id,
     async apply() {
       const oldPath = organisation.path
-      await countAbove(ctx, oldPath, -moved, -1)
+      await adjustAncestorCounts(ctx, oldPath, -moved, -1)
       await ctx.query(
         sql`update organisations.organisation set parent_id = ${superior.id}, version = version + 1 where id = ${organisation.id}`,
       )
       await moveSubtree(ctx, oldPath, newPath, document.effectiveOn)
-      await countAbove(ctx, newPath, moved, 1)
+      await adjustAncestorCounts(ctx, newPath, moved, 1)
       const [oldParentId, newParentId] = [organisation.parentId, superior.id]
       const { effectiveOn } = document
       emitOrganisationEvent(ctx, 'moved', { ...organisation, path: newPath }, { oldPath, newPath, oldParentId, newParentId, effectiveOn })
@@ -178,7 +178,7 @@ export async function move({ ctx, organisation, document }: Case, change: Change
 }
 
 /** Returns a blocker if the effective day is before the latest recorded change. */
-export const tooEarly = (day: string, latest: string): LocalizedText | undefined =>
+export const findTooEarlyBlocker = (day: string, latest: string): LocalizedText | undefined =>
   day >= latest
     ? undefined
     : {
@@ -186,7 +186,7 @@ export const tooEarly = (day: string, latest: string): LocalizedText | undefined
         en: `There are records in effect from ${latest}; the change cannot take effect earlier.`,
       }
 
-export const hasChildren = (organisation: { shortName: string; children: number }): LocalizedText | undefined =>
+export const findChildrenBlocker = (organisation: { shortName: string; children: number }): LocalizedText | undefined =>
   organisation.children === 0
     ? undefined
     : {
@@ -195,7 +195,7 @@ export const hasChildren = (organisation: { shortName: string; children: number 
       }
 
 /** Plans a dissolution (撤销). The organisation must have no children and no members. */
-export async function dissolve({ ctx, organisation, document }: Case): Promise<Plan> {
+export async function planDissolve({ ctx, organisation, document }: ChangeContext): Promise<ChangePlan> {
   const members = await countMembers(ctx, organisation)
   return {
     effects: [
@@ -204,18 +204,18 @@ export async function dissolve({ ctx, organisation, document }: Case): Promise<P
         en: `${organisation.shortName} is dissolved from ${document.effectiveOn}; its records stay and can be read.`,
       },
     ],
-    blockers: present(
-      hasChildren(organisation),
+    blockers: compactMessages(
+      findChildrenBlocker(organisation),
       members.all > 0 && {
         zh: `${organisation.shortName}还有${members.all}名党员，请先转接组织关系，或改用合并。`,
         en: `${organisation.shortName} still has ${members.all} members; transfer them first, or merge it.`,
       },
       organisation.parentId === null && { zh: '最高一级党组织不能撤销。', en: 'The highest organisation cannot be dissolved.' },
-      tooEarly(document.effectiveOn, await latestBeginning(ctx, organisation.path)),
+      findTooEarlyBlocker(document.effectiveOn, await latestAffiliationStart(ctx, organisation.path)),
     ),
     membersAffected: members.all,
     async apply() {
-      await end(ctx, organisation.id, organisation.path, document.effectiveOn)
+      await endOrganisation(ctx, organisation.id, organisation.path, document.effectiveOn)
       emitOrganisationEvent(ctx, 'dissolved', organisation, { oldPath: organisation.path, effectiveOn: document.effectiveOn })
     },
   }

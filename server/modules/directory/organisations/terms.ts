@@ -7,8 +7,8 @@ import type { Kind } from './kinds.ts'
 import { superiorPaths } from './paths.ts'
 import { emitOrganisationEvent } from './plan.ts'
 
-export type SeatHeld = z.output<typeof Seat>
-export type TermHeld = z.output<typeof Term>
+export type CommitteeSeat = z.output<typeof Seat>
+export type CommitteeTerm = z.output<typeof Term>
 
 /** Returns a term's length in years from the rules: one rule for villages and communities, otherwise by kind. */
 export function termYears(kind: Kind, sector: (typeof sectors)[number], when: RuleContext): number {
@@ -23,20 +23,23 @@ export function termYears(kind: Kind, sector: (typeof sectors)[number], when: Ru
  * SQL: the organisation's latest term that had begun by a day, with all its seats. The columns have camelCase aliases because the row is
  * also read as `jsonb`.
  */
-export const termOn = (organisationId: RawBuilder<unknown>, day: string | RawBuilder<unknown>) => sql<TermHeld>`
+export const termOn = (organisationId: RawBuilder<unknown>, day: string | RawBuilder<unknown>) => sql<CommitteeTerm>`
   select seq, start_on as "startOn", nominal_end_on as "nominalEndOn", extended_to as "extendedTo", seats
   from organisations.term where organisation_id = ${organisationId} and start_on <= ${day} order by seq desc limit 1`
 
 /** The term with the seats held on that day. */
-export const seatedOn = (day: string, term: TermHeld): TermHeld => ({ ...term, seats: term.seats.filter((seat) => isHeld(seat, day)) })
+export const withSeatsOn = (day: string, term: CommitteeTerm): CommitteeTerm => ({
+  ...term,
+  seats: term.seats.filter((seat) => isOccupiedOn(seat, day)),
+})
 
 /** The term in office on a day, with the seats held that day. Null when there was none. */
-export async function findTerm(ctx: Context, organisationId: string, day: string): Promise<TermHeld | null> {
+export async function findTerm(ctx: Context, organisationId: string, day: string): Promise<CommitteeTerm | null> {
   const term = await ctx.find(termOn(sql`${organisationId}`, day))
-  return term === undefined ? null : seatedOn(day, term)
+  return term === undefined ? null : withSeatsOn(day, term)
 }
 
-const isHeld = (seat: SeatHeld, day: string) => seat.from <= day && (seat.until === null || seat.until >= day)
+const isOccupiedOn = (seat: CommitteeSeat, day: string) => seat.from <= day && (seat.until === null || seat.until >= day)
 
 /**
  * Ends departing members' seats in each organisation that they no longer belong under. Emits an event for each, because it may need an
@@ -46,15 +49,15 @@ const isHeld = (seat: SeatHeld, day: string) => seat.from <= day && (seat.until 
  */
 export async function endSeats(ctx: Context, memberIds: readonly string[], from: string, to: string | null, day: string): Promise<void> {
   const left = [...superiorPaths(from), from].filter((path) => to === null || !to.startsWith(path))
-  const rows = await ctx.query(sql<Node & { seq: number; seats: SeatHeld[] }>`
+  const rows = await ctx.query(sql<Node & { seq: number; seats: CommitteeSeat[] }>`
     select distinct on (o.id) o.id, o.path, o.county, t.seq, t.seats from organisations.organisation o
     join organisations.term t on t.organisation_id = o.id and t.start_on <= ${dayOf(ctx.now)} where o.path = any(${left}::text[]) order by o.id, t.seq desc`)
   for (const { seq, seats, ...organisation } of rows) {
-    const leaves = (seat: SeatHeld) => memberIds.includes(seat.memberId) && (seat.until === null || seat.until >= day)
+    const leaves = (seat: CommitteeSeat) => memberIds.includes(seat.memberId) && (seat.until === null || seat.until >= day)
     if (!seats.some(leaves)) continue
-    const kept = seats.flatMap((seat) => (leaves(seat) ? endedBy(day, [seat]) : [seat]))
+    const updated = seats.flatMap((seat) => (leaves(seat) ? endSeatsBefore(day, [seat]) : [seat]))
     await ctx.query(sql`
-      update organisations.term set seats = ${JSON.stringify(kept)}::jsonb where organisation_id = ${organisation.id} and seq = ${seq}`)
+      update organisations.term set seats = ${JSON.stringify(updated)}::jsonb where organisation_id = ${organisation.id} and seq = ${seq}`)
     // Committee members have a GUEST post at the committee.
     await endPosts(ctx, memberIds, { roles: ['GUEST'], nodeId: organisation.id })
     emitOrganisationEvent(ctx, 'seatsEnded', organisation, { effectiveOn: day })
@@ -66,22 +69,27 @@ export async function seatsOf(
   ctx: Context,
   organisationIds: readonly string[],
   day = dayOf(ctx.now),
-): Promise<(SeatHeld & { organisationId: string })[]> {
+): Promise<(CommitteeSeat & { organisationId: string })[]> {
   if (organisationIds.length === 0) return []
-  const rows = await ctx.query(sql<{ organisationId: string; seats: SeatHeld[] }>`
+  const rows = await ctx.query(sql<{ organisationId: string; seats: CommitteeSeat[] }>`
     select distinct on (organisation_id) organisation_id, seats from organisations.term
     where organisation_id = any(${organisationIds}::uuid[]) and start_on <= ${day} order by organisation_id, seq desc`)
-  return rows.flatMap(({ organisationId, seats }) => seats.filter((seat) => isHeld(seat, day)).map((seat) => ({ ...seat, organisationId })))
+  return rows.flatMap(({ organisationId, seats }) =>
+    seats.filter((seat) => isOccupiedOn(seat, day)).map((seat) => ({ ...seat, organisationId })),
+  )
 }
 
 /** SQL: an array of a member's current seat titles in an organisation, such as 书记. */
-export const rolesOf = (organisationId: RawBuilder<unknown>, memberId: RawBuilder<unknown>) => sql<string[]>`
+export const selectSeatTitles = (organisationId: RawBuilder<unknown>, memberId: RawBuilder<unknown>) => sql<string[]>`
   array(select seat ->> 'role' from (${termOn(organisationId, sql`platform.today()`)}) t cross join jsonb_array_elements(t.seats) seat
     where seat ->> 'memberId' = ${memberId}::text
       and platform.today() between (seat ->> 'from')::date and coalesce(seat ->> 'until', 'infinity')::date)`
 
 /** Fills the seats of the latest term of each organisation, in one statement; for imports and the demo. */
-export async function setSeats(ctx: Context, committees: readonly { organisationId: string; seats: readonly SeatHeld[] }[]): Promise<void> {
+export async function setSeats(
+  ctx: Context,
+  committees: readonly { organisationId: string; seats: readonly CommitteeSeat[] }[],
+): Promise<void> {
   await ctx.query(sql`
     update organisations.term t set seats = filled.seats from ${relation('organisations.term', committees)} filled
     where t.organisation_id = filled.organisation_id
@@ -89,26 +97,28 @@ export async function setSeats(ctx: Context, committees: readonly { organisation
 }
 
 /** A seat's `until` is inclusive, so a seat that ends as of `day` gets the day before. */
-const before = (day: string) => addDays(day, -1)
+const dayBefore = (day: string) => addDays(day, -1)
 
 /** Ends seats on the day before `day`. Drops seats that would have started on or after it. */
-const endedBy = (day: string, seats: readonly SeatHeld[]): SeatHeld[] =>
-  seats.flatMap((seat) => (seat.from >= day ? [] : [{ ...seat, until: isHeld(seat, before(day)) ? before(day) : seat.until }]))
+const endSeatsBefore = (day: string, seats: readonly CommitteeSeat[]): CommitteeSeat[] =>
+  seats.flatMap((seat) => (seat.from >= day ? [] : [{ ...seat, until: isOccupiedOn(seat, dayBefore(day)) ? dayBefore(day) : seat.until }]))
 
 /**
  * Saves a term. An existing term with the same number is replaced from `day`, and its earlier seats stay in the history.
  * @param day the document's effective day
  */
-export async function putTerm(ctx: Context, organisationId: string, { seats, ...term }: TermHeld, day: string): Promise<void> {
-  const known = await ctx.find(
-    sql<{ seats: SeatHeld[] }>`select seats from organisations.term where organisation_id = ${organisationId} and seq = ${term.seq}`,
+export async function putTerm(ctx: Context, organisationId: string, { seats, ...term }: CommitteeTerm, day: string): Promise<void> {
+  const stored = await ctx.find(
+    sql<{ seats: CommitteeSeat[] }>`select seats from organisations.term where organisation_id = ${organisationId} and seq = ${term.seq}`,
   )
   // A member who returns to a seat after leaving it gets a second entry.
-  const goOn = (of: SeatHeld) =>
+  const continues = (previous: CommitteeSeat) =>
     seats.some(
       ({ memberId, role, from }) =>
-        memberId === of.memberId && role === of.role && (from <= of.from || of.until === null || of.until >= day),
+        memberId === previous.memberId &&
+        role === previous.role &&
+        (from <= previous.from || previous.until === null || previous.until >= day),
     )
-  const all = [...endedBy(day, known?.seats.filter((seat) => !goOn(seat)) ?? []), ...seats]
+  const all = [...endSeatsBefore(day, stored?.seats.filter((seat) => !continues(seat)) ?? []), ...seats]
   await ctx.query(put('organisations.term', ['organisationId', 'seq'], { organisationId, ...term, seats: all }))
 }

@@ -3,7 +3,7 @@
  * sent.
  */
 import { z } from 'zod'
-import { spell } from '#modules/directory/areas'
+import { toPinyin } from '#modules/directory/areas'
 import { datePrecisions, organisationKinds, Seat, sectors, Unit, unitSituations } from '#contract/directory/organisations'
 import { Particulars } from '#contract/directory/particulars'
 import { AreaCode, County, Day, Id } from '#contract/schemas'
@@ -11,7 +11,7 @@ import { type Context, insert, put, sql } from '#platform'
 import { segmentOf } from './paths.ts'
 import { emitOrganisationEvent } from './plan.ts'
 
-const place = {
+const affiliationFields = {
   parentId: Id.nullable(),
   path: z.string().regex(/^([0-9a-z]+\/)+$/),
   nameFull: z.string(),
@@ -20,7 +20,7 @@ const place = {
 }
 
 export const OrganisationCopy = z.strictObject({
-  ...place,
+  ...affiliationFields,
   orgCode: z.string().nullable(),
   kind: z.enum(organisationKinds),
   sector: z.enum(sectors),
@@ -35,7 +35,7 @@ export const OrganisationCopy = z.strictObject({
   dissolvedOn: Day.nullable(),
   children: z.int(),
   below: z.int(),
-  affiliations: z.array(z.strictObject({ ...place, validFrom: Day, validTo: Day.nullable() })),
+  affiliations: z.array(z.strictObject({ ...affiliationFields, validFrom: Day, validTo: Day.nullable() })),
   terms: z.array(z.strictObject({ seq: z.int(), startOn: Day, nominalEndOn: Day, extendedTo: Day.nullable(), seats: z.array(Seat) })),
   exceptions: z.array(
     z.strictObject({ ruleId: z.string(), documentNo: z.string(), reason: z.string(), fromDay: Day, untilDay: Day.nullable() }),
@@ -44,7 +44,7 @@ export const OrganisationCopy = z.strictObject({
 type Copy = z.output<typeof OrganisationCopy>
 
 /** Copies of these organisations, superiors first. */
-export const copiesOf = (ctx: Context, ids: readonly string[]) =>
+export const listOrganisationCopies = (ctx: Context, ids: readonly string[]) =>
   ctx.query(sql<Copy & { id: string }>`
     select id, parent_id, path, name_full, name, short_name, org_code, kind, sector, unit_situation, units, county, area_code, particulars,
       established_on, established_precision, dissolved_on, children, below,
@@ -58,15 +58,15 @@ export const copiesOf = (ctx: Context, ids: readonly string[]) =>
     from organisations.organisation o where id = any(${ids}::uuid[]) order by path`)
 
 /** Stores a copy, replacing the previous one. Copies may arrive in any order: a child is linked to its parent when the parent arrives. */
-export async function keepCopy(ctx: Context, id: string, { affiliations, terms, exceptions, ...copy }: Copy): Promise<void> {
+export async function storeOrganisationCopy(ctx: Context, id: string, { affiliations, terms, exceptions, ...copy }: Copy): Promise<void> {
   const named = [id, ...affiliations.flatMap(({ parentId }) => parentId ?? [])]
-  const known = await ctx.query(sql<{ id: string; path: string }>`
+  const existing = await ctx.query(sql<{ id: string; path: string }>`
     select id, path from organisations.organisation where id = any(${named}::uuid[])`)
-  const placed = <T extends { parentId: string | null }>(row: T): T =>
-    known.some((one) => one.id === row.parentId) ? row : { ...row, parentId: null }
-  const parts = { affiliation: affiliations.map(placed), term: terms, exception: exceptions }
+  const withKnownParent = <T extends { parentId: string | null }>(row: T): T =>
+    existing.some((one) => one.id === row.parentId) ? row : { ...row, parentId: null }
+  const parts = { affiliation: affiliations.map(withKnownParent), term: terms, exception: exceptions }
   await Promise.all([
-    ctx.query(put('organisations.organisation', ['id'], { id, ...placed(copy), ...spell(copy.shortName) })),
+    ctx.query(put('organisations.organisation', ['id'], { id, ...withKnownParent(copy), ...toPinyin(copy.shortName) })),
     ...Object.entries(parts).flatMap(([part, rows]) => [
       ctx.query(sql`delete from ${sql.table(`organisations.${part}`)} where organisation_id = ${id}`),
       ctx.query(
@@ -82,6 +82,6 @@ export async function keepCopy(ctx: Context, id: string, { affiliations, terms, 
     ),
   ])
   // Emit a move, so that dependent intranet rows get the new path.
-  const oldPath = known.find((one) => one.id === id)?.path ?? copy.path
+  const oldPath = existing.find((one) => one.id === id)?.path ?? copy.path
   if (oldPath !== copy.path) emitOrganisationEvent(ctx, 'moved', { id, ...copy }, { oldPath, newPath: copy.path })
 }

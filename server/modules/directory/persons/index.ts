@@ -2,9 +2,18 @@
 import type { Module } from '#platform'
 import { tables } from './tables.ts'
 
-export { countiesOf, keptIn, type Known, ownPerson, personAtCounter, personOf, sayIdentity } from './person.ts'
+export {
+  listOwnCaseCounties,
+  addPersonCounty,
+  type PersonRecord,
+  ensureOwnPerson,
+  ensureVerifiedPerson,
+  findAccountPerson,
+  declareIdentityNumber,
+} from './person.ts'
 
 export const persons: Module = {
   name: 'persons',
   tables,
 }
+export * from './deprecated.ts'

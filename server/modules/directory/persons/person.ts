@@ -6,9 +6,9 @@ import { randomUUID } from 'node:crypto'
 import { type Context, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
 
-type Keys = Pick<Services, 'secrets'>
+type SecretServices = Pick<Services, 'secrets'>
 
-export interface Known {
+export interface PersonRecord {
   id: string
   name: string
   /** Null until the person has provided it. */
@@ -16,7 +16,7 @@ export interface Known {
 }
 
 /** Returns the person record of the caller's account, creating it on first use. */
-export async function ownPerson(ctx: Context, { secrets, forget }: Keys & Pick<Services, 'forget'>): Promise<Known> {
+export async function ensureOwnPerson(ctx: Context, { secrets, forget }: SecretServices & Pick<Services, 'forget'>): Promise<PersonRecord> {
   const { id: accountId, name } = ctx.account
   // The cached account may be stale, so read it again. The row lock stops two concurrent requests from both creating a person.
   const { personId } =
@@ -24,9 +24,9 @@ export async function ownPerson(ctx: Context, { secrets, forget }: Keys & Pick<S
       ? await ctx.get(sql<{ personId: string | null }>`select person_id from platform.account where id = ${accountId} for update`)
       : ctx.account
   if (personId !== null) {
-    const { identitySealed, ...known } = await ctx.get(sql<{ id: string; name: string; identitySealed: Buffer | null }>`
+    const { identitySealed, ...person } = await ctx.get(sql<{ id: string; name: string; identitySealed: Buffer | null }>`
       select id, name, identity_sealed from persons.person where id = ${personId}`)
-    return { ...known, identityNumber: identitySealed === null ? null : secrets.open(identitySealed) }
+    return { ...person, identityNumber: identitySealed === null ? null : secrets.open(identitySealed) }
   }
   const id = randomUUID()
   await ctx.query(sql`insert into persons.person (id, name) values (${id}, ${name})`)
@@ -36,7 +36,7 @@ export async function ownPerson(ctx: Context, { secrets, forget }: Keys & Pick<S
 }
 
 /** Stores a self-declared identity number. Does nothing once an office has verified the identity card. */
-export const sayIdentity = (ctx: Context, { secrets }: Keys, personId: string, identityNumber: string) =>
+export const declareIdentityNumber = (ctx: Context, { secrets }: SecretServices, personId: string, identityNumber: string) =>
   ctx.query(sql`
     update persons.person set identity_sealed = ${secrets.seal(identityNumber)}, identity_hash = ${secrets.lookup('identity', identityNumber)}
     where id = ${personId} and proven_on is null`)
@@ -45,9 +45,9 @@ export const sayIdentity = (ctx: Context, { secrets }: Keys, personId: string, i
  * Finds or creates the record of a person whose identity card an office has checked.
  * @returns the person ID
  */
-export async function personAtCounter(
+export async function ensureVerifiedPerson(
   ctx: Context,
-  { secrets }: Keys,
+  { secrets }: SecretServices,
   { name, identityNumber }: { name: string; identityNumber: string },
 ): Promise<string> {
   const { id } = await ctx.get(sql<{ id: string }>`
@@ -64,22 +64,22 @@ export async function personAtCounter(
  * Returns an account's person ID and the last four characters of the declared identity number. Undefined if the account has no person
  * record yet.
  */
-export async function personOf(
+export async function findAccountPerson(
   ctx: Context,
-  { secrets }: Keys,
+  { secrets }: SecretServices,
   accountId: string,
 ): Promise<{ id: string; end: string | null } | undefined> {
-  const known = await ctx.find(sql<{ id: string; sealed: Buffer | null }>`
+  const person = await ctx.find(sql<{ id: string; sealed: Buffer | null }>`
     select p.id, p.identity_sealed as sealed from platform.account a join persons.person p on p.id = a.person_id where a.id = ${accountId}`)
-  return known && { id: known.id, end: known.sealed === null ? null : secrets.open(known.sealed).slice(-4) }
+  return person && { id: person.id, end: person.sealed === null ? null : secrets.open(person.sealed).slice(-4) }
 }
 
 /** Records that a county has a case of this person. */
-export const keptIn = (ctx: Context, personId: string, county: string) =>
+export const addPersonCounty = (ctx: Context, personId: string, county: string) =>
   ctx.query(sql`update persons.person set counties = counties || ${county}::text where id = ${personId} and not ${county} = any(counties)`)
 
 /** Lists the counties that have, or had, a case of the caller. */
-export async function countiesOf(ctx: Context): Promise<string[]> {
-  const known = await ctx.find(sql<{ counties: string[] }>`select counties from persons.person where id = ${ctx.account.personId}`)
-  return known?.counties ?? []
+export async function listOwnCaseCounties(ctx: Context): Promise<string[]> {
+  const person = await ctx.find(sql<{ counties: string[] }>`select counties from persons.person where id = ${ctx.account.personId}`)
+  return person?.counties ?? []
 }

@@ -1,6 +1,6 @@
 /** Provisions (地方规定): local rule overrides of a province, prefecture or county. This module stores them, and `#rules` applies them. */
 import type { Module } from '#platform'
-import { keepHeld } from './cache.ts'
+import { startProvisionCache } from './cache.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
@@ -11,5 +11,5 @@ export const provisions: Module = {
   name: 'provisions',
   tables,
   handlers: routes,
-  whileOpen: keepHeld,
+  whileOpen: startProvisionCache,
 }

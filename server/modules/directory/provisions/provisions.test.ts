@@ -27,7 +27,7 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-const lay = (part: Partial<BodyIn<typeof putProvision>> = {}, provisionId = randomUUID(), at = '甲县委') => ({
+const provisionRequest = (part: Partial<BodyIn<typeof putProvision>> = {}, provisionId = randomUUID(), at = '甲县委') => ({
   params: { organisationId: testApp.node(at).id, provisionId },
   body: {
     ruleId: 'MEET-THEME',
@@ -51,20 +51,23 @@ test('a rule is returned with its parameters and citation', async () => {
 
 test('an approved provision applies from its start day, only in its county', async () => {
   const id = randomUUID()
-  const refusal = await county.refusal(putProvision, lay({}, id))
+  const refusal = await county.refusal(putProvision, provisionRequest({}, id))
   expect(refusal.code).toBe('AGREEMENT_NEEDED')
   expect((await province.call(listAgreements)).others[0]?.about.zh).toBe(
     `甲县委自${from}起对“每月相对固定1天开展主题党日”另行规定：至少2（原为1）。依据：甲县组发〔2026〕9号`,
   )
-  expect(await withApproval(province, () => county.call(putProvision, lay({}, id)))).toMatchObject({ id, at: '532530', from })
-  expect(await county.call(putProvision, lay({}, id)), 'sent again').toMatchObject({ id })
+  expect(await withApproval(province, () => county.call(putProvision, provisionRequest({}, id)))).toMatchObject({ id, at: '532530', from })
+  expect(await county.call(putProvision, provisionRequest({}, id)), 'sent again').toMatchObject({ id })
 
-  const here = async (name: string) => {
+  const themeRuleAt = async (name: string) => {
     const { items } = await province.call(listRules, { params: { organisationId: testApp.node(name).id } })
     return items.find((rule) => rule.id === 'MEET-THEME')
   }
-  expect(await here('甲村党支部')).toMatchObject({ params: { min: 1 }, provisions: [{ id, from, byName: expect.any(String) as string }] })
-  expect(await here('丙村党支部')).toMatchObject({ provisions: [] })
+  expect(await themeRuleAt('甲村党支部')).toMatchObject({
+    params: { min: 1 },
+    provisions: [{ id, from, byName: expect.any(String) as string }],
+  })
+  expect(await themeRuleAt('丙村党支部')).toMatchObject({ provisions: [] })
   expect((await testApp.stranger.call(listProvisions, { query: { at: '532530' } })).items).toMatchObject([{ id }])
   expect((await testApp.stranger.call(listProvisions, { query: { at: '530602' } })).items).toEqual([])
 
@@ -76,23 +79,23 @@ test('an approved provision applies from its start day, only in its county', asy
     })
     return items
   }
-  const asked = async (name: string) => {
+  const requiredCounts = async (name: string) => {
     const items = await duties(name)
     return items
       .filter(({ ruleId, period }) => ruleId === 'MEET-THEME' && period <= from.slice(0, 7))
       .map(({ period, required }) => [period, required])
   }
   const [before, now] = [addMonths(from, -1).slice(0, 7), from.slice(0, 7)]
-  expect(new Map((await asked('甲村党支部')) as [string, number][])).toEqual(
+  expect(new Map((await requiredCounts('甲村党支部')) as [string, number][])).toEqual(
     new Map([
       [before, expect.any(Number)],
       [now, 2],
     ]),
   )
-  expect(new Map((await asked('丙村党支部')) as [string, number][]).get(now)).toBe(1)
+  expect(new Map((await requiredCounts('丙村党支部')) as [string, number][]).get(now)).toBe(1)
   // The duty must cite the county's document, not the general rule.
-  const owed = (await duties('甲村党支部')).find(({ ruleId, period }) => ruleId === 'MEET-THEME' && period === now)
-  expect(owed?.citation).toBe('甲县组发〔2026〕9号第二条')
+  const duty = (await duties('甲村党支部')).find(({ ruleId, period }) => ruleId === 'MEET-THEME' && period === now)
+  expect(duty?.citation).toBe('甲县组发〔2026〕9号第二条')
   const read = (query: object) => testApp.stranger.call(getRule, { params: { ruleId: 'MEET-THEME' }, query })
   expect(await read({ at: '532530' })).toMatchObject({ params: { min: 2 }, citation: '甲县组发〔2026〕9号第二条' })
   expect(await read({ at: '532530', on: addDays(from, -1) })).toMatchObject({ params: { min: 1 } })
@@ -107,10 +110,11 @@ test('provisions approved concurrently all take effect', async () => {
     'FLOW-ARRIVE': { days: 20 },
   }
   const later = addMonths(from, 3)
-  const [asks, agrees] = [await testApp.signIn('ORG_DEPARTMENT', '甲县委'), await testApp.signIn('ORG_DEPARTMENT', '省委')]
-  for (const [ruleId, params] of Object.entries(rules)) await asks.refusal(putProvision, lay({ ruleId, params, from: later }))
-  const { others } = await agrees.call(listAgreements)
-  await Promise.all(others.map(({ id }) => agrees.call(decideAgreement, { params: { agreementId: id }, body: { agreed: true } })))
+  const [requester, approver] = [await testApp.signIn('ORG_DEPARTMENT', '甲县委'), await testApp.signIn('ORG_DEPARTMENT', '省委')]
+  for (const [ruleId, params] of Object.entries(rules))
+    await requester.refusal(putProvision, provisionRequest({ ruleId, params, from: later }))
+  const { others } = await approver.call(listAgreements)
+  await Promise.all(others.map(({ id }) => approver.call(decideAgreement, { params: { agreementId: id }, body: { agreed: true } })))
   const read = async (ruleId: string) =>
     (await testApp.stranger.call(getRule, { params: { ruleId }, query: { at: '532530', on: later } })).params
   await expect.poll(() => Promise.all(Object.keys(rules).map(read))).toEqual(Object.values(rules))
@@ -118,12 +122,16 @@ test('provisions approved concurrently all take effect', async () => {
 
 test('invalid input is reported by field, and a township cannot create a provision', async () => {
   const later = addMonths(from, 12)
-  expect(await county.refusal(putProvision, lay({ from: later, params: { per: 'MONTH', min: 0, fixedDay: true } }))).toMatchObject({
+  expect(
+    await county.refusal(putProvision, provisionRequest({ from: later, params: { per: 'MONTH', min: 0, fixedDay: true } })),
+  ).toMatchObject({
     fields: [{ path: 'body.params.min' }],
   })
-  expect(await county.refusal(putProvision, lay({ from: dayOf(new Date()) }))).toMatchObject({ fields: [{ path: 'body.from' }] })
-  expect(await county.refusal(putProvision, lay({ from: later, ruleId: 'MEET-GENERAL-Q', params: {} }))).toMatchObject({
+  expect(await county.refusal(putProvision, provisionRequest({ from: dayOf(new Date()) }))).toMatchObject({
+    fields: [{ path: 'body.from' }],
+  })
+  expect(await county.refusal(putProvision, provisionRequest({ from: later, ruleId: 'MEET-GENERAL-Q', params: {} }))).toMatchObject({
     fields: [{ path: 'body.ruleId' }],
   })
-  expect(await county.refusal(putProvision, lay({}, randomUUID(), '甲镇党委'))).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
+  expect(await county.refusal(putProvision, provisionRequest({}, randomUUID(), '甲镇党委'))).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
 })

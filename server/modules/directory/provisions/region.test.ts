@@ -24,8 +24,8 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-const at = (name = '教育工委') => ({ organisationId: testApp.node(name).id })
-const rules = async () => new Map((await top.call(listRules, { params: at() })).items.map((rule) => [rule.id, rule]))
+const paramsFor = (name = '教育工委') => ({ organisationId: testApp.node(name).id })
+const rules = async () => new Map((await top.call(listRules, { params: paramsFor() })).items.map((rule) => [rule.id, rule]))
 const unconfirmed = () => testApp.inside((ctx) => countUnconfirmedDefaults(ctx, testApp.node('教育工委')))
 
 test('a visitor reads the province and the served area, and a municipality lists its districts', async () => {
@@ -49,17 +49,17 @@ test('only values without a verified source are defaults', async () => {
 test('confirming or overriding a default reduces the unconfirmed count', async () => {
   const before = await unconfirmed()
   const body = { ruleIds: ['LIFE-TALK', 'ROOM-LOAN'] }
-  expect((await top.refusal(confirmDefaults, { params: at('学校党委'), body })).code).toBe('KIND_NOT_APPLICABLE')
-  expect(await top.refusal(confirmDefaults, { params: at(), body: { ruleIds: ['LIFE-TALK', 'MEET-GENERAL'] } })).toMatchObject({
+  expect((await top.refusal(confirmDefaults, { params: paramsFor('学校党委'), body })).code).toBe('KIND_NOT_APPLICABLE')
+  expect(await top.refusal(confirmDefaults, { params: paramsFor(), body: { ruleIds: ['LIFE-TALK', 'MEET-GENERAL'] } })).toMatchObject({
     fields: [{ path: 'body.ruleIds.1' }],
   })
-  await top.call(confirmDefaults, { params: at(), body })
-  await top.call(confirmDefaults, { params: at(), body })
+  await top.call(confirmDefaults, { params: paramsFor(), body })
+  await top.call(confirmDefaults, { params: paramsFor(), body })
   expect(await unconfirmed()).toBe(before - 2)
   expect((await rules()).get('LIFE-TALK')?.confirmation).toMatchObject({ byName: expect.any(String) as string })
 
   const provision = { ruleId: 'FLOW-ARRIVE', from: addDays(dayOf(new Date()), 2), params: { days: 20 }, source: '教工委〔2026〕1号' }
-  const params = { ...at(), provisionId: randomUUID() }
+  const params = { ...paramsFor(), provisionId: randomUUID() }
   await withApproval(await testApp.signIn('ORG_DEPARTMENT', '教育工委'), () => top.call(putProvision, { params, body: provision }))
   await expect.poll(unconfirmed).toBe(before - 3)
 })

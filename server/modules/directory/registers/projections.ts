@@ -1,13 +1,13 @@
 /** Moves register entries when their organisation moves or merges, or their agency closes. */
-import { followMove } from '#modules/directory/organisations'
+import { updatePathsAfterMove } from '#modules/directory/organisations'
 import { type Projection, sql } from '#platform'
 
-export const followOrganisations: Projection = {
+export const registerOwnersProjection: Projection = {
   name: 'registers.followOrganisations',
   listens: ['organisations.organisation.moved', 'organisations.organisation.merged', 'agencies.agency.closed'],
   async apply(ctx, events) {
     for (const event of events) {
-      await followMove(ctx, event, ['registers.entry'])
+      await updatePathsAfterMove(ctx, event, ['registers.entry'])
       if (event.type.endsWith('.moved')) continue
       // The entry that describes the closed agency itself ends and is not moved.
       await ctx.query(sql`

@@ -6,26 +6,26 @@ import { type Context, DomainError, isId, type Node, pageBy, type RawBuilder, Sc
 import { findRegister } from '#procedures/definitions'
 
 export type Entry = ReturnsOf<typeof contract.putEntry>
-type Read = ReturnsOf<typeof contract.getEntry>
+type EntryWithHistory = ReturnsOf<typeof contract.getEntry>
 
 const columns = sql`e.id, e.organisation_id, ${placeName(sql`e.organisation_id`)} as "organisationName", e.answers, e.until_on as until, e.version`
 
-export const list = (ctx: Context, node: Node, register: string, query: QueryOf<typeof contract.listEntries>) =>
-  listAmong(ctx, new Scope(node.path).covers(sql`e.path`), register, query)
+export const listScopedEntries = (ctx: Context, node: Node, register: string, query: QueryOf<typeof contract.listEntries>) =>
+  queryEntries(ctx, new Scope(node.path).covers(sql`e.path`), register, query)
 
 /**
  * Lists the entries of a public register.
  * @param of limits the list to one organisation
  */
-export const listOpen = (ctx: Context, register: string, { of, ...query }: QueryOf<typeof contract.listOpenEntries>) =>
-  listAmong(ctx, of === undefined ? sql`true` : sql`e.organisation_id = ${of}`, register, query)
+export const listPublicEntries = (ctx: Context, register: string, { of, ...query }: QueryOf<typeof contract.listOpenEntries>) =>
+  queryEntries(ctx, of === undefined ? sql`true` : sql`e.organisation_id = ${of}`, register, query)
 
-export const getOpen = (ctx: Context, register: string, id: string): Promise<Entry> =>
-  ctx.get(sql<Entry>`select ${columns} from registers.entry e where e.id = ${id} and ${inUse(register)}`)
+export const getPublicEntry = (ctx: Context, register: string, id: string): Promise<Entry> =>
+  ctx.get(sql<Entry>`select ${columns} from registers.entry e where e.id = ${id} and ${isActiveIn(register)}`)
 
-async function listAmong(
+async function queryEntries(
   ctx: Context,
-  among: RawBuilder<unknown>,
+  condition: RawBuilder<unknown>,
   register: string,
   { q, ended, cursor, limit }: QueryOf<typeof contract.listEntries>,
 ) {
@@ -34,20 +34,20 @@ async function listAmong(
   const order = (entry: string) =>
     sql`${sql.ref(`${entry}.path`)}, coalesce(${sql.ref(`${entry}.until_on`)}, 'infinity'), ${sql.ref(`${entry}.name`)}, ${sql.ref(`${entry}.id`)}`
   const last = sql`(select ${order('l')} from registers.entry l where l.latest and l.id = ${cursor})`
-  const words = (q ?? '').toLowerCase().split(/\s+/).filter(Boolean)
-  const found = sql.join(
+  const terms = (q ?? '').toLowerCase().split(/\s+/).filter(Boolean)
+  const where = sql.join(
     [
-      sql`e.register = ${register} and e.latest and not e.gone and ${among}`,
+      sql`e.register = ${register} and e.latest and not e.gone and ${condition}`,
       ...(ended === undefined ? [sql`(e.until_on is null or e.until_on >= platform.today())`] : []),
-      ...words.map((word) => sql`(position(${word} in e.found_by) > 0 or position(${word} in ${placeName(sql`e.organisation_id`)}) > 0)`),
+      ...terms.map((word) => sql`(position(${word} in e.found_by) > 0 or position(${word} in ${placeName(sql`e.organisation_id`)}) > 0)`),
     ],
     sql` and `,
   )
   const [rows, { total }] = await Promise.all([
     ctx.query(sql<Entry>`
-      select ${columns} from registers.entry e where ${found}
+      select ${columns} from registers.entry e where ${where}
         and ${cursor === undefined ? sql`true` : sql`(${order('e')}) > ${last}`} order by ${order('e')} limit ${limit + 1}`),
-    ctx.get(sql<{ total: number }>`select count(*)::int as total from registers.entry e where ${found}`),
+    ctx.get(sql<{ total: number }>`select count(*)::int as total from registers.entry e where ${where}`),
   ])
   return { ...pageBy(rows, limit, ({ id }) => id), total }
 }
@@ -56,7 +56,7 @@ async function listAmong(
  * Loads an entry with all its versions.
  * @throws DomainError NOT_FOUND
  */
-export async function get(ctx: Context, node: Node, register: string, id: string): Promise<Read> {
+export async function getEntryWithHistory(ctx: Context, node: Node, register: string, id: string): Promise<EntryWithHistory> {
   const versions = await ctx.query(sql<Entry & { on: string; byName: string }>`
     select ${columns}, e.on_day as "on", e.by_name from registers.entry e
     where e.id = ${id} and e.register = ${register} and ${new Scope(node.path).covers(sql`e.path`)} order by e.version desc`)
@@ -67,7 +67,7 @@ export async function get(ctx: Context, node: Node, register: string, id: string
 }
 
 /** An entry that users can select in a form. */
-export interface Offered {
+export interface SelectableEntry {
   entryId: string
   name: string
   organisationId: string
@@ -75,20 +75,20 @@ export interface Offered {
 }
 
 /** SQL: the owner to display. For an entry that is itself an agency, this is the parent agency. */
-const whose = sql`coalesce((select a.parent_id from agencies.agency a where a.id = e.id), e.organisation_id)`
-const offered = sql`e.id as "entryId", e.name, e.organisation_id, ${placeName(whose)} as "organisationName"`
+const displayOwnerId = sql`coalesce((select a.parent_id from agencies.agency a where a.id = e.id), e.organisation_id)`
+const selectableColumns = sql`e.id as "entryId", e.name, e.organisation_id, ${placeName(displayOwnerId)} as "organisationName"`
 /** SQL condition: entry `e` is the latest version and valid today. */
-export const current = sql`e.latest and not e.gone and (e.until_on is null or e.until_on >= platform.today())`
-export const inUse = (register: string) => sql`e.register = ${register} and ${current}`
+export const isCurrentEntry = sql`e.latest and not e.gone and (e.until_on is null or e.until_on >= platform.today())`
+export const isActiveIn = (register: string) => sql`e.register = ${register} and ${isCurrentEntry}`
 
-const mostOffered = 100
+const maxSelectable = 100
 
 /** A filter: the entry's field `key` must contain `name`. */
-interface Naming {
+interface NameFilter {
   key: string
   name: string
 }
-const names = (naming: Naming | undefined) =>
+const nameCondition = (naming: NameFilter | undefined) =>
   naming === undefined ? sql`true` : sql`position(${naming.name} in coalesce(e.answers ->> ${naming.key}, '')) > 0`
 
 /**
@@ -96,7 +96,7 @@ const names = (naming: Naming | undefined) =>
  * @param near a path; entries of that node and its ancestors come first, but neighbouring stations rank before distant higher offices
  * @param of limits the list to one organisation
  */
-export const listOffered = (
+export const listSelectableEntries = (
   ctx: Context,
   register: string,
   {
@@ -105,30 +105,30 @@ export const listOffered = (
     near,
     of,
     naming,
-  }: Record<'near' | 'of' | 'q', string | undefined> & { counties: readonly string[] | undefined; naming: Naming | undefined },
-): Promise<Offered[]> =>
-  isOffered(register)
-    ? ctx.query(sql<Offered>`
-        select ${offered} from registers.entry e where ${inUse(register)}
+  }: Record<'near' | 'of' | 'q', string | undefined> & { counties: readonly string[] | undefined; naming: NameFilter | undefined },
+): Promise<SelectableEntry[]> =>
+  isSelectable(register)
+    ? ctx.query(sql<SelectableEntry>`
+        select ${selectableColumns} from registers.entry e where ${isActiveIn(register)}
           and ${counties === undefined ? sql`true` : sql`e.county = any(${counties}::text[])`}
-          and ${names(naming)} and ${of === undefined ? sql`true` : sql`e.organisation_id = ${of}`}
+          and ${nameCondition(naming)} and ${of === undefined ? sql`true` : sql`e.organisation_id = ${of}`}
           and ${q === undefined ? sql`true` : sql`(position(${q.toLowerCase()} in e.found_by) > 0 or position(${q} in ${placeName(sql`e.organisation_id`)}) > 0)`}
         order by starts_with(e.path, ${(register === 'stations' ? near?.replace(/[^/]+\/$/, '') : undefined) ?? ''}) desc, starts_with(${near ?? ''}, e.path) desc,
-          length(e.path) desc, e.path, e.name limit ${mostOffered}`)
+          length(e.path) desc, e.path, e.name limit ${maxSelectable}`)
     : Promise.resolve([])
 
-export const findOffered = async (
+export const findSelectableEntry = async (
   ctx: Context,
   register: string,
   id: string,
-  naming?: Naming,
-): Promise<(Offered & Pick<Entry, 'until'>) | undefined> =>
-  isOffered(register)
+  naming?: NameFilter,
+): Promise<(SelectableEntry & Pick<Entry, 'until'>) | undefined> =>
+  isSelectable(register)
     ? ctx.find(
         sql<
-          Offered & Pick<Entry, 'until'>
-        >`select ${offered}, e.until_on as until from registers.entry e where e.id = ${id} and ${inUse(register)} and ${names(naming)}`,
+          SelectableEntry & Pick<Entry, 'until'>
+        >`select ${selectableColumns}, e.until_on as until from registers.entry e where e.id = ${id} and ${isActiveIn(register)} and ${nameCondition(naming)}`,
       )
     : undefined
 
-const isOffered = (register: string): boolean => findRegister(register)?.offered === true
+const isSelectable = (register: string): boolean => findRegister(register)?.offered === true

@@ -7,9 +7,9 @@ import { getRegisterBook } from '#contract/portal/papers'
 import { agencies, agencyId } from '#modules/directory/agencies'
 import { areas } from '#modules/directory/areas'
 import { type TestApp, createTestApp, type Person } from '#test-app'
-import { answersIn, type Cell, inParts, versionHead } from '#procedures'
+import { parseSheetAnswers, type Cell, splitRowsIntoBatches, versionHeader } from '#procedures'
 import { findRegister } from '#procedures/definitions'
-import { fillOnce } from './stations.ts'
+import { addMissingStationEntries } from './stations.ts'
 
 let testApp: TestApp
 let secretary: Person
@@ -23,15 +23,15 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 const room = (name: string, seats = 40) => ({ name, address: '村委会一楼', seats })
-const at = (name: string, register = 'rooms') => ({ organisationId: testApp.node(name).id, register })
-const names = async (who: Person, name: string, query: object = {}) => {
-  const { items, total } = await who.call(contract.listEntries, { params: at(name), query })
+const registerParams = (name: string, register = 'rooms') => ({ organisationId: testApp.node(name).id, register })
+const entryNames = async (who: Person, name: string, query: object = {}) => {
+  const { items, total } = await who.call(contract.listEntries, { params: registerParams(name), query })
   expect(total).toBe(items.length)
   return items.map(({ answers, organisationName }) => `${organisationName} ${String(answers['name'])}`)
 }
 
 test('an entry can be created, updated with history, and given an end day', async () => {
-  const params = { ...at('甲村党支部'), entryId: randomUUID() }
+  const params = { ...registerParams('甲村党支部'), entryId: randomUUID() }
   const written = await secretary.call(contract.putEntry, { params, body: { answers: room('活动室') } })
   expect(written).toMatchObject({ organisationName: '甲村党支部', answers: { seats: 40 }, version: 0 })
   expect(await secretary.call(contract.putEntry, { params, body: { answers: room('活动室') } }), 'sent again').toEqual(written)
@@ -43,15 +43,17 @@ test('an entry can be created, updated with history, and given an end day', asyn
     { version: 1, byName: '陈建国', answers: { seats: 50 } },
     { version: 0, byName: '李阿普', answers: { seats: 40 } },
   ])
-  const twin = { params: { ...params, entryId: randomUUID() }, body: { answers: room('活动室') } }
-  expect(await secretary.refusal(contract.putEntry, twin)).toMatchObject({ fields: [{ path: 'body.answers.name' }] })
-  expect(await secretary.refusal(contract.putEntry, { ...twin, body: { answers: { ...room('大厅'), seats: '很多' } } })).toMatchObject({
-    fields: [{ path: 'body.answers.seats' }],
-  })
+  const duplicate = { params: { ...params, entryId: randomUUID() }, body: { answers: room('活动室') } }
+  expect(await secretary.refusal(contract.putEntry, duplicate)).toMatchObject({ fields: [{ path: 'body.answers.name' }] })
+  expect(await secretary.refusal(contract.putEntry, { ...duplicate, body: { answers: { ...room('大厅'), seats: '很多' } } })).toMatchObject(
+    {
+      fields: [{ path: 'body.answers.seats' }],
+    },
+  )
 
   await secretary.call(contract.putEntry, { params, body: { answers: room('活动室', 50), until: '2026-01-31', version: 1 } })
-  expect(await names(secretary, '甲村党支部')).toEqual([])
-  expect(await names(secretary, '甲村党支部', { ended: 'yes' })).toEqual(['甲村党支部 活动室'])
+  expect(await entryNames(secretary, '甲村党支部')).toEqual([])
+  expect(await entryNames(secretary, '甲村党支部', { ended: 'yes' })).toEqual(['甲村党支部 活动室'])
 })
 
 test('a sheet can be previewed, imported, searched by pinyin and undone, except for entries changed since', async () => {
@@ -64,28 +66,31 @@ test('a sheet can be previewed, imported, searched by pinyin and undone, except 
     row('', '广场', '很多'),
   ]
   const send = (trial: boolean, batchId: string) => ({
-    params: { ...at('甲县委'), batchId },
+    params: { ...registerParams('甲县委'), batchId },
     body: { trial, asks: ['name', 'address', 'seats'], rows },
   })
   const batchId = randomUUID()
   const verdicts = ['added', 'added', 'wrong', 'wrong', 'wrong'].map((verdict) => ({ verdict }))
   expect((await county.call(contract.putEntries, send(true, batchId))).verdicts).toMatchObject(verdicts)
-  expect(await names(county, '甲县委', { q: 'dlt' }), 'only tried').toEqual([])
+  expect(await entryNames(county, '甲县委', { q: 'dlt' }), 'only tried').toEqual([])
   expect((await county.call(contract.putEntries, send(false, batchId))).verdicts).toMatchObject(verdicts)
   expect((await county.call(contract.putEntries, send(false, batchId))).verdicts, 'sent again').toMatchObject(verdicts)
   expect((await county.call(contract.putEntries, send(false, randomUUID()))).verdicts[0]).toMatchObject({ verdict: 'same' })
-  expect(await names(county, '甲县委', { q: 'dlt' })).toEqual(['甲县委 大礼堂'])
-  expect(await names(county, '甲县委', { q: '乙村 会议' })).toEqual(['乙村党支部 会议室'])
-  expect(await names(secretary, '甲村党支部'), 'a branch sees its own').toEqual([])
+  expect(await entryNames(county, '甲县委', { q: 'dlt' })).toEqual(['甲县委 大礼堂'])
+  expect(await entryNames(county, '甲县委', { q: '乙村 会议' })).toEqual(['乙村党支部 会议室'])
+  expect(await entryNames(secretary, '甲村党支部'), 'a branch sees its own').toEqual([])
 
-  expect((await secretary.refusal(contract.undoEntries, { params: { ...at('甲村党支部'), batchId } })).status, "another's sheet").toBe(404)
-  const [hall] = (await county.call(contract.listEntries, { params: at('甲县委'), query: { q: '大礼堂' } })).items
-  const changed = { params: { ...at('甲县委'), entryId: hall?.id ?? '' }, body: { answers: room('大礼堂', 280), version: 0 } }
+  expect(
+    (await secretary.refusal(contract.undoEntries, { params: { ...registerParams('甲村党支部'), batchId } })).status,
+    "another's sheet",
+  ).toBe(404)
+  const [hall] = (await county.call(contract.listEntries, { params: registerParams('甲县委'), query: { q: '大礼堂' } })).items
+  const changed = { params: { ...registerParams('甲县委'), entryId: hall?.id ?? '' }, body: { answers: room('大礼堂', 280), version: 0 } }
   await county.call(contract.putEntry, changed)
-  const params = { ...at('甲县委'), batchId }
+  const params = { ...registerParams('甲县委'), batchId }
   expect((await county.call(contract.listBatches, { params })).items).toMatchObject([{ id: batchId, byName: '陈建国', rows: 1 }])
   expect(await county.call(contract.undoEntries, { params })).toEqual({ undone: 1, kept: 1 })
-  expect(await names(county, '甲县委')).toEqual(['甲县委 大礼堂'])
+  expect(await entryNames(county, '甲县委')).toEqual(['甲县委 大礼堂'])
   expect((await county.refusal(contract.undoEntries, { params: { ...params, batchId: randomUUID() } })).status).toBe(404)
 })
 
@@ -104,24 +109,24 @@ test('exhibits can be read without signing in, but rooms cannot', async () => {
 })
 
 test('undo removes an entry that the same batch wrote twice', async () => {
-  const params = { ...at('甲县委'), batchId: randomUUID() }
+  const params = { ...registerParams('甲县委'), batchId: randomUUID() }
   for (const seats of [10, 12]) {
     const rows = [{ unit: '', answers: room('小礼堂', seats) }]
     await county.call(contract.putEntries, { params, body: { trial: false, asks: ['name', 'address', 'seats'], rows } })
   }
   expect(await county.call(contract.undoEntries, { params })).toEqual({ undone: 1, kept: 0 })
-  expect(await names(county, '甲县委', { q: '小礼堂' })).toEqual([])
+  expect(await entryNames(county, '甲县委', { q: '小礼堂' })).toEqual([])
 })
 
 test('a row with a stale version does not overwrite a newer entry, but a row without a version does', async () => {
-  const { organisationId } = at('甲县委')
+  const { organisationId } = registerParams('甲县委')
   const entryId = randomUUID()
   const one = { organisationId, register: 'rooms', entryId }
   await county.call(contract.putEntry, { params: one, body: { answers: room('党员之家', 20) } })
   await county.call(contract.putEntry, { params: one, body: { answers: room('党员之家', 35), version: 0 } })
   const send = async (seats: number, version?: number) => {
     const row = { unit: '', answers: room('党员之家', seats), ...(version === undefined ? {} : { version }) }
-    const params = { ...at('甲县委'), batchId: randomUUID() }
+    const params = { ...registerParams('甲县委'), batchId: randomUUID() }
     const { verdicts } = await county.call(contract.putEntries, {
       params,
       body: { trial: false, asks: ['name', 'address', 'seats'], rows: [row] },
@@ -136,15 +141,18 @@ test('a row with a stale version does not overwrite a newer entry, but a row wit
 })
 
 /** Parses and sends a sheet as a dry run, as the console does. Returns the outcome of each row. */
-async function tried(register: string, sheet: Cell[][]): Promise<string[]> {
-  const { rows, asks } = answersIn(findRegister(register)?.fields ?? {}, sheet)
-  const said: string[] = []
-  for (const part of inParts(rows, contract.mostRows)) {
+async function dryRun(register: string, sheet: Cell[][]): Promise<string[]> {
+  const { rows, asks } = parseSheetAnswers(findRegister(register)?.fields ?? {}, sheet)
+  const outcomes: string[] = []
+  for (const part of splitRowsIntoBatches(rows, contract.mostRows)) {
     const body = { trial: true, asks, rows: part.map(({ line: _line, ...row }) => row) }
-    const { verdicts } = await county.call(contract.putEntries, { params: { ...at('甲县委', register), batchId: randomUUID() }, body })
-    said.push(...verdicts.map(({ verdict, why }) => why?.zh ?? verdict))
+    const { verdicts } = await county.call(contract.putEntries, {
+      params: { ...registerParams('甲县委', register), batchId: randomUUID() },
+      body,
+    })
+    outcomes.push(...verdicts.map(({ verdict, why }) => why?.zh ?? verdict))
   }
-  return said
+  return outcomes
 }
 
 test('an invalid cell fails only its own row', async () => {
@@ -164,28 +172,28 @@ test('an invalid cell fails only its own row', async () => {
     [[2.5], noNumber],
     [['２０', '２０３０年１月１日'], 'added'],
   ]
-  const heads = ['名称', '地点', '座位', '用到哪天', '所属单位', versionHead]
+  const heads = ['名称', '地点', '座位', '用到哪天', '所属单位', versionHeader]
   const sheet = [['甲县活动场所一览表'], ['填报单位：', '甲县委'], heads, ...rows.map(([cells], n) => [`第${n}间`, '一楼', ...cells])]
-  expect(await tried('rooms', sheet)).toEqual(rows.map(([, verdict]) => verdict))
+  expect(await dryRun('rooms', sheet)).toEqual(rows.map(([, verdict]) => verdict))
   const long = Array.from({ length: 80 }, (_, n) => [`展品${n}`, '序厅', '长'.repeat(20_001)])
   const { name, place: where, text } = findRegister('exhibits')?.fields ?? {}
-  const told = await tried('exhibits', [[name, where, text].map((field) => field?.words.zh ?? ''), ...long])
-  expect(told, 'more than one request can carry').toHaveLength(80)
+  const outcomes = await dryRun('exhibits', [[name, where, text].map((field) => field?.words.zh ?? ''), ...long])
+  expect(outcomes, 'more than one request can carry').toHaveLength(80)
 })
 
 test('a phone field accepts only valid phone numbers', async () => {
   const shift = (phone: Cell, n: number) => [`${n}日夜班`, '李建明', '赵国华', phone]
   const phones = ['打村长', '---', '0873-5221234', '（0873） 5221234', 13_800_000_000, 110]
   const wrong = expect.stringContaining('只写数字和短横') as string
-  const told = await tried('shifts', [['班次', '值班', '带班', '值班电话'], ...phones.map(shift)])
-  expect(told).toEqual([wrong, wrong, 'added', 'added', 'added', 'added'])
+  const outcomes = await dryRun('shifts', [['班次', '值班', '带班', '值班电话'], ...phones.map(shift)])
+  expect(outcomes).toEqual([wrong, wrong, 'added', 'added', 'added', 'added'])
 })
 
 test("a station's details can be edited singly or by sheet, and residents see them", async () => {
   await testApp.inside(async (ctx) => {
     await areas.seed?.(ctx, testApp.app.services)
     await agencies.seed?.(ctx, testApp.app.services)
-    await fillOnce(ctx)
+    await addMissingStationEntries(ctx)
   })
   const node = async (id: string) => {
     const found = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, id))
@@ -232,19 +240,19 @@ test("a station's details can be edited singly or by sheet, and residents see th
 test("provincial and county party committees can read their area's stations but not change them", async () => {
   const province = await testApp.signIn('ORG_DEPARTMENT', '省委')
   const total = async (who: Person, name: string, q: string) =>
-    (await who.call(contract.listEntries, { params: at(name, 'stations'), query: { q, limit: 1 } })).total
+    (await who.call(contract.listEntries, { params: registerParams(name, 'stations'), query: { q, limit: 1 } })).total
   expect([await total(province, '省委', '便民服务站'), await total(province, '省委', '便民服务中心')]).toEqual([14_888, 1461])
   expect([await total(county, '甲县委', '金水河镇'), await total(county, '甲县委', '盘河镇')]).toEqual([1, 0])
-  const one = (area: string) => ({ ...at('甲县委', 'stations'), entryId: agencyId(area) })
+  const one = (area: string) => ({ ...registerParams('甲县委', 'stations'), entryId: agencyId(area) })
   const { answers, version } = await county.call(contract.getEntry, { params: one('532530102000') })
   expect((await county.refusal(contract.getEntry, { params: one('530602104000') })).status, 'another county').toBe(404)
   expect((await county.refusal(contract.putEntry, { params: one('532530102000'), body: { answers, version } })).status).toBe(404)
-  expect((await county.ask(getRegisterBook, { params: at('甲县委', 'stations') })).status).toBe(200)
-  expect((await secretary.refusal(contract.listEntries, { params: at('甲村党支部', 'stations') })).status, 'a branch').toBe(404)
+  expect((await county.ask(getRegisterBook, { params: registerParams('甲县委', 'stations') })).status).toBe(200)
+  expect((await secretary.refusal(contract.listEntries, { params: registerParams('甲村党支部', 'stations') })).status, 'a branch').toBe(404)
 })
 
 test('an unknown register returns 404', async () => {
   const officer = await testApp.signIn('RECORDER', '甲村党支部')
-  expect((await officer.refusal(contract.listEntries, { params: at('甲村党支部', 'nothing'), query: {} })).status).toBe(404)
+  expect((await officer.refusal(contract.listEntries, { params: registerParams('甲村党支部', 'nothing'), query: {} })).status).toBe(404)
   expect((await officer.call(contract.listRegisters)).items.map(({ code }) => code)).toContain('rooms')
 })

@@ -4,10 +4,10 @@ import * as contract from '#contract/directory/registers'
 import { holds, isAgency } from '#contract/roles'
 import { type Context, DomainError, handle, type RouteHandler, type Node, Scope, type Services, sql } from '#platform'
 import { findRegister, registers } from '#procedures/definitions'
-import { get, getOpen, list, listOpen } from './read.ts'
-import { put, putAll, undo } from './write.ts'
+import { getEntryWithHistory, getPublicEntry, listScopedEntries, listPublicEntries } from './read.ts'
+import { saveEntry, putSheet, undoSheet } from './write.ts'
 
-const offered = registers.map(({ keptBy = null, isPlace = false, open = false, offered: _offered, ...register }) => ({
+const registerDefinitions = registers.map(({ keptBy = null, isPlace = false, open = false, offered: _offered, ...register }) => ({
   ...register,
   keptBy,
   isPlace,
@@ -27,7 +27,7 @@ function registerAt(node: Node, code: string) {
  * stations of its area, each of which is public anyway.
  * @throws DomainError NOT_FOUND
  */
-export async function toRead(ctx: Context, node: Node, code: string) {
+export async function resolveRegisterForRead(ctx: Context, node: Node, code: string) {
   const isArea = node.kind === 'LOCAL_COMMITTEE' && findRegister(code)?.isPlace === true
   const [place = node] = isArea ? await findPlaces(ctx, [agencyId(`${node.county}000000`)]) : []
   return { place, register: registerAt(place, code) }
@@ -37,7 +37,7 @@ export async function toRead(ctx: Context, node: Node, code: string) {
  * Resolves a register for writing. Only an agency's head may edit the agency's own details.
  * @throws DomainError NOT_FOUND, NOT_ALLOWED
  */
-export function toKeep(ctx: Context, node: Node, code: string) {
+export function resolveRegisterForWrite(ctx: Context, node: Node, code: string) {
   const register = registerAt(node, code)
   if (register.isPlace === true && !holds(ctx.post.role, 'change:agency', ctx.post.node.id === node.id))
     throw new DomainError('NOT_ALLOWED')
@@ -45,32 +45,36 @@ export function toKeep(ctx: Context, node: Node, code: string) {
 }
 
 /** @throws DomainError NOT_FOUND unless the register is public */
-function openAt(code: string): string {
+function requirePublicRegister(code: string): string {
   if (findRegister(code)?.open !== true) throw new DomainError('NOT_FOUND')
   return code
 }
 
 export const routes = (services: Services): RouteHandler[] => [
-  handle(contract.listRegisters, () => Promise.resolve({ items: offered as ReturnsOf<typeof contract.listRegisters>['items'] })),
+  handle(contract.listRegisters, () =>
+    Promise.resolve({ items: registerDefinitions as ReturnsOf<typeof contract.listRegisters>['items'] }),
+  ),
   handle(contract.listEntries, async (ctx, { node, params, query }) => {
-    const { place, register } = await toRead(ctx, node, params.register)
-    return list(ctx, place, register.code, query)
+    const { place, register } = await resolveRegisterForRead(ctx, node, params.register)
+    return listScopedEntries(ctx, place, register.code, query)
   }),
   handle(contract.getEntry, async (ctx, { node, params }) => {
-    const { place, register } = await toRead(ctx, node, params.register)
-    return get(ctx, place, register.code, params.entryId)
+    const { place, register } = await resolveRegisterForRead(ctx, node, params.register)
+    return getEntryWithHistory(ctx, place, register.code, params.entryId)
   }),
-  handle(contract.listOpenEntries, (ctx, { params, query }) => listOpen(ctx, openAt(params.register), query)),
-  handle(contract.getOpenEntry, (ctx, { params }) => getOpen(ctx, openAt(params.register), params.entryId)),
+  handle(contract.listOpenEntries, (ctx, { params, query }) => listPublicEntries(ctx, requirePublicRegister(params.register), query)),
+  handle(contract.getOpenEntry, (ctx, { params }) => getPublicEntry(ctx, requirePublicRegister(params.register), params.entryId)),
   handle(contract.putEntry, async (ctx, { node, params: { register, entryId }, body }) => {
-    await put(ctx, services, node, toKeep(ctx, node, register), entryId, body)
-    const { changes: _changes, ...entry } = await get(ctx, node, register, entryId)
+    await saveEntry(ctx, services, node, resolveRegisterForWrite(ctx, node, register), entryId, body)
+    const { changes: _changes, ...entry } = await getEntryWithHistory(ctx, node, register, entryId)
     return entry
   }),
   handle(contract.putEntries, async (ctx, { node, params, body }) => ({
-    verdicts: await putAll(ctx, services, node, toKeep(ctx, node, params.register), params.batchId, body),
+    verdicts: await putSheet(ctx, services, node, resolveRegisterForWrite(ctx, node, params.register), params.batchId, body),
   })),
-  handle(contract.undoEntries, (ctx, { node, params }) => undo(ctx, services, node, toKeep(ctx, node, params.register), params.batchId)),
+  handle(contract.undoEntries, (ctx, { node, params }) =>
+    undoSheet(ctx, services, node, resolveRegisterForWrite(ctx, node, params.register), params.batchId),
+  ),
   handle(contract.listBatches, async (ctx, { node, params }) => ({
     items: await ctx.query(sql<{ id: string; on: string; byName: string; rows: number }>`
       select batch_id as id, min(on_day) as "on", min(by_name) as "byName", count(*)::int as rows from registers.entry

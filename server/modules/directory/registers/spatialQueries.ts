@@ -1,8 +1,8 @@
 /** Spatial queries on register entries: the grid that contains a point, and the entries shown on a map. */
-import { prefixOf } from '#modules/directory/areas'
+import { areaCodePrefix } from '#modules/directory/areas'
 import { type Context, type Node, type LocalizedText, sql } from '#platform'
 import { isOutline, type Outline, type Spot } from '#procedures'
-import { current, inUse } from './read.ts'
+import { isCurrentEntry, isActiveIn } from './read.ts'
 
 /** In millionths of a degree. PostgreSQL treats products below 0.000001 as zero, so in degrees a border would be tens of metres wide. */
 const asPoint = (spot: Spot): string => `(${spot.map((degrees) => Math.round(degrees * 1e6)).join()})`
@@ -11,7 +11,7 @@ const asPoint = (spot: Spot): string => `(${spot.map((degrees) => Math.round(deg
 export const asPolygon = (answer: unknown): string | null => (isOutline(answer) ? `(${answer.map(asPoint).join()})` : null)
 
 /** Returns the reason why this node cannot own an entry of the register, or undefined. */
-export const misplaced = (register: string, { kind }: Node): LocalizedText | undefined =>
+export const findEntryOwnerProblem = (register: string, { kind }: Node): LocalizedText | undefined =>
   register === 'grids' && kind !== 'STATION'
     ? {
         zh: '网格登记在村（社区）的服务站：请在“治理 › 地图”里选到村再登记，或在表格的“所属单位”里写服务站。',
@@ -39,22 +39,22 @@ export function findGrid(ctx: Context, spot: Spot, within?: string): Promise<Gri
     with around as (
       select e.id, e.name, e.county, g.area_code, e.answers, e.outline
       from registers.entry e join agencies.agency g on g.id = e.organisation_id and g.kind = 'STATION'
-      where ${inUse('grids')} and box(e.outline) @> box(${at}) and e.outline @> ${at} and starts_with(g.area_code, ${prefixOf(within ?? '')}))
+      where ${isActiveIn('grids')} and box(e.outline) @> box(${at}) and e.outline @> ${at} and starts_with(g.area_code, ${areaCodePrefix(within ?? '')}))
     select id, name, area_code, answers ->> 'worker' as worker, answers ->> 'phone' as phone from around
     where (select count(distinct county) from around) = 1 order by area(path(outline)), id limit 1`)
 }
 
 /** More than the largest county has. */
-const mostDrawn = 5000
+const maxMapEntries = 5000
 
 /**
  * Lists the entries with an outline or point that belong to organisations and agencies in a village, township or county. For a higher area,
  * lists only that level's own entries.
  */
-export const listDrawn = (ctx: Context, area: string) =>
+export const listMapEntries = (ctx: Context, area: string) =>
   ctx.query(sql<{ id: string; name: string; outline: Outline | null; spot: Spot | null }>`
     select e.id, e.name, e.answers -> 'outline' as outline, e.answers -> 'spot' as spot from registers.entry e
-    where e.county = ${area.slice(0, 6)} and ${current} and (e.outline is not null or e.answers ? 'spot')
+    where e.county = ${area.slice(0, 6)} and ${isCurrentEntry} and (e.outline is not null or e.answers ? 'spot')
       and starts_with(coalesce((select area_code from agencies.agency where id = e.organisation_id),
-        (select area_code from organisations.organisation where id = e.organisation_id)), ${prefixOf(area)})
-    order by e.path, e.name limit ${mostDrawn}`)
+        (select area_code from organisations.organisation where id = e.organisation_id)), ${areaCodePrefix(area)})
+    order by e.path, e.name limit ${maxMapEntries}`)

@@ -3,12 +3,12 @@
  */
 import { type Context, advisoryLock, sql } from '#platform'
 import { findRegister } from '#procedures/definitions'
-import { write } from './write.ts'
+import { writeEntryVersions } from './write.ts'
 
 const code = 'stations'
 
 /** Adds entries for agencies that have none: at the first start, and after departments are added. */
-export async function fillOnce(ctx: Context): Promise<void> {
+export async function addMissingStationEntries(ctx: Context): Promise<void> {
   await ctx.query(sql`
     insert into registers.entry (county, id, version, register, organisation_id, path, name, found_by, answers, until_on, by_name)
     select g.county, g.id, 0, ${code}, g.id, g.path, g.name, lower(concat_ws(' ', g.name, a.pinyin, a.initials, g.address, g.phone)),
@@ -18,11 +18,11 @@ export async function fillOnce(ctx: Context): Promise<void> {
     where not exists (select from registers.entry e where e.county = g.county and e.id = g.id)`)
 }
 
-type Before = NonNullable<Parameters<typeof write>[3][number]['before']>
+type Before = NonNullable<Parameters<typeof writeEntryVersions>[3][number]['before']>
 
 /** Adds missing entries, and writes a new version of those whose agency has been given another name or other contact data. */
 export async function syncStations(ctx: Context, agencyIds: readonly string[]): Promise<void> {
-  await fillOnce(ctx)
+  await addMissingStationEntries(ctx)
   await advisoryLock(ctx, `register ${code}`)
   const stale = await ctx.query(sql<Before & { path: string; current: Before['answers'] }>`
     select e.county, e.id, e.version, e.organisation_id, e.name, e.answers, e.until_on as until, e.gone, e.batch_id, e.path, n.current
@@ -34,5 +34,5 @@ export async function syncStations(ctx: Context, agencyIds: readonly string[]): 
   if (register === undefined || stale.length === 0) return
   const entries = stale.map((before) => ({ id: before.id, place: before, answers: before.current, until: before.until, before }))
   // The caller invalidates the cached names.
-  await write(ctx, { forget() {} }, register, entries)
+  await writeEntryVersions(ctx, { forget() {} }, register, entries)
 }

@@ -5,8 +5,8 @@ import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/directory/registers'
 import { cut } from '#contract/characters'
 import { Day } from '#contract/schemas'
-import { spell } from '#modules/directory/areas'
-import { findPlacesNamed, sayOfAgencies } from '#modules/directory/agencies'
+import { toPinyin } from '#modules/directory/areas'
+import { findPlacesNamed, updateAgencyContacts } from '#modules/directory/agencies'
 import {
   type Context,
   DomainError,
@@ -24,25 +24,25 @@ import {
   type Answers,
   type CompiledCondition,
   type Cell,
-  cellOf,
-  filled,
-  headOf,
+  answerToCell,
+  withDerivedAnswers,
+  getColumnHeader,
   isMember,
   nameField,
   type Register,
-  untilHead,
+  untilHeader,
 } from '#procedures'
 import { findRegister } from '#procedures/definitions'
 import { dayOf } from '#rules'
-import { asPolygon, misplaced } from './spatialQueries.ts'
+import { asPolygon, findEntryOwnerProblem } from './spatialQueries.ts'
 
-type Defined = Register<CompiledCondition>
+type RegisterDefinition = Register<CompiledCondition>
 /** The platform caches node names, so renaming an agency must invalidate that cache. */
-type Forgetting = Pick<Services, 'forget'>
+type CacheInvalidator = Pick<Services, 'forget'>
 type Row = BodyOf<typeof contract.putEntries>['rows'][number]
 type Verdict = ReturnsOf<typeof contract.putEntries>['verdicts'][number]
 
-interface Stored {
+interface StoredEntry {
   county: string
   id: string
   version: number
@@ -54,45 +54,45 @@ interface Stored {
   batchId: string | null
 }
 
-interface New {
+interface NewEntry {
   id: string
   place: Pick<Node, 'id' | 'county' | 'path'>
   answers: Answers
   until: string | null
 }
 
-const stored = sql`county, id, version, organisation_id, name, answers, until_on as until, gone, batch_id`
+const entryColumns = sql`county, id, version, organisation_id, name, answers, until_on as until, gone, batch_id`
 
 /** Builds an entry's search text from its values and the pinyin of its name. */
-function foundBy({ fields }: Defined, answers: Answers, name: string): string {
-  const { pinyin, initials } = spell(name)
+function buildSearchText({ fields }: RegisterDefinition, answers: Answers, name: string): string {
+  const { pinyin, initials } = toPinyin(name)
   // Skip coordinates: their digits would match searches for phone numbers.
-  const said = Object.entries(answers).filter(([key]) => fields[key]?.type !== 'spot' && fields[key]?.type !== 'outline')
-  const words = said.flatMap(([key, answer]) =>
+  const searchable = Object.entries(answers).filter(([key]) => fields[key]?.type !== 'spot' && fields[key]?.type !== 'outline')
+  const terms = searchable.flatMap(([key, answer]) =>
     [answer].flat().flatMap((one) => {
       const option = fields[key]?.options?.[String(one)]
       return option === undefined ? [isMember(one) ? one.name : String(one)] : [option.zh, option.en]
     }),
   )
-  return [...words, pinyin, initials].join(' ').toLowerCase()
+  return [...terms, pinyin, initials].join(' ').toLowerCase()
 }
 
-function called(register: Defined, answers: Answers): string {
+function entryName(register: RegisterDefinition, answers: Answers): string {
   const name = answers[nameField(register)]
   return typeof name === 'string' ? name.trim() : ''
 }
 
 /** Writes the next version of each entry. */
-export async function write(
+export async function writeEntryVersions(
   ctx: Context,
-  services: Forgetting,
-  register: Defined,
-  entries: readonly (New & { before?: Stored | undefined; gone?: true })[],
+  services: CacheInvalidator,
+  register: RegisterDefinition,
+  entries: readonly (NewEntry & { before?: StoredEntry | undefined; gone?: true })[],
   batchId: string | null = null,
   by: { id: string | null; name: string } = ctx.account,
 ): Promise<void> {
-  const known = entries.flatMap(({ before }) => before ?? [])
-  await ctx.query(sql`update registers.entry set latest = false where latest and id = any(${known.map(({ id }) => id)}::uuid[])`)
+  const existing = entries.flatMap(({ before }) => before ?? [])
+  await ctx.query(sql`update registers.entry set latest = false where latest and id = any(${existing.map(({ id }) => id)}::uuid[])`)
   await ctx.query(
     insert(
       'registers.entry',
@@ -103,8 +103,8 @@ export async function write(
         register: register.code,
         organisationId: place.id,
         path: place.path,
-        name: called(register, answers),
-        foundBy: foundBy(register, answers, called(register, answers)),
+        name: entryName(register, answers),
+        foundBy: buildSearchText(register, answers, entryName(register, answers)),
         answers,
         outline: asPolygon(answers['outline']),
         untilOn: until,
@@ -116,30 +116,31 @@ export async function write(
     ),
   )
   if (register.isPlace !== true) return
-  await sayOfAgencies(
+  await updateAgencyContacts(
     ctx,
     entries.map(({ id, answers }) => ({ id, address: '', phone: '', hours: '', ...(answers as { name: string }) })),
   )
   ctx.after(() => services.forget())
 }
 
-const longestName = 60
+const maxNameLength = 60
 
 /** Serialises writes to a register, so that each writer sees the latest version of every entry. */
-const writingOf = (ctx: Context, { code }: Defined) => advisoryLock(ctx, `register ${code}`)
+const lockRegister = (ctx: Context, { code }: RegisterDefinition) => advisoryLock(ctx, `register ${code}`)
 
 /** Validates an entry's fields and the length of its name, which appears in lists and on signs. */
-function faultIn(ctx: Context, register: Defined, answers: Answers): ReturnType<typeof findViolation> {
+function findEntryViolation(ctx: Context, register: RegisterDefinition, answers: Answers): ReturnType<typeof findViolation> {
   const fault = findViolation(register.fields, answers, { today: dayOf(ctx.now) })
-  const length = called(register, answers).length
-  if (length > 0 && length <= longestName) return fault
-  const sentence = { zh: `名称写 1 到 ${longestName} 个字`, en: `A name has 1 to ${longestName} characters` }
+  const length = entryName(register, answers).length
+  if (length > 0 && length <= maxNameLength) return fault
+  const sentence = { zh: `名称写 1 到 ${maxNameLength} 个字`, en: `A name has 1 to ${maxNameLength} characters` }
   return fault ?? { key: nameField(register), sentence }
 }
 
-const answersOf = ({ fields }: Defined, answers: Answers, ctx: Context) => filled(fields, answers, dayOf(ctx.now))
+const normalizeAnswers = ({ fields }: RegisterDefinition, answers: Answers, ctx: Context) =>
+  withDerivedAnswers(fields, answers, dayOf(ctx.now))
 
-const nameTaken = (name: string, ended: boolean): LocalizedText =>
+const nameTakenMessage = (name: string, ended: boolean): LocalizedText =>
   ended
     ? {
         zh: `以前有过“${name}”，已经停用。还是它就更正那一条，不是就换个名称，比如写上年份。`,
@@ -154,23 +155,23 @@ const nameTaken = (name: string, ended: boolean): LocalizedText =>
  * Creates or updates one entry. Idempotent.
  * @throws DomainError INVALID, NOT_FOUND, ID_TAKEN, STALE_VERSION
  */
-export async function put(
+export async function saveEntry(
   ctx: Context,
-  services: Forgetting,
+  services: CacheInvalidator,
   node: Node,
-  register: Defined,
+  register: RegisterDefinition,
   id: string,
   body: BodyOf<typeof contract.putEntry>,
 ): Promise<void> {
-  const elsewhere = misplaced(register.code, node)
-  if (elsewhere !== undefined) throw validationError('INVALID', 'params.organisationId', elsewhere.zh, elsewhere.en)
-  const fault = faultIn(ctx, register, body.answers)
+  const ownerProblem = findEntryOwnerProblem(register.code, node)
+  if (ownerProblem !== undefined) throw validationError('INVALID', 'params.organisationId', ownerProblem.zh, ownerProblem.en)
+  const fault = findEntryViolation(ctx, register, body.answers)
   if (fault !== undefined) throw validationError('INVALID', `body.answers.${fault.key}`, fault.sentence.zh, fault.sentence.en)
-  const answers = answersOf(register, body.answers, ctx)
-  const name = called(register, answers)
-  await writingOf(ctx, register)
-  const rows = await ctx.query(sql<Stored & { register: string }>`
-    select ${stored}, register from registers.entry where latest and (id = ${id}
+  const answers = normalizeAnswers(register, body.answers, ctx)
+  const name = entryName(register, answers)
+  await lockRegister(ctx, register)
+  const rows = await ctx.query(sql<StoredEntry & { register: string }>`
+    select ${entryColumns}, register from registers.entry where latest and (id = ${id}
       or (register = ${register.code} and organisation_id = ${node.id} and name = ${name} and not gone)) order by id for update`)
   const before = rows.find((row) => row.id === id)
   if (before === undefined && (body.version !== undefined || register.isPlace === true)) throw new DomainError('NOT_FOUND')
@@ -182,10 +183,10 @@ export async function put(
   }
   const other = rows.find((row) => row.id !== id)
   if (other !== undefined) {
-    const { zh, en } = nameTaken(name, other.until !== null && other.until < dayOf(ctx.now))
+    const { zh, en } = nameTakenMessage(name, other.until !== null && other.until < dayOf(ctx.now))
     throw validationError('INVALID', `body.answers.${nameField(register)}`, zh, en)
   }
-  await write(ctx, services, register, [{ id, place: node, answers, until: body.until, before }])
+  await writeEntryVersions(ctx, services, register, [{ id, place: node, answers, until: body.until, before }])
   ctx.happened('registers.entry.written', node, id, { person: null, data: { register: register.code } })
 }
 
@@ -194,59 +195,65 @@ export async function put(
  * @throws DomainError WRONG_STATE if the field no longer contains `from`
  */
 export async function replaceName(ctx: Context, id: string, key: string, from: string, to: string): Promise<void> {
-  const kept = await ctx.find(sql<{ register: string }>`select register from registers.entry where id = ${id} limit 1`)
-  const register = findRegister(kept?.register ?? '')
+  const entry = await ctx.find(sql<{ register: string }>`select register from registers.entry where id = ${id} limit 1`)
+  const register = findRegister(entry?.register ?? '')
   if (register?.isPlace === true) return
-  if (register !== undefined) await writingOf(ctx, register)
-  const before = await ctx.find(sql<Stored & { path: string }>`
-    select ${stored}, path from registers.entry where latest and not gone and id = ${id}`)
+  if (register !== undefined) await lockRegister(ctx, register)
+  const before = await ctx.find(sql<StoredEntry & { path: string }>`
+    select ${entryColumns}, path from registers.entry where latest and not gone and id = ${id}`)
   if (before === undefined || register === undefined) {
     const sentence = { zh: '名册里已经没有这一项了。', en: 'The register has no such entry any more.' }
     throw new DomainError('WRONG_STATE', { sentence })
   }
   const { [key]: now } = before.answers
-  const said = typeof now === 'string' ? now : ''
-  if (!said.includes(from)) {
+  const text = typeof now === 'string' ? now : ''
+  if (!text.includes(from)) {
     const sentence = {
-      zh: `“${before.name}”已经不是${from}的了，现在写着${said}。`,
-      en: `“${before.name}” is not ${from}’s any more: it says ${said}.`,
+      zh: `“${before.name}”已经不是${from}的了，现在写着${text}。`,
+      en: `“${before.name}” is not ${from}’s any more: it says ${text}.`,
     }
     throw new DomainError('WRONG_STATE', { sentence })
   }
   const { organisationId, county, path, until } = before
   const place = { id: organisationId, county, path }
-  await write(ctx, { forget() {} }, register, [{ id, place, answers: { ...before.answers, [key]: said.replace(from, to) }, until, before }])
+  await writeEntryVersions(ctx, { forget() {} }, register, [
+    { id, place, answers: { ...before.answers, [key]: text.replace(from, to) }, until, before },
+  ])
   ctx.happened('registers.entry.written', place, id, { person: null, data: { register: register.code } })
 }
 
-const wrongRow = (zh: string, en: string): Verdict => ({ verdict: 'wrong', why: { zh, en } })
+const invalidRow = (zh: string, en: string): Verdict => ({ verdict: 'wrong', why: { zh, en } })
 
 /** Describes the differences between the current entry and a row from an outdated sheet. */
-function newer({ fields }: Defined, now: Pick<Stored, 'answers' | 'until'>, sheet: Pick<Stored, 'answers' | 'until'>): Verdict {
+function staleRowVerdict(
+  { fields }: RegisterDefinition,
+  now: Pick<StoredEntry, 'answers' | 'until'>,
+  sheet: Pick<StoredEntry, 'answers' | 'until'>,
+): Verdict {
   const pairs = [
     ...Object.entries(fields).map(([key, field]) => {
-      const [is, was] = [now, sheet].map(({ answers }) => cellOf(field, answers[key]))
-      return { zh: headOf(field), en: (field.short ?? field.words).en, is, was }
+      const [is, was] = [now, sheet].map(({ answers }) => answerToCell(field, answers[key]))
+      return { zh: getColumnHeader(field), en: (field.short ?? field.words).en, is, was }
     }),
-    { zh: untilHead, en: 'Used until', is: now.until, was: sheet.until },
+    { zh: untilHeader, en: 'Used until', is: now.until, was: sheet.until },
   ]
-  const said = (cell: Cell | undefined) => (cell instanceof Date ? cell.toISOString().slice(0, 10) : String(cell ?? ''))
-  const differ = pairs.filter(({ is, was }) => said(is) !== said(was))
+  const formatCell = (cell: Cell | undefined) => (cell instanceof Date ? cell.toISOString().slice(0, 10) : String(cell ?? ''))
+  const differ = pairs.filter(({ is, was }) => formatCell(is) !== formatCell(was))
   return {
     verdict: 'newer',
     why: {
-      zh: `导出后改过。${differ.map(({ zh, is, was }) => `${zh}：现在是“${said(is)}”，表里是“${said(was)}”`).join('；')}`,
-      en: `Changed since the sheet was made. ${differ.map(({ en, is, was }) => `${en}: now “${said(is)}”, in the sheet “${said(was)}”`).join('; ')}`,
+      zh: `导出后改过。${differ.map(({ zh, is, was }) => `${zh}：现在是“${formatCell(is)}”，表里是“${formatCell(was)}”`).join('；')}`,
+      en: `Changed since the sheet was made. ${differ.map(({ en, is, was }) => `${en}: now “${formatCell(is)}”, in the sheet “${formatCell(was)}”`).join('; ')}`,
     },
   }
 }
 
 /** Like `putRows`, with the same columns (`asks`) for every row. */
-export async function putAll(
+export async function putSheet(
   ctx: Context,
-  services: Forgetting,
+  services: CacheInvalidator,
   node: Node,
-  register: Defined,
+  register: RegisterDefinition,
   batchId: string,
   { rows, asks, trial }: BodyOf<typeof contract.putEntries>,
 ): Promise<Verdict[]> {
@@ -263,88 +270,88 @@ export type RegisterRow = Row & { asks: readonly string[] }
  */
 export async function putRows(
   ctx: Context,
-  services: Forgetting,
+  services: CacheInvalidator,
   node: Node,
-  register: Defined,
+  register: RegisterDefinition,
   batchId: string,
   { rows, trial }: { rows: readonly RegisterRow[]; trial: boolean },
 ): Promise<(Verdict & { entryId?: string })[]> {
-  if (!trial) await writingOf(ctx, register)
+  if (!trial) await lockRegister(ctx, register)
   // An agency's entry belongs to the agency of the same name.
-  const unitOf = ({ unit, answers }: Row) => (register.isPlace === true ? called(register, answers) : unit)
+  const unitOf = ({ unit, answers }: Row) => (register.isPlace === true ? entryName(register, answers) : unit)
   const units = Map.groupBy(await findPlacesNamed(ctx, node, rows.map(unitOf)), ({ name }) => name)
-  const known = new Map(
+  const existing = new Map(
     (
-      await ctx.query(sql<Stored>`
-        select ${stored} from registers.entry where latest and not gone and register = ${register.code} and ${new Scope(node.path).covers(sql`path`)}
-          and name = any(${rows.map(({ answers }) => called(register, answers))}::text[]) order by id for update`)
+      await ctx.query(sql<StoredEntry>`
+        select ${entryColumns} from registers.entry where latest and not gone and register = ${register.code} and ${new Scope(node.path).covers(sql`path`)}
+          and name = any(${rows.map(({ answers }) => entryName(register, answers))}::text[]) order by id for update`)
     ).map((row) => [`${row.organisationId} ${row.name}`, row]),
   )
   const seen = new Set<string>()
-  const entries: (New & { before: Stored | undefined })[] = []
+  const entries: (NewEntry & { before: StoredEntry | undefined })[] = []
   const verdicts = rows.map((row): Verdict & { entryId?: string } => {
-    const judged = judge(row)
-    if ('why' in judged) return judged
-    entries.push(judged)
-    return { verdict: judged.before === undefined ? 'added' : 'changed', why: null, entryId: judged.id }
+    const checked = checkRow(row)
+    if ('why' in checked) return checked
+    entries.push(checked)
+    return { verdict: checked.before === undefined ? 'added' : 'changed', why: null, entryId: checked.id }
   })
   if (!trial && entries.length > 0) {
-    await write(ctx, services, register, entries, batchId)
+    await writeEntryVersions(ctx, services, register, entries, batchId)
     ctx.happened('registers.sheet.written', node, batchId, { person: null, rows: entries.length, data: { register: register.code } })
   }
   return verdicts
 
-  function judge(row: RegisterRow): Verdict | (New & { before: Stored | undefined }) {
-    const { answers: said, asks } = row
+  function checkRow(row: RegisterRow): Verdict | (NewEntry & { before: StoredEntry | undefined }) {
+    const { answers: input, asks } = row
     const unit = unitOf(row)
     const places = unit === '' || unit === node.name ? [node] : (units.get(unit) ?? [])
     const [place] = places
     if (place === undefined)
-      return wrongRow(`本单位和下级里没有“${cut(unit, longestName)}”。`, `There is no “${cut(unit, longestName)}” here or below.`)
+      return invalidRow(`本单位和下级里没有“${cut(unit, maxNameLength)}”。`, `There is no “${cut(unit, maxNameLength)}” here or below.`)
     if (places.length > 1)
-      return wrongRow(
+      return invalidRow(
         `下级里有${places.length}个“${unit}”，请由该单位自己登记。`,
         `${places.length} places are called “${unit}”: each writes down its own.`,
       )
-    const elsewhere = misplaced(register.code, place)
-    if (elsewhere !== undefined) return { verdict: 'wrong', why: elsewhere }
-    const before = known.get(`${place.id} ${called(register, said)}`)
+    const ownerProblem = findEntryOwnerProblem(register.code, place)
+    if (ownerProblem !== undefined) return { verdict: 'wrong', why: ownerProblem }
+    const before = existing.get(`${place.id} ${entryName(register, input)}`)
     const kept = Object.entries(before?.answers ?? {}).filter(([key]) => !asks.includes(key))
     // A sheet has only a member's name. If the name is unchanged, keep the link to that member.
-    const same = Object.entries(before?.answers ?? {}).filter(([key, was]) => isMember(was) && said[key] === was.name)
-    const whole = { ...Object.fromEntries(kept), ...said, ...Object.fromEntries(same) }
-    const fault = faultIn(ctx, register, whole)
+    const same = Object.entries(before?.answers ?? {}).filter(([key, was]) => isMember(was) && input[key] === was.name)
+    const merged = { ...Object.fromEntries(kept), ...input, ...Object.fromEntries(same) }
+    const fault = findEntryViolation(ctx, register, merged)
     if (fault !== undefined) {
       const { zh, en } = fault.sentence
       const field = register.fields[fault.key]
-      return wrongRow(`${field === undefined ? '' : headOf(field)}：${zh}`, `${(field?.short ?? field?.words)?.en ?? ''}: ${en}`)
+      return invalidRow(`${field === undefined ? '' : getColumnHeader(field)}：${zh}`, `${(field?.short ?? field?.words)?.en ?? ''}: ${en}`)
     }
     if (typeof row.until === 'string' && !Day.safeParse(row.until).success)
-      return wrongRow(
-        `${untilHead}：请写日历上有的日期，如2026-03-31；一直用就空着`,
+      return invalidRow(
+        `${untilHeader}：请写日历上有的日期，如2026-03-31；一直用就空着`,
         'Used until: give a day of the calendar, such as 2026-03-31, or leave it empty',
       )
-    const answers = answersOf(register, whole, ctx)
-    const key = `${place.id} ${called(register, answers)}`
-    if (seen.has(key)) return wrongRow('表里前面已经有同名的一行。', 'An earlier row has the same name.')
+    const answers = normalizeAnswers(register, merged, ctx)
+    const key = `${place.id} ${entryName(register, answers)}`
+    if (seen.has(key)) return invalidRow('表里前面已经有同名的一行。', 'An earlier row has the same name.')
     seen.add(key)
-    if (before === undefined && register.isPlace === true) return wrongRow('没有这个机构。', 'There is no such office.')
+    if (before === undefined && register.isPlace === true) return invalidRow('没有这个机构。', 'There is no such office.')
     const until = row.until === undefined ? (before?.until ?? null) : row.until
     // A replay of the same batch returns its original outcome.
     if (before !== undefined && isDeepStrictEqual([before.answers, before.until], [answers, until]))
       return { verdict: before.batchId !== batchId ? 'same' : before.version === 0 ? 'added' : 'changed', why: null }
     if (before !== undefined && before.batchId !== batchId && row.version !== undefined && row.version !== before.version)
-      return newer(register, before, { answers, until })
+      return staleRowVerdict(register, before, { answers, until })
     return { id: before?.id ?? randomUUID(), place, answers, until, before }
   }
 }
 
 /** Undoes a sheet import. Entries changed since the import are kept. */
-export async function undo(
+export async function undoSheet(
   ctx: Context,
-  services: Forgetting,
+  services: CacheInvalidator,
   node: Node,
-  register: Defined,
+  register: RegisterDefinition,
   batchId: string,
 ): Promise<{ undone: number; kept: number }> {
   const { undone, kept } = await undoRows(ctx, services, node, register, batchId)
@@ -353,39 +360,39 @@ export async function undo(
 }
 
 /**
- * Like `undo`.
+ * Like `undoSheet`.
  * @param entryIds the entries to undo; by default the whole batch
  * @returns the IDs undone and the number kept
  */
 export async function undoRows(
   ctx: Context,
-  services: Forgetting,
+  services: CacheInvalidator,
   node: Node,
-  register: Defined,
+  register: RegisterDefinition,
   batchId: string,
   entryIds?: readonly string[],
 ): Promise<{ undone: Set<string>; kept: number }> {
   const chosen = entryIds === undefined ? sql`true` : sql`id = any(${entryIds}::uuid[])`
-  await writingOf(ctx, register)
-  const rows = await ctx.query(sql<Stored & { path: string; was: { answers: Answers; until: string | null } | null }>`
-    select ${stored}, path, (select jsonb_build_object('answers', b.answers, 'until', b.until_on) from registers.entry b
+  await lockRegister(ctx, register)
+  const rows = await ctx.query(sql<StoredEntry & { path: string; was: { answers: Answers; until: string | null } | null }>`
+    select ${entryColumns}, path, (select jsonb_build_object('answers', b.answers, 'until', b.until_on) from registers.entry b
         where b.county = e.county and b.id = e.id and b.version < e.version and b.batch_id is distinct from e.batch_id order by b.version desc limit 1) as was
     from registers.entry e where batch_id = ${batchId} and ${chosen} and register = ${register.code} and ${new Scope(node.path).covers(sql`path`)} order by id, version for update`)
   if (rows.length === 0) return { undone: new Set(), kept: 0 }
   const latest = await ctx.query(
-    sql<Stored>`select ${stored} from registers.entry where latest and id = any(${rows.map(({ id }) => id)}::uuid[])`,
+    sql<StoredEntry>`select ${entryColumns} from registers.entry where latest and id = any(${rows.map(({ id }) => id)}::uuid[])`,
   )
   const written = new Map(rows.map((row) => [row.id, row]))
   // Compare by content, because undoing a later sheet adds a new version with the same content.
-  const back = latest.flatMap((now) => {
+  const reverted = latest.flatMap((now) => {
     const row = written.get(now.id)
     return row !== undefined && !now.gone && isDeepStrictEqual([now.answers, now.until], [row.answers, row.until]) ? { ...row, ...now } : []
   })
-  await write(
+  await writeEntryVersions(
     ctx,
     services,
     register,
-    back.map((before) => ({
+    reverted.map((before) => ({
       id: before.id,
       place: { id: before.organisationId, county: before.county, path: before.path },
       answers: before.was?.answers ?? before.answers,
@@ -394,7 +401,7 @@ export async function undoRows(
       ...(before.was === null ? { gone: true } : {}),
     })),
   )
-  ctx.happened('registers.sheet.takenBack', node, batchId, { person: null, rows: back.length, data: { register: register.code } })
+  ctx.happened('registers.sheet.takenBack', node, batchId, { person: null, rows: reverted.length, data: { register: register.code } })
   // Count distinct entries: a sheet sent in parts, or resent, may have written an entry twice.
-  return { undone: new Set(back.map(({ id }) => id)), kept: written.size - back.length }
+  return { undone: new Set(reverted.map(({ id }) => id)), kept: written.size - reverted.length }
 }

@@ -11,43 +11,51 @@ import { listChoices } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { type Node, setClock, sql } from '#platform'
-import { begin, opening, plantBureau, type Running, stepIn, take, usual } from '../../../test/appointments.ts'
-import { openFile, writeFact } from '../../../test/cadres.ts'
-import { carry, pair } from '../../../test/exchange.ts'
+import {
+  openCadreCase,
+  cadreCaseRequest,
+  createBureau,
+  type CadreCaseParams,
+  cadreStepRequest,
+  takeCadreStep,
+  defaultAppointmentAnswers,
+} from '../../../test/appointments.ts'
+import { createCadreFile, addCadreFact } from '../../../test/cadres.ts'
+import { transferPackages, pairZones } from '../../../test/exchange.ts'
 import { runJobToEnd } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
 
-let outer: TestApp
-let inner: TestApp
+let extranet: TestApp
+let intranet: TestApp
 let office: Node
 let officer: Person
 let head: Person
 let today: string
 
-async function passTo(day: string) {
+async function advanceTo(day: string) {
   today = day
   setClock(new Date(`${day}T09:00:00+08:00`))
-  officer = await inner.signIn('PERSONNEL_OFFICER', office, { name: '陈思远' })
-  head = await inner.signIn('PERSONNEL_HEAD', office, { name: '罗文英' })
+  officer = await intranet.signIn('PERSONNEL_OFFICER', office, { name: '陈思远' })
+  head = await intranet.signIn('PERSONNEL_HEAD', office, { name: '罗文英' })
 }
 
 beforeAll(async () => {
   setClock(new Date('2026-03-02T09:00:00+08:00'))
-  outer = await createTestApp()
-  inner = await createTestApp(undefined, { zone: 'intranet' })
-  office = inner.node('甲县委')
-  await passTo('2026-03-02')
-  await pair(outer, inner)
+  extranet = await createTestApp()
+  intranet = await createTestApp(undefined, { zone: 'intranet' })
+  office = intranet.node('甲县委')
+  await advanceTo('2026-03-02')
+  await pairZones(extranet, intranet)
 })
-afterAll(() => Promise.all([inner.close(), outer.close()]))
+afterAll(() => Promise.all([intranet.close(), extranet.close()]))
 
 type Chosen = { entryId: string; name: string; organisationId: string }
 const fileOf = ({ entryId: cadreId, organisationId }: Chosen) => ({ organisationId, cadreId })
 const params = () => ({ organisationId: office.id })
 
-async function cadre(name: string, level = 'TOWNSHIP_DEPUTY', position?: Chosen, from = '2020-01-01'): Promise<Chosen> {
-  const file = await openFile(officer, office, name)
-  await writeFact(officer, file, {
+async function createCadre(name: string, level = 'TOWNSHIP_DEPUTY', position?: Chosen, from = '2020-01-01'): Promise<Chosen> {
+  const file = await createCadreFile(officer, office, name)
+  await addCadreFact(officer, file, {
     kind: 'OFFICE',
     from,
     positionId: position?.entryId ?? null,
@@ -56,46 +64,46 @@ async function cadre(name: string, level = 'TOWNSHIP_DEPUTY', position?: Chosen,
   return { entryId: file.cadreId, name, organisationId: office.id }
 }
 const motion = (candidate: Chosen, position: Chosen, more = {}) =>
-  opening(office, 'cadre-appointment', { position, candidate, keeps: false, grounds: '工作需要', ...more })
-const refused = async (person: Person, running: Running, step: string, answers = {}) =>
-  JSON.stringify(await person.refusal(takeStep, await stepIn(person, running, step, answers)))
+  cadreCaseRequest(office, 'cadre-appointment', { position, candidate, keeps: false, grounds: '工作需要', ...more })
+const stepError = async (person: Person, running: CadreCaseParams, step: string, answers = {}) =>
+  JSON.stringify(await person.refusal(takeStep, await cadreStepRequest(person, running, step, answers)))
 const tasksOf = async (person: Person) => (await person.call(listMyTasks)).items
 const factsOf = async (who: Chosen, kind: string) =>
   (await officer.call(getCadre, { params: fileOf(who), query: { purpose: 'KEEPING' } })).facts.filter((fact) => fact.kind === kind)
-const outside = async () => JSON.stringify(await outer.inside((ctx) => ctx.query(sql`select title from exchange.notice`)))
+const publicNoticeTitles = async () => JSON.stringify(await extranet.inside((ctx) => ctx.query(sql`select title from exchange.notice`)))
 
-async function inspected(candidate: Chosen, position: Chosen) {
-  const running = await begin(officer, motion(candidate, position))
-  await take(officer, running, 'recommend', usual(today).recommend)
-  await take(officer, running, 'inspect', usual(today).inspect)
+async function advanceToInspected(candidate: Chosen, position: Chosen) {
+  const running = await openCadreCase(officer, motion(candidate, position))
+  await takeCadreStep(officer, running, 'recommend', defaultAppointmentAnswers(today).recommend)
+  await takeCadreStep(officer, running, 'inspect', defaultAppointmentAnswers(today).inspect)
   return running
 }
 
-async function decided(candidate: Chosen, position: Chosen) {
-  const running = await inspected(candidate, position)
-  await take(head, running, 'decide', usual(today).decide)
+async function advanceToDecided(candidate: Chosen, position: Chosen) {
+  const running = await advanceToInspected(candidate, position)
+  await takeCadreStep(head, running, 'decide', defaultAppointmentAnswers(today).decide)
   return running
 }
 
 test('spouses in one reporting line are flagged in a simulation, rejected in a motion and detected in office, regardless of sealed facts', async () => {
-  const { chief, deputy } = await plantBureau(officer, office, '水务局')
-  const [husband, wife] = [await cadre('邓志强', 'TOWNSHIP_CHIEF', chief), await cadre('刘红梅')]
-  await writeFact(officer, fileOf(husband), { kind: 'KIN', from: '2010-01-01', answers: { relation: '妻子', name: '刘红梅' } })
-  const tried = (...moves: [Chosen, Chosen | null][]) =>
+  const { chief, deputy } = await createBureau(officer, office, '水务局')
+  const [husband, wife] = [await createCadre('邓志强', 'TOWNSHIP_CHIEF', chief), await createCadre('刘红梅')]
+  await addCadreFact(officer, fileOf(husband), { kind: 'KIN', from: '2010-01-01', answers: { relation: '妻子', name: '刘红梅' } })
+  const simulate = (...moves: [Chosen, Chosen | null][]) =>
     officer.call(contract.simulateMoves, {
       params: params(),
       body: { moves: moves.map(([who, to]) => ({ cadreId: who.entryId, positionId: to?.entryId ?? null })) },
     })
-  const alone = await tried([wife, deputy])
-  const says = '刘红梅（水务局副局长）与邓志强（水务局局长）是亲属，有直接上下级领导关系，应当回避。《公务员法》第七十四条'
-  expect(alone).toMatchObject({ findings: [{ weight: 'BARS', sentence: { zh: says } }], changes: [{ before: 0, after: 1 }] })
-  expect((await tried([wife, deputy], [husband, null])).findings).toEqual([])
-  await writeFact(officer, fileOf(wife), { kind: 'LETTER', from: '2026-01-05', answers: { what: 'ADMONITION', about: '密' } })
-  expect(await tried([wife, deputy])).toEqual(alone)
+  const alone = await simulate([wife, deputy])
+  const message = '刘红梅（水务局副局长）与邓志强（水务局局长）是亲属，有直接上下级领导关系，应当回避。《公务员法》第七十四条'
+  expect(alone).toMatchObject({ findings: [{ weight: 'BARS', sentence: { zh: message } }], changes: [{ before: 0, after: 1 }] })
+  expect((await simulate([wife, deputy], [husband, null])).findings).toEqual([])
+  await addCadreFact(officer, fileOf(wife), { kind: 'LETTER', from: '2026-01-05', answers: { what: 'ADMONITION', about: '密' } })
+  expect(await simulate([wife, deputy])).toEqual(alone)
   expect(await factsOf(wife, 'OFFICE')).toMatchObject([{ until: null, positionId: null }])
-  expect(JSON.stringify(await officer.refusal(openCase, motion(wife, deputy)))).toContain(says)
+  expect(JSON.stringify(await officer.refusal(openCase, motion(wife, deputy)))).toContain(message)
 
-  await writeFact(officer, fileOf(wife), {
+  await addCadreFact(officer, fileOf(wife), {
     kind: 'OFFICE',
     from: '2026-01-01',
     positionId: deputy.entryId,
@@ -110,27 +118,27 @@ test('spouses in one reporting line are flagged in a simulation, rejected in a m
 })
 
 test('a sanction blocks a promotion, and a promotion one day early needs an exception', async () => {
-  const { chief } = await plantBureau(officer, office, '民政局')
-  const [early, warned] = [await cadre('朱文斌', 'TOWNSHIP_DEPUTY', undefined, '2024-03-03'), await cadre('吴光荣')]
-  await writeFact(officer, fileOf(warned), { kind: 'SANCTION', from: '2025-09-03', answers: { sanction: 'WARNING', by: '县监委' } })
+  const { chief } = await createBureau(officer, office, '民政局')
+  const [early, warned] = [await createCadre('朱文斌', 'TOWNSHIP_DEPUTY', undefined, '2024-03-03'), await createCadre('吴光荣')]
+  await addCadreFact(officer, fileOf(warned), { kind: 'SANCTION', from: '2025-09-03', answers: { sanction: 'WARNING', by: '县监委' } })
   expect(JSON.stringify(await officer.refusal(openCase, motion(warned, chief, { exception: '特殊需要' })))).toContain('处分期间')
   expect((await officer.refusal(openCase, motion(early, chief))).fields).toMatchObject([
     { path: 'body.answers.exception', message: expect.stringContaining('到2026年3月3日才满2年') as string },
   ])
-  await begin(officer, motion(early, chief, { exception: '红组复〔3〕号' }))
+  await openCadreCase(officer, motion(early, chief, { exception: '红组复〔3〕号' }))
   expect(JSON.stringify(await officer.refusal(openCase, motion(early, chief, { exception: '同上' })))).toContain('已经在办理')
 })
 
 test('an officer who is the candidate or a relative cannot select the file, or list, read or advance the case', async () => {
-  const { chief } = await plantBureau(officer, office, '林业局')
-  const candidate = await cadre('李春华')
-  await writeFact(officer, fileOf(candidate), { kind: 'KIN', from: '2010-01-01', answers: { relation: '妻子', name: '和春梅' } })
-  const near = await Promise.all(['李春华', '和春梅'].map((name) => inner.signIn('PERSONNEL_HEAD', office, { name })))
-  const running = await begin(officer, motion(candidate, chief))
+  const { chief } = await createBureau(officer, office, '林业局')
+  const candidate = await createCadre('李春华')
+  await addCadreFact(officer, fileOf(candidate), { kind: 'KIN', from: '2010-01-01', answers: { relation: '妻子', name: '和春梅' } })
+  const near = await Promise.all(['李春华', '和春梅'].map((name) => intranet.signIn('PERSONNEL_HEAD', office, { name })))
+  const running = await openCadreCase(officer, motion(candidate, chief))
   const offered = async (person: Person) =>
     (await person.call(listChoices, { params: { code: 'cadre-appointment', field: 'candidate' }, query: { q: '李春华' } })).items
   expect(await offered(officer)).toHaveLength(1)
-  const others = [await inner.signIn('PERSONNEL_OFFICER', '省委'), await inner.signIn('SECURITY_ADMIN', '省委')]
+  const others = [await intranet.signIn('PERSONNEL_OFFICER', '省委'), await intranet.signIn('SECURITY_ADMIN', '省委')]
   for (const person of [...near, ...others]) {
     expect(await offered(person)).toEqual([])
     expect((await person.ask(getCase, { params: running })).status).toBeGreaterThan(400)
@@ -138,49 +146,52 @@ test('an officer who is the candidate or a relative cannot select the file, or l
   for (const person of near) {
     const listed = await person.call(listCases, { params: params(), query: { view: 'all' } })
     expect(JSON.stringify([listed, await tasksOf(person)])).not.toContain('林业局')
-    expect((await person.refusal(takeStep, await stepIn(officer, running, 'recommend', usual(today).recommend))).code).toBe('NOT_FOUND')
+    expect(
+      (await person.refusal(takeStep, await cadreStepRequest(officer, running, 'recommend', defaultAppointmentAnswers(today).recommend)))
+        .code,
+    ).toBe('NOT_FOUND')
   }
   expect(JSON.stringify(await officer.call(getCase, { params: running }))).not.toContain('"apart"')
 })
 
 test('a candidate who joins the office later cannot read their own case', async () => {
-  const running = await inspected(await cadre('许国庆'), (await plantBureau(officer, office, '气象局')).chief)
-  const later = await inner.signIn('PERSONNEL_OFFICER', office, { name: '许国庆' })
+  const running = await advanceToInspected(await createCadre('许国庆'), (await createBureau(officer, office, '气象局')).chief)
+  const later = await intranet.signIn('PERSONNEL_OFFICER', office, { name: '许国庆' })
   expect((await later.ask(getCase, { params: running })).status).toBe(404)
   const listed = async (who: Person) => JSON.stringify(await who.call(listCases, { params: params(), query: { view: 'all' } }))
   expect([(await listed(officer)).includes(running.caseId), (await listed(later)).includes(running.caseId)]).toEqual([true, false])
 })
 
 test('reading a case is logged as file access, and so is a motion rejected because of the file', async () => {
-  const { chief } = await plantBureau(officer, office, '档案局')
-  const [read, barred] = [await cadre('段宏伟'), await cadre('马春生')]
-  const looks = async ({ name }: Chosen) => (await head.call(listFileLooks, { params: params(), query: { q: name } })).items.length
-  const running = await begin(officer, motion(read, chief))
-  const before = await looks(read)
+  const { chief } = await createBureau(officer, office, '档案局')
+  const [read, barred] = [await createCadre('段宏伟'), await createCadre('马春生')]
+  const countAccesses = async ({ name }: Chosen) => (await head.call(listFileLooks, { params: params(), query: { q: name } })).items.length
+  const running = await openCadreCase(officer, motion(read, chief))
+  const before = await countAccesses(read)
   await officer.call(getCase, { params: running })
-  await writeFact(officer, fileOf(barred), { kind: 'SANCTION', from: today, answers: { sanction: 'WARNING', by: '县监委' } })
+  await addCadreFact(officer, fileOf(barred), { kind: 'SANCTION', from: today, answers: { sanction: 'WARNING', by: '县监委' } })
   expect(JSON.stringify(await officer.refusal(openCase, motion(barred, chief)))).toContain('处分期间')
-  expect([await looks(read), await looks(barred)]).toEqual([before + 1, 1])
+  expect([await countAccesses(read), await countAccesses(barred)]).toEqual([before + 1, 1])
 })
 
 test('an officer needs approval to overfill a position or to raise its number of places', async () => {
-  const { unitId, chief } = await plantBureau(officer, office, '医保局')
-  await cadre('周建华', 'TOWNSHIP_CHIEF', chief)
-  await expect(cadre('吴永强', 'TOWNSHIP_CHIEF', chief)).rejects.toThrow('AGREEMENT_NEEDED')
+  const { unitId, chief } = await createBureau(officer, office, '医保局')
+  await createCadre('周建华', 'TOWNSHIP_CHIEF', chief)
+  await expect(createCadre('吴永强', 'TOWNSHIP_CHIEF', chief)).rejects.toThrow('AGREEMENT_NEEDED')
   const body = { name: '局长', level: 'TOWNSHIP_CHIEF', places: 2, reportsTo: null, leads: true, guarded: false, version: 1 } as const
   const refusal = await officer.refusal(putPosition, { params: { ...params(), unitId, positionId: chief.entryId }, body })
   expect(JSON.stringify(refusal)).toMatch(/AGREEMENT_NEEDED.*职数1名.*职数2名/)
 })
 
 test('taking office is rejected if the move became a promotion or the position changed after the motion', async () => {
-  const { unitId, chief, deputy } = await plantBureau(officer, office, '交通局')
-  const [one, other] = [await cadre('高建军'), await cadre('郑小川')]
-  const sham = await writeFact(officer, fileOf(one), {
+  const { unitId, chief, deputy } = await createBureau(officer, office, '交通局')
+  const [one, other] = [await createCadre('高建军'), await createCadre('郑小川')]
+  const sham = await addCadreFact(officer, fileOf(one), {
     kind: 'OFFICE',
     from: '2026-01-01',
     answers: { title: '主任', level: 'TOWNSHIP_CHIEF' },
   })
-  const [passedOff, changed] = [await decided(one, chief), await decided(other, deputy)]
+  const [passedOff, changed] = [await advanceToDecided(one, chief), await advanceToDecided(other, deputy)]
   await officer.call(strikeFact, { params: sham })
   await head.call(putPosition, {
     params: { ...params(), unitId, positionId: deputy.entryId },
@@ -188,14 +199,20 @@ test('taking office is rejected if the move became a promotion or the position c
   })
   for (const running of [passedOff, changed])
     expect
-      .soft(JSON.stringify(await officer.ask(takeStep, await stepIn(officer, running, 'takeOffice', usual(today).takeOffice))))
+      .soft(
+        JSON.stringify(
+          await officer.ask(takeStep, await cadreStepRequest(officer, running, 'takeOffice', defaultAppointmentAnswers(today).takeOffice)),
+        ),
+      )
       .toContain('重新动议')
 })
 
 test('only one of two concurrent appointments gets the last place', async () => {
-  const { deputy } = await plantBureau(officer, office, '商务局')
-  const both = [await decided(await cadre('龙正伟'), deputy), await decided(await cadre('杨美芳'), deputy)]
-  const steps = await Promise.all(both.map((running) => stepIn(officer, running, 'takeOffice', usual(today).takeOffice)))
+  const { deputy } = await createBureau(officer, office, '商务局')
+  const both = [await advanceToDecided(await createCadre('龙正伟'), deputy), await advanceToDecided(await createCadre('杨美芳'), deputy)]
+  const steps = await Promise.all(
+    both.map((running) => cadreStepRequest(officer, running, 'takeOffice', defaultAppointmentAnswers(today).takeOffice)),
+  )
   const answers = await Promise.all(steps.map((step) => officer.ask(takeStep, step)))
   expect(answers.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([200, 409])
   expect(JSON.stringify(answers)).toMatch(/"IN_OFFICE"/)
@@ -205,98 +222,106 @@ test('only one of two concurrent appointments gets the last place', async () => 
 })
 
 test('abolishing a position ends its pending appointment and withdraws the notice', async () => {
-  const { chief } = await plantBureau(officer, office, '粮食局')
-  const candidate = await cadre('王保林')
-  const running = await decided(candidate, chief)
-  await take(officer, running, 'publish', usual(today).publish)
-  await carry(inner, outer)
-  expect(await outside()).toContain('干部任前公示')
+  const { chief } = await createBureau(officer, office, '粮食局')
+  const candidate = await createCadre('王保林')
+  const running = await advanceToDecided(candidate, chief)
+  await takeCadreStep(officer, running, 'publish', defaultAppointmentAnswers(today).publish)
+  await transferPackages(intranet, extranet)
+  expect(await publicNoticeTitles()).toContain('干部任前公示')
   for (const _ of [1, 2]) await head.call(contract.abolishPosition, { params: { ...params(), positionId: chief.entryId }, body: {} })
   expect((await officer.call(getCase, { params: running })).stateWords.zh).toBe('职位已撤销，任用终止')
   expect((await officer.refusal(openCase, motion(candidate, chief))).fields).toMatchObject([{ path: 'body.answers.position' }])
-  await carry(inner, outer)
-  expect(await outside()).toBe('[]')
+  await transferPackages(intranet, extranet)
+  expect(await publicNoticeTitles()).toBe('[]')
 })
 
 test('an upheld objection ends the appointment and withdraws the notice', async () => {
-  const running = await decided(await cadre('李正华'), (await plantBureau(officer, office, '供销社')).chief)
-  await take(officer, running, 'publish', usual(today).publish)
-  await carry(inner, outer)
-  expect(await outside()).toContain('干部任前公示')
-  await take(officer, running, 'object', { objection: '学历不实' })
-  expect((await take(head, running, 'uphold', { answer: '属实' })).state).toBe('STOPPED')
-  await carry(inner, outer)
-  expect(await outside()).toBe('[]')
+  const running = await advanceToDecided(await createCadre('李正华'), (await createBureau(officer, office, '供销社')).chief)
+  await takeCadreStep(officer, running, 'publish', defaultAppointmentAnswers(today).publish)
+  await transferPackages(intranet, extranet)
+  expect(await publicNoticeTitles()).toContain('干部任前公示')
+  await takeCadreStep(officer, running, 'object', { objection: '学历不实' })
+  expect((await takeCadreStep(head, running, 'uphold', { answer: '属实' })).state).toBe('STOPPED')
+  await transferPackages(intranet, extranet)
+  expect(await publicNoticeTitles()).toBe('[]')
 })
 
 test('a travel document is released after approval and due ten days after the trip, which is then recorded in the file', async () => {
-  const who = await cadre('盘金秀')
-  const held = {
+  const who = await createCadre('盘金秀')
+  const passport = {
     kind: 'CERTIFICATE',
     from: '2020-01-01',
     until: '2026-04-30',
     answers: { document: 'PASSPORT', number: 'E12345678' },
   } as const
-  const certificate = { entryId: (await writeFact(officer, fileOf(who), held)).factId, name: '盘金秀 普通护照', organisationId: office.id }
+  const certificate = {
+    entryId: (await addCadreFact(officer, fileOf(who), passport)).factId,
+    name: '盘金秀 普通护照',
+    organisationId: office.id,
+  }
   const journey = (backOn: string) =>
-    opening(office, 'cadre-travel', { certificate, where: '越南', why: 'KIN', leavesOn: '2026-03-02', backOn })
+    cadreCaseRequest(office, 'cadre-travel', { certificate, where: '越南', why: 'KIN', leavesOn: '2026-03-02', backOn })
   expect(JSON.stringify(await officer.refusal(openCase, journey('2026-05-01')))).toContain('2026-04-30到期')
-  const running = await begin(officer, journey('2026-03-06'))
+  const running = await openCadreCase(officer, journey('2026-03-06'))
   expect(JSON.stringify(await officer.refusal(openCase, journey('2026-03-09')))).toContain('已经有一件')
-  expect(await refused(officer, running, 'handOut')).toContain('待审批')
-  await take(head, running, 'approve')
-  await take(officer, running, 'handOut')
+  expect(await stepError(officer, running, 'handOut')).toContain('待审批')
+  await takeCadreStep(head, running, 'approve')
+  await takeCadreStep(officer, running, 'handOut')
   const documents = async () => (await officer.call(contract.listTravelDocuments, { params: params() })).items
   expect(await documents()).toMatchObject([{ name: '盘金秀', number: '…5678', dueOn: '2026-03-16' }])
   expect(await tasksOf(officer)).toContainEqual(
     expect.objectContaining({ due: '2026-03-16', href: `/console/travel?kind=cadre-travel&case=${running.caseId}` }),
   )
-  await take(officer, running, 'handBack', { went: true })
+  await takeCadreStep(officer, running, 'handBack', { went: true })
   expect(await documents()).toMatchObject([{ dueOn: null }])
   expect(await factsOf(who, 'TRAVEL')).toMatchObject([{ until: '2026-03-06', answers: { to: '越南', reason: '探亲' } }])
 })
 
 test('an appointment runs from motion to the end of probation, with a late package and an objection', async () => {
-  const { chief, deputy } = await plantBureau(officer, office, '农业局')
-  const [candidate, slow, unfit] = [await cadre('普永祥', 'TOWNSHIP_DEPUTY', deputy), await cadre('赵海燕'), await cadre('熊正明')]
-  await writeFact(officer, fileOf(candidate), {
+  const { chief, deputy } = await createBureau(officer, office, '农业局')
+  const [candidate, slow, unfit] = [
+    await createCadre('普永祥', 'TOWNSHIP_DEPUTY', deputy),
+    await createCadre('赵海燕'),
+    await createCadre('熊正明'),
+  ]
+  await addCadreFact(officer, fileOf(candidate), {
     kind: 'PARTICULARS',
     from: '2001-08-01',
     answers: { bornOn: '1979-05-17', ethnicity: '07' },
   })
-  const [running, stale] = [await inspected(candidate, chief), await inspected(slow, chief)]
-  const failing = await decided(unfit, (await plantBureau(officer, office, '科技局')).chief)
-  const { decide, publish, takeOffice } = usual(today)
-  expect(await refused(head, running, 'decide', { ...decide, agree: 7, standAside: 1 })).toMatch(/须有8人.*这次决定无效/)
-  expect(await refused(head, running, 'decide', { ...decide, agree: 11, standAside: 1 })).toContain('回避的人不参加表决')
-  expect((await take(head, running, 'decide', { ...decide, agree: 5, defer: 3 })).state).toBe('INSPECTED')
-  await take(head, running, 'decide', decide)
-  expect(await refused(officer, running, 'publish', { contact: '13812345678' })).toContain('body.answers.contact')
-  for (const one of [running, failing]) await take(officer, one, 'publish', publish)
+  const [running, stale] = [await advanceToInspected(candidate, chief), await advanceToInspected(slow, chief)]
+  const failing = await advanceToDecided(unfit, (await createBureau(officer, office, '科技局')).chief)
+  const { decide, publish, takeOffice } = defaultAppointmentAnswers(today)
+  expect(await stepError(head, running, 'decide', { ...decide, agree: 7, standAside: 1 })).toMatch(/须有8人.*这次决定无效/)
+  expect(await stepError(head, running, 'decide', { ...decide, agree: 11, standAside: 1 })).toContain('回避的人不参加表决')
+  expect((await takeCadreStep(head, running, 'decide', { ...decide, agree: 5, defer: 3 })).state).toBe('INSPECTED')
+  await takeCadreStep(head, running, 'decide', decide)
+  expect(await stepError(officer, running, 'publish', { contact: '13812345678' })).toContain('body.answers.contact')
+  for (const one of [running, failing]) await takeCadreStep(officer, one, 'publish', publish)
 
-  await passTo('2026-03-11')
-  await carry(inner, outer)
-  const left = await outer.inside((ctx) => ctx.get(sql<{ text: string }>`select text from exchange.notice where id = ${running.caseId}`))
+  await advanceTo('2026-03-11')
+  await transferPackages(intranet, extranet)
+  const left = await extranet.inside((ctx) => ctx.get(sql<{ text: string }>`select text from exchange.notice where id = ${running.caseId}`))
   expect(left.text).toBe(
     '普永祥，男，彝族，1979年5月生，现任农业局副局长，拟任农业局局长。公示期为公布次日起5个工作日，如有意见，请在公示期内反映：县委组织部干部监督科，0873-5221234。',
   )
   const offered = async () => (await officer.call(getCase, { params: running })).steps.map(({ step }) => step)
   expect.soft(await offered()).toEqual(['object'])
-  await take(officer, failing, 'object', { objection: '年龄不实' })
-  expect((await take(head, failing, 'clear', { answer: '年龄属实' })).state).toBe('PUBLIC')
-  await carry(outer, inner)
-  await passTo('2026-03-18')
-  await runJobToEnd(inner.app, 'cases.keepTime')
+  await takeCadreStep(officer, failing, 'object', { objection: '年龄不实' })
+  expect((await takeCadreStep(head, failing, 'clear', { answer: '年龄属实' })).state).toBe('PUBLIC')
+  await transferPackages(extranet, intranet)
+  await advanceTo('2026-03-18')
+  await runJobToEnd(intranet.app, 'cases.keepTime')
   expect.soft(await offered()).toEqual(['object'])
   expect((await officer.call(getCase, { params: running })).until).toBe('2026-03-18')
-  await take(officer, running, 'object', { objection: '学历不实' })
-  await passTo('2026-03-19')
-  await runJobToEnd(inner.app, 'cases.keepTime')
-  expect(await refused(officer, running, 'takeOffice', takeOffice)).toContain('有反映')
-  await take(head, running, 'clear', { answer: '学历属实' })
-  expect(await refused(officer, failing, 'takeOffice', { ...takeOffice, elected: true })).toContain('body.answers.elected')
-  await take(officer, failing, 'takeOffice', takeOffice)
-  const step = await stepIn(officer, running, 'takeOffice', takeOffice)
+  await takeCadreStep(officer, running, 'object', { objection: '学历不实' })
+  await advanceTo('2026-03-19')
+  await runJobToEnd(intranet.app, 'cases.keepTime')
+  expect(await stepError(officer, running, 'takeOffice', takeOffice)).toContain('有反映')
+  await takeCadreStep(head, running, 'clear', { answer: '学历属实' })
+  expect(await stepError(officer, failing, 'takeOffice', { ...takeOffice, elected: true })).toContain('body.answers.elected')
+  await takeCadreStep(officer, failing, 'takeOffice', takeOffice)
+  const step = await cadreStepRequest(officer, running, 'takeOffice', takeOffice)
   await officer.call(takeStep, step)
   await officer.call(takeStep, step)
   expect(await factsOf(candidate, 'OFFICE')).toMatchObject([
@@ -310,32 +335,39 @@ test('an appointment runs from motion to the end of probation, with a late packa
   const form = (await officer.call(contract.getAppointmentForm, { params: running, query: { format: 'pdf' } })) as Buffer
   expect(readPdf(form).text).toMatch(/农业局局长.*工作需要/s)
 
-  await passTo('2027-03-18')
-  await runJobToEnd(inner.app, 'cases.keepTime')
-  expect(await refused(head, running, 'confirm', { assessed: '胜任' })).toContain('试用期')
-  expect(await refused(head, stale, 'decide', usual(today).decide)).toContain('到2027年3月1日')
-  await passTo('2027-03-19')
-  await runJobToEnd(inner.app, 'cases.keepTime')
-  expect((await take(head, running, 'confirm', { assessed: '胜任' })).end).toBe('done')
-  await take(head, failing, 'dismiss', { assessed: '不胜任' })
+  await advanceTo('2027-03-18')
+  await runJobToEnd(intranet.app, 'cases.keepTime')
+  expect(await stepError(head, running, 'confirm', { assessed: '胜任' })).toContain('试用期')
+  expect(await stepError(head, stale, 'decide', defaultAppointmentAnswers(today).decide)).toContain('到2027年3月1日')
+  await advanceTo('2027-03-19')
+  await runJobToEnd(intranet.app, 'cases.keepTime')
+  expect((await takeCadreStep(head, running, 'confirm', { assessed: '胜任' })).end).toBe('done')
+  await takeCadreStep(head, failing, 'dismiss', { assessed: '不胜任' })
   expect((await factsOf(unfit, 'OFFICE')).map(({ until }) => until)).toEqual(['2026-03-18', '2027-03-18'])
 })
 
 test('an inspection team needs at least two people', async () => {
-  const { chief } = await plantBureau(officer, office, '信访局')
-  const running = await begin(officer, motion(await cadre('段云'), chief))
-  await take(officer, running, 'recommend', usual(today).recommend)
+  const { chief } = await createBureau(officer, office, '信访局')
+  const running = await openCadreCase(officer, motion(await createCadre('段云'), chief))
+  await takeCadreStep(officer, running, 'recommend', defaultAppointmentAnswers(today).recommend)
   for (const team of ['陈思远', '陈思远、', '陈思远，陈思远'])
-    expect(await refused(officer, running, 'inspect', { ...usual(today).inspect, team })).toContain('body.answers.team')
+    expect(await stepError(officer, running, 'inspect', { ...defaultAppointmentAnswers(today).inspect, team })).toContain(
+      'body.answers.team',
+    )
 })
 
 test('a replayed motion or step returns the current case and is logged as file access', async () => {
-  const asked = motion(await cadre('段永康'), (await plantBureau(officer, office, '地震局')).chief)
-  const step = await stepIn(officer, await begin(officer, asked), 'recommend', usual(today).recommend)
+  const request = motion(await createCadre('段永康'), (await createBureau(officer, office, '地震局')).chief)
+  const step = await cadreStepRequest(
+    officer,
+    await openCadreCase(officer, request),
+    'recommend',
+    defaultAppointmentAnswers(today).recommend,
+  )
   await officer.call(takeStep, step)
-  const looks = async () => (await head.call(listFileLooks, { params: params(), query: { q: '段永康' } })).items.length
-  const before = await looks()
-  await officer.call(openCase, asked)
+  const countAccesses = async () => (await head.call(listFileLooks, { params: params(), query: { q: '段永康' } })).items.length
+  const before = await countAccesses()
+  await officer.call(openCase, request)
   await officer.call(takeStep, step)
-  expect(await looks()).toBe(before + 2)
+  expect(await countAccesses()).toBe(before + 2)
 })

@@ -1,6 +1,6 @@
 /** The establishment (编制): lists positions with their holders, simulates moves, and abolishes positions. */
-import { exported, look } from '#modules/intranet/cadres'
-import { moveByItself, readCaseDetail } from '#modules/core/cases'
+import { logCadreListAccess, readCadreFileAudited } from '#modules/intranet/cadres'
+import { applyAutomaticStep, readCaseDetail } from '#modules/core/cases'
 import type * as contract from '#contract/intranet/appointments'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
@@ -13,51 +13,54 @@ import {
   type Node,
   type Services,
   sql,
-  type TasksOf,
+  type TaskSource,
   validationError,
 } from '#platform'
-import { findingsOf, kinInLine } from '#rules/appointment'
-import { type Board, boardOf, nearOnes } from './board.ts'
+import { checkMoves, findKinConflicts } from '#rules/appointment'
+import { type Staffing, loadStaffing, listOwnAndKinFileIds } from './staffing.ts'
 
 /** Serialises changes to an office's positions and their holders. Lock order: always lock cases before this. */
 export const lockPositions = (ctx: Context, office: Node): Promise<unknown> => advisoryLock(ctx, `positions ${office.id}`)
 
-const holdersOf = ({ holders, now }: Board, positionId: string) =>
+const holdersOf = ({ holders, now }: Staffing, positionId: string) =>
   holders.filter(({ id }) => now(id, 'OFFICE').some((fact) => fact.positionId === positionId))
 
 /** Lists the pairs of relatives who must not serve together. Omits pairs that include the caller or the caller's relatives. */
-async function kinToPart(ctx: Context, office: Node, { seats, holders, when }: Board) {
-  const near = await nearOnes(ctx, office)
-  return kinInLine(
+async function listKinConflicts(ctx: Context, office: Node, { seats, holders, when }: Staffing) {
+  const excludedIds = await listOwnAndKinFileIds(ctx, office)
+  return findKinConflicts(
     seats,
-    holders.filter(({ id }) => !near.has(id)),
+    holders.filter(({ id }) => !excludedIds.has(id)),
     when,
   ).map(({ sentence }) => sentence)
 }
 
 export async function getEstablishment(ctx: Context, office: Node): Promise<ReturnsOf<typeof contract.getEstablishment>> {
-  const board = await boardOf(ctx, office)
-  const kin = await kinToPart(ctx, office, board)
-  if (kin.length > 0) await exported(ctx, office, 'APPOINTMENT', ['CAREER', 'FAMILY'], null)
-  const there = board.holders.map(({ id }) => [...board.now(id, 'OFFICE'), ...board.now(id, 'REGISTRATION')])
+  const staffing = await loadStaffing(ctx, office)
+  const kin = await listKinConflicts(ctx, office, staffing)
+  if (kin.length > 0) await logCadreListAccess(ctx, office, 'APPOINTMENT', ['CAREER', 'FAMILY'], null)
+  const currentFacts = staffing.holders.map(({ id }) => [...staffing.now(id, 'OFFICE'), ...staffing.now(id, 'REGISTRATION')])
   return {
-    units: board.units.map((unit) => ({ ...unit, filled: there.filter((facts) => facts.some(({ unitId }) => unitId === unit.id)).length })),
-    items: board.seats.map(({ position, name }) => ({
+    units: staffing.units.map((unit) => ({
+      ...unit,
+      filled: currentFacts.filter((facts) => facts.some(({ unitId }) => unitId === unit.id)).length,
+    })),
+    items: staffing.seats.map(({ position, name }) => ({
       ...position,
       title: name,
-      holders: holdersOf(board, position.id).map((holder) => holder.name),
+      holders: holdersOf(staffing, position.id).map((holder) => holder.name),
     })),
     kin,
   }
 }
 
-export async function simulate(
+export async function simulateMoves(
   ctx: Context,
   services: Services,
   { node, body: { moves } }: Call<typeof contract.simulateMoves>,
 ): Promise<ReturnsOf<typeof contract.simulateMoves>> {
-  const board = await boardOf(ctx, node)
-  const { seats, holders, when } = board
+  const staffing = await loadStaffing(ctx, node)
+  const { seats, holders, when } = staffing
   for (const [n, { cadreId, positionId }] of moves.entries()) {
     if (moves.slice(0, n).some((move) => move.cadreId === cadreId))
       throw validationError(
@@ -74,16 +77,16 @@ export async function simulate(
         'This office has no such position: choose from the list.',
       )
     // The findings reveal these sections of the file, so log the access.
-    await look(ctx, services, node, cadreId, 'APPOINTMENT', { only: ['BASIC', 'CAREER', 'CONDUCT', 'FAMILY'] })
+    await readCadreFileAudited(ctx, services, node, cadreId, 'APPOINTMENT', { only: ['BASIC', 'CAREER', 'CONDUCT', 'FAMILY'] })
   }
-  const found = findingsOf(
+  const found = checkMoves(
     seats,
     holders,
     moves.map(({ cadreId, positionId, keeps }) => ({ holderId: cadreId, seatId: positionId, keeps })),
     when,
   )
   const changes = seats.flatMap(({ id, name, places }) => {
-    const before = holdersOf(board, id).map((holder) => holder.id)
+    const before = holdersOf(staffing, id).map((holder) => holder.id)
     const stay = before.filter((holder) => !moves.some(({ cadreId, keeps }) => cadreId === holder && !keeps))
     const after = new Set([...stay, ...moves.flatMap((move) => (move.positionId === id ? [move.cadreId] : []))]).size
     return after === before.length ? [] : [{ id, title: name, places, before: before.length, after }]
@@ -92,7 +95,7 @@ export async function simulate(
 }
 
 /** Lists the open appointment cases for a position. */
-export const runningFor = (ctx: Context, { county }: Node, positionId: string, lock = false) =>
+export const listOpenAppointments = (ctx: Context, { county }: Node, positionId: string, lock = false) =>
   ctx.query(sql<{ id: string; county: string; procedure: string; version: number }>`
     select id, county, procedure, version from cases.case
     where county = ${county} and about_id = ${positionId} and procedure = 'cadre-appointment' and closed_on is null order by id ${lock ? sql`for update` : sql``}`)
@@ -101,29 +104,29 @@ export const runningFor = (ctx: Context, { county }: Node, positionId: string, l
  * Abolishes a position and ends its open appointments. Its subordinate positions then report to its superior. Idempotent.
  * @throws DomainError WRONG_STATE while the position is occupied
  */
-export async function abolish(ctx: Context, services: Services, office: Node, id: string): Promise<void> {
-  await runningFor(ctx, office, id, true)
+export async function abolishPosition(ctx: Context, services: Services, office: Node, id: string): Promise<void> {
+  await listOpenAppointments(ctx, office, id, true)
   await lockPositions(ctx, office)
-  const board = await boardOf(ctx, office)
-  const seat = board.seats.find((one) => one.id === id)
+  const staffing = await loadStaffing(ctx, office)
+  const seat = staffing.seats.find((one) => one.id === id)
   if (seat === undefined) throw new DomainError('NOT_FOUND')
   if (seat.abolished) return
-  const held = holdersOf(board, id).length
-  if (held > 0)
+  const holderCount = holdersOf(staffing, id).length
+  if (holderCount > 0)
     throw domainError(
       'WRONG_STATE',
-      `还有${held}人担任${seat.name}。请先调任，或在档案里登记免职。`,
-      `${seat.name} is still held by ${held}: move them first, or end the office in their file.`,
+      `还有${holderCount}人担任${seat.name}。请先调任，或在档案里登记免职。`,
+      `${seat.name} is still held by ${holderCount}: move them first, or end the office in their file.`,
     )
   await ctx.query(
-    sql`update cadres.position set abolished_on = ${board.when.on}, version = version + 1 where county = ${office.county} and id = ${id}`,
+    sql`update cadres.position set abolished_on = ${staffing.when.on}, version = version + 1 where county = ${office.county} and id = ${id}`,
   )
   await ctx.query(
     sql`update cadres.position set reports_to = ${seat.reportsTo}, version = version + 1 where county = ${office.county} and reports_to = ${id}`,
   )
   ctx.happened('appointments.position.abolished', office, id)
-  for (const running of await runningFor(ctx, office, id))
-    await moveByItself(
+  for (const running of await listOpenAppointments(ctx, office, id))
+    await applyAutomaticStep(
       ctx,
       services,
       await readCaseDetail(ctx, services, sql`k.county = ${office.county} and k.id = ${running.id}`, true),
@@ -132,10 +135,10 @@ export async function abolish(ctx: Context, services: Services, office: Node, id
 }
 
 /** A task for relatives who must not serve together. Their names appear only on the page, where access is logged. */
-export const kinTasks: TasksOf = async (ctx) => {
+export const kinConflictTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'keep:personnel', true)) return []
-  const { length } = await kinToPart(ctx, post.node, await boardOf(ctx, post.node))
+  const { length } = await listKinConflicts(ctx, post.node, await loadStaffing(ctx, post.node))
   if (length === 0) return []
   return [
     {

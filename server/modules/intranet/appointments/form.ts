@@ -1,24 +1,28 @@
 /** Builds the approval form (干部任免审批表) of an appointment from the file, the motion and the decision. */
-import { approvalForm } from '#modules/intranet/cadres'
-import { readAt } from '#modules/core/cases'
+import { exportApprovalForm } from '#modules/intranet/cadres'
+import { readOfficeCase } from '#modules/core/cases'
 import type * as contract from '#contract/intranet/appointments'
 import { type Call, type Context, DomainError, type Services } from '#platform'
 import { isChosen } from '#procedures'
-import { textOf } from './board.ts'
-import { idIn } from './people.ts'
+import { textOf } from './staffing.ts'
+import { selectedId } from './choices.ts'
 
-export async function appointmentForm(ctx: Context, services: Services, { node, params, query }: Call<typeof contract.getAppointmentForm>) {
+export async function exportAppointmentForm(
+  ctx: Context,
+  services: Services,
+  { node, params, query }: Call<typeof contract.getAppointmentForm>,
+) {
   const {
     procedure,
     life: { answers },
-  } = (await readAt(ctx, services, node, params.caseId)).whole
+  } = (await readOfficeCase(ctx, services, node, params.caseId)).whole
   if (procedure !== 'cadre-appointment') throw new DomainError('NOT_FOUND')
   const { position, leaves, grounds, outcome, decidedOn } = answers
-  return approvalForm(
+  return exportApprovalForm(
     ctx,
     services,
     node,
-    { cadreId: idIn(answers, 'candidate'), purpose: 'APPOINTMENT', format: query.format },
+    { cadreId: selectedId(answers, 'candidate'), purpose: 'APPOINTMENT', format: query.format },
     {
       toHold: [position].find(isChosen)?.name ?? '',
       toLeave: textOf(leaves),

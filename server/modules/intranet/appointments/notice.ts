@@ -1,48 +1,48 @@
 /** The pre-appointment notice (任前公示) and its publication period. It is the only text of an appointment that leaves the intranet. */
 import { randomUUID } from 'node:crypto'
-import { look } from '#modules/intranet/cadres'
-import { moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
+import { readCadreFileAudited } from '#modules/intranet/cadres'
+import { applyAutomaticStep, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { ethnicities } from '#contract/codes'
 import { sexes } from '#contract/intranet/personnel'
-import { release, shownSince } from '#modules/core/exchange'
+import { releaseNotice, findPublicationPeriod } from '#modules/core/exchange'
 import { type Context, type Node, type Services, sql, validationError } from '#platform'
 import { type Answers, isChosen } from '#procedures'
-import { dayOf, tooPersonal } from '#rules'
+import { dayOf, checkForPersonalData } from '#rules'
 import { noticeDays, noticeUntil } from '#rules/appointment'
-import { holdsOn, textOf } from './board.ts'
-import { idIn } from './people.ts'
+import { isActiveOn, textOf } from './staffing.ts'
+import { selectedId } from './choices.ts'
 
 /**
  * Builds and releases the notice. Its text gives no dates, because the period starts when it reaches the extranet.
  * @throws DomainError INVALID if the contact is a personal number
  */
-export async function publish(
+export async function publishNotice(
   ctx: Context,
   office: Node,
   { id, county, life: { answers } }: CaseDetail,
-  said: Answers,
+  input: Answers,
   services: Services,
 ): Promise<Answers> {
-  const [today, contact] = [dayOf(ctx.now), textOf(said['contact']).trim().replace(/。$/, '')]
-  const why = tooPersonal(contact, today)
+  const [today, contact] = [dayOf(ctx.now), textOf(input['contact']).trim().replace(/。$/, '')]
+  const why = checkForPersonalData(contact, today)
   if (why !== undefined) throw validationError('INVALID', 'body.answers.contact', why.zh, why.en)
-  const { name, sex, facts } = await look(ctx, services, office, idIn(answers, 'candidate'), 'APPOINTMENT', {
+  const { name, sex, facts } = await readCadreFileAudited(ctx, services, office, selectedId(answers, 'candidate'), 'APPOINTMENT', {
     only: ['BASIC', 'CAREER'],
     paper: '任前公示',
   })
   const particulars = facts.findLast(({ kind }) => kind === 'PARTICULARS')?.answers ?? {}
   const [born, ethnicity] = [textOf(particulars['bornOn']), ethnicities.find((one) => one === particulars['ethnicity'])]
-  const held = facts.filter(holdsOn(today)).flatMap((fact) => (fact.kind === 'OFFICE' ? [textOf(fact.answers['title'])] : []))
+  const currentTitles = facts.filter(isActiveOn(today)).flatMap((fact) => (fact.kind === 'OFFICE' ? [textOf(fact.answers['title'])] : []))
   const who = [
     name,
     sexes.words[sex].zh,
     ethnicity && ethnicities.words[ethnicity]?.zh,
     born && `${born.slice(0, 4)}年${Number(born.slice(5, 7))}月生`,
-    held.length > 0 && `现任${held.join('、')}`,
+    currentTitles.length > 0 && `现任${currentTitles.join('、')}`,
     `拟任${[answers['position']].find(isChosen)?.name}`,
   ]
   const text = `${who.filter(Boolean).join('，')}。公示期为公布次日起${noticeDays(today, county)}个工作日，如有意见，请在公示期内反映：${contact}。`
-  await release(ctx, services, {
+  await releaseNotice(ctx, services, {
     id,
     organisationId: office.id,
     title: '干部任前公示',
@@ -54,18 +54,18 @@ export async function publish(
 }
 
 /** Returns the notice's last day with an explanation. Empty until the extranet reports the publication date. */
-export async function daysOutside(ctx: Context, { id, county }: CaseDetail): Promise<Answers> {
-  const shown = await shownSince(ctx, id)
-  if (shown === undefined) return {}
-  const { day, sentence } = noticeUntil(shown.fromOn, county)
-  return { publicUntil: day > shown.untilOn ? day : shown.untilOn, stood: sentence }
+export async function noticePeriodAnswers(ctx: Context, { id, county }: CaseDetail): Promise<Answers> {
+  const period = await findPublicationPeriod(ctx, id)
+  if (period === undefined) return {}
+  const { day, sentence } = noticeUntil(period.fromOn, county)
+  return { publicUntil: day > period.untilOn ? day : period.untilOn, stood: sentence }
 }
 
 /** Runs when the extranet reports a notice's dates. The appointment then waits until the last day. */
-export async function countNotice(ctx: Context, services: Services, id: string): Promise<void> {
-  const which = sql`k.id = ${id} and k.procedure = 'cadre-appointment'`
-  if ((await ctx.find(sql`select from cases.case k where ${which}`)) === undefined) return
-  const whole = await readCaseDetail(ctx, services, which, true)
-  const days = await daysOutside(ctx, whole)
-  if (days['publicUntil'] !== undefined) await moveByItself(ctx, services, whole, 'shown', randomUUID(), days)
+export async function startNoticePeriod(ctx: Context, services: Services, id: string): Promise<void> {
+  const condition = sql`k.id = ${id} and k.procedure = 'cadre-appointment'`
+  if ((await ctx.find(sql`select from cases.case k where ${condition}`)) === undefined) return
+  const detail = await readCaseDetail(ctx, services, condition, true)
+  const days = await noticePeriodAnswers(ctx, detail)
+  if (days['publicUntil'] !== undefined) await applyAutomaticStep(ctx, services, detail, 'shown', randomUUID(), days)
 }

@@ -2,55 +2,55 @@
 import * as contract from '#contract/intranet/cadres'
 import { importLrmx, openFromRoster } from '#contract/intranet/dossier'
 import { type FactKind, partOf } from '#contract/intranet/personnel'
-import { type WatchedWish, auditedApprovalsHook } from '#modules/portal/identity'
+import { type AuditedApprovalHooks, auditedApprovalsHook } from '#modules/portal/identity'
 import { findNode } from '#modules/directory/organisations'
-import { hashOf, type HookImplementation, idOf, listApproved, sql, type TasksOf } from '#platform'
-import { isNear } from './file.ts'
-import { look } from './auditedRead.ts'
+import { hashOf, type HookImplementation, uuidFromHash, listApproved, sql, type TaskSource } from '#platform'
+import { isOwnOrKinFile } from './file.ts'
+import { readCadreFileAudited } from './auditedRead.ts'
 
 const page = '/console/files?purpose=KEEPING'
 
-const ofFile: WatchedWish = {
-  async read(ctx, services, { id: wishId, county, nodeId, operation }, { params: { cadreId = '', factId = null } = {}, body }) {
-    const said = (body ?? {}) as { kind?: FactKind; version?: number }
-    if (operation === openFromRoster.id || (operation === contract.putCadre.id && said.version === undefined)) return true
-    const id = idOf(hashOf([wishId, ctx.account.id]))
+const fileApprovalHooks: AuditedApprovalHooks = {
+  async read(ctx, services, { id: requestId, county, nodeId, operation }, { params: { cadreId = '', factId = null } = {}, body }) {
+    const input = (body ?? {}) as { kind?: FactKind; version?: number }
+    if (operation === openFromRoster.id || (operation === contract.putCadre.id && input.version === undefined)) return true
+    const id = uuidFromHash(hashOf([requestId, ctx.account.id]))
     const file = await ctx.find(sql<{ kind: FactKind | null; isRead: boolean }>`
       select (select kind from cadres.fact where county = f.county and id = ${factId}::uuid),
         exists (select from cadres.look where county = f.county and id = ${id}) as is_read
-      from cadres.file f where county = ${county} and id = ${cadreId} and not ${isNear(ctx)}`)
+      from cadres.file f where county = ${county} and id = ${cadreId} and not ${isOwnOrKinFile(ctx)}`)
     const office = await findNode(ctx, nodeId)
     if (file === undefined || office === undefined) return false
-    const kind = (operation === contract.putFact.id ? said.kind : file.kind) ?? 'PARTICULARS'
-    if (!file.isRead) await look(ctx, services, office, cadreId, 'KEEPING', { only: [partOf[kind]], id })
+    const kind = (operation === contract.putFact.id ? input.kind : file.kind) ?? 'PARTICULARS'
+    if (!file.isRead) await readCadreFileAudited(ctx, services, office, cadreId, 'KEEPING', { only: [partOf[kind]], id })
     return true
   },
-  hrefOf: (_wish, { params }) => `${page}&cadre=${params?.['cadreId']}`,
+  hrefOf: (_request, { params }) => `${page}&cadre=${params?.['cadreId']}`,
 }
 
 /** Links to the import page, using the approval request's id as the new file's id. */
-const toForm = ({ id }: { id: string }) => `${page}&lrmx=${id}`
+const importPageUrl = ({ id }: { id: string }) => `${page}&lrmx=${id}`
 
 /** The operations whose approval requests reveal the content of a personnel file. */
 export const approvalHooks: readonly HookImplementation[] = [
   ...[contract.putCadre, contract.putFact, contract.strikeFact, contract.openSealed, openFromRoster].map(({ id }) =>
-    auditedApprovalsHook.implement(id, ofFile),
+    auditedApprovalsHook.implement(id, fileApprovalHooks),
   ),
-  auditedApprovalsHook.implement(importLrmx.id, { read: () => Promise.resolve(true), hrefOf: toForm }),
+  auditedApprovalsHook.implement(importLrmx.id, { read: () => Promise.resolve(true), hrefOf: importPageUrl }),
 ]
 
 /** Tasks for approved imports. The form is not stored while approval is pending, so the requester must upload it again. */
-export const toImport: TasksOf = async (ctx) => {
+export const approvedImportTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null) return []
-  const agreed = await listApproved(ctx, importLrmx.id)
-  return agreed.map((wish) => ({
-    key: `cadres.import ${wish.id}`,
+  const approved = await listApproved(ctx, importLrmx.id)
+  return approved.map((request) => ({
+    key: `cadres.import ${request.id}`,
     kind: 'cadres.import',
     title: { zh: '负责人已同意，请再选一次同一个 .lrmx 文件', en: 'The head agrees: choose the same .lrmx file again' },
-    note: wish.about,
+    note: request.about,
     act: { zh: '去导入', en: 'Import it' },
-    href: toForm(wish),
+    href: importPageUrl(request),
     postId: post.id,
     since: null,
     due: null,

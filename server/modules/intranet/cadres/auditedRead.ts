@@ -7,37 +7,37 @@ import type { z } from 'zod'
 import type * as contract from '#contract/intranet/cadres'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { factKinds, opens, type Part, partOf, parts, type Purpose, purposes } from '#contract/intranet/personnel'
-import { afterCursor, type Context, insert, keyOfMoment, type Node, pageOf, type Services, sql } from '#platform'
-import { at, type Fact, factColumns, getFile, isOwn } from './file.ts'
+import { afterCursor, type Context, insert, timestampKey, type Node, pageOf, type Services, sql } from '#platform'
+import { officeColumns, type Fact, factColumns, getFile, isOwnFile } from './file.ts'
 
 /** Omits characters that are easily confused. */
-const letters = '23456789ABCDEFGHJKMNPQRSTUVWXYZ'
-const clock = new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', dateStyle: 'short', timeStyle: 'short' })
+const watermarkAlphabet = '23456789ABCDEFGHJKMNPQRSTUVWXYZ'
+const timeFormat = new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', dateStyle: 'short', timeStyle: 'short' })
 
 /**
  * Writes the access log entry and the audit row.
  * @returns the watermark
  */
-async function record(
+async function logAccess(
   ctx: Context,
   office: Node,
   {
     id = randomUUID(),
-    ...seen
+    ...access
   }: { id?: string | undefined; cadreId: string | null; purpose: Purpose; parts: readonly Part[]; paper: string | null },
 ) {
-  const mark = Array.from({ length: 8 }, () => letters[randomInt(letters.length)]).join('')
+  const mark = Array.from({ length: 8 }, () => watermarkAlphabet[randomInt(watermarkAlphabet.length)]).join('')
   const { id: accountId, name } = ctx.account
-  const by = { ...ctx.caller, purpose: purposes.words[seen.purpose].zh }
+  const by = { ...ctx.caller, purpose: purposes.words[access.purpose].zh }
   async function write(within: Context, paper: string | null) {
-    await within.query(insert('cadres.look', { ...at(office), ...seen, paper, id, accountId, byName: name, mark }))
+    await within.query(insert('cadres.look', { ...officeColumns(office), ...access, paper, id, accountId, byName: name, mark }))
     const operation = paper === null ? 'cadres.getCadre' : 'cadres.paper.exported'
-    within.audit({ operation, county: office.county, subjectId: seen.cadreId, rows: 1 }, by)
+    within.audit({ operation, county: office.county, subjectId: access.cadreId, rows: 1 }, by)
   }
   // An error message can reveal file contents, so log a read (not an export) even if the request fails.
   ctx.writeDespiteRollback((again) => write(again, null))
-  await write(ctx, seen.paper)
-  return `${name} ${clock.format(ctx.now)} ${mark}`
+  await write(ctx, access.paper)
+  return `${name} ${timeFormat.format(ctx.now)} ${mark}`
 }
 
 /** Finds the caller's active permit (`cadres.opening`) for the sealed section of this file. */
@@ -53,7 +53,7 @@ export const findOpening = (ctx: Context, { county }: Node, cadreId: string) =>
  * @param more.id the id of the log entry, if it must be found again
  * @throws DomainError NOT_FOUND, OWN_FILE
  */
-export async function look(
+export async function readCadreFileAudited(
   ctx: Context,
   { secrets }: Pick<Services, 'secrets'>,
   office: Node,
@@ -64,12 +64,12 @@ export async function look(
   const file = await getFile(ctx, office, cadreId)
   const opening = more.only === undefined && more.paper === undefined ? await findOpening(ctx, office, cadreId) : undefined
   const { parts: allowed, without } = opens[purpose]
-  const open = parts.filter((part) =>
+  const visibleParts = parts.filter((part) =>
     part === 'SEALED' ? opening !== undefined : allowed.includes(part) && (more.only?.includes(part) ?? true),
   )
   const rows = await ctx.query(sql<Fact & { sealed: Buffer | null }>`
     select ${factColumns}, answers_sealed as sealed from cadres.fact
-    where county = ${office.county} and cadre_id = ${cadreId} and kind = any(${factKinds.filter((kind) => open.includes(partOf[kind]))}::text[])
+    where county = ${office.county} and cadre_id = ${cadreId} and kind = any(${factKinds.filter((kind) => visibleParts.includes(partOf[kind]))}::text[])
     order by from_day, id`)
   const facts = rows.map(({ sealed, answers, ...fact }) => {
     const all = sealed === null ? answers : (JSON.parse(secrets.open(sealed)) as Fact['answers'])
@@ -78,10 +78,10 @@ export async function look(
   return {
     ...file,
     facts,
-    closed: parts.filter((part) => !open.includes(part)),
+    closed: parts.filter((part) => !visibleParts.includes(part)),
     closedFields: [...without],
     opening: opening ?? null,
-    watermark: await record(ctx, office, { id: more.id, cadreId, purpose, parts: open, paper: more.paper ?? null }),
+    watermark: await logAccess(ctx, office, { id: more.id, cadreId, purpose, parts: visibleParts, paper: more.paper ?? null }),
   }
 }
 
@@ -89,19 +89,24 @@ export async function look(
  * Logs that a list covering many files was read or, if `paper` is set, exported.
  * @returns the watermark to display across the list
  */
-export const exported = (ctx: Context, office: Node, purpose: Purpose, shown: readonly Part[], paper: string | null): Promise<string> =>
-  record(ctx, office, { cadreId: null, purpose, parts: shown, paper })
+export const logCadreListAccess = (
+  ctx: Context,
+  office: Node,
+  purpose: Purpose,
+  sections: readonly Part[],
+  paper: string | null,
+): Promise<string> => logAccess(ctx, office, { cadreId: null, purpose, parts: sections, paper })
 
 /** Lists the access log, newest first. Access to the caller's own file is left for another head to review. */
-export async function listLooks(
+export async function listFileAccessLog(
   ctx: Context,
   office: Node,
   { q, exports, cursor, limit }: QueryOf<typeof contract.listFileLooks>,
 ): Promise<ReturnsOf<typeof contract.listFileLooks>> {
   const rows = await ctx.query(sql<ReturnsOf<typeof contract.listFileLooks>['items'][number] & { key: string }>`
-    select ${keyOfMoment(sql`l.at`)} as key, l.id, l.at, l.by_name, f.name, l.purpose, l.parts, l.paper, l.mark from cadres.look l
+    select ${timestampKey(sql`l.at`)} as key, l.id, l.at, l.by_name, f.name, l.purpose, l.parts, l.paper, l.mark from cadres.look l
     left join cadres.file f on f.county = l.county and f.id = l.cadre_id
-    where l.node_id = ${office.id} and not ${isOwn(ctx)} and ${afterCursor(cursor, { at: sql`l.at`, id: sql`l.id` })}
+    where l.node_id = ${office.id} and not ${isOwnFile(ctx)} and ${afterCursor(cursor, { at: sql`l.at`, id: sql`l.id` })}
       ${exports === undefined ? sql`` : sql`and l.paper is not null`}
       ${q ? sql`and (l.mark = upper(${q}) or strpos(l.by_name, ${q}) > 0 or strpos(f.name, ${q}) > 0)` : sql``}
     order by l.at desc, l.id desc limit ${limit + 1}`)

@@ -1,22 +1,22 @@
 import { opens, type Part, parts, type Purpose, purposes } from '#contract/intranet/personnel'
 import { domainError, type Context, type Node, type Services } from '#platform'
-import { look } from './auditedRead.ts'
+import { readCadreFileAudited } from './auditedRead.ts'
 
 /**
  * Audited read that needs several sections of a file, such as for a form. Fails if the stated purpose excludes any of them.
  * @param more.needs the required sections; defaults to `only`
- * @throws DomainError NOT_FOR_PURPOSE, and the errors of `look`
+ * @throws DomainError NOT_FOR_PURPOSE, and the errors of `readCadreFileAudited`
  */
-export function lookAtAll(
+export function readRequiredSections(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
   office: Node,
   cadreId: string,
   purpose: Purpose,
   { needs, ...more }: { only: readonly Part[]; needs?: readonly Part[]; paper?: string },
-): ReturnType<typeof look> {
+): ReturnType<typeof readCadreFileAudited> {
   const closed = (needs ?? more.only).find((part) => !opens[purpose].parts.includes(part))
-  if (closed === undefined) return look(ctx, services, office, cadreId, purpose, more)
+  if (closed === undefined) return readCadreFileAudited(ctx, services, office, cadreId, purpose, more)
   const [why, what] = [purposes.words[purpose], parts.words[closed]]
   throw domainError(
     'NOT_FOR_PURPOSE',

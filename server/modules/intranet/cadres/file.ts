@@ -1,7 +1,7 @@
 /** Data access for files and facts, for calculations. Nothing here logs reads, so data shown to a user must go through auditedRead.ts. */
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
-import { spell } from '#modules/directory/areas'
+import { toPinyin } from '#modules/directory/areas'
 import type * as contract from '#contract/intranet/cadres'
 import type { BodyOf } from '#contract/operation'
 import { type FactKind, partOf } from '#contract/intranet/personnel'
@@ -13,38 +13,39 @@ export type Cadre = z.output<typeof contract.Cadre>
 export type Fact = z.output<typeof contract.CadreFact>
 
 /** Returns the columns that assign a row to an office. */
-export const at = ({ county, id, path }: Node) => ({ county, nodeId: id, path })
+export const officeColumns = ({ county, id, path }: Node) => ({ county, nodeId: id, path })
 
 /**
  * SQL: true if file `f` is the caller's own or a relative's. Names are matched too, so a namesake is also excluded. Source:
  * 干部人事档案工作条例 11, 31.
  */
-export function isNear(ctx: Context): RawBuilder<boolean> {
+export function isOwnOrKinFile(ctx: Context): RawBuilder<boolean> {
   const { name = null, subjectId = null } = ctx.caller.account ?? {}
-  return isNearTo(sql`${name}`, sql`${subjectId}`)
+  return isOwnOrKinFileOf(sql`${name}`, sql`${subjectId}`)
 }
 
 /**
  * SQL: true if file `f` is the caller's own. The access log hides only this file from a head. If it hid relatives' files too, an officer
  * could avoid review by adding the head as a relative.
  */
-export const isOwn = ({ account }: Context): RawBuilder<boolean> =>
+export const isOwnFile = ({ account }: Context): RawBuilder<boolean> =>
   sql<boolean>`coalesce(f.name = ${account.name} or f.member_id = ${account.subjectId}::uuid, false)`
 
 /** Checks whether any of these files is the caller's own or a relative's. */
-export const isNearAny = async (ctx: Context, county: string, cadreIds: readonly string[]): Promise<boolean> =>
-  (await ctx.query(sql`select from cadres.file f where county = ${county} and id = any(${cadreIds}::uuid[]) and ${isNear(ctx)}`)).length > 0
+export const includesOwnOrKinFile = async (ctx: Context, county: string, cadreIds: readonly string[]): Promise<boolean> =>
+  (await ctx.query(sql`select from cadres.file f where county = ${county} and id = any(${cadreIds}::uuid[]) and ${isOwnOrKinFile(ctx)}`))
+    .length > 0
 
 /** Lists the personnel accounts that must not handle one of these files, for a case's exclusion list (`apart`). */
-export async function accountsNear(ctx: Context, office: Node, cadreIds: readonly string[]): Promise<string[]> {
+export async function listConflictedAccounts(ctx: Context, office: Node, cadreIds: readonly string[]): Promise<string[]> {
   const rows = await ctx.query(sql<{ id: string }>`
     select distinct a.id from platform.post p join platform.account a on a.id = p.account_id, cadres.file f
     where p.role = any(${innerRoles}::text[]) and f.county = ${office.county} and f.id = any(${cadreIds}::uuid[])
-      and ${isNearTo(sql`a.name`, sql`a.subject_id`)}`)
+      and ${isOwnOrKinFileOf(sql`a.name`, sql`a.subject_id`)}`)
   return rows.map(({ id }) => id)
 }
 
-function isNearTo(name: RawBuilder<unknown>, subjectId: RawBuilder<unknown>): RawBuilder<boolean> {
+function isOwnOrKinFileOf(name: RawBuilder<unknown>, subjectId: RawBuilder<unknown>): RawBuilder<boolean> {
   const isMine = sql`(mine.name = ${name}::text or mine.member_id = ${subjectId}::uuid)`
   return sql<boolean>`coalesce(f.name = ${name}::text or f.member_id = ${subjectId}::uuid or exists (
     select from cadres.fact k left join cadres.file mine on mine.county = k.county and mine.id = k.kin_id
@@ -53,7 +54,7 @@ function isNearTo(name: RawBuilder<unknown>, subjectId: RawBuilder<unknown>): Ra
     where k.node_id = f.node_id and k.kind = 'KIN' and ${isMine} and (k.kin_id = f.id or k.answers ->> 'name' = f.name)), false)`
 }
 
-export const ownFile = () =>
+export const ownFileError = () =>
   domainError(
     'OWN_FILE',
     '本人和亲属的档案不能自己查阅、办理，请交给同事。',
@@ -67,17 +68,17 @@ export const ownFile = () =>
  */
 export async function getFile(ctx: Context, office: Node, id: string, lock = false): Promise<Cadre> {
   const { near, ...file } = await ctx.get(sql<Cadre & { near: boolean }>`
-    select id, name, sex, member_id, version, ${isNear(ctx)} as near from cadres.file f
+    select id, name, sex, member_id, version, ${isOwnOrKinFile(ctx)} as near from cadres.file f
     where county = ${office.county} and id = ${id} and node_id = ${office.id} ${lock ? sql`for no key update` : sql``}`)
-  if (near) throw ownFile()
+  if (near) throw ownFileError()
   return file
 }
 
-export const isOpened = async (ctx: Context, county: string, id: string): Promise<boolean> =>
+export const fileExists = async (ctx: Context, county: string, id: string): Promise<boolean> =>
   (await ctx.find(sql`select from cadres.file where county = ${county} and id = ${id}`)) !== undefined
 
 /** Lists all files of an office, sorted by name. */
-export const filesOf = (ctx: Context, office: Node): Promise<Cadre[]> =>
+export const listCadreFiles = (ctx: Context, office: Node): Promise<Cadre[]> =>
   ctx.query(sql<Cadre>`select id, name, sex, member_id, version from cadres.file where node_id = ${office.id} order by spelt, id`)
 
 /**
@@ -88,15 +89,15 @@ export async function putFile(
   ctx: Context,
   office: Node,
   id: string,
-  { version, ...said }: BodyOf<typeof contract.putCadre>,
+  { version, ...input }: BodyOf<typeof contract.putCadre>,
 ): Promise<Cadre> {
   const { county } = office
   const before = await ctx.find(sql<Cadre & { nodeId: string }>`
     select id, node_id, name, sex, member_id, version from cadres.file where county = ${county} and id = ${id} for update`)
   if (before?.nodeId === office.id) await getFile(ctx, office, id)
-  if (checkIdempotency(before, { nodeId: office.id }, said, version) !== undefined) return getFile(ctx, office, id)
+  if (checkIdempotency(before, { nodeId: office.id }, input, version) !== undefined) return getFile(ctx, office, id)
   if (
-    (await ctx.find(sql`select from cadres.file where county = ${county} and member_id = ${said.memberId} and id <> ${id}`)) !== undefined
+    (await ctx.find(sql`select from cadres.file where county = ${county} and member_id = ${input.memberId} and id <> ${id}`)) !== undefined
   )
     throw validationError(
       'HAS_FILE',
@@ -104,9 +105,9 @@ export async function putFile(
       '这位党员已经有档案，请在列表里找。',
       'This member has a file already: find it in the list.',
     )
-  const { pinyin, initials } = spell(said.name)
+  const { pinyin, initials } = toPinyin(input.name)
   await ctx.query(
-    save('cadres.file', before, { county, id }, { ...said, spelt: `${pinyin} ${initials}` }, { nodeId: office.id, path: office.path }),
+    save('cadres.file', before, { county, id }, { ...input, spelt: `${pinyin} ${initials}` }, { nodeId: office.id, path: office.path }),
   )
   ctx.happened('cadres.file.saved', office, id)
   return getFile(ctx, office, id)
@@ -118,7 +119,7 @@ export const factColumns = sql`id, cadre_id, kind, from_day as "from", until_day
  * Lists the facts of these kinds, oldest first. Sealed facts have empty answers.
  * @param cadreIds defaults to all files of the office
  */
-export const factsOf = (ctx: Context, office: Node, kinds: readonly FactKind[], cadreIds?: readonly string[]): Promise<Fact[]> =>
+export const listCadreFacts = (ctx: Context, office: Node, kinds: readonly FactKind[], cadreIds?: readonly string[]): Promise<Fact[]> =>
   ctx.query(sql<Fact>`
     select ${factColumns} from cadres.fact where county = ${office.county} and node_id = ${office.id} and kind = any(${kinds}::text[])
     ${cadreIds === undefined ? sql`` : sql`and cadre_id = any(${cadreIds}::uuid[])`} order by from_day, id`)
@@ -132,7 +133,7 @@ export interface NewFact extends Partial<Pick<Fact, 'id' | 'until' | 'unitId' | 
   decided?: boolean
 }
 
-export const writer = (ctx: Context): string => ctx.caller.account?.name ?? '系统'
+export const authorName = (ctx: Context): string => ctx.caller.account?.name ?? '系统'
 
 /** Inserts one or more facts that the calling code has already validated. Sealed facts are not accepted. */
 export async function addFact(ctx: Context, office: Node, facts: NewFact | readonly NewFact[]): Promise<void> {
@@ -140,7 +141,7 @@ export async function addFact(ctx: Context, office: Node, facts: NewFact | reado
   if (all.some(({ kind }) => partOf[kind] === 'SEALED')) throw new Error('sealed facts must be written through putFact')
   const rows = all.map(
     ({ id = randomUUID(), from, until = null, unitId = null, positionId = null, kinId = null, decided = true, ...rest }) => ({
-      ...at(office),
+      ...officeColumns(office),
       ...rest,
       id,
       fromDay: from,
@@ -149,7 +150,7 @@ export async function addFact(ctx: Context, office: Node, facts: NewFact | reado
       positionId,
       kinId,
       decided,
-      byName: writer(ctx),
+      byName: authorName(ctx),
     }),
   )
   if (rows.length > 0) await ctx.query(insert('cadres.fact', rows))
@@ -157,17 +158,17 @@ export async function addFact(ctx: Context, office: Node, facts: NewFact | reado
 }
 
 /** Saves a fact's current version in `cadres.wording`. Call this before changing the fact. */
-export const keepWording = (ctx: Context, { county }: Node, id: string): Promise<unknown> =>
+export const saveFactHistory = (ctx: Context, { county }: Node, id: string): Promise<unknown> =>
   ctx.query(sql`
     insert into cadres.wording (county, path, fact_id, cadre_id, was, answers_sealed, by_name)
-    select county, path, id, cadre_id, to_jsonb(f) - 'answers_sealed' - 'path', answers_sealed, ${writer(ctx)} from cadres.fact f
+    select county, path, id, cadre_id, to_jsonb(f) - 'answers_sealed' - 'path', answers_sealed, ${authorName(ctx)} from cadres.fact f
     where county = ${county} and id = ${id}`)
 
 /** Sets a fact's end date, but no earlier than its start date. */
 export async function endFact(ctx: Context, office: Node, id: string, until: string): Promise<void> {
-  await keepWording(ctx, office, id)
+  await saveFactHistory(ctx, office, id)
   const { cadreId } = await ctx.get(sql<{ cadreId: string }>`
-    update cadres.fact set until_day = greatest(from_day, ${until}::date), by_name = ${writer(ctx)}, version = version + 1
+    update cadres.fact set until_day = greatest(from_day, ${until}::date), by_name = ${authorName(ctx)}, version = version + 1
     where county = ${office.county} and id = ${id} and node_id = ${office.id} returning cadre_id`)
   ctx.happened('cadres.fact.saved', office, cadreId)
 }

@@ -1,35 +1,35 @@
 /** Cadres (干部): personnel files, their facts, the establishment, and access control for them. Intranet only. */
-import { followingMoves } from '#modules/directory/organisations'
+import { createMovePathsProjection } from '#modules/directory/organisations'
 import type { Module } from '#platform'
-import { toDecide } from './archive/ages.ts'
+import { ageConflictTasks } from './archive/ages.ts'
 import { dossierRoutes } from './dossierRoutes.ts'
 import { routes } from './routes.ts'
-import { toNote } from './sealed.ts'
+import { emergencyOpeningTasks } from './sealed.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
-import { approvalHooks, toImport } from './approvalRequests.ts'
+import { approvalHooks, approvedImportTasks } from './approvalRequests.ts'
 
 export {
-  accountsNear,
+  listConflictedAccounts,
   addFact,
-  at,
+  officeColumns,
   type Cadre,
   endFact,
   type Fact,
-  factsOf,
-  filesOf,
+  listCadreFacts,
+  listCadreFiles,
   getFile,
-  isNear,
-  isNearAny,
+  isOwnOrKinFile,
+  includesOwnOrKinFile,
   type NewFact,
   putFile,
 } from './file.ts'
-export { approvalForm } from './form/approval.ts'
+export { exportApprovalForm } from './form/approval.ts'
 export type { ApprovalForm } from './form/content.ts'
-export { kinAmong } from './relatives.ts'
-export { exported, look } from './auditedRead.ts'
+export { createKinResolver } from './relatives.ts'
+export { logCadreListAccess, readCadreFileAudited } from './auditedRead.ts'
 export { demoOffice } from './demo/seed.ts'
-export { unitsOf } from './units.ts'
+export { listUnitsAndPositions } from './units.ts'
 
 export const cadres: Module = {
   name: 'cadres',
@@ -37,11 +37,16 @@ export const cadres: Module = {
   handlers: (services) => [...routes(services), ...dossierRoutes(services)],
   hooks: approvalHooks,
   projections: [
-    followingMoves(
+    createMovePathsProjection(
       'cadres',
       tables.map(({ table }) => table),
     ),
   ],
-  tasks: async (ctx, keys) => [...(await toNote(ctx, keys)), ...(await toDecide(ctx, keys)), ...(await toImport(ctx, keys))],
+  tasks: async (ctx, keys) => [
+    ...(await emergencyOpeningTasks(ctx, keys)),
+    ...(await ageConflictTasks(ctx, keys)),
+    ...(await approvedImportTasks(ctx, keys)),
+  ],
   seed,
 }
+export * from './deprecated.ts'

@@ -5,7 +5,7 @@ import type { Cadre, Fact } from './file.ts'
  * Returns a function that maps a `KIN` fact to file ids. An unlinked relative matches every file with that name, unless the dates of birth
  * differ.
  */
-export function kinAmong(files: readonly Cadre[], birthdayOf: (cadreId: string) => unknown): (kin: Fact) => string[] {
+export function createKinResolver(files: readonly Cadre[], birthdayOf: (cadreId: string) => unknown): (kin: Fact) => string[] {
   const byName = Map.groupBy(files, ({ name }): unknown => name)
   return ({ kinId, answers: { name, bornOn } }) =>
     kinId === null
@@ -17,7 +17,7 @@ export function kinAmong(files: readonly Cadre[], birthdayOf: (cadreId: string) 
  * Removes invisible characters, and spaces next to Chinese characters. Own and relatives' files are recognised by name, so names are stored
  * in this form.
  */
-export const plainName = (name: string): string =>
+export const normalizeCadreName = (name: string): string =>
   name
     .replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '')
     .replaceAll(/(?<=\p{Script=Han})\s+|\s+(?=\p{Script=Han})/gu, '')

@@ -11,20 +11,20 @@ import {
   afterCursor,
   type Context,
   insert,
-  keyOfMoment,
+  timestampKey,
   type Node,
   pageOf,
   checkIdempotency,
   type Services,
   sql,
-  type TasksOf,
+  type TaskSource,
 } from '#platform'
 import { dayOf } from '#rules'
-import { askHead } from './approvals.ts'
-import { at, getFile, isOwn } from './file.ts'
+import { requireHeadApproval } from './approvals.ts'
+import { officeColumns, getFile, isOwnFile } from './file.ts'
 
 /** How long each kind of opening lasts. */
-const minutes = { AGREED: 24 * 60, EMERGENCY: 30 }
+const openingMinutes = { AGREED: 24 * 60, EMERGENCY: 30 }
 
 /**
  * Gives the caller temporary access to a file's sealed section.
@@ -43,7 +43,7 @@ export async function openSealed(
     select cadre_id, account_id, kind, reason from cadres.opening where county = ${node.county} and id = ${id}`)
   if (checkIdempotency(before, { cadreId, accountId }, body) !== undefined) return
   if (body.kind === 'AGREED') {
-    await askHead(ctx, services, node, [cadreId], {
+    await requireHeadApproval(ctx, services, node, [cadreId], {
       operation: contract.openSealed,
       about: {
         zh: `开启${file.name}档案的密封部分一天：${body.reason}`,
@@ -59,8 +59,8 @@ export async function openSealed(
       'No head has taken note of your last emergency yet. Ask for it to be agreed instead.',
     )
   }
-  const until = new Date(ctx.now.getTime() + minutes[body.kind] * 60_000)
-  await ctx.query(insert('cadres.opening', { ...at(node), ...body, id, cadreId, accountId, byName: name, until }))
+  const until = new Date(ctx.now.getTime() + openingMinutes[body.kind] * 60_000)
+  await ctx.query(insert('cadres.opening', { ...officeColumns(node), ...body, id, cadreId, accountId, byName: name, until }))
   ctx.happened(body.kind === 'AGREED' ? 'cadres.sealed.opened' : 'cadres.sealed.broken', node, cadreId)
 }
 
@@ -70,7 +70,7 @@ export async function endOpening(ctx: Context, office: Node, id: string): Promis
   const isHead = holds(ctx.post.role, 'decide:personnel', true)
   const { cadreId } = await ctx.get(sql<{ cadreId: string }>`
     update cadres.opening o set until = least(until, ${ctx.now}), noted_by = coalesce(noted_by, case when account_id <> ${me} then ${name}::text end)
-    from cadres.file f where f.county = o.county and f.id = o.cadre_id and not ${isOwn(ctx)}
+    from cadres.file f where f.county = o.county and f.id = o.cadre_id and not ${isOwnFile(ctx)}
       and o.county = ${office.county} and o.id = ${id} and o.node_id = ${office.id} and (account_id = ${me} or ${isHead}::boolean) returning cadre_id`)
   ctx.happened('cadres.sealed.closed', office, cadreId)
 }
@@ -81,20 +81,20 @@ export async function listOpenings(
   { cursor, limit }: QueryOf<typeof contract.listOpenings>,
 ): Promise<ReturnsOf<typeof contract.listOpenings>> {
   const rows = await ctx.query(sql<ReturnsOf<typeof contract.listOpenings>['items'][number] & { key: string }>`
-    select ${keyOfMoment(sql`o.at`)} as key, o.id, o.cadre_id, f.name, o.by_name, o.kind, o.reason, o.at, o.until, o.noted_by
+    select ${timestampKey(sql`o.at`)} as key, o.id, o.cadre_id, f.name, o.by_name, o.kind, o.reason, o.at, o.until, o.noted_by
     from cadres.opening o join cadres.file f on f.county = o.county and f.id = o.cadre_id
-    where o.node_id = ${office.id} and not ${isOwn(ctx)} and ${afterCursor(cursor, { at: sql`o.at`, id: sql`o.id` })}
+    where o.node_id = ${office.id} and not ${isOwnFile(ctx)} and ${afterCursor(cursor, { at: sql`o.at`, id: sql`o.id` })}
     order by o.at desc, o.id desc limit ${limit + 1}`)
   return pageOf(rows, limit)
 }
 
 /** Tasks for a head to acknowledge other users' emergency openings. */
-export const toNote: TasksOf = async (ctx) => {
+export const emergencyOpeningTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'decide:personnel', true)) return []
   const waiting = await ctx.query(sql<{ id: string; byName: string; at: string }>`
     select o.id, o.by_name, o.at from cadres.opening o join cadres.file f on f.county = o.county and f.id = o.cadre_id
-    where o.node_id = ${post.node.id} and o.kind = 'EMERGENCY' and o.noted_by is null and o.account_id <> ${ctx.account.id} and not ${isOwn(ctx)}`)
+    where o.node_id = ${post.node.id} and o.kind = 'EMERGENCY' and o.noted_by is null and o.account_id <> ${ctx.account.id} and not ${isOwnFile(ctx)}`)
   return waiting.map(({ id, byName, at: moment }) => ({
     key: `opening ${id}`,
     kind: 'cadres.note',

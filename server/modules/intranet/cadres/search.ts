@@ -7,42 +7,42 @@ import { getFromRoster } from '#modules/directory/members'
 import { type Call, type Context, isId, pageBy, type Services, sql, type RunInTransaction, validationError, invalidCursor } from '#platform'
 import { dayOf } from '#rules'
 import { grades } from '#rules/grades'
-import { addFact, type Cadre, isNear, isOpened, putFile } from './file.ts'
+import { addFact, type Cadre, isOwnOrKinFile, fileExists, putFile } from './file.ts'
 import { readLrmx } from './form/lrmx.ts'
-import { keepPortrait } from './form/portrait.ts'
-import { factsIn } from './form/toFacts.ts'
-import { exported } from './auditedRead.ts'
-import { doubtsAbout } from './uniqueness.ts'
-import { agreeOnNewFile } from './write.ts'
+import { savePortrait } from './form/portrait.ts'
+import { extractFacts } from './form/toFacts.ts'
+import { logCadreListAccess } from './auditedRead.ts'
+import { findApprovalReasons } from './uniqueness.ts'
+import { requireNewFileApproval } from './write.ts'
 
-type Listed = ReturnsOf<typeof contract.listCadres>
+type CadreList = ReturnsOf<typeof contract.listCadres>
 
-const gradeWords = Object.fromEntries(Object.entries(grades).map(([grade, { zh }]) => [grade, zh]))
+const gradeLabels = Object.fromEntries(Object.entries(grades).map(([grade, { zh }]) => [grade, zh]))
 
 /**
  * Lists files by pinyin name, never by rank, without the caller's own and relatives' files. A person with no office is shown with unit and
  * grade.
  */
-export async function listCadres(ctx: Context, { node, query }: Call<typeof contract.listCadres>): Promise<Listed> {
+export async function listCadres(ctx: Context, { node, query }: Call<typeof contract.listCadres>): Promise<CadreList> {
   const { q, unitId, level, cursor, limit, purpose } = query
   if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
-  const typed = q.trim().toLowerCase()
-  const rows = await ctx.query(sql<Listed['items'][number]>`
+  const searchText = q.trim().toLowerCase()
+  const rows = await ctx.query(sql<CadreList['items'][number]>`
     select f.id, f.name, f.sex, f.member_id, f.version, o.holds, o.level from cadres.file f, lateral (
       select coalesce(array_agg(answers ->> 'title' order by from_day, id) filter (where kind = 'OFFICE'),
           array_remove(array[nullif(concat(max((select name from cadres.unit u where u.county = f.county and u.id = unit_id)),
-            ${JSON.stringify(gradeWords)}::jsonb ->> (array_agg(answers ->> 'grade' order by from_day desc) filter (where kind = 'GRADE'))[1]), '')], null)) as holds,
+            ${JSON.stringify(gradeLabels)}::jsonb ->> (array_agg(answers ->> 'grade' order by from_day desc) filter (where kind = 'GRADE'))[1]), '')], null)) as holds,
         array_agg(unit_id) as units,
         (${[...levels]}::text[])[min(array_position(${[...levels]}::text[], answers ->> 'level'))] as level
       from cadres.fact where county = f.county and cadre_id = f.id and kind in ('OFFICE', 'REGISTRATION', 'GRADE')
         and platform.today() between from_day and coalesce(until_day, 'infinity')) o
-    where f.node_id = ${node.id} and not ${isNear(ctx)}
-      and (strpos(lower(f.name || array_to_string(o.holds, ' ')), ${typed}) > 0 or strpos(f.spelt, ${typed.replaceAll(' ', '')}) > 0)
+    where f.node_id = ${node.id} and not ${isOwnOrKinFile(ctx)}
+      and (strpos(lower(f.name || array_to_string(o.holds, ' ')), ${searchText}) > 0 or strpos(f.spelt, ${searchText.replaceAll(' ', '')}) > 0)
       ${unitId === undefined ? sql`` : sql`and ${unitId}::uuid = any(o.units)`}
       ${level === undefined ? sql`` : sql`and o.level = ${level}`}
       ${cursor === undefined ? sql`` : sql`and (f.spelt, f.id) > (select spelt, id from cadres.file where county = ${node.county} and id = ${cursor})`}
     order by f.spelt, f.id limit ${limit + 1}`)
-  return { ...pageBy(rows, limit, ({ id }) => id), watermark: await exported(ctx, node, purpose, ['CAREER'], null) }
+  return { ...pageBy(rows, limit, ({ id }) => id), watermark: await logCadreListAccess(ctx, node, purpose, ['CAREER'], null) }
 }
 
 /** Creates a file, prefilled with the member's data from the roster. */
@@ -56,15 +56,15 @@ export async function openFromRoster(ctx: Context, services: Services, call: Cal
       '名册里没有这位党员的性别，请手工建档。',
       'The roster does not say this member’s sex: open the file by hand.',
     )
-  const isAgain = await isOpened(ctx, node.county, params.cadreId)
-  const who = { name, sex: gender === '1' ? 'MALE' : 'FEMALE', memberId: body.memberId } as const
-  if (!isAgain) {
-    const found = await doubtsAbout(ctx, node, { id: params.cadreId, ...who }, { bornOn })
-    await agreeOnNewFile(ctx, services, node, who, { ...found, operation: contract.openFromRoster, asked: { params, body } })
+  const isReplay = await fileExists(ctx, node.county, params.cadreId)
+  const person = { name, sex: gender === '1' ? 'MALE' : 'FEMALE', memberId: body.memberId } as const
+  if (!isReplay) {
+    const concerns = await findApprovalReasons(ctx, node, { id: params.cadreId, ...person }, { bornOn })
+    await requireNewFileApproval(ctx, services, node, person, { ...concerns, operation: contract.openFromRoster, asked: { params, body } })
   }
-  const file = await putFile(ctx, node, params.cadreId, who)
+  const file = await putFile(ctx, node, params.cadreId, person)
   const answers = { bornOn, ethnicity, ...(joinedOn !== null && { joinedOn }) }
-  if (!isAgain) await addFact(ctx, node, { cadreId: file.id, kind: 'PARTICULARS', from: dayOf(ctx.now), answers, decided: false })
+  if (!isReplay) await addFact(ctx, node, { cadreId: file.id, kind: 'PARTICULARS', from: dayOf(ctx.now), answers, decided: false })
   return file
 }
 
@@ -79,8 +79,8 @@ export async function importLrmx(
 ) {
   const { cadreId } = params
   const today = await within((ctx) => Promise.resolve(dayOf(ctx.now)))
-  const sent: unknown = body
-  const bytes = Buffer.isBuffer(sent) ? sent : Buffer.alloc(0)
+  const upload: unknown = body
+  const bytes = Buffer.isBuffer(upload) ? upload : Buffer.alloc(0)
   const form = await readLrmx(bytes, today)
   const sex = form.sex === '男' ? 'MALE' : form.sex === '女' ? 'FEMALE' : undefined
   if (sex === undefined || form.name.length > 50)
@@ -90,26 +90,26 @@ export async function importLrmx(
       '表上的姓名或性别不对，请在编辑器里改好再导入。',
       'Name or sex on the form is not right: mend it in the editor first.',
     )
-  const read = factsIn(form, today)
-  const who = { name: form.name, sex, memberId: null } as const
+  const result = extractFacts(form, today)
+  const person = { name: form.name, sex, memberId: null } as const
   await within(async (ctx) => {
-    if (await isOpened(ctx, node.county, cadreId)) return void (query.trial ?? (await putFile(ctx, node, cadreId, who)))
-    const said = { bornOn: `${form.bornIn}-01`, kinNames: form.kin.map(({ name }) => name) }
-    const found = await doubtsAbout(ctx, node, { id: cadreId, ...who }, said)
+    if (await fileExists(ctx, node.county, cadreId)) return void (query.trial ?? (await putFile(ctx, node, cadreId, person)))
+    const details = { bornOn: `${form.bornIn}-01`, kinNames: form.kin.map(({ name }) => name) }
+    const concerns = await findApprovalReasons(ctx, node, { id: cadreId, ...person }, details)
     if (query.trial !== undefined)
-      return void read.notes.unshift(
-        ...found.doubts.map(({ zh, en }) => ({ zh: `须经负责人同意：${zh}。`, en: `A head must agree: ${en}.` })),
+      return void result.notes.unshift(
+        ...concerns.doubts.map(({ zh, en }) => ({ zh: `须经负责人同意：${zh}。`, en: `A head must agree: ${en}.` })),
       )
     // The approval is bound to the form's hash, so the second upload may use a different file id.
-    const asked = { params: { organisationId: node.id }, body: [hash('sha256', bytes), found] }
-    await agreeOnNewFile(ctx, services, node, who, { ...found, operation: contract.importLrmx, asked, fetched: true })
-    await putFile(ctx, node, cadreId, who)
+    const asked = { params: { organisationId: node.id }, body: [hash('sha256', bytes), concerns] }
+    await requireNewFileApproval(ctx, services, node, person, { ...concerns, operation: contract.importLrmx, asked, fetched: true })
+    await putFile(ctx, node, cadreId, person)
     await addFact(
       ctx,
       node,
-      read.facts.map((fact) => ({ ...fact, cadreId, decided: false })),
+      result.facts.map((fact) => ({ ...fact, cadreId, decided: false })),
     )
-    if (form.photo !== undefined) await keepPortrait(ctx, node, cadreId, form.photo)
+    if (form.photo !== undefined) await savePortrait(ctx, node, cadreId, form.photo)
   })
-  return read
+  return result
 }

@@ -17,13 +17,13 @@ import {
   sql,
   validationError,
 } from '#platform'
-import { needsHead } from './approvals.ts'
-import { mustHave } from './write.ts'
+import { requireApprovalUnlessHead } from './approvals.ts'
+import { assertOfficeHasRow } from './write.ts'
 
 type Establishment = ReturnsOf<typeof contract.listUnits>
 
 /** Lists the units by name, and the positions from the highest level down. */
-export async function unitsOf(ctx: Context, office: Node): Promise<Establishment> {
+export async function listUnitsAndPositions(ctx: Context, office: Node): Promise<Establishment> {
   const units = await ctx.query(sql<Establishment['units'][number]>`
     select id, name, kind, level, establishment, area_code, version from cadres.unit where node_id = ${office.id} order by name, id`)
   const positions = await ctx.query(sql<Establishment['positions'][number]>`
@@ -36,57 +36,63 @@ export async function unitsOf(ctx: Context, office: Node): Promise<Establishment
  * Creates or updates a unit or position.
  * @param beforeChange called before an update, and before creating a row with a duplicate name
  */
-async function putOwn(
+async function saveEstablishmentRow(
   ctx: Context,
   office: Node,
   { table, id, first = {}, hasTwin }: { table: string; id: string; first?: object; hasTwin: boolean },
-  { version, ...said }: { version?: number | undefined },
+  { version, ...input }: { version?: number | undefined },
   beforeChange: () => Promise<void>,
 ) {
   const before = await ctx.find(
     sql<Record<string, unknown>>`select * from ${sql.table(table)} where county = ${office.county} and id = ${id} for update`,
   )
-  if (checkIdempotency(before, { nodeId: office.id, ...first }, said, version) !== undefined) return
+  if (checkIdempotency(before, { nodeId: office.id, ...first }, input, version) !== undefined) return
   if (before !== undefined || hasTwin) await beforeChange()
-  await ctx.query(save(table, before, { county: office.county, id }, said, { nodeId: office.id, path: office.path, ...first }))
+  await ctx.query(save(table, before, { county: office.county, id }, input, { nodeId: office.id, path: office.path, ...first }))
   ctx.happened('cadres.establishment.saved', office, id)
 }
 
 type Unit = Omit<Establishment['units'][number], 'id' | 'version'>
 type Position = Omit<Establishment['positions'][number], 'id' | 'version' | 'unitId' | 'abolishedOn'>
 
-const changed = (before: LocalizedText, now: LocalizedText): LocalizedText => ({
-  zh: `修改编制和职数：${before.zh} → ${now.zh}`,
-  en: `Change the establishment: ${before.en} → ${now.en}`,
+const formatChange = (before: LocalizedText, after: LocalizedText): LocalizedText => ({
+  zh: `修改编制和职数：${before.zh} → ${after.zh}`,
+  en: `Change the establishment: ${before.en} → ${after.en}`,
 })
 
-const twin: LocalizedText = { zh: '（已有同名的，再设一个）', en: '(a second one of this name)' }
+const duplicateLabel: LocalizedText = { zh: '（已有同名的，再设一个）', en: '(a second one of this name)' }
 
-const unitInWords = ({ name, kind, level, establishment, areaCode }: Unit): LocalizedText => ({
+const formatUnit = ({ name, kind, level, establishment, areaCode }: Unit): LocalizedText => ({
   zh: `${name}，${unitKinds.words[kind].zh}，${levels.words[level].zh}，编制${establishment}名${areaCode === null ? '' : `，辖区${areaCode}`}`,
   en: `${name}, ${unitKinds.words[kind].en}, ${levels.words[level].en}, ${establishment} in all${areaCode === null ? '' : `, area ${areaCode}`}`,
 })
 
-function positionInWords({ units, positions }: Establishment, { name, level, places, reportsTo, leads, guarded }: Position): LocalizedText {
+function formatPosition({ units, positions }: Establishment, { name, level, places, reportsTo, leads, guarded }: Position): LocalizedText {
   const superior = positions.find(({ id }) => id === reportsTo)
   const above = superior && `${units.find(({ id }) => id === superior.unitId)?.name}${superior.name}`
-  const say = (...all: (string | false | undefined)[]) => [name, ...all].filter(Boolean)
+  const withName = (...all: (string | false | undefined)[]) => [name, ...all].filter(Boolean)
   return {
-    zh: say(levels.words[level].zh, `职数${places}名`, above && `上级是${above}`, leads && '领导成员', guarded && '回避岗位').join('，'),
-    en: say(levels.words[level].en, `${places} places`, above && `under ${above}`, leads && 'leads', guarded && 'no kin of leaders').join(
-      ', ',
+    zh: withName(levels.words[level].zh, `职数${places}名`, above && `上级是${above}`, leads && '领导成员', guarded && '回避岗位').join(
+      '，',
     ),
+    en: withName(
+      levels.words[level].en,
+      `${places} places`,
+      above && `under ${above}`,
+      leads && 'leads',
+      guarded && 'no kin of leaders',
+    ).join(', '),
   }
 }
 
 export async function putUnit(ctx: Context, services: Services, { node, params, body }: Call<typeof contract.putUnit>): Promise<void> {
   await advisoryLock(ctx, `positions ${node.id}`)
-  const { units } = await unitsOf(ctx, node)
+  const { units } = await listUnitsAndPositions(ctx, node)
   const hasTwin = units.some(({ name }) => name === body.name)
-  await putOwn(ctx, node, { table: 'cadres.unit', id: params.unitId, hasTwin }, body, () => {
+  await saveEstablishmentRow(ctx, node, { table: 'cadres.unit', id: params.unitId, hasTwin }, body, () => {
     const before = units.find(({ id }) => id === params.unitId)
-    const about = changed(before ? unitInWords(before) : twin, unitInWords(body))
-    return needsHead(ctx, services, node, [], { operation: contract.putUnit, about, asked: { params, body } })
+    const about = formatChange(before ? formatUnit(before) : duplicateLabel, formatUnit(body))
+    return requireApprovalUnlessHead(ctx, services, node, [], { operation: contract.putUnit, about, asked: { params, body } })
   })
 }
 
@@ -96,10 +102,10 @@ export async function putPosition(
   { node, params, body }: Call<typeof contract.putPosition>,
 ): Promise<void> {
   const { unitId, positionId } = params
-  await mustHave(ctx, node, 'cadres.unit', 'path.unitId', unitId)
-  await mustHave(ctx, node, 'cadres.position', 'body.reportsTo', body.reportsTo)
+  await assertOfficeHasRow(ctx, node, 'cadres.unit', 'path.unitId', unitId)
+  await assertOfficeHasRow(ctx, node, 'cadres.position', 'body.reportsTo', body.reportsTo)
   await advisoryLock(ctx, `positions ${node.id}`)
-  const all = await unitsOf(ctx, node)
+  const all = await listUnitsAndPositions(ctx, node)
   const byId = new Map(all.positions.map((position) => [position.id, position]))
   for (let next = body.reportsTo; next !== null; next = byId.get(next)?.reportsTo ?? null)
     if (next === positionId)
@@ -110,10 +116,10 @@ export async function putPosition(
         'It cannot report to itself or to one below it.',
       )
   const hasTwin = all.positions.some((one) => one.unitId === unitId && one.name === body.name && one.abolishedOn === null)
-  await putOwn(ctx, node, { table: 'cadres.position', id: positionId, first: { unitId }, hasTwin }, body, () => {
+  await saveEstablishmentRow(ctx, node, { table: 'cadres.position', id: positionId, first: { unitId }, hasTwin }, body, () => {
     const [unit, before] = [all.units.find(({ id }) => id === unitId)?.name ?? '', byId.get(positionId)]
-    const inWords = (one: Position) => positionInWords(all, { ...one, name: `${unit}${one.name}` })
-    const about = changed(before ? inWords(before) : twin, inWords(body))
-    return needsHead(ctx, services, node, [], { operation: contract.putPosition, about, asked: { params, body } })
+    const format = (one: Position) => formatPosition(all, { ...one, name: `${unit}${one.name}` })
+    const about = formatChange(before ? format(before) : duplicateLabel, format(body))
+    return requireApprovalUnlessHead(ctx, services, node, [], { operation: contract.putPosition, about, asked: { params, body } })
   })
 }

@@ -4,8 +4,8 @@
 import * as contract from '#contract/intranet/judging'
 import { streamsHook } from '#modules/core/exchange'
 import { done, handle, type Module } from '#platform'
-import { arriving } from './application.ts'
-import { decide, getJudged, listJudged, putReviewers } from './office.ts'
+import { incomingApplicationStream } from './application.ts'
+import { decideApplication, getApplication, listApplications, putReviewers } from './office.ts'
 import { declareTies, listMyReviews, putVerdict } from './reviewer.ts'
 import { seed } from './demo/seed.ts'
 import { tasks } from './tasks.ts'
@@ -25,15 +25,17 @@ export const judging: Module = {
     { table: 'judging.reviewer', ...byCounty, sealed: [{ column: 'declared_sealed' }] },
   ],
   handlers: (services) => [
-    handle(contract.listJudged, (ctx, { node, query }) => listJudged(ctx, services, node, query)),
-    handle(contract.getJudged, (ctx, { node, params }) => getJudged(ctx, services, node, params.applicationId)),
+    handle(contract.listJudged, (ctx, { node, query }) => listApplications(ctx, services, node, query)),
+    handle(contract.getJudged, (ctx, { node, params }) => getApplication(ctx, services, node, params.applicationId)),
     handle(contract.putReviewers, (ctx, { node, params, body }) => done(putReviewers(ctx, services, node, params.applicationId, body))),
-    handle(contract.decideJudged, (ctx, { node, params, body }) => done(decide(ctx, services, node, params.applicationId, body.chosen))),
+    handle(contract.decideJudged, (ctx, { node, params, body }) =>
+      done(decideApplication(ctx, services, node, params.applicationId, body.chosen)),
+    ),
     handle(contract.listMyReviews, (ctx, { node }) => listMyReviews(ctx, services, node)),
     handle(contract.declareTies, (ctx, { node, body }) => done(declareTies(ctx, services, node, body))),
     handle(contract.putVerdict, (ctx, { node, params, body }) => done(putVerdict(ctx, services, node, params.seatId, body))),
   ],
-  hooks: [streamsHook.implement(arriving.name, arriving)],
+  hooks: [streamsHook.implement(incomingApplicationStream.name, incomingApplicationStream)],
   tasks,
   seed,
 }

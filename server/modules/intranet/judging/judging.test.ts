@@ -6,12 +6,12 @@ import * as contract from '#contract/intranet/judging'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
-import { carry, pair } from '../../../test/exchange.ts'
-import { deskAt, fillOffices } from '../../../test/offices.ts'
-import { applyAsTalent, checkTalent, reviewAll, reviewerAt, type TalentDesks, talentDesks } from '../../../test/talent.ts'
+import { transferPackages, pairZones } from '../../../test/exchange.ts'
+import { deskAt, seedOffices } from '../../../test/offices.ts'
+import { applyAsTalent, checkTalent, reviewAll, signInReviewer, type TalentDesks, talentDesks } from '../../../test/talent.ts'
 
-let outer: TestApp
-let inner: TestApp
+let extranet: TestApp
+let intranet: TestApp
 let desks: TalentDesks
 let organisationId: string
 let officer: Person
@@ -19,38 +19,38 @@ let head: Person
 let reviewers: [Person, Person, Person, Person]
 
 beforeAll(async () => {
-  outer = await createTestApp()
-  inner = await createTestApp([], { zone: 'intranet' })
-  await fillOffices(outer)
-  await pair(outer, inner)
-  desks = await talentDesks(outer)
-  const office = outer.node('省委')
+  extranet = await createTestApp()
+  intranet = await createTestApp([], { zone: 'intranet' })
+  await seedOffices(extranet)
+  await pairZones(extranet, intranet)
+  desks = await talentDesks(extranet)
+  const office = extranet.node('省委')
   organisationId = office.id
-  officer = await inner.signIn('PERSONNEL_OFFICER', office, { name: '杨干事' })
-  head = await inner.signIn('PERSONNEL_HEAD', office, { name: '何处长' })
+  officer = await intranet.signIn('PERSONNEL_OFFICER', office, { name: '杨干事' })
+  head = await intranet.signIn('PERSONNEL_HEAD', office, { name: '何处长' })
   reviewers = [
-    await reviewerAt(inner, office, '陈一', '昆明医科大学'),
-    await reviewerAt(inner, office, '陈二', '大理大学'),
-    await reviewerAt(inner, office, '陈三', '云南省第一人民医院'),
-    await reviewerAt(inner, office, '陈四', '云南中医药大学'),
+    await signInReviewer(intranet, office, '陈一', '昆明医科大学'),
+    await signInReviewer(intranet, office, '陈二', '大理大学'),
+    await signInReviewer(intranet, office, '陈三', '云南省第一人民医院'),
+    await signInReviewer(intranet, office, '陈四', '云南中医药大学'),
   ]
 })
-afterAll(() => Promise.all([outer.close(), inner.close()]))
+afterAll(() => Promise.all([extranet.close(), intranet.close()]))
 
-const waiting = async (who: Person) =>
+const taskTitles = async (who: Person) =>
   (await who.call(listMyTasks)).items.flatMap(({ kind, title }) => (kind.startsWith('judging.') ? [title.zh] : []))
-const mine = async (who: Person) => (await who.call(contract.listMyReviews, { params: { organisationId } })).items
+const reviewsOf = async (who: Person) => (await who.call(contract.listMyReviews, { params: { organisationId } })).items
 
-async function arrived(name: string, n: number) {
-  const applicant = await outer.signIn('MEMBER', '丙村党支部', { name })
-  const caseId = await applyAsTalent(outer, desks, applicant, name, n)
+async function submitApplication(name: string, n: number) {
+  const applicant = await extranet.signIn('MEMBER', '丙村党支部', { name })
+  const caseId = await applyAsTalent(extranet, desks, applicant, name, n)
   await checkTalent(desks, caseId)
-  await carry(outer, inner)
+  await transferPackages(extranet, intranet)
   const params = { organisationId, applicationId: caseId }
   const { text } = await officer.call(contract.getJudged, { params })
-  const giving = (some: readonly Person[], said = text) => ({
+  const giving = (some: readonly Person[], reviewText = text) => ({
     params,
-    body: { text: said, reviewers: some.map(({ accountId }) => accountId) },
+    body: { text: reviewText, reviewers: some.map(({ accountId }) => accountId) },
   })
   const own = () => applicant.call(getMyCase, { params: { caseId } })
   return { applicant, caseId, params, text, giving, own }
@@ -58,81 +58,81 @@ async function arrived(name: string, n: number) {
 
 test('an application is checked on the extranet and reviewed blind on the intranet, and only its result returns', async () => {
   const [one, two, three, four] = reviewers
-  const { caseId, params, text, giving, own } = await arrived('李春华', 1)
-  const province = await deskAt(outer, '李省人社', '530000000000', 'LABOUR')
+  const { caseId, params, text, giving, own } = await submitApplication('李春华', 1)
+  const province = await deskAt(extranet, '李省人社', '530000000000', 'LABOUR')
   expect(await province.waiting(), 'nobody outside types the result').toEqual([])
-  expect([text, await waiting(officer)]).toEqual(['某某在某某十二年，看了六万名儿童', ['1份人才申报待请专家']])
+  expect([text, await taskTitles(officer)]).toEqual(['某某在某某十二年，看了六万名儿童', ['1份人才申报待请专家']])
 
-  const colleague = await reviewerAt(inner, outer.node('省委'), '周同事', '金平县人民医院')
+  const colleague = await signInReviewer(intranet, extranet.node('省委'), '周同事', '金平县人民医院')
   const refused = async (input: ReturnType<typeof giving>) => (await officer.refusal(contract.putReviewers, input)).fields[0]?.message
   expect(await refused(giving([one, two, colleague]))).toBe('周同事与申报人同一单位，请换一位。')
   expect(await refused(giving([one, two, two]))).toBe('至少要3位专家，现在2位，请再选。')
   expect(await refused(giving([one, two, three], '李 春华看了六万名儿童'))).toBe('里面还有“李春华”，请改成“某某”，或换个说法。')
   await officer.call(contract.putReviewers, giving([one, two, three]))
-  expect(await waiting(one)).toEqual(['1份人才申报请您评审'])
+  expect(await taskTitles(one)).toEqual(['1份人才申报请您评审'])
 
   await reviewAll(one, organisationId, 'FOR', '基层儿科难得')
-  const [seat] = await mine(two)
+  const [seat] = await reviewsOf(two)
   expect(JSON.stringify(seat)).not.toMatch(new RegExp(`李春华|人民医院|陈一|难得|${caseId}`))
   const others = { params: { organisationId, seatId: seat?.id ?? '' }, body: { verdict: 'FOR', opinion: '好' } } as const
   expect((await one.refusal(contract.putVerdict, others)).code).toBe('NOT_FOUND')
   expect((await one.refusal(contract.getJudged, { params })).code).toBe('NOT_ALLOWED')
   await reviewAll(two, organisationId, 'AGAINST', '没有论文')
   await three.call(contract.declareTies, { params: { organisationId }, body: { unit: '云南省第一人民医院', ties: '李春华' } })
-  expect([await mine(three), await waiting(officer)], 'who declares a tie stands aside').toEqual([[], ['1份人才申报待请专家']])
+  expect([await reviewsOf(three), await taskTitles(officer)], 'who declares a tie stands aside').toEqual([[], ['1份人才申报待请专家']])
   expect((await head.refusal(contract.decideJudged, { params, body: { chosen: true } })).detail).toContain('现在有2份')
   expect(await refused(giving([four], '另一份材料'))).toContain('不能再改')
   await officer.call(contract.putReviewers, giving([four]))
   await reviewAll(four, organisationId, 'FOR', '同意')
 
-  expect(await waiting(head)).toEqual(['1份人才申报待审定'])
+  expect(await taskTitles(head)).toEqual(['1份人才申报待审定'])
   expect(JSON.stringify(await officer.call(contract.getJudged, { params }))).not.toContain('没有论文')
   expect(JSON.stringify(await head.call(contract.getJudged, { params }))).toContain('没有论文')
   await head.call(contract.decideJudged, { params, body: { chosen: true } })
   await head.call(contract.decideJudged, { params, body: { chosen: true } })
   expect((await head.refusal(contract.decideJudged, { params, body: { chosen: false } })).code).toBe('WRONG_STATE')
-  await carry(inner, outer)
-  await outer.catchUp()
-  const told = await own()
-  expect(told.stateWords.zh).toBe('评审通过，待审核')
-  expect(JSON.stringify(told)).not.toMatch(/陈一|难得|没有论文|何处长/)
-  const notices = await outer.inside((ctx) => ctx.query(sql`select * from platform.notification where href = ${`/cases/${caseId}`}`))
+  await transferPackages(intranet, extranet)
+  await extranet.catchUp()
+  const result = await own()
+  expect(result.stateWords.zh).toBe('评审通过，待审核')
+  expect(JSON.stringify(result)).not.toMatch(/陈一|难得|没有论文|何处长/)
+  const notices = await extranet.inside((ctx) => ctx.query(sql`select * from platform.notification where href = ${`/cases/${caseId}`}`))
   expect(JSON.stringify(notices)).toContain('评审通过，待审核')
   await province.take(caseId, 'publish')
 })
 
 test('a withdrawn application is erased on the intranet, and a result already in transit is ignored', async () => {
   const [one, two, three] = reviewers
-  const { applicant, caseId, params, giving, own } = await arrived('王秋实', 2)
+  const { applicant, caseId, params, giving, own } = await submitApplication('王秋实', 2)
   await officer.call(contract.putReviewers, giving([one, two, three]))
   for (const reviewer of [one, two, three]) await reviewAll(reviewer, organisationId, 'FOR', '同意')
   await applicant.call(moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step: 'giveUp', seen: 9 } })
   await head.call(contract.decideJudged, { params, body: { chosen: true } })
-  await carry(inner, outer)
+  await transferPackages(intranet, extranet)
   expect((await own()).stateWords.zh).toBe('已放弃，今年不能再报')
-  await carry(outer, inner)
+  await transferPackages(extranet, intranet)
   expect(await head.call(contract.getJudged, { params })).toMatchObject({ state: 'WITHDRAWN', name: '', text: '' })
 })
 
 test('erasing a decided case on the extranet also erases the application and verdicts on the intranet', async () => {
-  const { caseId, params, giving } = await arrived('张冬梅', 4)
+  const { caseId, params, giving } = await submitApplication('张冬梅', 4)
   await officer.call(contract.putReviewers, giving(reviewers.slice(0, 3)))
   for (const reviewer of reviewers.slice(0, 3)) await reviewAll(reviewer, organisationId, 'AGAINST', '成果不足')
   await head.call(contract.decideJudged, { params, body: { chosen: false } })
-  await carry(inner, outer)
-  const keeper = await deskAt(outer, '吴厅长', '530000000000', 'LABOUR', 'AGENCY_HEAD')
+  await transferPackages(intranet, extranet)
+  const keeper = await deskAt(extranet, '吴厅长', '530000000000', 'LABOUR', 'AGENCY_HEAD')
   await keeper.person.call(eraseCase, { params: { organisationId: keeper.organisationId, caseId }, purpose: '本人要求删除' })
-  await carry(outer, inner)
+  await transferPackages(extranet, intranet)
   expect(JSON.stringify(await head.call(contract.getJudged, { params }))).not.toMatch(/张冬梅|六万名|成果不足/)
 })
 
 test('an applicant cannot read their own application on the intranet, and the extranet head can recall it', async () => {
-  const { caseId, params, own } = await arrived('何处长', 3)
+  const { caseId, params, own } = await submitApplication('何处长', 3)
   expect((await head.refusal(contract.getJudged, { params })).code).toBe('NOT_FOUND')
   expect((await head.call(contract.listJudged, { params: { organisationId }, query: {} })).items).toEqual([])
-  const outside = await deskAt(outer, '周厅长', '530000000000', 'LABOUR', 'AGENCY_HEAD')
+  const outside = await deskAt(extranet, '周厅长', '530000000000', 'LABOUR', 'AGENCY_HEAD')
   await outside.take(caseId, 'callBack', { reason: '内网停机' })
   await outside.take(caseId, 'turnDown')
-  await carry(outer, inner)
-  expect([(await own()).stateWords.zh, await waiting(officer)]).toEqual(['未入选', []])
+  await transferPackages(extranet, intranet)
+  expect([(await own()).stateWords.zh, await taskTitles(officer)]).toEqual(['未入选', []])
 })

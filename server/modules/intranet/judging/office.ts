@@ -2,101 +2,101 @@
 import type * as contract from '#contract/intranet/judging'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import { holds, innerRoles } from '#contract/roles'
-import { send } from '#modules/core/exchange'
+import { sendToOtherZone } from '#modules/core/exchange'
 import {
   domainError,
   afterCursor,
   type Context,
   DomainError,
-  holdersOf,
+  listPostHolders,
   insert,
-  isOneOf,
-  keyOfMoment,
+  isContributorSql,
+  timestampKey,
   type Node,
   pageOf,
   type Services,
   sql,
   validationError,
 } from '#platform'
-import { blinded, conflictOf, nameLeftIn, type LocalizedText } from '#rules'
+import { redactApplicant, findReviewerConflict, findUnredactedName, type LocalizedText } from '#rules'
 import { results } from '#modules/public-services/talents'
 import {
-  isAt,
-  isVerdict,
-  type Judged,
+  belongsToOffice,
+  hasVerdict,
+  type ApplicationDetail,
   type Keys,
-  leastVerdicts,
-  mustBeUndecided,
-  readJudged,
-  saidIn,
-  settle,
+  minVerdicts,
+  assertUndecided,
+  lockApplication,
+  decryptApplication,
+  updateReviewState,
   type State,
-  trackOf,
-  undecided,
+  trackLabel,
+  undecidedStates,
 } from './application.ts'
-import { declaredIn } from './reviewer.ts'
+import { decryptDeclaration } from './reviewer.ts'
 
 /** Lists applications by arrival: open ones oldest first, others newest first. Omits those whose applicant has the caller's name. */
-export async function listJudged(ctx: Context, keys: Keys, office: Node, query: QueryOf<typeof contract.listJudged>) {
+export async function listApplications(ctx: Context, keys: Keys, office: Node, query: QueryOf<typeof contract.listJudged>) {
   const isOpen = query.which === 'open'
   const rows = await ctx.query(sql<{ id: string; state: State; sealed: Buffer; key: string }>`
-    select id, state, said_sealed as sealed, ${keyOfMoment(sql`arrived_at`)} as key from judging.application a
-    where ${isAt('a', office)} and (state = any(${undecided}::text[])) = ${isOpen}
+    select id, state, said_sealed as sealed, ${timestampKey(sql`arrived_at`)} as key from judging.application a
+    where ${belongsToOffice('a', office)} and (state = any(${undecidedStates}::text[])) = ${isOpen}
       and ${afterCursor(query.cursor, { at: sql`arrived_at`, id: sql`id`, rising: isOpen })}
     order by ${isOpen ? sql`arrived_at, id` : sql`arrived_at desc, id desc`} limit ${query.limit + 1}`)
   const { items, next } = pageOf(rows, query.limit)
-  const shown = items.map(({ sealed, ...row }) => rowOf({ ...row, said: saidIn(keys, sealed) }))
-  ctx.audit({ operation: 'judging.listJudged', county: office.county, subjectId: null, rows: shown.length })
-  return { items: shown.filter(({ name }) => name !== ctx.account.name), next }
+  const listRows = items.map(({ sealed, ...row }) => toListRow({ ...row, said: decryptApplication(keys, sealed) }))
+  ctx.audit({ operation: 'judging.listJudged', county: office.county, subjectId: null, rows: listRows.length })
+  return { items: listRows.filter(({ name }) => name !== ctx.account.name), next }
 }
 
-const rowOf = ({ id, state, said }: Pick<Judged, 'id' | 'state' | 'said'>) => ({
+const toListRow = ({ id, state, said }: Pick<ApplicationDetail, 'id' | 'state' | 'said'>) => ({
   id,
   state,
   number: said.number,
   name: said.name,
-  track: trackOf(said),
+  track: trackLabel(said),
   dueOn: said.dueOn,
 })
 
-async function readOthers(ctx: Context, keys: Keys, office: Node, id: string): Promise<Judged> {
-  const judged = await readJudged(ctx, keys, office, id)
-  if (judged.said.name === ctx.account.name) throw new DomainError('NOT_FOUND')
-  return judged
+async function lockUnlessOwn(ctx: Context, keys: Keys, office: Node, id: string): Promise<ApplicationDetail> {
+  const application = await lockApplication(ctx, keys, office, id)
+  if (application.said.name === ctx.account.name) throw new DomainError('NOT_FOUND')
+  return application
 }
 
-const undeclared: LocalizedText = { zh: '还没有申明单位', en: 'has not declared a unit yet' }
-const ofOffice: LocalizedText = { zh: '做人事工作，看得到姓名', en: 'works for the office, and reads names' }
-const gone: LocalizedText = { zh: '已不是评审专家', en: 'is a reviewer no more' }
+const undeclaredConflict: LocalizedText = { zh: '还没有申明单位', en: 'has not declared a unit yet' }
+const staffConflict: LocalizedText = { zh: '做人事工作，看得到姓名', en: 'works for the office, and reads names' }
+const formerReviewerConflict: LocalizedText = { zh: '已不是评审专家', en: 'is a reviewer no more' }
 
 /** Lists the office's experts and the assigned reviewers, each with any conflict of interest. */
-async function reviewersFor(ctx: Context, keys: Keys, office: Node, { said, seats }: Judged) {
-  const [experts, staff] = [await holdersOf(ctx, office.id, ['EXPERT']), await holdersOf(ctx, office.id, innerRoles)]
+async function listReviewerCandidates(ctx: Context, keys: Keys, office: Node, { said, seats }: ApplicationDetail) {
+  const [experts, staff] = [await listPostHolders(ctx, office.id, ['EXPERT']), await listPostHolders(ctx, office.id, innerRoles)]
   const rows = await ctx.query(sql<{ accountId: string; name: string; sealed: Buffer | null; isStaff: boolean }>`
-    select a.id as account_id, a.name, r.declared_sealed as sealed, ${isOneOf({ accounts: staff })} as is_staff
-    from platform.account a left join judging.reviewer r on r.account_id = a.id and ${isAt('r', office)}
+    select a.id as account_id, a.name, r.declared_sealed as sealed, ${isContributorSql({ accounts: staff })} as is_staff
+    from platform.account a left join judging.reviewer r on r.account_id = a.id and ${belongsToOffice('r', office)}
     where a.id = any(${[...experts, ...seats.map(({ accountId }) => accountId)]}::uuid[]) order by a.name, a.id`)
   return rows.map(({ accountId, name, sealed, isStaff }) => {
-    const declared = sealed && declaredIn(keys, sealed)
-    const ofTies = declared === null ? undeclared : conflictOf({ name, ...declared }, said)
-    const conflict = !experts.includes(accountId) ? gone : isStaff ? ofOffice : (ofTies ?? null)
+    const declared = sealed && decryptDeclaration(keys, sealed)
+    const ofTies = declared === null ? undeclaredConflict : findReviewerConflict({ name, ...declared }, said)
+    const conflict = !experts.includes(accountId) ? formerReviewerConflict : isStaff ? staffConflict : (ofTies ?? null)
     return { accountId, name, unit: declared?.unit ?? '', conflict }
   })
 }
 
-export async function getJudged(ctx: Context, keys: Keys, office: Node, id: string): Promise<ReturnsOf<typeof contract.getJudged>> {
-  const judged = await readOthers(ctx, keys, office, id)
-  const { said, text, seats } = judged
+export async function getApplication(ctx: Context, keys: Keys, office: Node, id: string): Promise<ReturnsOf<typeof contract.getJudged>> {
+  const application = await lockUnlessOwn(ctx, keys, office, id)
+  const { said, text, seats } = application
   const isHead = holds(ctx.post.role, 'decide:personnel', true)
-  const reviewers = (await reviewersFor(ctx, keys, office, judged)).map((reviewer) => {
+  const reviewers = (await listReviewerCandidates(ctx, keys, office, application)).map((reviewer) => {
     const seat = seats.find(({ accountId }) => accountId === reviewer.accountId)
     const { verdict = null, opinion = '' } = isHead || seat?.verdict === 'ASIDE' ? (seat ?? {}) : {}
     return { ...reviewer, seated: seat !== undefined, answered: (seat?.verdict ?? null) !== null, verdict, opinion }
   })
   ctx.audit({ operation: 'judging.getJudged', county: office.county, subjectId: id, rows: 1 })
   const { unit, line, signers, recommendation } = said
-  const review = { text: text ?? blinded(said.work, said), isFixed: seats.some(isVerdict), least: leastVerdicts(), reviewers }
-  return { ...rowOf(judged), unit, line, signers, recommendation, ...review }
+  const review = { text: text ?? redactApplicant(said.work, said), isFixed: seats.some(hasVerdict), least: minVerdicts(), reviewers }
+  return { ...toListRow(application), unit, line, signers, recommendation, ...review }
 }
 
 /**
@@ -110,31 +110,32 @@ export async function putReviewers(
   id: string,
   { text, reviewers }: BodyOf<typeof contract.putReviewers>,
 ): Promise<void> {
-  const judged = await readOthers(ctx, keys, office, id)
-  const { county, said, seats } = judged
+  const application = await lockUnlessOwn(ctx, keys, office, id)
+  const { county, said, seats } = application
   const answered = seats.filter(({ verdict }) => verdict !== null)
-  const asked = [...new Set(reviewers)].filter((one) => !answered.some(({ accountId }) => accountId === one))
-  const isSame = asked.length === seats.length - answered.length && asked.every((one) => seats.some(({ accountId }) => accountId === one))
-  if (isSame && text === judged.text) return
-  mustBeUndecided(judged)
-  const left = nameLeftIn(text, said)
-  if (left !== undefined)
+  const pending = [...new Set(reviewers)].filter((one) => !answered.some(({ accountId }) => accountId === one))
+  const isSame =
+    pending.length === seats.length - answered.length && pending.every((one) => seats.some(({ accountId }) => accountId === one))
+  if (isSame && text === application.text) return
+  assertUndecided(application)
+  const remainingName = findUnredactedName(text, said)
+  if (remainingName !== undefined)
     throw validationError(
       'INVALID',
       'body.text',
-      `里面还有“${left}”，请改成“某某”，或换个说法。`,
-      `“${left}” still stands in it; take it out.`,
+      `里面还有“${remainingName}”，请改成“某某”，或换个说法。`,
+      `“${remainingName}” still stands in it; take it out.`,
     )
-  if (seats.some(isVerdict) && text !== judged.text)
+  if (seats.some(hasVerdict) && text !== application.text)
     throw validationError(
       'INVALID',
       'body.text',
       '已经有专家按这份材料写了意见，材料不能再改。',
       'Somebody has judged this text, so it stays.',
     )
-  const known = await reviewersFor(ctx, keys, office, judged)
-  for (const one of asked) {
-    const { name = '', conflict = gone } = known.find(({ accountId }) => accountId === one) ?? {}
+  const candidates = await listReviewerCandidates(ctx, keys, office, application)
+  for (const one of pending) {
+    const { name = '', conflict = formerReviewerConflict } = candidates.find(({ accountId }) => accountId === one) ?? {}
     if (conflict !== null)
       throw validationError(
         'INVALID',
@@ -143,7 +144,7 @@ export async function putReviewers(
         `${name} ${conflict.en}; choose another.`.trim(),
       )
   }
-  const [have, least] = [asked.length + seats.filter(isVerdict).length, leastVerdicts()]
+  const [have, least] = [pending.length + seats.filter(hasVerdict).length, minVerdicts()]
   if (have < least)
     throw validationError(
       'INVALID',
@@ -152,9 +153,9 @@ export async function putReviewers(
       `${least} reviewers at least; there are ${have}.`,
     )
   await ctx.query(
-    sql`delete from judging.seat where county = ${county} and application_id = ${id} and verdict is null and account_id <> all(${asked}::uuid[])`,
+    sql`delete from judging.seat where county = ${county} and application_id = ${id} and verdict is null and account_id <> all(${pending}::uuid[])`,
   )
-  const added = asked.filter((one) => !seats.some(({ accountId }) => accountId === one))
+  const added = pending.filter((one) => !seats.some(({ accountId }) => accountId === one))
   await ctx.query(
     insert(
       'judging.seat',
@@ -162,7 +163,7 @@ export async function putReviewers(
     ),
   )
   await ctx.query(sql`update judging.application set text_sealed = ${keys.secrets.seal(text)} where county = ${county} and id = ${id}`)
-  await settle(ctx, judged)
+  await updateReviewState(ctx, application)
   ctx.happened('judging.application.given', office, id)
 }
 
@@ -170,20 +171,20 @@ export async function putReviewers(
  * Records the head's decision and queues the result for the next package.
  * @throws DomainError WRONG_STATE, SAME_PERSON
  */
-export async function decide(ctx: Context, services: Services, office: Node, id: string, chosen: boolean): Promise<void> {
-  const judged = await readOthers(ctx, services, office, id)
+export async function decideApplication(ctx: Context, services: Services, office: Node, id: string, chosen: boolean): Promise<void> {
+  const application = await lockUnlessOwn(ctx, services, office, id)
   const state = chosen ? 'CHOSEN' : 'NOT_CHOSEN'
-  if (judged.state === state) return
-  mustBeUndecided(judged)
-  const given = judged.seats.filter(isVerdict)
-  if (judged.state !== 'TO_DECIDE') {
-    const zh = `请到的专家都写了意见、至少${leastVerdicts()}份，才能审定；现在有${given.length}份。`
-    throw domainError('WRONG_STATE', zh, `All who were asked answer first, ${leastVerdicts()} at least; ${given.length} have.`)
+  if (application.state === state) return
+  assertUndecided(application)
+  const verdicts = application.seats.filter(hasVerdict)
+  if (application.state !== 'TO_DECIDE') {
+    const zh = `请到的专家都写了意见、至少${minVerdicts()}份，才能审定；现在有${verdicts.length}份。`
+    throw domainError('WRONG_STATE', zh, `All who were asked answer first, ${minVerdicts()} at least; ${verdicts.length} have.`)
   }
-  const reviewed = isOneOf({ accounts: given.map(({ accountId }) => accountId) })
+  const reviewed = isContributorSql({ accounts: verdicts.map(({ accountId }) => accountId) })
   if (await ctx.find(sql`select from platform.account a where a.id = ${ctx.account.id} and ${reviewed}`))
     throw domainError('SAME_PERSON', '您评审过这份申报，须由另一位负责人审定。', 'You have reviewed it; another head decides.')
   await ctx.query(sql`update judging.application set state = ${state} where county = ${office.county} and id = ${id}`)
-  await send(ctx, services, results, id, { number: judged.said.number, chosen })
+  await sendToOtherZone(ctx, services, results, id, { number: application.said.number, chosen })
   ctx.happened('judging.application.decided', office, id)
 }

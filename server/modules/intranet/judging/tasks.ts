@@ -1,12 +1,12 @@
 /** Review tasks on 今天: one per kind of work, without names. The button opens the first pending application. */
 import { holds } from '#contract/roles'
-import { type Context, type LocalizedText, sql, type Task, type TasksOf } from '#platform'
-import { isAt, type Keys, saidIn, type State } from './application.ts'
-import { findDeclared, ownSeats } from './reviewer.ts'
+import { type Context, type LocalizedText, sql, type Task, type TaskSource } from '#platform'
+import { belongsToOffice, type Keys, decryptApplication, type State } from './application.ts'
+import { findDeclaration, listOwnSeats } from './reviewer.ts'
 
-const say = (zh: string, en: string): LocalizedText => ({ zh, en })
+const localized = (zh: string, en: string): LocalizedText => ({ zh, en })
 
-function taskOf(
+function buildTask(
   { post }: Context,
   kind: string,
   page: string,
@@ -16,53 +16,53 @@ function taskOf(
   return { key: `${kind} ${post.node.id}`, kind, title, note, act, href: `/console/${page}`, postId: post.id, since: null, due }
 }
 
-async function ofReviewer(ctx: Context): Promise<Task[]> {
-  if ((await findDeclared(ctx, ctx.post.node)) === undefined)
+async function reviewerTasks(ctx: Context): Promise<Task[]> {
+  if ((await findDeclaration(ctx, ctx.post.node)) === undefined)
     return [
-      taskOf(ctx, 'judging.declare', 'reviewing?ties=mine', null, [
-        say('申明您的单位和要回避的人', 'Declare your unit and your ties'),
-        say('只填一次。之后不会请您评审他们的申报。', 'Once. You are then not asked to review them.'),
-        say('去申明', 'Declare'),
+      buildTask(ctx, 'judging.declare', 'reviewing?ties=mine', null, [
+        localized('申明您的单位和要回避的人', 'Declare your unit and your ties'),
+        localized('只填一次。之后不会请您评审他们的申报。', 'Once. You are then not asked to review them.'),
+        localized('去申明', 'Declare'),
       ]),
     ]
-  const waiting = (await ownSeats(ctx, ctx.post.node)).filter(({ verdict }) => verdict === null)
+  const waiting = (await listOwnSeats(ctx, ctx.post.node)).filter(({ verdict }) => verdict === null)
   return waiting
     .slice(0, 1)
     .map(({ id, dueOn }) =>
-      taskOf(ctx, 'judging.review', `reviewing?review=${id}`, dueOn, [
-        say(`${waiting.length}份人才申报请您评审`, `Applications for you to review: ${waiting.length}`),
-        say('材料已隐去姓名和单位。', 'Names and units were taken out.'),
-        say('去评审', 'Review'),
+      buildTask(ctx, 'judging.review', `reviewing?review=${id}`, dueOn, [
+        localized(`${waiting.length}份人才申报请您评审`, `Applications for you to review: ${waiting.length}`),
+        localized('材料已隐去姓名和单位。', 'Names and units were taken out.'),
+        localized('去评审', 'Review'),
       ]),
     )
 }
 
-async function ofOffice(
+async function officeTasks(
   ctx: Context,
   keys: Keys,
   state: State,
-  words: (n: number) => [LocalizedText, LocalizedText, LocalizedText],
+  labels: (n: number) => [LocalizedText, LocalizedText, LocalizedText],
 ): Promise<Task[]> {
   const rows = await ctx.query(sql<{ id: string; dueOn: string | null; sealed: Buffer }>`
-    select id, due_on, said_sealed as sealed from judging.application a where ${isAt('a', ctx.post.node)} and state = ${state} order by due_on, id`)
-  const waiting = rows.filter(({ sealed }) => saidIn(keys, sealed).name !== ctx.account.name)
+    select id, due_on, said_sealed as sealed from judging.application a where ${belongsToOffice('a', ctx.post.node)} and state = ${state} order by due_on, id`)
+  const waiting = rows.filter(({ sealed }) => decryptApplication(keys, sealed).name !== ctx.account.name)
   const kind = state === 'ARRIVED' ? 'judging.give' : 'judging.decide'
-  return waiting.slice(0, 1).map(({ id, dueOn }) => taskOf(ctx, kind, `judging?application=${id}`, dueOn, words(waiting.length)))
+  return waiting.slice(0, 1).map(({ id, dueOn }) => buildTask(ctx, kind, `judging?application=${id}`, dueOn, labels(waiting.length)))
 }
 
-export const tasks: TasksOf = async (ctx, keys) => {
+export const tasks: TaskSource = async (ctx, keys) => {
   const role = ctx.caller.post?.role
-  if (role === 'EXPERT') return ctx.post.node.parentId === null ? ofReviewer(ctx) : []
+  if (role === 'EXPERT') return ctx.post.node.parentId === null ? reviewerTasks(ctx) : []
   if (role === undefined || !holds(role, 'keep:personnel', true)) return []
   if (holds(role, 'decide:personnel', true))
-    return ofOffice(ctx, keys, 'TO_DECIDE', (n) => [
-      say(`${n}份人才申报待审定`, `Applications to be decided: ${n}`),
-      say('专家意见已经齐了。', 'All reviewers have answered.'),
-      say('去审定', 'Decide'),
+    return officeTasks(ctx, keys, 'TO_DECIDE', (n) => [
+      localized(`${n}份人才申报待审定`, `Applications to be decided: ${n}`),
+      localized('专家意见已经齐了。', 'All reviewers have answered.'),
+      localized('去审定', 'Decide'),
     ])
-  return ofOffice(ctx, keys, 'ARRIVED', (n) => [
-    say(`${n}份人才申报待请专家`, `Applications that need reviewers: ${n}`),
-    say('新到的，或者有专家回避了。', 'They are new, or somebody stands aside.'),
-    say('去请专家', 'Choose reviewers'),
+  return officeTasks(ctx, keys, 'ARRIVED', (n) => [
+    localized(`${n}份人才申报待请专家`, `Applications that need reviewers: ${n}`),
+    localized('新到的，或者有专家回避了。', 'They are new, or somebody stands aside.'),
+    localized('去请专家', 'Choose reviewers'),
   ])
 }

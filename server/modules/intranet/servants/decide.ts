@@ -2,16 +2,37 @@
  * Decisions about one civil servant. The same function evaluates a case when it is opened and again, under the office's lock, when it is
  * approved.
  */
-import { accountsNear, addFact, endFact, exported, type Fact, getFile, isNearAny, look, type NewFact } from '#modules/intranet/cadres'
+import {
+  listConflictedAccounts,
+  addFact,
+  endFact,
+  logCadreListAccess,
+  type Fact,
+  getFile,
+  includesOwnOrKinFile,
+  readCadreFileAudited,
+  type NewFact,
+} from '#modules/intranet/cadres'
 import type { StepHooks } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
 import { type Context, DomainError, advisoryLock, type Node, type LocalizedText, type Services, validationError } from '#platform'
-import { type Answers, type Chosen, dueAfter, stateOf, timeOf } from '#procedures'
-import { addDays, cite, dated, dayOf } from '#rules'
-import { type Grade, grades, roomFor } from '#rules/grades'
-import { kinAt, leading, type Person, prospectFor, quotaAt, retirementFor, type Staff, staffOn, trialOf, unfitOf } from './people.ts'
+import { type Answers, type Chosen, calculateDueDate, getCaseState, resolveTimeLimit } from '#procedures'
+import { addDays, cite, formatDayWithYear, dayOf } from '#rules'
+import { type Grade, grades, checkGradeVacancy } from '#rules/grades'
+import {
+  listKinInUnit,
+  leadingOffices,
+  type Person,
+  promotionProspect,
+  unitQuota,
+  retirementFor,
+  type Staff,
+  loadStaffAsOf,
+  probationEndDate,
+  pendingUnfitAction,
+} from './people.ts'
 
-export interface Judged {
+export interface Evaluation {
   /** The ids of the files concerned. */
   about: string[]
   brought: Answers
@@ -24,93 +45,98 @@ export interface Judged {
  * Validates a case and computes its effects.
  * @throws DomainError naming the field that fails a check
  */
-export type Judge = (ctx: Context, office: Node, answers: Answers) => Promise<Judged>
+export type Evaluator = (ctx: Context, office: Node, answers: Answers) => Promise<Evaluation>
 
-export const refusal = (field: string, { zh, en }: LocalizedText) => validationError('WRONG_STATE', `body.answers.${field}`, zh, en)
-export const idIn = (answers: Answers, field: string): string => (answers[field] as Chosen).entryId
-export const together = (lines: readonly LocalizedText[]): LocalizedText => ({
+export const answerError = (field: string, { zh, en }: LocalizedText) => validationError('WRONG_STATE', `body.answers.${field}`, zh, en)
+export const selectedId = (answers: Answers, field: string): string => (answers[field] as Chosen).entryId
+export const joinMessages = (lines: readonly LocalizedText[]): LocalizedText => ({
   zh: lines.map(({ zh }) => zh).join('。'),
   en: lines.map(({ en }) => en).join('. '),
 })
 
 /** Returns the file id of the case's subject, or the ids on its assessment sheet. */
-const filesIn = (answers: Answers): string[] =>
-  answers['person'] === undefined ? Object.keys(answers['outcomes'] ?? {}) : [idIn(answers, 'person')]
+const concernedFileIds = (answers: Answers): string[] =>
+  answers['person'] === undefined ? Object.keys(answers['outcomes'] ?? {}) : [selectedId(answers, 'person')]
 
 /**
  * Logs reading a case as file access, and downloading its PDF as an export.
  * @returns the watermark
  */
-async function recorded(ctx: Context, services: Services, office: Node, answers: Answers, paper?: string): Promise<string> {
-  if (answers['person'] === undefined) return exported(ctx, office, 'GRADE', ['CONDUCT'], paper ?? null)
+async function logCaseAccess(ctx: Context, services: Services, office: Node, answers: Answers, paper?: string): Promise<string> {
+  if (answers['person'] === undefined) return logCadreListAccess(ctx, office, 'GRADE', ['CONDUCT'], paper ?? null)
   // Joining a unit includes a check for relatives there, as in an appointment.
   const moves = answers['unit'] !== undefined
   const only = ['BASIC', 'CAREER', 'CONDUCT', ...(moves ? (['FAMILY'] as const) : [])] as const
-  return (await look(ctx, services, office, idIn(answers, 'person'), moves ? 'APPOINTMENT' : 'GRADE', { only, paper })).watermark
+  return (
+    await readCadreFileAudited(ctx, services, office, selectedId(answers, 'person'), moves ? 'APPOINTMENT' : 'GRADE', { only, paper })
+  ).watermark
 }
 
-async function officeOf(ctx: Context, organisationId: string | null): Promise<Node> {
+async function getOffice(ctx: Context, organisationId: string | null): Promise<Node> {
   const office = await findNode(ctx, organisationId ?? '')
   if (office === undefined) throw new DomainError('NOT_FOUND')
   return office
 }
 
 /** Builds a procedure's step hooks from its evaluator. */
-export const judgedBy = (judge: Judge): Partial<StepHooks> => ({
+export const hooksForEvaluator = (evaluate: Evaluator): Partial<StepHooks> => ({
   async opens(ctx, services, { organisation }, answers) {
     if (organisation === null) throw new DomainError('NOT_FOUND')
     // Log first, because an error message also reveals file contents.
-    await recorded(ctx, services, organisation, answers)
-    const { about, brought } = await judge(ctx, organisation, answers)
+    await logCaseAccess(ctx, services, organisation, answers)
+    const { about, brought } = await evaluate(ctx, organisation, answers)
     for (const id of about) await getFile(ctx, organisation, id)
-    return { ...brought, apart: await accountsNear(ctx, organisation, about) }
+    return { ...brought, apart: await listConflictedAccounts(ctx, organisation, about) }
   },
-  isApart: (ctx, { county, life }) => isNearAny(ctx, county, filesIn(life.answers)),
+  isApart: (ctx, { county, life }) => includesOwnOrKinFile(ctx, county, concernedFileIds(life.answers)),
   seen: async (ctx, services, { organisationId, life }, paper) =>
-    recorded(ctx, services, await officeOf(ctx, organisationId), life.answers, paper),
+    logCaseAccess(ctx, services, await getOffice(ctx, organisationId), life.answers, paper),
   async moved(ctx, _services, { organisationId, life }, added) {
-    if (added.length === 0 || stateOf(life) !== 'APPROVED') return
-    const office = await officeOf(ctx, organisationId)
+    if (added.length === 0 || getCaseState(life) !== 'APPROVED') return
+    const office = await getOffice(ctx, organisationId)
     await advisoryLock(ctx, `servants of ${office.id}`)
-    const { about, ends, adds = [] } = await judge(ctx, office, life.answers)
+    const { about, ends, adds = [] } = await evaluate(ctx, office, life.answers)
     for (const id of about.toSorted()) await getFile(ctx, office, id, true)
     for (const fact of ends?.facts ?? []) if (fact && ends) await endFact(ctx, office, fact.id, ends.until)
     await addFact(ctx, office, adds)
   },
 })
 
-type OfOne = (staff: Staff, person: Person, answers: Answers) => Omit<Judged, 'about'>
+type PersonEvaluator = (staff: Staff, person: Person, answers: Answers) => Omit<Evaluation, 'about'>
 
-const ofOne =
-  (judge: OfOne, isServant = true): Judge =>
+const forPerson =
+  (evaluate: PersonEvaluator, isServant = true): Evaluator =>
   async (ctx, office, answers) => {
-    const { id } = await getFile(ctx, office, idIn(answers, 'person'))
-    const staff = await staffOn(ctx, office, dayOf(ctx.now))
+    const { id } = await getFile(ctx, office, selectedId(answers, 'person'))
+    const staff = await loadStaffAsOf(ctx, office, dayOf(ctx.now))
     const person = (isServant ? staff.servants : staff.people).find((each) => each.id === id)
     if (person === undefined)
-      throw refusal('person', { zh: '这位同志不是在职公务员，请先办理公务员登记。', en: 'They are no civil servant: register them first.' })
-    return { about: [id], ...judge(staff, person, answers) }
+      throw answerError('person', {
+        zh: '这位同志不是在职公务员，请先办理公务员登记。',
+        en: 'They are no civil servant: register them first.',
+      })
+    return { about: [id], ...evaluate(staff, person, answers) }
   }
 
-const paperOf = ({ paper }: Answers) => (paper === undefined ? {} : { paper })
+const documentNumberOf = ({ paper }: Answers) => (paper === undefined ? {} : { paper })
 const newGrade = ({ id }: Person, grade: Grade, from: string, answers: Answers): NewFact => ({
   cadreId: id,
   kind: 'GRADE',
   from,
-  answers: { grade, ...paperOf(answers) },
+  answers: { grade, ...documentNumberOf(answers) },
 })
 const newRegistration = ({ id }: Person, way: unknown, answers: Answers): NewFact => ({
   cadreId: id,
   kind: 'REGISTRATION',
   from: String(answers['on']),
-  unitId: idIn(answers, 'unit'),
-  answers: { way, ...paperOf(answers) },
+  unitId: selectedId(answers, 'unit'),
+  answers: { way, ...documentNumberOf(answers) },
 })
-const everything = (person: Person) => [person.registration, person.graded, ...person.offices]
+const employmentFacts = (person: Person) => [person.registration, person.graded, ...person.offices]
 
-function mustHaveRoom(staff: Staff, unitId: string | null, now: Grade | null, to: Grade, field: string): LocalizedText {
-  const { met, sentence } = roomFor(quotaAt(staff, unitId), now, to)
-  if (!met) throw refusal(field, { zh: `${sentence.zh}。`, en: `${sentence.en}.` })
+function requireGradeVacancy(staff: Staff, unitId: string | null, now: Grade | null, to: Grade, field: string): LocalizedText {
+  const { met, sentence } = checkGradeVacancy(unitQuota(staff, unitId), now, to)
+  if (!met) throw answerError(field, { zh: `${sentence.zh}。`, en: `${sentence.en}.` })
   return sentence
 }
 
@@ -118,137 +144,148 @@ function mustHaveRoom(staff: Staff, unitId: string | null, now: Grade | null, to
  * Requires an explanation if relatives work in the unit. That is allowed, but not in all positions, and this case names no position. So the
  * office states how they are separated, and the head reviews it.
  */
-function mustAvoid(staff: Staff, person: Person, unit: { id: string; name: string }, answers: Answers): LocalizedText[] {
-  const names = kinAt(staff, person, unit.id).map(({ name }) => name)
+function checkKinAvoidance(staff: Staff, person: Person, unit: { id: string; name: string }, answers: Answers): LocalizedText[] {
+  const names = listKinInUnit(staff, person, unit.id).map(({ name }) => name)
   if (names.length === 0) return []
   const law = cite('CADRE-AVOID', staff)
   const zh = `亲属${names.join('、')}在${unit.name}：双方不得直接隶属于同一领导或有直接上下级关系，一方任领导的，另一方不得从事组织、人事、纪检、监察、审计、财务工作（${law.zh}）`
   const en = `Kin serve in ${unit.name}: ${names.join(', ')}. They must not be directly under one leader or one another, nor one lead where the other does personnel, discipline, audit or finance work (${law.en})`
   if (answers['avoids'] !== undefined) return [{ zh, en }]
-  throw refusal('avoids', {
+  throw answerError('avoids', {
     zh: `${zh}。请写明岗位怎样回避，或换一个单位；已经提交的，撤回重办。`,
     en: `${en}. Say how their posts are kept apart, or choose another unit; if it is handed in already, withdraw it and begin anew.`,
   })
 }
 
 /** Checks that a person can join a unit: a vacancy in the establishment and in the grade quota, and avoidance of relatives. */
-function mustFit(staff: Staff, person: Person, answers: Answers, grade: Grade | null): LocalizedText {
-  const unit = staff.units.find(({ id }) => id === idIn(answers, 'unit'))
+function checkCanJoinUnit(staff: Staff, person: Person, answers: Answers, grade: Grade | null): LocalizedText {
+  const unit = staff.units.find(({ id }) => id === selectedId(answers, 'unit'))
   if (unit === undefined || unit.kind === 'INSTITUTION')
-    throw refusal('unit', { zh: '事业单位不登记公务员，请选一个机关。', en: 'An institution has no civil servants: choose an organ.' })
-  const held = staff.servants.filter(({ unitId }) => unitId === unit.id).length
-  const sum = { zh: `编制${unit.establishment}名，实有${held}人`, en: `The establishment is ${unit.establishment}, and ${held} are there` }
-  if (held >= unit.establishment) throw refusal('unit', { zh: `${sum.zh}，没有空编。`, en: `${sum.en}: no place is free.` })
-  return together([
-    sum,
-    ...(grade === null ? [] : [mustHaveRoom(staff, unit.id, null, grade, 'unit')]),
-    ...mustAvoid(staff, person, unit, answers),
+    throw answerError('unit', { zh: '事业单位不登记公务员，请选一个机关。', en: 'An institution has no civil servants: choose an organ.' })
+  const headcount = staff.servants.filter(({ unitId }) => unitId === unit.id).length
+  const summary = {
+    zh: `编制${unit.establishment}名，实有${headcount}人`,
+    en: `The establishment is ${unit.establishment}, and ${headcount} are there`,
+  }
+  if (headcount >= unit.establishment)
+    throw answerError('unit', { zh: `${summary.zh}，没有空编。`, en: `${summary.en}: no place is free.` })
+  return joinMessages([
+    summary,
+    ...(grade === null ? [] : [requireGradeVacancy(staff, unit.id, null, grade, 'unit')]),
+    ...checkKinAvoidance(staff, person, unit, answers),
   ])
 }
 
 /** Returns the effective date, after checking that it is later than the facts that it ends. */
-function mustFollow(answers: Answers, facts: readonly (Fact | undefined)[], dayOfFact = (fact: Fact) => fact.from): string {
+function requireLaterDate(answers: Answers, facts: readonly (Fact | undefined)[], dayOfFact = (fact: Fact) => fact.from): string {
   const on = String(answers['on'])
   const last = facts.flatMap((fact) => (fact ? [dayOfFact(fact)] : [])).find((day) => day >= on)
   if (last === undefined) return on
-  throw refusal('on', { zh: `应在${dated(last).zh}之后，请核对日期。`, en: `It must lie after ${dated(last).en}; check the day.` })
+  throw answerError('on', {
+    zh: `应在${formatDayWithYear(last).zh}之后，请核对日期。`,
+    en: `It must lie after ${formatDayWithYear(last).en}; check the day.`,
+  })
 }
 
-const register: OfOne = (staff, person, answers) => {
+const register: PersonEvaluator = (staff, person, answers) => {
   if (person.registration)
-    throw refusal('person', { zh: '已经登记过了；换单位请办理转任。', en: 'They are registered; to move them, use an exchange.' })
+    throw answerError('person', { zh: '已经登记过了；换单位请办理转任。', en: 'They are registered; to move them, use an exchange.' })
   const earlier = person.facts.filter(({ kind }) => kind === 'REGISTRATION')
-  const on = mustFollow(answers, earlier, ({ from, until }) => until ?? from)
+  const on = requireLaterDate(answers, earlier, ({ from, until }) => until ?? from)
   const grade = (answers['grade'] as Grade | undefined) ?? person.grade
   const isNew = grade !== null && grade !== person.grade
   return {
-    brought: { checked: mustFit(staff, person, answers, grade) },
+    brought: { checked: checkCanJoinUnit(staff, person, answers, grade) },
     ends: { facts: isNew ? [person.graded] : [], until: addDays(on, -1) },
     adds: [newRegistration(person, answers['way'], answers), ...(isNew ? [newGrade(person, grade, on, answers)] : [])],
   }
 }
 
-const endProbation: OfOne = (staff, person, answers) => {
-  const until = trialOf(person, staff.at)
-  if (until === null) throw refusal('person', { zh: '这位同志不在试用期。', en: 'They are not on probation.' })
-  const sum = { zh: `试用期到${dated(until).zh}`, en: `Probation lasts until ${dated(until).en}` }
-  if (staff.on <= until) throw refusal('person', { zh: `${sum.zh}，期满后再办。`, en: `${sum.en}; come back after it.` })
-  if (answers['result'] === 'FAILED') return { brought: { checked: sum }, ends: { facts: everything(person), until: staff.on } }
+const endProbation: PersonEvaluator = (staff, person, answers) => {
+  const until = probationEndDate(person, staff.at)
+  if (until === null) throw answerError('person', { zh: '这位同志不在试用期。', en: 'They are not on probation.' })
+  const summary = { zh: `试用期到${formatDayWithYear(until).zh}`, en: `Probation lasts until ${formatDayWithYear(until).en}` }
+  if (staff.on <= until) throw answerError('person', { zh: `${summary.zh}，期满后再办。`, en: `${summary.en}; come back after it.` })
+  if (answers['result'] === 'FAILED') return { brought: { checked: summary }, ends: { facts: employmentFacts(person), until: staff.on } }
   const grade = answers['grade'] as Grade
-  const room = mustHaveRoom(staff, person.unitId, null, grade, 'grade')
-  return { brought: { checked: together([sum, room]) }, adds: [newGrade(person, grade, addDays(until, 1), answers)] }
+  const room = requireGradeVacancy(staff, person.unitId, null, grade, 'grade')
+  return { brought: { checked: joinMessages([summary, room]) }, adds: [newGrade(person, grade, addDays(until, 1), answers)] }
 }
 
-const promote: OfOne = (staff, person, answers) => {
-  const { to, from, lines } = prospectFor(person, staff.on)
-  const sum = together(lines)
-  if (to === null || from === null) throw refusal('person', { zh: `不能晋升：${sum.zh}。`, en: `No promotion. ${sum.en}.` })
+const promote: PersonEvaluator = (staff, person, answers) => {
+  const { to, from, lines } = promotionProspect(person, staff.on)
+  const summary = joinMessages(lines)
+  if (to === null || from === null) throw answerError('person', { zh: `不能晋升：${summary.zh}。`, en: `No promotion. ${summary.en}.` })
   if (staff.on < from)
-    throw refusal('person', { zh: `${dated(from).zh}起才能晋升：${sum.zh}。`, en: `Not before ${dated(from).en}. ${sum.en}.` })
+    throw answerError('person', {
+      zh: `${formatDayWithYear(from).zh}起才能晋升：${summary.zh}。`,
+      en: `Not before ${formatDayWithYear(from).en}. ${summary.en}.`,
+    })
   if ((answers['to'] ?? to) !== to)
-    throw refusal('person', {
+    throw answerError('person', {
       zh: '公示以后职务或职级变了，请撤回重办。',
       en: 'Their office or grade has changed since the notice: withdraw it and begin anew.',
     })
   return {
     brought: {
       to,
-      postedUntil: dueAfter(staff.on, timeOf('CS-GRADE-NOTICE.notice', staff), [], staff.at)?.day,
-      checked: together([sum, mustHaveRoom(staff, person.unitId, person.grade, to, 'person')]),
+      postedUntil: calculateDueDate(staff.on, resolveTimeLimit('CS-GRADE-NOTICE.notice', staff), [], staff.at)?.day,
+      checked: joinMessages([summary, requireGradeVacancy(staff, person.unitId, person.grade, to, 'person')]),
     },
     ends: { facts: [person.graded], until: addDays(staff.on, -1) },
     adds: [newGrade(person, to, staff.on, answers)],
   }
 }
 
-const exchange: OfOne = (staff, person, answers) => {
-  if (leading(person).length > 0)
-    throw refusal('what', { zh: '担任领导职务的，请通过选拔任用办理。', en: 'Whoever holds a leading office moves by an appointment.' })
-  if (trialOf(person, staff.at) !== null)
-    throw refusal('what', { zh: '任职定级以后才能转任。', en: 'Nobody is exchanged while on probation.' })
-  if (person.unitId === idIn(answers, 'unit'))
-    throw refusal('unit', { zh: '已经在这个单位，请选另一个。', en: 'They are there already: choose another unit.' })
+const exchange: PersonEvaluator = (staff, person, answers) => {
+  if (leadingOffices(person).length > 0)
+    throw answerError('what', { zh: '担任领导职务的，请通过选拔任用办理。', en: 'Whoever holds a leading office moves by an appointment.' })
+  if (probationEndDate(person, staff.at) !== null)
+    throw answerError('what', { zh: '任职定级以后才能转任。', en: 'Nobody is exchanged while on probation.' })
+  if (person.unitId === selectedId(answers, 'unit'))
+    throw answerError('unit', { zh: '已经在这个单位，请选另一个。', en: 'They are there already: choose another unit.' })
   const facts = [person.registration, ...person.offices]
   return {
-    brought: { checked: mustFit(staff, person, answers, person.grade) },
-    ends: { facts, until: addDays(mustFollow(answers, facts), -1) },
+    brought: { checked: checkCanJoinUnit(staff, person, answers, person.grade) },
+    ends: { facts, until: addDays(requireLaterDate(answers, facts), -1) },
     adds: [newRegistration(person, 'EXCHANGED', answers)],
   }
 }
 
-const lower: OfOne = (_staff, person, answers) => {
+const demote: PersonEvaluator = (_staff, person, answers) => {
   const ladder = Object.keys(grades) as Grade[]
-  const [why, to] = [unfitOf(person), person.grade && ladder[ladder.indexOf(person.grade) + 1]]
+  const [why, to] = [pendingUnfitAction(person), person.grade && ladder[ladder.indexOf(person.grade) + 1]]
   if (why === null || !to)
-    throw refusal('what', {
+    throw answerError('what', {
       zh: '没有待处理的不称职，或没有更低的职级。',
       en: 'No finding of unfitness waits for this, or there is no lower grade.',
     })
-  const on = mustFollow(answers, [person.graded])
+  const on = requireLaterDate(answers, [person.graded])
   const year = Math.max(...Object.keys(person.outcomes).map(Number))
-  if (on <= `${year}-12-31`) throw refusal('on', { zh: `应在${year}年度结束之后。`, en: `It must lie after the end of ${year}.` })
-  const checked = together([why, { zh: `降为${grades[to].zh}`, en: `Down to: ${grades[to].en}` }])
+  if (on <= `${year}-12-31`) throw answerError('on', { zh: `应在${year}年度结束之后。`, en: `It must lie after the end of ${year}.` })
+  const checked = joinMessages([why, { zh: `降为${grades[to].zh}`, en: `Down to: ${grades[to].en}` }])
   return { brought: { checked }, ends: { facts: [person.graded], until: addDays(on, -1) }, adds: [newGrade(person, to, on, answers)] }
 }
 
-const leave: OfOne = (_staff, person, answers) => {
-  const checked = answers['what'] === 'RETIRED' ? retirementFor(person)?.sentence : answers['what'] === 'DISMISSED' ? unfitOf(person) : null
-  const facts = everything(person)
-  return { brought: checked ? { checked } : {}, ends: { facts, until: addDays(mustFollow(answers, facts), -1) } }
+const leave: PersonEvaluator = (_staff, person, answers) => {
+  const checked =
+    answers['what'] === 'RETIRED' ? retirementFor(person)?.sentence : answers['what'] === 'DISMISSED' ? pendingUnfitAction(person) : null
+  const facts = employmentFacts(person)
+  return { brought: checked ? { checked } : {}, ends: { facts, until: addDays(requireLaterDate(answers, facts), -1) } }
 }
 
-const change: OfOne = (staff, person, answers) =>
-  (answers['what'] === 'EXCHANGED' ? exchange : answers['what'] === 'LOWERED' ? lower : leave)(staff, person, answers)
+const change: PersonEvaluator = (staff, person, answers) =>
+  (answers['what'] === 'EXCHANGED' ? exchange : answers['what'] === 'LOWERED' ? demote : leave)(staff, person, answers)
 
-const resign: OfOne = ({ positions, on }, person) => {
+const resign: PersonEvaluator = ({ positions, on }, person) => {
   const leads = person.offices.some(({ positionId }) => positions.some((seat) => seat.id === positionId && seat.leads))
-  return { brought: { who: leads ? 'LEADER' : 'OTHER' }, ends: { facts: everything(person), until: addDays(on, -1) } }
+  return { brought: { who: leads ? 'LEADER' : 'OTHER' }, ends: { facts: employmentFacts(person), until: addDays(on, -1) } }
 }
 
-export const judges = {
-  'servant-registration': ofOne(register, false),
-  'servant-probation': ofOne(endProbation),
-  'grade-promotion': ofOne(promote),
-  'servant-change': ofOne(change),
-  'servant-resignation': ofOne(resign),
+export const evaluators = {
+  'servant-registration': forPerson(register, false),
+  'servant-probation': forPerson(endProbation),
+  'grade-promotion': forPerson(promote),
+  'servant-change': forPerson(change),
+  'servant-resignation': forPerson(resign),
 }

@@ -1,60 +1,64 @@
 /** Renders the civil servant registration form (公务员登记表) from the file. */
-import { look, unitsOf } from '#modules/intranet/cadres'
+import { readCadreFileAudited, listUnitsAndPositions } from '#modules/intranet/cadres'
 import { levels, sexes } from '#contract/intranet/personnel'
 import { type Cell, centred, fileName, fonts, PdfDocument } from '#modules/portal/papers'
 import { domainError, type Context, type Node, type Services } from '#platform'
 import { dayOf } from '#rules'
 import { grades } from '#rules/grades'
-import { latest, leading, optionsOf, personOn, said, trialOf } from './people.ts'
+import { latestFact, leadingOffices, optionsOf, personAsOf, factText, probationEndDate } from './people.ts'
 
 const title = '公务员登记表'
 /** Formats a date as 2019.03, the style of such forms. */
-const month = (day: string | null | undefined) => day?.slice(0, 7).replace('-', '.') ?? ''
+const formatMonth = (day: string | null | undefined) => day?.slice(0, 7).replace('-', '.') ?? ''
 const cells = (...texts: string[]): Cell[] => texts.map((text, n) => (n % 2 === 0 ? centred(text, true) : { text }))
 
-export async function registrationPaper(ctx: Context, services: Services, office: Node, cadreId: string) {
-  const file = await look(ctx, services, office, cadreId, 'GRADE', { paper: title })
-  const person = personOn(file, file.facts, dayOf(ctx.now))
+export async function exportRegistrationForm(ctx: Context, services: Services, office: Node, cadreId: string) {
+  const file = await readCadreFileAudited(ctx, services, office, cadreId, 'GRADE', { paper: title })
+  const person = personAsOf(file, file.facts, dayOf(ctx.now))
   const { registration, facts } = person
-  if (registration === undefined || trialOf(person, office.county) !== null)
+  if (registration === undefined || probationEndDate(person, office.county) !== null)
     throw domainError(
       'WRONG_STATE',
       '登记以后才有登记表；新录用的在任职定级以后。',
       'The form follows registration, and for a recruit the end of probation.',
     )
-  const { units } = await unitsOf(ctx, office)
+  const { units } = await listUnitsAndPositions(ctx, office)
   const unitName = (id: string | null) => units.find((unit) => unit.id === id)?.name ?? ''
-  const particular = (key: string) => said(latest(person, 'PARTICULARS'), key)
-  const word = (fact: (typeof facts)[number] | undefined, key: string) => (fact && optionsOf(fact.kind, key)[said(fact, key)]?.zh) ?? ''
+  const particular = (key: string) => factText(latestFact(person, 'PARTICULARS'), key)
+  const optionLabel = (fact: (typeof facts)[number] | undefined, key: string) =>
+    (fact && optionsOf(fact.kind, key)[factText(fact, key)]?.zh) ?? ''
   const lines = (kinds: readonly string[], line: (fact: (typeof facts)[number]) => string) =>
     facts
       .filter(({ kind }) => kinds.includes(kind))
       .map(line)
       .join('\n')
-  const level = levels.find((each) => leading(person).some((held) => said(held, 'level') === each))
+  const level = levels.find((each) => leadingOffices(person).some((officeFact) => factText(officeFact, 'level') === each))
   const short = [
     cells('姓名', person.name, '性别', sexes.words[person.sex].zh),
-    cells('出生年月', month(particular('bornOn')), '民族', word(latest(person, 'PARTICULARS'), 'ethnicity')),
-    cells('籍贯', particular('nativePlace'), '入党时间', month(particular('joinedOn'))),
-    cells('参加工作时间', month(particular('workingSince')), '所在机关', unitName(person.unitId)),
-    cells('进入机关时间', month(registration.from), '进入方式', word(registration, 'way')),
+    cells('出生年月', formatMonth(particular('bornOn')), '民族', optionLabel(latestFact(person, 'PARTICULARS'), 'ethnicity')),
+    cells('籍贯', particular('nativePlace'), '入党时间', formatMonth(particular('joinedOn'))),
+    cells('参加工作时间', formatMonth(particular('workingSince')), '所在机关', unitName(person.unitId)),
+    cells('进入机关时间', formatMonth(registration.from), '进入方式', optionLabel(registration, 'way')),
     cells('职务层次', level ? levels.words[level].zh : '', '职级', person.grade ? grades[person.grade].zh : ''),
   ]
   const long = [
-    cells('现任职务', person.offices.map((held) => said(held, 'title')).join('，')),
+    cells('现任职务', person.offices.map((officeFact) => factText(officeFact, 'title')).join('，')),
     cells(
       '学历学位',
       lines(['EDUCATION'], (fact) =>
-        [word(fact, 'way'), ...['education', 'degree', 'school'].map((key) => said(fact, key))].filter(Boolean).join('　'),
+        [optionLabel(fact, 'way'), ...['education', 'degree', 'school'].map((key) => factText(fact, key))].filter(Boolean).join('　'),
       ),
     ),
     cells(
       '简历',
-      lines(['OFFICE', 'GRADE'], (fact) => `${month(fact.from)}—${month(fact.until)}　${said(fact, 'title') || word(fact, 'grade')}`),
+      lines(
+        ['OFFICE', 'GRADE'],
+        (fact) => `${formatMonth(fact.from)}—${formatMonth(fact.until)}　${factText(fact, 'title') || optionLabel(fact, 'grade')}`,
+      ),
     ),
     cells(
       '奖惩情况',
-      lines(['REWARD', 'SANCTION'], (fact) => `${month(fact.from)}　${said(fact, 'name') || word(fact, 'sanction')}`),
+      lines(['REWARD', 'SANCTION'], (fact) => `${formatMonth(fact.from)}　${factText(fact, 'name') || optionLabel(fact, 'sanction')}`),
     ),
     cells(
       '年度考核',
@@ -63,18 +67,18 @@ export async function registrationPaper(ctx: Context, services: Services, office
         .map(([year, outcome]) => `${year}年${optionsOf('ASSESSMENT', 'outcome')[outcome]?.zh}`)
         .join('，'),
     ),
-    cells('登记文号', said(registration, 'paper')),
+    cells('登记文号', factText(registration, 'paper')),
   ]
   return async () => {
-    const sheet = new PdfDocument(await fonts(), { title, foot: file.watermark, at: ctx.now })
-    sheet.title(title)
-    sheet.table([94, 130, 94, 130], short)
-    sheet.table([94, 354], long)
-    sheet.table(
+    const pdf = new PdfDocument(await fonts(), { title, foot: file.watermark, at: ctx.now })
+    pdf.title(title)
+    pdf.table([94, 130, 94, 130], short)
+    pdf.table([94, 354], long)
+    pdf.table(
       [94, 354],
-      ['所在机关意见', '审核机关意见', '审批（备案）机关意见'].map((whose) => cells(whose, '')),
+      ['所在机关意见', '审核机关意见', '审批（备案）机关意见'].map((label) => cells(label, '')),
       { height: 56 },
     )
-    return { content: await sheet.finish(), name: fileName([person.name, title], 'pdf') }
+    return { content: await pdf.finish(), name: fileName([person.name, title], 'pdf') }
   }
 }

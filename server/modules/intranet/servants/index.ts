@@ -6,30 +6,30 @@ import { caseStepsHook, choicesHook } from '#modules/core/cases'
 import * as contract from '#contract/intranet/servants'
 import { handlePaper } from '#modules/portal/papers'
 import { handle, type Module } from '#platform'
-import { judgedBy, judges } from './decide.ts'
-import { figuresBook, figuresOn } from './figures.ts'
-import { findPeople, findUnits, list, tasks } from './list.ts'
-import { registrationPaper } from './documents.ts'
+import { hooksForEvaluator, evaluators } from './decide.ts'
+import { exportStatistics, calculateStatistics } from './statistics.ts'
+import { personChoices, unitChoices, listOfficeServants, tasks } from './list.ts'
+import { exportRegistrationForm } from './documents.ts'
 import { seed } from './demo/seed.ts'
-import { getSheet, judgeSheet } from './yearly.ts'
+import { getSheet, evaluateSheet } from './yearly.ts'
 
 export const servants: Module = {
   name: 'servants',
   tables: [],
   handlers: (services) => [
-    handle(contract.listServants, (ctx, { node, query }) => list(ctx, node, query.unitId)),
-    handlePaper(contract.getRegistrationPaper, (ctx, { node, params }) => registrationPaper(ctx, services, node, params.cadreId)),
+    handle(contract.listServants, (ctx, { node, query }) => listOfficeServants(ctx, node, query.unitId)),
+    handlePaper(contract.getRegistrationPaper, (ctx, { node, params }) => exportRegistrationForm(ctx, services, node, params.cadreId)),
     handle(contract.getYearlySheet, (ctx, { node, params }) => getSheet(ctx, node, params.unitId, params.year)),
-    handle(contract.getServantFigures, (ctx, { node, query }) => figuresOn(ctx, node, query.on)),
-    handlePaper(contract.getServantFiguresBook, (ctx, { node, query }) => figuresBook(ctx, node, query.on)),
+    handle(contract.getServantFigures, (ctx, { node, query }) => calculateStatistics(ctx, node, query.on)),
+    handlePaper(contract.getServantFiguresBook, (ctx, { node, query }) => exportStatistics(ctx, node, query.on)),
   ],
   tasks,
   hooks: [
-    choicesHook.implement('servants.people', findPeople),
-    choicesHook.implement('servants.units', findUnits),
-    ...Object.entries(judges).map(([code, judge]) => caseStepsHook.implement(code, judgedBy(judge))),
+    choicesHook.implement('servants.people', personChoices),
+    choicesHook.implement('servants.units', unitChoices),
+    ...Object.entries(evaluators).map(([code, judge]) => caseStepsHook.implement(code, hooksForEvaluator(judge))),
     // Not offered in the generic form, because only the assessment page can fill in the sheet.
-    caseStepsHook.implement('yearly-assessment', { ...judgedBy(judgeSheet), isOffered: () => Promise.resolve(false) }),
+    caseStepsHook.implement('yearly-assessment', { ...hooksForEvaluator(evaluateSheet), isOffered: () => Promise.resolve(false) }),
   ],
   seed,
 }

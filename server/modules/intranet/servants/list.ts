@@ -1,68 +1,82 @@
 /** The list of civil servants (always sorted by name), the office's tasks, and the choice providers for people and units. */
-import { exported, isNear, unitsOf } from '#modules/intranet/cadres'
-import type { Finder } from '#modules/core/cases'
+import { logCadreListAccess, isOwnOrKinFile, listUnitsAndPositions } from '#modules/intranet/cadres'
+import type { ChoiceProvider } from '#modules/core/cases'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { listServants } from '#contract/intranet/servants'
-import { type Context, type Node, type LocalizedText, sql, type Task, type TasksOf } from '#platform'
+import { type Context, type Node, type LocalizedText, sql, type Task, type TaskSource } from '#platform'
 import { addMonths, dayOf } from '#rules'
-import { grades, roomFor } from '#rules/grades'
-import { openCases, type Person, prospectFor, quotaAt, retirementFor, said, staffOn, trialOf, unfitOf } from './people.ts'
+import { grades, checkGradeVacancy } from '#rules/grades'
+import {
+  listOpenServantCases,
+  type Person,
+  promotionProspect,
+  unitQuota,
+  retirementFor,
+  factText,
+  loadStaffAsOf,
+  probationEndDate,
+  pendingUnfitAction,
+} from './people.ts'
 
 /** Lists the files that the caller may handle, sorted by name. */
-const notNear = (ctx: Context, office: Node, which = sql`true`) =>
+const listAccessibleFiles = (ctx: Context, office: Node, condition = sql`true`) =>
   ctx.query(
     sql<{
       id: string
       name: string
-    }>`select id, name from cadres.file f where node_id = ${office.id} and ${which} and not ${isNear(ctx)} order by spelt, id`,
+    }>`select id, name from cadres.file f where node_id = ${office.id} and ${condition} and not ${isOwnOrKinFile(ctx)} order by spelt, id`,
   )
 
-async function readFor(ctx: Context, office: Node) {
-  const [staff, cases, files] = await Promise.all([staffOn(ctx, office, dayOf(ctx.now)), openCases(ctx, office), notNear(ctx, office)])
+async function loadOfficeData(ctx: Context, office: Node) {
+  const [staff, cases, files] = await Promise.all([
+    loadStaffAsOf(ctx, office, dayOf(ctx.now)),
+    listOpenServantCases(ctx, office),
+    listAccessibleFiles(ctx, office),
+  ])
   const open = new Set(files.map(({ id }) => id))
   return { staff, cases, open, servants: staff.servants.filter(({ id }) => open.has(id)) }
 }
 
-export async function list(ctx: Context, office: Node, unitId: string | undefined): Promise<ReturnsOf<typeof listServants>> {
-  const { staff, cases, servants } = await readFor(ctx, office)
-  const quotas = new Map(staff.units.map(({ id }) => [id, quotaAt(staff, id)]))
+export async function listOfficeServants(ctx: Context, office: Node, unitId: string | undefined): Promise<ReturnsOf<typeof listServants>> {
+  const { staff, cases, servants } = await loadOfficeData(ctx, office)
+  const quotas = new Map(staff.units.map(({ id }) => [id, unitQuota(staff, id)]))
   const items = servants
     .filter((person) => unitId === undefined || person.unitId === unitId)
     .map((person) => {
-      const { to, from, lines } = prospectFor(person, staff.on)
-      const room = to && roomFor(quotas.get(person.unitId ?? '') ?? quotaAt(staff, null), person.grade, to)
+      const { to, from, lines } = promotionProspect(person, staff.on)
+      const room = to && checkGradeVacancy(quotas.get(person.unitId ?? '') ?? unitQuota(staff, null), person.grade, to)
       return {
         id: person.id,
         name: person.name,
         unitId: person.unitId,
-        offices: person.offices.map((held) => said(held, 'title')),
+        offices: person.offices.map((officeFact) => factText(officeFact, 'title')),
         grade: person.grade && grades[person.grade],
         registeredOn: person.registration?.from ?? staff.on,
-        trialUntil: trialOf(person, staff.at),
+        trialUntil: probationEndDate(person, staff.at),
         next: { grade: to && grades[to], from, lines, room },
-        unfit: unfitOf(person),
+        unfit: pendingUnfitAction(person),
         retires: retirementFor(person),
         cases: cases.flatMap(({ aboutId, ...open }) => (aboutId === person.id ? [open] : [])),
       }
     })
   const quota = (quotas.get(unitId ?? '') ?? []).map(({ grades: _grades, ...line }) => line)
-  return { items, quota, watermark: await exported(ctx, office, 'GRADE', ['BASIC', 'CAREER', 'CONDUCT'], null) }
+  return { items, quota, watermark: await logCadreListAccess(ctx, office, 'GRADE', ['BASIC', 'CAREER', 'CONDUCT'], null) }
 }
 
-const officeOf = ({ caller: { post } }: Context): Node | undefined =>
+const findCallerOffice = ({ caller: { post } }: Context): Node | undefined =>
   post && holds(post.role, 'keep:personnel', true) ? post.node : undefined
 
 /** How many months before a retirement its task appears. */
 const monthsAhead = 3
 
 /** Reminders for personnel officers. There is none for promotions, because completing the required years gives no right to one. */
-export const tasks: TasksOf = async (ctx) => {
-  const office = officeOf(ctx)
+export const tasks: TaskSource = async (ctx) => {
+  const office = findCallerOffice(ctx)
   if (office === undefined || holds(ctx.post.role, 'decide:personnel', true)) return []
-  const { staff, cases, open, servants } = await readFor(ctx, office)
+  const { staff, cases, open, servants } = await loadOfficeData(ctx, office)
   const { on, at } = staff
-  const isFree = ({ id }: { id: string }) => !cases.some(({ aboutId }) => aboutId === id)
+  const hasNoOpenCase = ({ id }: { id: string }) => !cases.some(({ aboutId }) => aboutId === id)
   const task = (what: string, title: LocalizedText, note: LocalizedText, href: string, due: string | null = null): Task => {
     return {
       key: `servants ${what} ${office.id}`,
@@ -81,14 +95,14 @@ export const tasks: TasksOf = async (ctx) => {
     const href = `/console/servants?view=${view}${due.length === 1 ? `&servant=${due[0]?.id}` : ''}`
     if (due.length > 0) found.push(task(view, { zh: `${due.length}名公务员${zh}`, en: `${en}: ${due.length}` }, note, href))
   }
-  const free = servants.filter(isFree)
+  const free = servants.filter(hasNoOpenCase)
   const soon = addMonths(on, monthsAhead).slice(0, 7)
   remind(
     'trial',
     '试用期已满',
     'Probation is over',
     { zh: '考核合格的任职定级，不合格的取消录用。', en: 'Give a grade, or cancel the recruitment.' },
-    free.filter((person) => (trialOf(person, at) ?? on) < on),
+    free.filter((person) => (probationEndDate(person, at) ?? on) < on),
   )
   remind(
     'retiring',
@@ -102,38 +116,41 @@ export const tasks: TasksOf = async (ctx) => {
     '考核不称职，待处理',
     'Found unfit, and nothing has followed',
     { zh: '降低一个层次；连续两年的予以辞退。', en: 'They go down one grade, or after two such years are dismissed.' },
-    free.filter((person) => unfitOf(person) !== null),
+    free.filter((person) => pendingUnfitAction(person) !== null),
   )
   // The yearly assessment task appears from December to March.
   const year = Number(addMonths(on, 1).slice(0, 4)) - 1
   const byUnit = Map.groupBy(staff.people, ({ unitId }) => unitId)
-  const owing = staff.units.filter((unit) => {
-    const there = byUnit.get(unit.id) ?? []
-    return isFree(unit) && there.every(({ id }) => open.has(id)) && there.some((person) => isOwed(person, year))
+  const pendingUnits = staff.units.filter((unit) => {
+    const unitStaff = byUnit.get(unit.id) ?? []
+    return hasNoOpenCase(unit) && unitStaff.every(({ id }) => open.has(id)) && unitStaff.some((person) => needsAssessment(person, year))
   })
-  if (on <= `${year + 1}-03-31` && owing[0] !== undefined) {
-    const title = { zh: `${owing.length}个单位的${year}年度考核还没有报`, en: `Units without their assessment of ${year}: ${owing.length}` }
+  if (on <= `${year + 1}-03-31` && pendingUnits[0] !== undefined) {
+    const title = {
+      zh: `${pendingUnits.length}个单位的${year}年度考核还没有报`,
+      en: `Units without their assessment of ${year}: ${pendingUnits.length}`,
+    }
     const note = { zh: '名单已经列好，只需改不是“称职”的人。', en: 'The sheet is ready: change only those who are not “competent”.' }
-    found.push(task('yearly', title, note, `/console/yearly?unit=${owing[0].id}&year=${year}`))
+    found.push(task('yearly', title, note, `/console/yearly?unit=${pendingUnits[0].id}&year=${year}`))
   }
   return found
 }
 
-const isOwed = ({ outcomes, registration, offices }: Person, year: number) =>
+const needsAssessment = ({ outcomes, registration, offices }: Person, year: number) =>
   outcomes[year] === undefined && [registration, ...offices].some((fact) => fact !== undefined && fact.from <= `${year}-12-31`)
 
-const offered = (office: Node, rows: readonly { id: string; name: string }[]) =>
+const toChoices = (office: Node, rows: readonly { id: string; name: string }[]) =>
   rows.map(({ id, name }) => ({ entryId: id, name, organisationId: office.id, organisationName: office.name }))
 
-export const findPeople: Finder = async (ctx, { id, q = '' }) => {
-  const office = officeOf(ctx)
-  const which = id === undefined ? sql`strpos(name || ' ' || spelt, lower(${q})) > 0` : sql`id::text = ${id}`
-  return office ? offered(office, (await notNear(ctx, office, which)).slice(0, 50)) : []
+export const personChoices: ChoiceProvider = async (ctx, { id, q = '' }) => {
+  const office = findCallerOffice(ctx)
+  const condition = id === undefined ? sql`strpos(name || ' ' || spelt, lower(${q})) > 0` : sql`id::text = ${id}`
+  return office ? toChoices(office, (await listAccessibleFiles(ctx, office, condition)).slice(0, 50)) : []
 }
 
-export const findUnits: Finder = async (ctx, { id, q = '' }) => {
-  const office = officeOf(ctx)
-  const { units = [] } = office ? await unitsOf(ctx, office) : {}
+export const unitChoices: ChoiceProvider = async (ctx, { id, q = '' }) => {
+  const office = findCallerOffice(ctx)
+  const { units = [] } = office ? await listUnitsAndPositions(ctx, office) : {}
   const found = units.filter((unit) => (id === undefined ? unit.name.includes(q) : unit.id === id))
-  return office ? offered(office, found) : []
+  return office ? toChoices(office, found) : []
 }

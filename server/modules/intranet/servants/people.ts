@@ -1,9 +1,18 @@
 /** Derives each person's status on a given date from their facts, and applies the civil service rules to it. */
-import { type Cadre, type Fact, factsOf, filesOf, kinAmong, unitsOf } from '#modules/intranet/cadres'
+import { type Cadre, type Fact, listCadreFacts, listCadreFiles, createKinResolver, listUnitsAndPositions } from '#modules/intranet/cadres'
 import { type Context, type Node, type LocalizedText, sql } from '#platform'
-import { factForms, ofServants } from '#procedures/intranet'
+import { factForms, civilServantProcedures } from '#procedures/intranet'
 import { addDays } from '#rules'
-import { type Grade, type Outcome, prospectOf, quotaOf, recruitUntil, retirementOf, sanctionUntil, unfitMeans } from '#rules/grades'
+import {
+  type Grade,
+  type Outcome,
+  calculatePromotionEligibility,
+  calculateGradeQuotas,
+  recruitProbationEnd,
+  retirementOf,
+  sanctionUntil,
+  describeUnfitConsequence,
+} from '#rules/grades'
 
 export interface Person extends Cadre {
   /** The facts that started by that date, plus all assessments and particulars. */
@@ -17,110 +26,119 @@ export interface Person extends Cadre {
   outcomes: Record<number, Outcome>
 }
 
-export type Staff = Awaited<ReturnType<typeof staffOn>>
+export type Staff = Awaited<ReturnType<typeof loadStaffAsOf>>
 
 const kinds = ['PARTICULARS', 'OFFICE', 'GRADE', 'REGISTRATION', 'EDUCATION', 'ASSESSMENT', 'SANCTION', 'KIN'] as const
 
 /** Returns a fact's text answer, or an empty string. */
-export const said = (fact: Fact | undefined, key: string): string => (fact?.answers[key] as string | undefined) ?? ''
-export const latest = ({ facts }: Person, kind: Fact['kind']): Fact | undefined => facts.findLast((fact) => fact.kind === kind)
+export const factText = (fact: Fact | undefined, key: string): string => (fact?.answers[key] as string | undefined) ?? ''
+export const latestFact = ({ facts }: Person, kind: Fact['kind']): Fact | undefined => facts.findLast((fact) => fact.kind === kind)
 export const optionsOf = (kind: Fact['kind'], key: string): Readonly<Record<string, LocalizedText>> => factForms[kind][key]?.options ?? {}
-export const leading = ({ offices }: Person): Fact[] => offices.filter((office) => said(office, 'level') !== 'STAFF')
+export const leadingOffices = ({ offices }: Person): Fact[] => offices.filter((office) => factText(office, 'level') !== 'STAFF')
 
-export function personOn(file: Cadre, all: readonly Fact[], on: string): Person {
+export function personAsOf(file: Cadre, all: readonly Fact[], on: string): Person {
   const facts = all.filter(({ kind, from }) => from <= on || kind === 'ASSESSMENT' || kind === 'PARTICULARS')
-  const holding = (kind: Fact['kind']) => facts.filter((fact) => fact.kind === kind && (fact.until ?? on) >= on)
-  const [registration, graded, offices] = [holding('REGISTRATION').at(-1), holding('GRADE').at(-1), holding('OFFICE')]
+  const current = (kind: Fact['kind']) => facts.filter((fact) => fact.kind === kind && (fact.until ?? on) >= on)
+  const [registration, graded, offices] = [current('REGISTRATION').at(-1), current('GRADE').at(-1), current('OFFICE')]
   // An appointment moves a person to another unit without a new registration. An additional, concurrent office does not.
   const seats = offices.flatMap(({ unitId }) => unitId ?? [])
   const unitId = seats.find((id) => id === registration?.unitId) ?? seats[0] ?? registration?.unitId ?? null
-  const years = facts.filter((fact) => fact.kind === 'ASSESSMENT' && said(fact, 'of') === 'YEAR')
-  const outcomes = Object.fromEntries(years.map((fact) => [said(fact, 'year'), said(fact, 'outcome') as Outcome]))
-  return { ...file, facts, registration, graded, grade: graded ? (said(graded, 'grade') as Grade) : null, offices, unitId, outcomes }
+  const years = facts.filter((fact) => fact.kind === 'ASSESSMENT' && factText(fact, 'of') === 'YEAR')
+  const outcomes = Object.fromEntries(years.map((fact) => [factText(fact, 'year'), factText(fact, 'outcome') as Outcome]))
+  return { ...file, facts, registration, graded, grade: graded ? (factText(graded, 'grade') as Grade) : null, offices, unitId, outcomes }
 }
 
 /** Loads an office's people, sorted by name, with its units and positions. */
-export async function staffOn(ctx: Context, office: Node, on: string) {
-  const [files, facts, establishment] = await Promise.all([filesOf(ctx, office), factsOf(ctx, office, kinds), unitsOf(ctx, office)])
+export async function loadStaffAsOf(ctx: Context, office: Node, on: string) {
+  const [files, facts, establishment] = await Promise.all([
+    listCadreFiles(ctx, office),
+    listCadreFacts(ctx, office, kinds),
+    listUnitsAndPositions(ctx, office),
+  ])
   const byFile = Map.groupBy(facts, ({ cadreId }) => cadreId)
-  const people = files.map((file) => personOn(file, byFile.get(file.id) ?? [], on))
+  const people = files.map((file) => personAsOf(file, byFile.get(file.id) ?? [], on))
   return { ...establishment, people, servants: people.filter(({ registration }) => registration), on, at: office.county }
 }
 
 /** Lists a person's relatives in a unit. It is enough that either file names the other. */
-export function kinAt({ people, on }: Staff, person: Person, unitId: string): Person[] {
-  const born = new Map(people.map((each) => [each.id, latest(each, 'PARTICULARS')?.answers['bornOn']]))
-  const meant = kinAmong(people, (id) => born.get(id))
+export function listKinInUnit({ people, on }: Staff, person: Person, unitId: string): Person[] {
+  const born = new Map(people.map((each) => [each.id, latestFact(each, 'PARTICULARS')?.answers['bornOn']]))
+  const resolveKin = createKinResolver(people, (id) => born.get(id))
   const names = ({ facts }: Person, { id }: Person) =>
-    facts.some((fact) => fact.kind === 'KIN' && (fact.until ?? on) >= on && meant(fact).includes(id))
+    facts.some((fact) => fact.kind === 'KIN' && (fact.until ?? on) >= on && resolveKin(fact).includes(id))
   const isThere = (other: Person) => other.unitId === unitId || other.offices.some((office) => office.unitId === unitId)
   return people.filter((other) => other.id !== person.id && isThere(other) && (names(person, other) || names(other, person)))
 }
 
 /** Returns the last day of a recruit's probation. Null for others, and once the recruit has had a grade or a leading office. */
-export function trialOf({ registration, facts }: Person, at: string): string | null {
-  if (registration === undefined || said(registration, 'way') !== 'RECRUITED') return null
+export function probationEndDate({ registration, facts }: Person, at: string): string | null {
+  if (registration === undefined || factText(registration, 'way') !== 'RECRUITED') return null
   const since = facts.filter(({ until }) => until === null || until >= registration.from)
-  const isPlaced = since.some((fact) => fact.kind === 'GRADE' || (fact.kind === 'OFFICE' && said(fact, 'level') !== 'STAFF'))
-  return isPlaced ? null : recruitUntil(registration.from, at)
+  const isPlaced = since.some((fact) => fact.kind === 'GRADE' || (fact.kind === 'OFFICE' && factText(fact, 'level') !== 'STAFF'))
+  return isPlaced ? null : recruitProbationEnd(registration.from, at)
 }
 
-const periods = { WARNING: '警告', DEMERIT: '记过', GRAVE_DEMERIT: '记大过', DEMOTION: '降级撤职', REMOVAL: '降级撤职' } as const
+const sanctionPeriodKeys = { WARNING: '警告', DEMERIT: '记过', GRAVE_DEMERIT: '记大过', DEMOTION: '降级撤职', REMOVAL: '降级撤职' } as const
 
 /** Lists a person's sanctions. Each ends on the date in the file, or else after the statutory period. */
 export const sanctionsOf = ({ facts }: Person) =>
   facts
     .filter(({ kind }) => kind === 'SANCTION')
     .map((fact) => {
-      const name = said(fact, 'sanction') as keyof typeof periods
+      const name = factText(fact, 'sanction') as keyof typeof sanctionPeriodKeys
       const { zh = '', en = '' } = optionsOf('SANCTION', 'sanction')[name] ?? {}
-      return { name, words: { zh: `${zh}处分期间`, en }, from: fact.from, until: fact.until ?? sanctionUntil(periods[name], fact.from) }
+      return {
+        name,
+        words: { zh: `${zh}处分期间`, en },
+        from: fact.from,
+        until: fact.until ?? sanctionUntil(sanctionPeriodKeys[name], fact.from),
+      }
     })
 
 /** Returns the date since which the person has held this level continuously. A move between offices of the same level does not reset it. */
 function levelSince({ facts }: Person, office: Fact): string {
-  const alike = facts.filter((fact) => fact.kind === 'OFFICE' && said(fact, 'level') === said(office, 'level'))
-  return alike.reduceRight(
+  const sameLevel = facts.filter((fact) => fact.kind === 'OFFICE' && factText(fact, 'level') === factText(office, 'level'))
+  return sameLevel.reduceRight(
     (since, { from, until }) => (from < since && (until === null || addDays(until, 1) >= since) ? from : since),
     office.from,
   )
 }
 
-const heldBy = (person: Person) => [
-  ...leading(person).map((office) => ({ what: said(office, 'level'), since: levelSince(person, office) })),
-  ...(person.graded ? [{ what: said(person.graded, 'grade'), since: person.graded.from }] : []),
+const currentRanks = (person: Person) => [
+  ...leadingOffices(person).map((office) => ({ what: factText(office, 'level'), since: levelSince(person, office) })),
+  ...(person.graded ? [{ what: factText(person.graded, 'grade'), since: person.graded.from }] : []),
 ]
 
-export const prospectFor = (person: Person, on: string) =>
-  prospectOf({ held: heldBy(person), outcomes: person.outcomes, holds: sanctionsOf(person) }, on)
+export const promotionProspect = (person: Person, on: string) =>
+  calculatePromotionEligibility({ held: currentRanks(person), outcomes: person.outcomes, holds: sanctionsOf(person) }, on)
 
 /**
  * Describes the action required if the latest assessment is unfit (不称职). After a single unfit year, a later grade or office shows that
  * it was taken.
  */
-export function unfitOf(person: Person): LocalizedText | null {
+export function pendingUnfitAction(person: Person): LocalizedText | null {
   const year = Math.max(...Object.keys(person.outcomes).map(Number))
   if (person.outcomes[year] !== 'UNFIT') return null
   const again = person.outcomes[year - 1] === 'UNFIT'
   const isLowered = [person.graded, ...person.offices].some((fact) => fact !== undefined && fact.from > `${year}-12-31`)
-  return isLowered && !again ? null : unfitMeans(again)
+  return isLowered && !again ? null : describeUnfitConsequence(again)
 }
 
 export function retirementFor(person: Person) {
-  const bornOn = said(latest(person, 'PARTICULARS'), 'bornOn')
-  const isSenior = heldBy(person).some(({ what }) => /^(BUREAU|COUNTY|INSPECTOR|RESEARCHER)/.test(what))
+  const bornOn = factText(latestFact(person, 'PARTICULARS'), 'bornOn')
+  const isSenior = currentRanks(person).some(({ what }) => /^(BUREAU|COUNTY|INSPECTOR|RESEARCHER)/.test(what))
   return bornOn === '' ? null : retirementOf(bornOn, person.sex === 'MALE' ? 'MAN' : isSenior ? 'SENIOR_WOMAN' : 'WOMAN')
 }
 
 /** Returns a unit's grade quota, from its establishment and the office's administrative tier. */
-export function quotaAt({ units, servants, on, at }: Staff, unitId: string | null) {
+export function unitQuota({ units, servants, on, at }: Staff, unitId: string | null) {
   const tier = at.endsWith('0000') ? 'PROVINCE' : at.endsWith('00') ? 'PREFECTURE' : 'COUNTY'
-  const held = servants.flatMap((person) => (person.unitId === unitId ? (person.grade ?? []) : []))
-  return quotaOf(tier, units.find(({ id }) => id === unitId)?.establishment ?? 0, held, { on, at })
+  const currentGrades = servants.flatMap((person) => (person.unitId === unitId ? (person.grade ?? []) : []))
+  return calculateGradeQuotas(tier, units.find(({ id }) => id === unitId)?.establishment ?? 0, currentGrades, { on, at })
 }
 
 /** Lists the office's open cases of this module's procedures, with the person or unit concerned. */
-export const openCases = (ctx: Context, office: Node) =>
+export const listOpenServantCases = (ctx: Context, office: Node) =>
   ctx.query(sql<{ id: string; procedure: string; aboutId: string }>`
     select id, procedure, about_id from cases.case
-    where county = ${office.county} and organisation_id = ${office.id} and closed_on is null and procedure = any(${ofServants.map(({ code }) => code)}::text[])`)
+    where county = ${office.county} and organisation_id = ${office.id} and closed_on is null and procedure = any(${civilServantProcedures.map(({ code }) => code)}::text[])`)

@@ -11,10 +11,10 @@ import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { type Node, setClock } from '#platform'
 import type { Answers, Chosen } from '#procedures'
-import { openFile, writeFact } from '../../../test/cadres.ts'
+import { createCadreFile, addCadreFact } from '../../../test/cadres.ts'
 import { runJobToEnd } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
-import { opening, stepIn, takeIn } from '../../../test/standing.ts'
+import { branchCaseRequest, caseStepRequest, takeCaseStep } from '../../../test/standing.ts'
 
 let testApp: TestApp
 let office: Node
@@ -23,7 +23,7 @@ let head: Person
 let params: { organisationId: string }
 
 /** Sets the clock to noon on the given day and runs the timeout job. */
-async function on(day: string) {
+async function advanceTo(day: string) {
   setClock(new Date(`${day}T12:00:00+08:00`))
   ;[officer, head] = await Promise.all([officer.elsewhere(testApp.app), head.elsewhere(testApp.app)])
   await runJobToEnd(testApp.app, 'cases.keepTime')
@@ -41,7 +41,7 @@ afterAll(() => testApp.close())
 
 const chosen = (entryId: string, name: string): Chosen => ({ entryId, name, organisationId: office.id })
 
-async function unitOf(name: string, establishment: number) {
+async function createUnit(name: string, establishment: number) {
   const unitId = randomUUID()
   const body = { name, kind: 'GOVERNMENT', level: 'TOWNSHIP_CHIEF', establishment, areaCode: null } as const
   await officer.call(putUnit, { params: { ...params, unitId }, body })
@@ -49,7 +49,7 @@ async function unitOf(name: string, establishment: number) {
 }
 
 /** Creates a civil servant who was registered in 2015 and rated 称职 in 2024 and 2025. */
-const servant = (name: string, unit: Chosen, grade = 'CLERK_1', from = '2024-02-29') =>
+const createServant = (name: string, unit: Chosen, grade = 'CLERK_1', from = '2024-02-29') =>
   testApp.inside(async (ctx) => {
     const { id: cadreId } = await putFile(ctx, office, randomUUID(), { name, sex: 'FEMALE', memberId: null })
     await addFact(ctx, office, [
@@ -66,94 +66,98 @@ const servant = (name: string, unit: Chosen, grade = 'CLERK_1', from = '2024-02-
     return chosen(cadreId, name)
   })
 
-const ask = async (procedure: string, answers: Answers) => (await officer.call(cases.openCase, opening(office, procedure, answers))).id
-const refused = async (procedure: string, answers: Answers) =>
-  (await officer.refusal(cases.openCase, opening(office, procedure, answers))).detail
+const openProcedure = async (procedure: string, answers: Answers) =>
+  (await officer.call(cases.openCase, branchCaseRequest(office, procedure, answers))).id
+const openingError = async (procedure: string, answers: Answers) =>
+  (await officer.refusal(cases.openCase, branchCaseRequest(office, procedure, answers))).detail
 const paper = { paper: '甲组〔2026〕7号' }
-const approve = (caseId: string, answers: Answers = paper) => takeIn(head, office, caseId, 'approve', answers)
-const listed = (unit: Chosen) => officer.call(servants.listServants, { params, query: { unitId: unit.entryId } })
+const approve = (caseId: string, answers: Answers = paper) => takeCaseStep(head, office, caseId, 'approve', answers)
+const listUnit = (unit: Chosen) => officer.call(servants.listServants, { params, query: { unitId: unit.entryId } })
 const tasksOf = async (who: Person) => (await who.call(listMyTasks)).items.map(({ title }) => title.zh).join('\n')
 const promotion = (person: Chosen) => ({ person, grounds: '测评和考察都好', clear: true })
-const ofFile = ({ entryId }: Chosen) => ({ ...params, cadreId: entryId })
+const fileParams = ({ entryId }: Chosen) => ({ ...params, cadreId: entryId })
 
 test('a promotion one day early is rejected, also counting from 29 February, and only one of two concurrent approvals gets the last place', async () => {
-  await on('2026-02-27')
-  const unit = await unitOf('财政局', 3)
-  const two = [await servant('周敏', unit), await servant('白雪', unit)]
-  const late = await servant('马兰', unit, 'CLERK_1', '2024-03-01')
-  expect(await refused('grade-promotion', promotion(two[0] ?? late))).toContain('2026年2月28日起才能晋升')
-  await on('2026-02-28')
-  expect(await refused('grade-promotion', promotion(late))).toContain('2026年3月1日起才能晋升')
-  const asked = await Promise.all(two.map((person) => ask('grade-promotion', promotion(person))))
-  expect((await head.refusal(cases.takeStep, await stepIn(head, office, asked[0] ?? '', 'approve', paper))).code, 'it is posted').toBe(
-    'WRONG_STATE',
-  )
-  await on('2026-03-12')
+  await advanceTo('2026-02-27')
+  const unit = await createUnit('财政局', 3)
+  const two = [await createServant('周敏', unit), await createServant('白雪', unit)]
+  const late = await createServant('马兰', unit, 'CLERK_1', '2024-03-01')
+  expect(await openingError('grade-promotion', promotion(two[0] ?? late))).toContain('2026年2月28日起才能晋升')
+  await advanceTo('2026-02-28')
+  expect(await openingError('grade-promotion', promotion(late))).toContain('2026年3月1日起才能晋升')
+  const caseIds = await Promise.all(two.map((person) => openProcedure('grade-promotion', promotion(person))))
+  expect(
+    (await head.refusal(cases.takeStep, await caseStepRequest(head, office, caseIds[0] ?? '', 'approve', paper))).code,
+    'it is posted',
+  ).toBe('WRONG_STATE')
+  await advanceTo('2026-03-12')
   expect(await tasksOf(head)).toContain('晋升职级')
-  const steps = await Promise.all(asked.map((caseId) => stepIn(head, office, caseId, 'approve', paper)))
+  const steps = await Promise.all(caseIds.map((caseId) => caseStepRequest(head, office, caseId, 'approve', paper)))
   const answers = await Promise.all(steps.map((step) => head.ask(cases.takeStep, step)))
   expect(answers.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([200, 400])
   expect(JSON.stringify(answers)).toContain('一至四级主任科员职数3×60%＝1.8，取1，已有1人，没有空缺')
   for (const step of steps) await head.ask(cases.takeStep, step)
-  const { items, quota } = await listed(unit)
+  const { items, quota } = await listUnit(unit)
   expect(items.map(({ name }) => name)).toEqual(['白雪', '马兰', '周敏'])
   expect(items.filter(({ grade }) => grade?.zh === '四级主任科员').map(({ next }) => next.from)).toEqual(['2028-03-12'])
   expect(quota[3]).toMatchObject({ most: 1, held: 1 })
 })
 
 test('a sanction during the notice period blocks the promotion', async () => {
-  await on('2026-04-01')
-  const person = await servant('何平', await unitOf('审计局', 10))
-  const caseId = await ask('grade-promotion', promotion(person))
-  await writeFact(officer, ofFile(person), { kind: 'SANCTION', from: '2026-04-01', answers: { sanction: 'WARNING', by: '县监委' } })
+  await advanceTo('2026-04-01')
+  const person = await createServant('何平', await createUnit('审计局', 10))
+  const caseId = await openProcedure('grade-promotion', promotion(person))
+  await addCadreFact(officer, fileParams(person), { kind: 'SANCTION', from: '2026-04-01', answers: { sanction: 'WARNING', by: '县监委' } })
   const notice = await officer.call(getCasePaper, {
     params: { ...params, caseId, entryId: (await officer.call(cases.getCase, { params: { ...params, caseId } })).entries[1]?.id ?? '' },
   })
   expect(readPdf(notice as Buffer).text).toMatch(/何平同志拟晋升四级主任科员.*2026年4月9日.*陈思远2026-04-01/s)
-  await on('2026-04-20')
-  const { detail } = await head.refusal(cases.takeStep, await stepIn(head, office, caseId, 'approve', paper))
+  await advanceTo('2026-04-20')
+  const { detail } = await head.refusal(cases.takeStep, await caseStepRequest(head, office, caseId, 'approve', paper))
   expect(detail).toContain('警告处分期间，到2026年9月30日为止不得晋升')
 })
 
 test('a recruit needs a vacancy to register, and gets a grade and the registration form after a year', async () => {
-  await on('2026-05-06')
-  const [unit, full] = [await unitOf('民政局', 1), await unitOf('统计局', 0)]
-  const person = chosen((await openFile(officer, office, '刀小玉')).cadreId, '刀小玉')
+  await advanceTo('2026-05-06')
+  const [unit, full] = [await createUnit('民政局', 1), await createUnit('统计局', 0)]
+  const person = chosen((await createCadreFile(officer, office, '刀小玉')).cadreId, '刀小玉')
   const answers = { person, way: 'RECRUITED', on: '2025-05-07' }
-  expect(await refused('servant-registration', { ...answers, unit: full })).toContain('编制0名，实有0人，没有空编')
-  await approve(await ask('servant-registration', { ...answers, unit }))
+  expect(await openingError('servant-registration', { ...answers, unit: full })).toContain('编制0名，实有0人，没有空编')
+  await approve(await openProcedure('servant-registration', { ...answers, unit }))
   const passed = { person, result: 'PASSED', grade: 'CLERK_1', grounds: '合格' }
-  expect(await refused('servant-probation', passed)).toContain('试用期到2026年5月6日')
-  expect((await officer.refusal(servants.getRegistrationPaper, { params: ofFile(person) })).code).toBe('WRONG_STATE')
-  await on('2026-05-07')
+  expect(await openingError('servant-probation', passed)).toContain('试用期到2026年5月6日')
+  expect((await officer.refusal(servants.getRegistrationPaper, { params: fileParams(person) })).code).toBe('WRONG_STATE')
+  await advanceTo('2026-05-07')
   expect(await tasksOf(officer)).toContain('1名公务员试用期已满')
-  await approve(await ask('servant-probation', passed))
+  await approve(await openProcedure('servant-probation', passed))
   expect(await tasksOf(officer)).not.toContain('试用期已满')
-  const { text } = readPdf((await officer.call(servants.getRegistrationPaper, { params: ofFile(person) })) as Buffer)
+  const { text } = readPdf((await officer.call(servants.getRegistrationPaper, { params: fileParams(person) })) as Buffer)
   expect(text).toMatch(/公务员登记表.*刀小玉.*民政局.*录用.*一级科员.*陈思远/s)
 })
 
 test("exchange and resignation affect the statistics from their effective date, and a leader's resignation has a 90-day deadline", async () => {
-  await on('2026-06-01')
-  const [from, to] = [await unitOf('林草局', 5), await unitOf('水务局', 5)]
-  const [mover, leaver, leader] = [await servant('普芳', from), await servant('段红', from), await servant('龙云', from)]
+  await advanceTo('2026-06-01')
+  const [from, to] = [await createUnit('林草局', 5), await createUnit('水务局', 5)]
+  const [mover, leaver, leader] = [await createServant('普芳', from), await createServant('段红', from), await createServant('龙云', from)]
   const seat = { ...params, unitId: from.entryId, positionId: randomUUID() }
   await officer.call(putPosition, {
     params: seat,
     body: { name: '局长', level: 'TOWNSHIP_CHIEF', places: 1, reportsTo: null, leads: true, guarded: false },
   })
-  await writeFact(head, ofFile(leader), {
+  await addCadreFact(head, fileParams(leader), {
     kind: 'OFFICE',
     from: '2025-01-01',
     positionId: seat.positionId,
     answers: { title: '局长', level: 'TOWNSHIP_CHIEF' },
   })
-  await approve(await ask('servant-change', { person: mover, what: 'EXCHANGED', unit: to, on: '2026-06-01', grounds: '工作需要' }))
+  await approve(
+    await openProcedure('servant-change', { person: mover, what: 'EXCHANGED', unit: to, on: '2026-06-01', grounds: '工作需要' }),
+  )
   const resigning = [leaver, leader].map((person) =>
-    officer.call(cases.openCase, opening(office, 'servant-resignation', { person, grounds: '个人原因' })),
+    officer.call(cases.openCase, branchCaseRequest(office, 'servant-resignation', { person, grounds: '个人原因' })),
   )
   const [resigned, other] = await Promise.all(resigning)
-  expect([resigned, other].map((whole) => whole?.waitsFor[0]?.due)).toEqual(['2026-07-01', '2026-08-31'])
+  expect([resigned, other].map((detail) => detail?.waitsFor[0]?.due)).toEqual(['2026-07-01', '2026-08-31'])
   await approve(resigned?.id ?? '', { ...paper, free: true })
   const counted = async (day: string) => {
     const { tables } = await officer.call(servants.getServantFigures, { params, query: { on: day } })
@@ -164,7 +168,7 @@ test("exchange and resignation affect the statistics from their effective date, 
     [3, 0, 0],
     [1, 1, 1],
   ])
-  expect((await listed(to)).items).toMatchObject([{ name: '普芳', grade: { zh: '一级科员' }, retires: { month: '2028-07' } }])
+  expect((await listUnit(to)).items).toMatchObject([{ name: '普芳', grade: { zh: '一级科员' }, retires: { month: '2028-07' } }])
   const file = await officer.call(servants.getServantFiguresBook, { params, query: { on: '2026-06-01' } })
   const book = await new exceljs.Workbook().xlsx.load(file as ArrayBuffer)
   expect(JSON.stringify(book.worksheets[0]?.getSheetValues())).toContain('"单位","水务局",1,1,1')
@@ -172,48 +176,50 @@ test("exchange and resignation affect the statistics from their effective date, 
 })
 
 test("joining a relative's unit needs an avoidance statement, whichever file names the other", async () => {
-  await on('2026-06-01')
-  const [from, to] = [await unitOf('交通局', 5), await unitOf('住建局', 5)]
-  const [person, mother] = [await servant('马小兰', from), await servant('盘秀', to)]
+  await advanceTo('2026-06-01')
+  const [from, to] = [await createUnit('交通局', 5), await createUnit('住建局', 5)]
+  const [person, mother] = [await createServant('马小兰', from), await createServant('盘秀', to)]
   const move = { person, what: 'EXCHANGED', unit: to, on: '2026-06-01', grounds: '工作需要' }
-  const caseId = await ask('servant-change', move)
+  const caseId = await openProcedure('servant-change', move)
   const kin = { kind: 'KIN', from: '2020-01-01' } as const
-  await writeFact(officer, ofFile(mother), { ...kin, kinId: person.entryId, answers: { relation: '女儿', name: '马兰兰' } })
-  expect((await head.refusal(cases.takeStep, await stepIn(head, office, caseId, 'approve', paper))).detail).toContain('亲属盘秀在住建局')
-  await takeIn(officer, office, caseId, 'withdraw', { reason: '重办' })
-  expect(JSON.stringify(await approve(await ask('servant-change', { ...move, avoids: '在村镇股，不同一领导' })))).toContain(
+  await addCadreFact(officer, fileParams(mother), { ...kin, kinId: person.entryId, answers: { relation: '女儿', name: '马兰兰' } })
+  expect((await head.refusal(cases.takeStep, await caseStepRequest(head, office, caseId, 'approve', paper))).detail).toContain(
     '亲属盘秀在住建局',
   )
-  const son = chosen((await openFile(officer, office, '马小军')).cadreId, '马小军')
-  await writeFact(officer, ofFile(son), { ...kin, answers: { relation: '母亲', name: '盘秀' } })
-  expect(await refused('servant-registration', { person: son, way: 'RECRUITED', on: '2026-06-01', unit: to })).toContain('第七十四条')
+  await takeCaseStep(officer, office, caseId, 'withdraw', { reason: '重办' })
+  expect(JSON.stringify(await approve(await openProcedure('servant-change', { ...move, avoids: '在村镇股，不同一领导' })))).toContain(
+    '亲属盘秀在住建局',
+  )
+  const son = chosen((await createCadreFile(officer, office, '马小军')).cadreId, '马小军')
+  await addCadreFact(officer, fileParams(son), { ...kin, answers: { relation: '母亲', name: '盘秀' } })
+  expect(await openingError('servant-registration', { person: son, way: 'RECRUITED', on: '2026-06-01', unit: to })).toContain('第七十四条')
 })
 
 test("a head cannot see or decide a relative's case, and another office has no access", async () => {
-  await on('2026-07-01')
-  const unit = await unitOf('司法局', 5)
-  const person = await servant('杨柳', unit)
-  await writeFact(head, ofFile(person), { kind: 'KIN', from: '2020-01-01', answers: { relation: '母亲', name: '罗文英' } })
-  const caseId = await ask('grade-promotion', promotion(person))
+  await advanceTo('2026-07-01')
+  const unit = await createUnit('司法局', 5)
+  const person = await createServant('杨柳', unit)
+  await addCadreFact(head, fileParams(person), { kind: 'KIN', from: '2020-01-01', answers: { relation: '母亲', name: '罗文英' } })
+  const caseId = await openProcedure('grade-promotion', promotion(person))
   expect((await head.refusal(cases.getCase, { params: { ...params, caseId } })).code).toBe('NOT_FOUND')
   expect((await head.call(servants.listServants, { params, query: { unitId: unit.entryId } })).items).toEqual([])
   expect((await head.refusal(servants.getYearlySheet, { params: { ...params, unitId: unit.entryId, year: 2025 } })).code).toBe('OWN_FILE')
   const elsewhere = testApp.node('甲镇党委')
   const stranger = await testApp.signIn('PERSONNEL_OFFICER', elsewhere)
-  expect((await stranger.refusal(cases.openCase, opening(elsewhere, 'grade-promotion', promotion(person)))).status).toBe(400)
+  expect((await stranger.refusal(cases.openCase, branchCaseRequest(elsewhere, 'grade-promotion', promotion(person)))).status).toBe(400)
 })
 
 test('a head who is appointed later cannot reject their own dismissal', async () => {
-  await on('2026-07-01')
-  const person = await servant('苏梅', await unitOf('商务局', 5))
-  const caseId = await ask('servant-change', { person, what: 'DISMISSED', on: '2026-07-01', grounds: '旷工' })
+  await advanceTo('2026-07-01')
+  const person = await createServant('苏梅', await createUnit('商务局', 5))
+  const caseId = await openProcedure('servant-change', { person, what: 'DISMISSED', on: '2026-07-01', grounds: '旷工' })
   const later = await testApp.signIn('PERSONNEL_HEAD', office, { name: '苏梅' })
-  expect((await later.ask(cases.takeStep, await stepIn(head, office, caseId, 'refuse', { reason: '不同意' }))).status).toBe(404)
+  expect((await later.ask(cases.takeStep, await caseStepRequest(head, office, caseId, 'refuse', { reason: '不同意' }))).status).toBe(404)
 })
 
 test('reading a case is logged as file access, and downloading its PDF as an export', async () => {
-  await on('2026-07-01')
-  const caseId = await ask('grade-promotion', promotion(await servant('唐静', await unitOf('文旅局', 5))))
+  await advanceTo('2026-07-01')
+  const caseId = await openProcedure('grade-promotion', promotion(await createServant('唐静', await createUnit('文旅局', 5))))
   const { entries } = await officer.call(cases.getCase, { params: { ...params, caseId } })
   await officer.call(getCasePaper, { params: { ...params, caseId, entryId: entries[0]?.id ?? '' } })
   const { items } = await head.call(listFileLooks, { params, query: { q: '唐静' } })
@@ -221,7 +227,7 @@ test('reading a case is logged as file access, and downloading its PDF as an exp
 })
 
 test('an officer cannot override a decided fact by adding another', async () => {
-  const file = ofFile(await servant('钟琴', await unitOf('卫健局', 5)))
+  const file = fileParams(await createServant('钟琴', await createUnit('卫健局', 5)))
   const adding = async (kind: 'GRADE' | 'ASSESSMENT', answers: Answers, from = '2026-06-01', until: string | null = null) =>
     (await officer.ask(putFact, { params: { ...file, factId: randomUUID() }, body: { kind, from, until, answers } })).status === 200
   expect([
@@ -233,9 +239,11 @@ test('an officer cannot override a decided fact by adding another', async () => 
 })
 
 test('优秀 for 26 % of a unit is rejected, 21 % needs an approval, and 不称职 leads to a demotion', async () => {
-  await on('2026-11-30')
-  const unit = await unitOf('教体局', 30)
-  const people = await Promise.all(Array.from({ length: 19 }, (_, n) => servant(`赵${'一二三四五六七八九十甲乙丙丁戊己庚辛壬'[n]}`, unit)))
+  await advanceTo('2026-11-30')
+  const unit = await createUnit('教体局', 30)
+  const people = await Promise.all(
+    Array.from({ length: 19 }, (_, n) => createServant(`赵${'一二三四五六七八九十甲乙丙丁戊己庚辛壬'[n]}`, unit)),
+  )
   const sheet = (excellent: number, more: Answers = {}) => ({
     unit,
     year: '2026',
@@ -243,23 +251,23 @@ test('优秀 for 26 % of a unit is rejected, 21 % needs an approval, and 不称�
     ...more,
   })
   const approval = { approval: '州组函〔2026〕3号' }
-  expect(await refused('yearly-assessment', sheet(3))).toContain('从当年12月起')
-  await on('2027-01-05')
+  expect(await openingError('yearly-assessment', sheet(3))).toContain('从当年12月起')
+  await advanceTo('2027-01-05')
   expect(await tasksOf(officer)).toContain('2026年度考核还没有报')
-  expect(await refused('yearly-assessment', sheet(5, approval))).toContain(
+  expect(await openingError('yearly-assessment', sheet(5, approval))).toContain(
     '优秀5人，请减少1人。参加考核19人，经批准优秀最多4人（19×25%＝4.75，取4）',
   )
-  expect(await refused('yearly-assessment', sheet(4))).toContain('或填写提高比例的批准文号')
+  expect(await openingError('yearly-assessment', sheet(4))).toContain('或填写提高比例的批准文号')
   for (const outcomes of [7, 'x', [[]], { [randomUUID()]: 'EXCELLENT' }])
-    expect(await refused('yearly-assessment', sheet(0, { outcomes }))).toContain('名单和单位现在的人员不一致')
-  const confirmed = await approve(await ask('yearly-assessment', sheet(4, approval)), {})
+    expect(await openingError('yearly-assessment', sheet(0, { outcomes }))).toContain('名单和单位现在的人员不一致')
+  const confirmed = await approve(await openProcedure('yearly-assessment', sheet(4, approval)), {})
   expect(JSON.stringify(confirmed)).toContain('赵一：降低一个职务或职级层次')
-  expect(await refused('yearly-assessment', sheet(0))).toContain('没有还要考核的人')
+  expect(await openingError('yearly-assessment', sheet(0))).toContain('没有还要考核的人')
   const [person = unit] = people
   expect(await tasksOf(officer)).toContain('1名公务员考核不称职')
-  expect(await refused('grade-promotion', promotion(person))).toContain('2026年度不称职')
-  await approve(await ask('servant-change', { person, what: 'LOWERED', on: '2027-01-05', grounds: '年度考核不称职' }))
-  const { facts } = await officer.call(getCadre, { params: ofFile(person), query: { purpose: 'GRADE' } })
+  expect(await openingError('grade-promotion', promotion(person))).toContain('2026年度不称职')
+  await approve(await openProcedure('servant-change', { person, what: 'LOWERED', on: '2027-01-05', grounds: '年度考核不称职' }))
+  const { facts } = await officer.call(getCadre, { params: fileParams(person), query: { purpose: 'GRADE' } })
   expect(facts.slice(-2).map(({ answers }) => answers)).toMatchObject([{ year: '2026', outcome: 'UNFIT' }, { grade: 'CLERK_2' }])
   expect(await tasksOf(officer)).not.toContain('不称职')
 })

@@ -1,86 +1,90 @@
 /** A unit's yearly assessment (年度考核) as one sheet: the people on it, the outcomes allowed for each, and the cap on 优秀. */
-import { exported, getFile } from '#modules/intranet/cadres'
+import { logCadreListAccess, getFile } from '#modules/intranet/cadres'
 import type { ReturnsOf } from '#contract/operation'
 import type { getYearlySheet } from '#contract/intranet/servants'
 import { type Context, DomainError, type Node } from '#platform'
 import { dayOf } from '#rules'
-import { excellentCap, type Outcome, recruitUntil, unfitMeans } from '#rules/grades'
-import { idIn, type Judge, refusal, together } from './decide.ts'
-import { openCases, optionsOf, type Person, said, sanctionsOf, staffOn } from './people.ts'
+import { excellentCap, type Outcome, recruitProbationEnd, describeUnfitConsequence } from '#rules/grades'
+import { selectedId, type Evaluator, answerError, joinMessages } from './decide.ts'
+import { listOpenServantCases, optionsOf, type Person, factText, sanctionsOf, loadStaffAsOf } from './people.ts'
 
 const outcomes = optionsOf('ASSESSMENT', 'outcome')
-const others: Outcome[] = ['BASIC', 'UNFIT', 'UNDETERMINED']
+const lowerOutcomes: Outcome[] = ['BASIC', 'UNFIT', 'UNDETERMINED']
 
 /**
  * Returns the outcomes allowed for a person. A recruit's first year has no outcome, and a sanctioned person cannot be 优秀. Source:
  * 公务员考核规定 (from memory, not verified).
  */
-function choicesOf(person: Person, year: number, at: string) {
+function allowedOutcomes(person: Person, year: number, at: string) {
   const { registration } = person
-  if (registration && said(registration, 'way') === 'RECRUITED' && recruitUntil(registration.from, at) > `${year}-12-31`)
+  if (registration && factText(registration, 'way') === 'RECRUITED' && recruitProbationEnd(registration.from, at) > `${year}-12-31`)
     return { may: ['UNDETERMINED'], why: { zh: '试用期内，只写评语，不定等次', en: 'On probation: no outcome is given' } }
-  const held = sanctionsOf(person).find(({ name, from, until }) => (name === 'WARNING' ? from : until) >= `${year}-01-01`)
-  if (held === undefined) return { may: ['COMPETENT', 'EXCELLENT', ...others], why: null }
-  return held.name === 'WARNING'
-    ? { may: ['COMPETENT', ...others], why: { zh: '当年受警告处分，不得确定为优秀', en: 'Warned this year: not excellent' } }
-    : { may: others.toReversed(), why: { zh: `${held.words.zh}，一般不定等次`, en: `${held.words.en}: as a rule no outcome is given` } }
+  const sanction = sanctionsOf(person).find(({ name, from, until }) => (name === 'WARNING' ? from : until) >= `${year}-01-01`)
+  if (sanction === undefined) return { may: ['COMPETENT', 'EXCELLENT', ...lowerOutcomes], why: null }
+  return sanction.name === 'WARNING'
+    ? { may: ['COMPETENT', ...lowerOutcomes], why: { zh: '当年受警告处分，不得确定为优秀', en: 'Warned this year: not excellent' } }
+    : {
+        may: lowerOutcomes.toReversed(),
+        why: { zh: `${sanction.words.zh}，一般不定等次`, en: `${sanction.words.en}: as a rule no outcome is given` },
+      }
 }
 
 /**
  * Builds the sheet for the people in the unit at the end of the year, or today for the current year.
  * @throws DomainError NOT_FOUND, OWN_FILE
  */
-async function sheetOf(ctx: Context, office: Node, unitId: string, year: number) {
+async function buildSheet(ctx: Context, office: Node, unitId: string, year: number) {
   const [on = ''] = [dayOf(ctx.now), `${year}-12-31`].toSorted()
-  const { people, units, at } = await staffOn(ctx, office, on)
+  const { people, units, at } = await loadStaffAsOf(ctx, office, on)
   if (!units.some(({ id }) => id === unitId)) throw new DomainError('NOT_FOUND')
-  const there = people.filter((person) => person.unitId === unitId)
-  for (const { id } of there) await getFile(ctx, office, id)
-  const items = there.map((person) => ({
+  const unitStaff = people.filter((person) => person.unitId === unitId)
+  for (const { id } of unitStaff) await getFile(ctx, office, id)
+  const items = unitStaff.map((person) => ({
     id: person.id,
     name: person.name,
     outcome: person.outcomes[year] ?? null,
-    ...choicesOf(person, year, at),
-    ifUnfit: unfitMeans(person.outcomes[year - 1] === 'UNFIT'),
+    ...allowedOutcomes(person, year, at),
+    ifUnfit: describeUnfitConsequence(person.outcomes[year - 1] === 'UNFIT'),
   }))
   return { on, items, cap: excellentCap(items.length, false, { on, at }), approvedCap: excellentCap(items.length, true, { on, at }) }
 }
 
 export async function getSheet(ctx: Context, office: Node, unitId: string, year: number): Promise<ReturnsOf<typeof getYearlySheet>> {
-  const { on: _on, ...sheet } = await sheetOf(ctx, office, unitId, year)
-  const caseId = (await openCases(ctx, office)).find(({ aboutId }) => aboutId === unitId)?.id ?? null
-  return { ...sheet, outcomes, caseId, watermark: await exported(ctx, office, 'GRADE', ['CONDUCT'], null) }
+  const { on: _on, ...sheet } = await buildSheet(ctx, office, unitId, year)
+  const caseId = (await listOpenServantCases(ctx, office)).find(({ aboutId }) => aboutId === unitId)?.id ?? null
+  return { ...sheet, outcomes, caseId, watermark: await logCadreListAccess(ctx, office, 'GRADE', ['CONDUCT'], null) }
 }
 
 /** Validates a submitted sheet. Outcomes already recorded for the year stay unchanged and count towards the cap. */
-export const judgeSheet: Judge = async (ctx, office, answers) => {
+export const evaluateSheet: Evaluator = async (ctx, office, answers) => {
   const year = Number(answers['year'])
   if (dayOf(ctx.now) < `${year}-12-01`)
-    throw refusal('year', { zh: `${year}年度考核从当年12月起办理。`, en: `The assessment of ${year} begins in its December.` })
-  const { on, items, cap, approvedCap } = await sheetOf(ctx, office, idIn(answers, 'unit'), year)
-  const given = new Map<string, unknown>(Object.entries(answers['outcomes'] ?? {}))
-  const open = items.filter(({ outcome }) => outcome === null)
-  if (open.length === 0) throw refusal('year', { zh: '这一年没有还要考核的人。', en: 'Nobody is left to be assessed for that year.' })
-  if (given.size !== open.length || open.some(({ id }) => !given.has(id)))
-    throw refusal('outcomes', {
+    throw answerError('year', { zh: `${year}年度考核从当年12月起办理。`, en: `The assessment of ${year} begins in its December.` })
+  const { on, items, cap, approvedCap } = await buildSheet(ctx, office, selectedId(answers, 'unit'), year)
+  const submitted = new Map<string, unknown>(Object.entries(answers['outcomes'] ?? {}))
+  const unassessed = items.filter(({ outcome }) => outcome === null)
+  if (unassessed.length === 0)
+    throw answerError('year', { zh: '这一年没有还要考核的人。', en: 'Nobody is left to be assessed for that year.' })
+  if (submitted.size !== unassessed.length || unassessed.some(({ id }) => !submitted.has(id)))
+    throw answerError('outcomes', {
       zh: '名单和单位现在的人员不一致，请重新打开考核表再报。',
       en: 'These are not the people of the unit: open the sheet anew.',
     })
-  const amiss = open.find(({ id, may }) => !may.includes(given.get(id) as string))
-  if (amiss !== undefined) {
-    const { zh, en } = amiss.why ?? { zh: '请从列出的等次里选', en: 'choose one of the outcomes' }
-    throw refusal('outcomes', { zh: `${amiss.name}：${zh}。`, en: `${amiss.name}: ${en}.` })
+  const invalid = unassessed.find(({ id, may }) => !may.includes(submitted.get(id) as string))
+  if (invalid !== undefined) {
+    const { zh, en } = invalid.why ?? { zh: '请从列出的等次里选', en: 'choose one of the outcomes' }
+    throw answerError('outcomes', { zh: `${invalid.name}：${zh}。`, en: `${invalid.name}: ${en}.` })
   }
-  const having = (wanted: string) => items.filter(({ id, outcome }) => (outcome ?? given.get(id)) === wanted)
+  const having = (wanted: string) => items.filter(({ id, outcome }) => (outcome ?? submitted.get(id)) === wanted)
   const [{ most, sentence }, excellent] = [answers['approval'] === undefined ? cap : approvedCap, having('EXCELLENT').length]
-  if (excellent > most && [...given.values()].includes('EXCELLENT')) {
-    const way =
+  if (excellent > most && [...submitted.values()].includes('EXCELLENT')) {
+    const hint =
       excellent <= approvedCap.most
         ? { zh: '，或填写提高比例的批准文号', en: ', or give the approval of the higher share' }
         : { zh: '', en: '' }
-    throw refusal('outcomes', {
-      zh: `优秀${excellent}人，请减少${excellent - most}人${way.zh}。${sentence.zh}`,
-      en: `${excellent} are excellent: take ${excellent - most} away${way.en}. ${sentence.en}`,
+    throw answerError('outcomes', {
+      zh: `优秀${excellent}人，请减少${excellent - most}人${hint.zh}。${sentence.zh}`,
+      en: `${excellent} are excellent: take ${excellent - most} away${hint.en}. ${sentence.en}`,
     })
   }
   const lines = Object.entries(outcomes).flatMap(([outcome, { zh, en }]) => {
@@ -92,12 +96,12 @@ export const judgeSheet: Judge = async (ctx, office, answers) => {
   const follows = having('UNFIT').map(({ name, ifUnfit }) => ({ zh: `${name}：${ifUnfit.zh}`, en: `${name}: ${ifUnfit.en}` }))
   return {
     about: items.map(({ id }) => id),
-    brought: { checked: sentence, sheet: together(lines), ...(follows.length > 0 && { follows: together(follows) }) },
-    adds: open.map(({ id }) => ({
+    brought: { checked: sentence, sheet: joinMessages(lines), ...(follows.length > 0 && { follows: joinMessages(follows) }) },
+    adds: unassessed.map(({ id }) => ({
       cadreId: id,
       kind: 'ASSESSMENT',
       from: on,
-      answers: { of: 'YEAR', year: String(year), outcome: given.get(id) },
+      answers: { of: 'YEAR', year: String(year), outcome: submitted.get(id) },
     })),
   }
 }

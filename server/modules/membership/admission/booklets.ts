@@ -5,17 +5,18 @@ import { superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { domainError, type Context, advisoryLock, type Node, put, sql, validationError } from '#platform'
 import { dayOf } from '#rules'
 import { isWithin } from './rows.ts'
-import { say } from './progress.ts'
+import { localized } from './progress.ts'
 
-type Board = ReturnsOf<typeof listAdmissions>
+type AdmissionList = ReturnsOf<typeof listAdmissions>
 
-const mostAtOnce = 1000
+const maxBooksPerRequest = 1000
 
 /** Only a committee approves admissions, so only a committee holds application books. */
-export const approves = ({ kind }: Pick<Node, 'kind'>): boolean => kind.endsWith('_COMMITTEE')
+export const canApproveAdmissions = ({ kind }: Pick<Node, 'kind'>): boolean => kind.endsWith('_COMMITTEE')
 
 /** Lists the ancestors of an organisation, nearest first. */
-export const above = async (ctx: Context, { path }: Pick<Node, 'path'>) => ancestorsOf(path, await superiorsOf(ctx, [path])).toReversed()
+export const listAncestors = async (ctx: Context, { path }: Pick<Node, 'path'>) =>
+  ancestorsOf(path, await superiorsOf(ctx, [path])).toReversed()
 
 /**
  * Adds a range of book numbers to a committee's stock, or removes the unissued ones if `kept` is false.
@@ -23,23 +24,23 @@ export const above = async (ctx: Context, { path }: Pick<Node, 'path'>) => ances
  * @throws DomainError KIND_NOT_APPLICABLE, INVALID
  */
 export async function setBooks(ctx: Context, committee: Node, { first, last, kept }: BodyOf<typeof putBooks>): Promise<number> {
-  if (!approves(committee))
+  if (!canApproveAdmissions(committee))
     throw domainError('KIND_NOT_APPLICABLE', '入党志愿书由党委保管，请选择党委。', 'Committees keep the books; choose a committee.')
   const length = Number(last) - Number(first) + 1
-  if (first.length !== last.length || length < 1 || length > mostAtOnce) {
-    const zh = `末号要和首号位数相同、不小于首号，一次最多${mostAtOnce}本。`
+  if (first.length !== last.length || length < 1 || length > maxBooksPerRequest) {
+    const zh = `末号要和首号位数相同、不小于首号，一次最多${maxBooksPerRequest}本。`
     throw validationError(
       'INVALID',
       'body.last',
       zh,
-      `The last number is as long as the first and not below it; ${mostAtOnce} books at most.`,
+      `The last number is as long as the first and not below it; ${maxBooksPerRequest} books at most.`,
     )
   }
   const numbers = Array.from({ length }, (_, n) => String(Number(first) + n).padStart(first.length, '0'))
-  const these = sql`number = any(${numbers}::text[])`
+  const inRange = sql`number = any(${numbers}::text[])`
   await advisoryLock(ctx, 'admission books')
   const foreign = await ctx.find(sql<{ number: string }>`
-    select number from admission.book where ${these} and organisation_id <> ${committee.id} order by number limit 1`)
+    select number from admission.book where ${inRange} and organisation_id <> ${committee.id} order by number limit 1`)
   if (foreign !== undefined && kept) {
     const zh = `${foreign.number}号已经登记在别的党委，请对照志愿书核对；确是发给这里的，请对方先退回。`
     throw validationError(
@@ -49,7 +50,7 @@ export async function setBooks(ctx: Context, committee: Node, { first, last, kep
       `Another committee has ${foreign.number}. Check the book, or ask them to give it back.`,
     )
   }
-  const free = sql`${these} and organisation_id = ${committee.id} and member_id is null`
+  const free = sql`${inRange} and organisation_id = ${committee.id} and member_id is null`
   await ctx.query(
     kept
       ? sql`insert into admission.book (county, number, organisation_id)
@@ -60,8 +61,8 @@ export async function setBooks(ctx: Context, committee: Node, { first, last, kep
   return (await ctx.query(sql`select from admission.book where ${free}`)).length
 }
 
-export const stockOf = (ctx: Context, committee: Node): Promise<NonNullable<Board['books']>> =>
-  ctx.get(sql<NonNullable<Board['books']>>`
+export const getBookStock = (ctx: Context, committee: Node): Promise<NonNullable<AdmissionList['books']>> =>
+  ctx.get(sql<NonNullable<AdmissionList['books']>>`
     select count(*) filter (where member_id is null)::int as free, count(*) filter (where member_id is not null and spoilt_on is null)::int as issued,
       count(spoilt_on)::int as spoilt, min(number) filter (where member_id is null) as next
     from admission.book where organisation_id = ${committee.id}`)
@@ -73,11 +74,11 @@ export async function issueBook(ctx: Context, number: string, memberId: string):
     update admission.book set member_id = ${memberId}, issued_on = ${dayOf(ctx.now)}
     where county = ${node.county} and number = ${number} and organisation_id = ${node.id} and member_id is null returning number`)
   if (issued !== undefined) return
-  const { next } = await stockOf(ctx, node)
+  const { next } = await getBookStock(ctx, node)
   const { zh, en } =
     next === null
-      ? say('没有库存了，请先在“发展党员”里登记领到的志愿书。', 'None is left: first take the books you have received into stock.')
-      : say(`下一本是${next}号。`, `The next one is ${next}.`)
+      ? localized('没有库存了，请先在“发展党员”里登记领到的志愿书。', 'None is left: first take the books you have received into stock.')
+      : localized(`下一本是${next}号。`, `The next one is ${next}.`)
   throw validationError(
     'INVALID',
     'body.answers.bookNumber',
@@ -100,26 +101,26 @@ export async function setQuota(ctx: Context, node: Node, { year, planned }: Body
 }
 
 /** States in which the candidate has received an application book but is not approved yet. */
-const underWay = ['PREVIEWED', 'SPOILT', 'FILLED', 'ADMITTED', 'INTERVIEWED']
+const inProgressStates = ['PREVIEWED', 'SPOILT', 'FILLED', 'ADMITTED', 'INTERVIEWED']
 
 /** Returns this year's nearest quota with its total usage. Usage per organisation is deliberately not shown. */
-export async function quotaOf(ctx: Context, node: Node): Promise<Board['quota']> {
+export async function findQuota(ctx: Context, node: Node): Promise<AdmissionList['quota']> {
   const year = Number(dayOf(ctx.now).slice(0, 4))
-  const places = [node, ...(await above(ctx, node))]
-  const set = await ctx.query(sql<{ organisationId: string; planned: number }>`
-    select organisation_id, planned from admission.quota where organisation_id = any(${places.map(({ id }) => id)}::uuid[]) and year = ${year}`)
-  const [nearest] = places.flatMap((place) =>
-    set.flatMap(({ organisationId, planned }) => (organisationId === place.id ? [{ place, planned }] : [])),
+  const nodes = [node, ...(await listAncestors(ctx, node))]
+  const quotas = await ctx.query(sql<{ organisationId: string; planned: number }>`
+    select organisation_id, planned from admission.quota where organisation_id = any(${nodes.map(({ id }) => id)}::uuid[]) and year = ${year}`)
+  const [nearest] = nodes.flatMap((place) =>
+    quotas.flatMap(({ organisationId, planned }) => (organisationId === place.id ? [{ place, planned }] : [])),
   )
   if (nearest === undefined) return null
   const { place, planned } = nearest
-  const counted = await ctx.get(sql<{ admitted: number; underWay: number }>`
+  const counts = await ctx.get(sql<{ admitted: number; underWay: number }>`
     select count(*) filter (where extract(year from admitted_on) = ${year})::int as admitted,
-      count(*) filter (where state = any(${underWay}::text[]))::int as "underWay" from admission.way w where ${isWithin(place)}`)
-  const isReached = counted.admitted + counted.underWay >= planned
-  const sentence = say(
-    `${place.name}${year}年发展计划${planned}名：已批准${counted.admitted}名，预审合格、正在办理${counted.underWay}名。${isReached ? '计划已用完，再发展请先请示上级。' : '计划是上限，不是任务。'}`,
-    `${place.name} may admit ${planned} in ${year}: ${counted.admitted} approved, ${counted.underWay} under way. ${isReached ? 'That is all; ask the superior before any more.' : 'It is a limit, not a target.'}`,
+      count(*) filter (where state = any(${inProgressStates}::text[]))::int as "underWay" from admission.way w where ${isWithin(place)}`)
+  const isReached = counts.admitted + counts.underWay >= planned
+  const sentence = localized(
+    `${place.name}${year}年发展计划${planned}名：已批准${counts.admitted}名，预审合格、正在办理${counts.underWay}名。${isReached ? '计划已用完，再发展请先请示上级。' : '计划是上限，不是任务。'}`,
+    `${place.name} may admit ${planned} in ${year}: ${counts.admitted} approved, ${counts.underWay} under way. ${isReached ? 'That is all; ask the superior before any more.' : 'It is a limit, not a target.'}`,
   )
-  return { planned, ...counted, sentence }
+  return { planned, ...counts, sentence }
 }

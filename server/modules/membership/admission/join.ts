@@ -3,12 +3,12 @@
  * superior approves them.
  */
 import { randomUUID } from 'node:crypto'
-import { openWithPast } from '#modules/core/cases'
+import { createCaseWithHistory } from '#modules/core/cases'
 import { joinAdmission } from '#contract/membership/admission'
 import { stages } from '#contract/directory/members'
 import type { BodyOf } from '#contract/operation'
 import {
-  accountsOf,
+  findAccountsBySubject,
   domainError,
   type Context,
   DomainError,
@@ -20,18 +20,18 @@ import {
   validationError,
 } from '#platform'
 import type { Answers } from '#procedures'
-import { dated, dayOf, examinationsBy, probationExtendedUntil, talkBy, targetFrom } from '#rules'
-import { mustBeAdult } from './stepDates.ts'
-import { findOnFile, mustAdmit, type OnFile, rowsWhere } from './rows.ts'
-import { defined, said } from './progress.ts'
+import { formatDayWithYear, dayOf, countExaminationsDue, probationExtendedUntil, applicantTalkDeadline, earliestTargetDay } from '#rules'
+import { assertAdult } from './stepDates.ts'
+import { findCandidateRecord, assertCanAdmit, type CandidateRecord, selectAdmissions } from './rows.ts'
+import { admissionProcedure, textAnswer } from './progress.ts'
 
 type Body = BodyOf<typeof joinAdmission>
 
 /** SQL condition: the roster shows member `m` as a candidate whose admission is not finished. */
-export const isOnTheWay = sql<boolean>`m.stage in ('APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET', 'PROBATIONARY') and m.membership in ('NONE', 'NORMAL')`
+export const isCandidate = sql<boolean>`m.stage in ('APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET', 'PROBATIONARY') and m.membership in ('NONE', 'NORMAL')`
 
 /** Validates the dates of the completed steps and returns them as case answers. @throws DomainError INVALID, DATES_DISAGREE */
-function pastOf({ stage, bornOn, joinedOn }: OnFile, body: Body, county: string, today: string): Answers {
+function buildPastAnswers({ stage, bornOn, joinedOn }: CandidateRecord, body: Body, county: string, today: string): Answers {
   const dayOfStage = (key: 'appliedOn' | 'activistOn' | 'targetOn') => {
     const day = body[key]
     if (day === undefined || day > today)
@@ -41,20 +41,21 @@ function pastOf({ stage, bornOn, joinedOn }: OnFile, body: Body, county: string,
         '请照纸质材料填写，不能晚于今天。',
         'Give the day that stands on the paper, not after today.',
       )
-    mustBeAdult(bornOn, day, county, `body.${key}`)
+    assertAdult(bornOn, day, county, `body.${key}`)
     return day
   }
-  if (stage === 'APPLICANT') return { appliedOn: dayOfStage('appliedOn'), dueOn: talkBy(dayOfStage('appliedOn'), county).day }
+  if (stage === 'APPLICANT')
+    return { appliedOn: dayOfStage('appliedOn'), dueOn: applicantTalkDeadline(dayOfStage('appliedOn'), county).day }
   if (stage === 'PROBATIONARY') {
     const [admittedOn, { extendedUntil }] = [joinedOn ?? today, body]
     const { earliest, latest, sentence } = probationExtendedUntil(admittedOn, county)
     if (extendedUntil !== undefined && (extendedUntil < earliest || extendedUntil > latest))
       throw validationError('DATES_DISAGREE', 'body.extendedUntil', sentence.zh, sentence.en)
-    return { admittedOn, observed: examinationsBy(admittedOn, today, county), ...(extendedUntil && { extendedUntil }) }
+    return { admittedOn, observed: countExaminationsDue(admittedOn, today, county), ...(extendedUntil && { extendedUntil }) }
   }
   const activistOn = dayOfStage('activistOn')
-  if (stage === 'ACTIVIST') return { activistOn, examined: examinationsBy(activistOn, today, county) }
-  const [targetOn, { day, sentence }] = [dayOfStage('targetOn'), targetFrom(activistOn, county)]
+  if (stage === 'ACTIVIST') return { activistOn, examined: countExaminationsDue(activistOn, today, county) }
+  const [targetOn, { day, sentence }] = [dayOfStage('targetOn'), earliestTargetDay(activistOn, county)]
   if (targetOn < day) throw validationError('DATES_DISAGREE', 'body.targetOn', sentence.zh, sentence.en)
   return { activistOn, targetOn }
 }
@@ -62,24 +63,24 @@ function pastOf({ stage, bornOn, joinedOn }: OnFile, body: Body, county: string,
 /**
  * Requires approval, because the stage and dates replace steps that the committee would have taken. @throws DomainError AGREEMENT_NEEDED
  */
-async function mustBeConfirmed(ctx: Context, services: Services, branch: Node, id: string, body: Body, file: OnFile) {
-  const past = pastOf(file, body, branch.county, dayOf(ctx.now))
-  const days = Object.entries(defined.forms['joined'] ?? {}).filter(([key]) => said(past, key) !== '')
-  const told = (language: 'zh' | 'en') => [
+async function requireStageApproval(ctx: Context, services: Services, branch: Node, id: string, body: Body, file: CandidateRecord) {
+  const past = buildPastAnswers(file, body, branch.county, dayOf(ctx.now))
+  const days = Object.entries(admissionProcedure.forms['joined'] ?? {}).filter(([key]) => textAnswer(past, key) !== '')
+  const describeStage = (language: 'zh' | 'en') => [
     stages.words[file.stage as 'ACTIVIST'][language],
-    ...days.map(([key, { words }]) => `${words[language]} ${dated(said(past, key))[language]}`),
+    ...days.map(([key, { words }]) => `${words[language]} ${formatDayWithYear(textAnswer(past, key))[language]}`),
   ]
   await requireApproval(ctx, services, {
     operation: joinAdmission,
     needs: 'change:organisation',
     node: branch,
     about: {
-      zh: `${branch.name}的${file.name}接着办入党手续：${told('zh').join('，')}。请对照党委的备案和审批材料。`,
-      en: `${file.name} of ${branch.name} goes on with their admission: ${told('en').join(', ')}. Compare what the committee has on file.`,
+      zh: `${branch.name}的${file.name}接着办入党手续：${describeStage('zh').join('，')}。请对照党委的备案和审批材料。`,
+      en: `${file.name} of ${branch.name} goes on with their admission: ${describeStage('en').join(', ')}. Compare what the committee has on file.`,
     },
     asked: { params: { organisationId: branch.id, admissionId: id }, body },
     matter: [body.memberId],
-    concerns: [...(await accountsOf(ctx, [body.memberId])).values()],
+    concerns: [...(await findAccountsBySubject(ctx, [body.memberId])).values()],
   })
 }
 
@@ -87,18 +88,18 @@ async function mustBeConfirmed(ctx: Context, services: Services, branch: Node, i
  * Opens a case for a candidate who is already on the roster. Idempotent.
  * @throws DomainError NOT_FOUND, ID_TAKEN, WRONG_STATE, SAME_PERSON, KIND_NOT_APPLICABLE, DATES_DISAGREE, AGREEMENT_NEEDED
  */
-export async function join(ctx: Context, services: Services, branch: Node, id: string, body: Body): Promise<void> {
+export async function continueAdmission(ctx: Context, services: Services, branch: Node, id: string, body: Body): Promise<void> {
   const { memberId } = body
-  mustAdmit(branch)
+  assertCanAdmit(branch)
   await advisoryLock(ctx, `case ${id}`)
-  const isOnWay = await ctx.find(sql<{ is: boolean }>`
-    select ${isOnTheWay} as "is" from members.member m where county = ${branch.county} and id = ${memberId} and organisation_id = ${branch.id} for update`)
-  const file = await findOnFile(ctx, memberId)
-  if (isOnWay === undefined || file === undefined) throw new DomainError('NOT_FOUND')
-  const theirs = await rowsWhere(ctx, sql`member_id = ${memberId} and (closed_on is null or id = ${id})`)
-  if (theirs.some((row) => row.id === id)) return
+  const candidacy = await ctx.find(sql<{ is: boolean }>`
+    select ${isCandidate} as "is" from members.member m where county = ${branch.county} and id = ${memberId} and organisation_id = ${branch.id} for update`)
+  const file = await findCandidateRecord(ctx, memberId)
+  if (candidacy === undefined || file === undefined) throw new DomainError('NOT_FOUND')
+  const existing = await selectAdmissions(ctx, sql`member_id = ${memberId} and (closed_on is null or id = ${id})`)
+  if (existing.some((row) => row.id === id)) return
   if ((await ctx.find(sql`select from cases.case where id = ${id}`)) !== undefined) throw new DomainError('ID_TAKEN')
-  if (theirs.length > 0 || !isOnWay.is)
+  if (existing.length > 0 || !candidacy.is)
     throw domainError(
       'WRONG_STATE',
       `${file.name}已经在办理，或者不在发展过程中。请刷新后再看。`,
@@ -106,28 +107,28 @@ export async function join(ctx: Context, services: Services, branch: Node, id: s
     )
   if (ctx.account.subjectId === memberId)
     throw domainError('SAME_PERSON', '这是您本人的入党手续，须由另一个人办理。', 'This is your own admission; another person handles it.')
-  if (file.stage !== 'APPLICANT') await mustBeConfirmed(ctx, services, branch, id, body, file)
-  await goOn(ctx, services, branch, id, file, body, ctx.account)
+  if (file.stage !== 'APPLICANT') await requireStageApproval(ctx, services, branch, id, body, file)
+  await openAtCurrentStage(ctx, services, branch, id, file, body, ctx.account)
   ctx.audit({ operation: 'cases.openCase', county: branch.county, subjectId: id, rows: 1 })
 }
 
 /** Opens the candidate's case at the stage shown on the roster. @param by the account that records it */
-export async function goOn(
+export async function openAtCurrentStage(
   ctx: Context,
   services: Services,
   branch: Node,
   id: string,
-  file: OnFile,
+  file: CandidateRecord,
   body: Body,
   by: { id: string | null; name: string | null },
 ): Promise<void> {
   const { memberId } = body
   const today = dayOf(ctx.now)
-  const past = pastOf(file, body, branch.county, today)
+  const past = buildPastAnswers(file, body, branch.county, today)
   const isApplicant = file.stage === 'APPLICANT'
   const answers = { candidate: { memberId, name: file.name }, ...(isApplicant && past) }
   const opening = { step: 'open', side: 'branch', nodeId: branch.id, accountId: by.id, byName: by.name, answers }
   const joining = { step: 'join', side: 'machine', nodeId: null, accountId: null, byName: null, answers: { ...past, joinedAs: file.stage } }
   const rows = (isApplicant ? [opening] : [opening, joining]).map((row) => ({ ...row, id: randomUUID(), on: today }))
-  await openWithPast(ctx, services, { id, organisation: branch, procedure: 'admission', rows })
+  await createCaseWithHistory(ctx, services, { id, organisation: branch, procedure: 'admission', rows })
 }

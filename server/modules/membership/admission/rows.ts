@@ -1,10 +1,10 @@
 /** Reads `admission.way` rows and the candidate's member record. */
 import type { CaseDetail } from '#modules/core/cases'
 import { domainError, type Context, type Node, type RawBuilder, Scope, sql } from '#platform'
-import { isMember, type Member, stateOf } from '#procedures'
-import type { Way } from './progress.ts'
+import { isMember, type Member, getCaseState } from '#procedures'
+import type { AdmissionProgress } from './progress.ts'
 
-export interface Row {
+export interface StoredAdmission {
   county: string
   id: string
   memberId: string
@@ -13,14 +13,14 @@ export interface Row {
 }
 
 /** Selects admission rows. @param which an SQL condition on `admission.way w`, optionally followed by an order */
-export const rowsWhere = (ctx: Context, which: RawBuilder<unknown>): Promise<Row[]> =>
-  ctx.query(sql<Row>`select county, id, member_id, organisation_id, state from admission.way w where ${which}`)
+export const selectAdmissions = (ctx: Context, which: RawBuilder<unknown>): Promise<StoredAdmission[]> =>
+  ctx.query(sql<StoredAdmission>`select county, id, member_id, organisation_id, state from admission.way w where ${which}`)
 
 /** SQL condition: `w` belongs to this organisation or one below it. */
 export const isWithin = ({ path }: Pick<Node, 'path'>): RawBuilder<boolean> => new Scope(path).covers(sql`w.path`)
 
-export const wayOf = ({ life, county }: Pick<CaseDetail, 'life' | 'county'>): Way => ({
-  state: stateOf(life),
+export const progressOf = ({ life, county }: Pick<CaseDetail, 'life' | 'county'>): AdmissionProgress => ({
+  state: getCaseState(life),
   answers: life.answers,
   county,
 })
@@ -32,7 +32,7 @@ export function candidateOf({ life }: Pick<CaseDetail, 'life'>): Member {
   return candidate
 }
 
-export interface OnFile {
+export interface CandidateRecord {
   name: string
   organisationId: string
   stage: string
@@ -46,16 +46,16 @@ export interface OnFile {
 }
 
 /** Finds the candidate's member record. Returns undefined if it is no longer in the caller's scope. */
-export const findOnFile = (ctx: Context, memberId: string): Promise<OnFile | undefined> =>
-  ctx.find(sql<OnFile>`
+export const findCandidateRecord = (ctx: Context, memberId: string): Promise<CandidateRecord | undefined> =>
+  ctx.find(sql<CandidateRecord>`
     select name, organisation_id, stage, membership, gender, born_on, ethnicity, education, work, joined_on from members.member where id = ${memberId}`)
 
 /** Temporary branches and branches of floating members cannot admit members. */
-export const admits = ({ kind, ended }: Node): boolean => !ended && (kind === 'BRANCH' || kind === 'JOINT_BRANCH')
+export const canAdmit = ({ kind, ended }: Node): boolean => !ended && (kind === 'BRANCH' || kind === 'JOINT_BRANCH')
 
 /** @throws DomainError KIND_NOT_APPLICABLE if the branch cannot admit members */
-export function mustAdmit(branch: Node): void {
-  if (admits(branch)) return
+export function assertCanAdmit(branch: Node): void {
+  if (canAdmit(branch)) return
   throw domainError(
     'KIND_NOT_APPLICABLE',
     `${branch.name}不能发展党员。请到本人工作、学习或居住地的党支部办理。`,

@@ -4,64 +4,79 @@ import type { CaseDetail } from '#modules/core/cases'
 import type { putOnAgenda } from '#contract/membership/admission'
 import { putGathering } from '#contract/party-life/meetings'
 import type { BodyOf } from '#contract/operation'
-import { type Resolved, resolvedSince, stillToMeet, storedGathering } from '#modules/party-life/meetings'
-import { listEver } from '#modules/directory/members'
-import { mergedInto, seatsOf } from '#modules/directory/organisations'
-import { domainError, type Context, hashOf, idOf, type Node, type LocalizedText, type Services, sql, validationError } from '#platform'
+import { type ConfirmedResolution, listResolutionsSince, listUnconfirmedGatherings, storedGathering } from '#modules/party-life/meetings'
+import { listCurrentAndFormerMembers } from '#modules/directory/members'
+import { listMergedPredecessors, seatsOf } from '#modules/directory/organisations'
+import {
+  domainError,
+  type Context,
+  hashOf,
+  uuidFromHash,
+  type Node,
+  type LocalizedText,
+  type Services,
+  sql,
+  validationError,
+} from '#platform'
 import type { Answers } from '#procedures'
 import {
   addMonths,
-  committeesOf,
-  dated,
-  extendedTo,
-  monthsIn,
+  committeePeriods,
+  formatDayWithYear,
+  extendedProbationEnd,
+  parseExtensionMonths,
   type Motion,
-  motionIn,
-  motionInWords,
-  namedIn,
+  parseMotion,
+  formatMotion,
+  findNamesInTitle,
   probationExtendedUntil,
 } from '#rules'
-import { candidateOf, wayOf } from './rows.ts'
-import { earliestOf, said, say, type Way } from './progress.ts'
+import { candidateOf, progressOf } from './rows.ts'
+import { findEarliestDate, textAnswer, localized, type AdmissionProgress } from './progress.ts'
 
 /** The motions that a meeting can vote on in each state, and the step that each motion triggers. */
-const ofProbation = { CANCEL: 'cancel' } as const
-const open: Readonly<Record<string, Partial<Record<Motion, string>>>> = {
+const probationMotions = { CANCEL: 'cancel' } as const
+const motionStepsByState: Readonly<Record<string, Partial<Record<Motion, string>>>> = {
   TRAINED: { REVIEW: 'review' },
   FILLED: { ADMIT: 'admit' },
-  APPROVED: ofProbation,
-  REPORTED: ofProbation,
-  PLACED: ofProbation,
-  PROBATION: ofProbation,
+  APPROVED: probationMotions,
+  REPORTED: probationMotions,
+  PLACED: probationMotions,
+  PROBATION: probationMotions,
   REQUESTED: { FULL: 'decide', EXTEND: 'decide', CANCEL: 'decide' },
 }
 
-export const statesOfMeetings = Object.keys(open)
+export const statesWithMotions = Object.keys(motionStepsByState)
 
 /** Lists the motions allowed in the current state. Probation can be extended only once. */
-export const motionsIn = ({ state, answers }: Way): Motion[] =>
-  (Object.keys(open[state] ?? {}) as Motion[]).filter((motion) => motion !== 'EXTEND' || answers['extendedUntil'] === undefined)
+export const listAllowedMotions = ({ state, answers }: AdmissionProgress): Motion[] =>
+  (Object.keys(motionStepsByState[state] ?? {}) as Motion[]).filter(
+    (motion) => motion !== 'EXTEND' || answers['extendedUntil'] === undefined,
+  )
 
 /** Derives the agenda item id from the member id, so that it does not depend on the name. */
-const itemOf = (memberId: string, motion: Motion): string => idOf(hashOf(['admission', memberId, motion]))
+const agendaItemId = (memberId: string, motion: Motion): string => uuidFromHash(hashOf(['admission', memberId, motion]))
 
-const branchesOf = async (ctx: Context, { organisationId }: CaseDetail): Promise<string[]> =>
-  organisationId === null ? [] : [organisationId, ...(await mergedInto(ctx, organisationId)).map(({ id }) => id)]
+const listBranchIds = async (ctx: Context, { organisationId }: CaseDetail): Promise<string[]> =>
+  organisationId === null ? [] : [organisationId, ...(await listMergedPredecessors(ctx, organisationId)).map(({ id }) => id)]
 
 /**
  * Finds names that a resolution could confuse with the candidate's. `others` has the branch's other open candidates, plus people with the
  * same name whose admission has ended or has no case yet. `longer` has all names in the branch that contain this name.
  */
-async function othersOf(ctx: Context, whole: CaseDetail): Promise<{ name: string; others: string[]; longer: string[] }> {
-  const { memberId, name: applied } = candidateOf(whole)
-  const branches = await branchesOf(ctx, whole)
-  const all = await listEver(ctx, whole.county, branches)
-  const ways = await ctx.query(sql<{ memberId: string; isOpen: boolean }>`
+async function findConfusableNames(ctx: Context, detail: CaseDetail): Promise<{ name: string; others: string[]; longer: string[] }> {
+  const { memberId, name: applied } = candidateOf(detail)
+  const branches = await listBranchIds(ctx, detail)
+  const all = await listCurrentAndFormerMembers(ctx, detail.county, branches)
+  const admissions = await ctx.query(sql<{ memberId: string; isOpen: boolean }>`
     select member_id, closed_on is null as "isOpen" from admission.way where member_id = any(${all.map((one) => one.memberId)}::uuid[])`)
   const name = all.find((one) => one.memberId === memberId)?.name ?? applied
   const others = all.filter((one) => {
-    const theirs = ways.filter((way) => way.memberId === one.memberId)
-    const counts = one.name === name ? theirs.length > 0 || !['FULL', 'FORMER'].includes(one.stage) : theirs.some(({ isOpen }) => isOpen)
+    const memberAdmissions = admissions.filter((progress) => progress.memberId === one.memberId)
+    const counts =
+      one.name === name
+        ? memberAdmissions.length > 0 || !['FULL', 'FORMER'].includes(one.stage)
+        : memberAdmissions.some(({ isOpen }) => isOpen)
     return one.memberId !== memberId && counts
   })
   const longer = all.filter((one) => one.name !== name && one.name.includes(name))
@@ -72,29 +87,37 @@ async function othersOf(ctx: Context, whole: CaseDetail): Promise<{ name: string
  * Returns the candidate's name, plus the end of the case number if another candidate has the same name. It uses no part of the identity
  * number, because every member reads the agenda.
  */
-export async function calledAt(ctx: Context, whole: CaseDetail): Promise<string> {
-  const { name, others } = await othersOf(ctx, whole)
-  return others.includes(name) ? `${name}（编号${whole.number.slice(-4)}）` : name
+export async function getUniqueName(ctx: Context, detail: CaseDetail): Promise<string> {
+  const { name, others } = await findConfusableNames(ctx, detail)
+  return others.includes(name) ? `${name}（编号${detail.number.slice(-4)}）` : name
 }
 
 /** Returns the reason why a vote on this candidate has no effect, or undefined if the vote counts. */
-function amissIn({ resolution, kinds, heldOn }: Resolved, motion: Motion, way: Way): LocalizedText | undefined {
-  if (!motionsIn(way).includes(motion))
-    return say('预备期只能延长一次，这次只能转正或者取消资格。', 'A probation is extended once; now it is full membership or cancellation.')
+function findVoteViolation(
+  { resolution, kinds, heldOn }: ConfirmedResolution,
+  motion: Motion,
+  progress: AdmissionProgress,
+): LocalizedText | undefined {
+  if (!listAllowedMotions(progress).includes(motion))
+    return localized(
+      '预备期只能延长一次，这次只能转正或者取消资格。',
+      'A probation is extended once; now it is full membership or cancellation.',
+    )
   if (!kinds.includes('GENERAL_MEETING') && !(motion === 'REVIEW' && kinds.includes('COMMITTEE_MEETING')))
     return motion === 'REVIEW'
-      ? say('须在支委会或支部党员大会上审查。', 'That is for the branch committee or the general meeting.')
-      : say('须由支部党员大会表决。', 'That is for the general meeting.')
+      ? localized('须在支委会或支部党员大会上审查。', 'That is for the branch committee or the general meeting.')
+      : localized('须由支部党员大会表决。', 'That is for the general meeting.')
   if (motion !== 'REVIEW' && resolution.kind !== 'ADMISSION')
-    return say('没有按“接收党员、转正”表决，请重新表决。', 'It was not voted on as an admission; vote again.')
-  const earliest = earliestOf(open[way.state]?.[motion] ?? '', way)
-  if (earliest !== null && heldOn < earliest.day) return say(`开早了。${earliest.sentence.zh}`, `It was too early. ${earliest.sentence.en}`)
+    return localized('没有按“接收党员、转正”表决，请重新表决。', 'It was not voted on as an admission; vote again.')
+  const earliest = findEarliestDate(motionStepsByState[progress.state]?.[motion] ?? '', progress)
+  if (earliest !== null && heldOn < earliest.day)
+    return localized(`开早了。${earliest.sentence.zh}`, `It was too early. ${earliest.sentence.en}`)
   if (!resolution.passed) return resolution.sentence
-  return motion === 'EXTEND' ? extensionAmiss(way, monthsIn(resolution.title) ?? 0) : undefined
+  return motion === 'EXTEND' ? findExtensionViolation(progress, parseExtensionMonths(resolution.title) ?? 0) : undefined
 }
 
 /** Formats the vote count (应到…实到…赞成…) with the rule's calculation. */
-function countedIn({ resolution }: Resolved): Answers {
+function formatVoteCount({ resolution }: ConfirmedResolution): Answers {
   const { eligible, present, agree, against, abstain, writtenOpinions, sentence } = resolution
   const written = writtenOpinions > 0 ? `，未到会党员会前书面赞成${writtenOpinions}票` : ''
   return {
@@ -103,57 +126,60 @@ function countedIn({ resolution }: Resolved): Answers {
   }
 }
 
-interface Outcome {
+interface VoteOutcome {
   /** The step that the resolution triggers, with its answers. */
   decided?: { step: string; motion: Motion; heldOn: string; answers: Answers }
   amiss: LocalizedText | null
 }
 
 /** Finds what the branch's confirmed meetings have decided about the candidate since the current stage began. */
-export async function outcomeOf(ctx: Context, whole: CaseDetail): Promise<Outcome> {
-  const way = wayOf(whole)
-  const steps = open[way.state]
+export async function getVoteOutcome(ctx: Context, detail: CaseDetail): Promise<VoteOutcome> {
+  const progress = progressOf(detail)
+  const steps = motionStepsByState[progress.state]
   if (steps === undefined) return { amiss: null }
-  const { memberId } = candidateOf(whole)
-  const { name, others, longer } = await othersOf(ctx, whole)
+  const { memberId } = candidateOf(detail)
+  const { name, others, longer } = await findConfusableNames(ctx, detail)
   const [since = ''] = ['targetOn', 'admittedOn', 'returnedOn', 'settledOn']
-    .map((key) => said(way.answers, key))
+    .map((key) => textAnswer(progress.answers, key))
     .toSorted((a, b) => b.localeCompare(a))
-  const used = whole.rows.map(({ answers }) => said(answers, 'gathering'))
+  const used = detail.rows.map(({ answers }) => textAnswer(answers, 'gathering'))
   let amiss: LocalizedText | null = null
-  for (const vote of await resolvedSince(ctx, whole.county, await branchesOf(ctx, whole), since)) {
+  for (const vote of await listResolutionsSince(ctx, detail.county, await listBranchIds(ctx, detail), since)) {
     const { gatheringId, heldOn, resolution } = vote
-    const named = namedIn(resolution.title, [name, ...others, ...longer])
-    const read = motionIn(resolution.title)
+    const named = findNamesInTitle(resolution.title, [name, ...others, ...longer])
+    const read = parseMotion(resolution.title)
     // The title of a review often mentions the admission that it prepares.
-    const motion = read === 'ADMIT' && way.state === 'TRAINED' && resolution.title.includes('审查') ? 'REVIEW' : read
+    const motion = read === 'ADMIT' && progress.state === 'TRAINED' && resolution.title.includes('审查') ? 'REVIEW' : read
     const step = motion && steps[motion]
     if (motion === undefined || step === undefined || !named.includes(name) || used.includes(gatheringId)) continue
-    const isNamesakes = others.includes(name) && resolution.itemId !== itemOf(memberId, motion)
+    const isNamesakes = others.includes(name) && resolution.itemId !== agendaItemId(memberId, motion)
     if (isNamesakes && resolution.title.includes('编号')) continue
     const why = isNamesakes
-      ? say(
+      ? localized(
           '支部有同名的人，分不清是谁。请从这里列入议程再表决。',
           'Two people have this name. Put it on the agenda from here, and vote again.',
         )
       : named.length > 1
-        ? say('两人以上须逐个讨论和表决，请一人一项重新表决。', 'People are voted on one by one; vote again, an item for each.')
-        : amissIn(vote, motion, way)
+        ? localized('两人以上须逐个讨论和表决，请一人一项重新表决。', 'People are voted on one by one; vote again, an item for each.')
+        : findVoteViolation(vote, motion, progress)
     if (why === undefined) {
-      const answers = { gathering: gatheringId, resolved: resolution.title, ...countedIn(vote) }
+      const answers = { gathering: gatheringId, resolved: resolution.title, ...formatVoteCount(vote) }
       return { decided: { step, motion, heldOn, answers }, amiss: null }
     }
-    amiss = say(`${dated(heldOn).zh}“${resolution.title}”：${why.zh}`, `“${resolution.title}” on ${dated(heldOn).en}: ${why.en}`)
+    amiss = localized(
+      `${formatDayWithYear(heldOn).zh}“${resolution.title}”：${why.zh}`,
+      `“${resolution.title}” on ${formatDayWithYear(heldOn).en}: ${why.en}`,
+    )
   }
   return { amiss }
 }
 
 /** Checks again on approval that the resolution passed, because a confirmed record can be amended. @throws DomainError WRONG_STATE */
-export async function mustStillHold(ctx: Context, whole: CaseDetail): Promise<void> {
-  const { answers } = whole.life
+export async function assertResolutionStillPassed(ctx: Context, detail: CaseDetail): Promise<void> {
+  const { answers } = detail.life
   const holds = await ctx.find(sql`
     select from meetings.gathering g, jsonb_array_elements(g.resolutions) r
-    where g.id = ${said(answers, 'gathering')} and r ->> 'title' = ${said(answers, 'resolved')} and (r ->> 'passed')::boolean`)
+    where g.id = ${textAnswer(answers, 'gathering')} and r ->> 'title' = ${textAnswer(answers, 'resolved')} and (r ->> 'passed')::boolean`)
   if (holds !== undefined) return
   throw domainError(
     'WRONG_STATE',
@@ -163,60 +189,60 @@ export async function mustStillHold(ctx: Context, whole: CaseDetail): Promise<vo
 }
 
 /** Returns the kind of meeting for a motion. A branch without a branch committee reviews at its general meeting. */
-async function kindFor(ctx: Context, branchId: string, motion: Motion | undefined) {
-  const hasCommittee = motion === 'REVIEW' && committeesOf([{ startOn: '', seats: await seatsOf(ctx, [branchId]) }]).length > 0
+async function getMeetingKind(ctx: Context, branchId: string, motion: Motion | undefined) {
+  const hasCommittee = motion === 'REVIEW' && committeePeriods([{ startOn: '', seats: await seatsOf(ctx, [branchId]) }]).length > 0
   return hasCommittee ? ('COMMITTEE_MEETING' as const) : ('GENERAL_MEETING' as const)
 }
 
 /** Lists the gatherings that have the motion on their agenda, and the next three that could take it. */
-export async function gatheringsFor(ctx: Context, whole: CaseDetail, today: string) {
-  const way = wayOf(whole)
-  const motions = motionsIn(way)
+export async function listGatheringsForMotion(ctx: Context, detail: CaseDetail, today: string) {
+  const progress = progressOf(detail)
+  const motions = listAllowedMotions(progress)
   const [motion] = motions
-  if (motion === undefined || whole.organisationId === null) return []
-  const kind = await kindFor(ctx, whole.organisationId, motion)
-  const items = motions.map((one) => itemOf(candidateOf(whole).memberId, one))
-  const from = earliestOf(open[way.state]?.[motion] ?? '', way)?.day ?? today
-  const all = await stillToMeet(ctx, whole.county, whole.organisationId, from)
+  if (motion === undefined || detail.organisationId === null) return []
+  const kind = await getMeetingKind(ctx, detail.organisationId, motion)
+  const items = motions.map((one) => agendaItemId(candidateOf(detail).memberId, one))
+  const from = findEarliestDate(motionStepsByState[progress.state]?.[motion] ?? '', progress)?.day ?? today
+  const all = await listUnconfirmedGatherings(ctx, detail.county, detail.organisationId, from)
   const isOn = ({ itemIds }: (typeof all)[number]) => itemIds.some((id) => items.includes(id))
   const free = all.filter((one) => !isOn(one) && !one.begun && one.kinds.includes(kind) && one.day >= addMonths(today, -1))
   return [...all.filter(isOn), ...free.slice(0, 3)].map((one) => ({ id: one.id, title: one.title, day: one.day, isOn: isOn(one) }))
 }
 
 /** Returns the reason why probation cannot be extended by this many months, or undefined if it can. */
-export function extensionAmiss({ answers, county }: Way, months: number): LocalizedText | undefined {
-  const { day } = extendedTo(said(answers, 'admittedOn'), months, county)
-  const { earliest, latest, sentence } = probationExtendedUntil(said(answers, 'admittedOn'), county)
+export function findExtensionViolation({ answers, county }: AdmissionProgress, months: number): LocalizedText | undefined {
+  const { day } = extendedProbationEnd(textAnswer(answers, 'admittedOn'), months, county)
+  const { earliest, latest, sentence } = probationExtendedUntil(textAnswer(answers, 'admittedOn'), county)
   if (day >= earliest && day <= latest) return undefined
-  return say(`决议要写明延长几个月。${sentence.zh}`, `The resolution says by how many months. ${sentence.en}`)
+  return localized(`决议要写明延长几个月。${sentence.zh}`, `The resolution says by how many months. ${sentence.en}`)
 }
 
 /** Adds the motion to a gathering's agenda, or plans a new gathering for it. Idempotent. @throws DomainError WRONG_STATE, DATES_DISAGREE */
-export async function putItem(
+export async function putAgendaItem(
   ctx: Context,
   services: Services,
   branch: Node,
-  whole: CaseDetail,
+  detail: CaseDetail,
   gatheringId: string,
   { motion, day, months = 0 }: BodyOf<typeof putOnAgenda>,
 ): Promise<void> {
-  const way = wayOf(whole)
-  if (!motionsIn(way).includes(motion))
+  const progress = progressOf(detail)
+  if (!listAllowedMotions(progress).includes(motion))
     throw domainError('WRONG_STATE', '现在不能表决这一项，请看下一步是什么。', 'This cannot be voted on now; see what comes next.')
-  const amiss = motion === 'EXTEND' ? extensionAmiss(way, months) : undefined
-  if (amiss !== undefined) throw validationError('DATES_DISAGREE', 'body.months', amiss.zh, amiss.en)
+  const violation = motion === 'EXTEND' ? findExtensionViolation(progress, months) : undefined
+  if (violation !== undefined) throw validationError('DATES_DISAGREE', 'body.months', violation.zh, violation.en)
   const item = {
-    id: itemOf(candidateOf(whole).memberId, motion),
-    title: motionInWords(motion, await calledAt(ctx, whole), months),
+    id: agendaItemId(candidateOf(detail).memberId, motion),
+    title: formatMotion(motion, await getUniqueName(ctx, detail), months),
     note: '',
   }
-  const planned = (await stillToMeet(ctx, branch.county, branch.id, '-infinity')).find(({ id }) => id === gatheringId)
+  const planned = (await listUnconfirmedGatherings(ctx, branch.county, branch.id, '-infinity')).find(({ id }) => id === gatheringId)
   const on = planned?.day ?? day
   if (on === undefined) throw validationError('INVALID', 'body.day', '请选开会的日子。', 'Choose the day of the meeting.')
-  const earliest = earliestOf(open[way.state]?.[motion] ?? '', way)
+  const earliest = findEarliestDate(motionStepsByState[progress.state]?.[motion] ?? '', progress)
   if (earliest !== null && on < earliest.day)
     throw validationError('DATES_DISAGREE', 'body.day', earliest.sentence.zh, earliest.sentence.en)
-  const kind = await kindFor(ctx, branch.id, motion)
+  const kind = await getMeetingKind(ctx, branch.id, motion)
   const params = { organisationId: branch.id, gatheringId }
   if (planned === undefined) {
     const title = kind === 'COMMITTEE_MEETING' ? '支委会：发展党员' : '支部党员大会：发展党员'
@@ -232,7 +258,7 @@ export async function putItem(
     gatheringId,
   )
   if (agenda.some((one) => one.id === item.id && one.title === item.title)) return
-  const kept = { title, segments, groupId, mode, place, plannedStart, plannedEnd, hostId, version }
-  const body = { ...kept, guests, agenda: [...agenda.filter(({ id }) => id !== item.id), item] }
+  const unchanged = { title, segments, groupId, mode, place, plannedStart, plannedEnd, hostId, version }
+  const body = { ...unchanged, guests, agenda: [...agenda.filter(({ id }) => id !== item.id), item] }
   await services.perform(ctx, putGathering, ctx.caller, { params, body })
 }

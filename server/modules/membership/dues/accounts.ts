@@ -7,10 +7,10 @@ import {
   dayOf,
   type DuesMonth,
   duesMonths,
-  lastMonthAhead,
+  lastPayableMonth,
   monthAfter,
   type MonthPart,
-  monthsInWords,
+  formatMonthRange,
   paidThrough,
   type RuleContext,
 } from '#rules'
@@ -18,9 +18,9 @@ import { listEntries } from './entries.ts'
 
 type Assessment = z.output<typeof DuesAssessment>
 /** The encrypted fields of an assessment. */
-export type Secret = Pick<Assessment, 'category' | 'fen' | 'percent' | 'sentence' | 'reason'>
+export type AssessmentSecret = Pick<Assessment, 'category' | 'fen' | 'percent' | 'sentence' | 'reason'>
 
-interface Stored extends Pick<Assessment, 'from' | 'monthly' | 'byName' | 'on'> {
+interface AssessmentRow extends Pick<Assessment, 'from' | 'monthly' | 'byName' | 'on'> {
   id: string
   memberId: string
   until: string | null
@@ -28,7 +28,7 @@ interface Stored extends Pick<Assessment, 'from' | 'monthly' | 'byName' | 'on'> 
   sealed: Buffer | null
 }
 
-interface Stay {
+interface Affiliation {
   memberId: string
   from: string
   to: string | null
@@ -48,42 +48,42 @@ interface Payer {
 
 export interface Account extends Payer {
   /** All assessments and reliefs in insertion order. */
-  written: Stored[]
+  written: AssessmentRow[]
   /** The effective assessments: those since the last restart (`anew`). */
-  assessed: Stored[]
-  stays: Stay[]
+  assessed: AssessmentRow[]
+  stays: Affiliation[]
   /** The months up to the last one that may be paid today. */
   months: DuesMonth[]
   paidUntil: string | null
 }
 
-export const whenAt = (ctx: Context, { county }: { county: string }): RuleContext => ({ on: dayOf(ctx.now), at: county })
+export const ruleContextAt = (ctx: Context, { county }: { county: string }): RuleContext => ({ on: dayOf(ctx.now), at: county })
 export const thisMonth = (ctx: Context): string => dayOf(ctx.now).slice(0, 7)
 
-const isAtHome = sql`(m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL'
+const isInBranch = sql`(m.stage in ('FULL', 'PROBATIONARY') and m.membership = 'NORMAL'
   and exists (select from members.affiliation a where a.county = m.county and a.member_id = m.id and a.valid_to is null))`
 
 /** Loads dues accounts. @param which an SQL condition on member `m` */
 async function readAccounts(ctx: Context, which: RawBuilder<unknown>): Promise<Account[]> {
   const payers = await ctx.query(sql<Payer>`
-    select m.id as "memberId", m.name, m.county, m.organisation_id, m.joined_on, m.stage = 'PROBATIONARY' as probationary, ${isAtHome} as is_at_home
+    select m.id as "memberId", m.name, m.county, m.organisation_id, m.joined_on, m.stage = 'PROBATIONARY' as probationary, ${isInBranch} as is_at_home
     from members.member m where ${which} and m.joined_on is not null order by is_at_home desc, m.pinyin, m.id`)
   const ids = payers.map(({ memberId }) => memberId)
   if (ids.length === 0) return []
   const [written, paid, stays] = await Promise.all([
-    ctx.query(sql<Stored>`
+    ctx.query(sql<AssessmentRow>`
       select id, member_id, from_month as "from", until_month as until, anew, monthly::float8, sealed, by_name, on_day as "on"
       from dues.assessment where member_id = any(${ids}::uuid[]) order by place`),
     ctx.query(sql<MonthPart & { memberId: string }>`
       select e.member_id, p.month, sum(p.fen)::float8 as fen from dues.entry e, jsonb_to_recordset(e.months) as p(month text, fen bigint)
       where e.member_id = any(${ids}::uuid[]) group by 1, 2`),
-    ctx.query(sql<Stay>`
+    ctx.query(sql<Affiliation>`
       select a.member_id, a.valid_from as "from", a.valid_to as "to", ${nameOf(sql`a.organisation_id`)} as name from members.affiliation a
       where (a.county, a.member_id) in (
         select unnest(former_counties || county), id from members.member where id = any(${ids}::uuid[]))
       order by a.valid_from, a.valid_to nulls last`),
   ])
-  const [writtenOf, paidOf, staysOf] = [byMember(written), byMember(paid), byMember(stays)]
+  const [writtenOf, paidOf, staysOf] = [groupByMember(written), groupByMember(paid), groupByMember(stays)]
   return payers.map((payer) => {
     const own = { written: writtenOf(payer), stays: staysOf(payer) }
     const all = own.written.filter(({ until }) => until === null)
@@ -94,24 +94,24 @@ async function readAccounts(ctx: Context, which: RawBuilder<unknown>): Promise<A
       ),
     )
     const facts = { ...payer, ...own, assessed, relieved: reliefsIn(own.written), paid: paidOf(payer) }
-    const months = duesMonths(facts, lastMonthAhead(whenAt(ctx, payer)))
+    const months = duesMonths(facts, lastPayableMonth(ruleContextAt(ctx, payer)))
     return { ...payer, ...own, assessed, months, paidUntil: paidThrough(months, thisMonth(ctx)) }
   })
 }
 
-function byMember<Row extends { memberId: string }>(rows: readonly Row[]): (payer: Payer) => Row[] {
+function groupByMember<Row extends { memberId: string }>(rows: readonly Row[]): (payer: Payer) => Row[] {
   const groups = Map.groupBy(rows, ({ memberId }) => memberId)
   return ({ memberId }) => groups.get(memberId) ?? []
 }
 
-const reliefsIn = (written: readonly Stored[]) =>
+const reliefsIn = (written: readonly AssessmentRow[]) =>
   written.flatMap(({ from, until, monthly }) => (until === null ? [] : [{ from, until, monthly }]))
 
 /** Lists the accounts of the branch's current members, sorted by name. @param among limits the result to these member ids */
-export const accountsAt = (ctx: Context, { county, id }: Node, among?: readonly string[]): Promise<Account[]> =>
+export const listBranchAccounts = (ctx: Context, { county, id }: Node, among?: readonly string[]): Promise<Account[]> =>
   readAccounts(
     ctx,
-    sql`m.county = ${county} and m.organisation_id = ${id} and ${isAtHome} ${among === undefined ? sql`` : sql`and m.id = any(${among}::uuid[])`}`,
+    sql`m.county = ${county} and m.organisation_id = ${id} and ${isInBranch} ${among === undefined ? sql`` : sql`and m.id = any(${among}::uuid[])`}`,
   )
 
 /** Finds the account of a member whom the caller may see. Returns undefined for a person who was never admitted. */
@@ -129,21 +129,21 @@ export async function paidUntil(ctx: Context, county: string, memberId: string):
 }
 
 /** Locks these members' accounts against writes from any branch until the transaction ends. */
-export const holdAccounts = (ctx: Context, memberIds: readonly string[]): Promise<unknown> =>
+export const lockAccounts = (ctx: Context, memberIds: readonly string[]): Promise<unknown> =>
   ctx.query(sql`select pg_advisory_xact_lock(hashtextextended('dues of ' || id, 0)) from unnest(${memberIds.toSorted()}::uuid[]) as id`)
 
 /**
  * Locks and loads the account of each request item. @throws DomainError NOT_ON_ROSTER if a member is not in the branch or is listed twice
  */
-export async function takeAccounts<Item extends { memberId: string }>(
+export async function lockAndLoadAccounts<Item extends { memberId: string }>(
   ctx: Context,
   branch: Node,
   items: readonly Item[],
   pathOf = (n: number) => `body.items.${n}`,
 ): Promise<(Item & { account: Account; path: string })[]> {
   const ids = items.map(({ memberId }) => memberId)
-  await holdAccounts(ctx, ids)
-  const found = new Map((await accountsAt(ctx, branch, ids)).map((account) => [account.memberId, account]))
+  await lockAccounts(ctx, ids)
+  const found = new Map((await listBranchAccounts(ctx, branch, ids)).map((account) => [account.memberId, account]))
   return items.map((item, n) => {
     const [account, path] = [found.get(item.memberId), pathOf(n)]
     found.delete(item.memberId)
@@ -155,17 +155,18 @@ export async function takeAccounts<Item extends { memberId: string }>(
 }
 
 /** @throws DomainError TOO_FAR_AHEAD if the month is beyond the prepayment limit */
-export function refuseAhead(month: string, when: RuleContext, path: string): void {
-  const last = lastMonthAhead(when)
+export function assertNotTooFarAhead(month: string, when: RuleContext, path: string): void {
+  const last = lastPayableMonth(when)
   if (month <= last) return
-  const { zh, en } = monthsInWords(last)
+  const { zh, en } = formatMonthRange(last)
   throw validationError('TOO_FAR_AHEAD', path, `现在最远只能办到${zh}。`, `Today nothing is done beyond ${en}.`)
 }
 
-export const secretOf = (secrets: Secrets, { sealed }: Stored): Secret => JSON.parse(secrets.open(sealed ?? Buffer.alloc(0))) as Secret
+export const decryptAssessment = (secrets: Secrets, { sealed }: AssessmentRow): AssessmentSecret =>
+  JSON.parse(secrets.open(sealed ?? Buffer.alloc(0))) as AssessmentSecret
 
 /** Serializes an account including the dues base. Only the member and the dues clerk may see the result. */
-export async function present(ctx: Context, secrets: Secrets, account: Account): Promise<z.output<typeof DuesAccount>> {
+export async function serializeDuesAccount(ctx: Context, secrets: Secrets, account: Account): Promise<z.output<typeof DuesAccount>> {
   const { memberId, name, written, assessed, stays, months } = account
   // A month belongs to the branch that the member was in on its first day.
   const homeIn = (month: string) => stays.find(({ to }) => to === null || to > `${month}-01`)?.name ?? ''
@@ -174,7 +175,7 @@ export async function present(ctx: Context, secrets: Secrets, account: Account):
     name,
     assessments: assessed.toReversed().map((each) => {
       const { from, monthly, byName, on } = each
-      return { from, monthly, byName, on, ...secretOf(secrets, each) }
+      return { from, monthly, byName, on, ...decryptAssessment(secrets, each) }
     }),
     reliefs: reliefsIn(written),
     months: months.map((each) => ({ ...each, home: homeIn(each.month) })),

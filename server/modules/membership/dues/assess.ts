@@ -4,11 +4,11 @@ import type { DuesBook, putAssessments } from '#contract/membership/dues'
 import type { BodyOf } from '#contract/operation'
 import { findGoLiveDay } from '#modules/directory/organisations'
 import {
-  accountsOf,
+  findAccountsBySubject,
   type Context,
   DomainError,
   hashOf,
-  idOf,
+  uuidFromHash,
   insert,
   type Node,
   notify,
@@ -16,11 +16,19 @@ import {
   sql,
   validationError,
 } from '#platform'
-import { declaredAmiss, duesCategories, fixedDues, monthlyDues, monthsInWords, type RuleContext } from '#rules'
-import { type Account, refuseAhead, type Secret, secretOf, takeAccounts, thisMonth, whenAt } from './accounts.ts'
+import { validateDuesDeclaration, duesCategories, fixedDues, monthlyDues, formatMonthRange, type RuleContext } from '#rules'
+import {
+  type Account,
+  assertNotTooFarAhead,
+  type AssessmentSecret,
+  decryptAssessment,
+  lockAndLoadAccounts,
+  thisMonth,
+  ruleContextAt,
+} from './accounts.ts'
 
-type Asked = BodyOf<typeof putAssessments>
-type Proposed = z.output<typeof DuesBook>['people'][number]['proposed']
+type AssessmentsInput = BodyOf<typeof putAssessments>
+type AssessmentProposal = z.output<typeof DuesBook>['people'][number]['proposed']
 
 const januaryOf = (month: string) => `${month.slice(0, 4)}-01`
 
@@ -28,39 +36,48 @@ const januaryOf = (month: string) => `${month.slice(0, 4)}-01`
 export const isAssessed = ({ assessed }: Account, month: string): boolean => assessed.some(({ from }) => from >= januaryOf(month))
 
 /** Returns the earliest start month: that of the admission meeting, but not before last year. An earlier month is treated as a typo. */
-const earliestOf = ({ joinedOn }: Account, { on }: RuleContext) =>
+const getEarliestMonth = ({ joinedOn }: Account, { on }: RuleContext) =>
   [joinedOn.slice(0, 7), `${Number(on.slice(0, 4)) - 1}-01`].toSorted().at(-1) ?? ''
 
 /**
  * Proposes an assessment for each member not yet assessed this year: their previous one, or the usual farmer's amount in a rural branch. A
  * new member pays from the admission meeting.
  */
-export async function proposalsFor(ctx: Context, secrets: Secrets, branch: Node, accounts: readonly Account[]): Promise<Proposed[]> {
-  const [now, when] = [thisMonth(ctx), whenAt(ctx, branch)]
+export async function proposeAssessments(
+  ctx: Context,
+  secrets: Secrets,
+  branch: Node,
+  accounts: readonly Account[],
+): Promise<AssessmentProposal[]> {
+  const [now, when] = [thisMonth(ctx), ruleContextAt(ctx, branch)]
   const { isRural } = await ctx.get(sql<{ isRural: boolean }>`
     select sector = 'RURAL' as is_rural from organisations.organisation where id = ${branch.id}`)
   const goLiveMonth = (await findGoLiveDay(ctx))?.slice(0, 7) ?? ''
-  const latest = accounts.map(({ assessed }) => assessed.slice(-1).map((each) => secretOf(secrets, each))[0])
+  const latest = accounts.map(({ assessed }) => assessed.slice(-1).map((each) => decryptAssessment(secrets, each))[0])
   const usual = latest.find((each) => each?.category === 'FARMER')?.fen ?? fixedDues(when).least
   return accounts.map((account, n) => {
     const last = latest[n]
     if (isAssessed(account, now)) return null
     if (last !== undefined) return { category: last.category, fen: last.fen, from: januaryOf(now) }
-    const earliest = earliestOf(account, when)
+    const earliest = getEarliestMonth(account, when)
     // Dues of the months before go-live were collected on paper.
     const from = account.probationary && goLiveMonth < now ? (earliest > goLiveMonth ? earliest : goLiveMonth) : now
     return isRural ? { category: 'FARMER', fen: usual, from } : { category: null, fen: null, from }
   })
 }
 
-function refuseAmiss(item: Asked['items'][number] & { account: Account; path: string }, { reason, anew }: Asked, when: RuleContext): void {
+function assertValidAssessment(
+  item: AssessmentsInput['items'][number] & { account: Account; path: string },
+  { reason, anew }: AssessmentsInput,
+  when: RuleContext,
+): void {
   const { account, path, from } = item
   const { name } = account
-  const amiss = declaredAmiss(item, when)
-  if (amiss !== undefined) throw validationError('INVALID', `${path}.fen`, `${name}：${amiss.zh}`, `${name}: ${amiss.en}`)
-  refuseAhead(from, when, `${path}.from`)
-  if (from < earliestOf(account, when)) {
-    const { zh, en } = monthsInWords(earliestOf(account, when))
+  const violation = validateDuesDeclaration(item, when)
+  if (violation !== undefined) throw validationError('INVALID', `${path}.fen`, `${name}：${violation.zh}`, `${name}: ${violation.en}`)
+  assertNotTooFarAhead(from, when, `${path}.from`)
+  if (from < getEarliestMonth(account, when)) {
+    const { zh, en } = formatMonthRange(getEarliestMonth(account, when))
     throw validationError(
       'DATES_DISAGREE',
       `${path}.from`,
@@ -88,24 +105,24 @@ function refuseAmiss(item: Asked['items'][number] & { account: Account; path: st
  * Saves a batch of assessments and notifies the members. Atomic and idempotent.
  * @throws DomainError NOT_ON_ROSTER, REASON_NEEDED, DATES_DISAGREE, TOO_FAR_AHEAD, ID_TAKEN
  */
-export async function assess(ctx: Context, secrets: Secrets, branch: Node, batchId: string, asked: Asked): Promise<void> {
-  const when = whenAt(ctx, branch)
-  const rows = (await takeAccounts(ctx, branch, asked.items)).flatMap((item) => {
+export async function assessDues(ctx: Context, secrets: Secrets, branch: Node, batchId: string, input: AssessmentsInput): Promise<void> {
+  const when = ruleContextAt(ctx, branch)
+  const rows = (await lockAndLoadAccounts(ctx, branch, input.items)).flatMap((item) => {
     const { account, memberId, category, from } = item
-    const id = idOf(hashOf([branch.id, batchId, memberId]))
+    const id = uuidFromHash(hashOf([branch.id, batchId, memberId]))
     const fen = duesCategories[category].base === undefined && category !== 'FARMER' ? null : item.fen
     const { monthly, percent, sentence } = monthlyDues({ category, fen }, { ...when, on: `${from}-01` })
-    const before = account.written.find((each) => each.id === id)
-    if (before !== undefined) {
-      const said = secretOf(secrets, before)
-      if (before.from === from && said.category === category && said.fen === fen) return []
+    const existing = account.written.find((each) => each.id === id)
+    if (existing !== undefined) {
+      const stored = decryptAssessment(secrets, existing)
+      if (existing.from === from && stored.category === category && stored.fen === fen) return []
       throw new DomainError('ID_TAKEN')
     }
-    refuseAmiss(item, asked, when)
-    const secret: Secret = { category, fen, percent, sentence, reason: asked.reason ?? '' }
+    assertValidAssessment(item, input, when)
+    const secret: AssessmentSecret = { category, fen, percent, sentence, reason: input.reason ?? '' }
     const sealed = secrets.seal(JSON.stringify(secret))
     const place = account.written.length + 1
-    return { county: branch.county, id, memberId, place, fromMonth: from, anew: asked.anew === true, monthly, sealed }
+    return { county: branch.county, id, memberId, place, fromMonth: from, anew: input.anew === true, monthly, sealed }
   })
   await ctx.query(
     insert(
@@ -114,14 +131,14 @@ export async function assess(ctx: Context, secrets: Secrets, branch: Node, batch
     ),
   )
   for (const { id, memberId } of rows) ctx.happened('dues.assessment.set', branch, id, { person: memberId })
-  const accounts = await accountsOf(
+  const accounts = await findAccountsBySubject(
     ctx,
     rows.map(({ memberId }) => memberId),
   )
   await notify(
     ctx,
     rows.flatMap(({ id, memberId, fromMonth }) => {
-      const [accountId, since] = [accounts.get(memberId), monthsInWords(fromMonth)]
+      const [accountId, since] = [accounts.get(memberId), formatMonthRange(fromMonth)]
       if (accountId === undefined) return []
       return {
         accountId,

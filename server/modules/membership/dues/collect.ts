@@ -4,18 +4,29 @@
  */
 import type { putCollection } from '#contract/membership/dues'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { accountsOf, type Context, DomainError, hashOf, idOf, type Node, notify, type LocalizedText, sql, validationError } from '#platform'
-import { addMonths, count, inYuan, monthsInWords, toPay, type RuleContext } from '#rules'
-import { type Account, accountsAt, refuseAhead, takeAccounts, whenAt } from './accounts.ts'
+import {
+  findAccountsBySubject,
+  type Context,
+  DomainError,
+  hashOf,
+  uuidFromHash,
+  type Node,
+  notify,
+  type LocalizedText,
+  sql,
+  validationError,
+} from '#platform'
+import { addMonths, ruleInteger, formatFenAsYuan, formatMonthRange, calculatePaymentDue, type RuleContext } from '#rules'
+import { type Account, listBranchAccounts, assertNotTooFarAhead, lockAndLoadAccounts, ruleContextAt } from './accounts.ts'
 import { listEntries, type NewEntry, recordEntries } from './entries.ts'
-import { holdLiving } from './projections.ts'
+import { lockActiveLedger } from './projections.ts'
 
-type Asked = BodyOf<typeof putCollection>
+type CollectionInput = BodyOf<typeof putCollection>
 
 /**
  * Validates and describes the person who delivered the money for the member. Source: FEE-OWN. @throws DomainError ADVANCED, NOT_ON_ROSTER
  */
-async function broughtBy(ctx: Context, branch: Node, { through, items }: Asked): Promise<string> {
+async function describeProxyPayer(ctx: Context, branch: Node, { through, items }: CollectionInput): Promise<string> {
   if (through === undefined) return ''
   const advanced = (zh: string, en: string) => validationError('ADVANCED', 'body.through', zh, en)
   if (items.length > 1)
@@ -25,7 +36,7 @@ async function broughtBy(ctx: Context, branch: Node, { through, items }: Asked):
     )
   const { relative, memberId } = through
   if (relative !== undefined && memberId === undefined) return `亲属${relative}`
-  const [other] = memberId === undefined || relative !== undefined ? [] : await accountsAt(ctx, branch, [memberId])
+  const [other] = memberId === undefined || relative !== undefined ? [] : await listBranchAccounts(ctx, branch, [memberId])
   if (other === undefined || other.memberId === items[0]?.memberId)
     throw validationError(
       'NOT_ON_ROSTER',
@@ -39,14 +50,19 @@ async function broughtBy(ctx: Context, branch: Node, { through, items }: Asked):
 }
 
 /** Validates the payment date and the gathering. @throws DomainError DATES_DISAGREE, INVALID */
-async function refuseOccasion(ctx: Context, branch: Node, { on, gatheringId }: Asked, today: RuleContext): Promise<void> {
-  const most = count('FEE-TIMES', 'monthsBack', today)
-  if (on !== undefined && (on > today.on || on < addMonths(today.on, -most)))
+async function assertValidDateAndGathering(
+  ctx: Context,
+  branch: Node,
+  { on, gatheringId }: CollectionInput,
+  today: RuleContext,
+): Promise<void> {
+  const maxMonths = ruleInteger('FEE-TIMES', 'monthsBack', today)
+  if (on !== undefined && (on > today.on || on < addMonths(today.on, -maxMonths)))
     throw validationError(
       'DATES_DISAGREE',
       'body.on',
-      `请填今天或最近${most}个月里的一天。`,
-      `Enter today, or a day of the last ${most} months.`,
+      `请填今天或最近${maxMonths}个月里的一天。`,
+      `Enter today, or a day of the last ${maxMonths} months.`,
     )
   if (gatheringId === undefined) return
   const found = await ctx.find(sql`
@@ -56,16 +72,21 @@ async function refuseOccasion(ctx: Context, branch: Node, { on, gatheringId }: A
 }
 
 /** Explains why a payment was skipped: the dues are not assessed, the amount has changed, or it is already paid. */
-async function whyNot(ctx: Context, { memberId, name, assessed }: Account, until: string, open: number | null): Promise<LocalizedText> {
+async function explainSkippedPayment(
+  ctx: Context,
+  { memberId, name, assessed }: Account,
+  until: string,
+  unpaid: number | null,
+): Promise<LocalizedText> {
   if (assessed.length === 0)
     return { zh: `${name}的党费还没有核定，没有记。`, en: `The dues of ${name} are not set yet; nothing was written.` }
-  if (open !== null)
+  if (unpaid !== null)
     return {
-      zh: `${name}现在应交${inYuan(open)}元，和刚才看到的不同，没有记。请核对后再收。`,
-      en: `${name} has ${inYuan(open)} yuan to pay by now, not what was shown; nothing was written. Check and collect again.`,
+      zh: `${name}现在应交${formatFenAsYuan(unpaid)}元，和刚才看到的不同，没有记。请核对后再收。`,
+      en: `${name} has ${formatFenAsYuan(unpaid)} yuan to pay by now, not what was shown; nothing was written. Check and collect again.`,
     }
   const [last] = await listEntries(ctx, sql`e.member_id = ${memberId} and e.kind = 'DUES'`, 1)
-  const [month, by] = [monthsInWords(until), last?.way === 'ONLINE' ? undefined : last?.byName]
+  const [month, by] = [formatMonthRange(until), last?.way === 'ONLINE' ? undefined : last?.byName]
   return {
     zh: `${name}到${month.zh}的党费已经交清${by === undefined ? '' : `（${by}收）`}，没有再记。多收的请退还本人。`,
     en: `${name} has nothing open up to ${month.en}${by === undefined ? '' : ` (taken by ${by})`}; nothing more was written. Give back what was taken twice.`,
@@ -76,52 +97,60 @@ async function whyNot(ctx: Context, { memberId, name, assessed }: Account, until
  * Records a batch of payments. Skips members who have paid in the meantime and records the rest. Idempotent.
  * @throws DomainError NOT_ON_ROSTER, PAID_LATE, TOO_FAR_AHEAD, ADVANCED, DATES_DISAGREE, ID_TAKEN
  */
-export async function collect(ctx: Context, branch: Node, batchId: string, asked: Asked): Promise<ReturnsOf<typeof putCollection>> {
-  await holdLiving(ctx, branch)
-  const today = whenAt(ctx, branch)
-  await refuseOccasion(ctx, branch, asked, today)
-  const { way, gatheringId, reason, on: onDay = today.on } = asked
-  const through = await broughtBy(ctx, branch, asked)
-  const items = await takeAccounts(ctx, branch, asked.items)
-  const idFor = (memberId: string) => idOf(hashOf([branch.id, batchId, memberId]))
+export async function collectDues(
+  ctx: Context,
+  branch: Node,
+  batchId: string,
+  input: CollectionInput,
+): Promise<ReturnsOf<typeof putCollection>> {
+  await lockActiveLedger(ctx, branch)
+  const today = ruleContextAt(ctx, branch)
+  await assertValidDateAndGathering(ctx, branch, input, today)
+  const { way, gatheringId, reason, on: onDay = today.on } = input
+  const through = await describeProxyPayer(ctx, branch, input)
+  const items = await lockAndLoadAccounts(ctx, branch, input.items)
+  const idFor = (memberId: string) => uuidFromHash(hashOf([branch.id, batchId, memberId]))
   const before = await ctx.query(sql<{ id: string; contentHash: Buffer }>`
     select id, content_hash from dues.entry where id = any(${items.map(({ memberId }) => idFor(memberId))}::uuid[])`)
-  const answer: ReturnsOf<typeof putCollection> = { booked: [], passedOver: [] }
+  const result: ReturnsOf<typeof putCollection> = { booked: [], passedOver: [] }
   const entries: NewEntry[] = []
   for (const { account, path, memberId, until, fen } of items) {
     const [id, contentHash] = [idFor(memberId), hashOf([until, fen, way, through])]
-    const sent = before.find((each) => each.id === id)
-    if (sent?.contentHash.equals(contentHash) === false) throw new DomainError('ID_TAKEN')
-    refuseAhead(until, today, `${path}.until`)
-    const open = toPay(account.months, until, { ...today, on: onDay })
-    if (sent === undefined && (open.parts.length === 0 || open.fen !== fen)) {
-      answer.passedOver.push({ memberId, why: await whyNot(ctx, account, until, open.parts.length === 0 ? null : open.fen) })
+    const existing = before.find((each) => each.id === id)
+    if (existing?.contentHash.equals(contentHash) === false) throw new DomainError('ID_TAKEN')
+    assertNotTooFarAhead(until, today, `${path}.until`)
+    const unpaid = calculatePaymentDue(account.months, until, { ...today, on: onDay })
+    if (existing === undefined && (unpaid.parts.length === 0 || unpaid.fen !== fen)) {
+      result.passedOver.push({
+        memberId,
+        why: await explainSkippedPayment(ctx, account, until, unpaid.parts.length === 0 ? null : unpaid.fen),
+      })
       continue
     }
-    answer.booked.push({ memberId, entryId: id, fen })
-    if (sent !== undefined) continue
+    result.booked.push({ memberId, entryId: id, fen })
+    if (existing !== undefined) continue
     const { name } = account
-    if (open.late !== null && reason === undefined)
+    if (unpaid.late !== null && reason === undefined)
       throw validationError(
         'PAID_LATE',
         'body.reason',
-        `${name}：${open.late.zh}。支部同意补交的，请写明原因。`,
-        `${name}: ${open.late.en}. If the branch agrees to take them, say why.`,
+        `${name}：${unpaid.late.zh}。支部同意补交的，请写明原因。`,
+        `${name}: ${unpaid.late.en}. If the branch agrees to take them, say why.`,
       )
-    const note = open.late === null ? '' : (reason ?? '')
-    entries.push({ id, kind: 'DUES', fen, memberId, name, months: open.parts, way, through, gatheringId, onDay, note, contentHash })
+    const note = unpaid.late === null ? '' : (reason ?? '')
+    entries.push({ id, kind: 'DUES', fen, memberId, name, months: unpaid.parts, way, through, gatheringId, onDay, note, contentHash })
   }
   await recordEntries(ctx, branch, entries)
-  await tellPayers(ctx, entries)
-  return answer
+  await notifyPayers(ctx, entries)
+  return result
 }
 
 /**
  * Notifies members of entries in their name, so that they notice a reversal or a payment that another person advanced. The amount is
  * omitted because notifications appear on lock screens.
  */
-export async function tellPayers(ctx: Context, entries: readonly NewEntry[]): Promise<void> {
-  const accounts = await accountsOf(
+export async function notifyPayers(ctx: Context, entries: readonly NewEntry[]): Promise<void> {
+  const accounts = await findAccountsBySubject(
     ctx,
     entries.flatMap(({ memberId }) => memberId ?? []),
   )
@@ -131,7 +160,7 @@ export async function tellPayers(ctx: Context, entries: readonly NewEntry[]): Pr
     entries.flatMap(({ id, memberId, reverses, note = '', through = '' }) => {
       const accountId = accounts.get(memberId ?? '')
       if (accountId === undefined || accountId === ctx.account.id) return []
-      const words =
+      const message =
         typeof reverses === 'string'
           ? {
               title: { zh: '您的一笔党费记录冲销了', en: 'An entry of your dues was reversed' },
@@ -148,7 +177,7 @@ export async function tellPayers(ctx: Context, entries: readonly NewEntry[]): Pr
               },
             }
       const because = { zh: '是您本人的党费。', en: 'They are your own dues.' }
-      return { accountId, kind: 'dues.entry', ...words, because, href: '/dues', once: `dues.entry:${id}` }
+      return { accountId, kind: 'dues.entry', ...message, because, href: '/dues', once: `dues.entry:${id}` }
     }),
   )
 }

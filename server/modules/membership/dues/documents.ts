@@ -2,9 +2,9 @@
 import { entryKinds, uses, ways } from '#contract/membership/dues'
 import { centred, type Column, formatDay, excel, fileName, fonts, note, PdfDocument, small, workbook } from '#modules/portal/papers'
 import { type Context, type Node, sql } from '#platform'
-import { citationOf, inCapitals, inYuan, monthsInWords } from '#rules'
-import type { Book } from './clerks.ts'
-import { type Entry, figuresOf, goesOut, linesOf, listEntries } from './entries.ts'
+import { citationOf, formatFinancialNumerals, formatFenAsYuan, formatMonthRange } from '#rules'
+import type { LedgerSettings } from './clerks.ts'
+import { type Entry, calculateTotals, isOutflow, ledgerMovements, listEntries } from './entries.ts'
 import type { Publication } from './publish.ts'
 
 const titles: Record<Entry['kind'], readonly [title: string, other: string]> = {
@@ -17,30 +17,30 @@ const titles: Record<Entry['kind'], readonly [title: string, other: string]> = {
   USED: ['党费使用凭单', '收款单位'],
 }
 
-const facts = (rows: readonly (readonly [string, string])[]) =>
+const factRows = (rows: readonly (readonly [string, string])[]) =>
   rows.filter(([, text]) => text !== '').map(([name, text]) => [centred(name, true), { text }])
 
-function spanOf({ months, reverses }: Entry): string {
+function formatPaidMonths({ months, reverses }: Entry): string {
   const paid = months.filter(({ fen }) => (reverses === null ? fen > 0 : fen < 0))
-  return paid[0] === undefined ? '' : monthsInWords(paid[0].month, paid.at(-1)?.month).zh
+  return paid[0] === undefined ? '' : formatMonthRange(paid[0].month, paid.at(-1)?.month).zh
 }
 
 export async function writeReceipt(entry: Entry) {
   const { number, kind, fen, central, name, organisationName, months, way, use, through, byName, on } = entry
   const [usual, other] = titles[kind]
   const title = entry.reverses === null ? `${usual}${entry.reversed ? '（已冲销，作废）' : ''}` : '党费冲销凭单'
-  const sheet = new PdfDocument(await fonts(), { title, foot: `${organisationName}　${title}　${number}`, at: new Date(on) })
-  sheet.title(title)
-  sheet.right(`编号：${number}`, note, 0)
-  sheet.gap(6)
-  sheet.table(
+  const pdf = new PdfDocument(await fonts(), { title, foot: `${organisationName}　${title}　${number}`, at: new Date(on) })
+  pdf.title(title)
+  pdf.right(`编号：${number}`, note, 0)
+  pdf.gap(6)
+  pdf.table(
     [110, 338],
-    facts([
+    factRows([
       [other, name],
-      ['所交月份', spanOf(entry)],
+      ['所交月份', formatPaidMonths(entry)],
       ['用途', use === null ? '' : uses.words[use].zh],
-      ['金额', `人民币${fen < 0 ? '负' : ''}${inCapitals(Math.abs(fen))}（${inYuan(fen)}元）`],
-      ['其中上缴中央', central === 0 ? '' : `${inYuan(central)}元`],
+      ['金额', `人民币${fen < 0 ? '负' : ''}${formatFinancialNumerals(Math.abs(fen))}（${formatFenAsYuan(fen)}元）`],
+      ['其中上缴中央', central === 0 ? '' : `${formatFenAsYuan(central)}元`],
       ['交纳方式', way === null ? '' : `${ways.words[way].zh}${through && `，委托${through}代交`}`],
       ['说明', entry.note],
       ['经办人', way === 'ONLINE' ? '' : byName],
@@ -48,32 +48,32 @@ export async function writeReceipt(entry: Entry) {
     { height: 32 },
   )
   if (months.length > 1) {
-    sheet.gap(14)
+    pdf.gap(14)
     const rows = months.map((part) => [
-      centred(`${monthsInWords(part.month).zh}${part.fen < 0 && entry.reverses === null ? '多交的，抵扣' : ''}`),
-      centred(inYuan(part.fen)),
+      centred(`${formatMonthRange(part.month).zh}${part.fen < 0 && entry.reverses === null ? '多交的，抵扣' : ''}`),
+      centred(formatFenAsYuan(part.fen)),
     ])
-    sheet.table([1, 1], rows, { head: [centred('月份', true), centred('金额（元）', true)] })
+    pdf.table([1, 1], rows, { head: [centred('月份', true), centred('金额（元）', true)] })
   }
-  sheet.gap(10)
-  if (kind === 'VOLUNTARY' && central > 0) sheet.paragraph('中央组织部收到后另给本人出具收据。', note, 0)
-  sheet.paragraph(`依据：${citationOf('FEE-YEARLY')}`, note, 0)
-  sheet.closing(organisationName, formatDay(on))
-  return { content: await sheet.finish(1), name: fileName([title, name, number], 'pdf') }
+  pdf.gap(10)
+  if (kind === 'VOLUNTARY' && central > 0) pdf.paragraph('中央组织部收到后另给本人出具收据。', note, 0)
+  pdf.paragraph(`依据：${citationOf('FEE-YEARLY')}`, note, 0)
+  pdf.closing(organisationName, formatDay(on))
+  return { content: await pdf.finish(1), name: fileName([title, name, number], 'pdf') }
 }
 
 export async function writePublication({ organisationName, year, on, byName, opening, kinds, central, closing, ...rest }: Publication) {
   const title = `${year}年党费收缴、使用情况`
-  const sheet = new PdfDocument(await fonts(), { title, foot: `${organisationName}　${title}`, at: new Date(on) })
-  sheet.title(organisationName, title)
-  sheet.paragraph(`现将${year}年1月1日至${formatDay(on < `${year}-12-31` ? on : `${year}-12-31`)}的党费收支公布如下，请党员监督。`, small)
-  sheet.gap(8)
-  const line = (text: string, fen: number, bold = false) => [{ text, bold }, centred(inYuan(fen), bold)]
+  const pdf = new PdfDocument(await fonts(), { title, foot: `${organisationName}　${title}`, at: new Date(on) })
+  pdf.title(organisationName, title)
+  pdf.paragraph(`现将${year}年1月1日至${formatDay(on < `${year}-12-31` ? on : `${year}-12-31`)}的党费收支公布如下，请党员监督。`, small)
+  pdf.gap(8)
+  const line = (text: string, fen: number, bold = false) => [{ text, bold }, centred(formatFenAsYuan(fen), bold)]
   const of = (out: boolean) =>
     entryKinds
-      .filter((kind) => goesOut(kind) === out && kinds[kind] !== 0)
+      .filter((kind) => isOutflow(kind) === out && kinds[kind] !== 0)
       .map((kind) => line(`${out ? '支出' : '收入'}：${entryKinds.words[kind].zh}`, kinds[kind]))
-  sheet.table(
+  pdf.table(
     [330, 118],
     [
       line('上年结余', opening, true),
@@ -85,45 +85,45 @@ export async function writePublication({ organisationName, year, on, byName, ope
     ],
     { head: [centred('项目', true), centred('金额（元）', true)], height: 28 },
   )
-  sheet.gap(10)
+  pdf.gap(10)
   if (rest.withheld)
-    sheet.paragraph('本支部按收入交党费的人少，公布总数就能推算出个人收入，所以收缴、上缴的数额不在表内，由上级党委合并公布。', note, 0)
-  sheet.paragraph(`有疑问请问${byName}。依据：${citationOf('FEE-YEARLY')}`, note, 0)
-  sheet.closing(organisationName, formatDay(on))
-  return { content: await sheet.finish(1), name: fileName([organisationName, title], 'pdf') }
+    pdf.paragraph('本支部按收入交党费的人少，公布总数就能推算出个人收入，所以收缴、上缴的数额不在表内，由上级党委合并公布。', note, 0)
+  pdf.paragraph(`有疑问请问${byName}。依据：${citationOf('FEE-YEARLY')}`, note, 0)
+  pdf.closing(organisationName, formatDay(on))
+  return { content: await pdf.finish(1), name: fileName([organisationName, title], 'pdf') }
 }
 
-type Line = Entry & { balance: number }
+type LedgerRow = Entry & { balance: number }
 
-const yuan = (head: string, fen: (line: Line) => number | null): Column<Line> => ({
+const yuanColumn = (head: string, fen: (line: LedgerRow) => number | null): Column<LedgerRow> => ({
   head,
   width: 14,
   format: '0.00',
   value: (line) => (fen(line) === null ? null : Number(fen(line)) / 100),
 })
 
-const columns: Column<Line>[] = [
+const columns: Column<LedgerRow>[] = [
   { head: '日期', width: 12, format: 'yyyy-mm-dd', value: ({ on }) => new Date(on) },
   { head: '编号', width: 20, value: ({ number }) => number },
   { head: '类别', width: 16, value: ({ kind, reverses }) => `${entryKinds.words[kind].zh}${reverses === null ? '' : '（冲销）'}` },
   { head: '党员或单位', width: 20, value: ({ name }) => name },
-  { head: '月份或用途', width: 24, value: (line) => (line.use === null ? spanOf(line) : uses.words[line.use].zh) },
-  yuan('收入（元）', ({ kind, fen }) => (goesOut(kind) ? null : fen)),
-  yuan('支出（元）', ({ kind, fen }) => (goesOut(kind) ? fen : null)),
-  yuan('结余（元）', ({ balance }) => balance),
-  yuan('其中上缴中央', ({ central }) => (central === 0 ? null : central)),
+  { head: '月份或用途', width: 24, value: (line) => (line.use === null ? formatPaidMonths(line) : uses.words[line.use].zh) },
+  yuanColumn('收入（元）', ({ kind, fen }) => (isOutflow(kind) ? null : fen)),
+  yuanColumn('支出（元）', ({ kind, fen }) => (isOutflow(kind) ? fen : null)),
+  yuanColumn('结余（元）', ({ balance }) => balance),
+  yuanColumn('其中上缴中央', ({ central }) => (central === 0 ? null : central)),
   { head: '方式', width: 10, value: ({ way }) => (way === null ? '' : ways.words[way].zh) },
   { head: '代交人', width: 14, value: ({ through }) => through },
   { head: '经办人', width: 10, value: ({ byName }) => byName },
-  { head: '说明', width: 40, value: ({ note: said, reversed }) => `${reversed ? '已冲销。' : ''}${said}` },
+  { head: '说明', width: 40, value: ({ note: entryNote, reversed }) => `${reversed ? '已冲销。' : ''}${entryNote}` },
 ]
 
 /** Loads one year of a ledger. @returns a function that renders the Excel file */
-export async function readLedger(ctx: Context, node: Node, year: string) {
+export async function prepareLedgerExport(ctx: Context, node: Node, year: string) {
   const [first, last] = [`${year}-01-01`, `${year}-12-31`]
-  const inYear = sql`(${linesOf(node.id)}) l where on_day between ${first}::date and ${last}::date`
+  const inYear = sql`(${ledgerMovements(node.id)}) l where on_day between ${first}::date and ${last}::date`
   const [{ opening, closing }, moved, entries] = await Promise.all([
-    figuresOf(ctx, node.id, first, last),
+    calculateTotals(ctx, node.id, first, last),
     ctx.query(
       sql<Pick<Entry, 'id' | 'kind' | 'use' | 'fen' | 'central'>>`select id, kind, use, fen::float8, central::float8 from ${inYear}`,
     ),
@@ -131,14 +131,14 @@ export async function readLedger(ctx: Context, node: Node, year: string) {
   ])
   const own = new Map(moved.map((line) => [line.id, line]))
   let balance = opening
-  const lines = entries.toReversed().map((entry): Line => {
+  const lines = entries.toReversed().map((entry): LedgerRow => {
     const line = { ...entry, ...own.get(entry.id) }
-    balance += goesOut(line.kind) ? -line.fen : line.fen
+    balance += isOutflow(line.kind) ? -line.fen : line.fen
     return { ...line, balance, ...(line.kind !== entry.kind && { name: entry.organisationName, note: `对方核对的差额：${entry.note}` }) }
   })
   const about = [
     `${node.name}　${year}年党费台账`,
-    `上年结余${inYuan(opening)}元，年末结余${inYuan(closing)}元，共${lines.length}笔。`,
+    `上年结余${formatFenAsYuan(opening)}元，年末结余${formatFenAsYuan(closing)}元，共${lines.length}笔。`,
     '由金额能推算出党员的收入：只供管党费的同志使用，不得张贴、转发。',
   ]
   return async () => ({
@@ -149,7 +149,11 @@ export async function readLedger(ctx: Context, node: Node, year: string) {
 }
 
 /** Writes one transfer as CSV for online banking. Leading formula characters are removed to prevent CSV injection. */
-export function writeBankFile({ number, fen, organisationName, on }: Entry, to: NonNullable<Book['account']>, from: Book['account']) {
+export function writeBankFile(
+  { number, fen, organisationName, on }: Entry,
+  to: NonNullable<LedgerSettings['account']>,
+  from: LedgerSettings['account'],
+) {
   const cells = {
     序号: '1',
     付款账号: from?.number ?? '',
@@ -157,7 +161,7 @@ export function writeBankFile({ number, fen, organisationName, on }: Entry, to: 
     收款账号: to.number,
     收款户名: to.name,
     收款开户行: to.bank,
-    '金额（元）': inYuan(fen),
+    '金额（元）': formatFenAsYuan(fen),
     日期: on,
     用途: `上缴党费 ${number}`,
   }

@@ -5,19 +5,19 @@ import { type Context, DomainError, insert, type Node, type RawBuilder, sql } fr
 import { dayOf } from '#rules'
 
 export type Entry = z.output<typeof DuesEntry>
-type Book = z.output<typeof DuesBook>
-export type Figures = Omit<z.output<typeof DuesPublication>, 'organisationName' | 'year' | 'on' | 'byName' | 'withheld'>
+type LedgerView = z.output<typeof DuesBook>
+export type LedgerTotals = Omit<z.output<typeof DuesPublication>, 'organisationName' | 'year' | 'on' | 'byName' | 'withheld'>
 
 /** The receipt number: the entry's date and the last eight characters of its id. */
 const number = sql`to_char(e.on_day, 'YYYYMMDD') || '-' || upper(right(e.id::text, 8))`
 const isReversed = (entry: string) => sql`exists (select from dues.entry x where x.reverses = ${sql.ref(`${entry}.id`)})`
 
 /** Lists entries, newest first. @param which an SQL condition on entry `e` */
-export const listEntries = (ctx: Context, which: RawBuilder<unknown>, most: number | null = null): Promise<Entry[]> =>
+export const listEntries = (ctx: Context, which: RawBuilder<unknown>, limit: number | null = null): Promise<Entry[]> =>
   ctx.query(sql<Entry>`
     select e.id, ${number} as number, e.kind, e.on_day as "on", e.fen::float8, e.central::float8, e.name, e.organisation_id, e.organisation_name,
       e.months, e.way, e.use, e.through, e.note, e.by_name, e.reverses, ${isReversed('e')} as reversed
-    from dues.entry e where ${which} order by e.on_day desc, e.place desc limit ${most}`)
+    from dues.entry e where ${which} order by e.on_day desc, e.place desc limit ${limit}`)
 
 /** Loads one entry. @param which an extra SQL condition on entry `e` @throws DomainError NOT_FOUND */
 export async function getEntry(ctx: Context, id: string, which: RawBuilder<unknown> = sql`true`): Promise<Entry> {
@@ -59,31 +59,31 @@ export async function recordEntries(
  * Builds SQL for all money movements of a ledger: its own entries, plus the difference when a recipient confirmed another amount than was
  * remitted or allotted. A shortfall of even one 分 therefore stays in the sender's ledger, and both ledgers agree.
  */
-export const linesOf = (organisationId: string): RawBuilder<unknown> => sql`
+export const ledgerMovements = (organisationId: string): RawBuilder<unknown> => sql`
   select id, place, on_day, kind, fen, central, use from dues.entry where organisation_id = ${organisationId}
   union all
   select r.id, r.place, r.on_day, m.kind, r.fen - s.sign * m.fen, r.central - s.sign * m.central, m.use
   from dues.entry r join dues.entry m on m.id = r.about_id, lateral (select case when r.reverses is null then 1 else -1 end as sign) s
   where r.other_id = ${organisationId} and r.fen <> s.sign * m.fen`
 
-export const goesOut = (kind: Entry['kind']): boolean => kind === 'REMITTED' || kind === 'USED'
+export const isOutflow = (kind: Entry['kind']): boolean => kind === 'REMITTED' || kind === 'USED'
 
-export const noSums = () => Object.fromEntries(entryKinds.map((kind) => [kind, 0])) as Figures['kinds']
+export const emptyTotals = () => Object.fromEntries(entryKinds.map((kind) => [kind, 0])) as LedgerTotals['kinds']
 
 /** Calculates a ledger's totals for a date range, with opening and closing balances. `central` is the income owed to 中央组织部. */
-export async function figuresOf(
+export async function calculateTotals(
   ctx: Context,
   organisationId: string,
   first = '1900-01-01',
   last = '2199-12-31',
-): Promise<Figures & { centralLeft: number }> {
+): Promise<LedgerTotals & { centralLeft: number }> {
   const rows = await ctx.query(sql<Pick<Entry, 'kind' | 'use' | 'fen' | 'central'> & { isBefore: boolean }>`
     select kind, use, on_day < ${first}::date as is_before, sum(fen)::float8 as fen, sum(central)::float8 as central
-    from (${linesOf(organisationId)}) l where on_day <= ${last}::date group by 1, 2, 3`)
-  const kinds = noSums()
-  const figures = { opening: 0, kinds, uses: {} as Figures['uses'], central: 0, closing: 0, centralLeft: 0 }
+    from (${ledgerMovements(organisationId)}) l where on_day <= ${last}::date group by 1, 2, 3`)
+  const kinds = emptyTotals()
+  const figures = { opening: 0, kinds, uses: {} as LedgerTotals['uses'], central: 0, closing: 0, centralLeft: 0 }
   for (const { kind, use, isBefore, fen, central } of rows) {
-    const sign = goesOut(kind) ? -1 : 1
+    const sign = isOutflow(kind) ? -1 : 1
     figures.closing += sign * fen
     figures.centralLeft += sign * central
     if (isBefore) {
@@ -98,16 +98,16 @@ export async function figuresOf(
 }
 
 /** Calculates the money that a branch may spend and need not remit. */
-export const leftToUse = (kinds: Figures['kinds']): number => kinds.CARRIED + kinds.ALLOTTED - kinds.USED
+export const spendableAmount = (kinds: LedgerTotals['kinds']): number => kinds.CARRIED + kinds.ALLOTTED - kinds.USED
 
 /**
  * Splits the balance into money to remit and money to spend. A branch remits all it collects and spends only allotments. A committee keeps
  * a share, but none of the money owed to 中央组织部.
  */
-export async function moneyOf(ctx: Context, organisationId: string, collects: boolean): Promise<NonNullable<Book['money']>> {
-  const { kinds, closing: balance, centralLeft } = await figuresOf(ctx, organisationId)
+export async function getBalances(ctx: Context, organisationId: string, collects: boolean): Promise<NonNullable<LedgerView['money']>> {
+  const { kinds, closing: balance, centralLeft } = await calculateTotals(ctx, organisationId)
   const central = Math.max(0, centralLeft)
-  const toUse = collects ? leftToUse(kinds) : balance - central
+  const toUse = collects ? spendableAmount(kinds) : balance - central
   return { balance, central, toUse, toRemit: balance - toUse }
 }
 
@@ -115,8 +115,8 @@ export async function moneyOf(ctx: Context, organisationId: string, collects: bo
  * Lists unreversed remittances and allotments with the recipient's confirmation: unconfirmed ones first, then the newest.
  * @param which an SQL condition on entry `e`
  */
-export const listRemittances = (ctx: Context, which: RawBuilder<unknown>): Promise<Book['remitted']> =>
-  ctx.query(sql<Book['remitted'][number]>`
+export const listRemittances = (ctx: Context, which: RawBuilder<unknown>): Promise<LedgerView['remitted']> =>
+  ctx.query(sql<LedgerView['remitted'][number]>`
     select e.id, e.kind = 'USED' as is_allotment, ${number} as number, e.on_day as "on", e.organisation_name as "from", e.name as "to", e.fen::float8, e.central::float8,
       r.fen::float8 as received, coalesce(r.note, '') as note
     from dues.entry e left join dues.entry r on r.about_id = e.id and r.reverses is null and not ${isReversed('r')}

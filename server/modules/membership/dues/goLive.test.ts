@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { createTestApp, type TestApp } from '#test-app'
 import { setGoLiveDay } from '#modules/directory/organisations'
 import { setClock } from '#platform'
-import { bookOf, nameClerks } from '../../../test/dues.ts'
+import { fetchDuesLedger, appointDuesClerks } from '../../../test/dues.ts'
 import { registerMembers } from '../../../test/membership.ts'
 
 let testApp: TestApp
@@ -16,8 +16,8 @@ test('a probationary member’s dues are proposed from the go-live month at the 
   const branch = testApp.node('甲村党支部')
   const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
   await registerMembers(secretary, branch, 1, { stage: 'PROBATIONARY', joinedOn: '2025-10-15', fullMemberOn: null })
-  await nameClerks(secretary, branch)
-  const proposedFrom = async () => (await bookOf(secretary, branch)).people[0]?.proposed?.from
+  await appointDuesClerks(secretary, branch)
+  const proposedFrom = async () => (await fetchDuesLedger(secretary, branch)).people[0]?.proposed?.from
   expect(await proposedFrom()).toBe('2025-10')
   await testApp.inside((ctx) => setGoLiveDay(ctx, testApp.node('省委'), '2026-04-20'))
   expect(await proposedFrom()).toBe('2026-04')

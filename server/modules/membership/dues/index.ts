@@ -2,11 +2,11 @@
 import { caseStepsHook } from '#modules/core/cases'
 import { openWorkHook } from '#modules/directory/organisations'
 import type { Module } from '#platform'
-import { followBooks, moneyLeft } from './projections.ts'
-import { ofReliefs } from './relief.ts'
+import { ledgerProjection, getDissolutionBlockers } from './projections.ts'
+import { reliefHooks } from './relief.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
-import { tasksOf } from './tasks.ts'
+import { listDuesTasks } from './tasks.ts'
 
 export { paidUntil } from './accounts.ts'
 
@@ -14,7 +14,7 @@ export const dues: Module = {
   name: 'dues',
   tables,
   handlers: routes,
-  projections: [followBooks],
-  tasks: tasksOf,
-  hooks: [caseStepsHook.implement('dues-relief', ofReliefs), openWorkHook.implement('dues', moneyLeft)],
+  projections: [ledgerProjection],
+  tasks: listDuesTasks,
+  hooks: [caseStepsHook.implement('dues-relief', reliefHooks), openWorkHook.implement('dues', getDissolutionBlockers)],
 }

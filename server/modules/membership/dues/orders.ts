@@ -14,20 +14,20 @@ import {
   sql,
   validationError,
 } from '#platform'
-import { inYuan, type MonthPart, toPay } from '#rules'
-import { findAccount, holdAccounts, refuseAhead, whenAt } from './accounts.ts'
-import { collects, committeesAbove, keepsNone } from './clerks.ts'
+import { formatFenAsYuan, type MonthPart, calculatePaymentDue } from '#rules'
+import { findAccount, lockAccounts, assertNotTooFarAhead, ruleContextAt } from './accounts.ts'
+import { collectsDues, committeesAbove, noLedgerError } from './clerks.ts'
 import { recordEntries } from './entries.ts'
-import { holdKeeper } from './projections.ts'
-import { providersOf, type Signed, signForTest } from './providers.ts'
+import { lockLedgerOwner } from './projections.ts'
+import { listProviders, type SignedCallback, signForTest } from './providers.ts'
 
 /**
  * Creates a payment order for the caller's dues. Idempotent.
  * @returns the payment URL
  * @throws DomainError NOT_FOUND, NO_PROVIDER, NOT_THE_AMOUNT, PAID_LATE, TOO_FAR_AHEAD, ID_TAKEN
  */
-export async function order(ctx: Context, services: Services, id: string, asked: BodyOf<typeof putMyOrder>): Promise<string> {
-  const provider = providersOf(services).find(({ code }) => code === asked.provider)
+export async function createPaymentOrder(ctx: Context, services: Services, id: string, input: BodyOf<typeof putMyOrder>): Promise<string> {
+  const provider = listProviders(services).find(({ code }) => code === input.provider)
   if (provider === undefined)
     throw validationError(
       'NO_PROVIDER',
@@ -38,20 +38,20 @@ export async function order(ctx: Context, services: Services, id: string, asked:
   const account = await findAccount(ctx, ctx.account.subjectId)
   const home = account?.isAtHome === true ? await findNode(ctx, account.organisationId) : undefined
   if (account === undefined || home === undefined) throw new DomainError('NOT_FOUND')
-  if (!collects(home)) throw keepsNone(home)
+  if (!collectsDues(home)) throw noLedgerError(home)
   const { memberId, name } = account
-  const [when, contentHash] = [whenAt(ctx, home), hashOf([memberId, asked])]
-  const before = await ctx.find(sql<{ contentHash: Buffer }>`select content_hash from dues.order where id = ${id}`)
-  if (before?.contentHash.equals(contentHash) === true) return provider.payAt({ id, fen: asked.fen })
-  if (before !== undefined) throw new DomainError('ID_TAKEN')
-  refuseAhead(asked.until, when, 'body.until')
-  const { fen, parts: months, late } = toPay(account.months, asked.until, when)
-  if (fen !== asked.fen)
+  const [when, contentHash] = [ruleContextAt(ctx, home), hashOf([memberId, input])]
+  const existing = await ctx.find(sql<{ contentHash: Buffer }>`select content_hash from dues.order where id = ${id}`)
+  if (existing?.contentHash.equals(contentHash) === true) return provider.payAt({ id, fen: input.fen })
+  if (existing !== undefined) throw new DomainError('ID_TAKEN')
+  assertNotTooFarAhead(input.until, when, 'body.until')
+  const { fen, parts: months, late } = calculatePaymentDue(account.months, input.until, when)
+  if (fen !== input.fen)
     throw validationError(
       'NOT_THE_AMOUNT',
       'body.fen',
-      `现在应交${inYuan(fen)}元，请刷新再看。`,
-      `${inYuan(fen)} yuan are to pay by now; look again.`,
+      `现在应交${formatFenAsYuan(fen)}元，请刷新再看。`,
+      `${formatFenAsYuan(fen)} yuan are to pay by now; look again.`,
     )
   if (late !== null)
     throw domainError('PAID_LATE', `${late.zh}。请向支部说明情况后当面补交。`, `${late.en}. Tell your branch why, and pay there.`)
@@ -76,14 +76,14 @@ interface Order {
  * Chooses the ledger for a payment: the order's branch or its successor. If that branch was dissolved, uses the member's current branch, or
  * else the committee that would have received the remittance.
  */
-async function bookFor(ctx: Context, organisationId: string, memberId: string): Promise<Node> {
-  const ordered = await holdKeeper(ctx, organisationId)
+async function getLedgerForPayment(ctx: Context, organisationId: string, memberId: string): Promise<Node> {
+  const ordered = await lockLedgerOwner(ctx, organisationId)
   if (ordered !== undefined) return ordered
   const [account, dissolved] = await Promise.all([findAccount(ctx, memberId), findNode(ctx, organisationId)])
-  const home = account?.isAtHome === true ? await holdKeeper(ctx, account.organisationId) : undefined
-  if (home !== undefined && collects(home)) return home
+  const home = account?.isAtHome === true ? await lockLedgerOwner(ctx, account.organisationId) : undefined
+  if (home !== undefined && collectsDues(home)) return home
   for (const { id } of dissolved === undefined ? [] : await committeesAbove(ctx, dissolved)) {
-    const committee = await holdKeeper(ctx, id)
+    const committee = await lockLedgerOwner(ctx, id)
     if (committee !== undefined) return committee
   }
   throw new DomainError('NOT_FOUND')
@@ -94,39 +94,39 @@ async function bookFor(ctx: Context, organisationId: string, memberId: string): 
  * meantime, the excess is credited against the next payment.
  * @throws DomainError NOT_FOUND, NOT_SIGNED, NOT_THE_AMOUNT, ID_TAKEN
  */
-export async function takeNotice(ctx: Context, services: Services, code: string, notice: Signed): Promise<void> {
-  const provider = providersOf(services).find((each) => each.code === code)
+export async function handlePaymentCallback(ctx: Context, services: Services, code: string, callback: SignedCallback): Promise<void> {
+  const provider = listProviders(services).find((each) => each.code === code)
   if (provider === undefined) throw new DomainError('NOT_FOUND')
-  const paid = provider.read(notice)
+  const paid = provider.read(callback)
   if (paid === undefined) throw validationError('NOT_SIGNED', 'body.signature', '签名不对。', 'The signature is not right.')
   const { orderId: record, reference } = paid
   const { accountId, memberId, name, fen, months, organisationId } = await ctx.as(
     { ...ctx.caller, account: null, post: null, record },
-    (part) =>
-      part.get(sql<Order>`
+    (orderCtx) =>
+      orderCtx.get(sql<Order>`
       select organisation_id, member_id, name, account_id, fen::float8, months
       from dues.order where id = ${record} and provider = ${code}`),
   )
   if (paid.fen !== fen) throw validationError('NOT_THE_AMOUNT', 'body.message', '金额和订单不符。', 'That is not the amount of the order.')
-  await ctx.as({ ...onBehalfOf({ id: accountId, name, subjectId: memberId }), record }, async (own) => {
-    await holdAccounts(own, [memberId])
+  await ctx.as({ ...onBehalfOf({ id: accountId, name, subjectId: memberId }), record }, async (memberCtx) => {
+    await lockAccounts(memberCtx, [memberId])
     const contentHash = hashOf([code, reference])
-    const before = await own.find(sql<{ contentHash: Buffer }>`select content_hash from dues.entry where id = ${record}`)
-    if (before?.contentHash.equals(contentHash) === true) return
-    if (before !== undefined)
+    const existing = await memberCtx.find(sql<{ contentHash: Buffer }>`select content_hash from dues.entry where id = ${record}`)
+    if (existing?.contentHash.equals(contentHash) === true) return
+    if (existing !== undefined)
       throw domainError('ID_TAKEN', '这张订单已经付过，请把这一笔退回。', 'This order was paid by another payment; refund this one.')
     const note = `${provider.words.zh} ${reference}`
-    await recordEntries(own, await bookFor(own, organisationId, memberId), [
+    await recordEntries(memberCtx, await getLedgerForPayment(memberCtx, organisationId, memberId), [
       { id: record, kind: 'DUES', fen, memberId, name, months, way: 'ONLINE', note, contentHash },
     ])
   })
 }
 
 /** Pays the caller's order through the test provider. @returns the signed callback @throws DomainError NOT_FOUND */
-export async function payForTest(ctx: Context, services: Services, orderId: string): Promise<Signed> {
+export async function payForTest(ctx: Context, services: Services, orderId: string): Promise<SignedCallback> {
   const { fen } = await ctx.get(sql<{ fen: number }>`
     select fen::float8 from dues.order where id = ${orderId} and member_id = ${ctx.account.subjectId} and provider = 'test'`)
-  const notice = signForTest(services, { orderId, fen, reference: orderId.slice(-12) })
-  await takeNotice(ctx, services, 'test', notice)
-  return notice
+  const callback = signForTest(services, { orderId, fen, reference: orderId.slice(-12) })
+  await handlePaymentCallback(ctx, services, 'test', callback)
+  return callback
 }

@@ -1,15 +1,15 @@
 /** Updates ledgers after organisation changes. A ledger moves with its organisation; after a merger, the successor remits the balance. */
-import { findNode, followMove, type OpenWork } from '#modules/directory/organisations'
+import { findNode, updatePathsAfterMove, type OpenWork } from '#modules/directory/organisations'
 import { type Context, DomainError, type Node, type Projection, sql } from '#platform'
-import { collects } from './clerks.ts'
-import { listRemittances, moneyOf } from './entries.ts'
+import { collectsDues } from './clerks.ts'
+import { listRemittances, getBalances } from './entries.ts'
 
-export const followBooks: Projection = {
+export const ledgerProjection: Projection = {
   name: 'dues.followBooks',
   listens: ['organisations.organisation.moved', 'organisations.organisation.merged'],
   async apply(ctx, events) {
     for (const event of events) {
-      await followMove(ctx, event, ['dues.entry', ['dues.entry', 'other_path'], 'dues.order'])
+      await updatePathsAfterMove(ctx, event, ['dues.entry', ['dues.entry', 'other_path'], 'dues.order'])
       if (!event.type.endsWith('.merged')) continue
       const [into, path] = [String(event.data.into), String(event.data.intoPath)]
       for (const table of ['dues.entry', 'dues.order'])
@@ -23,46 +23,49 @@ export const followBooks: Projection = {
   async reset() {},
 }
 
-const lifeOf = (id: string) => sql`hashtextextended(${`life of book ${id}`}, 0)`
+const ledgerLockKey = (id: string) => sql`hashtextextended(${`life of book ${id}`}, 0)`
 
 /**
  * Returns the current owner of an organisation's ledger: itself, its successor after a merger, or undefined after dissolution. A shared
  * lock keeps the result valid until the transaction ends.
  */
-export async function holdKeeper(ctx: Context, id: string): Promise<Node | undefined> {
-  await ctx.query(sql`select pg_advisory_xact_lock_shared(${lifeOf(id)})`)
+export async function lockLedgerOwner(ctx: Context, id: string): Promise<Node | undefined> {
+  await ctx.query(sql`select pg_advisory_xact_lock_shared(${ledgerLockKey(id)})`)
   const node = await findNode(ctx, id)
   if (node?.ended !== true) return node
   const merger = await ctx.find(
     sql<{ otherId: string }>`select other_id from organisations.change where organisation_id = ${id} and kind = 'MERGE'`,
   )
-  return merger && holdKeeper(ctx, merger.otherId)
+  return merger && lockLedgerOwner(ctx, merger.otherId)
 }
 
 /** Locks an active ledger, so that no entry is written while its organisation is being merged or dissolved. @throws DomainError ENDED */
-export async function holdLiving(ctx: Context, { id }: { id: string }): Promise<Node> {
-  const keeper = await holdKeeper(ctx, id)
-  if (keeper?.id !== id) throw new DomainError('ENDED')
-  return keeper
+export async function lockActiveLedger(ctx: Context, { id }: { id: string }): Promise<Node> {
+  const owner = await lockLedgerOwner(ctx, id)
+  if (owner?.id !== id) throw new DomainError('ENDED')
+  return owner
 }
 
 /**
  * Lists the dues that block a dissolution. There is no successor, so the ledger must have no balance, nothing to remit and no unconfirmed
  * transfer. The messages contain no amounts, because the caller is not the clerk.
  */
-export async function moneyLeft(ctx: Context, { id }: { id: string }, isMerged: boolean): Promise<OpenWork> {
-  await ctx.query(sql`select pg_advisory_xact_lock(${lifeOf(id)})`)
+export async function getDissolutionBlockers(ctx: Context, { id }: { id: string }, isMerged: boolean): Promise<OpenWork> {
+  await ctx.query(sql`select pg_advisory_xact_lock(${ledgerLockKey(id)})`)
   if (isMerged) return { effects: [], blockers: [] }
   const node = await findNode(ctx, id)
   const [{ balance, toRemit }, sent] = await Promise.all([
-    moneyOf(ctx, id, node !== undefined && collects(node)),
+    getBalances(ctx, id, node !== undefined && collectsDues(node)),
     listRemittances(ctx, sql`(e.organisation_id = ${id} or e.other_id = ${id})`),
   ])
-  const held = { zh: '党费账上还有结余，请先上缴或按规定用完。', en: 'Its dues book still holds money; have it remitted or used first.' }
+  const balanceBlocker = {
+    zh: '党费账上还有结余，请先上缴或按规定用完。',
+    en: 'Its dues book still holds money; have it remitted or used first.',
+  }
   const unchecked = new Set(sent.flatMap(({ received, to }) => (received === null ? [to] : [])))
   const waiting = Array.from(unchecked, (to) => ({
     zh: `还有交给${to}的党费没有核对，请他们先核对。`,
     en: `Dues sent to ${to} are not checked yet; have them checked there first.`,
   }))
-  return { effects: [], blockers: [...(balance > 0 || toRemit > 0 ? [held] : []), ...waiting] }
+  return { effects: [], blockers: [...(balance > 0 || toRemit > 0 ? [balanceBlocker] : []), ...waiting] }
 }

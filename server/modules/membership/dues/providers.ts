@@ -3,43 +3,45 @@ import { timingSafeEqual } from 'node:crypto'
 import { z } from 'zod'
 import type { LocalizedText, Services } from '#platform'
 
-export interface Signed {
+export interface SignedCallback {
   message: string
   signature: string
 }
 
 /** A provider's confirmation that an order is paid. */
-const Paid = z.object({ orderId: z.uuid(), fen: z.int(), reference: z.string().max(100) })
-export type Paid = z.output<typeof Paid>
+const PaymentConfirmation = z.object({ orderId: z.uuid(), fen: z.int(), reference: z.string().max(100) })
+export type PaymentConfirmation = z.output<typeof PaymentConfirmation>
 
 /** The adapter for a bank or other provider. Both functions run inside a transaction, so they must not make network calls. */
-export interface Provider {
+export interface PaymentProvider {
   code: string
   words: LocalizedText
   /** Returns the payment URL. The provider receives the order id and amount, but not the payer's identity. */
   payAt(order: { id: string; fen: number }): string
   /** Verifies and parses a callback. Returns undefined if the signature is invalid. */
-  read(notice: Signed): Paid | undefined
+  read(notice: SignedCallback): PaymentConfirmation | undefined
 }
 
 const signer = 'dues-test-provider'
 
 /** Signs a callback as the test provider, which takes no real money. */
-export function signForTest({ secrets }: Services, paid: Paid): Signed {
+export function signForTest({ secrets }: Services, paid: PaymentConfirmation): SignedCallback {
   const message = JSON.stringify(paid)
   return { message, signature: secrets.lookup(signer, message).toString('hex') }
 }
 
-const forTest = ({ secrets }: Services): Provider => ({
+const createTestProvider = ({ secrets }: Services): PaymentProvider => ({
   code: 'test',
   words: { zh: '测试支付（不扣钱）', en: 'Test payment (takes no money)' },
   payAt: ({ id, fen }) => `/dues/test-payment/${id}?fen=${fen}`,
   read({ message, signature }) {
     const given = Buffer.from(signature, 'hex')
-    const isSigned = secrets.lookups(signer, message).some((right) => right.length === given.length && timingSafeEqual(right, given))
-    return isSigned ? Paid.parse(JSON.parse(message)) : undefined
+    const isSigned = secrets
+      .lookups(signer, message)
+      .some((expected) => expected.length === given.length && timingSafeEqual(expected, given))
+    return isSigned ? PaymentConfirmation.parse(JSON.parse(message)) : undefined
   },
 })
 
 /** Lists this installation's providers. Add a real provider here. The test provider exists only in demo mode. */
-export const providersOf = (services: Services): Provider[] => (services.demo ? [forTest(services)] : [])
+export const listProviders = (services: Services): PaymentProvider[] => (services.demo ? [createTestProvider(services)] : [])

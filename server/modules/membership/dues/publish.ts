@@ -4,72 +4,73 @@ import type { z } from 'zod'
 import type { DuesPublication } from '#contract/membership/dues'
 import { nameOf } from '#modules/directory/organisations'
 import { domainError, type Context, advisoryLock, insert, type Node, sql, notifyAll } from '#platform'
-import { count, fixedDues } from '#rules'
-import { whenAt } from './accounts.ts'
-import { collects, everybodyAt } from './clerks.ts'
-import { type Figures, figuresOf, leftToUse, noSums } from './entries.ts'
+import { ruleInteger, fixedDues } from '#rules'
+import { ruleContextAt } from './accounts.ts'
+import { collectsDues, listMemberAccountIds } from './clerks.ts'
+import { type LedgerTotals, calculateTotals, spendableAmount, emptyTotals } from './entries.ts'
 
 export type Publication = z.output<typeof DuesPublication>
-type Told = Figures & Pick<Publication, 'withheld'>
+type PublishedFigures = LedgerTotals & Pick<Publication, 'withheld'>
 
 /** Lists the publications of these organisations, newest year first, with only the latest version of each year. */
 export async function listPublications(ctx: Context, organisationIds: readonly string[]): Promise<Publication[]> {
-  const rows = await ctx.query(sql<Omit<Publication, keyof Told> & { figures: Told }>`
+  const rows = await ctx.query(sql<Omit<Publication, keyof PublishedFigures> & { figures: PublishedFigures }>`
     select distinct on (p.year, o.n) ${nameOf(sql`o.id`)} as "organisationName", p.year, p.on_day as "on", p.by_name, p.figures
     from unnest(${organisationIds}::uuid[]) with ordinality o(id, n) join dues.publication p on p.organisation_id = o.id
     order by p.year desc, o.n, p.place desc limit 20`)
-  return rows.map(({ figures, ...rest }) => ({ ...rest, ...figures, kinds: { ...noSums(), ...figures.kinds } }))
+  return rows.map(({ figures, ...rest }) => ({ ...rest, ...figures, kinds: { ...emptyTotals(), ...figures.kinds } }))
 }
 
-const within = (year: number) => sql`on_day between ${`${year}-01-01`}::date and ${`${year}-12-31`}::date`
+const inYear = (year: number) => sql`on_day between ${`${year}-01-01`}::date and ${`${year}-12-31`}::date`
 
 export const hasEntries = async (ctx: Context, node: Node, year: number): Promise<boolean> =>
-  (await ctx.find(sql`select from dues.entry where organisation_id = ${node.id} and ${within(year)} limit 1`)) !== undefined
+  (await ctx.find(sql`select from dues.entry where organisation_id = ${node.id} and ${inYear(year)} limit 1`)) !== undefined
 
 /**
  * Calculates the figures to publish. Farmers pay very little, so if only one or two members pay by income, the total reveals their income.
  * The branch then publishes only allotments and spending, and its collected dues appear in the committee's total.
  */
-async function toTell(ctx: Context, node: Node, year: number): Promise<Told> {
-  const when = whenAt(ctx, node)
-  const { centralLeft: _left, ...figures } = await figuresOf(ctx, node.id, `${year}-01-01`, `${year}-12-31`)
+async function getFiguresToPublish(ctx: Context, node: Node, year: number): Promise<PublishedFigures> {
+  const when = ruleContextAt(ctx, node)
+  const { centralLeft: _left, ...figures } = await calculateTotals(ctx, node.id, `${year}-01-01`, `${year}-12-31`)
   const earners = await ctx.query(sql`
     select distinct member_id from dues.entry e, jsonb_to_recordset(e.months) as p(month text, fen bigint)
-    where organisation_id = ${node.id} and ${within(year)} group by member_id, p.month having sum(p.fen) > ${fixedDues(when).most}`)
-  if (!collects(node) || earners.length === 0 || earners.length >= count('FEE-PUBLISH', 'min', when)) return { ...figures, withheld: false }
-  const before = (await figuresOf(ctx, node.id, undefined, `${year - 1}-12-31`)).kinds
-  const [opening, kinds] = [leftToUse(before), { ...figures.kinds, DUES: 0, VOLUNTARY: 0, REMITTED: 0 }]
-  return { ...figures, withheld: true, opening, kinds, central: 0, closing: opening + leftToUse(kinds) }
+    where organisation_id = ${node.id} and ${inYear(year)} group by member_id, p.month having sum(p.fen) > ${fixedDues(when).most}`)
+  if (!collectsDues(node) || earners.length === 0 || earners.length >= ruleInteger('FEE-PUBLISH', 'min', when))
+    return { ...figures, withheld: false }
+  const before = (await calculateTotals(ctx, node.id, undefined, `${year - 1}-12-31`)).kinds
+  const [opening, kinds] = [spendableAmount(before), { ...figures.kinds, DUES: 0, VOLUNTARY: 0, REMITTED: 0 }]
+  return { ...figures, withheld: true, opening, kinds, central: 0, closing: opening + spendableAmount(kinds) }
 }
 
 /** Checks whether the year was published after it ended and with the current figures. Backdated entries can change the figures later. */
-export async function isTold(ctx: Context, node: Node, year: number): Promise<boolean> {
+export async function isPublished(ctx: Context, node: Node, year: number): Promise<boolean> {
   const last = (await listPublications(ctx, [node.id])).find((each) => each.year === year)
   if (last === undefined || last.on <= `${year}-12-31`) return false
-  return isDeepStrictEqual(last, { ...last, ...(await toTell(ctx, node, year)) })
+  return isDeepStrictEqual(last, { ...last, ...(await getFiguresToPublish(ctx, node, year)) })
 }
 
 /**
  * Publishes a year's figures. Repeating it with the same figures has no effect, unless the year has ended since.
  * @throws DomainError NOTHING_ON_RECORD
  */
-export async function publish(ctx: Context, node: Node, year: number): Promise<Publication> {
+export async function publishDues(ctx: Context, node: Node, year: number): Promise<Publication> {
   await advisoryLock(ctx, `book of ${node.id}`)
   if (!(await hasEntries(ctx, node, year)))
     throw domainError('NOTHING_ON_RECORD', `${year}年账上没有收支。`, `The book has no entry in ${year}.`)
-  const figures = await toTell(ctx, node, year)
+  const figures = await getFiguresToPublish(ctx, node, year)
   const key = { county: node.county, organisationId: node.id, year }
-  const { on } = whenAt(ctx, node)
-  const last = await ctx.find(sql<{ place: number; figures: Told; on: string; byName: string }>`
+  const { on } = ruleContextAt(ctx, node)
+  const last = await ctx.find(sql<{ place: number; figures: PublishedFigures; on: string; byName: string }>`
     select place, figures, on_day as "on", by_name from dues.publication
     where county = ${node.county} and organisation_id = ${node.id} and year = ${year} order by place desc limit 1`)
-  const said = { ...figures, organisationName: node.name, year }
+  const publication = { ...figures, organisationName: node.name, year }
   if (last !== undefined && isDeepStrictEqual(last.figures, figures) && (last.on === on || last.on > `${year}-12-31`))
-    return { ...said, on: last.on, byName: last.byName }
+    return { ...publication, on: last.on, byName: last.byName }
   const [place, byName] = [(last?.place ?? 0) + 1, ctx.account.name]
   await ctx.query(insert('dues.publication', { ...key, place, figures, byName, onDay: on }))
   ctx.happened('dues.year.published', node, node.id)
-  await notifyAll(ctx, collects(node) ? await everybodyAt(ctx, node) : [], {
+  await notifyAll(ctx, collectsDues(node) ? await listMemberAccountIds(ctx, node) : [], {
     kind: 'dues.published',
     title: { zh: `${node.name}公布了${year}年党费收支`, en: `${node.name} has published its dues of ${year}` },
     body: { zh: '收了多少、上缴多少、用在哪里。', en: 'What came in, what was remitted, what it was used for.' },
@@ -77,5 +78,5 @@ export async function publish(ctx: Context, node: Node, year: number): Promise<P
     href: '/dues',
     once: `dues.published:${node.id}:${year}:${place}`,
   })
-  return { ...said, on, byName }
+  return { ...publication, on, byName }
 }

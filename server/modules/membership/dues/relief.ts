@@ -4,25 +4,25 @@
  */
 import type { StepHooks } from '#modules/core/cases'
 import { domainError, insert } from '#platform'
-import { membersIn, stateOf } from '#procedures'
+import { getMemberAnswers, getCaseState } from '#procedures'
 import { addDays, dayOf, monthAfter } from '#rules'
-import { findAccount, holdAccounts, thisMonth } from './accounts.ts'
-import { collects, keepsNone } from './clerks.ts'
+import { findAccount, lockAccounts, thisMonth } from './accounts.ts'
+import { collectsDues, noLedgerError } from './clerks.ts'
 
-export const ofReliefs: Partial<StepHooks> = {
-  isOffered: (_ctx, at) => Promise.resolve(collects(at)),
+export const reliefHooks: Partial<StepHooks> = {
+  isOffered: (_ctx, at) => Promise.resolve(collectsDues(at)),
   // Do not compare the proposed monthly amount with the assessed dues: the error would let the caller find out the dues by trial.
-  async opens(ctx, _services, { organisation }, said) {
-    if (organisation !== null && !collects(organisation)) throw keepsNone(organisation)
-    const { months = [] } = (await findAccount(ctx, membersIn(said)[0]?.[1].memberId ?? null)) ?? {}
+  async opens(ctx, _services, { organisation }, answers) {
+    if (organisation !== null && !collectsDues(organisation)) throw noLedgerError(organisation)
+    const { months = [] } = (await findAccount(ctx, getMemberAnswers(answers)[0]?.[1].memberId ?? null)) ?? {}
     const last = months.at(-1)?.month
     const first = months.find(({ due, paid }) => paid < due)?.month ?? (last === undefined ? thisMonth(ctx) : monthAfter(last))
-    return { since: `${first}-01`, until: addDays(`${monthAfter(first, Number(said.months))}-01`, -1) }
+    return { since: `${first}-01`, until: addDays(`${monthAfter(first, Number(answers.months))}-01`, -1) }
   },
   async moved(ctx, _services, { county, id, life }, added) {
-    if (stateOf(life) !== 'GRANTED' || added.length === 0) return
-    const memberId = membersIn(life.answers)[0]?.[1].memberId ?? id
-    await holdAccounts(ctx, [memberId])
+    if (getCaseState(life) !== 'GRANTED' || added.length === 0) return
+    const memberId = getMemberAnswers(life.answers)[0]?.[1].memberId ?? id
+    await lockAccounts(ctx, [memberId])
     const account = await findAccount(ctx, memberId)
     if (account?.isAtHome !== true)
       throw domainError(

@@ -1,83 +1,83 @@
 /** PDFs for the election meeting: ballots and counting sheets (blank or completed). A ballot has no serial number or identifying mark. */
 import { electedOffices } from '#contract/membership/elections'
 import { type Cell, centred, formatDay, note, type PdfDocument, small } from '#modules/portal/papers'
-import { judgeCount, type Round, toWin } from '#rules'
-import { namesIn, requestOf, saidAll, type sheetsIn, type Story, whenOf } from './history.ts'
+import { evaluateCount, type Round, describeVotesToWin } from '#rules'
+import { getRecordedNames, requestOf, listStepAnswers, type listVoteCounts, type ElectionHistory, ruleContextOf } from './history.ts'
 
-export const officeOf = ({ office, why }: Round): string =>
+export const formatRoundTitle = ({ office, why }: Round): string =>
   `${electedOffices.words[office].zh}${why === 'TIE' ? '再次投票' : why === 'OPEN' ? '另行选举' : ''}`
 const head = (...words: string[]): Cell[] => words.map((text) => centred(text, true))
-const blank = (n: number): Cell[] => Array.from({ length: n }, () => centred(''))
+const blankCells = (n: number): Cell[] => Array.from({ length: n }, () => centred(''))
 
-export function writeBallot(sheet: PdfDocument, story: Story, round: Round): void {
+export function writeBallot(pdf: PdfDocument, history: ElectionHistory, round: Round): void {
   const { office, seats, candidates, why } = round
-  const names = namesIn(story)
-  sheet.title(requestOf(story).whose, `${officeOf(round)}选票`)
-  sheet.centred(`候选人${candidates.length}名，应选${seats}名（${office === 'MEMBER' ? '按姓氏笔画为序' : '按上级批准的顺序排列'}）`, small)
-  sheet.gap(10)
+  const names = getRecordedNames(history)
+  pdf.title(requestOf(history).whose, `${formatRoundTitle(round)}选票`)
+  pdf.centred(`候选人${candidates.length}名，应选${seats}名（${office === 'MEMBER' ? '按姓氏笔画为序' : '按上级批准的顺序排列'}）`, small)
+  pdf.gap(10)
   const rows = candidates.map((id) => [centred(names[id] ?? '', true), centred('')])
   const height = candidates.length > 6 ? 26 : 34
-  sheet.table([260, 188], rows, { head: head('候选人', '符号'), height })
-  sheet.gap(8)
+  pdf.table([260, 188], rows, { head: head('候选人', '符号'), height })
+  pdf.gap(8)
   if (why !== 'TIE')
-    sheet.table(
+    pdf.table(
       [150, 74, 150, 74],
-      Array.from({ length: Math.ceil(seats / 2) }, () => blank(4)),
+      Array.from({ length: Math.ceil(seats / 2) }, () => blankCells(4)),
       { head: head('另选人姓名', '符号', '另选人姓名', '符号'), height },
     )
-  sheet.gap(10)
+  pdf.gap(10)
   const lines = [
     '赞成的，在符号栏画“○”；不赞成的画“×”；不画是弃权。',
     why === 'TIE' ? '这次只在上面的人中选，不能另选他人。' : '画了“×”才可以另选他人：写上姓名，再画“○”。弃权的不能另选。',
     `画“○”的等于或少于${seats}人有效，多于${seats}人全票无效。`,
     '不写自己的名字。不能写票的，可以请不是候选人的人按您的意思代写。',
   ]
-  lines.forEach((line, n) => sheet.paragraph(`${n + 1}．${line}`, { size: 13, lead: 22 }, 0))
+  lines.forEach((line, n) => pdf.paragraph(`${n + 1}．${line}`, { size: 13, lead: 22 }, 0))
 }
 
-const signing = ['监票人签名', '计票人签名']
+const tellerSignatures = ['监票人签名', '计票人签名']
 
 /** Writes a blank counting sheet for the tellers. Once attendance is recorded, it also shows the votes needed to win. */
-export function writeEmptySheet(sheet: PdfDocument, story: Story, round: Round): void {
-  const names = namesIn(story)
-  sheet.title(requestOf(story).whose, `${officeOf(round)}计票单`)
-  sheet.table([1, 1, 1, 1, 1], [blank(5)], { head: head('应到会', '实到会', '发出选票', '收回选票', '无效票'), height: 32 })
-  sheet.gap(10)
+export function writeBlankCountingSheet(pdf: PdfDocument, history: ElectionHistory, round: Round): void {
+  const names = getRecordedNames(history)
+  pdf.title(requestOf(history).whose, `${formatRoundTitle(round)}计票单`)
+  pdf.table([1, 1, 1, 1, 1], [blankCells(5)], { head: head('应到会', '实到会', '发出选票', '收回选票', '无效票'), height: 32 })
+  pdf.gap(10)
   const rows = [
-    ...round.candidates.map((id) => [centred(names[id] ?? ''), ...blank(4)]),
-    ...(round.why === 'TIE' ? [] : [0, 1].map(() => [{ text: '另选：' }, ...blank(4)])),
+    ...round.candidates.map((id) => [centred(names[id] ?? ''), ...blankCells(4)]),
+    ...(round.why === 'TIE' ? [] : [0, 1].map(() => [{ text: '另选：' }, ...blankCells(4)])),
   ]
-  sheet.table([118, 162, 56, 56, 56], rows, { head: head('姓名', '画“正”字', '赞成', '不赞成', '弃权'), height: 32 })
-  sheet.gap(8)
-  const met = saidAll(story, 'meet').findLast(({ noted }) => noted.sitting.body === round.body)?.noted
-  const sums = met === undefined ? [] : [...met.sums, toWin(round, met.sitting, whenOf(story))].map(({ zh }) => zh)
-  for (const line of [`应选${round.seats}人。先数收回的票：多于发出的，这次投票无效，不要计票。`, ...sums]) sheet.paragraph(line, note, 0)
-  sheet.signatures([...signing, '日期'])
+  pdf.table([118, 162, 56, 56, 56], rows, { head: head('姓名', '画“正”字', '赞成', '不赞成', '弃权'), height: 32 })
+  pdf.gap(8)
+  const met = listStepAnswers(history, 'meet').findLast(({ noted }) => noted.sitting.body === round.body)?.noted
+  const sums = met === undefined ? [] : [...met.sums, describeVotesToWin(round, met.sitting, ruleContextOf(history))].map(({ zh }) => zh)
+  for (const line of [`应选${round.seats}人。先数收回的票：多于发出的，这次投票无效，不要计票。`, ...sums]) pdf.paragraph(line, note, 0)
+  pdf.signatures([...tellerSignatures, '日期'])
 }
 
-export function writeCount(
-  sheet: PdfDocument,
-  story: Story,
-  { tally, noted: { round, sitting }, met, struck }: ReturnType<typeof sheetsIn>[number],
+export function writeCountResult(
+  pdf: PdfDocument,
+  history: ElectionHistory,
+  { tally, noted: { round, sitting }, met, struck }: ReturnType<typeof listVoteCounts>[number],
 ): void {
-  const names = namesIn(story)
-  const { lines, sums } = judgeCount(round, sitting, tally, whenOf(story))
-  const called = (ids: readonly string[]) => ids.map((id) => names[id]).join('、')
-  sheet.title(requestOf(story).whose, `${officeOf(round)}计票结果${struck ? '（已作废）' : ''}`)
-  sheet.centred(`${formatDay(sitting.on)}　${sitting.body === 'MEETING' ? '党员大会' : '委员会全体会议'}　无记名投票`, small)
-  sheet.gap(8)
+  const names = getRecordedNames(history)
+  const { lines, sums } = evaluateCount(round, sitting, tally, ruleContextOf(history))
+  const formatNames = (ids: readonly string[]) => ids.map((id) => names[id]).join('、')
+  pdf.title(requestOf(history).whose, `${formatRoundTitle(round)}计票结果${struck ? '（已作废）' : ''}`)
+  pdf.centred(`${formatDay(sitting.on)}　${sitting.body === 'MEETING' ? '党员大会' : '委员会全体会议'}　无记名投票`, small)
+  pdf.gap(8)
   const heads = [sitting.eligible, sitting.present, tally.handedOut, tally.returned, tally.invalid]
-  sheet.table([1, 1, 1, 1, 1], [heads.map((n) => centred(`${n}`))], { head: head('应到会', '实到会', '发出选票', '收回选票', '无效票') })
-  sheet.gap(10)
+  pdf.table([1, 1, 1, 1, 1], [heads.map((n) => centred(`${n}`))], { head: head('应到会', '实到会', '发出选票', '收回选票', '无效票') })
+  pdf.gap(10)
   const rows = lines.map(({ memberId, agree, against, abstain, writtenIn, result, why }) => [
     centred(`${names[memberId]}${writtenIn ? '（另选）' : ''}`),
     ...[agree, ...(writtenIn ? ['—', '—'] : [against, abstain])].map((n) => centred(`${n}`)),
     centred(why.zh, result === 'ELECTED'),
   ])
-  if (rows.length > 0) sheet.table([134, 48, 54, 48, 164], rows, { head: head('姓名', '赞成', '不赞成', '弃权', '结果') })
-  sheet.gap(8)
-  ;[...met.noted.sums, ...sums].forEach(({ zh }, n) => sheet.paragraph(`${n + 1}．${zh}`, note, 0))
+  if (rows.length > 0) pdf.table([134, 48, 54, 48, 164], rows, { head: head('姓名', '赞成', '不赞成', '弃权', '结果') })
+  pdf.gap(8)
+  ;[...met.noted.sums, ...sums].forEach(({ zh }, n) => pdf.paragraph(`${n + 1}．${zh}`, note, 0))
   const { scrutineers, counters } = met.sitting
-  sheet.paragraph(`监票人：${called(scrutineers)}${counters.length === 0 ? '' : `　计票人：${called(counters)}`}`, note, 0)
-  sheet.signatures(signing)
+  pdf.paragraph(`监票人：${formatNames(scrutineers)}${counters.length === 0 ? '' : `　计票人：${formatNames(counters)}`}`, note, 0)
+  pdf.signatures(tellerSignatures)
 }

@@ -17,26 +17,26 @@ import { getPaper } from '#contract/portal/papers'
 import { putRecord } from '#contract/party-life/record'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type TestOrganisation } from '#test-app'
-import { changeStanding } from '#modules/directory/members'
+import { changeMemberStatus } from '#modules/directory/members'
 import { setClock, sql } from '#platform'
-import { addDays, addMonths, addYears, dated, dayOf, inChinese } from '#rules'
+import { addDays, addMonths, addYears, formatDayWithYear, dayOf, toChineseNumeral } from '#rules'
 import { election as vectors } from '#rules/vectors'
 import { withApproval } from '../../../test/approvals.ts'
 import {
-  act,
-  type Acting,
-  askForElection,
-  count,
-  type Electing,
+  takeElectionStep,
+  type ElectionActor,
+  requestElection,
+  submitTally,
+  type TestElection,
   electSecretary,
-  headCount,
-  meet,
+  buildSittingAnswer,
+  holdSitting,
   nominate,
-  paperOf,
-  refused,
-  requesting,
+  downloadElectionDocument,
+  electionStepError,
+  electionRequest,
   slate,
-  viewOf,
+  fetchElection,
 } from '../../../test/election.ts'
 import { earlierToday } from '../../../test/gathering.ts'
 import { memberBody } from '../../../test/membership.ts'
@@ -45,21 +45,21 @@ import { readPdf } from '../../../test/pdf.ts'
 import { smallTree } from '../../../test/tree.ts'
 
 const today = dayOf(new Date())
-const below = (name: string, kind: TestOrganisation['kind'] = 'BRANCH'): TestOrganisation => ({
+const townOrganisation = (name: string, kind: TestOrganisation['kind'] = 'BRANCH'): TestOrganisation => ({
   name,
   kind,
   above: '甲镇党委',
   county: '532530',
 })
-const sized = [3, 5, 11, 24, 40]
+const branchSizes = [3, 5, 11, 24, 40]
 let testApp: TestApp
-let town: Acting
-const branches = new Map<number, { branch: Acting; ids: string[] }>()
-const of = (size: number) => branches.get(size) ?? expect.unreachable()
+let town: ElectionActor
+const branches = new Map<number, { branch: ElectionActor; ids: string[] }>()
+const branchOfSize = (size: number) => branches.get(size) ?? expect.unreachable()
 
 const actingAt = async (
   ...[role, name, more]: [Parameters<TestApp['signIn']>[0], string, { name: string; memberId?: string; phone?: string }]
-): Promise<Acting> => ({
+): Promise<ElectionActor> => ({
   person: await testApp.signIn(role, name, more),
   at: testApp.node(name),
 })
@@ -71,21 +71,21 @@ async function register(at: string, people: readonly Parameters<typeof memberBod
   return ids
 }
 
-const decide = (at: string, change: object) => ({
+const buildChangeRequest = (at: string, change: object) => ({
   params: { organisationId: testApp.node(at).id, changeId: randomUUID() },
   body: { documentNo: randomUUID(), decidedOn: dayOf(new Date()), effectiveOn: dayOf(new Date()), change: change as never },
 })
 
-function termUntil(at: string, nominalEndOn: string, seated: readonly (readonly [role: string, memberId: string])[], seq = 1) {
+function setTerm(at: string, nominalEndOn: string, seated: readonly (readonly [role: string, memberId: string])[], seq = 1) {
   const seats = seated.map(([role, memberId]) => ({ role, memberId, name: '-', from: '2020-01-01', until: null, source: 'ELECTED' }))
   return town.person.call(
     putChange,
-    decide(at, { kind: 'TERM', term: { seq, startOn: '2020-01-01', nominalEndOn, extendedTo: null, seats } }),
+    buildChangeRequest(at, { kind: 'TERM', term: { seq, startOn: '2020-01-01', nominalEndOn, extendedTo: null, seats } }),
   )
 }
 
-async function textOf(election: Electing, name: string): Promise<string> {
-  const file = await paperOf(election, name)
+async function textOf(election: TestElection, name: string): Promise<string> {
+  const file = await downloadElectionDocument(election, name)
   if (process.env['PICTURES']) {
     mkdirSync('test-results/papers', { recursive: true })
     writeFileSync(`test-results/papers/election-${name}.pdf`, file)
@@ -93,10 +93,10 @@ async function textOf(election: Electing, name: string): Promise<string> {
   return readPdf(file).text
 }
 
-const termAt = async ({ at }: Acting) => (await town.person.call(getOrganisation, { params: { organisationId: at.id } })).term
-const waiting = async ({ person }: Acting) =>
+const termAt = async ({ at }: ElectionActor) => (await town.person.call(getOrganisation, { params: { organisationId: at.id } })).term
+const listElectionTasks = async ({ person }: ElectionActor) =>
   (await person.call(listMyTasks)).items.flatMap(({ title }) => (title.zh.startsWith('换届') ? [title.zh] : []))
-const postsAt = async ({ at }: Acting) =>
+const postsAt = async ({ at }: ElectionActor) =>
   (
     await testApp.inside((ctx) =>
       ctx.query(sql<{ held: string }>`
@@ -104,30 +104,30 @@ const postsAt = async ({ at }: Acting) =>
         where p.node_id = ${at.id} and p.role <> 'MEMBER' and coalesce(p.until_day, 'infinity') >= platform.today() order by p.role`),
     )
   ).map(({ held }) => held)
-const dies = (memberId: string) =>
-  testApp.inside((ctx) => changeStanding(ctx, testApp.app.services, '532530', memberId, { kind: 'DIED', on: today, paper: '死亡证明' }))
+const recordDeath = (memberId: string) =>
+  testApp.inside((ctx) => changeMemberStatus(ctx, testApp.app.services, '532530', memberId, { kind: 'DIED', on: today, paper: '死亡证明' }))
 
-async function begin(branch: Acting, seats: number, more = {}): Promise<Electing> {
-  const election = await askForElection(branch, town, { seats, ...more })
-  await act(election, 'approve')
+async function startElection(branch: ElectionActor, seats: number, more = {}): Promise<TestElection> {
+  const election = await requestElection(branch, town, { seats, ...more })
+  await takeElectionStep(election, 'approve')
   return election
 }
 
 beforeAll(async () => {
   const others = [
-    below('渐增党支部'),
-    below('指挥部临时党支部', 'TEMP_BRANCH'),
-    { ...below('园区党工委', 'WORK_COMMITTEE'), above: '甲县委' },
-    { ...below('局党组', 'PARTY_GROUP'), above: '甲县委' },
+    townOrganisation('渐增党支部'),
+    townOrganisation('指挥部临时党支部', 'TEMP_BRANCH'),
+    { ...townOrganisation('园区党工委', 'WORK_COMMITTEE'), above: '甲县委' },
+    { ...townOrganisation('局党组', 'PARTY_GROUP'), above: '甲县委' },
   ]
-  testApp = await createTestApp([...smallTree, ...sized.map((size) => below(`${size}人党支部`)), ...others])
+  testApp = await createTestApp([...smallTree, ...branchSizes.map((size) => townOrganisation(`${size}人党支部`)), ...others])
   town = await actingAt('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
-  const names = [...new Set(vectors.orders.flat())]
-  for (const size of sized) {
+  const names = [...new Set(vectors.nameOrderVectors.flat())]
+  for (const size of branchSizes) {
     const ids = await register(
       `${size}人党支部`,
       Array.from({ length: size }, (_, n) => ({
-        name: (size === 40 ? names[n] : undefined) ?? `赵${inChinese(size === 5 && n === 0 ? 99 : n)}`,
+        name: (size === 40 ? names[n] : undefined) ?? `赵${toChineseNumeral(size === 5 && n === 0 ? 99 : n)}`,
       })),
     )
     branches.set(size, { branch: await actingAt('RECORDER', `${size}人党支部`, { name: '白记录' }), ids })
@@ -145,7 +145,7 @@ test('a village election runs from the request to the reply, which transfers the
   const [young = ''] = await register('甲村党支部', [
     { name: '刀小新', stage: 'PROBATIONARY', joinedOn: addMonths(today, -2), fullMemberOn: null },
   ])
-  await termUntil(
+  await setTerm(
     '甲村党支部',
     addMonths(today, 2),
     [
@@ -159,21 +159,21 @@ test('a village election runs from the request to the reply, which transfers the
   await actingAt('RECORDER', '甲村党支部', { name: '白云芬', memberId: bai })
   const member = await actingAt('MEMBER', '甲村党支部', { name: '盘文亮', memberId: pan, phone: '10000001002' })
 
-  const election = await askForElection(branch, town, { seats: 3, deputy: true })
-  expect((await branch.person.refusal(openCase, requesting(branch, { what: 'TERM', meetOn: today, seats: 3, deputy: false }))).code).toBe(
-    'WRONG_STATE',
-  )
-  expect(await waiting(town)).toEqual(['换届选举：请示待批复'])
+  const election = await requestElection(branch, town, { seats: 3, deputy: true })
+  expect(
+    (await branch.person.refusal(openCase, electionRequest(branch, { what: 'TERM', meetOn: today, seats: 3, deputy: false }))).code,
+  ).toBe('WRONG_STATE')
+  expect(await listElectionTasks(town)).toEqual(['换届选举：请示待批复'])
   expect(await textOf(election, '请示')).toMatch(/差额选举委员3名（候选人不少于4名）.*正式党员11人，达到7人：设委员会/)
-  expect(await refused(election, 'approve', {}, branch)).toContain('WRONG_STATE')
-  await act(election, 'approve', { documentNo: '甲党发〔2026〕8号' })
+  expect(await electionStepError(election, 'approve', {}, branch)).toContain('WRONG_STATE')
+  await takeElectionStep(election, 'approve', { documentNo: '甲党发〔2026〕8号' })
   expect(await textOf(election, '请示的批复')).toMatch(/^甲镇党委关于同意换届选举的批复甲党发〔2026〕8号甲村党支部：/)
-  expect(await waiting(branch)).toEqual(['换届选举：酝酿候选人'])
+  expect(await listElectionTasks(branch)).toEqual(['换届选举：酝酿候选人'])
 
-  expect(await refused(election, 'nominate', slate([li, pan, wang], [pan]))).toContain('至少提名4人')
-  expect(await refused(election, 'nominate', slate([li, pan, wang, young], [pan]))).toContain('有被选举权')
-  expect(await refused(election, 'nominate', slate([li, pan, wang, otherWang], [deng]))).toContain('也要是委员候选人')
-  expect(await refused(election, 'nominate', { slate: { candidates: 'all' } })).toContain('body.answers.slate.candidates')
+  expect(await electionStepError(election, 'nominate', slate([li, pan, wang], [pan]))).toContain('至少提名4人')
+  expect(await electionStepError(election, 'nominate', slate([li, pan, wang, young], [pan]))).toContain('有被选举权')
+  expect(await electionStepError(election, 'nominate', slate([li, pan, wang, otherWang], [deng]))).toContain('也要是委员候选人')
+  expect(await electionStepError(election, 'nominate', { slate: { candidates: 'all' } })).toContain('body.answers.slate.candidates')
   const away = [
     { memberId: yang, reason: 'BEDRIDDEN' },
     { memberId: chen, reason: 'SHOULD_HAVE_TRANSFERRED_6M' },
@@ -205,37 +205,41 @@ test('a village election runs from the request to the reply, which transfers the
   await mark('PRESENT_ONSITE', li, bai, pan, wang, otherWang, deng, ma, luo, young)
   await mark('PRESENT_ONLINE', pu)
   // Eight voters are in the room. That is one short of the quorum for eleven members, but enough for ten.
-  expect(await refused(election, 'meet', await headCount(election, [], { agree: 5 }))).toContain(
+  expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, [], { agree: 5 }))).toContain(
     '须有9人（五分之四以上：8×5＜11×4），还差1人',
   )
-  expect(await refused(election, 'meet', await headCount(election, [], { agree: 8, scrutineers: [li] }))).toContain('不是候选人')
-  expect(await refused(election, 'meet', await headCount(election, [], { agree: 8, on: addDays(today, -1) }))).toContain('上级同意候选人')
-  await meet(election, [], { agree: 8, scrutineers: [deng], counters: [luo] })
+  expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, [], { agree: 8, scrutineers: [li] }))).toContain(
+    '不是候选人',
+  )
+  expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, [], { agree: 8, on: addDays(today, -1) }))).toContain(
+    '上级同意候选人',
+  )
+  await holdSitting(election, [], { agree: 8, scrutineers: [deng], counters: [luo] })
   expect(await textOf(election, '委员计票单（空白）')).toContain('至少6票')
-  expect(await count(election, { [pan]: 8, [wang]: 7, [otherWang]: 6, [li]: 3 })).toBe('SESSION')
-  expect(await refused(election, 'withdraw')).toContain('WRONG_STATE')
+  expect(await submitTally(election, { [pan]: 8, [wang]: 7, [otherWang]: 6, [li]: 3 })).toBe('SESSION')
+  expect(await electionStepError(election, 'withdraw')).toContain('WRONG_STATE')
   const sheet = await textOf(election, '委员计票结果')
   expect(sheet).toContain('应到会11－1＝10人')
   expect(sheet).not.toContain('杨春兰')
-  expect(await refused(election, 'meet', await headCount(election, [otherWang]))).toContain('2×5＜3×4')
-  await meet(election)
+  expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, [otherWang]))).toContain('2×5＜3×4')
+  await holdSitting(election)
   expect(
-    await refused(election, 'count', {
+    await electionStepError(election, 'count', {
       tally: { handedOut: 3, returned: 3, invalid: 0, votes: [pan, li].map((memberId, n) => ({ memberId, agree: 2 - n, abstain: 0 })) },
     }),
   ).toContain('能当选这个职位')
-  expect(await count(election, { [pan]: 3 })).toBe('ELECTED')
-  await act(election, 'report', { duties: [{ memberId: wang, role: '组织委员' }] })
+  expect(await submitTally(election, { [pan]: 3 })).toBe('ELECTED')
+  await takeElectionStep(election, 'report', { duties: [{ memberId: wang, role: '组织委员' }] })
   expect(await textOf(election, '选举结果报告')).toContain(
     '书记盘文亮，组织委员王伟（1993年7月入党），委员王伟（1994年7月入党）。当选的委员报请备案，书记报请批准。',
   )
 
   await mark('ABSENT', ma)
-  expect(await refused(election, 'reply')).toContain('点名后来改过')
+  expect(await electionStepError(election, 'reply')).toContain('点名后来改过')
   await mark('PRESENT_ONSITE', ma)
-  const told = { secretaryPhone: '10000001002', recorderPhone: '10000001003' }
+  const phones = { secretaryPhone: '10000001002', recorderPhone: '10000001003' }
   expect(await postsAt(branch)).toEqual(['李阿普 BRANCH_SECRETARY', '白云芬 RECORDER'])
-  expect(await act(election, 'reply', { documentNo: '甲党发〔2026〕9号', ...told })).toBe('SEATED')
+  expect(await takeElectionStep(election, 'reply', { documentNo: '甲党发〔2026〕9号', ...phones })).toBe('SEATED')
   expect(await postsAt(branch)).toEqual(['盘文亮 BRANCH_SECRETARY', '王伟 RECORDER'])
   expect(await termAt(branch)).toMatchObject({
     seq: 9,
@@ -253,7 +257,7 @@ test('a village election runs from the request to the reply, which transfers the
 
 describe('test vectors, checked through the API and in the PDFs', () => {
   const groups = Map.groupBy(
-    vectors.counts,
+    vectors.countVectors,
     ({ heads, seats, runoff }) => `${heads[0]} members, ${runoff ? 'a run-off' : `${seats} seats`}`,
   )
   test.each([...groups])('%s', async (_name, group) => {
@@ -263,26 +267,28 @@ describe('test vectors, checked through the API and in the PDFs', () => {
       agree,
       runoff,
     } = group[0] ?? expect.unreachable()
-    const { branch, ids } = of(size)
-    const election = await begin(branch, runoff ? 3 : seats === 1 ? 0 : seats)
+    const { branch, ids } = branchOfSize(size)
+    const election = await startElection(branch, runoff ? 3 : seats === 1 ? 0 : seats)
     const standing = ids.slice(0, runoff ? 4 : agree.length)
     await nominate(election, slate(standing.length === 1 ? [] : standing, ids.slice(0, 1)))
-    await meet(election)
+    await holdSitting(election)
     // Two candidates are elected, and two tie with just over half of the votes.
     const half = Math.floor(size / 2) + 1
-    if (runoff) await count(election, Object.fromEntries(standing.map((id, n) => [id, n < 2 ? size - 1 : half])))
+    if (runoff) await submitTally(election, Object.fromEntries(standing.map((id, n) => [id, n < 2 ? size - 1 : half])))
     const numbered = ids.slice(runoff ? 2 : 0)
     for (const vector of group) {
       const { name, heads, gives, says = '' } = vector
-      if ((await viewOf(election)).course.sitting?.present !== heads[1])
-        await act(election, 'meetAgain', await headCount(election, ids.slice(heads[1])))
+      if ((await fetchElection(election)).course.sitting?.present !== heads[1])
+        await takeElectionStep(election, 'meetAgain', await buildSittingAnswer(election, ids.slice(heads[1])))
       const tally = vectors.tallyOf(vector, numbered)
       if (typeof gives === 'string' && gives !== 'void') {
-        expect(await refused(election, 'count', { tally }), name).toContain(`body.answers.tally.${numbered[Number(gives)] ?? gives}`)
+        expect(await electionStepError(election, 'count', { tally }), name).toContain(
+          `body.answers.tally.${numbered[Number(gives)] ?? gives}`,
+        )
         continue
       }
-      await act(election, 'count', { tally })
-      const { course, papers, names } = await viewOf(election)
+      await takeElectionStep(election, 'count', { tally })
+      const { course, papers, names } = await fetchElection(election)
       const numbers = (some: readonly string[]) =>
         some
           .map((id) => numbered.indexOf(id))
@@ -300,15 +306,15 @@ describe('test vectors, checked through the API and in the PDFs', () => {
         const result = gives === 'void' || gives.elected.includes(n) ? '当选' : gives.tied.includes(n) ? '票数相等' : '(差|名次)'
         expect(text, name).toMatch(new RegExp(`${names[memberId]}(（另选）)?${votes}[\\d—]+${result}`))
       }
-      await act(election, 'strike', { why: '填错了' })
+      await takeElectionStep(election, 'strike', { why: '填错了' })
     }
-    await act(election, 'stop', { why: '演练' })
+    await takeElectionStep(election, 'stop', { why: '演练' })
   })
 
   test('approved exclusions reduce the expected attendance', async () => {
-    for (const [size, present, consented, agree, expected, mayElect] of vectors.sittings) {
-      const { branch, ids } = of(size)
-      const election = await begin(branch, size === 3 ? 0 : 3)
+    for (const [size, present, consented, agree, expected, mayElect] of vectors.sittingVectors) {
+      const { branch, ids } = branchOfSize(size)
+      const election = await startElection(branch, size === 3 ? 0 : 3)
       const left = ids.slice(size - consented)
       await nominate(
         election,
@@ -320,23 +326,23 @@ describe('test vectors, checked through the API and in the PDFs', () => {
         ),
         left,
       )
-      const sitting = await headCount(election, ids.slice(present), { agree })
-      if (mayElect) await act(election, 'meet', sitting)
-      expect(mayElect ? await textOf(election, '委员计票单（空白）') : await refused(election, 'meet', sitting)).toContain(
+      const sitting = await buildSittingAnswer(election, ids.slice(present), { agree })
+      if (mayElect) await takeElectionStep(election, 'meet', sitting)
+      expect(mayElect ? await textOf(election, '委员计票单（空白）') : await electionStepError(election, 'meet', sitting)).toContain(
         `党员${expected}人，实到${present}人`,
       )
-      await act(election, 'stop', { why: '演练' })
+      await takeElectionStep(election, 'stop', { why: '演练' })
     }
   })
 
   test('a slate needs the minimum number of candidates for its seats', async () => {
-    const { branch, ids } = of(24)
-    for (const [seats, need] of vectors.surpluses) {
-      const election = await begin(branch, seats)
+    const { branch, ids } = branchOfSize(24)
+    for (const [seats, need] of vectors.candidateVectors) {
+      const election = await startElection(branch, seats)
       expect(await textOf(election, '请示')).toContain(`委员${seats}名（候选人不少于${need}名）`)
-      expect(await refused(election, 'nominate', slate(ids.slice(0, need - 1), ids.slice(0, 1)))).toContain(`至少提名${need}人`)
-      await act(election, 'nominate', slate(ids.slice(0, need), ids.slice(0, 1)))
-      await act(election, 'withdraw')
+      expect(await electionStepError(election, 'nominate', slate(ids.slice(0, need - 1), ids.slice(0, 1)))).toContain(`至少提名${need}人`)
+      await takeElectionStep(election, 'nominate', slate(ids.slice(0, need), ids.slice(0, 1)))
+      await takeElectionStep(election, 'withdraw')
     }
   })
 
@@ -344,20 +350,20 @@ describe('test vectors, checked through the API and in the PDFs', () => {
     const branch = await actingAt('RECORDER', '渐增党支部', { name: '白记录' })
     const { person } = branch
     const ids: string[] = []
-    for (const [daysAgo, [size, elect, meets, pass]] of vectors.quorums.entries()) {
+    for (const [daysAgo, [size, elect, meets, pass]] of vectors.quorumVectors.entries()) {
       const more = Array.from({ length: size - ids.length }, (_, n) => ({
-        name: `钱${inChinese(ids.length + n)}`,
+        name: `钱${toChineseNumeral(ids.length + n)}`,
         branchSince: '2020-01-01',
       }))
       ids.push(...(await register('渐增党支部', more)))
-      const election = await begin(branch, 0)
+      const election = await startElection(branch, 0)
       await nominate(election, slate([], ids.slice(0, 1)))
-      expect(await refused(election, 'meet', await headCount(election, ids.slice(elect - 1)))).toContain('还差1人')
-      await meet(election, ids.slice(elect))
+      expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, ids.slice(elect - 1)))).toContain('还差1人')
+      await holdSitting(election, ids.slice(elect))
       expect(await textOf(election, '书记计票单（空白）')).toMatch(
         new RegExp(`党员${size}人，实到${elect}人，须有${elect}人.*至少${pass}票`),
       )
-      await act(election, 'stop', { why: '演练' })
+      await takeElectionStep(election, 'stop', { why: '演练' })
 
       const [params, at, itemId] = [{ organisationId: branch.at.id, gatheringId: randomUUID() }, earlierToday(daysAgo + 1), randomUUID()]
       const segments = [{ id: randomUUID(), kind: 'GENERAL_MEETING' as const }]
@@ -384,45 +390,45 @@ describe('test vectors, checked through the API and in the PDFs', () => {
   })
 
   test('a ballot lists names in stroke order', async () => {
-    const { branch, ids } = of(40)
-    const election = await begin(branch, 3)
+    const { branch, ids } = branchOfSize(40)
+    const election = await startElection(branch, 3)
     await nominate(election, slate(ids.slice(0, 20).toReversed(), ids.slice(0, 1)))
     const ballot = await textOf(election, '委员选票')
-    for (const names of vectors.orders) expect(ballot).toMatch(new RegExp(names.join('.*')))
-    await act(election, 'withdraw')
+    for (const names of vectors.nameOrderVectors) expect(ballot).toMatch(new RegExp(names.join('.*')))
+    await takeElectionStep(election, 'withdraw')
   })
 })
 
 describe('special cases', () => {
   test('the committee is reduced after one winner declines and another dies before the reply', async () => {
-    const { branch, ids } = of(24)
+    const { branch, ids } = branchOfSize(24)
     const [a = '', b = '', c = '', d = '', e = '', f = '', g = ''] = ids
     const refuser = await actingAt('MEMBER', '24人党支部', { name: '赵零', memberId: a })
-    const election = await begin(branch, 5, { deputy: true })
+    const election = await startElection(branch, 5, { deputy: true })
     await nominate(election, slate([a, b, c, d, e, f], [a], [b]))
-    await meet(election)
-    await count(election, { [a]: 24, [b]: 24, [c]: 24, [d]: 24, [e]: 14, [f]: 10 })
+    await holdSitting(election)
+    await submitTally(election, { [a]: 24, [b]: 24, [c]: 24, [d]: 24, [e]: 14, [f]: 10 })
     // The losing candidate is not promoted, and one candidate is too few for a ballot.
-    expect(await act(election, 'decline', { leaving: { memberId: a, reason: 'REFUSES' } })).toBe('NOMINATING')
+    expect(await takeElectionStep(election, 'decline', { leaving: { memberId: a, reason: 'REFUSES' } })).toBe('NOMINATING')
     expect((await refuser.person.call(listNotifications, { query: {} })).items.map(({ title }) => title.zh)).toContain(
       '已记下：您退出这次选举',
     )
-    await act(election, 'nominate', slate([f, g], [c], [b]))
-    await act(election, 'consent', { consent: { on: today, excluded: [] } })
-    await meet(election)
-    await count(election, { [g]: 13, [f]: 11 })
-    await meet(election)
-    await count(election, { [c]: 5 })
-    await count(election, { [b]: 3 })
-    await act(election, 'report')
-    expect(await refused(election, 'decline', { leaving: { memberId: e, reason: 'GONE' } })).toContain('还在')
-    await dies(e)
-    expect(await refused(election, 'reply')).toContain('有人退出')
-    expect(await act(election, 'decline', { leaving: { memberId: e, reason: 'GONE' } })).toBe('NOMINATING')
-    expect(await refused(election, 'reduce', { agree: 12 })).toContain('须有13人')
-    expect(await act(election, 'reduce', { agree: 13 })).toBe('ELECTED')
-    await act(election, 'report')
-    await act(election, 'reply')
+    await takeElectionStep(election, 'nominate', slate([f, g], [c], [b]))
+    await takeElectionStep(election, 'consent', { consent: { on: today, excluded: [] } })
+    await holdSitting(election)
+    await submitTally(election, { [g]: 13, [f]: 11 })
+    await holdSitting(election)
+    await submitTally(election, { [c]: 5 })
+    await submitTally(election, { [b]: 3 })
+    await takeElectionStep(election, 'report')
+    expect(await electionStepError(election, 'decline', { leaving: { memberId: e, reason: 'GONE' } })).toContain('还在')
+    await recordDeath(e)
+    expect(await electionStepError(election, 'reply')).toContain('有人退出')
+    expect(await takeElectionStep(election, 'decline', { leaving: { memberId: e, reason: 'GONE' } })).toBe('NOMINATING')
+    expect(await electionStepError(election, 'reduce', { agree: 12 })).toContain('须有13人')
+    expect(await takeElectionStep(election, 'reduce', { agree: 13 })).toBe('ELECTED')
+    await takeElectionStep(election, 'report')
+    await takeElectionStep(election, 'reply')
     expect((await termAt(branch))?.seats.map(({ role, memberId }) => [role, memberId])).toEqual([
       ['书记', c],
       ['副书记', b],
@@ -431,16 +437,16 @@ describe('special cases', () => {
     ])
 
     // Later the secretary dies too. A by-election fills one seat, and the deputy becomes secretary for the same term.
-    await dies(c)
-    const second = await begin(branch, 1, { what: 'BY_ELECTION' })
-    expect(await refused(second, 'nominate', slate([d, f], [b]))).toContain('已经在任')
+    await recordDeath(c)
+    const second = await startElection(branch, 1, { what: 'BY_ELECTION' })
+    expect(await electionStepError(second, 'nominate', slate([d, f], [b]))).toContain('已经在任')
     await nominate(second, slate([a, f], [b]))
-    await meet(second)
-    await count(second, { [f]: 20, [a]: 2 })
-    await meet(second)
-    await count(second, { [b]: 3 })
-    await act(second, 'report')
-    await act(second, 'reply')
+    await holdSitting(second)
+    await submitTally(second, { [f]: 20, [a]: 2 })
+    await holdSitting(second)
+    await submitTally(second, { [b]: 3 })
+    await takeElectionStep(second, 'report')
+    await takeElectionStep(second, 'reply')
     const term = await termAt(branch)
     expect(term?.seq).toBe(1)
     expect(term?.seats.map(({ role, memberId, source }) => [role, memberId, source])).toEqual([
@@ -449,47 +455,49 @@ describe('special cases', () => {
       ['委员', d, 'ELECTED'],
       ['委员', g, 'ELECTED'],
     ])
-    const third = await begin(branch, 0, { what: 'BY_ELECTION', deputy: true })
-    expect(await refused(third, 'nominate', slate([], [])), 'an election of nobody').toContain('请提名副书记候选人')
+    const third = await startElection(branch, 0, { what: 'BY_ELECTION', deputy: true })
+    expect(await electionStepError(third, 'nominate', slate([], [])), 'an election of nobody').toContain('请提名副书记候选人')
   })
 
   test('a candidate cannot approve any step, and an annulled election restarts at nomination', async () => {
-    const { branch, ids } = of(11)
+    const { branch, ids } = branchOfSize(11)
     const [cadre = ''] = ids
     const candidate = await actingAt('COMMITTEE_ADMIN', '甲镇党委', { name: '赵零', memberId: cadre })
-    const election = await begin(branch, 0)
-    await act(election, 'nominate', slate([], [cadre]))
-    expect([await waiting(candidate), await waiting(town)]).toEqual([[], ['换届选举：候选人待审查']])
+    const election = await startElection(branch, 0)
+    await takeElectionStep(election, 'nominate', slate([], [cadre]))
+    expect([await listElectionTasks(candidate), await listElectionTasks(town)]).toEqual([[], ['换届选举：候选人待审查']])
     const consent = { consent: { on: today, excluded: [] } }
-    expect(await refused(election, 'consent', consent, candidate)).toMatch(/SAME_PERSON.*周丽萍|周丽萍.*SAME_PERSON/)
-    await act(election, 'consent', consent)
-    await meet(election)
-    await count(election, { [cadre]: 11 })
-    await act(election, 'report')
+    expect(await electionStepError(election, 'consent', consent, candidate)).toMatch(/SAME_PERSON.*周丽萍|周丽萍.*SAME_PERSON/)
+    await takeElectionStep(election, 'consent', consent)
+    await holdSitting(election)
+    await submitTally(election, { [cadre]: 11 })
+    await takeElectionStep(election, 'report')
     for (const step of ['reply', 'stop'])
-      expect(await refused(election, step, step === 'stop' ? { why: '不' } : {}, candidate)).toContain('SAME_PERSON')
-    expect(await act(election, 'annul', { why: '有人代投' })).toBe('NOMINATING')
-    expect(await viewOf(election)).toMatchObject({ course: { elected: [], slate: null }, sheets: [{ struck: true }] })
-    await act(election, 'stop', { why: '另行安排' })
+      expect(await electionStepError(election, step, step === 'stop' ? { why: '不' } : {}, candidate)).toContain('SAME_PERSON')
+    expect(await takeElectionStep(election, 'annul', { why: '有人代投' })).toBe('NOMINATING')
+    expect(await fetchElection(election)).toMatchObject({ course: { elected: [], slate: null }, sheets: [{ struck: true }] })
+    await takeElectionStep(election, 'stop', { why: '另行安排' })
   })
 
   test("a merger ends the branch's running election, and its members vote in their new branch", async () => {
-    const { branch, ids } = of(5)
-    const election = await begin(branch, 0)
+    const { branch, ids } = branchOfSize(5)
+    const election = await startElection(branch, 0)
     await nominate(election, slate([], ids.slice(0, 1)))
-    const merging = decide('5人党支部', { kind: 'MERGE', into: of(11).branch.at.id })
+    const merging = buildChangeRequest('5人党支部', { kind: 'MERGE', into: branchOfSize(11).branch.at.id })
     await withApproval(await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '何部长' }), () => town.person.call(putChange, merging))
     await testApp.catchUp()
     await runQueuedJobs(testApp.app, 'elections.endLapsed')
     expect(await town.person.call(getCase, { params: { organisationId: town.at.id, caseId: election.caseId } })).toMatchObject({
       state: 'LAPSED',
     })
-    const twins = await begin(of(11).branch, 0)
-    expect(await refused(twins, 'nominate', slate([], ids.slice(1, 2))), 'one name, one month of joining').toContain('编入不同的党小组')
-    await act(twins, 'withdraw')
-    const next = await electSecretary(of(11).branch, town, ids[0] ?? '')
-    expect((await viewOf(next)).sheets[0]?.sitting.eligible).toBe(16)
-    expect((await termAt(of(11).branch))?.seats[0]).toMatchObject({ role: '书记', memberId: ids[0] })
+    const twins = await startElection(branchOfSize(11).branch, 0)
+    expect(await electionStepError(twins, 'nominate', slate([], ids.slice(1, 2))), 'one name, one month of joining').toContain(
+      '编入不同的党小组',
+    )
+    await takeElectionStep(twins, 'withdraw')
+    const next = await electSecretary(branchOfSize(11).branch, town, ids[0] ?? '')
+    expect((await fetchElection(next)).sheets[0]?.sitting.eligible).toBe(16)
+    expect((await termAt(branchOfSize(11).branch))?.seats[0]).toMatchObject({ role: '书记', memberId: ids[0] })
   })
 
   test('appointed bodies and villagers’ committees cannot hold an election', async () => {
@@ -498,12 +506,12 @@ describe('special cases', () => {
     for (const name of ['指挥部临时党支部', '园区党工委', '局党组']) {
       const there = { person: county, at: testApp.node(name) }
       const params = { organisationId: there.at.id }
-      expect(JSON.stringify(await county.refusal(openCase, requesting(there, asked)))).toContain('负责人由上级指定')
+      expect(JSON.stringify(await county.refusal(openCase, electionRequest(there, asked)))).toContain('负责人由上级指定')
       expect((await county.call(getElectionOutlook, { params })).refusal?.zh).toContain('不换届')
       expect((await county.call(listOpenable, { params })).codes).not.toContain('election')
     }
-    const { branch } = of(40)
-    expect(JSON.stringify(await branch.person.refusal(openCase, requesting(branch, { what: 'VILLAGE_COMMITTEE' })))).toContain(
+    const { branch } = branchOfSize(40)
+    expect(JSON.stringify(await branch.person.refusal(openCase, electionRequest(branch, { what: 'VILLAGE_COMMITTEE' })))).toContain(
       '不是党内选举',
     )
   })
@@ -512,32 +520,32 @@ describe('special cases', () => {
 test('a post is not granted to a phone number that only one person has verified', async () => {
   const at = '乙村党支部'
   const [secretaryPhone, recorderPhone, outgoing, ofTown] = ['19800000071', '19800000072', '19800000073', '19800000074']
-  const said = [memberBody({ name: '岩当选', phone: secretaryPhone }), memberBody({ name: '岩组织', phone: recorderPhone })]
-  const ids = await register(at, [...said, { name: '岩委员' }, { name: '岩落选' }, { name: '岩监票' }])
+  const memberBodies = [memberBody({ name: '岩当选', phone: secretaryPhone }), memberBody({ name: '岩组织', phone: recorderPhone })]
+  const ids = await register(at, [...memberBodies, { name: '岩委员' }, { name: '岩落选' }, { name: '岩监票' }])
   const [winner = '', recorder = '', third = ''] = ids
   const branch = await actingAt('BRANCH_SECRETARY', at, { name: '老书记' })
-  const renumber = ({ person }: Acting, n: number, phone: string, version: number) =>
+  const renumber = ({ person }: ElectionActor, n: number, phone: string, version: number) =>
     person.call(putMember, {
       params: { organisationId: branch.at.id, memberId: ids[n] ?? '' },
-      body: memberBody({ ...said[n], phone, version }),
+      body: memberBody({ ...memberBodies[n], phone, version }),
     })
   // Before the request, the old secretary takes over the winner's sign-in, and the approver sets the future recorder's number.
   await renumber(branch, 0, outgoing, 1)
   const intruder = await testApp.signIn('MEMBER', at, { name: '岩当选', memberId: winner, phone: outgoing })
   await renumber(town, 1, ofTown, 1)
-  const election = await begin(branch, 3)
+  const election = await startElection(branch, 3)
   await nominate(election, slate(ids.slice(0, 4), [winner]))
-  await meet(election)
-  await count(election, { [winner]: 5, [recorder]: 5, [third]: 5 })
-  await meet(election)
-  await count(election, { [winner]: 3 })
-  await act(election, 'report', { duties: [{ memberId: recorder, role: '组织委员' }] })
-  expect(JSON.stringify((await viewOf(election)).advice), 'of any seat').toContain('岩组织登录用的手机号198****0074')
-  expect(await refused(election, 'reply', { secretaryPhone })).toContain('body.answers.secretaryPhone')
+  await holdSitting(election)
+  await submitTally(election, { [winner]: 5, [recorder]: 5, [third]: 5 })
+  await holdSitting(election)
+  await submitTally(election, { [winner]: 3 })
+  await takeElectionStep(election, 'report', { duties: [{ memberId: recorder, role: '组织委员' }] })
+  expect(JSON.stringify((await fetchElection(election)).advice), 'of any seat').toContain('岩组织登录用的手机号198****0074')
+  expect(await electionStepError(election, 'reply', { secretaryPhone })).toContain('body.answers.secretaryPhone')
   await withApproval(town.person, () => renumber(branch, 0, secretaryPhone, 2))
   expect((await intruder.ask(listMyTasks)).status, 'he does not stay signed in').toBe(401)
-  expect(await refused(election, 'reply', { secretaryPhone, recorderPhone: ofTown })).toContain('您本人改的')
-  await act(election, 'reply', { secretaryPhone })
+  expect(await electionStepError(election, 'reply', { secretaryPhone, recorderPhone: ofTown })).toContain('您本人改的')
+  await takeElectionStep(election, 'reply', { secretaryPhone })
   expect(await postsAt(branch)).not.toContain('岩组织 RECORDER')
   expect(await postsAt(branch)).toContain('岩当选 BRANCH_SECRETARY')
 })
@@ -547,11 +555,11 @@ test('an election can be brought forward or postponed by at most one year', asyn
   setClock('2028-11-01T04:00:00Z')
   town = await actingAt('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
   const branch = await actingAt('RECORDER', '40人党支部', { name: '白记录' })
-  const seated = of(40)
+  const seated = branchOfSize(40)
     .ids.slice(0, 2)
     .map((id, n) => [n === 0 ? '书记' : '委员', id] as const)
   const refusal = async (answers: Record<string, unknown>) =>
-    JSON.stringify(await branch.person.refusal(openCase, requesting(branch, answers)))
+    JSON.stringify(await branch.person.refusal(openCase, electionRequest(branch, answers)))
   const says: Record<string, string> = {
     TOO_EARLY: '提前换届不超过1年',
     EARLY: '$选举是提前换届',
@@ -560,18 +568,18 @@ test('an election can be brought forward or postponed by at most one year', asyn
     granted: '本届任期延至$.*最迟到$',
     refused: '延期不超过1年',
   }
-  for (const [endsOn, asked, day, gives] of vectors.days) {
-    await termUntil('40人党支部', endsOn, seated)
+  for (const [endsOn, asked, day, gives] of vectors.electionDayVectors) {
+    await setTerm('40人党支部', endsOn, seated)
     const answers = asked === 'election' ? { what: 'TERM', meetOn: day, seats: 3, deputy: false } : { what: 'EXTENSION', until: day }
-    const sentence = new RegExp((says[gives] ?? expect.unreachable()).replaceAll('$', dated(day).zh))
+    const sentence = new RegExp((says[gives] ?? expect.unreachable()).replaceAll('$', formatDayWithYear(day).zh))
     if (gives === 'TOO_EARLY' || gives === 'refused') {
       expect(await refusal({ ...answers, reason: '地震' })).toMatch(sentence)
       continue
     }
     if (gives === 'EARLY') expect(await refusal(answers)).toContain('body.answers.reason')
-    const election = await askForElection(branch, town, { ...answers, reason: '地震' })
+    const election = await requestElection(branch, town, { ...answers, reason: '地震' })
     expect(await textOf(election, '请示')).toMatch(sentence)
-    await act(election, gives === 'granted' ? 'approve' : 'withdraw')
+    await takeElectionStep(election, gives === 'granted' ? 'approve' : 'withdraw')
     expect(await termAt(branch)).toMatchObject({ seq: 1, extendedTo: gives === 'granted' ? day : null, seats: [{}, {}] })
   }
 })

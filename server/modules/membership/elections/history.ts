@@ -3,12 +3,20 @@ import type { z } from 'zod'
 import type { EntryRow, CaseDetail } from '#modules/core/cases'
 import type { Consent, Duties, ElectionOutlook, HeadCount, Leaving, Nomination, Tally } from '#contract/membership/elections'
 import type { LocalizedText } from '#platform'
-import { type Course, courseOf, type Happening, type Plan, type Round, type Sitting, type RuleContext } from '#rules'
+import {
+  type ElectionProgress,
+  getElectionProgress,
+  type ElectionEvent,
+  type Plan,
+  type Round,
+  type Sitting,
+  type RuleContext,
+} from '#rules'
 
 export type Outlook = z.output<typeof ElectionOutlook>
 export type Names = Record<string, string>
 
-export interface Request {
+export interface ElectionRequest {
   what: 'TERM' | 'BY_ELECTION' | 'EXTENSION'
   meetOn?: string
   seats?: number
@@ -18,8 +26,8 @@ export interface Request {
 }
 
 /** The answers stored by each step. Other steps store only their form fields. `whose` is the organisation's name. */
-export interface Said {
-  open: Request & { whose: string; noted: Pick<Outlook, 'term' | 'full' | 'isFree' | 'isBranch'> & { plan: Plan; names: Names } }
+export interface StepAnswers {
+  open: ElectionRequest & { whose: string; noted: Pick<Outlook, 'term' | 'full' | 'isFree' | 'isBranch'> & { plan: Plan; names: Names } }
   nominate: { noted: z.output<typeof Nomination> & { names: Names } }
   consent: { consent: z.output<typeof Consent> }
   meet: {
@@ -36,37 +44,41 @@ export interface Said {
 }
 
 type Row = Pick<EntryRow, 'id' | 'step' | 'on' | 'answers'>
-export type Story = Pick<CaseDetail, 'county' | 'openedOn'> & { rows: readonly Row[] }
+export type ElectionHistory = Pick<CaseDetail, 'county' | 'openedOn'> & { rows: readonly Row[] }
 
-const alike: Readonly<Record<string, string>> = { renominate: 'nominate', meetAgain: 'meet' }
-export const kindOfStep = (step: string): string => alike[step] ?? step
+const stepAliases: Readonly<Record<string, string>> = { renominate: 'nominate', meetAgain: 'meet' }
+export const kindOfStep = (step: string): string => stepAliases[step] ?? step
 
-export const saidAll = <K extends keyof Said>({ rows }: Story, step: K): (Said[K] & { entryId: string })[] =>
-  rows.filter((row) => kindOfStep(row.step) === step).map((row) => ({ ...(row.answers as Said[K]), entryId: row.id }))
+export const listStepAnswers = <K extends keyof StepAnswers>(
+  { rows }: ElectionHistory,
+  step: K,
+): (StepAnswers[K] & { entryId: string })[] =>
+  rows.filter((row) => kindOfStep(row.step) === step).map((row) => ({ ...(row.answers as StepAnswers[K]), entryId: row.id }))
 
-export const saidLast = <K extends keyof Said>(story: Story, step: K): Said[K] | undefined => saidAll(story, step).at(-1)
+export const findLastAnswers = <K extends keyof StepAnswers>(history: ElectionHistory, step: K): StepAnswers[K] | undefined =>
+  listStepAnswers(history, step).at(-1)
 
-export const requestOf = ({ rows }: Story): Said['open'] => rows[0]?.answers as unknown as Said['open']
+export const requestOf = ({ rows }: ElectionHistory): StepAnswers['open'] => rows[0]?.answers as unknown as StepAnswers['open']
 
 /** Returns the history up to and including one entry. */
-export const upTo = <S extends Story>(story: S, entryId: string): S => ({
-  ...story,
-  rows: story.rows.slice(0, story.rows.findIndex(({ id }) => id === entryId) + 1),
+export const historyUpTo = <S extends ElectionHistory>(history: S, entryId: string): S => ({
+  ...history,
+  rows: history.rows.slice(0, history.rows.findIndex(({ id }) => id === entryId) + 1),
 })
 
 /** An election uses the rules in force on the day of its request. */
-export const whenOf = ({ county, openedOn }: Story): RuleContext => ({ on: openedOn, at: county })
+export const ruleContextOf = ({ county, openedOn }: ElectionHistory): RuleContext => ({ on: openedOn, at: county })
 
-export const namesIn = ({ rows }: Story): Names =>
+export const getRecordedNames = ({ rows }: ElectionHistory): Names =>
   Object.assign({}, ...rows.map(({ answers }) => (answers['noted'] as { names?: Names } | undefined)?.names)) as Names
 
-function happeningOf(story: Story, { id, step, on }: Row): Happening[] {
-  const then = upTo(story, id)
+function toElectionEvents(history: ElectionHistory, { id, step, on }: Row): ElectionEvent[] {
+  const snapshot = historyUpTo(history, id)
   const [nominated, met, counted, left] = [
-    saidLast(then, 'nominate'),
-    saidLast(then, 'meet'),
-    saidLast(then, 'count'),
-    saidLast(then, 'decline'),
+    findLastAnswers(snapshot, 'nominate'),
+    findLastAnswers(snapshot, 'meet'),
+    findLastAnswers(snapshot, 'count'),
+    findLastAnswers(snapshot, 'decline'),
   ]
   if (step === 'consent' && nominated) return [{ is: 'slate', slate: nominated.noted.candidates }]
   if (kindOfStep(step) === 'meet' && met) return [{ is: 'sitting', sitting: met.noted.sitting }]
@@ -76,21 +88,24 @@ function happeningOf(story: Story, { id, step, on }: Row): Happening[] {
   return step === 'strike' || step === 'annul' ? [{ is: step }] : []
 }
 
-export const courseIn = (story: Story): Course =>
-  courseOf(
-    requestOf(story).noted.plan,
-    story.rows.flatMap((row) => happeningOf(story, row)),
-    whenOf(story),
+export const getElectionState = (history: ElectionHistory): ElectionProgress =>
+  getElectionProgress(
+    requestOf(history).noted.plan,
+    history.rows.flatMap((row) => toElectionEvents(history, row)),
+    ruleContextOf(history),
   )
 
 /** Lists every vote count with its meeting. `struck` marks a count that was cancelled later. */
-export function sheetsIn(story: Story): (Said['count'] & { entryId: string; met: Said['meet']; struck: boolean })[] {
-  let standing: string[] = []
-  for (const { id, step } of story.rows)
-    standing = step === 'count' ? [...standing, id] : step === 'strike' ? standing.slice(0, -1) : step === 'annul' ? [] : standing
-  return saidAll(story, 'count').flatMap((sheet) => {
-    const isIt = ({ noted }: Said['meet']) => JSON.stringify(noted.sitting) === JSON.stringify(sheet.noted.sitting)
-    const met = saidAll(upTo(story, sheet.entryId), 'meet').findLast(isIt)
-    return met === undefined ? [] : [{ ...sheet, met, struck: !standing.includes(sheet.entryId) }]
+export function listVoteCounts(
+  history: ElectionHistory,
+): (StepAnswers['count'] & { entryId: string; met: StepAnswers['meet']; struck: boolean })[] {
+  let validCountIds: string[] = []
+  for (const { id, step } of history.rows)
+    validCountIds =
+      step === 'count' ? [...validCountIds, id] : step === 'strike' ? validCountIds.slice(0, -1) : step === 'annul' ? [] : validCountIds
+  return listStepAnswers(history, 'count').flatMap((sheet) => {
+    const isSameSitting = ({ noted }: StepAnswers['meet']) => JSON.stringify(noted.sitting) === JSON.stringify(sheet.noted.sitting)
+    const met = listStepAnswers(historyUpTo(history, sheet.entryId), 'meet').findLast(isSameSitting)
+    return met === undefined ? [] : [{ ...sheet, met, struck: !validCountIds.includes(sheet.entryId) }]
   })
 }

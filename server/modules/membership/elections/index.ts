@@ -3,25 +3,25 @@ import { caseStepsHook } from '#modules/core/cases'
 import { getElection, getElectionOutlook, getElectionPaper } from '#contract/membership/elections'
 import { handlePaper } from '#modules/portal/papers'
 import { handle, type Module } from '#platform'
-import { paperOf } from './documents.ts'
-import { presentElection, readElection } from './read.ts'
-import { outlookOf } from './request.ts'
-import { endLapsed, followEnds } from './seat.ts'
-import { ofElections } from './steps.ts'
+import { prepareElectionPdf } from './documents.ts'
+import { serializeElection, readElection } from './read.ts'
+import { getOutlook } from './request.ts'
+import { endLapsedElectionsJob, lapsedElectionsProjection } from './seat.ts'
+import { electionHooks } from './steps.ts'
 
 export const elections: Module = {
   name: 'elections',
   tables: [],
   handlers: (services) => [
-    handle(getElectionOutlook, (ctx, { node }) => outlookOf(ctx, node)),
+    handle(getElectionOutlook, (ctx, { node }) => getOutlook(ctx, node)),
     handle(getElection, async (ctx, { node, params, query }) =>
-      presentElection(ctx, await readElection(ctx, services, node, params.caseId), query.on),
+      serializeElection(ctx, await readElection(ctx, services, node, params.caseId), query.on),
     ),
     handlePaper(getElectionPaper, async (ctx, { node, params, query }) =>
-      paperOf(ctx, await readElection(ctx, services, node, params.caseId), query.paper),
+      prepareElectionPdf(ctx, await readElection(ctx, services, node, params.caseId), query.paper),
     ),
   ],
-  hooks: [caseStepsHook.implement('election', ofElections)],
-  projections: [followEnds],
-  jobs: (services) => [endLapsed(services)],
+  hooks: [caseStepsHook.implement('election', electionHooks)],
+  projections: [lapsedElectionsProjection],
+  jobs: (services) => [endLapsedElectionsJob(services)],
 }

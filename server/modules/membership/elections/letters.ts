@@ -1,12 +1,31 @@
 /** Texts of requests (请示), reports (报告) and replies (批复). Each uses the election's state at the time of its step. */
 import { dropOutReasons, electedOffices, exclusionReasons } from '#contract/membership/elections'
-import type { TermHeld } from '#modules/directory/organisations'
+import type { CommitteeTerm } from '#modules/directory/organisations'
 import { formatDay } from '#modules/portal/papers'
-import { byStrokes, citationOf, electionTiming, inChinese, judgeCount, leastCandidates, remindOn, roundsAhead, rule } from '#rules'
-import { officeOf } from './ballots.ts'
-import { courseIn, namesIn, requestOf, saidAll, saidLast, sheetsIn, type Story, whenOf } from './history.ts'
-import { adviceOn } from './request.ts'
-import { seatsIn } from './seat.ts'
+import {
+  compareByStrokes,
+  citationOf,
+  electionTiming,
+  toChineseNumeral,
+  evaluateCount,
+  minCandidates,
+  electionReminderDay,
+  remainingRounds,
+  rule,
+} from '#rules'
+import { formatRoundTitle } from './ballots.ts'
+import {
+  getElectionState,
+  getRecordedNames,
+  requestOf,
+  listStepAnswers,
+  findLastAnswers,
+  listVoteCounts,
+  type ElectionHistory,
+  ruleContextOf,
+} from './history.ts'
+import { listRequestAdvice } from './request.ts'
+import { listElectedSeats } from './seat.ts'
 
 interface Letter {
   /** For example 关于……的请示. */
@@ -17,111 +36,123 @@ interface Letter {
 }
 
 /** @param term the new term that the final reply starts */
-type Write = (story: Story, term: TermHeld) => Letter
+type LetterBuilder = (history: ElectionHistory, term: CommitteeTerm) => Letter
 
-const matterOf = (story: Story) => ({ TERM: '换届选举', BY_ELECTION: '补选', EXTENSION: '延期换届' })[requestOf(story).what]
-const stopped = (text: string) => `${text.trim().replace(/[。.]$/, '')}。`
+const formatSubject = (history: ElectionHistory) =>
+  ({ TERM: '换届选举', BY_ELECTION: '补选', EXTENSION: '延期换届' })[requestOf(history).what]
+const withFullStop = (text: string) => `${text.trim().replace(/[。.]$/, '')}。`
 
-function planOf(story: Story): string {
-  const { meetOn = '', until = '', what, noted } = requestOf(story)
+function formatPlan(history: ElectionHistory): string {
+  const { meetOn = '', until = '', what, noted } = requestOf(history)
   if (what === 'EXTENSION') return `本届任期延至${formatDay(until)}，届时换届`
   const { members, secretary, deputy, staying } = noted.plan
   const leaders = [...(secretary ? ['书记1名'] : []), ...(deputy ? ['副书记1名'] : [])].join('、')
   const isEarly =
-    what === 'TERM' && noted.term !== null && !noted.isFree && electionTiming(noted.term, meetOn, whenOf(story)).is === 'EARLY'
+    what === 'TERM' && noted.term !== null && !noted.isFree && electionTiming(noted.term, meetOn, ruleContextOf(history)).is === 'EARLY'
   const elect = what === 'TERM' ? '选举' : '补选'
   const on = `${isEarly ? '提前换届，' : ''}于${formatDay(meetOn)}`
   if (members === 0) return `${on}召开${staying.length === 0 ? '党员大会' : '委员会全体会议'}，以无记名投票方式${elect}${leaders}`
-  const candidates = leastCandidates(members, whenOf(story)).need
+  const candidates = minCandidates(members, ruleContextOf(history)).need
   return `${on}召开党员大会，以无记名投票方式差额${elect}委员${members}名（候选人不少于${candidates}名）${leaders === '' ? '' : `，再由委员会全体会议选举${leaders}`}`
 }
 
-const request: Write = (story) => {
-  const { whose, reason, noted } = requestOf(story)
+const requestLetter: LetterBuilder = (history) => {
+  const { whose, reason, noted } = requestOf(history)
   const term =
     noted.term === null
       ? ''
-      : `本届（第${inChinese(noted.term.seq)}届）任期至${formatDay(noted.term.extendedTo ?? noted.term.nominalEndOn)}，`
+      : `本届（第${toChineseNumeral(noted.term.seq)}届）任期至${formatDay(noted.term.extendedTo ?? noted.term.nominalEndOn)}，`
   const paragraphs = [
-    `${whose}${term}有选举权的党员共${noted.full}名。${reason === undefined ? '' : stopped(reason)}`,
-    `根据${citationOf('ELEC-QUORUM')}，拟${planOf(story).replace(/^本届/, '将本届')}。`,
+    `${whose}${term}有选举权的党员共${noted.full}名。${reason === undefined ? '' : withFullStop(reason)}`,
+    `根据${citationOf('ELEC-QUORUM')}，拟${formatPlan(history).replace(/^本届/, '将本届')}。`,
     '妥否，请批示。',
   ]
   const reminded =
-    noted.term !== null && requestOf(story).what === 'TERM' ? [remindOn(noted.term.nominalEndOn, whenOf(story)).sentence] : []
-  const sums = [...reminded, ...adviceOn(requestOf(story), whenOf(story))].map(({ zh }) => zh)
-  return { title: `关于${matterOf(story)}的请示`, paragraphs, sums }
+    noted.term !== null && requestOf(history).what === 'TERM'
+      ? [electionReminderDay(noted.term.nominalEndOn, ruleContextOf(history)).sentence]
+      : []
+  const sums = [...reminded, ...listRequestAdvice(requestOf(history), ruleContextOf(history))].map(({ zh }) => zh)
+  return { title: `关于${formatSubject(history)}的请示`, paragraphs, sums }
 }
 
-const approval: Write = (story) => {
-  const next = requestOf(story).what === 'EXTENSION' ? '' : '请充分酝酿候选人，报经审查同意后再行选举。'
+const approvalLetter: LetterBuilder = (history) => {
+  const next = requestOf(history).what === 'EXTENSION' ? '' : '请充分酝酿候选人，报经审查同意后再行选举。'
   return {
-    title: `关于同意${matterOf(story)}的批复`,
-    paragraphs: [`你们《关于${matterOf(story)}的请示》收悉。经研究，同意${planOf(story)}。${next}`, '此复。'],
+    title: `关于同意${formatSubject(history)}的批复`,
+    paragraphs: [`你们《关于${formatSubject(history)}的请示》收悉。经研究，同意${formatPlan(history)}。${next}`, '此复。'],
   }
 }
 
-function candidatesOf(story: Story): string[] {
-  const [names, nominated] = [namesIn(story), saidLast(story, 'nominate')?.noted]
+function formatCandidates(history: ElectionHistory): string[] {
+  const [names, nominated] = [getRecordedNames(history), findLastAnswers(history, 'nominate')?.noted]
   return electedOffices.flatMap((office) => {
     const ids = nominated?.candidates[office] ?? []
     const order = office === 'MEMBER' ? '（按姓氏笔画为序）' : ''
     // The request may have planned a deputy for whom no candidate was nominated.
-    if (ids.length === 0) return office === 'DEPUTY' && courseIn(story).open.DEPUTY > 0 ? ['这次不提名副书记候选人，副书记暂缺。'] : []
+    if (ids.length === 0)
+      return office === 'DEPUTY' && getElectionState(history).open.DEPUTY > 0 ? ['这次不提名副书记候选人，副书记暂缺。'] : []
     return [`${electedOffices.words[office].zh}候选人${ids.length}名${order}：${ids.map((id) => names[id]).join('、')}。`]
   })
 }
 
-const nomination: Write = (story) => {
-  const names = namesIn(story)
-  const left = (saidLast(story, 'nominate')?.noted.exclusions ?? []).map(
+const nominationLetter: LetterBuilder = (history) => {
+  const names = getRecordedNames(history)
+  const excludedNames = (findLastAnswers(history, 'nominate')?.noted.exclusions ?? []).map(
     ({ memberId, reason }) => `${names[memberId]}（${exclusionReasons.words[reason].zh}）`,
   )
-  const asked = left.length === 0 ? [] : [`另有${left.length}名党员不能到会，拟提请党员大会通过后不计入应到会人数：${left.join('、')}。`]
+  const exclusionText =
+    excludedNames.length === 0
+      ? []
+      : [`另有${excludedNames.length}名党员不能到会，拟提请党员大会通过后不计入应到会人数：${excludedNames.join('、')}。`]
   return {
     title: '关于候选人预备人选的请示',
-    paragraphs: ['经组织党员充分酝酿，提出候选人预备人选如下：', ...candidatesOf(story), ...asked, '妥否，请批示。'],
+    paragraphs: ['经组织党员充分酝酿，提出候选人预备人选如下：', ...formatCandidates(history), ...exclusionText, '妥否，请批示。'],
   }
 }
 
-const consent: Write = (story) => {
-  const names = namesIn(story)
-  const left = (saidLast(story, 'consent')?.consent.excluded ?? []).map((id) => names[id])
-  const agreed = left.length === 0 ? [] : [`同意${left.join('、')}经党员大会通过后不计入应到会人数。`]
+const consentLetter: LetterBuilder = (history) => {
+  const names = getRecordedNames(history)
+  const excludedNames = (findLastAnswers(history, 'consent')?.consent.excluded ?? []).map((id) => names[id])
+  const agreed = excludedNames.length === 0 ? [] : [`同意${excludedNames.join('、')}经党员大会通过后不计入应到会人数。`]
   return {
     title: '关于候选人预备人选的批复',
-    paragraphs: ['经审查，同意下列同志为候选人预备人选：', ...candidatesOf(story), ...agreed, '请按规定组织选举，并及时报告结果。此复。'],
+    paragraphs: [
+      '经审查，同意下列同志为候选人预备人选：',
+      ...formatCandidates(history),
+      ...agreed,
+      '请按规定组织选举，并及时报告结果。此复。',
+    ],
   }
 }
 
 /** Builds the text of the election method (选举办法), which the meeting adopts before it votes. */
-export function methodOf(story: Story): string[] {
-  const [course, when] = [courseIn(story), whenOf(story)]
-  const ruled = (id: string) => rule(id, when).name_zh
-  const rounds = roundsAhead(course).map(
+export function buildElectionMethod(history: ElectionHistory): string[] {
+  const [course, when] = [getElectionState(history), ruleContextOf(history)]
+  const ruleName = (id: string) => rule(id, when).name_zh
+  const rounds = remainingRounds(course).map(
     ({ office, seats, body }) => `${body === 'MEETING' ? '党员大会' : '委员会全体会议'}选举${electedOffices.words[office].zh}${seats}名`,
   )
   const base = rule('ELEC-WINNER', when).params['winnerBase'] === 'PRESENT' ? '实到会' : '应到会'
   return [
     `根据${citationOf('ELEC-QUORUM', when)}，制定本办法。`,
     `这次以无记名投票方式，由${rounds.join('，')}。`,
-    `候选人已经上级党组织审查同意。${candidatesOf(story).join('')}`,
-    `${ruled('ELEC-QUORUM')}，方可选举。${ruled('ELEC-NO-PROXY')}。`,
-    `${ruled('ELEC-TELLERS')}。`,
+    `候选人已经上级党组织审查同意。${formatCandidates(history).join('')}`,
+    `${ruleName('ELEC-QUORUM')}，方可选举。${ruleName('ELEC-NO-PROXY')}。`,
+    `${ruleName('ELEC-TELLERS')}。`,
     '对候选人可以赞成、不赞成或者弃权；不赞成的可以另选他人，弃权的不能另选。不能写票的，可以请不是候选人的人按本人的意思代写。',
     '收回的选票不多于投票人数，选举有效；多于投票人数，应当重新投票。每张选票所选人数不多于应选人数的有效，多于的无效。',
-    `赞成票超过${base}有选举权人数的半数，始得当选；过半数的人多于应选名额，得票多的当选。${ruled('ELEC-TIE')}。`,
-    `${ruled('ELEC-FEWER')}。`,
+    `赞成票超过${base}有选举权人数的半数，始得当选；过半数的人多于应选名额，得票多的当选。${ruleName('ELEC-TIE')}。`,
+    `${ruleName('ELEC-FEWER')}。`,
     '计票结果由监票人签字，当场宣布，报上级党组织。',
     '本办法经到会的选举人通过后施行。',
-  ].map((text, n) => `${inChinese(n + 1)}、${text}`)
+  ].map((text, n) => `${toChineseNumeral(n + 1)}、${text}`)
 }
 
-const report: Write = (story) => {
-  const [names, sheets] = [namesIn(story), sheetsIn(story)]
+const reportLetter: LetterBuilder = (history) => {
+  const [names, sheets] = [getRecordedNames(history), listVoteCounts(history)]
   const counts = sheets.flatMap(({ tally, noted: { round, sitting }, struck }, n) => {
     if (struck) return []
-    const { lines, isVoid } = judgeCount(round, sitting, tally, whenOf(story))
+    const { lines, isVoid } = evaluateCount(round, sitting, tally, ruleContextOf(history))
     const votes = lines
       .map(({ memberId, agree, result }) => `${names[memberId]}${agree}票${result === 'ELECTED' ? '（当选）' : ''}`)
       .join('、')
@@ -129,49 +160,51 @@ const report: Write = (story) => {
     const met = `${formatDay(sitting.on)}召开${sitting.body === 'MEETING' ? '党员大会' : '委员会全体会议'}，应到会有选举权的${sitting.eligible}名，实到${sitting.present}名。`
     const isNew = JSON.stringify(before) !== JSON.stringify(sitting)
     return [
-      `${isNew ? met : ''}${round.why === 'FIRST' ? '选举' : ''}${officeOf(round)}：发出选票${tally.handedOut}张，收回${tally.returned}张，${isVoid ? '投票无效，重新投票' : `无效票${tally.invalid}张。得赞成票：${votes}`}。`,
+      `${isNew ? met : ''}${round.why === 'FIRST' ? '选举' : ''}${formatRoundTitle(round)}：发出选票${tally.handedOut}张，收回${tally.returned}张，${isVoid ? '投票无效，重新投票' : `无效票${tally.invalid}张。得赞成票：${votes}`}。`,
     ]
   })
   const struck = sheets.length - counts.length
-  const has = (office: string) => courseIn(story).elected.some((one) => one.office === office)
+  const has = (office: string) => getElectionState(history).elected.some((one) => one.office === office)
   const leaders = [...(has('SECRETARY') ? ['书记'] : []), ...(has('DEPUTY') ? ['副书记'] : [])].join('、')
   const paragraphs = [
     ...counts,
-    ...saidAll(story, 'decline').map(({ leaving }) => `${names[leaving.memberId]}${dropOutReasons.words[leaving.reason].zh}，退出选举。`),
-    ...saidAll(story, 'reduce').map(({ noted }) => noted.sentence.zh),
+    ...listStepAnswers(history, 'decline').map(
+      ({ leaving }) => `${names[leaving.memberId]}${dropOutReasons.words[leaving.reason].zh}，退出选举。`,
+    ),
+    ...listStepAnswers(history, 'reduce').map(({ noted }) => noted.sentence.zh),
     ...(struck === 0 ? [] : [`另有${struck}张计票单已作废，附后备查。`]),
-    `选举结果：${seatsIn(story, courseIn(story))
+    `选举结果：${listElectedSeats(history, getElectionState(history))
       .map(({ role, name }) => `${role}${name}`)
       .join('，')}。`,
     `${[...(has('MEMBER') ? ['当选的委员报请备案'] : []), ...(leaders === '' ? [] : [`${leaders}报请批准`])].join('，')}。`,
   ]
-  return { title: `关于${matterOf(story)}结果的报告`, paragraphs }
+  return { title: `关于${formatSubject(history)}结果的报告`, paragraphs }
 }
 
-const reply: Write = (story, { seq, startOn, nominalEndOn, seats }) => {
+const replyLetter: LetterBuilder = (history, { seq, startOn, nominalEndOn, seats }) => {
   const leads = seats.filter(({ role }) => role === '书记' || role === '副书记').map(({ role, name }) => `${name}同志任${role}`)
-  const names = namesIn(story)
-  const members = courseIn(story)
+  const names = getRecordedNames(history)
+  const members = getElectionState(history)
     .elected.flatMap(({ office, memberId }) => (office === 'MEMBER' ? [names[memberId] ?? ''] : []))
-    .toSorted(byStrokes)
+    .toSorted(compareByStrokes)
   const paragraphs = [
-    `你们《关于${matterOf(story)}结果的报告》收悉。经研究，批复如下：`,
+    `你们《关于${formatSubject(history)}结果的报告》收悉。经研究，批复如下：`,
     ...(leads.length === 0 ? [] : [`同意${leads.join('，')}。`]),
     ...(members.length === 0 ? [] : [`${members.join('、')}同志当选委员，予以备案。`]),
-    requestOf(story).what === 'TERM'
-      ? `第${inChinese(seq)}届任期自${formatDay(startOn)}至${formatDay(nominalEndOn)}。`
+    requestOf(history).what === 'TERM'
+      ? `第${toChineseNumeral(seq)}届任期自${formatDay(startOn)}至${formatDay(nominalEndOn)}。`
       : '任期至本届届满。',
     '此复。',
   ]
-  return { title: `关于${matterOf(story)}结果的批复`, paragraphs }
+  return { title: `关于${formatSubject(history)}结果的批复`, paragraphs }
 }
 
 /** The letter that each step produces. */
-export const letters: Readonly<Record<string, { zh: string; en: string; write: Write; isReply?: true }>> = {
-  open: { zh: '请示', en: 'Request', write: request },
-  approve: { zh: '请示的批复', en: 'Reply to the request', write: approval, isReply: true },
-  nominate: { zh: '候选人请示', en: 'Request on the candidates', write: nomination },
-  consent: { zh: '候选人批复', en: 'Reply on the candidates', write: consent, isReply: true },
-  report: { zh: '选举结果报告', en: 'Report of the result', write: report },
-  reply: { zh: '任职批复', en: 'Reply on the result', write: reply, isReply: true },
+export const letters: Readonly<Record<string, { zh: string; en: string; write: LetterBuilder; isReply?: true }>> = {
+  open: { zh: '请示', en: 'Request', write: requestLetter },
+  approve: { zh: '请示的批复', en: 'Reply to the request', write: approvalLetter, isReply: true },
+  nominate: { zh: '候选人请示', en: 'Request on the candidates', write: nominationLetter },
+  consent: { zh: '候选人批复', en: 'Reply on the candidates', write: consentLetter, isReply: true },
+  report: { zh: '选举结果报告', en: 'Report of the result', write: reportLetter },
+  reply: { zh: '任职批复', en: 'Reply on the result', write: replyLetter, isReply: true },
 }

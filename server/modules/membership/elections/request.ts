@@ -1,36 +1,36 @@
 /** Validates an election request (请示): which organisations may make one, and for which kind of election. */
-import { findTerm, whyNoElection } from '#modules/directory/organisations'
+import { findTerm, findNoElectionReason } from '#modules/directory/organisations'
 import { domainError, type Context, advisoryLock, type Node, type LocalizedText, sql, validationError } from '#platform'
-import { committeeAdvice, dayOf, electionTiming, extensionOf, leastCandidates, type Plan, type RuleContext } from '#rules'
-import type { Outlook, Request, Said } from './history.ts'
-import { electableOn } from './people.ts'
+import { recommendCommitteeSize, dayOf, electionTiming, checkTermExtension, minCandidates, type Plan, type RuleContext } from '#rules'
+import type { Outlook, ElectionRequest, StepAnswers } from './history.ts'
+import { listElectable } from './people.ts'
 
-const say = (zh: string, en: string): LocalizedText => ({ zh, en })
-const at = (key: string, { zh, en }: LocalizedText) => validationError('INVALID', `body.answers.${key}`, zh, en)
+const localized = (zh: string, en: string): LocalizedText => ({ zh, en })
+const fieldError = (key: string, { zh, en }: LocalizedText) => validationError('INVALID', `body.answers.${key}`, zh, en)
 
 /** A seat other than secretary or deputy means that the organisation has a committee. */
-const isOfCommittee = ({ role }: { role: string }) => role !== '书记' && role !== '副书记'
+const isCommitteeSeat = ({ role }: { role: string }) => role !== '书记' && role !== '副书记'
 
 /**
  * Loads the facts needed to request an election. `isFree` means that no timing rule applies, because a term, its seats or a required
  * committee is missing.
  */
-export async function outlookOf(ctx: Context, node: Node): Promise<Outlook> {
+export async function getOutlook(ctx: Context, node: Node): Promise<Outlook> {
   const today = dayOf(ctx.now)
   const [term, running, { ids }] = await Promise.all([
     findTerm(ctx, node.id, today),
     ctx.find(
       sql<{ id: string }>`select id from cases.case where received_by = ${node.id} and closed_on is null and procedure = 'election'`,
     ),
-    whyNoElection(node) === undefined ? electableOn(ctx, node, today) : { ids: [] },
+    findNoElectionReason(node) === undefined ? listElectable(ctx, node, today) : { ids: [] },
   ])
   const seats = term?.seats ?? []
   const isBranch = node.kind !== 'GENERAL_BRANCH' && node.kind !== 'GRASSROOTS_COMMITTEE'
-  const hasCommittee = seats.some(isOfCommittee)
-  const needsCommittee = !isBranch || committeeAdvice(ids.length, { on: today, at: node.county }).usual > 0
+  const hasCommittee = seats.some(isCommitteeSeat)
+  const needsCommittee = !isBranch || recommendCommitteeSize(ids.length, { on: today, at: node.county }).usual > 0
   return {
     county: node.county,
-    refusal: whyNoElection(node) ?? null,
+    refusal: findNoElectionReason(node) ?? null,
     runningId: running?.id ?? null,
     term: term && { seq: term.seq, nominalEndOn: term.nominalEndOn, extendedTo: term.extendedTo },
     isFree: term === null || seats.length === 0 || (needsCommittee && !hasCommittee),
@@ -48,9 +48,9 @@ export async function outlookOf(ctx: Context, node: Node): Promise<Outlook> {
  * Validates a request and returns the snapshot that the first entry stores with the answers.
  * @throws DomainError WRONG_STATE, or INVALID with the path of the field
  */
-export async function noteRequest(ctx: Context, node: Node, request: Request): Promise<Said['open']['noted']> {
+export async function validateElectionRequest(ctx: Context, node: Node, request: ElectionRequest): Promise<StepAnswers['open']['noted']> {
   await advisoryLock(ctx, `election ${node.id}`)
-  const outlook = await outlookOf(ctx, node)
+  const outlook = await getOutlook(ctx, node)
   const { refusal, runningId, term, full, isFree, isBranch, led } = outlook
   const when = { on: dayOf(ctx.now), at: node.county }
   if (refusal !== null) throw domainError('WRONG_STATE', refusal.zh, refusal.en)
@@ -61,7 +61,7 @@ export async function noteRequest(ctx: Context, node: Node, request: Request): P
       'An election is under way; finish or withdraw it first.',
     )
   if (request.what !== 'TERM' && term === null)
-    throw at('what', say('还没有登记过班子，请办换届。', 'No term is on record; elect for a new term.'))
+    throw fieldError('what', localized('还没有登记过班子，请办换届。', 'No term is on record; elect for a new term.'))
   const seats = request.what === 'BY_ELECTION' ? ((await findTerm(ctx, node.id, when.on))?.seats ?? []) : []
   const plan: Plan = {
     members: request.seats ?? 0,
@@ -70,48 +70,52 @@ export async function noteRequest(ctx: Context, node: Node, request: Request): P
     staying: led.seats + (request.seats ?? 0) > 0 ? [...new Set(seats.map(({ memberId }) => memberId))] : [],
     leader: seats.find(({ role }) => role === '书记')?.memberId ?? null,
   }
-  if (request.what === 'EXTENSION') refuseExtension(outlook, request, when)
-  else refusePlan(outlook, request, plan, when)
+  if (request.what === 'EXTENSION') assertValidExtension(outlook, request, when)
+  else assertValidPlan(outlook, request, plan, when)
   return { plan, term, full, isFree, isBranch, names: Object.fromEntries(seats.map(({ memberId, name }) => [memberId, name])) }
 }
 
-const giveReason = say('提前或延期换届，请写明原因。', 'Give the reason for an early election or an extension.')
+const reasonRequired = localized('提前或延期换届，请写明原因。', 'Give the reason for an early election or an extension.')
 
-function refuseExtension({ term }: Outlook, { until = '', reason }: Request, when: RuleContext): void {
-  const extension = term && extensionOf(term, until, when)
-  if (extension?.met === false) throw at('until', extension.sentence)
-  if (reason === undefined) throw at('reason', giveReason)
+function assertValidExtension({ term }: Outlook, { until = '', reason }: ElectionRequest, when: RuleContext): void {
+  const extension = term && checkTermExtension(term, until, when)
+  if (extension?.met === false) throw fieldError('until', extension.sentence)
+  if (reason === undefined) throw fieldError('reason', reasonRequired)
 }
 
-function refusePlan(
+function assertValidPlan(
   { term, full, isFree, isBranch, led }: Outlook,
-  { what, meetOn = '', reason }: Request,
+  { what, meetOn = '', reason }: ElectionRequest,
   plan: Plan,
   when: RuleContext,
 ): void {
   const timing = what === 'TERM' && term !== null && !isFree ? electionTiming(term, meetOn, when) : undefined
-  if (timing?.is === 'TOO_EARLY') throw at('meetOn', timing.sentence)
-  if (timing?.is === 'EARLY' && reason === undefined) throw at('reason', giveReason)
-  if (what === 'BY_ELECTION' && plan.deputy && led.deputy) throw at('deputy', say('副书记还在任，不用补选。', 'The deputy is in office.'))
+  if (timing?.is === 'TOO_EARLY') throw fieldError('meetOn', timing.sentence)
+  if (timing?.is === 'EARLY' && reason === undefined) throw fieldError('reason', reasonRequired)
+  if (what === 'BY_ELECTION' && plan.deputy && led.deputy)
+    throw fieldError('deputy', localized('副书记还在任，不用补选。', 'The deputy is in office.'))
   if (plan.members === 0 && !plan.secretary && !plan.deputy)
-    throw at('seats', say('书记还在任。请写补选几名委员。', 'The secretary is in office; say how many members are elected.'))
+    throw fieldError('seats', localized('书记还在任。请写补选几名委员。', 'The secretary is in office; say how many members are elected.'))
   const size = plan.members + plan.staying.length
-  const { fewest, hardMax } = committeeAdvice(full, when)
+  const { fewest, hardMax } = recommendCommitteeSize(full, when)
   if (size < fewest && (plan.members > 0 || (what === 'TERM' && !isBranch)))
-    throw at('seats', say(`委员会至少${fewest}人，这样只有${size}人。`, `A committee has ${fewest} members at least; this makes ${size}.`))
-  if (isBranch && size > hardMax)
-    throw at(
+    throw fieldError(
       'seats',
-      say(
+      localized(`委员会至少${fewest}人，这样只有${size}人。`, `A committee has ${fewest} members at least; this makes ${size}.`),
+    )
+  if (isBranch && size > hardMax)
+    throw fieldError(
+      'seats',
+      localized(
         `支部委员会不超过${hardMax}人，这样有${size}人。`,
         `The committee of a branch has ${hardMax} members at most; this makes ${size}.`,
       ),
     )
-  const { need, sentence } = leastCandidates(plan.members, when)
+  const { need, sentence } = minCandidates(plan.members, when)
   if (plan.members > 0 && need >= full)
-    throw at(
+    throw fieldError(
       'seats',
-      say(
+      localized(
         `有被选举权的党员只有${full}人，还要留出监票人，请少选几名。${sentence.zh}`,
         `Only ${full} can be elected, and one must watch the count: elect fewer. ${sentence.en}`,
       ),
@@ -119,14 +123,14 @@ function refusePlan(
 }
 
 /** Lists the rules that apply to a request, as advice for the approver. */
-export function adviceOn(
-  { what, meetOn = '', until = '', noted: { term, full, isFree, isBranch, plan } }: Said['open'],
+export function listRequestAdvice(
+  { what, meetOn = '', until = '', noted: { term, full, isFree, isBranch, plan } }: StepAnswers['open'],
   when: RuleContext,
 ): LocalizedText[] {
-  if (what === 'EXTENSION') return term === null ? [] : [extensionOf(term, until, when).sentence]
+  if (what === 'EXTENSION') return term === null ? [] : [checkTermExtension(term, until, when).sentence]
   return [
     ...(what === 'TERM' && term !== null && !isFree ? [electionTiming(term, meetOn, when).sentence] : []),
-    ...(isBranch ? [committeeAdvice(full, when).sentence] : []),
-    ...(plan.members > 0 ? [leastCandidates(plan.members, when).sentence] : []),
+    ...(isBranch ? [recommendCommitteeSize(full, when).sentence] : []),
+    ...(plan.members > 0 ? [minCandidates(plan.members, when).sentence] : []),
   ]
 }

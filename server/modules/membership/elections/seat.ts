@@ -1,10 +1,17 @@
 /** Applies the superior's reply: writes the term, its seats and the platform posts in the same transaction. */
-import { type EntryRow, moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
+import { type EntryRow, applyAutomaticStep, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { isCommittee } from '#contract/roles'
-import { listRenumbered, phoneOf } from '#modules/directory/members'
-import { findTerm, getOrganisation, type SeatHeld, seatElected, type TermHeld, termYears } from '#modules/directory/organisations'
+import { listMembersWithReplacedPhone, getMemberPhone } from '#modules/directory/members'
 import {
-  accountsOf,
+  findTerm,
+  getOrganisation,
+  type CommitteeSeat,
+  installElectedTerm,
+  type CommitteeTerm,
+  termYears,
+} from '#modules/directory/organisations'
+import {
+  findAccountsBySubject,
   addJob,
   type Context,
   type Job,
@@ -16,15 +23,15 @@ import {
   notifyAll,
   validationError,
 } from '#platform'
-import { type Answers, stateOf } from '#procedures'
-import { addYears, type Course } from '#rules'
-import { courseIn, namesIn, requestOf, saidLast, type Story, whenOf } from './history.ts'
+import { type Answers, getCaseState } from '#procedures'
+import { addYears, type ElectionProgress } from '#rules'
+import { getElectionState, getRecordedNames, requestOf, findLastAnswers, type ElectionHistory, ruleContextOf } from './history.ts'
 import { organisationOf } from './people.ts'
 
 /** Returns one seat per elected member, starting on their election day. The secretary comes first, then the deputy. */
-export function seatsIn(story: Story, { elected }: Course): SeatHeld[] {
-  const [names, duties] = [namesIn(story), saidLast(story, 'report')?.duties ?? []]
-  const source = requestOf(story).what === 'TERM' ? 'ELECTED' : 'BY_ELECTION'
+export function listElectedSeats(history: ElectionHistory, { elected }: ElectionProgress): CommitteeSeat[] {
+  const [names, duties] = [getRecordedNames(history), findLastAnswers(history, 'report')?.duties ?? []]
+  const source = requestOf(history).what === 'TERM' ? 'ELECTED' : 'BY_ELECTION'
   const inOrder = (['SECRETARY', 'DEPUTY', 'MEMBER'] as const).flatMap((office) => elected.filter((one) => one.office === office))
   return inOrder
     .filter(({ memberId }, n) => inOrder.findIndex((one) => one.memberId === memberId) === n)
@@ -36,12 +43,12 @@ export function seatsIn(story: Story, { elected }: Course): SeatHeld[] {
 }
 
 /** The seats that come with a post, each with the reply's answer key for the holder's phone number. */
-const numberFor: Readonly<Record<string, string>> = { 书记: 'secretaryPhone', 组织委员: 'recorderPhone' }
+const phoneKeyByRole: Readonly<Record<string, string>> = { 书记: 'secretaryPhone', 组织委员: 'recorderPhone' }
 
 /** Lists reminders for the approver to ask the new post holders for their phone numbers in person. */
-export const toAskFor = (node: Node, whole: CaseDetail): LocalizedText[] =>
-  seatsIn(whole, courseIn(whole))
-    .filter(({ role }) => !isCommittee(node) && role in numberFor)
+export const listPhoneReminders = (node: Node, detail: CaseDetail): LocalizedText[] =>
+  listElectedSeats(detail, getElectionState(detail))
+    .filter(({ role }) => !isCommittee(node) && role in phoneKeyByRole)
     .map(({ name }) => ({
       zh: `请向${name}本人问手机号，批复时填上，岗位就给这个号码；不要照抄名册。不填，岗位以后由安全管理员授予。`,
       en: `Ask ${name} in person for their number, not the roster, and give it with the reply: the post goes to it. Without it, the security administrator gives the post later.`,
@@ -51,9 +58,9 @@ export const toAskFor = (node: Node, whole: CaseDetail): LocalizedText[] =>
  * Warns the approver about phone numbers that one person changed without review. It covers seats without a post too, because every seat
  * holder can confirm records.
  */
-export async function toBewareOf(ctx: Context, whole: CaseDetail): Promise<LocalizedText[]> {
-  const seated = seatsIn(whole, courseIn(whole)).map(({ memberId }) => memberId)
-  return (await listRenumbered(ctx, seated)).map(({ name, phoneMasked }) => ({
+export async function listPhoneWarnings(ctx: Context, detail: CaseDetail): Promise<LocalizedText[]> {
+  const seated = listElectedSeats(detail, getElectionState(detail)).map(({ memberId }) => memberId)
+  return (await listMembersWithReplacedPhone(ctx, seated)).map(({ name, phoneMasked }) => ({
     zh: `${name}登录用的手机号${phoneMasked}由一个人改过，没有人核对。批复前请向本人核对；不对就退回，请支部改正。`,
     en: `One person alone changed the number with which ${name} signs in, ${phoneMasked}. Ask them before you reply; if it is wrong, send it back to be corrected.`,
   }))
@@ -63,20 +70,25 @@ export async function toBewareOf(ctx: Context, whole: CaseDetail): Promise<Local
  * Returns the members whose phone number two people have verified: one entered it in the record, and the approver got it from the member.
  * @throws DomainError INVALID if the numbers differ, or if the approver also entered the recorded number
  */
-async function vouchedFor(ctx: Context, { identity, secrets }: Services, seats: readonly SeatHeld[], said: Answers): Promise<string[]> {
+async function verifyPhones(
+  ctx: Context,
+  { identity, secrets }: Services,
+  seats: readonly CommitteeSeat[],
+  answers: Answers,
+): Promise<string[]> {
   const vouched: string[] = []
   for (const { role, memberId, name } of seats) {
-    const heard = said[numberFor[role] ?? '']
-    if (typeof heard !== 'string') continue
-    const amiss = (zh: string, en: string) => validationError('INVALID', `body.answers.${numberFor[role]}`, zh, en)
-    const [accountId, file] = [(await accountsOf(ctx, [memberId])).get(memberId), await phoneOf(ctx, secrets, memberId)]
-    if (heard.replaceAll(/\D/g, '') !== (accountId === undefined ? file.phone : await identity.phoneOf(ctx, accountId)))
-      throw amiss(
+    const enteredPhone = answers[phoneKeyByRole[role] ?? '']
+    if (typeof enteredPhone !== 'string') continue
+    const phoneError = (zh: string, en: string) => validationError('INVALID', `body.answers.${phoneKeyByRole[role]}`, zh, en)
+    const [accountId, file] = [(await findAccountsBySubject(ctx, [memberId])).get(memberId), await getMemberPhone(ctx, secrets, memberId)]
+    if (enteredPhone.replaceAll(/\D/g, '') !== (accountId === undefined ? file.phone : await identity.phoneOf(ctx, accountId)))
+      throw phoneError(
         `${name}登记的不是这个号码。请再问一遍；没有问错，就请支部先改正党员信息里的手机号，或者空着不填。`,
         `${name} is on record with another number. Ask again; if it is right, have the branch correct the record first, or leave this empty.`,
       )
     if (file.phoneBy === ctx.account.id)
-      throw amiss(
+      throw phoneError(
         `${name}的号码是您本人改的，要由另一个人核对：请同事来批复，或者空着不填。`,
         `You changed the number of ${name} yourself, so another person checks it: let a colleague reply, or leave this empty.`,
       )
@@ -86,39 +98,45 @@ async function vouchedFor(ctx: Context, { identity, secrets }: Services, seats: 
 }
 
 /** Builds the new term. It starts on the day its first member was elected. */
-export async function newTermOf(ctx: Context, node: Node, story: Story): Promise<TermHeld> {
-  const course = courseIn(story)
+export async function buildNewTerm(ctx: Context, node: Node, history: ElectionHistory): Promise<CommitteeTerm> {
+  const course = getElectionState(history)
   const { kind, sector } = await getOrganisation(ctx, node.id)
-  const [startOn = story.openedOn] = course.elected.map(({ on }) => on).toSorted()
-  const nominalEndOn = addYears(startOn, termYears(kind, sector, whenOf(story)))
-  return { seq: (requestOf(story).noted.term?.seq ?? 0) + 1, startOn, nominalEndOn, extendedTo: null, seats: seatsIn(story, course) }
+  const [startOn = history.openedOn] = course.elected.map(({ on }) => on).toSorted()
+  const nominalEndOn = addYears(startOn, termYears(kind, sector, ruleContextOf(history)))
+  return {
+    seq: (requestOf(history).noted.term?.seq ?? 0) + 1,
+    startOn,
+    nominalEndOn,
+    extendedTo: null,
+    seats: listElectedSeats(history, course),
+  }
 }
 
-async function termAfter(ctx: Context, node: Node, whole: CaseDetail, today: string): Promise<TermHeld> {
-  const { what, until = null } = requestOf(whole)
+async function getResultingTerm(ctx: Context, node: Node, detail: CaseDetail, today: string): Promise<CommitteeTerm> {
+  const { what, until = null } = requestOf(detail)
   const current = await findTerm(ctx, node.id, today)
-  if (what === 'TERM' || current === null) return newTermOf(ctx, node, whole)
+  if (what === 'TERM' || current === null) return buildNewTerm(ctx, node, detail)
   if (what === 'EXTENSION') return { ...current, extendedTo: until }
-  const seats = seatsIn(whole, courseIn(whole))
+  const seats = listElectedSeats(detail, getElectionState(detail))
   return { ...current, seats: [...seats, ...current.seats.filter((seat) => !seats.some(({ memberId }) => memberId === seat.memberId))] }
 }
 
-export async function follow(ctx: Context, services: Services, whole: CaseDetail, [entry]: readonly EntryRow[]): Promise<void> {
-  if (entry?.step === 'decline') return tellWhoLeft(ctx, whole, entry)
-  if (entry === undefined || !['SEATED', 'EXTENDED'].includes(stateOf(whole.life))) return
-  const node = await organisationOf(ctx, whole)
-  const { documentNo = whole.number } = entry.answers as { documentNo?: string }
-  const term = await termAfter(ctx, node, whole, entry.on)
-  const vouched = await vouchedFor(ctx, services, term.seats, entry.answers)
-  await seatElected(ctx, services, node, { id: entry.id, documentNo, term, vouched })
+export async function applyElectionStep(ctx: Context, services: Services, detail: CaseDetail, [entry]: readonly EntryRow[]): Promise<void> {
+  if (entry?.step === 'decline') return notifyWithdrawnCandidate(ctx, detail, entry)
+  if (entry === undefined || !['SEATED', 'EXTENDED'].includes(getCaseState(detail.life))) return
+  const node = await organisationOf(ctx, detail)
+  const { documentNo = detail.number } = entry.answers as { documentNo?: string }
+  const term = await getResultingTerm(ctx, node, detail, entry.on)
+  const vouched = await verifyPhones(ctx, services, term.seats, entry.answers)
+  await installElectedTerm(ctx, services, node, { id: entry.id, documentNo, term, vouched })
 }
 
 /** Notifies a member who was recorded as declining, so that they cannot be removed from an election without knowing. */
-async function tellWhoLeft(ctx: Context, whole: CaseDetail, { id }: EntryRow): Promise<void> {
-  const leaving = saidLast(whole, 'decline')?.leaving
+async function notifyWithdrawnCandidate(ctx: Context, detail: CaseDetail, { id }: EntryRow): Promise<void> {
+  const leaving = findLastAnswers(detail, 'decline')?.leaving
   if (leaving?.reason !== 'REFUSES') return
-  const superior = whole.offices.get('superior')?.name ?? ''
-  await notifyAll(ctx, [...(await accountsOf(ctx, [leaving.memberId])).values()], {
+  const superior = detail.offices.get('superior')?.name ?? ''
+  await notifyAll(ctx, [...(await findAccountsBySubject(ctx, [leaving.memberId])).values()], {
     kind: 'elections.left',
     title: { zh: '已记下：您退出这次选举', en: 'It was noted that you drop out of the election' },
     body: {
@@ -132,7 +150,7 @@ async function tellWhoLeft(ctx: Context, whole: CaseDetail, { id }: EntryRow): P
 }
 
 /** Ends the open elections of merged or dissolved organisations. Their members vote in their new organisation. */
-export const endLapsed = (services: Services): Job => ({
+export const endLapsedElectionsJob = (services: Services): Job => ({
   name: 'elections.endLapsed',
   async steps(within) {
     await within(async (ctx) => {
@@ -140,12 +158,17 @@ export const endLapsed = (services: Services): Job => ({
         select k.county, k.id from organisations.organisation o join cases.case k on k.received_by = o.id
         where o.dissolved_on is not null and k.closed_on is null and k.procedure = 'election'`)
       for (const { county, id } of lapsed)
-        await moveByItself(ctx, services, await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true), 'lapse')
+        await applyAutomaticStep(
+          ctx,
+          services,
+          await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true),
+          'lapse',
+        )
     })
   },
 })
 
-export const followEnds: Projection = {
+export const lapsedElectionsProjection: Projection = {
   name: 'elections.followEnds',
   listens: ['organisations.organisation.merged', 'organisations.organisation.dissolved'],
   apply: (ctx) => addJob(ctx, 'elections.endLapsed', {}, { key: 'elections.endLapsed' }),

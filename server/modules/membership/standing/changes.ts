@@ -3,43 +3,65 @@
  * approved.
  */
 import type { StepHooks } from '#modules/core/cases'
-import { lastAttended } from '#modules/party-life/meetings'
-import { canHappen, changeStanding, type Decision, letRightsRest, type StandingNow } from '#modules/directory/members'
+import { findLastAttendanceDay } from '#modules/party-life/meetings'
+import { isDecisionApplicable, changeMemberStatus, type Decision, suspendVotingRights, type MemberStatus } from '#modules/directory/members'
 import { type Context, validationError } from '#platform'
-import { type Answers, stateOf } from '#procedures'
-import { abroadSuspensionFrom, addMonths, type Deadline, formatDay, dayOf, droppedOutFrom, removalFrom, suspensionFrom } from '#rules'
-import { isOffered, memberIn, monthsBack, mustStillHold, paperOf, subjectOf, subjectOfNew, voteOn } from './about.ts'
+import { type Answers, getCaseState } from '#procedures'
+import {
+  abroadSuspensionFrom,
+  addMonths,
+  type Deadline,
+  formatDay,
+  dayOf,
+  droppedOutFrom,
+  earliestRemovalDay,
+  earliestSuspensionDay,
+} from '#rules'
+import {
+  isOffered,
+  memberIn,
+  maxVoteAgeMonths,
+  assertResolutionStillPassed,
+  formatDocumentReference,
+  getCaseMember,
+  getMemberForNewCase,
+  getPassedVote,
+} from './checks.ts'
 
 /** Removes the reason from the answer: `SUSPENDED_LOST` becomes `SUSPENDED`. */
 const kindOf = (what: string) => what.replace(/^(SUSPENDED|REMOVED)_.*/, '$1') as Decision['kind'] | 'RIGHTS_REST'
 
-const refusal = (zh: string, en: string) => validationError('WRONG_STATE', 'body.answers.what', zh, en)
+const stateError = (zh: string, en: string) => validationError('WRONG_STATE', 'body.answers.what', zh, en)
 
-function must<T>(known: T | null | false, zh: string, en: string): T {
-  if (known === null || known === false) throw refusal(zh, en)
-  return known
+function requireValue<T>(value: T | null | false, zh: string, en: string): T {
+  if (value === null || value === false) throw stateError(zh, en)
+  return value
 }
 
 /**
  * Calculates the earliest decision date of a change with a waiting period. @throws DomainError WRONG_STATE if the period has not started
  */
-function firstDay(member: StandingNow, said: Answers, county: string): Deadline | undefined {
+function findEarliestDecisionDay(member: MemberStatus, input: Answers, county: string): Deadline | undefined {
   const lost = () =>
-    must(member.lostContactSince, '还没有登记失去联系，请先登记。', 'Lost contact is not on record; write that down first.')
+    requireValue(member.lostContactSince, '还没有登记失去联系，请先登记。', 'Lost contact is not on record; write that down first.')
   const abroad = () =>
-    must(member.mobility === 'ABROAD' && member.abroadOn, '还没有登记哪天出国（境），请先登记。', 'Write down first when they went abroad.')
-  switch (said['what']) {
+    requireValue(
+      member.mobility === 'ABROAD' && member.abroadOn,
+      '还没有登记哪天出国（境），请先登记。',
+      'Write down first when they went abroad.',
+    )
+  switch (input['what']) {
     case 'SUSPENDED_LOST':
-      return suspensionFrom(lost(), county)
+      return earliestSuspensionDay(lost(), county)
     case 'SUSPENDED_STUDY':
       return abroadSuspensionFrom(abroad(), county)
     case 'SUSPENDED_SETTLED':
-      must(member.mobility === 'ABROAD', '还没有登记出国（境），请先登记。', 'Write down first that they went abroad.')
+      requireValue(member.mobility === 'ABROAD', '还没有登记出国（境），请先登记。', 'Write down first that they went abroad.')
       return undefined
     case 'REMOVED_LOST':
       lost()
-      return removalFrom(
-        must(
+      return earliestRemovalDay(
+        requireValue(
           member.suspendedOn,
           '还没有停止党籍：失联的先停止党籍，再除名。',
           'Whoever is out of contact is suspended first, and removed later.',
@@ -47,12 +69,12 @@ function firstDay(member: StandingNow, said: Answers, county: string): Deadline 
         county,
       )
     case 'REMOVED_IDLE':
-      must(
+      requireValue(
         member.contact === 'IN_CONTACT',
         '失联不是自行脱党：请先办理停止党籍。',
         'Being out of contact is not dropping out: suspend the membership first.',
       )
-      return droppedOutFrom(String(said['idleSince']), county)
+      return droppedOutFrom(String(input['idleSince']), county)
     default:
       return undefined
   }
@@ -62,28 +84,28 @@ function firstDay(member: StandingNow, said: Answers, county: string): Deadline 
  * Validates a change. It runs on opening and again on approval, because a lost member may be found in between.
  * @throws DomainError WRONG_STATE
  */
-function judge(member: StandingNow, said: Answers, county: string, today: string): Deadline | undefined {
-  const kind = kindOf(String(said['what']))
-  const { name } = memberIn(said)
-  if (!canHappen(kind, member))
-    throw refusal(
+function validateChange(member: MemberStatus, input: Answers, county: string, today: string): Deadline | undefined {
+  const kind = kindOf(String(input['what']))
+  const { name } = memberIn(input)
+  if (!isDecisionApplicable(kind, member))
+    throw stateError(
       `${name}现在的情况不能这样变动，请打开党员信息核对。`,
       `This does not fit how ${name} stands now. Open the record and check it.`,
     )
   if (member.mobility === 'FLOW_OUT' && (kind === 'LOST_CONTACT' || kind === 'FOUND'))
-    throw refusal(
+    throw stateError(
       `${name}是流动党员，联系情况请在“流动党员”里登记。`,
       `${name} works away: contact is written down under “Floating members”.`,
     )
-  if (typeof said['on'] === 'string' && said['on'] < (member.joinedOn ?? ''))
+  if (typeof input['on'] === 'string' && input['on'] < (member.joinedOn ?? ''))
     throw validationError(
       'DATES_DISAGREE',
       'body.answers.on',
       '这一天在入党之前，请核对年份。',
       'That is before they joined; check the year.',
     )
-  const first = firstDay(member, said, county)
-  if (first !== undefined && today < first.day) throw refusal(`还没有到时候：${first.sentence.zh}。`, `Not yet. ${first.sentence.en}.`)
+  const first = findEarliestDecisionDay(member, input, county)
+  if (first !== undefined && today < first.day) throw stateError(`还没有到时候：${first.sentence.zh}。`, `Not yet. ${first.sentence.en}.`)
   return first
 }
 
@@ -91,44 +113,49 @@ function judge(member: StandingNow, said: Answers, county: string, today: string
  * Rejects a lost-contact date before the member's last attended meeting, because attendance counts as contact.
  * @throws DomainError DATES_DISAGREE
  */
-async function mustBeLost(ctx: Context, county: string, { memberId, name, lostContactSince }: StandingNow, said: Answers): Promise<void> {
-  const since = said['what'] === 'LOST_CONTACT' ? String(said['on']) : said['what'] === 'SUSPENDED_LOST' ? lostContactSince : null
-  const seen = since === null ? null : await lastAttended(ctx, county, memberId)
-  if (since === null || seen === null || seen <= since) return
-  const { zh, en } = formatDay(seen, '-')
+async function assertNoLaterAttendance(
+  ctx: Context,
+  county: string,
+  { memberId, name, lostContactSince }: MemberStatus,
+  input: Answers,
+): Promise<void> {
+  const since = input['what'] === 'LOST_CONTACT' ? String(input['on']) : input['what'] === 'SUSPENDED_LOST' ? lostContactSince : null
+  const lastAttendedOn = since === null ? null : await findLastAttendanceDay(ctx, county, memberId)
+  if (since === null || lastAttendedOn === null || lastAttendedOn <= since) return
+  const { zh, en } = formatDay(lastAttendedOn, '-')
   throw validationError(
     'DATES_DISAGREE',
-    said['what'] === 'LOST_CONTACT' ? 'body.answers.on' : 'body.answers.what',
+    input['what'] === 'LOST_CONTACT' ? 'body.answers.on' : 'body.answers.what',
     `${name}${zh}还参加了组织生活，失去联系不能早于这一天。已经登记错了的，先登记恢复联系。`,
     `${name} came to a meeting on ${en}, so contact was not lost before. If that is on record wrongly, first write down that they are in contact.`,
   )
 }
 
-export const ofChanges: Partial<StepHooks> = {
+export const statusChangeHooks: Partial<StepHooks> = {
   isOffered,
-  async opens(ctx, _services, { organisation, on }, said) {
-    const [member, county] = [await subjectOfNew(ctx, organisation, 'standing', said), organisation?.county ?? '']
-    const first = judge(member, said, county, on)
-    await mustBeLost(ctx, county, member, said)
+  async opens(ctx, _services, { organisation, on }, input) {
+    const [member, county] = [await getMemberForNewCase(ctx, organisation, 'standing', input), organisation?.county ?? '']
+    const first = validateChange(member, input, county, on)
+    await assertNoLaterAttendance(ctx, county, member, input)
     return first === undefined ? {} : { sum: first.sentence }
   },
-  async brings(ctx, whole, step) {
-    if (step === 'approve') await mustStillHold(ctx, whole)
+  async brings(ctx, detail, step) {
+    if (step === 'approve') await assertResolutionStillPassed(ctx, detail)
     if (step !== 'voted') return {}
-    const { answers } = whole.life
-    const first = judge(await subjectOf(ctx, whole), answers, whole.county, dayOf(ctx.now))
-    const back = addMonths(whole.openedOn, -monthsBack)
+    const { answers } = detail.life
+    const first = validateChange(await getCaseMember(ctx, detail), answers, detail.county, dayOf(ctx.now))
+    const back = addMonths(detail.openedOn, -maxVoteAgeMonths)
     const since = first !== undefined && first.day > back ? first.day : back
-    return { vote: await voteOn(ctx, whole, answers['what'] === 'RESIGNED' ? 'RESIGN' : 'REMOVE', since) }
+    return { vote: await getPassedVote(ctx, detail, answers['what'] === 'RESIGNED' ? 'RESIGN' : 'REMOVE', since) }
   },
-  async moved(ctx, services, whole, added) {
-    if (added.length === 0 || !['NOTED', 'APPROVED'].includes(stateOf(whole.life))) return
-    const { county, life } = whole
+  async moved(ctx, services, detail, added) {
+    if (added.length === 0 || !['NOTED', 'APPROVED'].includes(getCaseState(detail.life))) return
+    const { county, life } = detail
     const today = dayOf(ctx.now)
     const { what, on = today, until, document } = life.answers as Record<string, string | undefined>
-    judge(await subjectOf(ctx, whole), life.answers, county, today)
-    const [kind, { memberId }, paper] = [kindOf(what ?? ''), memberIn(life.answers), document ?? paperOf(whole)]
-    if (kind === 'RIGHTS_REST') await letRightsRest(ctx, county, memberId, on, until ?? on)
-    else await changeStanding(ctx, services, county, memberId, { kind, on, paper })
+    validateChange(await getCaseMember(ctx, detail), life.answers, county, today)
+    const [kind, { memberId }, paper] = [kindOf(what ?? ''), memberIn(life.answers), document ?? formatDocumentReference(detail)]
+    if (kind === 'RIGHTS_REST') await suspendVotingRights(ctx, county, memberId, on, until ?? on)
+    else await changeMemberStatus(ctx, services, county, memberId, { kind, on, paper })
   },
 }

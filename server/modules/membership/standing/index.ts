@@ -2,18 +2,18 @@
 import { caseStepsHook } from '#modules/core/cases'
 import { transferGuardHook } from '#modules/directory/members'
 import type { Module } from '#platform'
-import { refuseUndecided } from './about.ts'
-import { ofChanges } from './changes.ts'
-import { ofDispositions } from './dispositions.ts'
-import { timesThatAreUp } from './tasks.ts'
+import { assertNoPendingDecision } from './checks.ts'
+import { statusChangeHooks } from './changes.ts'
+import { dispositionHooks } from './dispositions.ts'
+import { listDecisionTasks } from './tasks.ts'
 
 export const standing: Module = {
   name: 'standing',
   tables: [],
-  tasks: timesThatAreUp,
+  tasks: listDecisionTasks,
   hooks: [
-    transferGuardHook.implement(refuseUndecided),
-    caseStepsHook.implement('standing', ofChanges),
-    caseStepsHook.implement('disposition', ofDispositions),
+    transferGuardHook.implement(assertNoPendingDecision),
+    caseStepsHook.implement('standing', statusChangeHooks),
+    caseStepsHook.implement('disposition', dispositionHooks),
   ],
 }

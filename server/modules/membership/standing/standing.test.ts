@@ -7,19 +7,19 @@ import { getMember, putMember, putStanding, transferMember } from '#contract/dir
 import { amendGathering } from '#contract/party-life/record'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
-import { changeStanding, rosterOf, transfer } from '#modules/directory/members'
+import { changeMemberStatus, rosterOf, transferMembersToBranch } from '#modules/directory/members'
 import { type Node, setClock, sql, transact } from '#platform'
 import type { Answers, Member } from '#procedures'
 import { addDays, formatDay } from '#rules'
 import { standingVectors } from '#rules/vectors'
-import { application, numberOfApplicant } from '../../../test/admission.ts'
+import { admissionApplication, nextApplicantIdentityNumber } from '../../../test/admission.ts'
 import { withApproval } from '../../../test/approvals.ts'
-import { foundGroup } from '../../../test/group.ts'
+import { createTestGroup } from '../../../test/group.ts'
 import { memberBody, registerMembers } from '../../../test/membership.ts'
 import { runJobToEnd } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
-import { opening, resolve, stepIn, takeIn } from '../../../test/standing.ts'
-import { askTransfer } from '../../../test/transfer.ts'
+import { branchCaseRequest, holdResolutionMeeting, caseStepRequest, takeCaseStep } from '../../../test/standing.ts'
+import { requestTransfer } from '../../../test/transfer.ts'
 
 let testApp: TestApp
 let branch: Node
@@ -31,7 +31,7 @@ let committee: Person
 let department: Person
 
 /** Sets the clock to noon on that day and signs all users in again. */
-async function on(day: string) {
+async function setDay(day: string) {
   setClock(new Date(`${day}T12:00:00+08:00`))
   ;[secretary, recorder, committee, department] = await Promise.all([
     secretary.elsewhere(testApp.app),
@@ -52,216 +52,226 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-let made = 0
-async function somebody(more: Parameters<typeof registerMembers>[3] = {}): Promise<Member> {
-  made += 1
-  const name = `陶${'甲乙丙丁戊己庚辛壬癸'[made % 10]}${'子丑寅卯辰巳'[Math.floor(made / 10)]}`
+let memberCount = 0
+async function createMember(more: Parameters<typeof registerMembers>[3] = {}): Promise<Member> {
+  memberCount += 1
+  const name = `陶${'甲乙丙丁戊己庚辛壬癸'[memberCount % 10]}${'子丑寅卯辰巳'[Math.floor(memberCount / 10)]}`
   const [memberId = ''] = await registerMembers(secretary, branch, 1, { name, branchSince: '2010-01-01', ...more })
   return { memberId, name }
 }
 
-const asking = (member: Member, what: string, more: Answers = {}) =>
-  opening(branch, 'standing', { member, what, ...('document' in more ? {} : { grounds: '走访了家属' }), ...more })
-const write = (...what: Parameters<typeof asking>) => recorder.call(cases.openCase, asking(...what))
-const refused = async (...what: Parameters<typeof asking>) => (await recorder.refusal(cases.openCase, asking(...what))).detail
-const decide = async (...what: Parameters<typeof asking>) => takeIn(committee, town, (await write(...what)).id, 'approve')
-const record = ({ memberId }: Member) => secretary.call(getMember, { params: { organisationId: branch.id, memberId } })
-const tasks = async (who: Person) => (await who.call(listMyTasks)).items.map(({ title }) => title.zh)
-const onRoster = async ({ memberId }: Member, day: string) =>
+const buildChangeRequest = (member: Member, what: string, more: Answers = {}) =>
+  branchCaseRequest(branch, 'standing', { member, what, ...('document' in more ? {} : { grounds: '走访了家属' }), ...more })
+const openChange = (...what: Parameters<typeof buildChangeRequest>) => recorder.call(cases.openCase, buildChangeRequest(...what))
+const getOpenError = async (...what: Parameters<typeof buildChangeRequest>) =>
+  (await recorder.refusal(cases.openCase, buildChangeRequest(...what))).detail
+const openAndApprove = async (...what: Parameters<typeof buildChangeRequest>) =>
+  takeCaseStep(committee, town, (await openChange(...what)).id, 'approve')
+const getRecord = ({ memberId }: Member) => secretary.call(getMember, { params: { organisationId: branch.id, memberId } })
+const listTaskTitles = async (who: Person) => (await who.call(listMyTasks)).items.map(({ title }) => title.zh)
+const findOnRoster = async ({ memberId }: Member, day: string) =>
   (await testApp.inside((ctx) => rosterOf(ctx, branch, { day }))).find((one) => one.memberId === memberId)
 
-async function lastPaper({ id: caseId, entries }: Awaited<ReturnType<typeof write>>): Promise<string> {
+async function getLastDocumentText({ id: caseId, entries }: Awaited<ReturnType<typeof openChange>>): Promise<string> {
   const entryId = entries.findLast(({ paper }) => paper !== null)?.id ?? ''
   return readPdf((await secretary.ask(getCasePaper, { params: { organisationId: branch.id, caseId, entryId } })).body as Buffer).text
 }
 
 test('lost contact, suspension and removal are separate changes, each with its own document and date', async () => {
-  await on('2027-03-01')
-  const member = await somebody()
-  expect(await refused(member, 'SUSPENDED_LOST')).toContain('还没有登记失去联系')
-  expect(await lastPaper(await write(member, 'LOST_CONTACT', { on: '2027-01-15' }))).toContain('党员状态变动登记表')
-  expect(await record(member)).toMatchObject({ contact: 'LOST_CONTACT', membership: 'NORMAL', counts: true })
-  expect(await refused(member, 'REMOVED_IDLE', { idleSince: '2026-01-01' })).toContain('失联不是自行脱党')
-  expect(await refused(member, 'REMOVED_LOST')).toContain('先停止党籍')
+  await setDay('2027-03-01')
+  const member = await createMember()
+  expect(await getOpenError(member, 'SUSPENDED_LOST')).toContain('还没有登记失去联系')
+  expect(await getLastDocumentText(await openChange(member, 'LOST_CONTACT', { on: '2027-01-15' }))).toContain('党员状态变动登记表')
+  expect(await getRecord(member)).toMatchObject({ contact: 'LOST_CONTACT', membership: 'NORMAL', counts: true })
+  expect(await getOpenError(member, 'REMOVED_IDLE', { idleSince: '2026-01-01' })).toContain('失联不是自行脱党')
+  expect(await getOpenError(member, 'REMOVED_LOST')).toContain('先停止党籍')
   const invitation = `${member.name}仍然联系不上，可以研究停止党籍`
-  await on('2027-07-14')
-  expect(await tasks(secretary)).not.toContain(invitation)
-  await on('2027-07-15')
-  expect(await tasks(secretary)).toContain(invitation)
-  const { id } = await write(member, 'SUSPENDED_LOST')
-  expect(await tasks(secretary)).not.toContain(invitation)
-  expect(await tasks(committee)).toContain('党籍和状态变动：待党委审批')
-  expect(await refused(member, 'SUSPENDED_LOST')).toContain('还有一件没有办完')
-  await secretary.refusal(cases.takeStep, await stepIn(secretary, branch, id, 'approve'))
-  await takeIn(committee, town, id, 'approve')
-  expect([await onRoster(member, '2027-07-14'), await onRoster(member, '2027-07-15')]).toMatchObject([{ hasVote: true }, undefined])
+  await setDay('2027-07-14')
+  expect(await listTaskTitles(secretary)).not.toContain(invitation)
+  await setDay('2027-07-15')
+  expect(await listTaskTitles(secretary)).toContain(invitation)
+  const { id } = await openChange(member, 'SUSPENDED_LOST')
+  expect(await listTaskTitles(secretary)).not.toContain(invitation)
+  expect(await listTaskTitles(committee)).toContain('党籍和状态变动：待党委审批')
+  expect(await getOpenError(member, 'SUSPENDED_LOST')).toContain('还有一件没有办完')
+  await secretary.refusal(cases.takeStep, await caseStepRequest(secretary, branch, id, 'approve'))
+  await takeCaseStep(committee, town, id, 'approve')
+  expect([await findOnRoster(member, '2027-07-14'), await findOnRoster(member, '2027-07-15')]).toMatchObject([{ hasVote: true }, undefined])
 
-  await on('2029-07-15')
-  expect(await tasks(secretary)).toContain(`${member.name}仍然联系不上，可以研究除名`)
-  const removal = await write(member, 'REMOVED_LOST')
-  await resolve(recorder, secretary, branch, `慰问${member.name}的家属`)
-  await resolve(recorder, secretary, branch, `对${member.name}予以除名`, 2)
-  expect((await recorder.refusal(cases.takeStep, await stepIn(recorder, branch, removal.id, 'voted'))).detail).toContain(
+  await setDay('2029-07-15')
+  expect(await listTaskTitles(secretary)).toContain(`${member.name}仍然联系不上，可以研究除名`)
+  const removal = await openChange(member, 'REMOVED_LOST')
+  await holdResolutionMeeting(recorder, secretary, branch, `慰问${member.name}的家属`)
+  await holdResolutionMeeting(recorder, secretary, branch, `对${member.name}予以除名`, 2)
+  expect((await recorder.refusal(cases.takeStep, await caseStepRequest(recorder, branch, removal.id, 'voted'))).detail).toContain(
     '还没有已确认的党员大会通过',
   )
-  await resolve(recorder, secretary, branch, `对${member.name}予以除名`, 3)
-  await takeIn(recorder, branch, removal.id, 'voted')
-  expect(await lastPaper(await takeIn(committee, town, removal.id, 'approve'))).toContain('应到会有表决权4人，实到4人，赞成3人')
-  const { stage, changes } = await record(member)
+  await holdResolutionMeeting(recorder, secretary, branch, `对${member.name}予以除名`, 3)
+  await takeCaseStep(recorder, branch, removal.id, 'voted')
+  expect(await getLastDocumentText(await takeCaseStep(committee, town, removal.id, 'approve'))).toContain(
+    '应到会有表决权4人，实到4人，赞成3人',
+  )
+  const { stage, changes } = await getRecord(member)
   expect([stage, ...changes.map(({ kind }) => kind)]).toEqual(['FORMER', 'REGISTERED', 'LOST_CONTACT', 'SUSPENDED', 'REMOVED'])
   expect(changes.at(-1)?.paper).toBe(`党籍变动批复 ${removal.number}`)
-  expect(await refused(member, 'RESTORED')).toContain('不能这样变动')
+  expect(await getOpenError(member, 'RESTORED')).toContain('不能这样变动')
 })
 
 describe('waiting-period test vectors, checked through the API and in the PDFs', () => {
   test.each(standingVectors)('%s counted from %s is allowed from %s', async (what, since, first) => {
-    await on(since > '2026-01-01' ? since : '2026-01-01')
-    const member = await somebody()
-    if (what === 'SUSPENDED_LOST') await write(member, 'LOST_CONTACT', { on: since })
-    if (what === 'SUSPENDED_STUDY') await write(member, 'ABROAD', { on: since })
+    await setDay(since > '2026-01-01' ? since : '2026-01-01')
+    const member = await createMember()
+    if (what === 'SUSPENDED_LOST') await openChange(member, 'LOST_CONTACT', { on: since })
+    if (what === 'SUSPENDED_STUDY') await openChange(member, 'ABROAD', { on: since })
     if (what === 'REMOVED_LOST') {
-      await write(member, 'LOST_CONTACT', { on: '2024-01-01' })
-      await decide(member, 'SUSPENDED_LOST')
+      await openChange(member, 'LOST_CONTACT', { on: '2024-01-01' })
+      await openAndApprove(member, 'SUSPENDED_LOST')
     }
     const more = what === 'REMOVED_IDLE' ? { idleSince: since } : {}
     const [from, day] = [formatDay(since, '-'), formatDay(first, '-')]
-    const said = new RegExp(`${from.zh}.+从${day.zh}起`)
-    await on(addDays(first, -1))
-    expect(await refused(member, what, more)).toMatch(said)
-    await on(first)
-    const { id, entries } = await write(member, what, more)
+    const expectedText = new RegExp(`${from.zh}.+从${day.zh}起`)
+    await setDay(addDays(first, -1))
+    expect(await getOpenError(member, what, more)).toMatch(expectedText)
+    await setDay(first)
+    const { id, entries } = await openChange(member, what, more)
     expect(entries[0]?.answers['sum']).toMatchObject({ en: expect.stringMatching(`${from.en}.+${day.en}`) })
     if (what.startsWith('REMOVED')) {
-      await resolve(recorder, secretary, branch, `对${member.name}予以除名`)
-      await takeIn(recorder, branch, id, 'voted')
+      await holdResolutionMeeting(recorder, secretary, branch, `对${member.name}予以除名`)
+      await takeCaseStep(recorder, branch, id, 'voted')
     }
-    expect(await lastPaper(await takeIn(committee, town, id, 'approve'))).toMatch(said)
+    expect(await getLastDocumentText(await takeCaseStep(committee, town, id, 'approve'))).toMatch(expectedText)
   })
 })
 
 test('a restored member is not on the roster for the period of suspension', async () => {
-  await on('2031-01-10')
-  const member = await somebody()
-  await foundGroup(testApp, branch, '第一党小组', [member.memberId])
-  await write(member, 'ABROAD', { on: '2030-12-01' })
-  await decide(member, 'SUSPENDED_SETTLED')
-  await on('2031-06-10')
-  await write(member, 'BACK', { on: '2031-06-01' })
-  await decide(member, 'RESTORED')
-  expect(await record(member)).toMatchObject({ membership: 'NORMAL', mobility: 'RESIDENT', counts: true, joinedOn: '2005-07-01' })
-  expect(await onRoster(member, '2031-03-01')).toBeUndefined()
-  expect((await onRoster(member, '2031-06-10'))?.groupId).toBe((await record(member)).groupId)
+  await setDay('2031-01-10')
+  const member = await createMember()
+  await createTestGroup(testApp, branch, '第一党小组', [member.memberId])
+  await openChange(member, 'ABROAD', { on: '2030-12-01' })
+  await openAndApprove(member, 'SUSPENDED_SETTLED')
+  await setDay('2031-06-10')
+  await openChange(member, 'BACK', { on: '2031-06-01' })
+  await openAndApprove(member, 'RESTORED')
+  expect(await getRecord(member)).toMatchObject({ membership: 'NORMAL', mobility: 'RESIDENT', counts: true, joinedOn: '2005-07-01' })
+  expect(await findOnRoster(member, '2031-03-01')).toBeUndefined()
+  expect((await findOnRoster(member, '2031-06-10'))?.groupId).toBe((await getRecord(member)).groupId)
 })
 
 test('a death takes effect on its date, and pending changes for the member can no longer be approved', async () => {
-  await on('2032-01-10')
-  const member = await somebody({ stage: 'PROBATIONARY', fullMemberOn: null })
-  await write(member, 'LOST_CONTACT', { on: '2031-01-01' })
-  const { id } = await write(member, 'SUSPENDED_LOST')
-  expect(await refused(member, 'DIED', { on: '2003-12-28' })).toContain('在入党之前')
-  await decide(member, 'DIED', { on: '2031-12-28' })
-  expect([await onRoster(member, '2031-12-27'), await onRoster(member, '2031-12-28')]).toMatchObject([{ probationary: true }, undefined])
-  expect((await committee.refusal(cases.takeStep, await stepIn(committee, town, id, 'approve'))).detail).toContain('不能这样变动')
+  await setDay('2032-01-10')
+  const member = await createMember({ stage: 'PROBATIONARY', fullMemberOn: null })
+  await openChange(member, 'LOST_CONTACT', { on: '2031-01-01' })
+  const { id } = await openChange(member, 'SUSPENDED_LOST')
+  expect(await getOpenError(member, 'DIED', { on: '2003-12-28' })).toContain('在入党之前')
+  await openAndApprove(member, 'DIED', { on: '2031-12-28' })
+  expect([await findOnRoster(member, '2031-12-27'), await findOnRoster(member, '2031-12-28')]).toMatchObject([
+    { probationary: true },
+    undefined,
+  ])
+  expect((await committee.refusal(cases.takeStep, await caseStepRequest(committee, town, id, 'approve'))).detail).toContain('不能这样变动')
 })
 
 test('voting rights are suspended for a date range without recording a reason', async () => {
-  await on('2032-05-10')
-  const member = await somebody()
-  const votes = (...days: string[]) => Promise.all(days.map(async (day) => (await onRoster(member, day))?.hasVote))
-  await decide(member, 'RIGHTS_REST', { on: '2032-05-01', until: '2033-04-30', document: '金纪〔2032〕7号' })
+  await setDay('2032-05-10')
+  const member = await createMember()
+  const votes = (...days: string[]) => Promise.all(days.map(async (day) => (await findOnRoster(member, day))?.hasVote))
+  await openAndApprove(member, 'RIGHTS_REST', { on: '2032-05-01', until: '2033-04-30', document: '金纪〔2032〕7号' })
   expect(await votes('2032-04-30', '2032-05-01', '2033-04-30', '2033-05-01')).toEqual([true, false, false, true])
   const stranger = sql`select members.rests_until(${branch.county}, ${member.memberId}, '2032-06-01', null) as until`
   expect(await transact(testApp.app.services.pool, (ctx) => ctx.get(stranger))).toEqual({ until: null })
-  await on('2034-02-10')
-  await decide(member, 'RIGHTS_REST', { on: '2034-02-01', until: '2035-01-31', document: '金纪〔2034〕2号' })
-  await decide(member, 'RIGHTS_REST', { on: '2034-02-01', until: '2034-02-09', document: '金纪〔2034〕3号' })
+  await setDay('2034-02-10')
+  await openAndApprove(member, 'RIGHTS_REST', { on: '2034-02-01', until: '2035-01-31', document: '金纪〔2034〕2号' })
+  await openAndApprove(member, 'RIGHTS_REST', { on: '2034-02-01', until: '2034-02-09', document: '金纪〔2034〕3号' })
   expect(await votes('2032-06-01', '2033-06-01', '2034-02-09', '2034-02-10')).toEqual([false, true, false, true])
 })
 
 test('a new full member votes from the approval date, although seniority counts from the end of probation', async () => {
-  await on('2034-09-10')
-  const member = await somebody({ stage: 'PROBATIONARY', joinedOn: '2033-07-01', fullMemberOn: null })
+  await setDay('2034-09-10')
+  const member = await createMember({ stage: 'PROBATIONARY', joinedOn: '2033-07-01', fullMemberOn: null })
   const decision = { kind: 'MADE_FULL', on: '2034-07-01', approvedOn: '2034-09-10', paper: '批复' } as const
-  await testApp.inside((ctx) => changeStanding(ctx, testApp.app.services, branch.county, member.memberId, decision))
-  expect([await onRoster(member, '2034-09-09'), await onRoster(member, '2034-09-10')]).toMatchObject([
+  await testApp.inside((ctx) => changeMemberStatus(ctx, testApp.app.services, branch.county, member.memberId, decision))
+  expect([await findOnRoster(member, '2034-09-09'), await findOnRoster(member, '2034-09-10')]).toMatchObject([
     { hasVote: false },
     { hasVote: true },
   ])
 })
 
 test('a disposition goes through hearing, correction period, request to resign and removal, and is overturned on appeal', async () => {
-  await on('2035-01-31')
-  const identityNumber = numberOfApplicant()
-  const member = await somebody({ identityNumber })
+  await setDay('2035-01-31')
+  const identityNumber = nextApplicantIdentityNumber()
+  const member = await createMember({ identityNumber })
   const own = await testApp.signIn('MEMBER', branch, member)
   const province = await testApp.signIn('ORG_DEPARTMENT', '省委', { name: '段永康' })
   const { id } = await secretary.call(
     cases.openCase,
-    opening(branch, 'disposition', { member, grounds: '长期不参加学习', measure: 'MEND' }),
+    branchCaseRequest(branch, 'disposition', { member, grounds: '长期不参加学习', measure: 'MEND' }),
   )
-  await (await testApp.signIn('MEMBER', branch, await somebody())).refusal(cases.getMyCase, { params: { caseId: id } })
-  const say = async (step: string, answers: Answers) => {
+  await (await testApp.signIn('MEMBER', branch, await createMember())).refusal(cases.getMyCase, { params: { caseId: id } })
+  const takeMemberStep = async (step: string, answers: Answers) => {
     const self = await own.elsewhere(testApp.app)
     const { entries } = await self.call(cases.getMyCase, { params: { caseId: id } })
     return self.call(cases.moveMyCase, { params: { caseId: id, entryId: randomUUID() }, body: { step, answers, seen: entries.length } })
   }
   const pass = async (title: string) => {
-    await resolve(recorder, secretary, branch, title)
-    await takeIn(secretary, branch, id, 'voted')
-    return takeIn(committee, town, id, 'approve')
+    await holdResolutionMeeting(recorder, secretary, branch, title)
+    await takeCaseStep(secretary, branch, id, 'voted')
+    return takeCaseStep(committee, town, id, 'approve')
   }
-  const isNotDropped = async () => secretary.refusal(cases.takeStep, await stepIn(secretary, branch, id, 'withdraw', { reason: '算了' }))
-  expect(await tasks(own)).toContain('不合格党员组织处置：说明或申辩')
-  await say('answer', { view: '家里有病人' })
-  await takeIn(committee, town, id, 'allow')
+  const isNotDropped = async () =>
+    secretary.refusal(cases.takeStep, await caseStepRequest(secretary, branch, id, 'withdraw', { reason: '算了' }))
+  expect(await listTaskTitles(own)).toContain('不合格党员组织处置：说明或申辩')
+  await takeMemberStep('answer', { view: '家里有病人' })
+  await takeCaseStep(committee, town, id, 'allow')
   await pass(`对${member.name}限期改正`)
-  const tooLong = await stepIn(secretary, branch, id, 'giveTime', { mendBy: '2036-02-01' })
+  const tooLong = await caseStepRequest(secretary, branch, id, 'giveTime', { mendBy: '2036-02-01' })
   expect((await secretary.refusal(cases.takeStep, tooLong)).detail).toContain('最迟到2036年1月31日')
-  expect(await lastPaper(await takeIn(secretary, branch, id, 'giveTime', { mendBy: '2036-01-31' }))).toContain('2036年1月31日前改正')
-  expect(await record(member)).toMatchObject({ counts: true })
+  expect(await getLastDocumentText(await takeCaseStep(secretary, branch, id, 'giveTime', { mendBy: '2036-01-31' }))).toContain(
+    '2036年1月31日前改正',
+  )
+  expect(await getRecord(member)).toMatchObject({ counts: true })
 
-  await on('2036-02-02')
+  await setDay('2036-02-02')
   await runJobToEnd(testApp.app, 'cases.keepTime')
-  await takeIn(secretary, branch, id, 'notMended', { grounds: '仍不参加', measure: 'PERSUADE' })
-  await say('answer', { view: '不同意' })
-  await takeIn(committee, town, id, 'allow')
+  await takeCaseStep(secretary, branch, id, 'notMended', { grounds: '仍不参加', measure: 'PERSUADE' })
+  await takeMemberStep('answer', { view: '不同意' })
+  await takeCaseStep(committee, town, id, 'allow')
   await pass(`劝${member.name}退党`)
-  await takeIn(department, county, id, 'confirm')
-  await takeIn(secretary, branch, id, 'stays')
+  await takeCaseStep(department, county, id, 'confirm')
+  await takeCaseStep(secretary, branch, id, 'stays')
   await isNotDropped()
-  await secretary.refusal(cases.takeStep, await stepIn(secretary, branch, id, 'voted'))
+  await secretary.refusal(cases.takeStep, await caseStepRequest(secretary, branch, id, 'voted'))
   await pass(`对${member.name}予以除名`)
-  await takeIn(department, county, id, 'confirm')
+  await takeCaseStep(department, county, id, 'confirm')
   await isNotDropped()
-  await takeIn(secretary, branch, id, 'doubt', { reason: '他认错了' })
-  expect(await tasks(department)).toContain('不合格党员组织处置：支部建议不再处置，待组织部门决定')
-  await takeIn(department, county, id, 'insist', { reason: '仍不参加' })
-  expect(await record(member)).toMatchObject({ stage: 'FULL' })
-  const { entries } = await takeIn(secretary, branch, id, 'removed')
-  expect(await record(member)).toMatchObject({ stage: 'FORMER' })
+  await takeCaseStep(secretary, branch, id, 'doubt', { reason: '他认错了' })
+  expect(await listTaskTitles(department)).toContain('不合格党员组织处置：支部建议不再处置，待组织部门决定')
+  await takeCaseStep(department, county, id, 'insist', { reason: '仍不参加' })
+  expect(await getRecord(member)).toMatchObject({ stage: 'FULL' })
+  const { entries } = await takeCaseStep(secretary, branch, id, 'removed')
+  expect(await getRecord(member)).toMatchObject({ stage: 'FORMER' })
   const paper = await (await own.elsewhere(testApp.app)).ask(getMyCasePaper, { params: { caseId: id, entryId: entries.at(-1)?.id ?? '' } })
   expect(readPdf(paper.body as Buffer).text).toContain('2036年4月2日以前申诉')
 
-  await on('2036-03-01')
+  await setDay('2036-03-01')
   const forged = {
     params: { organisationId: branch.id, caseId: randomUUID() },
-    body: application(member.name, '2036-03-01', identityNumber),
+    body: admissionApplication(member.name, '2036-03-01', identityNumber),
   }
   expect((await secretary.refusal(cases.openCase, forged)).code, 'no application takes the appeal away').toBe('IDENTITY_NUMBER_TAKEN')
-  await say('appeal', { appeal: '我请过假' })
-  await department.refusal(cases.takeStep, await stepIn(department, county, id, 'uphold', { reason: '无误' }))
-  await takeIn(await province.elsewhere(testApp.app), testApp.node('省委'), id, 'overturn', { reason: '确有请假' })
-  expect(await record(member)).toMatchObject({ stage: 'FULL', membership: 'NORMAL', counts: true })
+  await takeMemberStep('appeal', { appeal: '我请过假' })
+  await department.refusal(cases.takeStep, await caseStepRequest(department, county, id, 'uphold', { reason: '无误' }))
+  await takeCaseStep(await province.elsewhere(testApp.app), testApp.node('省委'), id, 'overturn', { reason: '确有请假' })
+  expect(await getRecord(member)).toMatchObject({ stage: 'FULL', membership: 'NORMAL', counts: true })
 })
 
 describe('safeguards', () => {
-  const called = async (name: string): Promise<Member> => ({ ...(await somebody({ name })), name })
-  const idle = (member: Member) => write(member, 'REMOVED_IDLE', { idleSince: '2036-01-01' })
+  const called = async (name: string): Promise<Member> => ({ ...(await createMember({ name })), name })
+  const idle = (member: Member) => openChange(member, 'REMOVED_IDLE', { idleSince: '2036-01-01' })
   const sent = async (who: Person, at: Node, ...step: [caseId: string, step: string, answers?: Answers]) =>
-    who.ask(cases.takeStep, await stepIn(who, at, ...step))
+    who.ask(cases.takeStep, await caseStepRequest(who, at, ...step))
   const proposed = async (by: Person, member: Member) =>
-    (await by.call(cases.openCase, opening(branch, 'disposition', { member, grounds: '长期不参加学习', measure: 'REMOVE' }))).id
-  beforeAll(() => on('2037-03-01'))
+    (await by.call(cases.openCase, branchCaseRequest(branch, 'disposition', { member, grounds: '长期不参加学习', measure: 'REMOVE' }))).id
+  beforeAll(() => setDay('2037-03-01'))
 
   test.each([
     ['岩温', '对岩温罕予以除名', '岩温罕'],
@@ -271,23 +281,23 @@ describe('safeguards', () => {
   ])('rejects a vote about another person or against the measure: %s and “%s”', async (name, title, other) => {
     await called(other)
     const { id, number } = await idle(await called(name))
-    await resolve(recorder, secretary, branch, title)
+    await holdResolutionMeeting(recorder, secretary, branch, title)
     expect((await sent(recorder, branch, id, 'voted')).status).toBe(409)
-    await resolve(recorder, secretary, branch, `对${name}（编号${number.slice(-4)}）予以除名`)
-    await takeIn(recorder, branch, id, 'voted')
+    await holdResolutionMeeting(recorder, secretary, branch, `对${name}（编号${number.slice(-4)}）予以除名`)
+    await takeCaseStep(recorder, branch, id, 'voted')
   })
 
   test('a vote to ask a member to resign does not count as a voluntary resignation', async () => {
-    const member = await somebody()
-    await resolve(recorder, secretary, branch, `劝${member.name}退党`)
-    expect((await sent(recorder, branch, (await write(member, 'RESIGNED')).id, 'voted')).status).toBe(409)
+    const member = await createMember()
+    await holdResolutionMeeting(recorder, secretary, branch, `劝${member.name}退党`)
+    expect((await sent(recorder, branch, (await openChange(member, 'RESIGNED')).id, 'voted')).status).toBe(409)
   })
 
   test('a vote cannot be approved if the corrected record shows that it failed', async () => {
-    const member = await somebody()
+    const member = await createMember()
     const { id } = await idle(member)
-    const { id: gatheringId, agenda } = await resolve(recorder, secretary, branch, `对${member.name}予以除名`)
-    await takeIn(recorder, branch, id, 'voted')
+    const { id: gatheringId, agenda } = await holdResolutionMeeting(recorder, secretary, branch, `对${member.name}予以除名`)
+    await takeCaseStep(recorder, branch, id, 'voted')
     const body = { field: 'votes' as const, of: agenda[0]?.id ?? '', new: '1 0 0', reason: '票数抄错了' }
     const params = { organisationId: branch.id, gatheringId, amendmentId: randomUUID() }
     await withApproval(committee, () => secretary.call(amendGathering, { params, body }))
@@ -295,13 +305,13 @@ describe('safeguards', () => {
   })
 
   test('lost contact cannot be dated before a meeting that the member attended', async () => {
-    const member = await somebody()
-    await resolve(recorder, secretary, branch, '修路')
-    expect(await refused(member, 'LOST_CONTACT', { on: '2036-01-01' })).toContain('还参加了')
+    const member = await createMember()
+    await holdResolutionMeeting(recorder, secretary, branch, '修路')
+    expect(await getOpenError(member, 'LOST_CONTACT', { on: '2036-01-01' })).toContain('还参加了')
   })
 
   test('the secretary cannot end a suspended membership without approval', async () => {
-    const { memberId } = await somebody({ membership: 'SUSPENDED' })
+    const { memberId } = await createMember({ membership: 'SUSPENDED' })
     const body = {
       stage: 'FORMER',
       membership: 'TERMINATED',
@@ -319,7 +329,7 @@ describe('safeguards', () => {
     { stage: 'FORMER', membership: 'TERMINATED' },
   ] as const)('correcting %o needs a reason and approval by the superior, and is recorded in the change ledger', async (axes) => {
     const { identityNumber } = memberBody()
-    const member = await somebody({ identityNumber })
+    const member = await createMember({ identityNumber })
     const params = { organisationId: branch.id, memberId: member.memberId }
     const body = memberBody({ name: member.name, identityNumber, version: 1, ...axes })
     expect((await secretary.refusal(putMember, { params, body })).fields).toMatchObject([{ path: 'body.reason' }])
@@ -327,18 +337,18 @@ describe('safeguards', () => {
     expect([code, detail]).toEqual(['AGREEMENT_NEEDED', expect.stringContaining('抄错了行')])
     await withApproval(committee, () => secretary.call(putStanding, { params, body: { ...axes, reason: '抄错了行' } }))
     const kind = 'stage' in axes ? 'CORRECTED_OUT' : 'CORRECTED'
-    expect(await record(member)).toMatchObject({ ...axes, changes: [{ kind: 'REGISTERED' }, { kind, paper: '抄错了行' }] })
+    expect(await getRecord(member)).toMatchObject({ ...axes, changes: [{ kind: 'REGISTERED' }, { kind, paper: '抄错了行' }] })
   })
 
   test("the proposer of a disposition cannot enter the member's response", async () => {
-    const id = await proposed(secretary, await somebody())
+    const id = await proposed(secretary, await createMember())
     expect((await sent(secretary, branch, id, 'answer', { view: '没有意见' })).body).toMatchObject({ code: 'SAME_PERSON' })
-    await takeIn(recorder, branch, id, 'answer', { view: '家里有病人' })
+    await takeCaseStep(recorder, branch, id, 'answer', { view: '家里有病人' })
   })
 
   test('a member with a pending decision cannot be transferred, by letter or by the superior of both branches', async () => {
-    const member = await somebody()
-    const caseId = await askTransfer({ who: recorder, at: branch }, member, testApp.node('乙镇党委'))
+    const member = await createMember()
+    const caseId = await requestTransfer({ who: recorder, at: branch }, member, testApp.node('乙镇党委'))
     const id = await proposed(secretary, member)
     const move = {
       params: { organisationId: town.id, memberId: member.memberId },
@@ -346,24 +356,24 @@ describe('safeguards', () => {
     }
     for (const { body } of [await sent(committee, town, caseId, 'approve'), await committee.ask(transferMember, move)])
       expect.soft(body).toMatchObject({ detail: expect.stringContaining('没有办完') })
-    await takeIn(secretary, branch, id, 'withdraw', { reason: '查无实据' })
-    await takeIn(committee, town, caseId, 'approve')
+    await takeCaseStep(secretary, branch, id, 'withdraw', { reason: '查无实据' })
+    await takeCaseStep(committee, town, caseId, 'approve')
   })
 
   test('a voted change can still be approved after a split or merger moves the member', async () => {
-    const member = await somebody()
+    const member = await createMember()
     const { id } = await idle(member)
-    await resolve(recorder, secretary, branch, `对${member.name}予以除名`)
-    await takeIn(recorder, branch, id, 'voted')
+    await holdResolutionMeeting(recorder, secretary, branch, `对${member.name}予以除名`)
+    await takeCaseStep(recorder, branch, id, 'voted')
     const into = testApp.node('乙村党支部')
-    await testApp.inside((ctx) => transfer(ctx, branch, into, [member.memberId], { on: '2037-03-01', paper: '党组织拆分' }))
+    await testApp.inside((ctx) => transferMembersToBranch(ctx, branch, into, [member.memberId], { on: '2037-03-01', paper: '党组织拆分' }))
     expect((await sent(committee, town, id, 'approve')).status).toBe(200)
   })
 
   test('an officer cannot withdraw a case about themselves', async () => {
-    const member = await somebody()
+    const member = await createMember()
     const own = await testApp.signIn('RECORDER', branch, member)
-    const rest = await write(member, 'RIGHTS_REST', { on: '2037-03-01', until: '2038-02-28', document: '金纪〔2037〕1号' })
+    const rest = await openChange(member, 'RIGHTS_REST', { on: '2037-03-01', until: '2038-02-28', document: '金纪〔2037〕1号' })
     for (const id of [await proposed(secretary, member), rest.id])
       expect.soft((await sent(own, branch, id, 'withdraw', { reason: '不必了' })).body).toMatchObject({ code: 'SAME_PERSON' })
   })

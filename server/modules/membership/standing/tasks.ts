@@ -1,16 +1,17 @@
 /** Gives the secretary a task when a waiting period has ended and a decision is possible. Membership status never changes automatically. */
-import { listLost } from '#modules/directory/members'
-import { sql, type TasksOf } from '#platform'
-import { dayOf, removalFrom, suspensionFrom } from '#rules'
-import { openAbout } from './about.ts'
+import { listOutOfContactMembers } from '#modules/directory/members'
+import { sql, type TaskSource } from '#platform'
+import { dayOf, earliestRemovalDay, earliestSuspensionDay } from '#rules'
+import { openCasesAbout } from './checks.ts'
 
-export const timesThatAreUp: TasksOf = async (ctx) => {
+export const listDecisionTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post?.role !== 'BRANCH_SECRETARY') return []
   const { county, id } = post.node
-  const lost = await listLost(ctx, post.node, sql`not exists (select ${openAbout(county, ['standing'], sql`m.id`)})`)
+  const lost = await listOutOfContactMembers(ctx, post.node, sql`not exists (select ${openCasesAbout(county, ['standing'], sql`m.id`)})`)
   return lost.flatMap(({ memberId, name, lostContactSince, suspendedOn }) => {
-    const { day, sentence } = suspendedOn === null ? suspensionFrom(lostContactSince ?? '', county) : removalFrom(suspendedOn, county)
+    const { day, sentence } =
+      suspendedOn === null ? earliestSuspensionDay(lostContactSince ?? '', county) : earliestRemovalDay(suspendedOn, county)
     if (dayOf(ctx.now) < day) return []
     const [what, zh, en] = suspendedOn === null ? ['SUSPENDED_LOST', '停止党籍', 'suspension'] : ['REMOVED_LOST', '除名', 'removal']
     const filled = new URLSearchParams({ kind: 'standing', new: 'yes', 'say.member': `${memberId} ${name}`, 'say.what': what })

@@ -4,22 +4,22 @@ import { genders, memberships, stages } from '#contract/directory/members'
 import { type NationalItem, nationalItems } from '#contract/membership/national'
 import { type Vocabulary, vocabulary } from '#contract/vocabulary'
 import { type LocalizedText, validationError } from '#platform'
-import { dayIn, narrow } from '#procedures'
+import { parseDateText, toHalfWidth } from '#procedures'
 import { checkIdentityNumber, isDay, maskIdentity, maskPhone } from '#rules'
 
 /** Normalized values: codes, dates as YYYY-MM-DD, and '' for an empty cell. */
-export type Values = Record<NationalItem, string>
+export type RosterValues = Record<NationalItem, string>
 
 export interface SheetRow {
   line: number
   /** The fields that have a column. A value that cannot be parsed keeps its original text, and `unread` lists its field. */
-  values: Partial<Values>
+  values: Partial<RosterValues>
   unread: NationalItem[]
 }
 
 const yesNo = vocabulary({ yes: { zh: '是', en: 'Yes' }, no: { zh: '否', en: 'No' } })
 
-const coded: Partial<Record<NationalItem, Vocabulary>> = {
+const vocabularies: Partial<Record<NationalItem, Vocabulary>> = {
   gender: genders,
   ethnicity: ethnicities,
   education: educations,
@@ -30,7 +30,7 @@ const coded: Partial<Record<NationalItem, Vocabulary>> = {
 }
 
 /** Everyday synonyms, and the names of ethnic groups in older lists. */
-const otherWords: Partial<Record<NationalItem, Readonly<Record<string, string>>>> = {
+const synonyms: Partial<Record<NationalItem, Readonly<Record<string, string>>>> = {
   gender: { 男性: '1', 女性: '2' },
   ethnicity: { 崩龙: '46', 毛难: '36', 僮: '08', 佧佤: '21' },
   education: {
@@ -52,17 +52,18 @@ const otherWords: Partial<Record<NationalItem, Readonly<Record<string, string>>>
   isAway: { 1: 'yes', 0: 'no' },
 }
 
-export const days: ReadonlySet<NationalItem> = new Set(['bornOn', 'joinedOn', 'fullMemberOn', 'lostContactSince'] as const)
+export const dateItems: ReadonlySet<NationalItem> = new Set(['bornOn', 'joinedOn', 'fullMemberOn', 'lostContactSince'] as const)
 
 /** Parses a code or its label. For example, 彝族, 彝, 07, 7 and “07 彝族” give the same code. */
-function codeIn(item: NationalItem, codes: Vocabulary, text: string): string | undefined {
-  const [, digits = '', word = ''] = /^(\d*)[-.、:|]?(.*)$/.exec(narrow(text)) ?? []
-  const bare = (said: string) => said.replace(/(族|毕业)$/, '').toLowerCase()
-  const others = new Map(Object.entries(otherWords[item] ?? {}))
+function parseCode(item: NationalItem, codes: Vocabulary, text: string): string | undefined {
+  const [, digits = '', word = ''] = /^(\d*)[-.、:|]?(.*)$/.exec(toHalfWidth(text)) ?? []
+  const normalize = (label: string) => label.replace(/(族|毕业)$/, '').toLowerCase()
+  const others = new Map(Object.entries(synonyms[item] ?? {}))
   if (word !== '')
     return (
-      codes.find((code) => [codes.words[code]?.zh, codes.words[code]?.en].some((said = '') => bare(narrow(said)) === bare(word))) ??
-      others.get(bare(word))
+      codes.find((code) =>
+        [codes.words[code]?.zh, codes.words[code]?.en].some((label = '') => normalize(toHalfWidth(label)) === normalize(word)),
+      ) ?? others.get(normalize(word))
     )
   // The second digit of an education code says whether the education was completed.
   if (item === 'education' && /^[1-9]\d$/.test(digits)) return digits
@@ -70,25 +71,25 @@ function codeIn(item: NationalItem, codes: Vocabulary, text: string): string | u
 }
 
 /** Placeholders that users type for a missing date or phone number. */
-const nothing = /^(无|暂无|没有|n\/a|[-—–/\\]+)$/i
+const emptyPlaceholder = /^(无|暂无|没有|n\/a|[-—–/\\]+)$/i
 
 /** Parses one cell. Returns undefined if the text is not valid for the field. */
-export function valueIn(item: NationalItem, text: string): string | undefined {
+export function parseCell(item: NationalItem, text: string): string | undefined {
   if (text === '') return ''
-  const codes = coded[item]
-  if (codes !== undefined) return codeIn(item, codes, text)
-  if ((days.has(item) || item === 'phone' || item === 'landline') && nothing.test(narrow(text))) return ''
+  const codes = vocabularies[item]
+  if (codes !== undefined) return parseCode(item, codes, text)
+  if ((dateItems.has(item) || item === 'phone' || item === 'landline') && emptyPlaceholder.test(toHalfWidth(text))) return ''
   // Excel drops the leading zero of an area code.
   if (item === 'landline') return /^(?![48]00)(10\d{8}|[2-9]\d{9,10})$/.test(text) ? `0${text}` : text
-  if (days.has(item)) return [dayIn(text)].find(isDay)
-  if (item === 'identityNumber') return narrow(text).replace(/^'/, '').toUpperCase()
-  if (item === 'phone') return /^(?:\+?86)?(1\d\d[\d*]{4}\d{4})$/.exec(narrow(text).replaceAll('-', ''))?.[1]
+  if (dateItems.has(item)) return [parseDateText(text)].find(isDay)
+  if (item === 'identityNumber') return toHalfWidth(text).replace(/^'/, '').toUpperCase()
+  if (item === 'phone') return /^(?:\+?86)?(1\d\d[\d*]{4}\d{4})$/.exec(toHalfWidth(text).replaceAll('-', ''))?.[1]
   // Two-character names are often padded with spaces to align with three-character names.
   return item === 'name' ? text.normalize('NFC').replaceAll(/(?<=\p{Script=Han})\s+(?=\p{Script=Han})/gu, '') : text
 }
 
 /** Parses the rows of an uploaded spreadsheet. @throws DomainError INVALID if the name or identity number column is missing */
-export function readSheet({
+export function parseRosterSheet({
   items,
   rows,
 }: {
@@ -104,7 +105,7 @@ export function readSheet({
     )
   return rows.map(({ line, cells }) => {
     const texts = cells.split('\t').map((text) => text.trim())
-    const read = items.map((item, n) => ({ item, text: texts[n] ?? '', value: valueIn(item, texts[n] ?? '') }))
+    const read = items.map((item, n) => ({ item, text: texts[n] ?? '', value: parseCell(item, texts[n] ?? '') }))
     return {
       line,
       values: Object.fromEntries(read.map(({ item, text, value }) => [item, value ?? text])),
@@ -117,7 +118,7 @@ export function readSheet({
  * Returns the reason why an identity number cannot be used for a new member. Numbers ending in 000 are rejected: Excel keeps only 15
  * digits, and one in eleven such damaged numbers still passes the checksum.
  */
-export function numberAmiss(number: string): LocalizedText | undefined {
+export function findIdentityNumberProblem(number: string): LocalizedText | undefined {
   if (/E\+?\d+$|^\d{15}000$/.test(number))
     return {
       zh: '身份证号的后三位被Excel改掉了。请把这一列设为“文本”再重新录入；号码确实以000结尾的，请在“党员”里登记。',
@@ -129,14 +130,14 @@ export function numberAmiss(number: string): LocalizedText | undefined {
 }
 
 /** Formats a value for display: codes become labels, and identity and mobile numbers are masked. */
-export function shown(item: NationalItem, value: string): LocalizedText {
-  const codes = coded[item]
+export function formatItemValue(item: NationalItem, value: string): LocalizedText {
+  const codes = vocabularies[item]
   if (codes?.includes(value) === true) return codes.words[value] ?? { zh: value, en: value }
   const text = item === 'identityNumber' && !value.includes('E+') ? maskIdentity(value) : item === 'phone' ? maskPhone(value) : value
   return { zh: text, en: text }
 }
 
-export const namesOf = (items: readonly NationalItem[]): LocalizedText => ({
+export const formatItemNames = (items: readonly NationalItem[]): LocalizedText => ({
   zh: items.map((item) => nationalItems.words[item].zh).join('、'),
   en: items.map((item) => nationalItems.words[item].en).join(', '),
 })

@@ -18,44 +18,54 @@ import {
   invalidCursor,
 } from '#platform'
 import { dayOf } from '#rules'
-import { numberAmiss, readSheet, type SheetRow, shown } from './cells.ts'
-import { branchOf, canTake, differingItems, listBranches, listFiles, type Match, matcher, type MemberFile, writeFile } from './files.ts'
+import { findIdentityNumberProblem, parseRosterSheet, type SheetRow, formatItemValue } from './cells.ts'
+import {
+  findRowBranch,
+  canImportValue,
+  differingItems,
+  listBranches,
+  listRosterRecords,
+  type Match,
+  createRowMatcher,
+  type RosterRecord,
+  saveRosterRecord,
+} from './records.ts'
 
 type Differences = ReturnsOf<typeof listDifferences>
 type Difference = Differences['items'][number]
 
-export async function drop(ctx: Context, node: Node): Promise<void> {
+export async function deleteRoster(ctx: Context, node: Node): Promise<void> {
   await ctx.query(sql`delete from statistics.national where ${new Scope(node.path).covers(sql`path`)}`)
 }
 
 /** Stores each row under its member's branch, or else the branch it names, so that a secretary sees their part of a committee's upload. */
-export async function upload(ctx: Context, services: Services, node: Node, sheet: BodyOf<typeof putNationalRoster>): Promise<void> {
-  const rows = readSheet(sheet)
-  const [match, branches] = [matcher(await listFiles(ctx, services, node)), await listBranches(ctx, node)]
-  const places = new Map([...branches, node].map((place) => [place.id, place]))
-  const byPlace = Map.groupBy(
+export async function uploadRoster(ctx: Context, services: Services, node: Node, sheet: BodyOf<typeof putNationalRoster>): Promise<void> {
+  const rows = parseRosterSheet(sheet)
+  const [match, branches] = [createRowMatcher(await listRosterRecords(ctx, services, node)), await listBranches(ctx, node)]
+  const nodes = new Map([...branches, node].map((each) => [each.id, each]))
+  const rowsByNode = Map.groupBy(
     rows,
-    (row) => places.get(match(row).file?.branch.id ?? branchOf(branches, node, row)?.id ?? '')?.id ?? node.id,
+    (row) => nodes.get(match(row).file?.branch.id ?? findRowBranch(branches, node, row)?.id ?? '')?.id ?? node.id,
   )
-  const parts = [...places.values()].map(({ county, id, path }) => {
-    const rowsSealed = services.secrets.seal(JSON.stringify(byPlace.get(id) ?? []))
+  const parts = [...nodes.values()].map(({ county, id, path }) => {
+    const rowsSealed = services.secrets.seal(JSON.stringify(rowsByNode.get(id) ?? []))
     return { county, organisationId: id, path, rowsSealed, onDay: dayOf(ctx.now), byName: ctx.account.name }
   })
-  await drop(ctx, node)
+  await deleteRoster(ctx, node)
   await ctx.query(put('statistics.national', ['county', 'organisationId'], parts))
   ctx.happened('statistics.national.uploaded', node, node.id, { rows: rows.length })
 }
 
-type Uploaded = SheetRow & Match & Pick<Difference, 'organisationId' | 'organisationName'>
+type UploadedRow = SheetRow & Match & Pick<Difference, 'organisationId' | 'organisationName'>
 
-async function readBoth(ctx: Context, services: Services, node: Node) {
+async function loadRosterAndRecords(ctx: Context, services: Services, node: Node) {
   const parts = await ctx.query(sql<{ organisationId: string; organisationName: string; sealed: Buffer; on: string; byName: string }>`
     select n.organisation_id, ${nameOf(sql`n.organisation_id`)} as organisation_name, n.rows_sealed as sealed, n.on_day as "on", n.by_name
     from statistics.national n where ${new Scope(node.path).covers(sql`n.path`)} order by n.on_day, n.path`)
-  const files = parts.length === 0 ? [] : await listFiles(ctx, services, node)
-  const match = matcher(files)
+  const files = parts.length === 0 ? [] : await listRosterRecords(ctx, services, node)
+  const match = createRowMatcher(files)
   const rows = parts.flatMap(({ sealed, organisationId, organisationName }) =>
-    (JSON.parse(services.secrets.open(sealed)) as SheetRow[]).map((row): Uploaded => ({
+    (JSON.parse(services.secrets.open(sealed)) as SheetRow[]).map((row): UploadedRow => ({
       ...row,
       ...match(row),
       organisationId,
@@ -81,30 +91,30 @@ const notes = {
   },
 } satisfies Record<string, LocalizedText>
 
-const ofFile = ({ id, values, branch }: MemberFile) => ({
+const memberFields = ({ id, values, branch }: RosterRecord) => ({
   key: id,
   memberId: id,
   name: values.name,
-  identityMasked: shown('identityNumber', values.identityNumber).zh,
+  identityMasked: formatItemValue('identityNumber', values.identityNumber).zh,
   organisationId: branch.id,
   organisationName: branch.name,
 })
 
-function differs(file: MemberFile, row: Uploaded, note: LocalizedText | null): Difference {
+function fieldDifference(file: RosterRecord, row: UploadedRow, note: LocalizedText | null): Difference {
   const fields = differingItems(file, row).map((item) => ({
     item,
-    here: shown(item, file.values[item]),
-    there: shown(item, row.values[item] ?? ''),
-    canTake: row.file === file && canTake(row, item),
+    here: formatItemValue(item, file.values[item]),
+    there: formatItemValue(item, row.values[item] ?? ''),
+    canTake: row.file === file && canImportValue(row, item),
   }))
-  return { ...ofFile(file), kind: 'DIFFERS', line: row.line, note, fields }
+  return { ...memberFields(file), kind: 'DIFFERS', line: row.line, note, fields }
 }
 
-function onlyThere(
-  { line, values: { name = '', identityNumber = '' }, organisationId, organisationName }: Uploaded,
+function nationalOnlyDifference(
+  { line, values: { name = '', identityNumber = '' }, organisationId, organisationName }: UploadedRow,
   note: LocalizedText,
 ): Difference {
-  const identityMasked = shown('identityNumber', identityNumber).zh
+  const identityMasked = formatItemValue('identityNumber', identityNumber).zh
   return {
     key: `${organisationId}.${line}`,
     kind: 'ONLY_THERE',
@@ -123,31 +133,36 @@ function onlyThere(
  * Lists the differences. A row without a usable identity number is paired with the only member of the same name and birthday, unless
  * another row matches that member. Values from such a row cannot be accepted.
  */
-function compare(rows: readonly Uploaded[], listed: readonly MemberFile[]): Difference[] {
-  const met = new Set<MemberFile>()
+function compareRosters(rows: readonly UploadedRow[], listed: readonly RosterRecord[]): Difference[] {
+  const matched = new Set<RosterRecord>()
   const compared = [...rows.filter(({ file }) => file), ...rows.filter(({ file }) => !file)].map((row) => {
-    const amiss = row.file === undefined ? numberAmiss(row.values.identityNumber ?? '') : undefined
-    const file = row.file ?? (amiss !== undefined && row.alike.length === 1 ? row.alike[0] : undefined)
-    if (file === undefined || met.has(file))
-      return onlyThere(row, row.file ? notes.twice : row.alike.length > 0 ? notes.alike : notes.there)
-    met.add(file)
-    return differs(file, row, amiss ?? null)
+    const numberProblem = row.file === undefined ? findIdentityNumberProblem(row.values.identityNumber ?? '') : undefined
+    const file = row.file ?? (numberProblem !== undefined && row.alike.length === 1 ? row.alike[0] : undefined)
+    if (file === undefined || matched.has(file))
+      return nationalOnlyDifference(row, row.file ? notes.twice : row.alike.length > 0 ? notes.alike : notes.there)
+    matched.add(file)
+    return fieldDifference(file, row, numberProblem ?? null)
   })
-  const onlyHere = listed.filter((file) => !met.has(file))
+  const onlyHere = listed.filter((file) => !matched.has(file))
   return [
     ...compared,
-    ...onlyHere.map((file): Difference => ({ ...ofFile(file), kind: 'ONLY_HERE', line: null, note: notes.here, fields: [] })),
+    ...onlyHere.map((file): Difference => ({ ...memberFields(file), kind: 'ONLY_HERE', line: null, note: notes.here, fields: [] })),
   ]
 }
 
 /** Returns one page of differences, with counts by kind. @throws DomainError TOO_MANY_RECORDS */
-export async function list(ctx: Context, services: Services, node: Node, query: QueryOf<typeof listDifferences>): Promise<Differences> {
+export async function listRosterDifferences(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  query: QueryOf<typeof listDifferences>,
+): Promise<Differences> {
   const { kind, limit, cursor = '0' } = query
   if (!/^\d{1,6}$/.test(cursor)) throw invalidCursor()
-  const { parts, files, rows } = await readBoth(ctx, services, node)
+  const { parts, files, rows } = await loadRosterAndRecords(ctx, services, node)
   // Members of a branch without an upload are not reported as missing from the national roster.
   const covered = new Set(parts.map(({ organisationId }) => organisationId))
-  const all = compare(
+  const all = compareRosters(
     rows,
     files.filter(({ isListed, branch }) => isListed && covered.has(branch.id)),
   )
@@ -168,21 +183,22 @@ export async function list(ctx: Context, services: Services, node: Node, query: 
  * Copies one value from the national roster into the member record. Idempotent.
  * @throws DomainError NOT_FOUND, STALE_VERSION, and any error of a member update, including AGREEMENT_NEEDED
  */
-export async function take(
+export async function acceptNationalValue(
   ctx: Context,
   services: Services,
   node: Node,
   memberId: string,
   { item, there }: BodyOf<typeof takeItem>,
 ): Promise<void> {
-  const row = (await readBoth(ctx, services, node)).rows.find(({ file }) => file?.id === memberId)
+  const row = (await loadRosterAndRecords(ctx, services, node)).rows.find(({ file }) => file?.id === memberId)
   const [file, value] = [row?.file, row?.values[item]]
   if (row === undefined || file === undefined) throw new DomainError('NOT_FOUND')
-  if (value === undefined || !canTake(row, item) || shown(item, value).zh !== there)
+  if (value === undefined || !canImportValue(row, item) || formatItemValue(item, value).zh !== there)
     throw domainError(
       'STALE_VERSION',
       '上传的名册里已经不是这样写的了，请重新查看。',
       'The uploaded roster does not say this any more. Look again.',
     )
-  if (file.values[item] !== value) await writeFile(ctx, services, file.branch.id, file.id, { ...file.values, [item]: value }, file.version)
+  if (file.values[item] !== value)
+    await saveRosterRecord(ctx, services, file.branch.id, file.id, { ...file.values, [item]: value }, file.version)
 }

@@ -5,25 +5,25 @@ import type { Figures } from './figures.ts'
 import type { Year } from './year.ts'
 
 const longDay = (day: string) => formatDay(day, '-').zh
-const signed = (count: number) => (count > 0 ? `+${count}` : String(count))
+const formatSigned = (count: number) => (count > 0 ? `+${count}` : String(count))
 
 /** A table with up to this many rows is not split across pages. */
-const keptTogether = 6
+const maxUnsplitRows = 6
 const rowHeight = 26
 
 export const titleOf = ({ year }: Year): string => `${year}年党内统计年报`
 
-function standingOf({ year, state, locked, counting }: Year, now: Date): string {
+function formatStatus({ year, state, locked, counting }: Year, now: Date): string {
   if (state === 'LOCKED' && locked !== null) return `截至${year}年12月31日　${longDay(dayOf(new Date(locked.at)))}由${locked.byName}锁定`
   const day = longDay(dayOf(new Date(counting?.at ?? now)))
   return state === 'RUNNING' ? `截至${day}　年度未结束，不能上报` : `截至${year}年12月31日　未锁定，${day}汇总`
 }
 
-const how =
+const methodNote =
   '按12月31日的隶属关系统计，年龄按当天的周岁。党员总数不含停止党籍的；流动党员在组织关系所在的支部统计；内部转接不计增减。锁定之后才登记的变动，列为下一年的补报。'
 
 /** Lists the opening member count, each change, and the closing count. */
-const balanceOf = ({ beginning, changes, unexplained, end }: Figures) => [
+const listBalanceRows = ({ beginning, changes, unexplained, end }: Figures) => [
   { what: '上年末党员', count: beginning, isChange: false },
   ...[...changes, ...unexplained].map(({ words, count }) => ({ what: words.zh, count, isChange: true })),
   { what: '本年末党员', count: end, isChange: false },
@@ -32,37 +32,37 @@ const balanceOf = ({ beginning, changes, unexplained, end }: Figures) => [
 export async function writePdf(year: Year, figures: Figures, now: Date): Promise<Buffer> {
   const title = `${year.name}${titleOf(year)}`
   const foot = `${title}　指纹 ${figures.fingerprint.slice(0, 16)}`
-  const sheet = new PdfDocument(await fonts(), { title, foot, at: new Date(year.locked?.at ?? now) })
+  const pdf = new PdfDocument(await fonts(), { title, foot, at: new Date(year.locked?.at ?? now) })
   const head = (...words: string[]) => words.map((text) => centred(text, true))
-  sheet.title(year.name, titleOf(year))
-  sheet.centred(standingOf(year, now), note)
-  sheet.gap(8)
-  sheet.paragraph(figures.sentence.zh, small)
-  sheet.gap(8)
-  sheet.table(
+  pdf.title(year.name, titleOf(year))
+  pdf.centred(formatStatus(year, now), note)
+  pdf.gap(8)
+  pdf.paragraph(figures.sentence.zh, small)
+  pdf.gap(8)
+  pdf.table(
     [238, 210],
-    balanceOf(figures).map(({ what, count, isChange }) => [
+    listBalanceRows(figures).map(({ what, count, isChange }) => [
       { text: what, bold: !isChange },
-      centred(isChange ? signed(count) : String(count), !isChange),
+      centred(isChange ? formatSigned(count) : String(count), !isChange),
     ]),
     { head: head('增减变化', '人数') },
   )
   for (const { words, rows } of figures.tables.filter((table) => table.rows.length > 0)) {
-    sheet.gap(10)
-    sheet.keep(Math.min(rows.length + 1, keptTogether) * rowHeight)
-    sheet.table(
+    pdf.gap(10)
+    pdf.keep(Math.min(rows.length + 1, maxUnsplitRows) * rowHeight)
+    pdf.table(
       [238, 70, 70, 70],
       rows.map((row) => [
         { text: row.words.zh },
-        ...[String(row.count), String(row.before), signed(row.count - row.before)].map((text) => centred(text)),
+        ...[String(row.count), String(row.before), formatSigned(row.count - row.before)].map((text) => centred(text)),
       ]),
       { head: head(words.zh, '本年', '上年', '增减') },
     )
   }
-  sheet.gap(10)
-  sheet.paragraph(how, note, 0)
-  sheet.signatures(['负责人', '填报单位（盖章）'])
-  return sheet.finish()
+  pdf.gap(10)
+  pdf.paragraph(methodNote, note, 0)
+  pdf.signatures(['负责人', '填报单位（盖章）'])
+  return pdf.finish()
 }
 
 interface Row {
@@ -86,7 +86,7 @@ export const writeExcel = (year: Year, figures: Figures, now: Date): Promise<Buf
     columns,
     [
       ...figures.tables.flatMap(({ words, rows }) => rows.map((row) => ({ ...row, table: words.zh, what: row.words.zh }))),
-      ...balanceOf(figures).map((row) => ({ ...row, table: '增减变化', before: null })),
+      ...listBalanceRows(figures).map((row) => ({ ...row, table: '增减变化', before: null })),
     ],
-    [`${year.name}　${titleOf(year)}`, standingOf(year, now), figures.sentence.zh, how, `指纹（SHA-256）${figures.fingerprint}`],
+    [`${year.name}　${titleOf(year)}`, formatStatus(year, now), figures.sentence.zh, methodNote, `指纹（SHA-256）${figures.fingerprint}`],
   )

@@ -6,15 +6,15 @@ import { organisationKinds } from '#contract/directory/organisations'
 import type { Statistics } from '#contract/membership/statistics'
 import type { Vocabulary } from '#contract/vocabulary'
 import { hashOf, type LocalizedText } from '#platform'
-import { ageBands, explainYear } from '#rules'
+import { ageBands, explainMembershipChange } from '#rules'
 
 export type Figures = NonNullable<z.output<typeof Statistics>['figures']>
 /** Totals by cell key. A missing key means zero. */
-export type Sums = Record<string, number>
+export type CellTotals = Record<string, number>
 type Cell = readonly [cell: string, words: LocalizedText]
 
 /** Education levels by the first digit of the GB/T 4658 code. */
-const schooling: readonly Cell[] = [
+const educationCells: readonly Cell[] = [
   ['education.1', { zh: '研究生', en: 'Postgraduate' }],
   ['education.2', { zh: '大学本科', en: 'Bachelor' }],
   ['education.3', { zh: '大学专科', en: 'Junior college' }],
@@ -29,7 +29,7 @@ const cellsOf = <Value extends string>(what: string, { words }: Vocabulary<Value
   values.map((value) => [`${what}.${value}`, words[value]])
 
 /** Lists the cells for reasons of change. An internal transfer cancels out, unless one side locked the year before it was recorded. */
-const reasonsOf = (within: number): Cell[] => [
+const changeReasonCells = (within: number): Cell[] => [
   ...cellsOf('change', memberChanges, memberChanges),
   ['change.BRANCH_IN', { zh: '整建制转入', en: 'Moved in with their branch' }],
   ['change.BRANCH_OUT', { zh: '整建制转出', en: 'Moved out with their branch' }],
@@ -46,48 +46,48 @@ const reasonsOf = (within: number): Cell[] => [
   ],
 ]
 
-const gaps: readonly Cell[] = [
+const unexplainedCells: readonly Cell[] = [
   ['unexplained.MORE', { zh: '原因不明的增加', en: 'More without a reason on record' }],
   ['unexplained.FEWER', { zh: '原因不明的减少', en: 'Fewer without a reason on record' }],
 ]
 
-export function figuresOf(sums: Sums, year: number, county: string): Figures {
+export function buildFigures(sums: CellTotals, year: number, county: string): Figures {
   const sum = (cell: string) => sums[cell] ?? 0
-  const occurring = (cells: readonly Cell[]) => cells.filter(([cell]) => sum(cell) !== 0 || sum(`before.${cell}`) !== 0)
+  const nonZero = (cells: readonly Cell[]) => cells.filter(([cell]) => sum(cell) !== 0 || sum(`before.${cell}`) !== 0)
   const figures = (cells: readonly Cell[]) => cells.map(([cell, words]) => ({ cell, words, count: sum(cell) }))
   const table = (zh: string, en: string, cells: readonly Cell[]) => ({
     words: { zh, en },
     rows: figures(cells).map((row) => ({ ...row, before: sum(`before.${row.cell}`) })),
   })
   // A record may contain a code that is not in the standard.
-  const peoples = [...new Set(Object.keys(sums).flatMap((cell) => /ethnicity\.(\d+)$/.exec(cell)?.[1] ?? []))]
+  const minorityCells = [...new Set(Object.keys(sums).flatMap((cell) => /ethnicity\.(\d+)$/.exec(cell)?.[1] ?? []))]
     .filter((code) => code !== '01')
     .toSorted()
     .map((code): Cell => [`ethnicity.${code}`, ethnicities.words[code] ?? { zh: code, en: code }])
-  const [beginning, end, changes] = [sum('before.members'), sum('members'), figures(occurring(reasonsOf(sum('within'))))]
+  const [beginning, end, changes] = [sum('before.members'), sum('members'), figures(nonZero(changeReasonCells(sum('within'))))]
   const counted = Object.entries(sums).filter(([, count]) => count !== 0)
   return {
     beginning,
     end,
     changes,
-    unexplained: figures(occurring(gaps)),
-    sentence: explainYear(beginning, changes, end).sentence,
+    unexplained: figures(nonZero(unexplainedCells)),
+    sentence: explainMembershipChange(beginning, changes, end).sentence,
     tables: [
       table('党员', 'Members', [['members', { zh: '党员总数', en: 'All members' }], ...cellsOf('stage', stages, ['FULL', 'PROBATIONARY'])]),
-      table('性别', 'Sex', [...cellsOf('gender', genders, ['1', '2']), ...occurring(cellsOf('gender', genders, ['0', '9']))]),
+      table('性别', 'Sex', [...cellsOf('gender', genders, ['1', '2']), ...nonZero(cellsOf('gender', genders, ['0', '9']))]),
       table('民族', 'Ethnicity', [
         ...cellsOf('ethnicity', ethnicities, ['01']),
         ['minorities', { zh: '少数民族合计', en: 'All minorities' }],
-        ...peoples,
+        ...minorityCells,
       ]),
       table(
         '年龄',
         'Age',
         ageBands(year, county).map(({ from, words }) => [`age.${from}`, words]),
       ),
-      table('学历', 'Education', schooling),
+      table('学历', 'Education', educationCells),
       table('申请入党', 'Wanting to join', cellsOf('stage', stages, ['APPLICANT', 'ACTIVIST', 'DEVELOPMENT_TARGET'])),
-      table('党组织', 'Organisations', occurring(cellsOf('kind', organisationKinds, organisationKinds))),
+      table('党组织', 'Organisations', nonZero(cellsOf('kind', organisationKinds, organisationKinds))),
     ],
     fingerprint: hashOf([year, counted.toSorted(([one], [other]) => (one < other ? -1 : 1))]).toString('hex'),
   }

@@ -1,7 +1,7 @@
 /** Statistics: roster import, export and comparison with the national system, and the annual statistics (党内统计). */
-import { followingMoves } from '#modules/directory/organisations'
+import { createMovePathsProjection } from '#modules/directory/organisations'
 import type { Module } from '#platform'
-import { countJob, toLock } from './lock.ts'
+import { countJob, listLockTasks } from './lock.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
@@ -10,8 +10,8 @@ export const statistics: Module = {
   name: 'statistics',
   tables,
   handlers: routes,
-  projections: [followingMoves('statistics', ['statistics.national'])],
+  projections: [createMovePathsProjection('statistics', ['statistics.national'])],
   jobs: () => [countJob],
-  tasks: toLock,
+  tasks: listLockTasks,
   seed,
 }

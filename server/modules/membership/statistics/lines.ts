@@ -1,23 +1,23 @@
 /** SQL for the counted rows (`line`). A figure is the sum of its rows and its name list shows the same rows, so the two always agree. */
-import { everBelow, organisationsOf } from '#modules/directory/organisations'
+import { selectPastAndPresentSubtreeIds, organisationsOf } from '#modules/directory/organisations'
 import { type Node, type RawBuilder, sql } from '#platform'
 import { ageBandOf, yearEnd } from '#rules'
 
-type Place = Pick<Node, 'id' | 'path' | 'county'>
+type NodeRef = Pick<Node, 'id' | 'path' | 'county'>
 
 /**
  * Builds SQL for the ids of an organisation and all its past and present descendants. With `county`, selects all organisations of that
  * county instead, which avoids traversing a whole province.
  */
-export const around = (node: Place, county: string | null = null): RawBuilder<unknown> =>
-  county === null ? everBelow(node.id) : sql`select organisation_id as id from (${organisationsOf(county)}) o`
+export const relatedOrganisationIds = (node: NodeRef, county: string | null = null): RawBuilder<unknown> =>
+  county === null ? selectPastAndPresentSubtreeIds(node.id) : sql`select organisation_id as id from (${organisationsOf(county)}) o`
 
 /**
  * Builds SQL for organisations at the end of a year, from the snapshot if there is one, otherwise from the records. `stood` is the path:
  * the last one for an ended organisation, and the first one for an organisation founded later. `turn` is the snapshot's sequence number.
  * @param among a relation of organisation ids
  */
-export const placesAt = (among: RawBuilder<unknown>, year: number): RawBuilder<unknown> => sql`
+export const organisationsAtYearEnd = (among: RawBuilder<unknown>, year: number): RawBuilder<unknown> => sql`
   select o.county, o.id, c.turn, c.known is not null as is_whole, coalesce(c.stood, a.path) as stood, coalesce(c.kind, o.kind) as kind,
     coalesce(c.name, a.short_name) as name, coalesce(c.living, a.has_begun and coalesce(a.valid_to > ${yearEnd(year)}, true)) as living
   from (${among}) among join organisations.organisation o on o.id = among.id and o.kind <> 'GROUP'
@@ -27,22 +27,22 @@ export const placesAt = (among: RawBuilder<unknown>, year: number): RawBuilder<u
     where organisation_id = o.id order by has_begun desc, abs(valid_from - ${yearEnd(year)}::date) limit 1) a`
 
 /** Builds SQL for an organisation's subtree at the end of a year. After the snapshot, backdated changes cannot add to it. */
-export const treeAt = (node: Place, year: number, among = around(node)): RawBuilder<unknown> => sql`
-  select t.* from (${placesAt(among, year)}) t
+export const subtreeAtYearEnd = (node: NodeRef, year: number, among = relatedOrganisationIds(node)): RawBuilder<unknown> => sql`
+  select t.* from (${organisationsAtYearEnd(among, year)}) t
   left join statistics.closed own on own.county = ${node.county} and own.organisation_id = ${node.id} and own.year = ${year}
   where strpos('/' || t.stood, ${`/${node.path.split('/').at(-2)}/`}) > 0 and (own.turn is null or t.turn <= own.turn)`
 
 const isMember = sql`p.stage in ('FULL', 'PROBATIONARY')`
-const oldest = 120
+const maxAge = 120
 
 /** Builds SQL with one row for each cell that counts a person in `stock` or an organisation in `tree`. */
-function stockLines(stock: RawBuilder<unknown>, tree: RawBuilder<unknown>, node: Place, year: number, prefix: string) {
-  const bands = Array.from({ length: oldest + 1 }, (_, age) => ageBandOf(yearEnd(year - age), year, node.county).from)
+function stockLines(stock: RawBuilder<unknown>, tree: RawBuilder<unknown>, node: NodeRef, year: number, prefix: string) {
+  const bands = Array.from({ length: maxAge + 1 }, (_, age) => ageBandOf(yearEnd(year - age), year, node.county).from)
   return sql`
     select ${prefix}::text || c.cell, 1, p.organisation_id, p.member_id, p.name, null::date from ${stock} p
     cross join lateral (values ('stage.' || p.stage), ('members'), ('gender.' || p.gender), ('ethnicity.' || p.ethnicity),
       (case when p.ethnicity <> '01' then 'minorities' end),
-      ('age.' || (${bands}::int[])[1 + greatest(0, least(${oldest}::int, p.year - p.born_in))]),
+      ('age.' || (${bands}::int[])[1 + greatest(0, least(${maxAge}::int, p.year - p.born_in))]),
       ('education.' || case when left(p.education, 1) between '1' and '8' and left(p.education, 1) <> '5' then left(p.education, 1) else '9' end)) c(cell)
     where c.cell is not null and (${isMember} or c.cell = 'stage.' || p.stage)
     union all
@@ -55,19 +55,19 @@ function stockLines(stock: RawBuilder<unknown>, tree: RawBuilder<unknown>, node:
  * brings along its opening members.
  * @param county limits the rows to one county; null for all
  */
-export function linesOf(node: Place, year: number, county: string | null): RawBuilder<unknown> {
+export function countedLinesSql(node: NodeRef, year: number, county: string | null): RawBuilder<unknown> {
   const ids = sql`array(select id from ours)`
   return sql`
-    around as materialized (${around(node, county)}),
-    ours as materialized (${treeAt(node, year, sql`table around`)}),
-    were_ours as materialized (${treeAt(node, year - 1, sql`table around`)}),
+    around as materialized (${relatedOrganisationIds(node, county)}),
+    ours as materialized (${subtreeAtYearEnd(node, year, sql`table around`)}),
+    were_ours as materialized (${subtreeAtYearEnd(node, year - 1, sql`table around`)}),
     at_end as materialized (select * from statistics.stock(${ids}, ${year})),
     at_beginning as materialized (
       select p.*, p.organisation_id in (select id from ours) as is_ours, p.organisation_id in (select id from were_ours) as was_ours
       from statistics.stock(array(select id from ours union select id from were_ours), ${year - 1}) p),
     changed as materialized (
       select * from statistics.changes(${ids}, ${year}) c where not exists (select from statistics.changes(${ids}, ${year - 1}) b where b.id = c.id)),
-    inside as materialized (${treeAt(node, year, sql`select distinct other_id as id from changed`)}),
+    inside as materialized (${subtreeAtYearEnd(node, year, sql`select distinct other_id as id from changed`)}),
     line (cell, gain, organisation_id, member_id, name, on_day) as (
       ${stockLines(sql`at_end`, sql`ours`, node, year, '')}
       union all

@@ -12,19 +12,19 @@ import {
   type RawBuilder,
   Scope,
   sql,
-  type TasksOf,
+  type TaskSource,
 } from '#platform'
-import { dayOf, lockBy, yearEnd } from '#rules'
-import { around, placesAt, treeAt } from './lines.ts'
-import { countiesLeft, findCount, findLock, isLarge, keyOf, refuseFuture, sumsOf } from './year.ts'
+import { dayOf, statisticsLockDeadline, yearEnd } from '#rules'
+import { relatedOrganisationIds, organisationsAtYearEnd, subtreeAtYearEnd } from './lines.ts'
+import { countiesLeft, findCount, findLock, isLarge, keyOf, assertYearStarted, calculateCellTotals } from './year.ts'
 
-const name = 'statistics.count'
+const jobName = 'statistics.count'
 
 /** Serializes snapshots, because they are numbered and must not store a person twice. */
-const oneAtATime = (ctx: Context) => advisoryLock(ctx, 'closing of statistics')
+const lockSnapshots = (ctx: Context) => advisoryLock(ctx, 'closing of statistics')
 
 /** Snapshots the tree at year end. @param byName the user who locks it; null if the snapshot is only the next year's opening state */
-async function closeTree(ctx: Context, tree: RawBuilder<unknown>, year: number, byName: string | null): Promise<void> {
+async function snapshotTree(ctx: Context, tree: RawBuilder<unknown>, year: number, byName: string | null): Promise<void> {
   await ctx.query(sql`
     insert into statistics.closed as c (county, organisation_id, year, turn, stood, kind, name, living, locked_at, by_name)
     select county, id, ${year}, (select coalesce(max(turn), 0) + 1 from statistics.closed), stood, kind, name, living,
@@ -36,11 +36,11 @@ async function closeTree(ctx: Context, tree: RawBuilder<unknown>, year: number, 
 }
 
 /** Adds the people to tree snapshots that lack them. It uses one statement per year, so that people and change ledger are consistent. */
-async function closePeople(ctx: Context, node: Node, year: number, county: string | null): Promise<void> {
+async function snapshotPeople(ctx: Context, node: Node, year: number, county: string | null): Promise<void> {
   for (const each of [year - 1, year])
     await ctx.query(sql`
       with open as materialized (
-        select county, id from (${placesAt(around(node, county), each)}) t where turn is not null and not is_whole),
+        select county, id from (${organisationsAtYearEnd(relatedOrganisationIds(node, county), each)}) t where turn is not null and not is_whole),
       people as (insert into statistics.person select * from statistics.stock(array(select id from open), ${each}) on conflict do nothing),
       ledger as (
         select organisation_id, array_agg(id) as ids, array_agg(on_day) as days from statistics.changes(array(select id from open), ${each}) group by 1)
@@ -49,75 +49,77 @@ async function closePeople(ctx: Context, node: Node, year: number, county: strin
 }
 
 /** Queues a recount of a large organisation. A running count, or the count of a locked year, is not restarted. */
-export async function askCount(ctx: Context, node: Node, year: number): Promise<void> {
-  refuseFuture(ctx, year)
+export async function requestCount(ctx: Context, node: Node, year: number): Promise<void> {
+  assertYearStarted(ctx, year)
   if (!(await isLarge(ctx, node))) return
   await advisoryLock(ctx, `count of ${node.id}`)
   const isFinal = (await findLock(ctx, node, year)) !== undefined
   const before = await findCount(ctx, node, year)
   if (before === undefined || (!isFinal && countiesLeft(before).length === 0)) {
     const rows = await ctx.query(
-      sql<{ county: string }>`select distinct county from (${around(node)}) a join organisations.organisation using (id) order by 1`,
+      sql<{
+        county: string
+      }>`select distinct county from (${relatedOrganisationIds(node)}) a join organisations.organisation using (id) order by 1`,
     )
     const count = { counties: rows.map(({ county }) => county), parts: {}, isFinal, askedAt: ctx.now }
     await ctx.query(
       put('statistics.count', ['county', 'organisationId', 'year'], { county: node.county, organisationId: node.id, year, ...count }),
     )
   }
-  await addJob(ctx, name, { organisationId: node.id, year }, { key: `${name} ${node.id} ${year}` })
+  await addJob(ctx, jobName, { organisationId: node.id, year }, { key: `${jobName} ${node.id} ${year}` })
 }
 
 /** Locks a year for an organisation and all below it. Already locked organisations do not change. @throws DomainError DATES_DISAGREE */
-export async function lock(ctx: Context, node: Node, year: number, byName: string): Promise<void> {
+export async function lockStatisticsYear(ctx: Context, node: Node, year: number, byName: string): Promise<void> {
   if (dayOf(ctx.now) <= yearEnd(year))
     throw domainError(
       'DATES_DISAGREE',
       `${year}年还没有过完，${year + 1}年1月1日起可以锁定。`,
       `${year} is not over: it can be locked from 1 January.`,
     )
-  await oneAtATime(ctx)
+  await lockSnapshots(ctx)
   if ((await findLock(ctx, node, year)) !== undefined) return
-  await closeTree(ctx, placesAt(around(node), year - 1), year - 1, null)
-  await closeTree(ctx, treeAt(node, year), year, byName)
-  await ((await isLarge(ctx, node)) ? askCount(ctx, node, year) : closePeople(ctx, node, year, null))
+  await snapshotTree(ctx, organisationsAtYearEnd(relatedOrganisationIds(node), year - 1), year - 1, null)
+  await snapshotTree(ctx, subtreeAtYearEnd(node, year), year, byName)
+  await ((await isLarge(ctx, node)) ? requestCount(ctx, node, year) : snapshotPeople(ctx, node, year, null))
   ctx.happened('statistics.year.locked', node, node.id, { data: { year } })
 }
 
 /** Counts a large organisation, one county per batch. */
 export const countJob: Job = {
-  name,
+  name: jobName,
   slow: true,
   async work(ctx, payload) {
     const { organisationId, year } = payload as { organisationId: string; year: number }
     const node = await findNode(ctx, organisationId)
     if (node === undefined) return undefined
-    await oneAtATime(ctx)
+    await lockSnapshots(ctx)
     await advisoryLock(ctx, `count of ${node.id}`)
     const count = await findCount(ctx, node, year)
     const [county] = count === undefined ? [] : countiesLeft(count)
     if (county === undefined) return undefined
-    await closePeople(ctx, node, year, county)
-    const part = JSON.stringify({ [county]: await sumsOf(ctx, node, year, county) })
+    await snapshotPeople(ctx, node, year, county)
+    const part = JSON.stringify({ [county]: await calculateCellTotals(ctx, node, year, county) })
     await ctx.query(sql`update statistics.count set parts = parts || ${part}::jsonb where ${keyOf(node, year)}`)
     return 'again'
   },
 }
 
 /** In January, gives a committee the task of locking the previous year, if it had members then. */
-export const toLock: TasksOf = async (ctx) => {
+export const listLockTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'change:organisation')) return []
   const { node } = post
   const today = dayOf(ctx.now)
   const year = Number(today.slice(0, 4)) - 1
-  const due = lockBy(year, node.county)
+  const due = statisticsLockDeadline(year, node.county)
   if (today > due || (await findLock(ctx, node, year)) !== undefined) return []
   // A year that ended before go-live was reported elsewhere.
   if (((await findGoLiveDay(ctx)) ?? '') > yearEnd(year)) return []
-  const somebody = await ctx.find(sql`
+  const anyMember = await ctx.find(sql`
     select from members.tally t join members.affiliation a on a.county = t.county and a.organisation_id = t.organisation_id
     where ${new Scope(node.path).covers(sql`t.path`)} and a.valid_from <= ${yearEnd(year)} limit 1`)
-  if (somebody === undefined) return []
+  if (anyMember === undefined) return []
   return [
     {
       key: `statistics ${node.id} ${year}`,

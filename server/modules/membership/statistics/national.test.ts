@@ -8,7 +8,7 @@ import { sql } from '#platform'
 import { checkCharacter } from '#rules'
 import { withApproval } from '../../../test/approvals.ts'
 import { memberBody } from '../../../test/membership.ts'
-import { cellsIn, type RosterRow, sheetOf } from '../../../test/statistics.ts'
+import { readSheetCells, type RosterRow, buildRosterUpload } from '../../../test/statistics.ts'
 
 let testApp: TestApp
 let committee: Person
@@ -21,12 +21,12 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-const at = (name: string) => ({ organisationId: testApp.node(name).id })
-const number = (n: number) => `53000019001201${n}${checkCharacter(`53000019001201${n}`)}`
+const paramsFor = (name: string) => ({ organisationId: testApp.node(name).id })
+const makeIdentityNumber = (n: number) => `53000019001201${n}${checkCharacter(`53000019001201${n}`)}`
 const row = (n: number, name: string, more: RosterRow = {}): RosterRow => ({
   name,
   gender: '男',
-  identityNumber: number(n),
+  identityNumber: makeIdentityNumber(n),
   ethnicity: '汉族',
   bornOn: '1980-01-01',
   education: '高中',
@@ -36,14 +36,16 @@ const row = (n: number, name: string, more: RosterRow = {}): RosterRow => ({
   fullMemberOn: '20060701',
   ...more,
 })
-const send = async (who: Person, place: string, rows: RosterRow[], trial = false) =>
-  (await who.call(national.putRosterSheet, { params: at(place), body: { ...sheetOf(rows), trial } })).verdicts.map(
+const importRows = async (who: Person, place: string, rows: RosterRow[], trial = false) =>
+  (await who.call(national.putRosterSheet, { params: paramsFor(place), body: { ...buildRosterUpload(rows), trial } })).verdicts.map(
     ({ verdict, why }) => `${verdict} ${why?.zh ?? ''}`,
   )
-const members = async () => (await committee.call(listMembers, { params: at('甲镇党委') })).items
+const members = async () => (await committee.call(listMembers, { params: paramsFor('甲镇党委') })).items
 const recordOf = async (name: string) =>
-  committee.call(getMember, { params: { ...at('甲镇党委'), memberId: (await members()).find((one) => one.name === name)?.id ?? '' } })
-const saying = (...words: string[]) => words.map((each): unknown => expect.stringMatching(each))
+  committee.call(getMember, {
+    params: { ...paramsFor('甲镇党委'), memberId: (await members()).find((one) => one.name === name)?.id ?? '' },
+  })
+const matching = (...words: string[]) => words.map((each): unknown => expect.stringMatching(each))
 
 test('a dry run reports the result of each row, and repeating an import changes nothing', async () => {
   const rows = [
@@ -58,7 +60,7 @@ test('a dry run reports the result of each row, and repeating an import changes 
     row(108, '孙早', { fullMemberOn: '2004-01-01' }),
     row(109, '周空', { education: '' }),
   ]
-  const verdicts = saying(
+  const verdicts = matching(
     '^added',
     '^added',
     '^added',
@@ -70,9 +72,9 @@ test('a dry run reports the result of each row, and repeating an import changes 
     '转正日期不能早于',
     '学历没有填',
   )
-  expect(await send(committee, '甲镇党委', rows, true)).toEqual(verdicts)
+  expect(await importRows(committee, '甲镇党委', rows, true)).toEqual(verdicts)
   expect(await members()).toEqual([])
-  expect(await send(committee, '甲镇党委', rows)).toEqual(verdicts)
+  expect(await importRows(committee, '甲镇党委', rows)).toEqual(verdicts)
   expect(await recordOf('岩温')).toMatchObject({
     ethnicity: '46',
     gender: '2',
@@ -80,27 +82,29 @@ test('a dry run reports the result of each row, and repeating an import changes 
     bornOn: '1984-02-29',
     phoneMasked: '100****0101',
   })
-  expect(await send(committee, '甲镇党委', rows.slice(0, 3))).toEqual(['same ', 'same ', 'same '])
-  expect(await send(committee, '甲镇党委', [row(110, '李明')], true)).toEqual(saying('^added 已有同名同生日'))
+  expect(await importRows(committee, '甲镇党委', rows.slice(0, 3))).toEqual(['same ', 'same ', 'same '])
+  expect(await importRows(committee, '甲镇党委', [row(110, '李明')], true)).toEqual(matching('^added 已有同名同生日'))
 })
 
 test('the import accepts common Excel and typing variations, and never matches a row to the wrong member', async () => {
   const [place, who] = ['丙村党支部', await testApp.signIn('BRANCH_SECRETARY', '丙村党支部')]
-  const [one = 0, other = 0] = Array.from({ length: 99 }, (_, n) => 200 + n).filter((n) => number(n).endsWith('X'))
+  const [one = 0, other = 0] = Array.from({ length: 99 }, (_, n) => 200 + n).filter((n) => makeIdentityNumber(n).endsWith('X'))
   const plain = { branch: place, phone: '无', lostContactSince: '—' }
   const rows = [row(one, '王伟', { ...plain, bornOn: '18264', landline: '8710000000' }), row(other, '王伟', plain)]
-  expect(await send(who, place, rows)).toEqual(['added ', 'added '])
-  const [, ...out] = await cellsIn(await who.call(national.getRosterBook, { params: at(place) }))
+  expect(await importRows(who, place, rows)).toEqual(['added ', 'added '])
+  const [, ...out] = await readSheetCells(await who.call(national.getRosterBook, { params: paramsFor(place) }))
   const back = out.map((cells): RosterRow => Object.fromEntries(national.nationalItems.map((item, n) => [item, cells[n] ?? ''])))
   expect(back).toContainEqual(expect.objectContaining({ bornOn: '1950-01-01', landline: '08710000000' }))
-  expect(await send(who, place, back)).toEqual(['same ', 'same '])
+  expect(await importRows(who, place, back)).toEqual(['same ', 'same '])
   const third = { ...back[0], bornOn: '1977-07-07', joinedOn: '2001-01-01' }
-  expect(await send(who, place, [third, row(one, '李芳', { bornOn: '1971-02-03' })])).toEqual(saying('^wrong .*不完整', '^wrong .*串行'))
+  expect(await importRows(who, place, [third, row(one, '李芳', { bornOn: '1971-02-03' })])).toEqual(
+    matching('^wrong .*不完整', '^wrong .*串行'),
+  )
 })
 
 test('an import neither bypasses approvals nor creates approval requests', async () => {
   const { id } = await recordOf('岩温')
-  await send(secretary, '甲村党支部', [row(111, '白云芬', { phone: '10000000111' })])
+  await importRows(secretary, '甲村党支部', [row(111, '白云芬', { phone: '10000000111' })])
   const owner = await testApp.signIn('MEMBER', '甲村党支部', { memberId: (await recordOf('白云芬')).id })
   await testApp.inside((ctx) =>
     ctx.query(
@@ -108,12 +112,12 @@ test('an import neither bypasses approvals nor creates approval requests', async
     ),
   )
   const rows = [
-    { name: '岩温', identityNumber: number(101), stage: '预备党员', membership: '停止党籍', work: '护林员' },
-    { name: '白云芬', identityNumber: number(111), phone: '10000000999', work: '教师' },
-    { name: '李明', identityNumber: number(103), work: '别的支部的' },
+    { name: '岩温', identityNumber: makeIdentityNumber(101), stage: '预备党员', membership: '停止党籍', work: '护林员' },
+    { name: '白云芬', identityNumber: makeIdentityNumber(111), phone: '10000000999', work: '教师' },
+    { name: '李明', identityNumber: makeIdentityNumber(103), work: '别的支部的' },
   ]
-  expect(await send(secretary, '甲村党支部', rows)).toEqual(
-    saying('^changed 工作岗位 — → 护林员；人员类别、党籍状态不按表格改', '^wrong .*上级同意', '^wrong'),
+  expect(await importRows(secretary, '甲村党支部', rows)).toEqual(
+    matching('^changed 工作岗位 — → 护林员；人员类别、党籍状态不按表格改', '^wrong .*上级同意', '^wrong'),
   )
   expect(await recordOf('岩温')).toMatchObject({ id, stage: 'FULL', membership: 'NORMAL', work: '护林员', ethnicity: '46' })
   expect(await recordOf('白云芬')).toMatchObject({ phoneMasked: '100****0111', work: '' })
@@ -122,19 +126,19 @@ test('an import neither bypasses approvals nor creates approval requests', async
   // A dry run is audited, so it cannot be used to find out secretly who is a member elsewhere.
   const hits = () => testApp.inside((ctx) => ctx.query(sql`select from platform.audit where operation = ${putMember.id} and row_count = 0`))
   const before = (await hits()).length
-  expect(await send(secretary, '甲村党支部', [row(103, '李明')], true)).toEqual(saying('^wrong 这个身份证号已登记在册'))
+  expect(await importRows(secretary, '甲村党支部', [row(103, '李明')], true)).toEqual(matching('^wrong 这个身份证号已登记在册'))
   expect(await hits()).toHaveLength(before + 1)
 
   // Accepting a single value does request approval, like the member's edit page.
-  await secretary.call(national.putNationalRoster, { params: at('甲村党支部'), body: sheetOf(rows) })
-  const press = { params: { ...at('甲村党支部'), memberId: owner.memberId }, body: { item: 'phone', there: '100****0999' } } as const
+  await secretary.call(national.putNationalRoster, { params: paramsFor('甲村党支部'), body: buildRosterUpload(rows) })
+  const press = { params: { ...paramsFor('甲村党支部'), memberId: owner.memberId }, body: { item: 'phone', there: '100****0999' } } as const
   expect((await secretary.refusal(national.takeItem, press)).code).toBe('AGREEMENT_NEEDED')
   await withApproval(committee, () => secretary.call(national.takeItem, press))
   expect((await recordOf('白云芬')).phoneMasked).toBe('100****0999')
 })
 
 test('the export uses the national column order and reimports unchanged; full numbers need approval and are audited', async () => {
-  const [heads = [], ...rows] = await cellsIn(await secretary.call(national.getRosterBook, { params: at('甲村党支部') }))
+  const [heads = [], ...rows] = await readSheetCells(await secretary.call(national.getRosterBook, { params: paramsFor('甲村党支部') }))
   expect(heads.join(' ')).toBe(
     '姓名 性别 公民身份号码 民族 出生日期 学历 人员类别 所在党支部 加入党组织日期 转为正式党员日期 工作岗位 手机号码 固定电话 家庭住址 党籍状态 是否为失联党员 失去联系日期 是否为流动党员 外出流向',
   )
@@ -142,25 +146,25 @@ test('the export uses the national column order and reimports unchanged; full nu
     '岩温',
     '女',
     // The usual mask hides only the birthday, which the same row shows, so the export masks more digits.
-    `530000***********${number(101).slice(-1)}`,
+    `530000***********${makeIdentityNumber(101).slice(-1)}`,
     '德昂族',
     '1984-02-29',
     '大学本科',
     '正式党员',
   ])
   const back = rows.map((cells): RosterRow => Object.fromEntries(national.nationalItems.map((item, n) => [item, cells[n] ?? ''])))
-  expect(await send(secretary, '甲村党支部', back)).toEqual(['same ', 'same ', 'same '])
+  expect(await importRows(secretary, '甲村党支部', back)).toEqual(['same ', 'same ', 'same '])
 
-  const asked = { params: at('甲村党支部'), purpose: '报全国系统' }
-  expect((await secretary.refusal(national.getFullRosterBook, asked)).code).toBe('AGREEMENT_NEEDED')
-  const full = await cellsIn(await withApproval(committee, () => secretary.call(national.getFullRosterBook, asked)))
-  expect(full[3]).toEqual(expect.arrayContaining([number(101), '10000000101']))
-  expect((await secretary.refusal(national.getFullRosterBook, asked)).code).toBe('AGREEMENT_NEEDED')
+  const request = { params: paramsFor('甲村党支部'), purpose: '报全国系统' }
+  expect((await secretary.refusal(national.getFullRosterBook, request)).code).toBe('AGREEMENT_NEEDED')
+  const full = await readSheetCells(await withApproval(committee, () => secretary.call(national.getFullRosterBook, request)))
+  expect(full[3]).toEqual(expect.arrayContaining([makeIdentityNumber(101), '10000000101']))
+  expect((await secretary.refusal(national.getFullRosterBook, request)).code).toBe('AGREEMENT_NEEDED')
   const { id } = await recordOf('岩温')
-  const looks = await testApp.inside((ctx) =>
+  const auditRows = await testApp.inside((ctx) =>
     ctx.query(sql`select purpose from platform.audit where subject_id = ${id} and operation = ${national.getFullRosterBook.id}`),
   )
-  expect(looks).toEqual([{ purpose: '报全国系统' }])
+  expect(auditRows).toEqual([{ purpose: '报全国系统' }])
 })
 
 test('differences are listed per field from current records, and people with the same name and birthday are not confused', async () => {
@@ -171,9 +175,9 @@ test('differences are listed per field from current records, and people with the
     row(103, '李明', { branch: '乙村党支部' }),
     row(120, '陈新'),
   ]
-  await committee.call(national.putNationalRoster, { params: at('甲镇党委'), body: sheetOf(there) })
+  await committee.call(national.putNationalRoster, { params: paramsFor('甲镇党委'), body: buildRosterUpload(there) })
   const differences = async (who: Person, place: string) => {
-    const { items, same } = await who.call(national.listDifferences, { params: at(place) })
+    const { items, same } = await who.call(national.listDifferences, { params: paramsFor(place) })
     const said = items.map(({ kind, name, fields }) =>
       [kind, name, ...fields.map((f) => `${f.here.zh}|${f.there.zh}|${f.canTake}`)].join(' '),
     )
@@ -189,18 +193,18 @@ test('differences are listed per field from current records, and people with the
     ],
     same: 1,
   })
-  const params = { ...at('甲村党支部'), memberId: (await recordOf('白云芬')).id }
+  const params = { ...paramsFor('甲村党支部'), memberId: (await recordOf('白云芬')).id }
   expect((await secretary.refusal(national.takeItem, { params, body: { item: 'stage' as never, there: '预备党员' } })).status).toBe(400)
   expect((await secretary.refusal(national.takeItem, { params, body: { item: 'education', there: '小学' } })).code).toBe('STALE_VERSION')
   await secretary.call(national.takeItem, { params, body: { item: 'education', there: '大学专科' } })
   await secretary.call(putMember, {
     params: { ...params, memberId: randomUUID() },
-    body: memberBody({ name: '陈新', identityNumber: number(120) }),
+    body: memberBody({ name: '陈新', identityNumber: makeIdentityNumber(120) }),
   })
   // This branch has only one 李明, so the row with the damaged number is paired with him.
   const now = await differences(secretary, '甲村党支部')
   expect([now.said[0], now.said.length, now.same]).toEqual(['DIFFERS 白云芬 正式党员|预备党员|false', 3, 1])
 
-  await secretary.call(national.dropNationalRoster, { params: at('甲村党支部') })
+  await secretary.call(national.dropNationalRoster, { params: paramsFor('甲村党支部') })
   expect(await differences(committee, '甲镇党委')).toEqual({ said: [], same: 1 })
 })

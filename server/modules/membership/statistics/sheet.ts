@@ -2,39 +2,47 @@
 import { randomUUID } from 'node:crypto'
 import { type NationalItem, nationalItems, type putRosterSheet } from '#contract/membership/national'
 import type { BodyOf, Operation, ReturnsOf } from '#contract/operation'
-import { agreedIfLarge, type Column, excel, fileName, workbook } from '#modules/portal/papers'
+import { requireApprovalForLargeExport, type Column, excel, fileName, workbook } from '#modules/portal/papers'
 import { domainError, type Context, DomainError, requireApproval, type Node, type LocalizedText, type Services } from '#platform'
 import { dayOf, maskIdentity } from '#rules'
-import { days, namesOf, numberAmiss, readSheet, type SheetRow, shown, type Values } from './cells.ts'
+import {
+  dateItems,
+  formatItemNames,
+  findIdentityNumberProblem,
+  parseRosterSheet,
+  type SheetRow,
+  formatItemValue,
+  type RosterValues,
+} from './cells.ts'
 import {
   type Branch,
-  branchOf,
-  canTake,
+  findRowBranch,
+  canImportValue,
   differingItems,
   listBranches,
-  listFiles,
+  listRosterRecords,
   type Match,
-  matcher,
-  type MemberFile,
-  writeFile,
-} from './files.ts'
+  createRowMatcher,
+  type RosterRecord,
+  saveRosterRecord,
+} from './records.ts'
 
 /** Enough for the members of a large county. */
-const mostExported = 50_000
+const maxExportRows = 50_000
 
 const widths: Partial<Record<NationalItem, number>> = { gender: 6, identityNumber: 22, branch: 30, address: 30, flowDestination: 22 }
 
 const columnsOf = (isFull: boolean) =>
-  nationalItems.map((item): Column<MemberFile> => ({
+  nationalItems.map((item): Column<RosterRecord> => ({
     head: nationalItems.words[item].zh,
     width: widths[item] ?? 17,
-    ...(days.has(item) && { format: 'yyyy-mm-dd' }),
+    ...(dateItems.has(item) && { format: 'yyyy-mm-dd' }),
     value({ values: { [item]: value }, monthOnly }) {
       if (value === '') return null
       if (monthOnly[item] === value) return `${value.slice(0, 4)}年${Number(value.slice(5, 7))}月`
-      if (days.has(item)) return new Date(`${value}T00:00:00Z`)
+      if (dateItems.has(item)) return new Date(`${value}T00:00:00Z`)
       if (item === 'identityNumber') return isFull ? value : maskIdentity(value)
-      return isFull && item === 'phone' ? value : shown(item, value).zh
+      return isFull && item === 'phone' ? value : formatItemValue(item, value).zh
     },
   }))
 
@@ -43,8 +51,8 @@ const columnsOf = (isFull: boolean) =>
  * @returns a function that renders the Excel file
  * @throws DomainError TOO_MANY_RECORDS, AGREEMENT_NEEDED
  */
-export async function readBook(ctx: Context, services: Services, operation: Operation, node: Node, isFull: boolean) {
-  const files = (await listFiles(ctx, services, node, mostExported)).filter(({ isListed }) => isListed)
+export async function prepareRosterExport(ctx: Context, services: Services, operation: Operation, node: Node, isFull: boolean) {
+  const files = (await listRosterRecords(ctx, services, node, maxExportRows)).filter(({ isListed }) => isListed)
   const rows = files.length
   if (isFull) {
     const purpose = ctx.caller.purpose ?? ''
@@ -60,7 +68,7 @@ export async function readBook(ctx: Context, services: Services, operation: Oper
       fetched: true,
     })
     for (const { county, id } of files) ctx.audit({ operation: operation.id, county, subjectId: id, rows: 1 })
-  } else await agreedIfLarge(ctx, services, { operation, node, name: '党员名册', rows, query: {} })
+  } else await requireApprovalForLargeExport(ctx, services, { operation, node, name: '党员名册', rows, query: {} })
   ctx.audit({ operation: operation.id, county: node.county, subjectId: node.id, rows: Math.max(1, rows) })
   const today = dayOf(ctx.now)
   const about = [
@@ -75,103 +83,114 @@ export async function readBook(ctx: Context, services: Services, operation: Oper
   })
 }
 
-type Verdict = ReturnsOf<typeof putRosterSheet>['verdicts'][number]
+type RowResult = ReturnsOf<typeof putRosterSheet>['verdicts'][number]
 
-const refused = ({ zh, en }: LocalizedText) => domainError('INVALID', zh, en)
-const blank = Object.fromEntries(nationalItems.map((item) => [item, ''])) as Values
+const rowError = ({ zh, en }: LocalizedText) => domainError('INVALID', zh, en)
+const blank = Object.fromEntries(nationalItems.map((item) => [item, ''])) as RosterValues
 
-async function add(ctx: Context, services: Services, branch: Branch | undefined, row: SheetRow, { alike }: Match): Promise<Verdict> {
+async function addMember(
+  ctx: Context,
+  services: Services,
+  branch: Branch | undefined,
+  row: SheetRow,
+  { alike }: Match,
+): Promise<RowResult> {
   const values = { ...blank, ...row.values }
-  const amiss = numberAmiss(values.identityNumber)
-  if (amiss !== undefined) throw refused(amiss)
+  const problem = findIdentityNumberProblem(values.identityNumber)
+  if (problem !== undefined) throw rowError(problem)
   if (branch === undefined)
-    throw refused({
+    throw rowError({
       zh: `找不到叫“${values.branch}”的党支部，或者不止一个。请在“所在党支部”填它的全称。`,
       en: `No branch here is called “${values.branch}”, or several are. Enter its full name.`,
     })
   if (values.stage !== 'FULL' && values.stage !== 'PROBATIONARY')
-    throw refused({ zh: '人员类别请填“正式党员”或“预备党员”。', en: 'The stage must be full or probationary member.' })
-  await writeFile(ctx, services, branch.id, randomUUID(), { ...values, membership: values.membership || 'NORMAL' })
-  const twin = {
+    throw rowError({ zh: '人员类别请填“正式党员”或“预备党员”。', en: 'The stage must be full or probationary member.' })
+  await saveRosterRecord(ctx, services, branch.id, randomUUID(), { ...values, membership: values.membership || 'NORMAL' })
+  const sameNameWarning = {
     zh: '已有同名同生日的人，身份证号不同，按两个人登记。如果是同一个人，请先核对号码。',
     en: 'Somebody has the same name and birthday and another number, so these are two people. If they are one, check the number first.',
   }
-  return { verdict: 'added', why: alike.length > 0 ? twin : null }
+  return { verdict: 'added', why: alike.length > 0 ? sameNameWarning : null }
 }
 
-async function change(ctx: Context, services: Services, file: MemberFile, row: SheetRow): Promise<Verdict> {
+async function updateMember(ctx: Context, services: Services, file: RosterRecord, row: SheetRow): Promise<RowResult> {
   const differing = differingItems(file, row).filter((item) => row.values[item] !== '')
   if (differing.length === 0) return { verdict: 'same', why: null }
   if (differing.includes('name') && differing.includes('bornOn'))
-    throw refused({
+    throw rowError({
       zh: `这个身份证号是${file.values.name}的，姓名和出生日期都对不上。请看看是不是串行了；确实都要改的，请在本人的党员信息里办理。`,
       en: `This number is that of ${file.values.name}; neither name nor birthday fits. See whether a column has slipped; if both are to change, do it in the record.`,
     })
-  const taken = differing.filter((item) => canTake(row, item))
-  const values = { ...file.values, ...Object.fromEntries(taken.map((item) => [item, row.values[item]])) }
-  if (taken.length > 0) await writeFile(ctx, services, file.branch.id, file.id, values, file.version)
-  const kept = namesOf(differing.filter((item) => !taken.includes(item)))
-  const say = (language: keyof LocalizedText, rest: string) =>
+  const imported = differing.filter((item) => canImportValue(row, item))
+  const values = { ...file.values, ...Object.fromEntries(imported.map((item) => [item, row.values[item]])) }
+  if (imported.length > 0) await saveRosterRecord(ctx, services, file.branch.id, file.id, values, file.version)
+  const ignored = formatItemNames(differing.filter((item) => !imported.includes(item)))
+  const describe = (language: keyof LocalizedText, rest: string) =>
     [
-      ...taken.map(
+      ...imported.map(
         (item) =>
-          `${nationalItems.words[item][language]} ${shown(item, file.values[item])[language] || '—'} → ${shown(item, values[item])[language]}`,
+          `${nationalItems.words[item][language]} ${formatItemValue(item, file.values[item])[language] || '—'} → ${formatItemValue(item, values[item])[language]}`,
       ),
-      ...(kept.zh === '' ? [] : [rest]),
+      ...(ignored.zh === '' ? [] : [rest]),
     ].join(language === 'zh' ? '；' : '; ')
   return {
-    verdict: taken.length > 0 ? 'changed' : 'kept',
+    verdict: imported.length > 0 ? 'changed' : 'kept',
     why: {
-      zh: say('zh', `${kept.zh}不按表格改，请在本人的党员信息里办理`),
-      en: say('en', `not changed by a sheet, but in the member’s record: ${kept.en}`),
+      zh: describe('zh', `${ignored.zh}不按表格改，请在本人的党员信息里办理`),
+      en: describe('en', `not changed by a sheet, but in the member’s record: ${ignored.en}`),
     },
   }
 }
 
-const alone = {
+const needsApprovalMessage = {
   zh: '这个人的姓名或手机号要上级同意才能改，不能按表格改。请在本人的党员信息里办理。',
   en: 'This person’s name or mobile number changes only when the superior agrees, never by a sheet. Do it in their record.',
 }
 
 /** Imports one row atomically. An error rolls back the row and any approval request that it created. */
-async function judge(ctx: Context, work: (part: Context) => Promise<Verdict>): Promise<Verdict> {
+async function tryRow(ctx: Context, work: (rowCtx: Context) => Promise<RowResult>): Promise<RowResult> {
   try {
     return await ctx.as(ctx.caller, work)
   } catch (error) {
     if (!(error instanceof DomainError)) throw error
-    return { verdict: 'wrong', why: ['AGREEMENT_NEEDED', 'PROOF_NEEDED'].includes(error.code) ? alone : error.sentence }
+    return { verdict: 'wrong', why: ['AGREEMENT_NEEDED', 'PROOF_NEEDED'].includes(error.code) ? needsApprovalMessage : error.sentence }
   }
 }
 
 /** Thrown to roll back a dry run. */
-const tried = new DomainError('WRONG_STATE')
+const dryRunRollback = new DomainError('WRONG_STATE')
 
 /** Imports roster rows and returns a result for each. A dry run (`trial`) does the same work and rolls it back. Idempotent. */
-export async function takeSheet(ctx: Context, services: Services, node: Node, sheet: BodyOf<typeof putRosterSheet>): Promise<Verdict[]> {
-  const rows = readSheet(sheet)
-  const [match, branches] = [matcher(await listFiles(ctx, services, node)), await listBranches(ctx, node)]
-  const verdicts: Verdict[] = []
+export async function importRoster(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  sheet: BodyOf<typeof putRosterSheet>,
+): Promise<RowResult[]> {
+  const rows = parseRosterSheet(sheet)
+  const [match, branches] = [createRowMatcher(await listRosterRecords(ctx, services, node)), await listBranches(ctx, node)]
+  const verdicts: RowResult[] = []
   const seen = new Map<string | undefined, number>()
-  async function take(part: Context, row: SheetRow): Promise<Verdict> {
+  async function importRow(rowCtx: Context, row: SheetRow): Promise<RowResult> {
     const found = match(row)
     const who = found.file?.id ?? row.values.identityNumber
     const first = seen.get(who)
-    if (first !== undefined) throw refused({ zh: `和第${first}行是同一个人。`, en: `The same person as in row ${first}.` })
-    const unread = namesOf(row.unread)
-    if (row.unread.length > 0) throw refused({ zh: `${unread.zh}看不懂，请核对写法。`, en: `Cannot be read: ${unread.en}. Check it.` })
+    if (first !== undefined) throw rowError({ zh: `和第${first}行是同一个人。`, en: `The same person as in row ${first}.` })
+    const unread = formatItemNames(row.unread)
+    if (row.unread.length > 0) throw rowError({ zh: `${unread.zh}看不懂，请核对写法。`, en: `Cannot be read: ${unread.en}. Check it.` })
     const verdict = await (found.file
-      ? change(part, services, found.file, row)
-      : add(part, services, branchOf(branches, node, row), row, found))
+      ? updateMember(rowCtx, services, found.file, row)
+      : addMember(rowCtx, services, findRowBranch(branches, node, row), row, found))
     seen.set(who, row.line)
     return verdict
   }
   await ctx
-    .as(ctx.caller, async (all) => {
-      for (const row of rows) verdicts.push(await judge(all, (part) => take(part, row)))
-      if (sheet.trial) throw tried
+    .as(ctx.caller, async (importCtx) => {
+      for (const row of rows) verdicts.push(await tryRow(importCtx, (rowCtx) => importRow(rowCtx, row)))
+      if (sheet.trial) throw dryRunRollback
     })
     .catch((error: unknown) => {
-      if (error !== tried) throw error
+      if (error !== dryRunRollback) throw error
     })
   ctx.audit({ operation: 'statistics.putRosterSheet', county: node.county, subjectId: node.id, rows: rows.length })
   return verdicts

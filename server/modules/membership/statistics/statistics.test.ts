@@ -7,14 +7,14 @@ import { putChange } from '#contract/directory/organisations'
 import { countStatistics, getStatistics, getStatisticsPaper, listCounted, lockStatistics } from '#contract/membership/statistics'
 import { listMyTasks } from '#contract/portal/tasks'
 import { createTestApp, type TestApp, type Person, type TestOrganisation } from '#test-app'
-import { changeStanding, type Decision } from '#modules/directory/members'
+import { changeMemberStatus, type Decision } from '#modules/directory/members'
 import { runJobBatch, setClock, sql } from '#platform'
 import { ageVectors, yearVectors } from '#rules/vectors'
-import { apply, goOn, takeAdmissionStep } from '../../../test/admission.ts'
+import { applyForAdmission, advanceAdmission, takeAdmissionStep } from '../../../test/admission.ts'
 import { withApproval } from '../../../test/approvals.ts'
 import { memberBody } from '../../../test/membership.ts'
 import { readPdf } from '../../../test/pdf.ts'
-import { balanceOf, cellsIn, lockYear, namesIn } from '../../../test/statistics.ts'
+import { fetchYearBalance, readSheetCells, lockYear, listNamesInCell } from '../../../test/statistics.ts'
 import { smallTree } from '../../../test/tree.ts'
 import { countJob } from './lock.ts'
 
@@ -42,12 +42,12 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-const at = (name: string, year: number) => ({ organisationId: testApp.node(name).id, year })
-const balance = (name: string, year: number) => balanceOf(admin, testApp.node(name), year)
-const names = (name: string, year: number, cell: string) => namesIn(admin, testApp.node(name), year, cell)
-const paper = async (name: string, year: number) => (await admin.call(getStatisticsPaper, { params: at(name, year) })) as Buffer
+const paramsFor = (name: string, year: number) => ({ organisationId: testApp.node(name).id, year })
+const balance = (name: string, year: number) => fetchYearBalance(admin, testApp.node(name), year)
+const names = (name: string, year: number, cell: string) => listNamesInCell(admin, testApp.node(name), year, cell)
+const getPdf = async (name: string, year: number) => (await admin.call(getStatisticsPaper, { params: paramsFor(name, year) })) as Buffer
 
-async function enter(branch: string, name: string, more: Partial<BodyIn<typeof putMember>> = {}): Promise<string> {
+async function addMember(branch: string, name: string, more: Partial<BodyIn<typeof putMember>> = {}): Promise<string> {
   const memberId = randomUUID()
   const body = memberBody({ name, branchSince: '2020-01-01', joinedOn: '2019-07-01', fullMemberOn: '2020-07-01', ...more })
   await admin.call(putMember, { params: { organisationId: testApp.node(branch).id, memberId }, body })
@@ -56,7 +56,7 @@ async function enter(branch: string, name: string, more: Partial<BodyIn<typeof p
 const activist = { stage: 'ACTIVIST', membership: 'NONE', joinedOn: null, fullMemberOn: null } as const
 
 const decide = (memberId: string, kind: Decision['kind'], on: string) =>
-  testApp.inside((ctx) => changeStanding(ctx, testApp.app.services, '532530', memberId, { kind, on, paper: '' }))
+  testApp.inside((ctx) => changeMemberStatus(ctx, testApp.app.services, '532530', memberId, { kind, on, paper: '' }))
 
 const move = (memberId: string, to: string, since: string) =>
   admin.call(transferMember, {
@@ -75,39 +75,39 @@ async function reorganise(name: string, day: string, change: BodyIn<typeof putCh
 test.each(yearVectors.map((vector, n) => ({ ...vector, branch: `算例${n}` })))('the PDF states: $says', async ({ branch, ...vector }) => {
   const { 发展入党: admitted = 0, 转入: came = 0, 转出: went = 0, 停止党籍: suspended = 0, 去世: died = 0 } = vector.changes
   const old: string[] = []
-  for (let n = 0; n < vector.beginning; n += 1) old.push(await enter(branch, '老党员'))
-  for (let n = 0; n < admitted; n += 1) await decide(await enter(branch, '新党员', activist), 'ADMITTED', '2025-07-01')
-  for (let n = 0; n < came; n += 1) await move(await enter('别处', '转来的'), branch, '2025-12-31')
+  for (let n = 0; n < vector.beginning; n += 1) old.push(await addMember(branch, '老党员'))
+  for (let n = 0; n < admitted; n += 1) await decide(await addMember(branch, '新党员', activist), 'ADMITTED', '2025-07-01')
+  for (let n = 0; n < came; n += 1) await move(await addMember('别处', '转来的'), branch, '2025-12-31')
   for (const id of old.splice(0, -went)) await move(id, '别处', '2025-01-01')
   for (const id of old.splice(0, -suspended)) await decide(id, 'SUSPENDED', '2025-05-05')
   for (const id of old.splice(0, -died)) await decide(id, 'DIED', '2025-12-31')
-  const isAmiss = vector.says.includes('原因不明')
+  const isUnexplained = vector.says.includes('原因不明')
   // End an affiliation without a ledger row, to prove that the consistency check detects it.
   const ends = (day: string | null) =>
     testApp.inside((ctx) => ctx.query(sql`update members.affiliation set valid_to = ${day} where member_id = ${old[0]}`))
-  if (isAmiss) await ends('2025-03-01')
-  expect(readPdf(await paper(branch, 2025)).text).toContain(vector.says)
-  expect(await names(branch, 2025, 'unexplained.FEWER')).toEqual(isAmiss ? ['老党员'] : [])
-  if (isAmiss) await ends(null)
+  if (isUnexplained) await ends('2025-03-01')
+  expect(readPdf(await getPdf(branch, 2025)).text).toContain(vector.says)
+  expect(await names(branch, 2025, 'unexplained.FEWER')).toEqual(isUnexplained ? ['老党员'] : [])
+  if (isUnexplained) await ends(null)
 })
 
 test('members are counted by their age on 31 December, including those born on 29 February', async () => {
-  for (const bornOn of new Set(ageVectors.map((vector) => vector.bornOn))) await enter('年龄', bornOn, { bornOn })
+  for (const bornOn of new Set(ageVectors.map((vector) => vector.bornOn))) await addMember('年龄', bornOn, { bornOn })
   for (const { bornOn, year, band } of ageVectors) {
-    const { figures } = await admin.call(getStatistics, { params: at('年龄', year) })
+    const { figures } = await admin.call(getStatistics, { params: paramsFor('年龄', year) })
     const row = figures?.tables.flatMap(({ rows }) => rows).find(({ words }) => words.zh === band)
     const counted = await names('年龄', year, row?.cell ?? '')
     expect(counted, `${bornOn} in ${year}`).toContain(bornOn)
-    expect(readPdf(await paper('年龄', year)).text).toContain(`${band}${counted.length}`)
+    expect(readPdf(await getPdf('年龄', year)).text).toContain(`${band}${counted.length}`)
   }
-  expect(readPdf(await paper('年龄', 2025)).text).toMatch(/30岁及以下12-131至35岁10\+136至40岁110.*61岁及以上21\+1/)
+  expect(readPdf(await getPdf('年龄', 2025)).text).toMatch(/30岁及以下12-131至35岁10\+136至40岁110.*61岁及以上21\+1/)
 })
 
 test('internal transfers cancel out, a merged branch keeps its past years, and a branch with a new superior counts as transferred', async () => {
-  const goes = await enter('东一', '走的', { gender: '2', ethnicity: '16', education: '22' })
-  const twins = [await enter('东二', '李明'), await enter('东二', '李明')]
-  await enter('东三', '整建制的')
-  await enter('东一', '积极分子', activist)
+  const goes = await addMember('东一', '走的', { gender: '2', ethnicity: '16', education: '22' })
+  const twins = [await addMember('东二', '李明'), await addMember('东二', '李明')]
+  await addMember('东三', '整建制的')
+  await addMember('东一', '积极分子', activist)
   await move(goes, '东二', '2025-02-01')
   await decide(twins[0] ?? '', 'DIED', '2025-03-01')
   await reorganise('东二', '2025-06-01', { kind: 'MERGE', into: testApp.node('东一').id })
@@ -132,12 +132,12 @@ test('internal transfers cancel out, a merged branch keeps its past years, and a
 
   // The old superior's figures use the tree at year end and show none of the branch's later changes.
   const east = await testApp.signIn('COMMITTEE_ADMIN', '东镇')
-  await enter('东三', '后来的', { branchSince: '2025-10-01' })
+  await addMember('东三', '后来的', { branchSince: '2025-10-01' })
   await lockYear(east, testApp.node('东镇'), 2025)
-  expect((await namesIn(east, testApp.node('东镇'), 2024, 'members', 1)).toSorted()).toEqual(['整建制的', '李明', '李明', '走的'])
-  expect(await namesIn(east, testApp.node('东镇'), 2025, 'change.REGISTERED')).toEqual([])
-  expect((await east.refusal(listCounted, { params: at('东三', 2025) })).status).toBe(404)
-  const { figures } = await east.call(getStatistics, { params: at('东镇', 2025) })
+  expect((await listNamesInCell(east, testApp.node('东镇'), 2024, 'members', 1)).toSorted()).toEqual(['整建制的', '李明', '李明', '走的'])
+  expect(await listNamesInCell(east, testApp.node('东镇'), 2025, 'change.REGISTERED')).toEqual([])
+  expect((await east.refusal(listCounted, { params: paramsFor('东三', 2025) })).status).toBe(404)
+  const { figures } = await east.call(getStatistics, { params: paramsFor('东镇', 2025) })
   for (const { cell, count, before } of figures?.tables.flatMap(({ rows }) => rows).filter((row) => row.count + row.before > 0) ?? [])
     expect([(await names('东镇', 2025, cell)).length, (await names('东镇', 2025, `before.${cell}`)).length], cell).toEqual([count, before])
 })
@@ -145,7 +145,7 @@ test('internal transfers cancel out, a merged branch keeps its past years, and a
 test('candidates are counted at their stage on 31 December, using the dates in their documents', async () => {
   const [branch, committee] = [testApp.node('申请'), testApp.node('算例镇')]
   const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
-  const hands = {
+  const actors = {
     app: testApp.app,
     branch,
     committee,
@@ -153,50 +153,54 @@ test('candidates are counted at their stage on 31 December, using the dates in t
     recorder: secretary,
     admin: await testApp.signIn('COMMITTEE_ADMIN', committee),
   }
-  const { id } = await apply(hands, '按材料的', '2024-12-20')
-  await goOn(hands, id, 5, '2025-07-01')
+  const { id } = await applyForAdmission(actors, '按材料的', '2024-12-20')
+  await advanceAdmission(actors, id, 5, '2025-07-01')
   const params = { organisationId: branch.id, memberId: randomUUID() }
   const body = memberBody({ ...activist, name: '手改的', stage: 'APPLICANT', branchSince: '2025-01-01' })
   await admin.call(putMember, { params, body })
   await withApproval(department, () => admin.call(putStanding, { params, body: { stage: 'ACTIVIST', reason: '录错了' } }))
-  await decide(await enter('申请', '去世的', { ...activist, branchSince: '2025-01-01' }), 'DIED', '2026-01-01')
+  await decide(await addMember('申请', '去世的', { ...activist, branchSince: '2025-01-01' }), 'DIED', '2026-01-01')
   const staged = (year: number) => Promise.all(['APPLICANT', 'ACTIVIST'].map((stage) => names('申请', year, `stage.${stage}`)))
   expect(await staged(2024)).toEqual([['按材料的'], []])
   expect((await staged(2025)).map((some) => some.toSorted())).toEqual([['手改的'], ['去世的', '按材料的']])
   for (const [which, day] of Object.entries({ appliedOn: '2023-12-20', talkedOn: '2024-01-10', activistOn: '2024-07-01' }))
-    await takeAdmissionStep(hands, id, 'rectify', { which, day, reason: '年份抄错了' })
+    await takeAdmissionStep(actors, id, 'rectify', { which, day, reason: '年份抄错了' })
   expect([await staged(2023), await staged(2024)].flat(), 'as corrected').toEqual([['按材料的'], [], [], ['按材料的']])
 })
 
 test('a locked year never changes, and backdated changes appear as late reports in the next year', async () => {
-  const [dies, moves, young] = [await enter('南一', '去世的'), await enter('南一', '转走的'), await enter('南二', '新党员', activist)]
+  const [dies, moves, young] = [
+    await addMember('南一', '去世的'),
+    await addMember('南一', '转走的'),
+    await addMember('南二', '新党员', activist),
+  ]
   const secretary = await testApp.signIn('BRANCH_SECRETARY', '南一')
-  expect((await secretary.refusal(lockStatistics, { params: at('南一', 2024), body: {} })).status).toBe(403)
+  expect((await secretary.refusal(lockStatistics, { params: paramsFor('南一', 2024), body: {} })).status).toBe(403)
   const thisYear = new Date(Date.now() + 8 * 3_600_000).getUTCFullYear()
-  expect((await admin.refusal(lockStatistics, { params: at('南镇', thisYear), body: {} })).title).toContain('还没有过完')
+  expect((await admin.refusal(lockStatistics, { params: paramsFor('南镇', thisYear), body: {} })).title).toContain('还没有过完')
   await lockYear(admin, testApp.node('南镇'), 2024)
-  const [printed, before] = [await paper('南镇', 2024), await admin.call(getStatistics, { params: at('南镇', 2024) })]
+  const [printed, before] = [await getPdf('南镇', 2024), await admin.call(getStatistics, { params: paramsFor('南镇', 2024) })]
   expect(before).toMatchObject({ state: 'LOCKED', locked: { byName: '周丽萍' }, figures: { end: 2 } })
 
   await decide(dies, 'DIED', '2024-12-20')
   await decide(young, 'ADMITTED', '2024-12-25')
   await move(moves, '甲村党支部', '2024-12-28')
-  await enter('南二', '漏登的', { branchSince: '2021-01-01' })
-  await enter('乙村党支部', '随支部来的')
+  await addMember('南二', '漏登的', { branchSince: '2021-01-01' })
+  await addMember('乙村党支部', '随支部来的')
   await reorganise('乙村党支部', '2024-11-01', { kind: 'MOVE', newParentId: testApp.node('南镇').id })
   await reorganise('南镇', '2024-06-01', { kind: 'RENAME', name: '新南镇党委', shortName: '新南镇' })
   await lockYear(department, testApp.node('南镇'), 2024)
 
-  expect(await admin.call(getStatistics, { params: at('南镇', 2024) })).toEqual(before)
-  expect((await paper('南镇', 2024)).equals(printed)).toBe(true)
-  expect(await namesIn(secretary, testApp.node('南一'), 2024, 'members')).toEqual(['去世的', '转走的'])
+  expect(await admin.call(getStatistics, { params: paramsFor('南镇', 2024) })).toEqual(before)
+  expect((await getPdf('南镇', 2024)).equals(printed)).toBe(true)
+  expect(await listNamesInCell(secretary, testApp.node('南一'), 2024, 'members')).toEqual(['去世的', '转走的'])
   const next = await balance('南镇', 2025)
   expect(next).toMatchObject({ beginning: 2, changes: 1, end: 3, unexplained: 0 })
   expect(next.reasons).toEqual({ BRANCH_IN: 1, 'late.REGISTERED': 1, 'late.ADMITTED': 1, 'late.MOVED_OUT': -1, 'late.DIED': -1 })
   // The receiver had not locked the year, so the county counts the member twice for one year and shows the difference.
   expect([(await balance('甲县委', 2024)).reasons['within'], (await balance('甲县委', 2025)).reasons['within']]).toEqual([1, -1])
-  const book = await admin.call(getStatisticsPaper, { params: at('南镇', 2025), query: { form: 'EXCEL' } })
-  expect(await cellsIn(book)).toEqual(
+  const book = await admin.call(getStatisticsPaper, { params: paramsFor('南镇', 2025), query: { form: 'EXCEL' } })
+  expect(await readSheetCells(book)).toEqual(
     expect.arrayContaining([
       ['党员', '党员总数', '3', '2', '1'],
       ['增减变化', '补报去世', '-1'],
@@ -210,8 +214,8 @@ test("a locked year does not change when a member's arrival date is corrected", 
   await admin.call(putMember, { params, body })
   await lockYear(admin, testApp.node('北镇'), 2024)
   const read = async () => [
-    await admin.call(getStatistics, { params: at('北镇', 2024) }),
-    await admin.call(listCounted, { params: at('北镇', 2024), query: { cell: 'change.REGISTERED' } }),
+    await admin.call(getStatistics, { params: paramsFor('北镇', 2024) }),
+    await admin.call(listCounted, { params: paramsFor('北镇', 2024), query: { cell: 'change.REGISTERED' } }),
   ]
   const [before, { version }] = [await read(), await admin.call(getMember, { params })]
   await admin.call(putMember, { params, body: { ...body, branchSince: '2021-01-01', version } })
@@ -221,29 +225,29 @@ test("a locked year does not change when a member's arrival date is corrected", 
 })
 
 test('a job counts and locks a province county by county, with the same figures as a direct count', async () => {
-  await enter('丙村党支部', '外县的')
-  const memberId = await enter('甲村党支部', '跨县的')
+  await addMember('丙村党支部', '外县的')
+  const memberId = await addMember('甲村党支部', '跨县的')
   const body = { branchId: testApp.node('丙村党支部').id, since: '2025-04-01' }
   await admin.call(transferMember, { params: { organisationId: testApp.node('省委').id, memberId }, body })
   expect(await names('甲县委', 2025, 'change.MOVED_OUT')).toEqual(['跨县的'])
-  const params = at('省委', 2025)
+  const params = paramsFor('省委', 2025)
   const atOnce = await admin.call(getStatistics, { params })
   expect(atOnce.figures?.unexplained).toEqual([])
   const grow = (by: number) =>
     testApp.inside((ctx) => ctx.query(sql`update members.tally set all_members = all_members + ${by} where county = '530602'`))
-  const portion = () => runJobBatch(testApp.app.jobsPool, countJob, params)
+  const runBatch = () => runJobBatch(testApp.app.jobsPool, countJob, params)
   await grow(60_000)
   expect((await admin.refusal(getStatisticsPaper, { params })).title).toContain('请先汇总')
   await admin.call(countStatistics, { params, body: {} })
-  await portion()
+  await runBatch()
   expect(await admin.call(getStatistics, { params })).toMatchObject({ counting: { done: 1, total: 3 }, figures: null })
   await lockYear(admin, testApp.node('省委'), 2025)
-  expect((await admin.call(getStatistics, { params: at('乙镇党委', 2025) })).state).toBe('LOCKED')
-  expect((await admin.call(getStatistics, { params: at('甲镇党委', 2025) })).state).toBe('LOCKING')
-  while ((await portion()) === 'again');
-  await enter('西一', '锁定后补的')
+  expect((await admin.call(getStatistics, { params: paramsFor('乙镇党委', 2025) })).state).toBe('LOCKED')
+  expect((await admin.call(getStatistics, { params: paramsFor('甲镇党委', 2025) })).state).toBe('LOCKING')
+  while ((await runBatch()) === 'again');
+  await addMember('西一', '锁定后补的')
   expect(await admin.call(getStatistics, { params })).toMatchObject({ state: 'LOCKED', figures: atOnce.figures })
-  expect(await namesIn(admin, testApp.node('省委'), 2025, 'members', 20)).toHaveLength(atOnce.figures?.end ?? 0)
+  expect(await listNamesInCell(admin, testApp.node('省委'), 2025, 'members', 20)).toHaveLength(atOnce.figures?.end ?? 0)
   await grow(-60_000)
   expect((await admin.call(getStatistics, { params })).figures).toEqual(atOnce.figures)
 })

@@ -6,24 +6,24 @@ import type { z } from 'zod'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type { listCounted, Statistics } from '#contract/membership/statistics'
 import { domainError, type Context, type Node, Scope, sql, validationError, invalidCursor } from '#platform'
-import { dayOf, lockBy, yearEnd } from '#rules'
-import { figuresOf, type Sums } from './figures.ts'
-import { around, linesOf, placesAt, treeAt } from './lines.ts'
+import { dayOf, statisticsLockDeadline, yearEnd } from '#rules'
+import { buildFigures, type CellTotals } from './figures.ts'
+import { relatedOrganisationIds, countedLinesSql, organisationsAtYearEnd, subtreeAtYearEnd } from './lines.ts'
 
 export type Year = z.output<typeof Statistics>
 
 /** The most members that are counted within a request: about a large county. */
-const mostAtOnce = 50_000
+const maxDirectCount = 50_000
 
 /** @throws DomainError DATES_DISAGREE if the year has not begun */
-export function refuseFuture(ctx: Context, year: number): void {
+export function assertYearStarted(ctx: Context, year: number): void {
   if (dayOf(ctx.now) <= yearEnd(year - 1))
     throw validationError('DATES_DISAGREE', 'path.year', '这一年还没有开始', 'this year has not begun')
 }
 
 export async function isLarge(ctx: Context, node: Node): Promise<boolean> {
   const { large } = await ctx.get(sql<{ large: boolean }>`
-    select coalesce(sum(all_members), 0) > ${mostAtOnce} as large from members.tally where ${new Scope(node.path).covers(sql`path`)}`)
+    select coalesce(sum(all_members), 0) > ${maxDirectCount} as large from members.tally where ${new Scope(node.path).covers(sql`path`)}`)
   return large
 }
 
@@ -35,7 +35,7 @@ export const findLock = (ctx: Context, node: Node, year: number) =>
 
 export interface Count {
   counties: string[]
-  parts: Record<string, Sums>
+  parts: Record<string, CellTotals>
   askedAt: string
 }
 
@@ -48,56 +48,56 @@ export const findCount = (ctx: Context, node: Node, year: number) =>
 export const countiesLeft = ({ counties, parts }: Count): string[] => counties.filter((county) => !(county in parts))
 
 /** Calculates the total of each cell. @param county null for all counties */
-export async function sumsOf(ctx: Context, node: Node, year: number, county: string | null): Promise<Sums> {
+export async function calculateCellTotals(ctx: Context, node: Node, year: number, county: string | null): Promise<CellTotals> {
   const rows = await ctx.query(sql<{ cell: string; count: number }>`
-    with ${linesOf(node, year, county)} select cell, sum(gain)::int as count from line group by cell`)
+    with ${countedLinesSql(node, year, county)} select cell, sum(gain)::int as count from line group by cell`)
   return Object.fromEntries(rows.map(({ cell, count }) => [cell, count]))
 }
 
-function added(parts: readonly Sums[]): Sums {
-  const sums: Sums = {}
+function mergeTotals(parts: readonly CellTotals[]): CellTotals {
+  const sums: CellTotals = {}
   for (const [cell, count] of parts.flatMap((part) => Object.entries(part))) sums[cell] = (sums[cell] ?? 0) + count
   return sums
 }
 
 /** Reads the job's progress for a large organisation, and the totals once every county is counted. */
-async function counted(ctx: Context, node: Node, year: number) {
+async function readStoredCount(ctx: Context, node: Node, year: number) {
   const count = await findCount(ctx, node, year)
   if (count === undefined) return { counting: { done: 0, total: 0, at: null }, sums: null, isWhole: true }
   const [total, left] = [count.counties.length, countiesLeft(count).length]
   return {
     counting: { done: total - left, total, at: count.askedAt },
-    sums: left > 0 ? null : added(Object.values(count.parts)),
+    sums: left > 0 ? null : mergeTotals(Object.values(count.parts)),
     isWhole: left === 0,
   }
 }
 
 /** Counts within the request. `isWhole` is false if the job that locks a superior has not reached this organisation yet. */
-async function countedAtOnce(ctx: Context, node: Node, year: number) {
+async function countDirectly(ctx: Context, node: Node, year: number) {
   const { isWhole } = await ctx.get(sql<{ isWhole: boolean }>`
     select coalesce(bool_and(is_whole), true) as is_whole
-    from (select is_whole from (${treeAt(node, year)}) t union all select is_whole from (${placesAt(around(node), year - 1)}) t where turn is not null) both_ends`)
-  return { counting: null, sums: await sumsOf(ctx, node, year, null), isWhole }
+    from (select is_whole from (${subtreeAtYearEnd(node, year)}) t union all select is_whole from (${organisationsAtYearEnd(relatedOrganisationIds(node), year - 1)}) t where turn is not null) both_ends`)
+  return { counting: null, sums: await calculateCellTotals(ctx, node, year, null), isWhole }
 }
 
 /** Returns a year's figures and lock state. @throws DomainError DATES_DISAGREE */
 export async function getYear(ctx: Context, node: Node, year: number): Promise<Year> {
-  refuseFuture(ctx, year)
+  assertYearStarted(ctx, year)
   const locked = (await findLock(ctx, node, year)) ?? null
-  const { counting, sums, isWhole } = await ((await isLarge(ctx, node)) ? counted : countedAtOnce)(ctx, node, year)
-  const then = await ctx.find(sql<{ name: string }>`select name from statistics.closed where ${keyOf(node, year)}`)
+  const { counting, sums, isWhole } = await ((await isLarge(ctx, node)) ? readStoredCount : countDirectly)(ctx, node, year)
+  const snapshot = await ctx.find(sql<{ name: string }>`select name from statistics.closed where ${keyOf(node, year)}`)
   const state = locked === null ? (dayOf(ctx.now) > yearEnd(year) ? 'OPEN' : 'RUNNING') : isWhole ? 'LOCKED' : 'LOCKING'
-  const figures = sums && figuresOf(sums, year, node.county)
-  return { year, name: then?.name ?? node.name, state, lockBy: lockBy(year, node.county), locked, counting, figures }
+  const figures = sums && buildFigures(sums, year, node.county)
+  return { year, name: snapshot?.name ?? node.name, state, lockBy: statisticsLockDeadline(year, node.county), locked, counting, figures }
 }
 
-export const notCounted = () => domainError('WRONG_STATE', '还没有汇总完，请先汇总。', 'It is not counted yet. Count it first.')
+export const notCountedError = () => domainError('WRONG_STATE', '还没有汇总完，请先汇总。', 'It is not counted yet. Count it first.')
 
 /** Lists the counties that have rows for a cell, to be queried one by one. Returns `[null]` (one query) for a small organisation. */
-async function placesOf(ctx: Context, node: Node, year: number, cell: string): Promise<(string | null)[]> {
+async function listCountiesForCell(ctx: Context, node: Node, year: number, cell: string): Promise<(string | null)[]> {
   if (!(await isLarge(ctx, node))) return [null]
   const count = await findCount(ctx, node, year)
-  if (count === undefined || countiesLeft(count).length > 0) throw notCounted()
+  if (count === undefined || countiesLeft(count).length > 0) throw notCountedError()
   return count.counties.filter((county) => Object.hasOwn(count.parts[county] ?? {}, cell))
 }
 
@@ -108,18 +108,18 @@ type Names = ReturnsOf<typeof listCounted>
  * @throws DomainError DATES_DISAGREE, WRONG_STATE
  */
 export async function listNames(ctx: Context, node: Node, year: number, query: QueryOf<typeof listCounted>): Promise<Names> {
-  refuseFuture(ctx, year)
+  assertYearStarted(ctx, year)
   const { cell, limit, cursor = '0~0' } = query
   if (!/^\d{1,3}~\d{1,7}$/.test(cursor)) throw invalidCursor()
-  const [place = 0, from = 0] = cursor.split('~').map(Number)
-  const places = await placesOf(ctx, node, year, cell)
-  const county = places[place]
+  const [countyIndex = 0, from = 0] = cursor.split('~').map(Number)
+  const counties = await listCountiesForCell(ctx, node, year, cell)
+  const county = counties[countyIndex]
   if (county === undefined) return { items: [], next: null }
   const rows = await ctx.query(sql<Names['items'][number]>`
-    with ${linesOf(node, year, county)}
+    with ${countedLinesSql(node, year, county)}
     select member_id, name, organisation_id, on_day as "on", gain,
       coalesce((select name from ours where id = organisation_id), (select name from were_ours where id = organisation_id)) as organisation_name
     from (select * from line where cell = ${cell} order by on_day, organisation_id, name, member_id, gain offset ${from} limit ${limit + 1}) page`)
-  const next = rows.length > limit ? `${place}~${from + limit}` : place + 1 < places.length ? `${place + 1}~0` : null
+  const next = rows.length > limit ? `${countyIndex}~${from + limit}` : countyIndex + 1 < counties.length ? `${countyIndex + 1}~0` : null
   return { items: rows.slice(0, limit), next }
 }

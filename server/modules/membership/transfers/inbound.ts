@@ -1,20 +1,20 @@
 /** Inbound transfer from another province or the army. The member is identified by identity number, never by name and birthday. */
 import { randomUUID } from 'node:crypto'
-import { type StepHooks, transfersMembers } from '#modules/core/cases'
-import { atBranch, refuseTaken, transferIn } from '#modules/directory/members'
+import { type StepHooks, canTransferMembers } from '#modules/core/cases'
+import { withBranchScope, assertIdentityNumberFree, transferIn } from '#modules/directory/members'
 import { type Context, hashOf, advisoryLock, type Node, type Services, sql, validationError } from '#platform'
-import { type Answers, type Person, stateOf } from '#procedures'
-import { dated, dayOf, endOfMonth, letterValidity, receiptBy } from '#rules'
+import { type Answers, type Person, getCaseState } from '#procedures'
+import { formatDayWithYear, dayOf, endOfMonth, letterValidity, transferReceiptDeadline } from '#rules'
 
-import { awaitedAt, keepRow, mustBeCommittee, refuseExpired, textOf } from './row.ts'
+import { getReceivingBranch, saveTransferRow, requireCommittee, assertLetterNotExpired, textAnswer } from './row.ts'
 
 const personIn = (answers: Answers) => answers['person'] as Person
 
 /** Identifies a letter regardless of how the issuing committee's name was typed. */
 const hashOfLetter = (answers: Answers): Buffer =>
   hashOf([
-    textOf(answers, 'letterNo').replaceAll(/\D/g, ''),
-    textOf(answers, 'issuedOn'),
+    textAnswer(answers, 'letterNo').replaceAll(/\D/g, ''),
+    textAnswer(answers, 'issuedOn'),
     personIn(answers).name,
     personIn(answers).identityNumber.slice(-4),
   ])
@@ -23,11 +23,16 @@ const hashOfLetter = (answers: Answers): Buffer =>
  * Validates an inbound letter and returns the answers derived from it.
  * @throws DomainError WRONG_STATE if it has expired or was already used, DATES_DISAGREE, IDENTITY_NUMBER_TAKEN
  */
-export async function readLetter(ctx: Context, services: Services, committee: Node, said: Answers): Promise<Answers> {
-  const { identityNumber } = personIn(said)
-  const { day } = letterValidity({ issuedOn: textOf(said, 'issuedOn'), from: committee.county, to: null, wanted: Number(said['days']) })
+export async function validateLetter(ctx: Context, services: Services, committee: Node, input: Answers): Promise<Answers> {
+  const { identityNumber } = personIn(input)
+  const { day } = letterValidity({
+    issuedOn: textAnswer(input, 'issuedOn'),
+    from: committee.county,
+    to: null,
+    wanted: Number(input['days']),
+  })
   if (day < dayOf(ctx.now)) {
-    const { zh, en } = dated(day)
+    const { zh, en } = formatDayWithYear(day)
     throw validationError(
       'WRONG_STATE',
       'body.answers.issuedOn',
@@ -35,15 +40,15 @@ export async function readLetter(ctx: Context, services: Services, committee: No
       `This letter was valid until ${en}, and cannot be accepted. The member still belongs to its committee, and asks there for a new one.`,
     )
   }
-  const bornOn = textOf(said, 'bornOn') || identityNumber.slice(6, 14).replace(/(\d{4})(\d\d)/, '$1-$2-')
-  if (textOf(said, 'joinedOn') <= bornOn)
+  const bornOn = textAnswer(input, 'bornOn') || identityNumber.slice(6, 14).replace(/(\d{4})(\d\d)/, '$1-$2-')
+  if (textAnswer(input, 'joinedOn') <= bornOn)
     throw validationError(
       'DATES_DISAGREE',
       'body.answers.joinedOn',
       '入党日期应晚于出生日期，请核对。',
       'The day of joining must be after birth; check it.',
     )
-  const hash = hashOfLetter(said)
+  const hash = hashOfLetter(input)
   await advisoryLock(ctx, `letter ${hash.toString('hex')}`)
   if ((await ctx.find(sql`select from transfers.transfer where letter_hash = ${hash}`)) !== undefined)
     throw validationError(
@@ -52,39 +57,41 @@ export async function readLetter(ctx: Context, services: Services, committee: No
       '这封介绍信已经登记过，一封信只能用一次。',
       'This letter was entered before; a letter is used once.',
     )
-  await refuseTaken(ctx, services, committee, identityNumber.toUpperCase(), randomUUID())
+  await assertIdentityNumberFree(ctx, services, committee, identityNumber.toUpperCase(), randomUUID())
   // Source: GB 11643-1999, the seventeenth digit.
-  const gender = textOf(said, 'gender') || (Number(identityNumber[16]) % 2 === 1 ? '1' : '2')
-  return { gender, bornOn, validUntil: day, duesUntil: endOfMonth(textOf(said, 'duesUntil')) }
+  const gender = textAnswer(input, 'gender') || (Number(identityNumber[16]) % 2 === 1 ? '1' : '2')
+  return { gender, bornOn, validUntil: day, duesUntil: endOfMonth(textAnswer(input, 'duesUntil')) }
 }
 
-export const ofComing: Partial<StepHooks> = {
-  isOffered: (_ctx, at) => Promise.resolve(transfersMembers(at)),
-  opens: (ctx, services, { organisation }, said) => readLetter(ctx, services, mustBeCommittee(organisation), said),
-  brings(ctx, whole, step) {
-    if (['accept', 'arrive'].includes(step)) refuseExpired(ctx, whole)
-    return Promise.resolve(step === 'arrive' ? { receiptBy: receiptBy(dayOf(ctx.now), whole.county).day } : {})
+export const inboundHooks: Partial<StepHooks> = {
+  isOffered: (_ctx, at) => Promise.resolve(canTransferMembers(at)),
+  opens: (ctx, services, { organisation }, input) => validateLetter(ctx, services, requireCommittee(organisation), input),
+  brings(ctx, detail, step) {
+    if (['accept', 'arrive'].includes(step)) assertLetterNotExpired(ctx, detail)
+    return Promise.resolve(step === 'arrive' ? { receiptBy: transferReceiptDeadline(dayOf(ctx.now), detail.county).day } : {})
   },
-  async moved(ctx, services, whole, added) {
-    const { answers } = whole.life
+  async moved(ctx, services, detail, added) {
+    const { answers } = detail.life
     // Release the hash of a rejected letter, so that the member can present it to another committee.
-    await keepRow(ctx, whole, stateOf(whole.life) === 'REFUSED' ? null : hashOfLetter(answers))
+    await saveTransferRow(ctx, detail, getCaseState(detail.life) === 'REFUSED' ? null : hashOfLetter(answers))
     if (!added.some(({ step }) => step === 'arrive')) return
-    const branch = await awaitedAt(ctx, whole)
+    const branch = await getReceivingBranch(ctx, detail)
     const { name, identityNumber, phone } = personIn(answers)
-    const said = (key: string) => textOf(answers, key)
+    const input = (key: string) => textAnswer(answers, key)
     const person = {
       name,
       identityNumber,
       phone: phone || null,
-      gender: said('gender'),
-      ethnicity: said('ethnicity'),
-      education: said('education'),
-      bornOn: said('bornOn'),
-      stage: said('stage'),
-      joinedOn: said('joinedOn'),
-      fullMemberOn: said('fullMemberOn') || null,
+      gender: input('gender'),
+      ethnicity: input('ethnicity'),
+      education: input('education'),
+      bornOn: input('bornOn'),
+      stage: input('stage'),
+      joinedOn: input('joinedOn'),
+      fullMemberOn: input('fullMemberOn') || null,
     }
-    await atBranch(ctx, branch, (there) => transferIn(there, services, branch, person, `${said('issuer')}介绍信${said('letterNo')}`))
+    await withBranchScope(ctx, branch, (branchCtx) =>
+      transferIn(branchCtx, services, branch, person, `${input('issuer')}介绍信${input('letterNo')}`),
+    )
   },
 }

@@ -1,19 +1,19 @@
 /** Transfers a whole organisation to another committee (整建制转接). The tree changes after three people have agreed in the case. */
-import { type StepHooks, transfersMembers } from '#modules/core/cases'
-import { atBranch, rostersWithin } from '#modules/directory/members'
+import { type StepHooks, canTransferMembers } from '#modules/core/cases'
+import { withBranchScope, listRostersInScope } from '#modules/directory/members'
 import { carryOutChange, previewChange, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { domainError, type Context, type Node, Scope, validationError } from '#platform'
 import type { Answers } from '#procedures'
 import { dayOf } from '#rules'
-import { chosenOf, keepRow, mustBeCommittee, ownerOf, textOf } from './row.ts'
+import { findChosenNode, saveTransferRow, requireCommittee, ownerOf, textAnswer } from './row.ts'
 
 /** The most names that a letter lists. With more members, it gives only their number. */
-const mostNamed = 200
-const longestNumber = 60
+const maxListedNames = 200
+const maxDocumentNoLength = 60
 
 /** Returns the organisation to transfer. @throws DomainError INVALID unless it is below the sender */
-async function movingOf(ctx: Context, sender: Node, answers: Answers): Promise<Node> {
-  const moving = await chosenOf(ctx, answers, 'moving')
+async function getMovingOrganisation(ctx: Context, sender: Node, answers: Answers): Promise<Node> {
+  const moving = await findChosenNode(ctx, answers, 'moving')
   if (moving !== undefined && moving.id !== sender.id && moving.path.startsWith(sender.path) && moving.kind !== 'GROUP') return moving
   throw validationError(
     'INVALID',
@@ -24,47 +24,51 @@ async function movingOf(ctx: Context, sender: Node, answers: Answers): Promise<N
 }
 
 /** Runs work with the province's scope. A tree change needs a scope that covers both committees, and no user in the case has one. */
-async function aboveBoth<T>(ctx: Context, moving: Node, work: (above: Context) => Promise<T>): Promise<T> {
+async function withProvinceScope<T>(ctx: Context, moving: Node, work: (provinceCtx: Context) => Promise<T>): Promise<T> {
   const [province = moving] = ancestorsOf(moving.path, await superiorsOf(ctx, [moving.path]))
-  return atBranch(ctx, province, work)
+  return withBranchScope(ctx, province, work)
 }
 
-async function documentOf(ctx: Context, answers: Answers, decidedOn: string) {
-  const newParentId = (await chosenOf(ctx, answers, 'committee'))?.id ?? ''
+async function buildChangeDocument(ctx: Context, answers: Answers, decidedOn: string) {
+  const newParentId = (await findChosenNode(ctx, answers, 'committee'))?.id ?? ''
   const change = { kind: 'MOVE', newParentId } as const
-  return { documentNo: textOf(answers, 'documentNo'), decidedOn, effectiveOn: dayOf(ctx.now), note: '整建制转接', change }
+  return { documentNo: textAnswer(answers, 'documentNo'), decidedOn, effectiveOn: dayOf(ctx.now), note: '整建制转接', change }
 }
 
-export const ofWhole: Partial<StepHooks> = {
-  isOffered: (_ctx, at) => Promise.resolve(transfersMembers(at)),
-  async opens(ctx, _services, { organisation, on }, said) {
-    const moving = await movingOf(ctx, mustBeCommittee(organisation), said)
-    if (textOf(said, 'documentNo').length > longestNumber)
+export const organisationTransferHooks: Partial<StepHooks> = {
+  isOffered: (_ctx, at) => Promise.resolve(canTransferMembers(at)),
+  async opens(ctx, _services, { organisation, on }, answers) {
+    const moving = await getMovingOrganisation(ctx, requireCommittee(organisation), answers)
+    if (textAnswer(answers, 'documentNo').length > maxDocumentNoLength)
       throw validationError(
         'INVALID',
         'body.answers.documentNo',
         '只写文号，如“金党发〔2026〕7号”。',
         'Give the number of the document alone.',
       )
-    const document = await documentOf(ctx, said, on)
-    const [blocker] = (await aboveBoth(ctx, moving, (above) => previewChange(above, moving, document))).blockers
+    const document = await buildChangeDocument(ctx, answers, on)
+    const [blocker] = (await withProvinceScope(ctx, moving, (provinceCtx) => previewChange(provinceCtx, moving, document))).blockers
     if (blocker !== undefined) throw domainError('CHANGE_NOT_POSSIBLE', blocker.zh, blocker.en)
     return {}
   },
-  async brings(ctx, whole, step) {
+  async brings(ctx, detail, step) {
     if (step !== 'approve') return {}
-    const moving = await movingOf(ctx, await ownerOf(ctx, whole), whole.life.answers)
-    const rosters = await atBranch(ctx, moving, (there) => rostersWithin(there, new Scope(moving.path)))
+    const moving = await getMovingOrganisation(ctx, await ownerOf(ctx, detail), detail.life.answers)
+    const rosters = await withBranchScope(ctx, moving, (branchCtx) => listRostersInScope(branchCtx, new Scope(moving.path)))
     const roster = [...rosters.values()].flat()
-    const isNamed = roster.length > 0 && roster.length <= mostNamed
+    const isNamed = roster.length > 0 && roster.length <= maxListedNames
     return { count: roster.length, ...(isNamed && { names: roster.map(({ name }) => name).join('、') }) }
   },
-  async moved(ctx, services, whole, added) {
-    await keepRow(ctx, whole)
+  async moved(ctx, services, detail, added) {
+    await saveTransferRow(ctx, detail)
     if (!added.some(({ step }) => step === 'accept')) return
-    const moving = await movingOf(ctx, await ownerOf(ctx, whole), whole.life.answers)
-    const document = await documentOf(ctx, whole.life.answers, whole.rows.find(({ step }) => step === 'approve')?.on ?? whole.openedOn)
-    await aboveBoth(ctx, moving, (above) => carryOutChange(above, moving, whole.id, document))
+    const moving = await getMovingOrganisation(ctx, await ownerOf(ctx, detail), detail.life.answers)
+    const document = await buildChangeDocument(
+      ctx,
+      detail.life.answers,
+      detail.rows.find(({ step }) => step === 'approve')?.on ?? detail.openedOn,
+    )
+    await withProvinceScope(ctx, moving, (provinceCtx) => carryOutChange(provinceCtx, moving, detail.id, document))
     ctx.after(() => services.forget())
   },
 }

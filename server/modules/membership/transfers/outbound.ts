@@ -1,17 +1,26 @@
 /** Outbound transfer of a member. The letter is filled from the records, and the home branch changes on arrival or on receipt. */
-import { committeeOf, type StepHooks, type EntryRow, type CaseDetail } from '#modules/core/cases'
+import { findNearestCommittee, type StepHooks, type EntryRow, type CaseDetail } from '#modules/core/cases'
 import { paidUntil } from '#modules/membership/dues'
-import { atBranch, holdsMembers, introduced, type Known, memberOf, mustBeFreeToGo, transfer, transferOut } from '#modules/directory/members'
+import {
+  withBranchScope,
+  holdsMembers,
+  getIntroductionDetails,
+  type MemberSummary,
+  findMemberInCounty,
+  assertNoPendingDecision,
+  transferMembersToBranch,
+  transferOut,
+} from '#modules/directory/members'
 import { findNode, getOrganisation, listAlternateApprovers } from '#modules/directory/organisations'
 import { domainError, type Context, advisoryLock, type Node, type Services, sql, notifyAll, validationError } from '#platform'
 import type { Answers } from '#procedures'
 import { lastReviewOf } from '#modules/party-life/reviews'
-import { addMonths, dated, dayOf, endOfMonth, letterValidity, yearsOld } from '#rules'
-import { awaitedAt, chosenOf, keepRow, memberIdOf, ownerOf, refuseExpired, textOf } from './row.ts'
+import { addMonths, formatDayWithYear, dayOf, endOfMonth, letterValidity, yearsOld } from '#rules'
+import { getReceivingBranch, findChosenNode, saveTransferRow, memberIdOf, ownerOf, assertLetterNotExpired, textAnswer } from './row.ts'
 
-interface Standing {
+interface CurrentAffiliation {
   committee: Node
-  member: Known
+  member: MemberSummary
   /** The member's current branch. After a merger or split it differs from the requesting branch. */
   branch: Node
 }
@@ -20,21 +29,23 @@ interface Standing {
  * Loads the member's current affiliation, or returns why the letter is no longer valid: `STANDING` (membership status changed) or `MOVED`
  * (the member left the issuing committee, which is responsible only for its own members).
  */
-export async function standingOf(ctx: Context, whole: CaseDetail): Promise<Standing | 'STANDING' | 'MOVED'> {
-  const committee = await committeeOf(ctx, await ownerOf(ctx, whole))
+export async function getCurrentAffiliation(ctx: Context, detail: CaseDetail): Promise<CurrentAffiliation | 'STANDING' | 'MOVED'> {
+  const committee = await findNearestCommittee(ctx, await ownerOf(ctx, detail))
   if (committee === undefined) return 'MOVED'
-  const member = await atBranch(ctx, committee, (there) => memberOf(there, whole.county, memberIdOf(whole.life.answers) ?? ''))
+  const member = await withBranchScope(ctx, committee, (scopedCtx) =>
+    findMemberInCounty(scopedCtx, detail.county, memberIdOf(detail.life.answers) ?? ''),
+  )
   const branch = member?.path.startsWith(committee.path) === true ? await findNode(ctx, member.organisationId) : undefined
   if (member === undefined || branch === undefined) return 'MOVED'
   return member.attends ? { committee, member, branch } : 'STANDING'
 }
 
 /** Checks that the member can still be transferred. The error does not reveal the cause to the receiver. @throws DomainError WRONG_STATE */
-export async function mustStand(ctx: Context, whole: CaseDetail): Promise<Standing> {
-  const standing = await standingOf(ctx, whole)
-  if (typeof standing !== 'string') {
-    await mustBeFreeToGo(ctx, standing.committee, standing.member.memberId)
-    return standing
+export async function requireTransferable(ctx: Context, detail: CaseDetail): Promise<CurrentAffiliation> {
+  const affiliation = await getCurrentAffiliation(ctx, detail)
+  if (typeof affiliation !== 'string') {
+    await assertNoPendingDecision(ctx, affiliation.committee, affiliation.member.memberId)
+    return affiliation
   }
   throw domainError(
     'WRONG_STATE',
@@ -44,7 +55,7 @@ export async function mustStand(ctx: Context, whole: CaseDetail): Promise<Standi
 }
 
 /** Allows one open transfer per member. The lock serializes concurrent requests. @throws DomainError WRONG_STATE */
-async function refuseSecond(ctx: Context, memberId: string): Promise<void> {
+async function assertNoOpenTransfer(ctx: Context, memberId: string): Promise<void> {
   await advisoryLock(ctx, `transfer ${memberId}`)
   const other = await ctx.find(sql<{ end: string }>`
     select right(k.number, 4) as "end" from transfers.transfer t join cases.case k on k.county = t.county and k.id = t.id
@@ -58,26 +69,26 @@ async function refuseSecond(ctx: Context, memberId: string): Promise<void> {
 }
 
 /** Returns the last day of the month up to which dues are paid (党费交至), or undefined if dues are recorded on paper. */
-async function duesOnRecord(ctx: Context, branch: Node, memberId: string): Promise<string | undefined> {
-  const month = await atBranch(ctx, branch, (there) => paidUntil(there, branch.county, memberId))
+async function findDuesPaidUntil(ctx: Context, branch: Node, memberId: string): Promise<string | undefined> {
+  const month = await withBranchScope(ctx, branch, (scopedCtx) => paidUntil(scopedCtx, branch.county, memberId))
   return month === null ? undefined : endOfMonth(`${month}-01`)
 }
 
-const issuesOf = ({ rows }: CaseDetail): EntryRow[] => rows.filter(({ step }) => step === 'issue')
+const listIssuedLetters = ({ rows }: CaseDetail): EntryRow[] => rows.filter(({ step }) => step === 'issue')
 
 /** Builds the letter from today's records. Its number is the case number plus a sequence number within the case. */
-async function letterFor(ctx: Context, whole: CaseDetail): Promise<Answers> {
-  const { county, number, life, rows } = whole
-  const { committee, member, branch } = await mustStand(ctx, whole)
+async function buildLetter(ctx: Context, detail: CaseDetail): Promise<Answers> {
+  const { county, number, life, rows } = detail
+  const { committee, member, branch } = await requireTransferable(ctx, detail)
   const today = dayOf(ctx.now)
-  const { gender, ethnicity, stage, bornOn, identityMasked } = await atBranch(ctx, branch, (there) =>
-    introduced(there, county, member.memberId),
+  const { gender, ethnicity, stage, bornOn, identityMasked } = await withBranchScope(ctx, branch, (scopedCtx) =>
+    getIntroductionDetails(scopedCtx, county, member.memberId),
   )
-  const reviewed = await atBranch(ctx, committee, (there) => lastReviewOf(there, county, member.memberId))
+  const reviewed = await withBranchScope(ctx, committee, (scopedCtx) => lastReviewOf(scopedCtx, county, member.memberId))
   const { nameFull, particulars } = await getOrganisation(ctx, committee.id)
   const issuerContact = [particulars.postalAddress, particulars.contactPhone].filter(Boolean).join('，')
   const wanted = rows.at(-1)?.answers['wanted']
-  const to = (await chosenOf(ctx, life.answers, 'committee'))?.county ?? null
+  const to = (await findChosenNode(ctx, life.answers, 'committee'))?.county ?? null
   const { days, day, sentence } = letterValidity({
     issuedOn: today,
     from: county,
@@ -85,7 +96,7 @@ async function letterFor(ctx: Context, whole: CaseDetail): Promise<Answers> {
     wanted: typeof wanted === 'number' ? wanted : undefined,
   })
   return {
-    letterNo: `${number}-${issuesOf(whole).length + 1}`,
+    letterNo: `${number}-${listIssuedLetters(detail).length + 1}`,
     issuer: nameFull,
     ...(issuerContact !== '' && { issuerContact }),
     fromBranch: branch.name,
@@ -94,7 +105,7 @@ async function letterFor(ctx: Context, whole: CaseDetail): Promise<Answers> {
     ethnicity,
     stage,
     identity: identityMasked,
-    duesUntil: (await duesOnRecord(ctx, branch, member.memberId)) ?? textOf(life.answers, 'duesUntil'),
+    duesUntil: (await findDuesPaidUntil(ctx, branch, member.memberId)) ?? textAnswer(life.answers, 'duesUntil'),
     review: reviewed?.year === today.slice(0, 4) ? 'DONE' : 'OPEN',
     ...(reviewed?.grade && { gradeYear: reviewed.year, grade: reviewed.grade }),
     days,
@@ -104,10 +115,10 @@ async function letterFor(ctx: Context, whole: CaseDetail): Promise<Answers> {
 }
 
 /** @throws DomainError DATES_DISAGREE if the receipt is dated before the first letter */
-function refuseBeforeLetter(whole: CaseDetail, receivedOn: string): void {
-  const first = issuesOf(whole)[0]?.on ?? ''
+function assertReceiptAfterLetter(detail: CaseDetail, receivedOn: string): void {
+  const first = listIssuedLetters(detail)[0]?.on ?? ''
   if (receivedOn >= first) return
-  const { zh, en } = dated(first)
+  const { zh, en } = formatDayWithYear(first)
   throw validationError(
     'DATES_DISAGREE',
     'body.answers.receivedOn',
@@ -117,16 +128,16 @@ function refuseBeforeLetter(whole: CaseDetail, receivedOn: string): void {
 }
 
 /** Changes the home branch as of today, whatever the receipt's date, because the sender has been responsible until now. */
-async function changeHome(ctx: Context, services: Services, whole: CaseDetail, arrives: boolean): Promise<void> {
-  const { answers } = whole.life
-  const { committee, member, branch } = await mustStand(ctx, whole)
-  const move = { on: dayOf(ctx.now), paper: `组织关系介绍信${textOf(answers, 'letterNo')}`, settles: true } as const
-  const to = arrives ? await awaitedAt(ctx, whole) : undefined
+async function changeHomeBranch(ctx: Context, services: Services, detail: CaseDetail, arrives: boolean): Promise<void> {
+  const { answers } = detail.life
+  const { committee, member, branch } = await requireTransferable(ctx, detail)
+  const move = { on: dayOf(ctx.now), paper: `组织关系介绍信${textAnswer(answers, 'letterNo')}`, settles: true } as const
+  const to = arrives ? await getReceivingBranch(ctx, detail) : undefined
   if (to?.id === branch.id) return
   const hasMoved =
     to === undefined
-      ? await transferOut(ctx, services, branch, member.memberId, textOf(answers, 'addressee'), move)
-      : (await transfer(ctx, branch, to, [member.memberId], move)) === 1
+      ? await transferOut(ctx, services, branch, member.memberId, textAnswer(answers, 'addressee'), move)
+      : (await transferMembersToBranch(ctx, branch, to, [member.memberId], move)) === 1
   if (!hasMoved)
     throw domainError('WRONG_STATE', '这位党员刚刚换了支部，请再点一次。', 'This member has just changed their branch. Try again.')
   ctx.audit({ operation: 'members.transferMember', county: branch.county, subjectId: member.memberId, rows: 1 })
@@ -143,38 +154,38 @@ async function changeHome(ctx: Context, services: Services, whole: CaseDetail, a
       en: 'The transfer is done. Open it to print the receipt for the stub.',
     },
     because: { zh: `介绍信是${committee.name}开出的。`, en: `${committee.name} wrote the letter.` },
-    href: `/cases/${whole.id}?of=${committee.id}`,
-    once: `transfers.receipt:${whole.id}`,
+    href: `/cases/${detail.id}?of=${committee.id}`,
+    once: `transfers.receipt:${detail.id}`,
   })
 }
 
-const receipts: readonly string[] = ['receipt', 'lateReceipt']
+const receiptSteps: readonly string[] = ['receipt', 'lateReceipt']
 
-export const ofGoing: Partial<StepHooks> = {
+export const outboundHooks: Partial<StepHooks> = {
   isOffered: (_ctx, { kind }) => Promise.resolve(holdsMembers(kind)),
-  async opens(ctx, _services, { organisation, atOffice }, said) {
+  async opens(ctx, _services, { organisation, atOffice }, answers) {
     if (organisation === null || !holdsMembers(organisation.kind))
       throw domainError(
         'KIND_NOT_APPLICABLE',
         '转接从党员所在的支部提出，请先选到那个支部。',
         'A transfer begins at the member’s own branch; choose that first.',
       )
-    const memberId = memberIdOf(said) ?? ''
-    await refuseSecond(ctx, memberId)
-    const duesUntil = await duesOnRecord(ctx, organisation, memberId)
+    const memberId = memberIdOf(answers) ?? ''
+    await assertNoOpenTransfer(ctx, memberId)
+    const duesUntil = await findDuesPaidUntil(ctx, organisation, memberId)
     return { byBranch: atOffice, duesKnown: duesUntil !== undefined, ...(duesUntil !== undefined && { duesUntil }) }
   },
-  async brings(ctx, whole, step, said) {
-    if (step === 'issue') return letterFor(ctx, whole)
-    if (['accept', 'arrive'].includes(step)) refuseExpired(ctx, whole)
-    if (step === 'accept') await mustStand(ctx, whole)
-    if (receipts.includes(step)) refuseBeforeLetter(whole, textOf(said, 'receivedOn'))
+  async brings(ctx, detail, step, answers) {
+    if (step === 'issue') return buildLetter(ctx, detail)
+    if (['accept', 'arrive'].includes(step)) assertLetterNotExpired(ctx, detail)
+    if (step === 'accept') await requireTransferable(ctx, detail)
+    if (receiptSteps.includes(step)) assertReceiptAfterLetter(detail, textAnswer(answers, 'receivedOn'))
     if (step !== 'confirmDues') return {}
-    return { duesUntil: endOfMonth(textOf(said, 'paidDay') || addMonths(dayOf(ctx.now), said['paid'] === 'LAST' ? -1 : 0)) }
+    return { duesUntil: endOfMonth(textAnswer(answers, 'paidDay') || addMonths(dayOf(ctx.now), answers['paid'] === 'LAST' ? -1 : 0)) }
   },
-  async moved(ctx, services, whole, added) {
-    await keepRow(ctx, whole)
+  async moved(ctx, services, detail, added) {
+    await saveTransferRow(ctx, detail)
     for (const { step } of added)
-      if (step === 'arrive' || receipts.includes(step)) await changeHome(ctx, services, whole, step === 'arrive')
+      if (step === 'arrive' || receiptSteps.includes(step)) await changeHomeBranch(ctx, services, detail, step === 'arrive')
   },
 }

@@ -1,16 +1,16 @@
 /** Updates open transfers when the letter expires, the member dies or moves elsewhere, or the receiving branch ends. */
 import { randomUUID } from 'node:crypto'
-import { moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
-import { findNode, followMove } from '#modules/directory/organisations'
+import { applyAutomaticStep, readCaseDetail, type CaseDetail } from '#modules/core/cases'
+import { findNode, updatePathsAfterMove } from '#modules/directory/organisations'
 import { addJob, type Context, type Job, type Projection, type Services, sql } from '#platform'
-import { stateOf } from '#procedures'
+import { getCaseState } from '#procedures'
 import { addDays, dayOf } from '#rules'
-import { standingOf } from './outbound.ts'
-import { chosenOf, textOf, travelling } from './row.ts'
+import { getCurrentAffiliation } from './outbound.ts'
+import { findChosenNode, textAnswer, inTransitStates } from './row.ts'
 
-const atOnce = 100
+const batchSize = 100
 
-export const followOthers: Projection = {
+export const transferProjection: Projection = {
   name: 'transfers.followOthers',
   listens: [
     'members.member.changed',
@@ -21,14 +21,14 @@ export const followOthers: Projection = {
   ],
   async apply(ctx, events) {
     for (const event of events)
-      await followMove(ctx, event, [
+      await updatePathsAfterMove(ctx, event, [
         ['transfers.transfer', 'from_path'],
         ['transfers.transfer', 'to_path'],
       ])
     const ids = events.map(({ subjectId }) => subjectId)
-    const ofPlaces = events.some(({ type }) => type.startsWith('organisations.')) ? sql`or branch_id = any(${ids}::uuid[])` : sql``
+    const branchCondition = events.some(({ type }) => type.startsWith('organisations.')) ? sql`or branch_id = any(${ids}::uuid[])` : sql``
     const touched = await ctx.query(sql`
-      update transfers.transfer set look_on = platform.today() where is_open and (member_id = any(${ids}::uuid[]) ${ofPlaces}) returning id`)
+      update transfers.transfer set look_on = platform.today() where is_open and (member_id = any(${ids}::uuid[]) ${branchCondition}) returning id`)
     if (touched.length > 0) await addJob(ctx, 'transfers.look', {}, { key: 'transfers.look' })
   },
   // Rechecking a transfer is idempotent, so there is nothing to reset.
@@ -36,46 +36,47 @@ export const followOthers: Projection = {
 }
 
 /** Returns the automatic step that is due for this case, with its answers. */
-async function owedIn(ctx: Context, whole: CaseDetail): Promise<[step: string, brought?: Record<string, unknown>] | undefined> {
-  const { life, procedure, offices } = whole
-  const standing = procedure === 'transfer' ? await standingOf(ctx, whole) : undefined
-  if (typeof standing === 'string') return ['lapse', { lapsed: standing }]
-  const until = textOf(life.answers, 'validUntil')
-  if (travelling.includes(stateOf(life)) && until !== '' && until < dayOf(ctx.now)) return ['expire']
-  const branch = stateOf(life) === 'ACCEPTED' ? await chosenOf(ctx, life.answers, 'newBranch') : undefined
-  const isTheirs = ({ ended, path }: { ended: boolean; path: string }) => !ended && path.startsWith(offices.get('receiver')?.path ?? '-')
-  if (branch === undefined || isTheirs(branch)) return undefined
+async function findAutomaticStep(ctx: Context, detail: CaseDetail): Promise<[step: string, brought?: Record<string, unknown>] | undefined> {
+  const { life, procedure, offices } = detail
+  const affiliation = procedure === 'transfer' ? await getCurrentAffiliation(ctx, detail) : undefined
+  if (typeof affiliation === 'string') return ['lapse', { lapsed: affiliation }]
+  const until = textAnswer(life.answers, 'validUntil')
+  if (inTransitStates.includes(getCaseState(life)) && until !== '' && until < dayOf(ctx.now)) return ['expire']
+  const branch = getCaseState(life) === 'ACCEPTED' ? await findChosenNode(ctx, life.answers, 'newBranch') : undefined
+  const isUnderReceiver = ({ ended, path }: { ended: boolean; path: string }) =>
+    !ended && path.startsWith(offices.get('receiver')?.path ?? '-')
+  if (branch === undefined || isUnderReceiver(branch)) return undefined
   const merger = await ctx.find(sql<{ otherId: string }>`
     select other_id from organisations.change where organisation_id = ${branch.id} and kind = 'MERGE'`)
   const into = merger && (await findNode(ctx, merger.otherId))
-  return into !== undefined && isTheirs(into)
+  return into !== undefined && isUnderReceiver(into)
     ? ['follow', { newBranch: { entryId: into.id, name: into.name, organisationId: into.id } }]
     : ['unplace']
 }
 
-async function lookAt(ctx: Context, services: Services, { county, id }: { county: string; id: string }): Promise<void> {
-  const whole = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
-  const until = travelling.includes(stateOf(whole.life)) ? textOf(whole.life.answers, 'validUntil') : ''
+async function recheckTransfer(ctx: Context, services: Services, { county, id }: { county: string; id: string }): Promise<void> {
+  const detail = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+  const until = inTransitStates.includes(getCaseState(detail.life)) ? textAnswer(detail.life.answers, 'validUntil') : ''
   const next = until === '' ? null : sql`greatest(${until}::date, platform.today()) + 1`
   await ctx.query(sql`update transfers.transfer set look_on = ${next} where county = ${county} and id = ${id}`)
-  const [step, brought] = (await owedIn(ctx, whole)) ?? []
-  if (step !== undefined) await moveByItself(ctx, services, whole, step, randomUUID(), brought)
+  const [step, answers] = (await findAutomaticStep(ctx, detail)) ?? []
+  if (step !== undefined) await applyAutomaticStep(ctx, services, detail, step, randomUUID(), answers)
 }
 
 /**
  * Rechecks due transfers, each in its own transaction. Runs after relevant events, and nightly at 00:05 Asia/Shanghai, before overdue cases
  * are escalated.
  */
-export const look = (services: Services): Job => ({
+export const recheckTransfersJob = (services: Services): Job => ({
   name: 'transfers.look',
   cron: '5 16 * * *',
   async steps(within) {
     const due = await within((ctx) =>
       ctx.query(sql<{ county: string; id: string }>`
-        select county, id from transfers.transfer where is_open and look_on <= ${dayOf(ctx.now)} limit ${atOnce}`),
+        select county, id from transfers.transfer where is_open and look_on <= ${dayOf(ctx.now)} limit ${batchSize}`),
     )
     for (const one of due)
-      await within((ctx) => lookAt(ctx, services, one)).catch(async (error: unknown) => {
+      await within((ctx) => recheckTransfer(ctx, services, one)).catch(async (error: unknown) => {
         services.log.error({ case: one.id, error }, 'failed to recheck a transfer; retrying tomorrow')
         await within((ctx) =>
           ctx.query(
@@ -83,6 +84,6 @@ export const look = (services: Services): Job => ({
           ),
         )
       })
-    return due.length === atOnce ? 'again' : undefined
+    return due.length === batchSize ? 'again' : undefined
   },
 })

@@ -1,42 +1,42 @@
 /** Proposes a prefilled transfer for a floating member who has stayed in one place for six months (应转尽转). Source: FLOW-TRANSFER. */
-import { committeeOf } from '#modules/core/cases'
+import { findNearestCommittee } from '#modules/core/cases'
 import { otherProvinces } from '#contract/codes'
 import type { ReturnsOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { listProposals } from '#contract/membership/transfers'
-import { listSettled } from '#modules/party-life/floating'
+import { listLongStays } from '#modules/party-life/floating'
 import { findNode } from '#modules/directory/organisations'
 import { type Context, sql, type Task } from '#platform'
 import { findProcedure } from '#procedures/definitions'
-import { cite, dated } from '#rules'
+import { cite, formatDayWithYear } from '#rules'
 
 type Proposal = ReturnsOf<typeof listProposals>['items'][number] & { since: string; isTalkedOver: boolean }
 
 /** Lists proposals for the caller and for the members of the branch of their post. Members with an open transfer are left out. */
-export async function proposalsFor(ctx: Context): Promise<Proposal[]> {
+export async function listTransferProposals(ctx: Context): Promise<Proposal[]> {
   const { post } = ctx.caller
   const { subjectId } = ctx.account
-  const settled = await listSettled(ctx, subjectId, post !== null && holds(post.role, 'take:case') ? post.node : undefined)
+  const settled = await listLongStays(ctx, subjectId, post !== null && holds(post.role, 'take:case') ? post.node : undefined)
   if (settled.length === 0) return []
-  const going = await ctx.query(sql<{ memberId: string }>`
+  const openTransfers = await ctx.query(sql<{ memberId: string }>`
     select member_id from transfers.transfer where is_open and member_id = any(${settled.map(({ memberId }) => memberId)}::uuid[])`)
   const proposals: Proposal[] = []
   for (const { memberId, name, homeId, hostId, areaCode, cameOn, since, isTalkedOver } of settled) {
-    const there = going.some((one) => one.memberId === memberId) ? undefined : await destinationOf(ctx, hostId, areaCode)
-    if (there === undefined) continue
-    const [came, source] = [dated(cameOn), cite('FLOW-TRANSFER')]
-    const answers = { member: { memberId, name }, ...there.answers, cause: 'SETTLED' }
+    const destination = openTransfers.some((one) => one.memberId === memberId) ? undefined : await destinationOf(ctx, hostId, areaCode)
+    if (destination === undefined) continue
+    const [came, source] = [formatDayWithYear(cameOn), cite('FLOW-TRANSFER')]
+    const answers = { member: { memberId, name }, ...destination.answers, cause: 'SETTLED' }
     proposals.push({
       memberId,
       name,
       since,
       isTalkedOver,
       branchId: memberId === subjectId ? null : homeId,
-      to: there.to,
+      to: destination.to,
       asksAddressee: hostId === null,
       why: {
-        zh: `${came.zh}到${there.at.zh}，地点固定，已满半年。${source.zh}`,
-        en: `Came to ${there.at.en} on ${came.en}, and has been at a fixed place for half a year. ${source.en}`,
+        zh: `${came.zh}到${destination.at.zh}，地点固定，已满半年。${source.zh}`,
+        en: `Came to ${destination.at.en} on ${came.en}, and has been at a fixed place for half a year. ${source.en}`,
       },
       opening: { procedure: 'transfer', version: findProcedure('transfer')?.version ?? 1, answers },
     })
@@ -52,7 +52,7 @@ async function destinationOf(ctx: Context, hostId: string | null, areaCode: stri
     return to && { at: to, to, answers: { where: 'OUTSIDE', province } }
   }
   const host = await findNode(ctx, hostId)
-  const above = host && (await committeeOf(ctx, host))
+  const above = host && (await findNearestCommittee(ctx, host))
   if (host === undefined || above === undefined) return undefined
   const committee = { entryId: above.id, name: above.name, organisationId: above.id }
   return { at: { zh: host.name, en: host.name }, to: { zh: above.name, en: above.name }, answers: { where: 'INSIDE', committee } }
@@ -60,7 +60,7 @@ async function destinationOf(ctx: Context, hostId: string | null, areaCode: stri
 
 /** Shows the proposal on the member's Today page (今天) until they request the transfer or their branch has discussed it with them. */
 export const proposedTasks = async (ctx: Context): Promise<Task[]> =>
-  (await proposalsFor(ctx))
+  (await listTransferProposals(ctx))
     .filter(({ isTalkedOver }) => !isTalkedOver)
     .map(({ memberId, to, since }) => ({
       key: `transfers ${memberId}`,

@@ -1,14 +1,14 @@
 /** Code shared by the three transfer procedures: the `transfers.transfer` index row, and the checks before a member is received. */
-import { transfersMembers, type CaseDetail } from '#modules/core/cases'
+import { canTransferMembers, type CaseDetail } from '#modules/core/cases'
 import { findNode } from '#modules/directory/organisations'
 import { domainError, type Context, DomainError, type Node, put } from '#platform'
-import { type Answers, dueHere, isChosen, isMember, remindDaysOf, stateOf } from '#procedures'
-import { addDays, dated, dayOf } from '#rules'
+import { type Answers, getEarliestDueDate, isChosen, isMember, getReminderDays, getCaseState } from '#procedures'
+import { addDays, formatDayWithYear, dayOf } from '#rules'
 
 /** Returns a text or date answer, or an empty string if it is missing. */
-export const textOf = (answers: Answers, key: string): string => (typeof answers[key] === 'string' ? answers[key] : '')
+export const textAnswer = (answers: Answers, key: string): string => (typeof answers[key] === 'string' ? answers[key] : '')
 
-export const chosenOf = (ctx: Context, answers: Answers, key: string): Promise<Node | undefined> =>
+export const findChosenNode = (ctx: Context, answers: Answers, key: string): Promise<Node | undefined> =>
   isChosen(answers[key]) ? findNode(ctx, answers[key].entryId) : Promise.resolve(undefined)
 
 export const memberIdOf = (answers: Answers): string | null => (isMember(answers['member']) ? answers['member'].memberId : null)
@@ -21,30 +21,30 @@ export async function ownerOf(ctx: Context, { organisationId }: CaseDetail): Pro
 }
 
 /** States in which a letter is in transit and can expire. */
-export const travelling: readonly string[] = ['SENT', 'PLACING', 'ACCEPTED', 'AWAY']
+export const inTransitStates: readonly string[] = ['SENT', 'PLACING', 'ACCEPTED', 'AWAY']
 /** States in which the transfer stops until the sender acts. */
-export const stranded: readonly string[] = ['RETURNED', 'EXPIRED']
+export const stalledStates: readonly string[] = ['RETURNED', 'EXPIRED']
 
 /** Updates the index row from the case. @param letterHash identifies an inbound letter */
-export async function keepRow(ctx: Context, whole: CaseDetail, letterHash: Buffer | null = null): Promise<void> {
-  const { county, id, defined, life, closedOn, procedure, rows, offices } = whole
-  const state = stateOf(life)
-  const { path } = await ownerOf(ctx, whole)
+export async function saveTransferRow(ctx: Context, detail: CaseDetail, letterHash: Buffer | null = null): Promise<void> {
+  const { county, id, defined, life, closedOn, procedure, rows, offices } = detail
+  const state = getCaseState(life)
+  const { path } = await ownerOf(ctx, detail)
   const isOpen = closedOn === null
-  const validUntil = travelling.includes(state) ? textOf(life.answers, 'validUntil') : ''
-  const due = dueHere(defined, life)?.day
-  const [soon = 0] = remindDaysOf('TRF-TIMES.daysBefore', { on: whole.openedOn, at: county })
-  const days = [due && addDays(due, 1), validUntil && addDays(validUntil, -soon), stranded.includes(state) && dayOf(ctx.now)]
-  const isAsked = state !== 'RETURNED' && rows.some((row) => row.state === 'SENT')
-  const comes = procedure === 'transfer-in'
+  const validUntil = inTransitStates.includes(state) ? textAnswer(life.answers, 'validUntil') : ''
+  const due = getEarliestDueDate(defined, life)?.day
+  const [warningDays = 0] = getReminderDays('TRF-TIMES.daysBefore', { on: detail.openedOn, at: county })
+  const days = [due && addDays(due, 1), validUntil && addDays(validUntil, -warningDays), stalledStates.includes(state) && dayOf(ctx.now)]
+  const isSent = state !== 'RETURNED' && rows.some((row) => row.state === 'SENT')
+  const isInbound = procedure === 'transfer-in'
   await ctx.query(
     put('transfers.transfer', ['county', 'id'], {
       county,
       id,
       isOpen,
       memberId: isOpen ? memberIdOf(life.answers) : null,
-      fromPath: comes ? null : path,
-      toPath: comes || isAsked ? (offices.get('receiver')?.path ?? null) : null,
+      fromPath: isInbound ? null : path,
+      toPath: isInbound || isSent ? (offices.get('receiver')?.path ?? null) : null,
       branchId: state === 'ACCEPTED' ? (offices.get('home')?.id ?? null) : null,
       stuckOn: days.filter((day): day is string => typeof day === 'string' && day !== '').toSorted()[0] ?? null,
       lookOn: validUntil === '' ? null : addDays(validUntil, 1),
@@ -54,10 +54,10 @@ export async function keepRow(ctx: Context, whole: CaseDetail, letterHash: Buffe
 }
 
 /** Checks the expiry date directly, because the nightly job may not have run yet. @throws DomainError WRONG_STATE */
-export function refuseExpired(ctx: Context, { life }: CaseDetail): void {
-  const until = textOf(life.answers, 'validUntil')
+export function assertLetterNotExpired(ctx: Context, { life }: CaseDetail): void {
+  const until = textAnswer(life.answers, 'validUntil')
   if (until >= dayOf(ctx.now)) return
-  const { zh, en } = dated(until)
+  const { zh, en } = formatDayWithYear(until)
   throw domainError(
     'WRONG_STATE',
     `介绍信有效期到${zh}，已经过期，请转出党委重开。`,
@@ -66,8 +66,8 @@ export function refuseExpired(ctx: Context, { life }: CaseDetail): void {
 }
 
 /** Returns the receiving branch. @throws DomainError WRONG_STATE if it has ended or now belongs to another committee */
-export async function awaitedAt(ctx: Context, { life, offices }: CaseDetail): Promise<Node> {
-  const branch = await chosenOf(ctx, life.answers, 'newBranch')
+export async function getReceivingBranch(ctx: Context, { life, offices }: CaseDetail): Promise<Node> {
+  const branch = await findChosenNode(ctx, life.answers, 'newBranch')
   if (branch?.ended === false && branch.path.startsWith(offices.get('receiver')?.path ?? '-')) return branch
   throw domainError(
     'WRONG_STATE',
@@ -77,7 +77,7 @@ export async function awaitedAt(ctx: Context, { life, offices }: CaseDetail): Pr
 }
 
 /** @throws DomainError KIND_NOT_APPLICABLE unless the organisation is a committee that handles transfers */
-export function mustBeCommittee(node: Node | null): Node {
-  if (node !== null && transfersMembers(node)) return node
+export function requireCommittee(node: Node | null): Node {
+  if (node !== null && canTransferMembers(node)) return node
   throw domainError('KIND_NOT_APPLICABLE', '这件事由基层党委办理，请交给上级党委。', 'A committee does this; please hand it to yours.')
 }

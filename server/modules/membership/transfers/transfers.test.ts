@@ -17,21 +17,21 @@ import { listChoices } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
 import { getTransferFile, importTransferFile, listProposals, listTransfers } from '#contract/membership/transfers'
 import { type TestApp, createTestApp, type Person, type TestOrganisation } from '#test-app'
-import { changeStanding } from '#modules/directory/members'
+import { changeMemberStatus } from '#modules/directory/members'
 import { setClock, sql } from '#platform'
 import type { Member } from '#procedures'
 import { addDays, addMonths, formatDay, dayOf } from '#rules'
 import { letterVectors, receiptVectors } from '#rules/vectors'
 import { withApproval } from '../../../test/approvals.ts'
-import { assess, collect, nameClerks } from '../../../test/dues.ts'
-import { bound, shown } from '../../../test/floating.ts'
+import { assessDues, collectDues, appointDuesClerks } from '../../../test/dues.ts'
+import { bindPassToPhone, presentPass } from '../../../test/floating.ts'
 import { memberBody } from '../../../test/membership.ts'
 import { runJobToEnd } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
 import * as drive from '../../../test/transfer.ts'
 import { smallTree } from '../../../test/tree.ts'
 
-const { acceptTransfer, approveTransfer, askTransfer, chosen, openAt, readCase, sayArrived, stepAt } = drive
+const { acceptTransfer, approveTransfer, requestTransfer, organisationAnswer, openCaseAs, readCase, confirmArrival, takeStepAs } = drive
 const branchOf = (name: string, above: string, county: string): TestOrganisation => ({ name, kind: 'BRANCH', above, county })
 const tree: TestOrganisation[] = [
   // Most village branches are under a general branch, which does not approve their transfers.
@@ -61,19 +61,19 @@ const posts = {
 } as const
 
 let testApp: TestApp
-const hands = {} as Record<keyof typeof posts, drive.Hand>
+const actors = {} as Record<keyof typeof posts, drive.TransferActor>
 let partner: { kid: string; privateKey: CryptoKey }
 const today = () => dayOf(new Date())
 const node = (name: string) => testApp.node(name)
-const inWords = (day: string) => formatDay(day, '').zh
+const formatChineseDay = (day: string) => formatDay(day, '').zh
 
 /** Sets the clock to the morning of that day and signs all users in again. */
-async function on(day: string): Promise<void> {
+async function setDay(day: string): Promise<void> {
   await testApp.catchUp()
   setClock(`${day}T09:00:00+08:00`)
-  for (const hand of Object.values(hands)) hand.who = await hand.who.elsewhere(testApp.app)
+  for (const actor of Object.values(actors)) actor.who = await actor.who.elsewhere(testApp.app)
 }
-async function look(): Promise<void> {
+async function runRecheckJob(): Promise<void> {
   await testApp.catchUp()
   await runJobToEnd(testApp.app, 'transfers.look')
 }
@@ -81,55 +81,55 @@ async function look(): Promise<void> {
 beforeAll(async () => {
   testApp = await createTestApp(tree)
   setClock('2026-01-05T09:00:00+08:00')
-  for (const [hand, [role, at, name]] of Object.entries(posts))
-    hands[hand as 'home'] = { who: await testApp.signIn(role, at, { name }), at: node(at) }
+  for (const [actor, [role, at, name]] of Object.entries(posts))
+    actors[actor as 'home'] = { who: await testApp.signIn(role, at, { name }), at: node(at) }
   const pair = await crypto.subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, true, ['sign', 'verify'])
   const { x = '', y = '' } = await crypto.subtle.exportKey('jwk', pair.publicKey)
   const key = { kty: 'EC', crv: 'P-256', x, y } as const
   partner = { kid: await calculateJwkThumbprint(key), privateKey: pair.privateKey }
-  const asked = {
+  const request = {
     params: { organisationId: node('省委').id, kid: partner.kid },
     body: { name: '广东省', areaCode: '44', key, since: today() },
   }
-  await withApproval(hands.second.who, () => hands.province.who.call(putPartner, asked))
+  await withApproval(actors.second.who, () => actors.province.who.call(putPartner, request))
 })
 afterAll(() => testApp.close())
 
-async function somebody(name: string, more: Parameters<typeof memberBody>[0] = {}, branch = '甲村党支部'): Promise<Member> {
+async function createMember(name: string, more: Parameters<typeof memberBody>[0] = {}, branch = '甲村党支部'): Promise<Member> {
   const memberId = randomUUID()
   const body = memberBody({ name, branchSince: '2020-01-01', ...more })
-  await hands.sender.who.call(putMember, { params: { organisationId: node(branch).id, memberId }, body })
+  await actors.sender.who.call(putMember, { params: { organisationId: node(branch).id, memberId }, body })
   return { memberId, name }
 }
 const homeOf = async ({ memberId }: Member) =>
   (
-    (await hands.province.who.ask(getMember, { params: { organisationId: node('省委').id, memberId } })).body as {
+    (await actors.province.who.ask(getMember, { params: { organisationId: node('省委').id, memberId } })).body as {
       organisationName?: string
     }
   ).organisationName
 const tasksOf = async (who: Person) => (await who.call(listMyTasks)).items.map(({ title }) => title.zh)
-const radar = ({ who, at }: drive.Hand) => who.call(listTransfers, { params: { organisationId: at.id } })
-const stateOf = async (caseId: string) => (await readCase(hands.sender, caseId)).state
-const textOf = async (...which: Parameters<typeof drive.paperOf>) => readPdf(await drive.paperOf(...which)).text
-const signed = (typ: string, content: object, { kid, privateKey } = partner) =>
+const listInTransit = ({ who, at }: drive.TransferActor) => who.call(listTransfers, { params: { organisationId: at.id } })
+const stateOf = async (caseId: string) => (await readCase(actors.sender, caseId)).state
+const textOf = async (...which: Parameters<typeof drive.downloadStepDocument>) => readPdf(await drive.downloadStepDocument(...which)).text
+const signAsPartner = (typ: string, content: object, { kid, privateKey } = partner) =>
   new CompactSign(Buffer.from(JSON.stringify({ madeOn: today(), ...content })))
     .setProtectedHeader({ alg: 'ES256', kid, typ })
     .sign(privateKey)
-const takeIn = async ({ who, at }: drive.Hand, file: string) =>
+const importFile = async ({ who, at }: drive.TransferActor, file: string) =>
   (await who.call(importTransferFile, { params: { organisationId: at.id }, body: { file } })).caseId
-const fileOf = async ({ who, at }: drive.Hand, caseId: string) =>
+const fileOf = async ({ who, at }: drive.TransferActor, caseId: string) =>
   decodeJwt(String(await who.call(getTransferFile, { params: { organisationId: at.id, caseId } })))
 
 /** Starts a transfer and advances it until a branch of 乙镇 expects the member. */
-async function onTheWay(member: Member, to = '丙村党支部', branch = hands.branch): Promise<string> {
-  const caseId = await askTransfer(branch, member, node('乙镇党委'))
-  await approveTransfer(hands.sender, caseId)
-  await acceptTransfer(hands.receiver, caseId, node(to))
+async function startAcceptedTransfer(member: Member, to = '丙村党支部', branch = actors.branch): Promise<string> {
+  const caseId = await requestTransfer(branch, member, node('乙镇党委'))
+  await approveTransfer(actors.sender, caseId)
+  await acceptTransfer(actors.receiver, caseId, node(to))
   return caseId
 }
 
 /** Builds the form answers for an inbound paper letter. */
-const letterFrom = (name: string, more: object = {}) => ({
+const inboundLetter = (name: string, more: object = {}) => ({
   issuer: '中共东莞市长安镇委员会',
   letterNo: '长字〔2026〕17号',
   issuedOn: today(),
@@ -149,52 +149,54 @@ test('letters and receipts show the dates that the test vectors expect', async (
   const letters = letterVectors.map(({ issuedOn, to, wanted, bornOn, gives }) => ({
     day: issuedOn,
     check: async () => {
-      const caseId = await askTransfer(
-        hands.branch,
-        await somebody('罗有期', { bornOn }),
+      const caseId = await requestTransfer(
+        actors.branch,
+        await createMember('罗有期', { bornOn }),
         to === null ? '省外党委' : node(committees[to] ?? ''),
       )
-      const first = await approveTransfer(hands.sender, caseId)
-      const { entries } = wanted === undefined ? first : await stepAt(hands.sender, caseId, 'renew', { reason: '路远', wanted })
+      const first = await approveTransfer(actors.sender, caseId)
+      const { entries } = wanted === undefined ? first : await takeStepAs(actors.sender, caseId, 'renew', { reason: '路远', wanted })
       const reckoning = { en: expect.stringContaining(`until ${formatDay(gives.until, '').en}`) as string }
       expect(entries.at(-1)?.answers).toMatchObject({ days: gives.days, validUntil: gives.until, age: gives.age, reckoning })
-      const text = await textOf(hands.sender, caseId, 'issue')
-      expect(text).toContain(`有效期${gives.days}天，至${inWords(gives.until)}`)
+      const text = await textOf(actors.sender, caseId, 'issue')
+      expect(text).toContain(`有效期${gives.days}天，至${formatChineseDay(gives.until)}`)
       expect(text).toContain(`，${gives.age}岁，`)
-      await stepAt(hands.sender, caseId, 'cancel', { reason: '不去了' })
+      await takeStepAs(actors.sender, caseId, 'cancel', { reason: '不去了' })
     },
   }))
   const receipts = receiptVectors.map(({ arrivedOn, gives }) => ({
     day: arrivedOn,
     check: async () => {
       // Use the county for which the vectors were calculated.
-      const { sender: committee, branch } = hands
-      const caseId = await openAt(committee, 'transfer-in', letterFrom('罗回执'))
+      const { sender: committee, branch } = actors
+      const caseId = await openCaseAs(committee, 'transfer-in', inboundLetter('罗回执'))
       await acceptTransfer(committee, caseId, branch.at)
-      await sayArrived(branch, caseId)
-      expect(await textOf(committee, caseId, 'arrive')).toMatch(new RegExp(`于${inWords(arrivedOn)}到.+请在${inWords(gives)}前`))
-      await stepAt(committee, caseId, 'reply')
+      await confirmArrival(branch, caseId)
+      expect(await textOf(committee, caseId, 'arrive')).toMatch(
+        new RegExp(`于${formatChineseDay(arrivedOn)}到.+请在${formatChineseDay(gives)}前`),
+      )
+      await takeStepAs(committee, caseId, 'reply')
     },
   }))
   for (const { day, check } of [...letters, ...receipts].toSorted((a, b) => a.day.localeCompare(b.day))) {
-    await on(day)
+    await setDay(day)
     await check()
   }
   expect([letters.length, receipts.length]).toEqual([14, 3])
-  await on('2026-10-12')
-  expect(await radar(hands.province)).toMatchObject({ total: 0 })
+  await setDay('2026-10-12')
+  expect(await listInTransit(actors.province)).toMatchObject({ total: 0 })
 }, 120_000)
 
 describe('inside the province', () => {
   test('each step creates a task, and the home branch changes only when the new branch confirms arrival', async () => {
-    const { branch, sender, receiver, home } = hands
-    const member = await somebody('白世志', { ethnicity: '16' })
+    const { branch, sender, receiver, home } = actors
+    const member = await createMember('白世志', { ethnicity: '16' })
     const own = await testApp.signIn('MEMBER', '甲村党支部', member)
     const { items } = await own.call(listChoices, { params: { code: 'transfer', field: 'committee' }, query: { q: '丙村' } })
     expect(items).toMatchObject([{ name: '乙镇党委', reason: { zh: '下辖丙村党支部' } }])
-    const caseId = await drive.askOwnTransfer(own, node('乙镇党委'))
+    const caseId = await drive.requestOwnTransfer(own, node('乙镇党委'))
     expect(await tasksOf(branch.who)).toContain('组织关系转接：等支部核对')
-    await stepAt(branch, caseId, 'confirmDues', { paid: 'LAST' })
+    await takeStepAs(branch, caseId, 'confirmDues', { paid: 'LAST' })
     expect(await tasksOf(sender.who)).toContain('组织关系转接：等转出党委审批')
     await expect(readCase(receiver, caseId)).rejects.toThrow('404')
     await approveTransfer(sender, caseId)
@@ -205,110 +207,112 @@ describe('inside the province', () => {
     expect(await tasksOf(home.who)).toContain('组织关系转接：等党员到新支部报到')
     expect(await tasksOf(branch.who)).toContain('组织关系转接（跟进）：等党员到新支部报到')
     expect((await own.call(listMyTasks)).items).toMatchObject([{ title: { zh: '请到丙村党支部报到' }, due: '2026-11-11' }])
-    await expect(sayArrived(branch, caseId)).rejects.toThrow('was refused')
+    await expect(confirmArrival(branch, caseId)).rejects.toThrow('was refused')
     expect(await homeOf(member)).toBe('甲村党支部')
-    const letter = readPdf(await drive.paperOf(sender, caseId, 'issue'))
+    const letter = readPdf(await drive.downloadStepDocument(sender, caseId, 'issue'))
     expect(letter.pages).toBe(1)
     for (const part of ['存根', '回执联', '白世志同志（男），46岁，哈尼族，系中共正式党员', '党费已交至2026年9月', '民主评议还没有参加'])
       expect(letter.text).toContain(part)
 
-    await sayArrived(home, caseId)
+    await confirmArrival(home, caseId)
     expect(await own.call(getMyMember)).toMatchObject({ id: member.memberId, organisationName: '丙村党支部', branchSince: today() })
     expect(await own.call(getMyCase, { params: { caseId } })).toMatchObject({ end: 'done' })
     expect(await tasksOf(own)).toEqual([])
-    const away = await testApp.signIn('MEMBER', '甲村党支部', await somebody('白远行'))
-    const awayId = await drive.askOwnTransfer(away, '省外党委')
+    const away = await testApp.signIn('MEMBER', '甲村党支部', await createMember('白远行'))
+    const awayId = await drive.requestOwnTransfer(away, '省外党委')
     await drive.confirmTransfer(branch, awayId)
     await approveTransfer(sender, awayId)
     expect(await tasksOf(away)).toEqual(['请把介绍信交到接收的党组织'])
-    await stepAt(sender, awayId, 'cancel', { reason: '不去了' })
+    await takeStepAs(sender, awayId, 'cancel', { reason: '不去了' })
     expect((await sender.who.call(listNotifications)).items.map(({ title }) => title.zh)).toContain('回执：白世志已到丙村党支部报到')
     expect(await textOf(sender, caseId, 'arrive')).toContain('本人于2026年10月12日到丙村党支部报到')
   })
 
   test('only one of two concurrent requests succeeds, and a member with the same name and birthday is not moved', async () => {
-    const [one, twin] = [await somebody('王伟'), await somebody('王伟')]
-    const both = await Promise.allSettled(['乙镇党委', '丁镇党委'].map((to) => askTransfer(hands.branch, one, node(to))))
+    const [one, twin] = [await createMember('王伟'), await createMember('王伟')]
+    const both = await Promise.allSettled(['乙镇党委', '丁镇党委'].map((to) => requestTransfer(actors.branch, one, node(to))))
     expect(both.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected'])
     expect(String(both.find((each) => each.status === 'rejected')?.reason)).toContain('已经有一件转接在办')
-    await drive.transferMember(twin, hands)
+    await drive.transferMember(twin, actors)
     expect([await homeOf(one), await homeOf(twin)]).toEqual(['甲村党支部', '丙村党支部'])
-    await stepAt(hands.sender, both.find((each) => each.status === 'fulfilled')?.value ?? '', 'decline', { reason: '去向没有定' })
+    await takeStepAs(actors.sender, both.find((each) => each.status === 'fulfilled')?.value ?? '', 'decline', { reason: '去向没有定' })
   })
 
   test('recorded dues need no confirmation, and the letter shows what was paid by its issue date', async () => {
-    const { branch, sender } = hands
-    const [member, village] = [await somebody('杨交清'), node('甲村党支部')]
-    await nameClerks(branch.who, village)
-    await assess(branch.who, village, member.memberId, { fen: 300_000 })
+    const { branch, sender } = actors
+    const [member, village] = [await createMember('杨交清'), node('甲村党支部')]
+    await appointDuesClerks(branch.who, village)
+    await assessDues(branch.who, village, member.memberId, { fen: 300_000 })
     // The ledger shows that nothing is paid yet. The branch is not asked, so it cannot claim that this month is paid.
-    const caseId = await openAt(branch, 'transfer', { member, ...drive.destination(node('乙镇党委')), cause: 'HOME' })
+    const caseId = await openCaseAs(branch, 'transfer', { member, ...drive.destinationAnswers(node('乙镇党委')), cause: 'HOME' })
     expect(await stateOf(caseId)).toBe('APPROVING')
-    await collect(branch.who, village, [member.memberId], { until: '2026-11' })
+    await collectDues(branch.who, village, [member.memberId], { until: '2026-11' })
     await approveTransfer(sender, caseId)
     expect(await textOf(sender, caseId, 'issue')).toContain('党费已交至2026年11月')
-    await stepAt(sender, caseId, 'cancel', { reason: '不搬了' })
+    await takeStepAs(sender, caseId, 'cancel', { reason: '不搬了' })
   })
 
   test('the requester cannot approve the transfer', async () => {
-    const forBranch = { who: hands.sender.who, at: node('甲村党支部') }
-    const caseId = await askTransfer(forBranch, await somebody('陶正学'), node('乙镇党委'))
-    await expect(approveTransfer(hands.sender, caseId)).rejects.toThrow('was refused')
-    await stepAt(hands.department, caseId, 'decline', { reason: '请支部提出' })
+    const forBranch = { who: actors.sender.who, at: node('甲村党支部') }
+    const caseId = await requestTransfer(forBranch, await createMember('陶正学'), node('乙镇党委'))
+    await expect(approveTransfer(actors.sender, caseId)).rejects.toThrow('was refused')
+    await takeStepAs(actors.department, caseId, 'decline', { reason: '请支部提出' })
   })
 
   test('the committee decides a transfer, not the secretary of a floating organisation above the branch', async () => {
     const above = { who: await testApp.signIn('BRANCH_SECRETARY', '驻昆党总支'), at: node('驻昆党总支') }
     const branch = { who: await testApp.signIn('RECORDER', '驻昆一支部'), at: node('驻昆一支部') }
-    const caseId = await askTransfer(branch, await somebody('陶在昆', {}, '驻昆一支部'), node('乙镇党委'))
+    const caseId = await requestTransfer(branch, await createMember('陶在昆', {}, '驻昆一支部'), node('乙镇党委'))
     await expect(approveTransfer(above, caseId)).rejects.toThrow('was refused')
-    await stepAt(hands.sender, caseId, 'decline', { reason: '去向没有定' })
+    await takeStepAs(actors.sender, caseId, 'decline', { reason: '去向没有定' })
   })
 
   test('a rejection needs a reason; returned and late transfers are listed as stuck; an expired one continues with a new letter', async () => {
-    const { sender, receiver, department, home } = hands
-    const member = await somebody('黄开才')
-    const caseId = await askTransfer(hands.branch, member, node('乙镇党委'))
+    const { sender, receiver, department, home } = actors
+    const member = await createMember('黄开才')
+    const caseId = await requestTransfer(actors.branch, member, node('乙镇党委'))
     await approveTransfer(sender, caseId)
-    await expect(stepAt(receiver, caseId, 'refuse')).rejects.toThrow('body.answers.reason')
-    await stepAt(receiver, caseId, 'refuse', { reason: '查无此单位' })
+    await expect(takeStepAs(receiver, caseId, 'refuse')).rejects.toThrow('body.answers.reason')
+    await takeStepAs(receiver, caseId, 'refuse', { reason: '查无此单位' })
     expect(await tasksOf(department.who)).toContain('1件组织关系转接卡住了')
-    await stepAt(sender, caseId, 'redirect', drive.destination(node('乙镇党委')))
-    expect(await radar(department)).toMatchObject({ total: 1, stuck: 0 })
+    await takeStepAs(sender, caseId, 'redirect', drive.destinationAnswers(node('乙镇党委')))
+    expect(await listInTransit(department)).toMatchObject({ total: 1, stuck: 0 })
     // Five working days from Monday 12 October end on the 19th.
-    await on('2026-10-21')
-    for (const hand of [department, receiver])
-      expect((await radar(hand)).items).toMatchObject([{ name: '黄开才', waitsAt: '乙镇党委', stuck: { zh: '超过期限2天，请催办。' } }])
-    expect(await radar({ who: hands.province.who, at: node('丁镇党委') })).toMatchObject({ total: 0 })
+    await setDay('2026-10-21')
+    for (const actor of [department, receiver])
+      expect((await listInTransit(actor)).items).toMatchObject([
+        { name: '黄开才', waitsAt: '乙镇党委', stuck: { zh: '超过期限2天，请催办。' } },
+      ])
+    expect(await listInTransit({ who: actors.province.who, at: node('丁镇党委') })).toMatchObject({ total: 0 })
     await acceptTransfer(receiver, caseId, node('丙村党支部'))
-    await on('2026-11-12')
-    await expect(sayArrived(home, caseId)).rejects.toThrow('有效期到2026年11月11日')
-    await look()
+    await setDay('2026-11-12')
+    await expect(confirmArrival(home, caseId)).rejects.toThrow('有效期到2026年11月11日')
+    await runRecheckJob()
     expect([await stateOf(caseId), await homeOf(member)]).toEqual(['EXPIRED', '甲村党支部'])
-    await stepAt(sender, caseId, 'reissue', { reason: '住院，没有按时报到' })
+    await takeStepAs(sender, caseId, 'reissue', { reason: '住院，没有按时报到' })
     expect(await textOf(sender, caseId, 'issue', 1)).toMatch(/本介绍信已作废，2026年11月12日重开为第\d{17}-3号/)
     await acceptTransfer(receiver, caseId, node('丙村党支部'))
-    await sayArrived(home, caseId)
+    await confirmArrival(home, caseId)
     expect(await homeOf(member)).toBe('丙村党支部')
   })
 
   test.each(['DIED', 'REMOVED'] as const)(
     'a transfer lapses when the member is recorded as %s, and the receiver does not see why',
     async (kind) => {
-      const member = await somebody('普老三')
-      const caseId = await onTheWay(member)
+      const member = await createMember('普老三')
+      const caseId = await startAcceptedTransfer(member)
       await testApp.inside((ctx) =>
-        changeStanding(ctx, testApp.app.services, '532530', member.memberId, { kind, on: today(), paper: '证明' }),
+        changeMemberStatus(ctx, testApp.app.services, '532530', member.memberId, { kind, on: today(), paper: '证明' }),
       )
-      await expect(sayArrived(hands.home, caseId)).rejects.toThrow('情况有变化')
-      await look()
+      await expect(confirmArrival(actors.home, caseId)).rejects.toThrow('情况有变化')
+      await runRecheckJob()
       expect([await stateOf(caseId), await homeOf(member)]).toEqual(['LAPSED', '甲村党支部'])
     },
   )
 
   test('a transfer continues when both branches are merged while it is open', async () => {
-    const member = await somebody('刀玉香', {}, '戊村党支部')
-    const caseId = await onTheWay(member, '丁村党支部', {
+    const member = await createMember('刀玉香', {}, '戊村党支部')
+    const caseId = await startAcceptedTransfer(member, '丁村党支部', {
       who: await testApp.signIn('BRANCH_SECRETARY', '戊村党支部'),
       at: node('戊村党支部'),
     })
@@ -316,11 +320,11 @@ describe('inside the province', () => {
       const change = { kind: 'MERGE', into: node(into).id } as const
       const body = { documentNo: `并字${ending}`, decidedOn: today(), effectiveOn: today(), change }
       const params = { organisationId: node(ending).id, changeId: randomUUID() }
-      await withApproval(hands.second.who, () => hands.province.who.call(putChange, { params, body }))
+      await withApproval(actors.second.who, () => actors.province.who.call(putChange, { params, body }))
     }
-    await look()
+    await runRecheckJob()
     expect(await homeOf(member)).toBe('乙村党支部')
-    await sayArrived(hands.home, caseId)
+    await confirmArrival(actors.home, caseId)
     const ledger = await testApp.inside((ctx) =>
       ctx.query(sql<{ line: string }>`
         select o.short_name || ' ' || c.kind as line from members.change c join organisations.organisation o on o.id = c.organisation_id
@@ -335,12 +339,12 @@ describe('inside the province', () => {
   })
 
   test("this year's self-assessment moves with the member to the new branch", async () => {
-    const member = await somebody('李自评')
+    const member = await createMember('李自评')
     const own = await testApp.signIn('MEMBER', '甲村党支部', member)
-    for (const { who, at } of [hands.branch, hands.home])
+    for (const { who, at } of [actors.branch, actors.home])
       await who.call(putReview, { params: { organisationId: at.id, year: '2026' }, body: {} })
     await own.call(putMyAssessment, { params: { year: '2026' }, body: { text: '今年修了水渠。', ownGrade: null } })
-    await drive.transferMember(member, hands)
+    await drive.transferMember(member, actors)
     await testApp.catchUp()
     expect(await own.call(getMyLife)).toMatchObject({
       organisationName: '丙村党支部',
@@ -349,46 +353,49 @@ describe('inside the province', () => {
   })
 
   test('a settled floating member gets a prefilled proposal, and their registration closes on arrival', async () => {
-    const member = await somebody('陈务工')
+    const member = await createMember('陈务工')
     const own = await testApp.signIn('MEMBER', '甲村党支部', member)
     const [registrationId, outOn] = [randomUUID(), addMonths(today(), -7)]
     const where = { areaCode: '530602', place: '某某厂', fixed: true }
     const params = { organisationId: node('甲村党支部').id, registrationId }
-    await hands.branch.who.call(putRegistration, { params, body: { memberId: member.memberId, reason: 'WORK', destination: where, outOn } })
+    await actors.branch.who.call(putRegistration, {
+      params,
+      body: { memberId: member.memberId, reason: 'WORK', destination: where, outOn },
+    })
     const step = (organisationId: string) => ({ organisationId, registrationId, stepId: randomUUID() })
-    await hands.department.who.call(rotateIssuerKey, { params: { organisationId: node('甲镇党委').id, keyId: randomUUID() } })
-    await hands.sender.who.call(takeStep, { params: step(node('甲镇党委').id), body: { action: 'ISSUE', on: outOn } })
-    const presented = await shown(await bound(own))
-    await hands.receiver.who.call(takeInGuest, {
+    await actors.department.who.call(rotateIssuerKey, { params: { organisationId: node('甲镇党委').id, keyId: randomUUID() } })
+    await actors.sender.who.call(takeStep, { params: step(node('甲镇党委').id), body: { action: 'ISSUE', on: outOn } })
+    const presented = await presentPass(await bindPassToPhone(own))
+    await actors.receiver.who.call(takeInGuest, {
       params: { organisationId: node('乙镇党委').id, stepId: randomUUID() },
       body: { presented, on: addDays(outOn, 5) },
     })
     await testApp.catchUp()
     expect(await tasksOf(own)).toContain('建议把组织关系转到乙镇党委')
-    expect((await hands.branch.who.call(listProposals)).items).toMatchObject([{ name: '陈务工', branchId: node('甲村党支部').id }])
-    expect((await hands.receiver.who.call(listProposals)).items).toEqual([])
+    expect((await actors.branch.who.call(listProposals)).items).toMatchObject([{ name: '陈务工', branchId: node('甲村党支部').id }])
+    expect((await actors.receiver.who.call(listProposals)).items).toEqual([])
     const caseId = randomUUID()
     for (const { opening } of (await own.call(listProposals)).items) await own.call(openMyCase, { params: { caseId }, body: opening })
     expect((await own.call(listProposals)).items).toEqual([])
-    await drive.confirmTransfer(hands.branch, caseId)
-    await approveTransfer(hands.sender, caseId)
-    await acceptTransfer(hands.receiver, caseId, node('丙村党支部'))
-    await sayArrived(hands.home, caseId)
+    await drive.confirmTransfer(actors.branch, caseId)
+    await approveTransfer(actors.sender, caseId)
+    await acceptTransfer(actors.receiver, caseId, node('丙村党支部'))
+    await confirmArrival(actors.home, caseId)
     await testApp.catchUp()
     expect(await own.call(getMyMember)).toMatchObject({ organisationName: '丙村党支部', mobility: 'RESIDENT' })
-    expect(await hands.branch.who.call(getRegistration, { params })).toMatchObject({ state: 'CLOSED', pass: { state: 'CLOSED' } })
+    expect(await actors.branch.who.call(getRegistration, { params })).toMatchObject({ state: 'CLOSED', pass: { state: 'CLOSED' } })
   })
 
   test('a whole branch moves to another county once sender, department and receiver agree', async () => {
-    const { sender, department, receiver } = hands
-    const member = await somebody('茶一', {}, '茶厂党支部')
-    const asked = { moving: chosen(node('茶厂党支部')), committee: chosen(node('乙镇党委')), documentNo: '甲党发〔2026〕9号' }
-    await expect(openAt(sender, 'transfer-whole', { ...asked, moving: chosen(node('甲县委')) })).rejects.toThrow('body.answers.moving')
-    const caseId = await openAt(sender, 'transfer-whole', asked)
-    await expect(stepAt(sender, caseId, 'approve')).rejects.toThrow('was refused')
-    await stepAt(department, caseId, 'approve')
+    const { sender, department, receiver } = actors
+    const member = await createMember('茶一', {}, '茶厂党支部')
+    const request = { moving: organisationAnswer(node('茶厂党支部')), committee: organisationAnswer(node('乙镇党委')), documentNo: '甲党发〔2026〕9号' }
+    await expect(openCaseAs(sender, 'transfer-whole', { ...request, moving: organisationAnswer(node('甲县委')) })).rejects.toThrow('body.answers.moving')
+    const caseId = await openCaseAs(sender, 'transfer-whole', request)
+    await expect(takeStepAs(sender, caseId, 'approve')).rejects.toThrow('was refused')
+    await takeStepAs(department, caseId, 'approve')
     expect(await textOf(receiver, caseId, 'approve')).toContain('茶厂党支部连同党员1名整建制转往你处，请予接收。党员名单：茶一。')
-    await stepAt(receiver, caseId, 'accept')
+    await takeStepAs(receiver, caseId, 'accept')
     await testApp.catchUp()
     expect(await receiver.who.call(getOrganisation, { params: { organisationId: node('茶厂党支部').id } })).toMatchObject({
       parentId: node('乙镇党委').id,
@@ -402,131 +409,131 @@ describe('inside the province', () => {
 
 describe('outside the province', () => {
   test('a member leaves by signed files and returns with a new record', async () => {
-    const { sender, receiver, home } = hands
-    const member = await somebody('罗出省')
-    const caseId = await askTransfer(hands.branch, member, '中共东莞市长安镇委员会')
+    const { sender, receiver, home } = actors
+    const member = await createMember('罗出省')
+    const caseId = await requestTransfer(actors.branch, member, '中共东莞市长安镇委员会')
     await approveTransfer(sender, caseId)
-    await expect(fileOf({ who: hands.department.who, at: sender.at }, caseId)).rejects.toThrow('WRONG_STATE')
+    await expect(fileOf({ who: actors.department.who, at: sender.at }, caseId)).rejects.toThrow('WRONG_STATE')
     const letter = await fileOf(sender, caseId)
     expect(letter).toMatchObject({ name: '罗出省', identityNumber: expect.stringMatching(/^530000\d{11}.$/) as string, days: 90 })
-    const back = await signed('yigongli-transfer+jws', { ...letter, issuer: '长安镇党委', addressee: '乙镇党委', letterNo: '44-9' })
-    await expect(takeIn(receiver, back)).rejects.toThrow('IDENTITY_NUMBER_TAKEN')
+    const back = await signAsPartner('yigongli-transfer+jws', { ...letter, issuer: '长安镇党委', addressee: '乙镇党委', letterNo: '44-9' })
+    await expect(importFile(receiver, back)).rejects.toThrow('IDENTITY_NUMBER_TAKEN')
 
     const receipt = { letterNo: letter['letterNo'], name: '罗出省', receiver: '长安镇党委', receivedOn: today() }
     const type = 'yigongli-transfer-receipt+jws'
     const { privateKey } = await crypto.subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, true, ['sign'])
-    await expect(takeIn(sender, await signed(type, receipt, { ...partner, privateKey }))).rejects.toThrow('EXCHANGE_DAMAGED')
-    await expect(takeIn(sender, await signed(type, { ...receipt, name: '别人' }))).rejects.toThrow('NOT_FOUND')
-    await expect(takeIn(receiver, await signed(type, receipt))).rejects.toThrow('NOT_FOUND')
-    const answer = await signed(type, receipt)
-    expect([await takeIn(sender, answer), await takeIn(sender, answer)]).toEqual([caseId, caseId])
+    await expect(importFile(sender, await signAsPartner(type, receipt, { ...partner, privateKey }))).rejects.toThrow('EXCHANGE_DAMAGED')
+    await expect(importFile(sender, await signAsPartner(type, { ...receipt, name: '别人' }))).rejects.toThrow('NOT_FOUND')
+    await expect(importFile(receiver, await signAsPartner(type, receipt))).rejects.toThrow('NOT_FOUND')
+    const answer = await signAsPartner(type, receipt)
+    expect([await importFile(sender, answer), await importFile(sender, answer)]).toEqual([caseId, caseId])
     expect([await stateOf(caseId), await homeOf(member)]).toEqual(['RECEIPTED', undefined])
 
-    await expect(takeIn({ who: hands.province.who, at: receiver.at }, back)).rejects.toThrow('自己导入')
-    const coming = await takeIn(receiver, back)
-    expect(await takeIn(receiver, back)).toBe(coming)
-    await expect(takeIn(sender, back)).rejects.toThrow('只能用一次')
+    await expect(importFile({ who: actors.province.who, at: receiver.at }, back)).rejects.toThrow('自己导入')
+    const coming = await importFile(receiver, back)
+    expect(await importFile(receiver, back)).toBe(coming)
+    await expect(importFile(sender, back)).rejects.toThrow('只能用一次')
     await acceptTransfer(receiver, coming, node('丙村党支部'))
     const there = async () => (await home.who.call(listMembers, { params: { organisationId: home.at.id }, query: { q: '罗出省' } })).items
-    await expect(sayArrived({ who: receiver.who, at: home.at }, coming)).rejects.toThrow('was refused')
+    await expect(confirmArrival({ who: receiver.who, at: home.at }, coming)).rejects.toThrow('was refused')
     expect(await there()).toEqual([])
-    await sayArrived(home, coming)
+    await confirmArrival(home, coming)
     expect(await there()).toMatchObject([{ joinedOn: '2005-07-01', stage: 'FULL' }])
     expect(await fileOf(receiver, coming)).toMatchObject({ letterNo: '44-9', receivedOn: today() })
   })
 
   test.each([
     { where: 'ARMY', addressee: '某部政治工作处' },
-    { ...drive.destination('中共义乌市委组织部'), province: '33' },
+    { ...drive.destinationAnswers('中共义乌市委组织部'), province: '33' },
   ])('a partner province cannot sign the receipt for a letter to $addressee', async (to) => {
-    const { branch, sender } = hands
-    const caseId = await openAt(branch, 'transfer', { member: await somebody('罗他处'), ...to, cause: 'WORK' })
+    const { branch, sender } = actors
+    const caseId = await openCaseAs(branch, 'transfer', { member: await createMember('罗他处'), ...to, cause: 'WORK' })
     await drive.confirmTransfer(branch, caseId)
     const { number } = await approveTransfer(sender, caseId)
     const receipt = { letterNo: `${number}-1`, name: '罗他处', receiver: '长安镇党委', receivedOn: today() }
-    await expect(takeIn(sender, await signed('yigongli-transfer-receipt+jws', receipt))).rejects.toThrow('NOT_FOUND')
-    await stepAt(sender, caseId, 'cancel', { reason: '不去了' })
+    await expect(importFile(sender, await signAsPartner('yigongli-transfer-receipt+jws', receipt))).rejects.toThrow('NOT_FOUND')
+    await takeStepAs(sender, caseId, 'cancel', { reason: '不去了' })
   })
 
   test('a member who settled in another province gets a proposal that asks only for the receiving committee', async () => {
-    const { branch, sender } = hands
-    const member = await somebody('陈在粤')
+    const { branch, sender } = actors
+    const member = await createMember('陈在粤')
     const params = { organisationId: branch.at.id, registrationId: randomUUID() }
     const [destination, outOn] = [{ areaCode: '441900', fixed: true }, addMonths(today(), -7)]
     await branch.who.call(putRegistration, { params, body: { memberId: member.memberId, reason: 'WORK', destination, outOn } })
     await testApp.catchUp()
     const { items } = await branch.who.call(listProposals)
     expect(items).toMatchObject([{ name: '陈在粤', to: { zh: '广东省' }, asksAddressee: true }])
-    const caseId = await openAt(branch, 'transfer', { ...items[0]?.opening.answers, addressee: '中共东莞市长安镇委员会' })
+    const caseId = await openCaseAs(branch, 'transfer', { ...items[0]?.opening.answers, addressee: '中共东莞市长安镇委员会' })
     await drive.confirmTransfer(branch, caseId)
     await approveTransfer(sender, caseId)
-    await stepAt(sender, caseId, 'receipt', { receivedOn: today() })
+    await takeStepAs(sender, caseId, 'receipt', { receivedOn: today() })
     await testApp.catchUp()
     expect(await branch.who.call(getRegistration, { params })).toMatchObject({ state: 'CLOSED' })
   })
 
   test('a member who left with a paper letter has no record and no post', async () => {
-    const member = await somebody('李南下')
+    const member = await createMember('李南下')
     const own = await testApp.signIn('MEMBER', '甲村党支部', member)
-    await drive.transferAway(member, hands, today())
-    const held = await testApp.inside((ctx) => testApp.app.services.identity.posts(ctx, own.accountId))
-    expect([held, await homeOf(member)]).toEqual([[], undefined])
+    await drive.transferOutOfProvince(member, actors, today())
+    const activePosts = await testApp.inside((ctx) => testApp.app.services.identity.posts(ctx, own.accountId))
+    expect([activePosts, await homeOf(member)]).toEqual([[], undefined])
   })
 
   test('leaving ends all posts, and is blocked by a post that the committee may not end', async () => {
-    const [below, above] = [await somebody('李兼职'), await somebody('李部长')]
+    const [below, above] = [await createMember('李兼职'), await createMember('李部长')]
     const recorder = await testApp.signIn('RECORDER', '乙村党支部', below)
     await testApp.signIn('ORG_DEPARTMENT', '甲县委', above)
-    await drive.transferAway(below, hands, today())
+    await drive.transferOutOfProvince(below, actors, today())
     expect.soft(await testApp.inside((ctx) => testApp.app.services.identity.posts(ctx, recorder.accountId))).toEqual([])
-    const caseId = await askTransfer(hands.branch, above, '省外党委')
-    await approveTransfer(hands.sender, caseId)
-    await expect(stepAt(hands.sender, caseId, 'receipt', { receivedOn: today() })).rejects.toThrow('ASK_SUPERIOR')
-    await stepAt(hands.sender, caseId, 'cancel', { reason: '不去了' })
+    const caseId = await requestTransfer(actors.branch, above, '省外党委')
+    await approveTransfer(actors.sender, caseId)
+    await expect(takeStepAs(actors.sender, caseId, 'receipt', { receivedOn: today() })).rejects.toThrow('ASK_SUPERIOR')
+    await takeStepAs(actors.sender, caseId, 'cancel', { reason: '不去了' })
   })
 
   test('the user who redirected a letter cannot also record its receipt', async () => {
-    const { sender, receiver, department } = hands
-    const member = await somebody('王被推')
-    const caseId = await askTransfer(hands.branch, member, node('乙镇党委'))
+    const { sender, receiver, department } = actors
+    const member = await createMember('王被推')
+    const caseId = await requestTransfer(actors.branch, member, node('乙镇党委'))
     await approveTransfer(sender, caseId)
-    await stepAt(receiver, caseId, 'refuse', { reason: '查无此单位' })
-    await stepAt(sender, caseId, 'redirect', drive.destination('省外党委'))
-    await expect(stepAt(sender, caseId, 'receipt', { receivedOn: today() })).rejects.toThrow('SAME_PERSON')
-    await stepAt(department, caseId, 'receipt', { receivedOn: today() })
+    await takeStepAs(receiver, caseId, 'refuse', { reason: '查无此单位' })
+    await takeStepAs(sender, caseId, 'redirect', drive.destinationAnswers('省外党委'))
+    await expect(takeStepAs(sender, caseId, 'receipt', { receivedOn: today() })).rejects.toThrow('SAME_PERSON')
+    await takeStepAs(department, caseId, 'receipt', { receivedOn: today() })
     expect(await homeOf(member)).toBeUndefined()
   })
 
   test('a receipt that is a year late takes effect on the day it is entered, and an expired inbound letter is rejected', async () => {
-    const { branch, sender, receiver } = hands
-    const [member, issuedOn] = [await somebody('张参军'), today()]
-    const caseId = await openAt(branch, 'transfer', { member, where: 'ARMY', addressee: '某部政治工作处', cause: 'SERVICE' })
+    const { branch, sender, receiver } = actors
+    const [member, issuedOn] = [await createMember('张参军'), today()]
+    const caseId = await openCaseAs(branch, 'transfer', { member, where: 'ARMY', addressee: '某部政治工作处', cause: 'SERVICE' })
     await drive.confirmTransfer(branch, caseId)
     await approveTransfer(sender, caseId)
     await expect(fileOf(sender, caseId)).rejects.toThrow('WRONG_STATE')
-    await on(addMonths(issuedOn, 12))
-    await look()
-    expect((await radar(sender)).items).toMatchObject([{ name: '张参军', stuck: { zh: '信已过期：请联系本人，重开或收回。' } }])
-    await expect(stepAt(sender, caseId, 'lateReceipt', { receivedOn: addDays(issuedOn, -1) })).rejects.toThrow('body.answers.receivedOn')
-    await stepAt(sender, caseId, 'lateReceipt', { receivedOn: addDays(issuedOn, 20) })
+    await setDay(addMonths(issuedOn, 12))
+    await runRecheckJob()
+    expect((await listInTransit(sender)).items).toMatchObject([{ name: '张参军', stuck: { zh: '信已过期：请联系本人，重开或收回。' } }])
+    await expect(takeStepAs(sender, caseId, 'lateReceipt', { receivedOn: addDays(issuedOn, -1) })).rejects.toThrow('body.answers.receivedOn')
+    await takeStepAs(sender, caseId, 'lateReceipt', { receivedOn: addDays(issuedOn, 20) })
     const listed = async (asOf: string) =>
       (await branch.who.call(listMembers, { params: { organisationId: branch.at.id }, query: { asOf, q: '张参军' } })).total
     expect([await listed(addDays(today(), -1)), await listed(today())]).toEqual([1, 0])
-    await expect(openAt(receiver, 'transfer-in', letterFrom('迟到', { issuedOn }))).rejects.toThrow('请本人联系原党委重开')
+    await expect(openCaseAs(receiver, 'transfer-in', inboundLetter('迟到', { issuedOn }))).rejects.toThrow('请本人联系原党委重开')
   })
 
   test('a file signed with a withdrawn key is rejected even if it is backdated', async () => {
-    const { sender, receiver, province, second } = hands
-    const caseId = await askTransfer(hands.branch, await somebody('罗被盗'), '中共东莞市长安镇委员会')
+    const { sender, receiver, province, second } = actors
+    const caseId = await requestTransfer(actors.branch, await createMember('罗被盗'), '中共东莞市长安镇委员会')
     await approveTransfer(sender, caseId)
     const letter = await fileOf(sender, caseId)
     const madeOn = today()
-    await on(addDays(madeOn, 2))
+    await setDay(addDays(madeOn, 2))
     const body = { purpose: 'PARTNER', kid: partner.kid, since: `${addDays(madeOn, 1)}T12:00:00+08:00`, reason: '密钥被盗' } as const
     await withApproval(second.who, () => province.who.call(withdrawKey, { params: { organisationId: province.at.id }, body }))
     const forged = { ...letter, madeOn, name: '假党员', identityNumber: memberBody().identityNumber }
     const receipt = { madeOn, letterNo: letter['letterNo'], name: '罗被盗', receiver: '长安镇党委', receivedOn: madeOn }
-    await expect.soft(takeIn(receiver, await signed('yigongli-transfer+jws', forged))).rejects.toThrow('EXCHANGE_UNTRUSTED')
-    await expect(takeIn(sender, await signed('yigongli-transfer-receipt+jws', receipt))).rejects.toThrow('EXCHANGE_UNTRUSTED')
+    await expect.soft(importFile(receiver, await signAsPartner('yigongli-transfer+jws', forged))).rejects.toThrow('EXCHANGE_UNTRUSTED')
+    await expect(importFile(sender, await signAsPartner('yigongli-transfer-receipt+jws', receipt))).rejects.toThrow('EXCHANGE_UNTRUSTED')
   })
 })

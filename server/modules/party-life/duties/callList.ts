@@ -4,19 +4,19 @@
  */
 import type { listToRing as contract } from '#contract/party-life/duties'
 import type { ReturnsOf } from '#contract/operation'
-import { awaitedAt } from '#modules/party-life/meetings'
-import { type Context, type Node, reachedByPhone } from '#platform'
-import { ratingNow } from '#modules/party-life/reviews'
+import { listExpectedAttendees } from '#modules/party-life/meetings'
+import { type Context, type Node, findNotifiableSubjects } from '#platform'
+import { findOpenRating } from '#modules/party-life/reviews'
 
 /** Lists the members to phone, grouped by gathering or review. Omits a group if all its members can be reached by app or SMS. */
-export async function listToRing(ctx: Context, node: Node): Promise<ReturnsOf<typeof contract>> {
-  const [awaited, rating] = [await awaitedAt(ctx, node), await ratingNow(ctx, node)]
-  const reached = await reachedByPhone(ctx, [...new Set([...awaited, ...(rating?.people ?? [])].map(({ memberId }) => memberId))])
+export async function listMembersToCall(ctx: Context, node: Node): Promise<ReturnsOf<typeof contract>> {
+  const [awaited, rating] = [await listExpectedAttendees(ctx, node), await findOpenRating(ctx, node)]
+  const reached = await findNotifiableSubjects(ctx, [...new Set([...awaited, ...(rating?.people ?? [])].map(({ memberId }) => memberId))])
   const unreached = <Person extends { memberId: string; name: string }>(people: readonly Person[]) =>
     people.filter(({ memberId }) => !reached.has(memberId))
   const gatherings = Map.groupBy(unreached(awaited), ({ gatheringId }) => gatheringId)
-  const named = (people: readonly { memberId: string; name: string }[]) => people.map(({ memberId, name }) => ({ memberId, name }))
-  const voters = named(unreached(rating?.people ?? []))
+  const toNames = (people: readonly { memberId: string; name: string }[]) => people.map(({ memberId, name }) => ({ memberId, name }))
+  const voters = toNames(unreached(rating?.people ?? []))
   const items = [...gatherings].flatMap(([id, people]) =>
     people.slice(0, 1).map(({ title, plannedStart, place, calledOff }) => ({
       id,
@@ -25,7 +25,7 @@ export async function listToRing(ctx: Context, node: Node): Promise<ReturnsOf<ty
       plannedStart,
       place,
       calledOff,
-      people: named(people),
+      people: toNames(people),
     })),
   )
   const review = { id: node.id, review: rating?.year ?? '', title: '', plannedStart: null, place: '', calledOff: false, people: voters }

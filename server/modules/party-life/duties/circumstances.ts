@@ -1,44 +1,48 @@
 /** Loads the inputs of the duty calculation for many organisations at once. */
-import { heldSegments, recordsFrom } from '#modules/party-life/meetings'
+import { listConfirmedSegments, getRecordStartDays } from '#modules/party-life/meetings'
 import { talliesOf } from '#modules/directory/members'
 import { findGoLiveDay, type OrganisationFacts } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
 import { type ClosedReview, closedReviews } from '#modules/party-life/reviews'
-import { addDays, type Circumstances, committeesOf, dayOf, type OnRecord, recordsLookedAt } from '#rules'
+import { addDays, type DutyContext, committeePeriods, dayOf, type RecordedSegment, dutyRecordRange } from '#rules'
 
-export interface Looked {
+export interface DutyInputs {
   organisation: OrganisationFacts
-  circumstances: Circumstances
-  record: OnRecord[]
+  circumstances: DutyContext
+  record: RecordedSegment[]
 }
 
 /** Loads the member counts and records of these organisations. Uses one query for members and one per county for gatherings. */
-export async function lookAt(ctx: Context, organisations: readonly OrganisationFacts[], today = dayOf(ctx.now)): Promise<Looked[]> {
-  const [members, held, reviews, begun, goLiveOn] = await Promise.all([
+export async function loadDutyInputs(
+  ctx: Context,
+  organisations: readonly OrganisationFacts[],
+  today = dayOf(ctx.now),
+): Promise<DutyInputs[]> {
+  const [members, segments, reviews, recordStartDays, goLiveOn] = await Promise.all([
     countMembers(ctx, organisations),
-    listHeld(ctx, organisations, today),
-    closedReviews(ctx, organisations, recordsLookedAt(today).from.slice(0, 4)),
-    recordsFrom(ctx, organisations),
+    listConfirmedSegmentsByOrganisation(ctx, organisations, today),
+    closedReviews(ctx, organisations, dutyRecordRange(today).from.slice(0, 4)),
+    getRecordStartDays(ctx, organisations),
     findGoLiveDay(ctx),
   ])
   return organisations.map((organisation) => ({
     organisation,
     circumstances: {
       ...circumstancesOf(organisation, members.get(organisation.id) ?? { full: 0, all: 0 }, today),
-      recordsFrom: begun.get(organisation.id) ?? today,
+      recordsFrom: recordStartDays.get(organisation.id) ?? today,
       goLiveOn,
     },
-    record: withReviews(held.get(organisation.id) ?? [], reviews.get(organisation.id) ?? []),
+    record: withReviews(segments.get(organisation.id) ?? [], reviews.get(organisation.id) ?? []),
   }))
 }
 
 /** Adds closed reviews to the records. A closed review counts once for its year, even if no gathering was recorded for it. */
-function withReviews(held: OnRecord[], reviews: readonly ClosedReview[]): OnRecord[] {
+function withReviews(segments: RecordedSegment[], reviews: readonly ClosedReview[]): RecordedSegment[] {
   const kind = 'DEMOCRATIC_REVIEW'
-  const years = held.filter((segment) => segment.kind === kind && segment.valid).map(({ heldOn }) => heldOn.slice(0, 4))
+  const years = segments.filter((segment) => segment.kind === kind && segment.valid).map(({ heldOn }) => heldOn.slice(0, 4))
   const others = reviews.filter(({ year }) => !years.includes(year))
   return [
-    ...held,
+    ...segments,
     ...others.map(({ year, gatheringId }) => ({
       gatheringId,
       groupId: null,
@@ -50,11 +54,7 @@ function withReviews(held: OnRecord[], reviews: readonly ClosedReview[]): OnReco
   ]
 }
 
-function circumstancesOf(
-  organisation: OrganisationFacts,
-  counts: Circumstances['counts'],
-  today: string,
-): Omit<Circumstances, 'recordsFrom'> {
+function circumstancesOf(organisation: OrganisationFacts, counts: DutyContext['counts'], today: string): Omit<DutyContext, 'recordsFrom'> {
   const { county, kind, units, establishedOn, dissolvedOn, terms, groups, exceptions } = organisation
   const term = terms.findLast(({ startOn }) => startOn <= today)
   const inOffice = (seat: { from: string; until: string | null }) => seat.from <= today && (seat.until === null || seat.until >= today)
@@ -67,7 +67,7 @@ function circumstancesOf(
     counts,
     exceptions,
     term: term === undefined ? null : { ...term, seats: term.seats.filter(inOffice) },
-    committees: committeesOf(terms),
+    committees: committeePeriods(terms),
     groups: groups.map((group) => ({
       from: group.establishedOn,
       until: group.dissolvedOn === null ? null : addDays(group.dissolvedOn, -1),
@@ -75,22 +75,26 @@ function circumstancesOf(
   }
 }
 
-async function countMembers(ctx: Context, organisations: readonly OrganisationFacts[]): Promise<Map<string, Circumstances['counts']>> {
-  const named = sql`select * from unnest(${organisations.map((o) => o.county)}::text[], ${organisations.map((o) => o.id)}::uuid[])`
+async function countMembers(ctx: Context, organisations: readonly OrganisationFacts[]): Promise<Map<string, DutyContext['counts']>> {
+  const organisationKeys = sql`select * from unnest(${organisations.map((o) => o.county)}::text[], ${organisations.map((o) => o.id)}::uuid[])`
   const rows = await ctx.query(sql<{ id: string; full: number; all: number }>`
-    select organisation_id as id, full_members as full, members as "all" from (${talliesOf(named)}) t`)
+    select organisation_id as id, full_members as full, members as "all" from (${talliesOf(organisationKeys)}) t`)
   return new Map(rows.map(({ id, full, all }) => [id, { full, all }]))
 }
 
-async function listHeld(ctx: Context, organisations: readonly OrganisationFacts[], today: string): Promise<Map<string, OnRecord[]>> {
-  const { from, until } = recordsLookedAt(today)
+async function listConfirmedSegmentsByOrganisation(
+  ctx: Context,
+  organisations: readonly OrganisationFacts[],
+  today: string,
+): Promise<Map<string, RecordedSegment[]>> {
+  const { from, until } = dutyRecordRange(today)
   const counties = Map.groupBy(organisations, ({ county }) => county)
   const segments = await Promise.all(
-    [...counties].map(([county, of]) =>
-      heldSegments(
+    [...counties].map(([county, inCounty]) =>
+      listConfirmedSegments(
         ctx,
         county,
-        of.map(({ id }) => id),
+        inCounty.map(({ id }) => id),
         from,
         until,
       ),

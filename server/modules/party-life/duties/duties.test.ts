@@ -4,12 +4,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { listDuties, summariseDuties } from '#contract/party-life/duties'
 import { putChange } from '#contract/directory/organisations'
 import { type TestApp, createTestApp, type Person } from '#test-app'
-import { type Context, type Node, rebuild, sql, transact } from '#platform'
-import { addDays, addMonths, type Circumstances, dayOf, dutiesOf } from '#rules'
+import { type Context, type Node, rebuildProjection, sql, transact } from '#platform'
+import { addDays, addMonths, type DutyContext, dayOf, calculateDuties } from '#rules'
 import { withApproval } from '../../../test/approvals.ts'
-import { hereSince, holdThemeDay } from '../../../test/gathering.ts'
-import { followRecords } from './projections.ts'
-import { remind, turnTheDay } from './jobs.ts'
+import { backdatePosts, holdThemeDay } from '../../../test/gathering.ts'
+import { dutiesProjection } from './projections.ts'
+import { sendDutyReminders, recomputeDueOrganisations } from './jobs.ts'
 import { measures } from './read.ts'
 import { recompute } from './recompute.ts'
 
@@ -19,7 +19,7 @@ let recorder: Person
 const branch = (): Node => testApp.node('甲村党支部')
 
 /** Runs work as the system with the clock set to `moment`. */
-const at = <T>(moment: string, work: (ctx: Context) => Promise<T>) => transact(testApp.app.jobsPool, work, { now: new Date(moment) })
+const runAt = <T>(moment: string, work: (ctx: Context) => Promise<T>) => transact(testApp.app.jobsPool, work, { now: new Date(moment) })
 
 interface Row {
   ruleId: string
@@ -31,7 +31,7 @@ interface Row {
   why: { zh: string; en: string }
 }
 
-const stored = (node: Node) =>
+const listStoredDuties = (node: Node) =>
   testApp.inside((ctx) =>
     ctx.query(sql<Row>`
       select rule_id as "ruleId", period, period_end as "periodEnd", state, required, done, why from duties.duty
@@ -39,9 +39,9 @@ const stored = (node: Node) =>
   )
 
 const dutyOf = async (node: Node, ruleId: string, period: string) =>
-  (await stored(node)).find((row) => row.ruleId === ruleId && row.period === period)
+  (await listStoredDuties(node)).find((row) => row.ruleId === ruleId && row.period === period)
 
-const told = (node: Node) =>
+const listRecomputedEvents = (node: Node) =>
   testApp.inside((ctx) =>
     ctx.query(sql<{ months: string[] }>`
       select data -> 'months' as months from platform.event where type = 'duties.organisation.recomputed' and node_id = ${node.id} order by position`),
@@ -81,7 +81,7 @@ describe('a theme day', () => {
         zh: `${month.slice(0, 4)}年${Number(month.slice(5))}月应开展主题党日1次，已有1次，已完成。《中国共产党支部工作条例（试行）》第十六条`,
       },
     })
-    expect((await told(branch())).at(-1)?.months).toContain(month)
+    expect((await listRecomputedEvents(branch())).at(-1)?.months).toContain(month)
   })
 
   test('recorded weeks late meets the duty as a late entry, and the event names only that month', async () => {
@@ -94,7 +94,7 @@ describe('a theme day', () => {
     const duty = await dutyOf(branch(), 'MEET-THEME', month)
     expect(duty).toMatchObject({ state: 'MET_LATE_ENTRY', done: 1 })
     expect(duty?.why.zh).toContain('已有1次（补录1次），已完成')
-    expect((await told(branch())).at(-1)).toEqual({ months: [month] })
+    expect((await listRecomputedEvents(branch())).at(-1)).toEqual({ months: [month] })
   })
 
   test('is counted in the monthly dashboard totals', async () => {
@@ -103,15 +103,15 @@ describe('a theme day', () => {
       ctx.query(sql<{ met: number }>`
         select value::int as met from (${counted?.rows(sql`select ${branch().county}::text, ${branch().id}::uuid`, '')}) sums where measure = 'dutiesMet'`),
     )
-    const kept = await stored(branch())
-    expect(rows.reduce((sum, row) => sum + row.met, 0)).toBe(kept.filter((row) => row.state.startsWith('MET')).length)
-    expect(kept.filter((row) => row.state.startsWith('MET'))).toHaveLength(2)
+    const storedDuties = await listStoredDuties(branch())
+    expect(rows.reduce((sum, row) => sum + row.met, 0)).toBe(storedDuties.filter((row) => row.state.startsWith('MET')).length)
+    expect(storedDuties.filter((row) => row.state.startsWith('MET'))).toHaveLength(2)
   })
 })
 
 test('duties missed since a branch joined the platform stay missed after its first record', async () => {
   const since = `${addMonths(dayOf(new Date()), -3).slice(0, 7)}-01`
-  await hereSince(testApp, branch(), since)
+  await backdatePosts(testApp, branch(), since)
   await testApp.inside((ctx) => recompute(ctx, [branch().id]))
   expect((await dutyOf(branch(), 'MEET-THEME', since.slice(0, 7)))?.state).toBe('MISSED')
   expect((await dutyOf(branch(), 'MEET-THEME', addMonths(since, -1).slice(0, 7)))?.state).toBe('NOT_APPLICABLE')
@@ -122,14 +122,14 @@ test('duties do not apply to a branch until it has an officer account', async ()
   const node = testApp.node('丙村党支部')
   await testApp.signIn('MEMBER', node)
   const since = `${addMonths(dayOf(new Date()), -3).slice(0, 7)}-01`
-  await hereSince(testApp, node, since)
+  await backdatePosts(testApp, node, since)
   await testApp.inside((ctx) => recompute(ctx, [node.id]))
   expect((await dutyOf(node, 'MEET-THEME', since.slice(0, 7)))?.state).toBe('NOT_APPLICABLE')
 })
 
 describe('which duties apply', () => {
   test('a branch with eleven full members and no committee must elect one, but owes no committee meetings', async () => {
-    const rows = await stored(branch())
+    const rows = await listStoredDuties(branch())
     expect(rows.filter((row) => row.ruleId === 'MEET-COMMITTEE')).toMatchObject([{ period: '-', state: 'NOT_APPLICABLE' }])
     expect(rows.find((row) => row.ruleId === 'ORG-COMMITTEE-MIN')).toMatchObject({
       state: 'DUE_SOON',
@@ -171,7 +171,7 @@ describe('which duties apply', () => {
       },
     })
     await testApp.catchUp()
-    const rows = await stored(node)
+    const rows = await listStoredDuties(node)
     expect(rows.find((row) => row.ruleId === 'ORG-COMMITTEE-MIN')).toBeUndefined()
     expect(rows.find((row) => row.ruleId === 'MEET-COMMITTEE' && row.period === today.slice(0, 7))).toMatchObject({ required: 1, done: 0 })
     expect(rows.find((row) => row.ruleId === 'MEET-COMMITTEE' && row.period === addMonths(today, -6).slice(0, 7))?.state).toBe(
@@ -221,7 +221,7 @@ describe('which duties apply', () => {
         },
       },
     })
-    await at('2026-04-10T12:00:00+08:00', (ctx) => recompute(ctx, [founded]))
+    await runAt('2026-04-10T12:00:00+08:00', (ctx) => recompute(ctx, [founded]))
     const node = { ...testApp.node('甲镇党委'), id: founded }
     expect(await dutyOf(node, 'MEET-THEME', '2026-02')).toBeUndefined()
     expect((await dutyOf(node, 'MEET-THEME', '2026-03'))?.state).toBe('NOT_APPLICABLE')
@@ -234,7 +234,7 @@ describe('the stored duties', () => {
   test('equal the result of the pure function', async () => {
     const node = testApp.node('丙村党支部')
     await testApp.inside((ctx) => recompute(ctx, [node.id]))
-    const circumstances: Circumstances = {
+    const circumstances: DutyContext = {
       county: node.county,
       kind: 'BRANCH',
       units: [],
@@ -247,17 +247,19 @@ describe('the stored duties', () => {
       exceptions: [],
       recordsFrom: dayOf(new Date()),
     }
-    const pure = dutiesOf(circumstances, [], dayOf(new Date())).map(({ ruleId, period, periodEnd, state, required, done, sentence }) => ({
-      ruleId,
-      period,
-      periodEnd,
-      state,
-      required,
-      done,
-      why: sentence,
-    }))
+    const pure = calculateDuties(circumstances, [], dayOf(new Date())).map(
+      ({ ruleId, period, periodEnd, state, required, done, sentence }) => ({
+        ruleId,
+        period,
+        periodEnd,
+        state,
+        required,
+        done,
+        why: sentence,
+      }),
+    )
     const order = (rows: Row[]) => rows.toSorted((a, b) => (`${a.ruleId} ${a.period}` < `${b.ruleId} ${b.period}` ? -1 : 1))
-    expect(order(await stored(node))).toEqual(order(pure))
+    expect(order(await listStoredDuties(node))).toEqual(order(pure))
     expect(pure.length).toBeGreaterThan(20)
   })
 
@@ -272,10 +274,10 @@ describe('the stored duties', () => {
     await testApp.catchUp()
     await testApp.inside((ctx) => recompute(ctx, branches))
     const before = await everything()
-    const events = await told(branch())
+    const events = await listRecomputedEvents(branch())
     await testApp.inside((ctx) => recompute(ctx, [branch().id]))
-    expect(await told(branch())).toEqual(events)
-    await rebuild(testApp.app.jobsPool, followRecords)
+    expect(await listRecomputedEvents(branch())).toEqual(events)
+    await rebuildProjection(testApp.app.jobsPool, dutiesProjection)
     expect(await everything()).toEqual(before)
     expect(before.length).toBeGreaterThan(100)
   })
@@ -288,8 +290,8 @@ describe('the date change job', () => {
 
   test('marks a duty as due soon and then missed on the days set by the rules, without any event', async () => {
     await testApp.signIn('RECORDER', node())
-    await hereSince(testApp, node(), '2025-01-01')
-    await at('2025-03-10T12:00:00+08:00', (ctx) => recompute(ctx, [node().id]))
+    await backdatePosts(testApp, node(), '2025-01-01')
+    await runAt('2025-03-10T12:00:00+08:00', (ctx) => recompute(ctx, [node().id]))
     expect(await states('MEET-THEME')).toBe('UPCOMING')
     for (const [day, state] of [
       ['2025-03-20', 'UPCOMING'],
@@ -297,13 +299,13 @@ describe('the date change job', () => {
       ['2025-04-07', 'DUE_SOON'],
       ['2025-04-08', 'MISSED'],
     ] as const) {
-      await at(`${day}T00:02:00+08:00`, turnTheDay)
+      await runAt(`${day}T00:02:00+08:00`, recomputeDueOrganisations)
       expect([day, await states('MEET-THEME')]).toEqual([day, state])
     }
   })
 
   test('deletes duties older than fourteen months', async () => {
-    await at('2026-06-01T00:02:00+08:00', turnTheDay)
+    await runAt('2026-06-01T00:02:00+08:00', recomputeDueOrganisations)
     expect(await states('MEET-THEME')).toBeUndefined()
     expect((await dutyOf(node(), 'MEET-THEME', '2025-04'))?.state).toBe('MISSED')
   })
@@ -318,21 +320,21 @@ describe('reminders', () => {
 
   test('go only to the secretary and recorder, in the daytime, once at seven days and once at one day before the deadline', async () => {
     const node = testApp.node('丙村党支部')
-    const [own, writes, member] = await Promise.all([
+    const [branchSecretary, branchRecorder, member] = await Promise.all([
       testApp.signIn('BRANCH_SECRETARY', node),
       testApp.signIn('RECORDER', node),
       testApp.signIn('MEMBER', node),
     ])
-    const hour = (day: string, time: string) => at(`${day}T${time}:00+08:00`, (ctx) => remind(ctx))
-    await at('2026-05-24T09:00:00+08:00', (ctx) => recompute(ctx, [node.id]))
+    const hour = (day: string, time: string) => runAt(`${day}T${time}:00+08:00`, (ctx) => sendDutyReminders(ctx))
+    await runAt('2026-05-24T09:00:00+08:00', (ctx) => recompute(ctx, [node.id]))
     await hour('2026-05-23', '09:10')
-    expect(await inbox(own)).toEqual([])
+    expect(await inbox(branchSecretary)).toEqual([])
     await hour('2026-05-24', '07:59')
     await hour('2026-05-24', '20:00')
-    expect(await inbox(own)).toEqual([])
+    expect(await inbox(branchSecretary)).toEqual([])
     await hour('2026-05-24', '09:10')
     await hour('2026-05-24', '14:10')
-    const first = await inbox(own)
+    const first = await inbox(branchSecretary)
     expect(first).toMatchObject([
       {
         title: { zh: '请在2026-05-31前开展主题党日' },
@@ -340,10 +342,10 @@ describe('reminders', () => {
       },
     ])
     await hour('2026-05-29', '09:10')
-    expect(await inbox(own)).toEqual(first)
+    expect(await inbox(branchSecretary)).toEqual(first)
     await hour('2026-05-30', '09:10')
-    expect(await inbox(own)).toHaveLength(2)
-    expect(await inbox(writes)).toEqual(await inbox(own))
+    expect(await inbox(branchSecretary)).toHaveLength(2)
+    expect(await inbox(branchRecorder)).toEqual(await inbox(branchSecretary))
     expect(await inbox(member)).toEqual([])
     expect(await inbox(secretary)).toEqual([])
   })
@@ -352,16 +354,16 @@ describe('reminders', () => {
     const branches = ['甲村党支部', '乙村党支部'].map((name) => testApp.node(name))
     const secretaries = await Promise.all(branches.map((node) => testApp.signIn('BRANCH_SECRETARY', node)))
     const reminded = async () => (await Promise.all(secretaries.map(inbox))).filter((items) => items.length > 0).length
-    await at('2026-05-25T09:00:00+08:00', (ctx) =>
+    await runAt('2026-05-25T09:00:00+08:00', (ctx) =>
       recompute(
         ctx,
         branches.map((node) => node.id),
       ),
     )
-    const portion = () => at('2026-05-25T09:10:00+08:00', (ctx) => remind(ctx, 1))
-    while ((await reminded()) === 0) expect(await portion()).toBe('again')
+    const runBatch = () => runAt('2026-05-25T09:10:00+08:00', (ctx) => sendDutyReminders(ctx, 1))
+    while ((await reminded()) === 0) expect(await runBatch()).toBe('again')
     expect(await reminded()).toBe(1)
-    while ((await portion()) === 'again');
+    while ((await runBatch()) === 'again');
     expect(await reminded()).toBe(2)
     await testApp.inside((ctx) =>
       recompute(
@@ -374,7 +376,7 @@ describe('reminders', () => {
 
 describe('reading', () => {
   test('the list pages through descendants without gaps and excludes other organisations', async () => {
-    await hereSince(testApp, branch(), '2025-01-01')
+    await backdatePosts(testApp, branch(), '2025-01-01')
     await testApp.inside((ctx) => recompute(ctx, [branch().id]))
     await testApp.catchUp()
     const admin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')

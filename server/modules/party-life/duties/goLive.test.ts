@@ -3,8 +3,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { listDuties } from '#contract/party-life/duties'
 import { getGoLiveDay, putGoLiveDay } from '#contract/directory/organisations'
 import { type TestApp, createTestApp, type Person } from '#test-app'
-import { addMonths, type Circumstances, dayOf, dutiesOf } from '#rules'
-import { hereSince } from '../../../test/gathering.ts'
+import { addMonths, type DutyContext, dayOf, calculateDuties } from '#rules'
+import { backdatePosts } from '../../../test/gathering.ts'
 
 const today = dayOf(new Date())
 let testApp: TestApp
@@ -14,7 +14,7 @@ beforeAll(async () => {
   testApp = await createTestApp()
   department = await testApp.signIn('ORG_DEPARTMENT', '省委')
   await testApp.addMembers('甲村党支部', 3)
-  await hereSince(testApp, testApp.node('甲村党支部'), addMonths(today, -12))
+  await backdatePosts(testApp, testApp.node('甲村党支部'), addMonths(today, -12))
 })
 afterAll(() => testApp.close())
 
@@ -41,7 +41,7 @@ test('the department of a lower organisation cannot set it', async () => {
   expect(await county.refusal(putGoLiveDay, request)).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
 })
 
-const branch: Circumstances = {
+const branch: DutyContext = {
   county: '532530',
   kind: 'BRANCH',
   units: [],
@@ -63,6 +63,6 @@ test.each([
   ['is a normal month when go-live is its first day', '2026-03-01', '2026-06-01', false, 'MISSED'],
 ])('the month that is running on the go-live day %s', (_, goLiveOn, day, isHeld, state) => {
   const held = { gatheringId: 'g', groupId: null, kind: 'THEME_DAY', heldOn: '2026-03-25', valid: true, lateEntry: false }
-  const [first] = dutiesOf({ ...branch, goLiveOn }, isHeld ? [held] : [], day).filter(({ ruleId }) => ruleId === 'MEET-THEME')
+  const [first] = calculateDuties({ ...branch, goLiveOn }, isHeld ? [held] : [], day).filter(({ ruleId }) => ruleId === 'MEET-THEME')
   expect(first).toMatchObject({ period: '2026-03', state })
 })

@@ -1,13 +1,13 @@
 /** Duties: what the rules require of an organisation in each period, calculated from its records. */
 import type { Module } from '#platform'
-import { followRecords } from './projections.ts'
+import { dutiesProjection } from './projections.ts'
 import { jobs } from './jobs.ts'
 import { measures } from './read.ts'
 import { recomputeAll } from './recompute.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
-export { list as listDuties, sumYear, type YearBelow } from './read.ts'
+export { list as listDuties, sumDutiesForYear, type YearlyDutyTotal } from './read.ts'
 export { dutiesOfYear } from './year.ts'
 
 export const duties: Module = {
@@ -15,7 +15,8 @@ export const duties: Module = {
   tables,
   handlers: routes,
   measures,
-  projections: [followRecords],
+  projections: [dutiesProjection],
   jobs: () => jobs,
   seed: recomputeAll,
 }
+export * from './deprecated.ts'

@@ -2,32 +2,43 @@
 import { type Role, roleNames } from '#contract/roles'
 import { type PlannedGathering, plannedGatherings } from '#modules/party-life/meetings'
 import { findNode } from '#modules/directory/organisations'
-import { type Context, holdersOf, type Job, mayDisturb, type Node, type Notice, notify, sql } from '#platform'
-import { activityOf, addDays, cheapestWay, citationOf, dayOf, nationalDefault, kindFor, rule, type Way, wayInWords } from '#rules'
-import { atOnce, recompute } from './recompute.ts'
+import { type Context, listPostHolders, type Job, isOutsideQuietHours, type Node, type Notice, notify, sql } from '#platform'
+import {
+  activityOf,
+  addDays,
+  suggestForDuty,
+  citationOf,
+  dayOf,
+  nationalDefault,
+  gatheringKindForRule,
+  rule,
+  type DutySuggestion,
+  formatDutySuggestion,
+} from '#rules'
+import { dutyBatchSize, recompute } from './recompute.ts'
 
 export const jobs: Job[] = [
   // Hourly. The run at 00:02 Asia/Shanghai handles the new day; later runs catch up if the server was down.
-  { name: 'duties.turnTheDay', cron: '2 * * * *', work: turnTheDay },
+  { name: 'duties.turnTheDay', cron: '2 * * * *', work: recomputeDueOrganisations },
   // 09:10 and 14:10 Asia/Shanghai. The second run catches up if the server missed the first.
-  { name: 'duties.remind', cron: '10 1,6 * * *', work: (ctx) => remind(ctx) },
+  { name: 'duties.remind', cron: '10 1,6 * * *', work: (ctx) => sendDutyReminders(ctx) },
 ]
 
 /**
  * Recomputes one batch of organisations whose `look_again_on` date has arrived.
  * @returns `'again'` if more may remain
  */
-export async function turnTheDay(ctx: Context): Promise<void | 'again'> {
+export async function recomputeDueOrganisations(ctx: Context): Promise<void | 'again'> {
   const due = await ctx.query(sql<{ id: string }>`
-    select organisation_id as id from duties.outlook where look_again_on <= ${dayOf(ctx.now)} order by look_again_on, path limit ${atOnce}`)
+    select organisation_id as id from duties.outlook where look_again_on <= ${dayOf(ctx.now)} order by look_again_on, path limit ${dutyBatchSize}`)
   await recompute(
     ctx,
     due.map(({ id }) => id),
   )
-  if (due.length === atOnce) return 'again'
+  if (due.length === dutyBatchSize) return 'again'
 }
 
-interface Ending {
+interface EndingDuty {
   county: string
   organisationId: string
   ruleId: string
@@ -38,11 +49,11 @@ interface Ending {
 }
 
 /** Returns the roles to remind and the lead times in days, longest first. Source: DUTY-REMIND. */
-function reminding(): { daysBefore: number[]; roles: Role[] } {
+function getReminderSettings(): { daysBefore: number[]; roles: Role[] } {
   const { daysBefore, roles } = rule('DUTY-REMIND', nationalDefault).params
   const days = Array.isArray(daysBefore) ? daysBefore.filter((n): n is number => typeof n === 'number') : []
-  const named: readonly unknown[] = Array.isArray(roles) ? roles : []
-  return { daysBefore: days.sort((a, b) => b - a), roles: roleNames.filter((role) => named.includes(role)) }
+  const configuredRoles: readonly unknown[] = Array.isArray(roles) ? roles : []
+  return { daysBefore: days.sort((a, b) => b - a), roles: roleNames.filter((role) => configuredRoles.includes(role)) }
 }
 
 /**
@@ -50,37 +61,42 @@ function reminding(): { daysBefore: number[]; roles: Role[] } {
  * @param batchSize maximum number of branches
  * @returns `'again'` if more may remain today
  */
-export async function remind(ctx: Context, most = atOnce): Promise<void | 'again'> {
-  if (!mayDisturb(ctx.now)) return
-  const { daysBefore, roles } = reminding()
+export async function sendDutyReminders(ctx: Context, batchSize = dutyBatchSize): Promise<void | 'again'> {
+  if (!isOutsideQuietHours(ctx.now)) return
+  const { daysBefore, roles } = getReminderSettings()
   const today = dayOf(ctx.now)
   const endsSoon = sql`d.state in ('UPCOMING', 'DUE_SOON') and d.period <> '-' and d.period_end between ${today} and ${addDays(today, daysBefore[0] ?? 0)}`
   const branches = await ctx.query(sql<{ id: string }>`
     update duties.outlook set reminded_on = ${today} where (county, organisation_id) in (
       select distinct d.county, d.organisation_id from duties.duty d join duties.outlook o on o.county = d.county and o.organisation_id = d.organisation_id
-      where ${endsSoon} and o.reminded_on is distinct from ${today} limit ${most})
+      where ${endsSoon} and o.reminded_on is distinct from ${today} limit ${batchSize})
     returning organisation_id as id`)
-  const endings = await ctx.query(sql<Ending>`
+  const endings = await ctx.query(sql<EndingDuty>`
     select d.county, d.organisation_id, d.rule_id, d.period, d.period_start, d.period_end, d.why from duties.duty d
     where ${endsSoon} and d.organisation_id = any(${branches.map(({ id }) => id)}::uuid[])`)
   const items = Map.groupBy(endings, ({ organisationId }) => organisationId)
-  const planned = Map.groupBy(await plannedFor(ctx, endings), ({ organisationId }) => organisationId)
+  const planned = Map.groupBy(await listPlannedForDuties(ctx, endings), ({ organisationId }) => organisationId)
   const notices = await Promise.all(
     branches.map(async ({ id }) => {
-      const [node, told] = await Promise.all([findNode(ctx, id), holdersOf(ctx, id, roles)])
+      const [node, recipients] = await Promise.all([findNode(ctx, id), listPostHolders(ctx, id, roles)])
       const reminders = (items.get(id) ?? []).map((item) => {
         const days = daysBefore.findLast((n) => item.periodEnd <= addDays(today, n)) ?? 0
-        return reminder(node, item, days, cheapestWay({ ...item, kind: kindFor(item.ruleId) ?? '' }, planned.get(id) ?? [], today))
+        return buildReminder(
+          node,
+          item,
+          days,
+          suggestForDuty({ ...item, kind: gatheringKindForRule(item.ruleId) ?? '' }, planned.get(id) ?? [], today),
+        )
       })
-      return told.flatMap((accountId) => reminders.map((each) => ({ accountId, ...each })))
+      return recipients.flatMap((accountId) => reminders.map((each) => ({ accountId, ...each })))
     }),
   )
   await notify(ctx, notices.flat())
-  if (branches.length === most) return 'again'
+  if (branches.length === batchSize) return 'again'
 }
 
 /** Lists the gatherings that these branches have planned in the periods of the given duties. */
-async function plannedFor(ctx: Context, endings: readonly Ending[]): Promise<PlannedGathering[]> {
+async function listPlannedForDuties(ctx: Context, endings: readonly EndingDuty[]): Promise<PlannedGathering[]> {
   const [first] = endings
   if (first === undefined) return []
   const from = endings.reduce((start, { periodStart }) => (periodStart < start ? periodStart : start), first.periodStart)
@@ -90,15 +106,20 @@ async function plannedFor(ctx: Context, endings: readonly Ending[]): Promise<Pla
 }
 
 /** Returns the link for a suggestion: the gathering, its edit form with the kind added, or a new plan for the suggested day. */
-function addressOf(organisationId: string, kind: string, way: Way<PlannedGathering>): string {
-  if (way.how === 'PLAN') return `/meetings/plan?kind=${kind}&day=${way.day}`
-  const { id } = way.gathering
-  return way.how === 'TOGETHER' ? `/meetings/${organisationId}/${id}/edit?kind=${kind}` : `/meetings/${organisationId}/${id}`
+function suggestionHref(organisationId: string, kind: string, suggestion: DutySuggestion<PlannedGathering>): string {
+  if (suggestion.how === 'PLAN') return `/meetings/plan?kind=${kind}&day=${suggestion.day}`
+  const { id } = suggestion.gathering
+  return suggestion.how === 'TOGETHER' ? `/meetings/${organisationId}/${id}/edit?kind=${kind}` : `/meetings/${organisationId}/${id}`
 }
 
-function reminder(branch: Node | undefined, item: Ending, days: number, way: Way<PlannedGathering>): Omit<Notice, 'accountId'> {
+function buildReminder(
+  branch: Node | undefined,
+  item: EndingDuty,
+  days: number,
+  suggestion: DutySuggestion<PlannedGathering>,
+): Omit<Notice, 'accountId'> {
   const activity = activityOf(item.ruleId)
-  const cheapest = wayInWords(way, activity)
+  const cheapest = formatDutySuggestion(suggestion, activity)
   const name = branch?.name ?? ''
   return {
     kind: 'duties.reminder',
@@ -108,7 +129,7 @@ function reminder(branch: Node | undefined, item: Ending, days: number, way: Way
       zh: `您是${name}的书记或记录人，期末前${days}天提醒一次。依据：${citationOf(item.ruleId, { on: item.periodStart, at: item.county })}`,
       en: `You are secretary or recorder of ${name}; reminded once, ${days} ${days === 1 ? 'day' : 'days'} before the end.`,
     },
-    href: addressOf(item.organisationId, kindFor(item.ruleId) ?? '', way),
+    href: suggestionHref(item.organisationId, gatheringKindForRule(item.ruleId) ?? '', suggestion),
     once: `duties.reminder:${item.organisationId}:${item.ruleId}:${item.period}:${days}`,
   }
 }

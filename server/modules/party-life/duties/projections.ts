@@ -1,19 +1,19 @@
 /** Keeps duties up to date. Events only select the organisations to recompute; the duties always come from the records. */
-import { followMove } from '#modules/directory/organisations'
+import { updatePathsAfterMove } from '#modules/directory/organisations'
 import { type Context, type Event, type Projection, Scope, sql } from '#platform'
-import { forget, recompute, recomputeAll } from './recompute.ts'
+import { deleteDuties, recompute, recomputeAll } from './recompute.ts'
 
-const ids = (...values: unknown[]): string[] => values.filter((value): value is string => typeof value === 'string')
+const onlyStrings = (...values: unknown[]): string[] => values.filter((value): value is string => typeof value === 'string')
 
 /** Returns the organisations affected by an event: its own node, and the other party of a transfer or structural change. */
-const touchedBy = ({ nodeId, data }: Event): string[] =>
-  ids(nodeId, data.from, data.into, data.newId, data.parentId, data.oldParentId, data.newParentId)
+const affectedOrganisationIds = ({ nodeId, data }: Event): string[] =>
+  onlyStrings(nodeId, data.from, data.into, data.newId, data.parentId, data.oldParentId, data.newParentId)
 
 /**
  * Schedules recomputation for the day a rule override takes effect. It is left to the job because thousands of organisations may be
  * affected.
  */
-const lookOn = (ctx: Context, { path, data }: Event) =>
+const scheduleRecompute = (ctx: Context, { path, data }: Event) =>
   ctx.query(sql`
     update duties.outlook set look_again_on = ${String(data.since)}::date where ${new Scope(path).covers(sql`path`)} and look_again_on > ${String(data.since)}::date`)
 
@@ -25,7 +25,7 @@ function abandonedKey({ type, county, nodeId: id, data }: Event): { county: stri
   return typeof data.oldCounty === 'string' ? [{ county: data.oldCounty, id }] : []
 }
 
-export const followRecords: Projection = {
+export const dutiesProjection: Projection = {
   name: 'duties.followRecords',
   listens: [
     'meetings.gathering.confirmed',
@@ -37,12 +37,12 @@ export const followRecords: Projection = {
     'provisions.laidDown',
   ],
   async apply(ctx, events) {
-    for (const event of events) await followMove(ctx, event, ['duties.duty', 'duties.outlook'])
-    await forget(ctx, events.flatMap(abandonedKey))
+    for (const event of events) await updatePathsAfterMove(ctx, event, ['duties.duty', 'duties.outlook'])
+    await deleteDuties(ctx, events.flatMap(abandonedKey))
     if (events.some(({ type }) => type === goLiveDaySet)) await recomputeAll(ctx)
-    else await recompute(ctx, [...new Set(events.flatMap(touchedBy))])
+    else await recompute(ctx, [...new Set(events.flatMap(affectedOrganisationIds))])
     // Must run last: recomputing overwrites `look_again_on`, and this process may not have loaded the new override yet.
-    for (const event of events.filter(({ type }) => type === 'provisions.laidDown')) await lookOn(ctx, event)
+    for (const event of events.filter(({ type }) => type === 'provisions.laidDown')) await scheduleRecompute(ctx, event)
   },
   async reset(ctx) {
     await ctx.query(sql`delete from duties.duty`)

@@ -3,8 +3,8 @@ import type { z } from 'zod'
 import { type Duty, dutyGroups, dutyStates, type listDuties, type summariseDuties } from '#contract/party-life/duties'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { namesOf } from '#modules/directory/organisations'
-import { type Context, type Counted, isDay, type Node, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
-import { addDays, addMonths, citationIn, dayOf, findRule, kindFor, wordingOf } from '#rules'
+import { type Context, type MeasureSource, isDay, type Node, type RawBuilder, Scope, sql, invalidCursor } from '#platform'
+import { addDays, addMonths, citeRuleVersion, dayOf, findRule, gatheringKindForRule, findRuleVersion } from '#rules'
 
 type Row = Omit<z.output<typeof Duty>, 'organisationName' | 'ruleName' | 'citation' | 'kind'> & { path: string }
 
@@ -14,9 +14,9 @@ interface Cursor {
   ruleId: string
 }
 
-const encode = ({ path, periodEnd, ruleId }: Cursor) => Buffer.from(`${path} ${periodEnd} ${ruleId}`).toString('base64url')
+const encodeCursor = ({ path, periodEnd, ruleId }: Cursor) => Buffer.from(`${path} ${periodEnd} ${ruleId}`).toString('base64url')
 
-function decode(cursor: string): Cursor {
+function decodeCursor(cursor: string): Cursor {
   const parts = /^((?:[0-9a-z]+\/)+) (\d{4}-\d\d-\d\d) ([A-Z0-9-]+)$/.exec(Buffer.from(cursor, 'base64url').toString())
   const [, path = '', periodEnd, ruleId = ''] = parts ?? []
   if (!isDay(periodEnd)) throw invalidCursor()
@@ -27,17 +27,21 @@ function decode(cursor: string): Cursor {
  * Returns a rule's name, the gathering kind that meets it, and its citation. A rule removed from `rules.json` is named by its id.
  * @param version the rule version used for the duty; defaults to the general version
  */
-export const named = (ruleId: string, version = '') => {
-  const found = wordingOf(ruleId, version) ?? findRule(ruleId)
-  return { ruleName: found?.name_zh ?? ruleId, kind: kindFor(ruleId), citation: found === undefined ? '' : citationIn(found).zh }
+export const describeDutyRule = (ruleId: string, version = '') => {
+  const found = findRuleVersion(ruleId, version) ?? findRule(ruleId)
+  return {
+    ruleName: found?.name_zh ?? ruleId,
+    kind: gatheringKindForRule(ruleId),
+    citation: found === undefined ? '' : citeRuleVersion(found).zh,
+  }
 }
 
-const statesOf = (asked: NonNullable<QueryOf<typeof listDuties>['state']>): readonly string[] =>
-  asked === 'DONE' || asked === 'OPEN' || asked === 'ASKED' ? dutyGroups[asked] : [asked]
+const statesOf = (filter: NonNullable<QueryOf<typeof listDuties>['state']>): readonly string[] =>
+  filter === 'DONE' || filter === 'OPEN' || filter === 'ASKED' ? dutyGroups[filter] : [filter]
 
 /** Lists the duties of a node or its subtree, ordered by organisation and then by latest period first. */
 export async function list(ctx: Context, node: Node, query: QueryOf<typeof listDuties>): Promise<ReturnsOf<typeof listDuties>> {
-  const after = query.cursor === undefined ? undefined : decode(query.cursor)
+  const after = query.cursor === undefined ? undefined : decodeCursor(query.cursor)
   const conditions: RawBuilder<boolean>[] = [
     query.reach === 'own' ? sql<boolean>`county = ${node.county} and organisation_id = ${node.id}` : new Scope(node.path).covers(sql`path`),
     ...(query.state === undefined ? [] : [sql<boolean>`state = any(${statesOf(query.state)}::text[])`]),
@@ -62,20 +66,20 @@ export async function list(ctx: Context, node: Node, query: QueryOf<typeof listD
   const rows = await ctx.query(sql<Row>`
     select organisation_id, county, path, rule_id, period, period_start, period_end, state, required, done, gathering_ids, why, rule_version
     from duties.duty where ${sql.join(conditions, sql` and `)} order by path, period_end desc, rule_id limit ${query.limit + 1}`)
-  const shown = rows.slice(0, query.limit)
-  const last = rows.length > query.limit ? shown.at(-1) : undefined
-  const names = await namesOf(ctx, [...new Set(shown.map((row) => row.organisationId))])
+  const page = rows.slice(0, query.limit)
+  const last = rows.length > query.limit ? page.at(-1) : undefined
+  const names = await namesOf(ctx, [...new Set(page.map((row) => row.organisationId))])
   return {
-    items: shown.map(({ path: _path, ...row }) => ({
+    items: page.map(({ path: _path, ...row }) => ({
       ...row,
-      ...named(row.ruleId, row.ruleVersion),
+      ...describeDutyRule(row.ruleId, row.ruleVersion),
       organisationName: names.get(row.organisationId) ?? '',
     })),
-    next: last === undefined ? null : encode(last),
+    next: last === undefined ? null : encodeCursor(last),
   }
 }
 
-export interface YearBelow {
+export interface YearlyDutyTotal {
   organisationId: string
   path: string
   ruleId: string
@@ -85,15 +89,15 @@ export interface YearBelow {
 }
 
 /** Sums a year's duties per organisation and rule in this subtree, ordered by path. */
-export const sumYear = (ctx: Context, node: Node, year: number): Promise<YearBelow[]> =>
-  ctx.query(sql<YearBelow>`
+export const sumDutiesForYear = (ctx: Context, node: Node, year: number): Promise<YearlyDutyTotal[]> =>
+  ctx.query(sql<YearlyDutyTotal>`
     select organisation_id, path, rule_id, sum(required)::int as required, sum(done)::int as done,
       (count(*) filter (where state = 'MISSED'))::int as missed
     from duties.duty where ${new Scope(node.path).covers(sql`path`)} and period <> '-' and period_end between ${`${year}-01-01`} and ${`${year}-12-31`}
     group by 1, 2, 3 order by path, rule_id`)
 
 /** Counts the subtree's duties by state, for the periods that contain a day. Returns no organisation names or rankings. */
-export async function summarise(ctx: Context, node: Node, on: string | undefined): Promise<ReturnsOf<typeof summariseDuties>> {
+export async function countDutiesByState(ctx: Context, node: Node, on: string | undefined): Promise<ReturnsOf<typeof summariseDuties>> {
   const day = on ?? dayOf(ctx.now)
   const rows = await ctx.query(sql<{ ruleId: string; period: string; state: (typeof dutyStates)[number]; count: number }>`
     select rule_id, period, state, count(*)::int as count from duties.duty
@@ -101,12 +105,12 @@ export async function summarise(ctx: Context, node: Node, on: string | undefined
     group by 1, 2, 3 order by 1, 2`)
   const groups = Map.groupBy(rows, ({ ruleId, period }) => `${ruleId} ${period}`)
   return {
-    items: [...groups.values()].flatMap((of) => {
-      const [first] = of
+    items: [...groups.values()].flatMap((group) => {
+      const [first] = group
       if (first === undefined) return []
-      const rule = named(first.ruleId)
-      const none = Object.fromEntries(dutyStates.map((state) => [state, 0])) as Record<(typeof dutyStates)[number], number>
-      const counts = of.reduce((sofar, { state, count }) => ({ ...sofar, [state]: count }), none)
+      const rule = describeDutyRule(first.ruleId)
+      const zeroCounts = Object.fromEntries(dutyStates.map((state) => [state, 0])) as Record<(typeof dutyStates)[number], number>
+      const counts = group.reduce((sofar, { state, count }) => ({ ...sofar, [state]: count }), zeroCounts)
       return [{ ruleId: first.ruleId, ...rule, period: first.period, counts }]
     }),
   }
@@ -116,7 +120,7 @@ export async function summarise(ctx: Context, node: Node, on: string | undefined
  * Dashboard measures. A duty counts in the month in which its period ends. Duties that have no period, do not apply or are exempt are not
  * counted.
  */
-export const measures: readonly Counted[] = [
+export const measures: readonly MeasureSource[] = [
   {
     span: 'month',
     rows: (among) => sql`

@@ -1,54 +1,54 @@
 /**
- * Keeps `duties.duty` equal to the result of `dutiesOf`. The calculation is cheap, so it always covers all duties of an organisation. Only
+ * Keeps `duties.duty` equal to the result of `calculateDuties`. The calculation is cheap, so it always covers all duties of an organisation. Only
  * differences are written: if nothing changed, there is no write and no event.
  */
-import { factsAfter, factsOf, type OrganisationFacts } from '#modules/directory/organisations'
+import { loadOrganisationFactsAfter, loadOrganisationFacts, type OrganisationFacts } from '#modules/directory/organisations'
 import { type Context, put, relation, sql } from '#platform'
-import { dayOf, dutiesOf, kindsWithDuties, lookAgainOn, type OwedDuty } from '#rules'
-import { lookAt } from './circumstances.ts'
+import { dayOf, calculateDuties, kindsWithDuties, nextRecalculationDay, type CalculatedDuty } from '#rules'
+import { loadDutyInputs } from './circumstances.ts'
 
 /** Number of organisations per batch. */
-export const atOnce = 250
+export const dutyBatchSize = 250
 
 /** Advisory lock key. Serialises recomputations so that an older result cannot overwrite a newer one. */
-const oneAtATime = 7_306_001
+const recomputeLockKey = 7_306_001
 
 /** Recomputes the duties of these organisations. Skips organisation kinds that have no duties. */
 export async function recompute(ctx: Context, organisationIds: readonly string[]): Promise<void> {
   if (organisationIds.length === 0) return
-  await ctx.query(sql`select pg_advisory_xact_lock(${oneAtATime})`)
-  for (let from = 0; from < organisationIds.length; from += atOnce) {
-    await settle(ctx, await factsOf(ctx, organisationIds.slice(from, from + atOnce), kindsWithDuties))
+  await ctx.query(sql`select pg_advisory_xact_lock(${recomputeLockKey})`)
+  for (let from = 0; from < organisationIds.length; from += dutyBatchSize) {
+    await recomputeBatch(ctx, await loadOrganisationFacts(ctx, organisationIds.slice(from, from + dutyBatchSize), kindsWithDuties))
   }
 }
 
 /** Recomputes the duties of all organisations. */
 export async function recomputeAll(ctx: Context): Promise<void> {
-  await ctx.query(sql`select pg_advisory_xact_lock(${oneAtATime})`)
+  await ctx.query(sql`select pg_advisory_xact_lock(${recomputeLockKey})`)
   for (let path = ''; ;) {
-    const organisations = await factsAfter(ctx, path, kindsWithDuties, atOnce)
+    const organisations = await loadOrganisationFactsAfter(ctx, path, kindsWithDuties, dutyBatchSize)
     const last = organisations.at(-1)
     if (last === undefined) return
-    await settle(ctx, organisations)
+    await recomputeBatch(ctx, organisations)
     path = last.path
   }
 }
 
 /** Deletes the duties stored under these keys, and emits events so that the dashboard totals are updated. */
-export async function forget(ctx: Context, keys: readonly { county: string; id: string }[]): Promise<void> {
+export async function deleteDuties(ctx: Context, keys: readonly { county: string; id: string }[]): Promise<void> {
   if (keys.length === 0) return
-  await ctx.query(sql`select pg_advisory_xact_lock(${oneAtATime})`)
-  const these = sql`(county, organisation_id) in (select * from unnest(${keys.map(({ county }) => county)}::text[], ${keys.map(({ id }) => id)}::uuid[]))`
-  await ctx.query(sql`delete from duties.outlook where ${these}`)
+  await ctx.query(sql`select pg_advisory_xact_lock(${recomputeLockKey})`)
+  const matchesKeys = sql`(county, organisation_id) in (select * from unnest(${keys.map(({ county }) => county)}::text[], ${keys.map(({ id }) => id)}::uuid[]))`
+  await ctx.query(sql`delete from duties.outlook where ${matchesKeys}`)
   const deleted = await ctx.query(sql<{ county: string; id: string; path: string; months: string[] }>`
-    with deleted as (delete from duties.duty where ${these} returning *)
+    with deleted as (delete from duties.duty where ${matchesKeys} returning *)
     select county, organisation_id as id, min(path) as path, array_agg(distinct to_char(period_end, 'YYYY-MM')) as months
     from deleted where period <> '-' group by 1, 2`)
   for (const { county, id, path, months } of deleted)
     ctx.emit({ type: 'duties.organisation.recomputed', county, nodeId: id, path, subjectId: id, data: { months, days: [] } })
 }
 
-type Row = Omit<OwedDuty, 'sentence'> & { county: string; organisationId: string; path: string; why: OwedDuty['sentence'] }
+type Row = Omit<CalculatedDuty, 'sentence'> & { county: string; organisationId: string; path: string; why: CalculatedDuty['sentence'] }
 
 const keyOf = ({ organisationId, ruleId, period }: Pick<Row, 'organisationId' | 'ruleId' | 'period'>) =>
   `${organisationId} ${ruleId} ${period}`
@@ -77,41 +77,46 @@ const dayMet = ({ metOn, periodEnd }: Pick<Row, 'metOn' | 'periodEnd'>): string[
 }
 
 /** Updates the stored duties to today's state and emits an event for each organisation that changed. */
-async function settle(ctx: Context, organisations: readonly OrganisationFacts[]): Promise<void> {
+async function recomputeBatch(ctx: Context, organisations: readonly OrganisationFacts[]): Promise<void> {
   if (organisations.length === 0) return
   const today = dayOf(ctx.now)
-  const [looked, stored] = await Promise.all([lookAt(ctx, organisations), listStored(ctx, organisations)])
+  const [inputs, stored] = await Promise.all([loadDutyInputs(ctx, organisations), listStored(ctx, organisations)])
   const outlook: string[] = []
-  const due = looked.flatMap(({ organisation, circumstances, record }) => {
-    const duties = dutiesOf(circumstances, record, today)
-    outlook.push(lookAgainOn(circumstances, duties, today))
+  const due = inputs.flatMap(({ organisation, circumstances, record }) => {
+    const duties = calculateDuties(circumstances, record, today)
+    outlook.push(nextRecalculationDay(circumstances, duties, today))
     const { county, id: organisationId, path } = organisation
     return duties.map(({ sentence: why, ...duty }): Row => ({ county, organisationId, path, ...duty, why }))
   })
-  const kept = new Map(stored.map((row) => [keyOf(row), row]))
+  const storedByKey = new Map(stored.map((row) => [keyOf(row), row]))
   const changed = due.filter((row) => {
-    const before = kept.get(keyOf(row))
+    const before = storedByKey.get(keyOf(row))
     return before === undefined || contentOf(before) !== contentOf(row)
   })
-  const stays = new Set(due.map(keyOf))
-  const gone = stored.filter((row) => !stays.has(keyOf(row)))
-  const looks = organisations.map(({ county, id: organisationId, path }, n) => ({ county, organisationId, path, lookAgainOn: outlook[n] }))
+  const currentKeys = new Set(due.map(keyOf))
+  const obsolete = stored.filter((row) => !currentKeys.has(keyOf(row)))
+  const outlookRows = organisations.map(({ county, id: organisationId, path }, n) => ({
+    county,
+    organisationId,
+    path,
+    lookAgainOn: outlook[n],
+  }))
   await Promise.all([
     ctx.query(put('duties.duty', ['county', 'organisationId', 'ruleId', 'period'], changed)),
     ctx.query(sql`
-      delete from duties.duty d using ${relation('duties.duty', gone)} g
+      delete from duties.duty d using ${relation('duties.duty', obsolete)} g
       where (d.county, d.organisation_id, d.rule_id, d.period) = (g.county, g.organisation_id, g.rule_id, g.period)`),
     // Store the next date on which each organisation's duties may change without an event.
-    ctx.query(sql`${put('duties.outlook', ['county', 'organisationId'], looks)}
+    ctx.query(sql`${put('duties.outlook', ['county', 'organisationId'], outlookRows)}
       where (duties.outlook.path, duties.outlook.look_again_on) is distinct from (excluded.path, excluded.look_again_on)`),
   ])
-  const touched = Map.groupBy([...changed, ...gone], ({ organisationId }) => organisationId)
+  const touched = Map.groupBy([...changed, ...obsolete], ({ organisationId }) => organisationId)
   for (const { id, county, path } of organisations) {
     const rows = touched.get(id)
     if (rows === undefined) continue
     const counted = rows.filter(({ period }) => period !== '-')
     const months = [...new Set(counted.map(({ periodEnd }) => periodEnd.slice(0, 7)))].sort()
-    const days = [...new Set(counted.flatMap((row) => [row, kept.get(keyOf(row)) ?? row].flatMap(dayMet)))].sort()
+    const days = [...new Set(counted.flatMap((row) => [row, storedByKey.get(keyOf(row)) ?? row].flatMap(dayMet)))].sort()
     ctx.emit({ type: 'duties.organisation.recomputed', county, nodeId: id, path, subjectId: id, data: { months, days } })
   }
 }

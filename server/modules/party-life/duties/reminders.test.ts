@@ -16,16 +16,16 @@ import { openRatings, putReview } from '#contract/party-life/reviews'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { Channels, type Context, type Node, notify, sendDigests, sql, transact } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
-import { beginThemeDay, hereSince, holdThemeDay } from '../../../test/gathering.ts'
-import { remind } from './jobs.ts'
+import { beginThemeDay, backdatePosts, holdThemeDay } from '../../../test/gathering.ts'
+import { sendDutyReminders } from './jobs.ts'
 import { recompute } from './recompute.ts'
 
 let testApp: TestApp
 let secretary: Person
 let recorder: Person
 const branch = (): Node => testApp.node('甲村党支部')
-const at = <T>(moment: Date, work: (ctx: Context) => Promise<T>) => transact(testApp.app.jobsPool, work, { now: moment })
-const nine = (day: string) => new Date(`${day}T09:10:00+08:00`)
+const runAt = <T>(moment: Date, work: (ctx: Context) => Promise<T>) => transact(testApp.app.jobsPool, work, { now: moment })
+const morningOf = (day: string) => new Date(`${day}T09:10:00+08:00`)
 const inbox = async (person: Person) => (await person.call(listNotifications, { query: { limit: 200 } })).items
 
 const today = dayOf(new Date())
@@ -53,16 +53,16 @@ async function planFor(day: string, title: string, kind: 'PARTY_LECTURE' | 'THEM
   return params
 }
 
-const reminded = async (day: string, kind = '主题党日') => {
-  await at(nine(day), (ctx) => recompute(ctx, [branch().id]))
-  await at(nine(day), remind)
+const runRemindersOn = async (day: string, kind = '主题党日') => {
+  await runAt(morningOf(day), (ctx) => recompute(ctx, [branch().id]))
+  await runAt(morningOf(day), sendDutyReminders)
   return (await inbox(secretary)).filter(({ kind: of, title }) => of === 'duties.reminder' && title.zh.includes(kind))
 }
 
 test('the secretary is reminded seven days and one day before the deadline, with the easiest way to meet the duty', async () => {
   const member = await testApp.signIn('MEMBER', branch())
-  expect(await reminded(addDays(end, -8))).toEqual([])
-  const [first, ...others] = await reminded(addDays(end, -7))
+  expect(await runRemindersOn(addDays(end, -8))).toEqual([])
+  const [first, ...others] = await runRemindersOn(addDays(end, -7))
   expect(others).toEqual([])
   expect(first?.title.zh).toBe(`请在${end}前开展主题党日`)
   expect(first?.body.zh).toMatch(/^没有可以合开的活动，建议安排在\d+月\d+日开展主题党日。\d{4}年\d+月应开展主题党日1次.*第十六条$/)
@@ -70,17 +70,17 @@ test('the secretary is reminded seven days and one day before the deadline, with
   expect(first?.href).toMatch(/^\/meetings\/plan\?kind=THEME_DAY&day=\d{4}-\d\d-\d\d$/)
 
   const lecture = await planFor(end, '边疆治理党课', 'PARTY_LECTURE')
-  const second = (await reminded(addDays(end, -1))).find(({ id }) => id !== first?.id)
+  const second = (await runRemindersOn(addDays(end, -1))).find(({ id }) => id !== first?.id)
   expect(second?.body.zh).toMatch(/^最省事：和\d+月\d+日“边疆治理党课”合开，加上这一项就行。/)
   expect(second?.href).toBe(`/meetings/${branch().id}/${lecture.gatheringId}/edit?kind=THEME_DAY`)
-  expect(await reminded(addDays(end, -1))).toHaveLength(2)
+  expect(await runRemindersOn(addDays(end, -1))).toHaveLength(2)
   // Every notification must give a reason. Ordinary members get no duty reminders.
-  const said = { zh: '有事', en: 'Something' }
+  const message = { zh: '有事', en: 'Something' }
   const silent = {
     accountId: member.accountId,
     kind: 'duties.reminder',
-    title: said,
-    body: said,
+    title: message,
+    body: message,
     because: { zh: '', en: '' },
     href: '/',
     once: 'x',
@@ -90,7 +90,7 @@ test('the secretary is reminded seven days and one day before the deadline, with
 })
 
 /** Starts a mock push service that records requests and responds with a configurable status. */
-async function openPushService() {
+async function startMockPushService() {
   const posted: { path: string; authorization: string; body: Buffer }[] = []
   let status = 201
   const server: Server = createServer((request, answer) => {
@@ -139,7 +139,7 @@ function newBrowser(name: string) {
 }
 
 test('the digest uses only the chosen channels, reveals no content, and is not sent to signed-out devices', async () => {
-  const service = await openPushService()
+  const service = await startMockPushService()
   const { secrets } = testApp.app.services
   const channels = new Channels(
     secrets,
@@ -147,13 +147,15 @@ test('the digest uses only the chosen channels, reveals no content, and is not s
     'https://yigongli.example',
     service.post,
   )
-  const digestAt = (now: Date) => sendDigests((work) => at(now, work), channels)
-  const digest = (day: string) => digestAt(nine(day))
-  const tell = (zh: string) => {
-    const said = { zh, en: zh }
+  const digestAt = (now: Date) => sendDigests((work) => runAt(now, work), channels)
+  const digest = (day: string) => digestAt(morningOf(day))
+  const notifySecretary = (zh: string) => {
+    const message = { zh, en: zh }
     const kind = 'duties.reminder'
     return testApp.inside((ctx) =>
-      notify(ctx, [{ accountId: secretary.accountId, kind, title: said, body: said, because: said, href: '/', once: randomUUID() }]),
+      notify(ctx, [
+        { accountId: secretary.accountId, kind, title: message, body: message, because: message, href: '/', once: randomUUID() },
+      ]),
     )
   }
   try {
@@ -184,7 +186,7 @@ test('the digest uses only the chosen channels, reveals no content, and is not s
 
     // SMS is opt-in and gives only the number of notifications.
     await secretary.call(putSms, { body: { on: true } })
-    await tell('请在月底前召开支部党员大会')
+    await notifySecretary('请在月底前召开支部党员大会')
     await digest(addDays(today, 1))
     expect(testApp.messages.map(({ text }) => text)).toEqual(['您有1条新提醒，请打开“一公里”查看。'])
     expect((await secretary.call(getChannels)).messages.map(({ text }) => text)).toEqual(testApp.messages.map(({ text }) => text))
@@ -193,7 +195,7 @@ test('the digest uses only the chosen channels, reveals no content, and is not s
 
     // After a 503 the push is retried on the next run. After a 410 the subscription is deleted.
     service.answerWith(503)
-    await tell('还没有到')
+    await notifySecretary('还没有到')
     await digest(addDays(today, 2))
     service.answerWith(410)
     await digest(addDays(today, 2))
@@ -211,7 +213,7 @@ test('the digest uses only the chosen channels, reveals no content, and is not s
     await other.call(putPush, { body: newBrowser('two').subscription })
     const [session] = (await secretary.call(listSessions)).items
     await secretary.call(revokeSession, { params: { sessionId: session?.id ?? '' } })
-    await tell('已退出的设备')
+    await notifySecretary('已退出的设备')
     await digest(addDays(today, 3))
     expect(service.posted).toHaveLength(4)
     secretary = await testApp.signIn('BRANCH_SECRETARY', branch(), { name: '李书记' })
@@ -228,14 +230,14 @@ test('a member who muted notices gets none, and unreachable members stay on the 
   const params = await planFor(addDays(today, 9), '冬季巡边', 'THEME_DAY')
   await recorder.call(notifyGathering, { params })
   expect(await inbox(quiet)).toEqual([])
-  const ring = async () => {
+  const getCallList = async () => {
     const { items } = await secretary.call(listToRing, { params: { organisationId: branch().id } })
     return items.map(({ title, people }) => [title, people.map(({ memberId }) => memberId).toSorted()])
   }
-  expect(await ring()).toEqual([['冬季巡边', [withoutPhone, away].toSorted()]])
+  expect(await getCallList()).toEqual([['冬季巡边', [withoutPhone, away].toSorted()]])
   const back = await testApp.signIn('MEMBER', branch(), { memberId: away })
   await back.call(askLeave, { params: { ...params, memberId: away }, body: { reason: 'BORDER_PATROL', note: '' } })
-  expect(await ring()).toEqual([['冬季巡边', [withoutPhone]]])
+  expect(await getCallList()).toEqual([['冬季巡边', [withoutPhone]]])
   // Members without a phone must also learn of a cancellation.
   await recorder.call(cancelGathering, { params, body: { reason: '大雪封山' } })
   const { items } = await secretary.call(listToRing, { params: { organisationId: branch().id } })
@@ -257,9 +259,9 @@ test('a member who muted notices gets none, and unreachable members stay on the 
 
 test('the help list shows missed and due duties per branch in area order, with advice and without counts', async () => {
   const office = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
-  const asked = async (query = {}) => office.call(listToHelp, { params: { organisationId: testApp.node('甲镇党委').id }, query })
+  const getHelpList = async (query = {}) => office.call(listToHelp, { params: { organisationId: testApp.node('甲镇党委').id }, query })
   const branches = ['甲村党支部', '乙村党支部'].toSorted((a, b) => (testApp.node(a).path < testApp.node(b).path ? -1 : 1))
-  for (const name of branches) await hereSince(testApp, testApp.node(name), addMonths(today, -12))
+  for (const name of branches) await backdatePosts(testApp, testApp.node(name), addMonths(today, -12))
   await testApp.inside((ctx) =>
     recompute(
       ctx,
@@ -268,10 +270,10 @@ test('the help list shows missed and due duties per branch in area order, with a
   )
   const last = addMonths(today, -2).slice(0, 7)
   const themeDay = async (name: string) =>
-    (await asked()).items
+    (await getHelpList()).items
       .find(({ organisationName }) => organisationName === name)
       ?.items.find((item) => item.ruleId === 'MEET-THEME' && item.period === last)
-  const { items } = await asked()
+  const { items } = await getHelpList()
   expect(items.map(({ organisationName }) => organisationName)).toEqual(branches)
   // Duties due this month are included, so that the superior can call before the deadline.
   const running = items.flatMap((of) => of.items).filter(({ periodEnd }) => periodEnd >= today)
@@ -289,8 +291,10 @@ test('the help list shows missed and due duties per branch in area order, with a
   expect((await themeDay('乙村党支部'))?.help.zh).toContain('只差记录没有确认')
 
   // Paging omits nothing. A branch secretary has no subordinate branches, so their list is empty.
-  const first = await asked({ limit: 1 })
-  expect([...first.items, ...(await asked({ limit: 1, cursor: first.next })).items].map((of) => of.organisationName)).toEqual(branches)
+  const first = await getHelpList({ limit: 1 })
+  expect([...first.items, ...(await getHelpList({ limit: 1, cursor: first.next })).items].map((of) => of.organisationName)).toEqual(
+    branches,
+  )
   expect((await secretary.call(listToHelp, { params: { organisationId: branch().id } })).items).toEqual([])
   expect(
     await office.refusal(listToHelp, { params: { organisationId: testApp.node('甲镇党委').id }, query: { cursor: 'elsewhere' } }),
@@ -304,7 +308,7 @@ test('the help list shows missed and due duties per branch in area order, with a
       sql`delete from duties.duty where organisation_id = ${testApp.node(nearest).id} and state = 'MISSED' and period_end < ${`${last}-01`}`,
     ),
   )
-  const { items: longest } = await asked({ order: 'waiting' })
+  const { items: longest } = await getHelpList({ order: 'waiting' })
   expect(
     longest.map((of) => of.organisationName),
     'what has waited longest on top',

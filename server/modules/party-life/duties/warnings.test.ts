@@ -9,7 +9,7 @@ import { type TestApp, createTestApp, type TestOrganisation } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { sql } from '#platform'
 import { addMonths, dayOf } from '#rules'
-import { hereSince } from '../../../test/gathering.ts'
+import { backdatePosts } from '../../../test/gathering.ts'
 import { recompute } from './recompute.ts'
 
 const committee = (name: string, above: string | null, county: string): TestOrganisation => ({
@@ -34,7 +34,7 @@ const tree = [
 ]
 const branches = tree.filter(({ kind }) => kind === 'BRANCH').map(({ name }) => name)
 /** Organisations that have a secretary. 丙市委 has none. */
-const led = tree.map(({ name }) => name).filter((name) => name !== '省委' && name !== '丙市委')
+const withSecretary = tree.map(({ name }) => name).filter((name) => name !== '省委' && name !== '丙市委')
 
 let testApp: TestApp
 
@@ -43,10 +43,10 @@ beforeAll(async () => {
   const ids = new Map<string, string[]>()
   for (const name of branches) {
     ids.set(name, await testApp.addMembers(name, 4))
-    await hereSince(testApp, testApp.node(name), addMonths(dayOf(new Date()), -12))
+    await backdatePosts(testApp, testApp.node(name), addMonths(dayOf(new Date()), -12))
   }
   await testApp.inside(async (ctx) => {
-    for (const name of led) {
+    for (const name of withSecretary) {
       const { id: organisationId, path } = testApp.node(name)
       // Each level gets a different member of its first branch as secretary.
       const [first = ''] = branches.filter((each) => testApp.node(each).path.startsWith(path))

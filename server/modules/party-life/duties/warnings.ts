@@ -5,13 +5,21 @@
  */
 import type { listToHelp as contract } from '#contract/party-life/duties'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
-import { heldSegments, plannedGatherings } from '#modules/party-life/meetings'
-import { directlyBelow, namesOf, type SeatHeld, seatsOf, superiorsOf, trailBetween, ancestorsOf } from '#modules/directory/organisations'
+import { listConfirmedSegments, plannedGatherings } from '#modules/party-life/meetings'
+import {
+  directlyBelow,
+  namesOf,
+  type CommitteeSeat,
+  seatsOf,
+  superiorsOf,
+  formatBreadcrumbBetween,
+  ancestorsOf,
+} from '#modules/directory/organisations'
 import { type Context, type Node, Scope, sql, invalidCursor } from '#platform'
-import { addDays, addMonths, count, dayOf, helpFor } from '#rules'
-import { named } from './read.ts'
+import { addDays, addMonths, ruleInteger, dayOf, suggestHelp } from '#rules'
+import { describeDutyRule } from './read.ts'
 
-interface Missed {
+interface UnmetDuty {
   county: string
   organisationId: string
   path: string
@@ -26,13 +34,13 @@ interface Missed {
 type Order = QueryOf<typeof contract>['order']
 
 /** Returns the secretary of each organisation, keyed by organisation id. */
-async function secretariesOf(ctx: Context, ids: readonly string[]): Promise<Map<string, SeatHeld>> {
+async function secretariesOf(ctx: Context, ids: readonly string[]): Promise<Map<string, CommitteeSeat>> {
   const seats = await seatsOf(ctx, ids)
   return new Map(seats.flatMap((seat) => (seat.role === '书记' ? [[seat.organisationId, seat]] : [])))
 }
 
 /** Lists the paths of the direct children that have a secretary. */
-async function ledBelow(ctx: Context, node: Node): Promise<string[]> {
+async function listChildPathsWithSecretary(ctx: Context, node: Node): Promise<string[]> {
   const below = await ctx.query(sql<{ id: string; path: string }>`select id, path from (${directlyBelow([node.id])}) o`)
   const secretaries = await secretariesOf(
     ctx,
@@ -42,69 +50,89 @@ async function ledBelow(ctx: Context, node: Node): Promise<string[]> {
 }
 
 /** Lists duties that were missed within the DUTY-HELP window or are due soon this month, for at most `organisations` descendants. */
-async function listMissed(ctx: Context, node: Node, order: Order, after: string, organisations: number): Promise<Missed[]> {
+async function listUnmetDuties(ctx: Context, node: Node, order: Order, after: string, organisations: number): Promise<UnmetDuty[]> {
   const today = dayOf(ctx.now)
-  const since = addMonths(today, -count('DUTY-HELP', 'monthsBack', { on: today, at: node.county }))
+  const since = addMonths(today, -ruleInteger('DUTY-HELP', 'monthsBack', { on: today, at: node.county }))
   const monthEnd = addDays(addMonths(`${today.slice(0, 7)}-01`, 1), -1)
   const missed = sql`${new Scope(node.path).covers(sql`path`)} and state in ('DUE_SOON', 'MISSED') and period_end between ${since} and ${monthEnd}
     and organisation_id <> ${node.id} and path > ${after}`
   const lacking = sql`select path, min(period_end) as since from duties.duty where ${missed} group by path`
   // When ordered by waiting time, each secretary appears once, with the branch that has waited longest.
-  const shown =
+  const page =
     order === 'area'
       ? sql`select path, '' as since, false as others from (${lacking}) l order by path limit ${organisations}`
       : sql`
           select (array_agg(path order by since, path))[1] as path, min(since) as since, count(*) > 1 as others
-          from (${lacking}) l left join unnest(${await ledBelow(ctx, node)}::text[]) led on starts_with(path, led)
+          from (${lacking}) l left join unnest(${await listChildPathsWithSecretary(ctx, node)}::text[]) led on starts_with(path, led)
           group by coalesce(led, path) order by 2, 1 limit ${organisations}`
-  return ctx.query(sql<Missed>`
-    select county, organisation_id, path, rule_id, period, period_start, period_end, others from duties.duty join (${shown}) s using (path)
+  return ctx.query(sql<UnmetDuty>`
+    select county, organisation_id, path, rule_id, period, period_start, period_end, others from duties.duty join (${page}) s using (path)
     where ${missed} order by since, path, organisation_id, period_end, rule_id`)
 }
 
 /** Returns one page of the branches below this node that need help. */
-export async function listToHelp(ctx: Context, node: Node, query: QueryOf<typeof contract>): Promise<ReturnsOf<typeof contract>> {
+export async function listBranchesNeedingHelp(
+  ctx: Context,
+  node: Node,
+  query: QueryOf<typeof contract>,
+): Promise<ReturnsOf<typeof contract>> {
   const after = query.cursor === undefined ? '' : Buffer.from(query.cursor, 'base64url').toString()
   if (!/^([0-9a-z]+\/)*$/.test(after)) throw invalidCursor()
-  const rows = await listMissed(ctx, node, query.order, after, query.limit + 1)
+  const rows = await listUnmetDuties(ctx, node, query.order, after, query.limit + 1)
   const groups = [...Map.groupBy(rows, ({ path }) => path)]
-  const shown = groups.slice(0, query.limit)
-  const of = shown.flatMap(([, duties]) => duties)
-  const ids = [...new Set(of.map(({ organisationId }) => organisationId))]
-  const counties = [...new Set(of.map(({ county }) => county))]
-  const from = of.reduce((first, { periodStart }) => (periodStart < first ? periodStart : first), dayOf(ctx.now))
-  const until = of.reduce((last, { periodEnd }) => (periodEnd > last ? periodEnd : last), '')
-  const paths = shown.map(([path]) => path)
+  const page = groups.slice(0, query.limit)
+  const pageDuties = page.flatMap(([, duties]) => duties)
+  const ids = [...new Set(pageDuties.map(({ organisationId }) => organisationId))]
+  const counties = [...new Set(pageDuties.map(({ county }) => county))]
+  const from = pageDuties.reduce((first, { periodStart }) => (periodStart < first ? periodStart : first), dayOf(ctx.now))
+  const until = pageDuties.reduce((last, { periodEnd }) => (periodEnd > last ? periodEnd : last), '')
+  const paths = page.map(([path]) => path)
   const superiors = await superiorsOf(ctx, paths)
-  const [names, secretaries, planned, held] = await Promise.all([
+  const [names, secretaries, planned, segments] = await Promise.all([
     namesOf(ctx, ids),
     secretariesOf(ctx, [...ids, ...[...superiors.values()].map(({ id }) => id)]),
     plannedGatherings(ctx, counties, ids, from, until),
-    Promise.all(counties.map((county) => heldSegments(ctx, county, ids, from, until))),
+    Promise.all(counties.map((county) => listConfirmedSegments(ctx, county, ids, from, until))),
   ])
-  const notValid = held.flat().filter(({ valid }) => !valid)
-  const [last] = shown.at(-1) ?? []
+  const notValid = segments.flat().filter(({ valid }) => !valid)
+  const [last] = page.at(-1) ?? []
   return {
-    items: shown.flatMap(([path, duties]) => {
+    items: page.flatMap(([path, duties]) => {
       const [{ organisationId, others } = { organisationId: '', others: false }] = duties
       const organisationName = names.get(organisationId) ?? ''
       const items = duties.map(({ ruleId, period, periodStart, periodEnd }) => {
-        const rule = named(ruleId)
+        const rule = describeDutyRule(ruleId)
         const within = (day: string) => day >= periodStart && day <= periodEnd
         const own = planned.filter(
           (g) => g.organisationId === organisationId && within(g.day) && g.kinds.some((kind) => kind === rule.kind),
         )
-        const short = notValid.some((s) => s.organisationId === organisationId && s.kind === rule.kind && within(s.heldOn))
-        return { ruleId, ...rule, period, periodStart, periodEnd, help: helpFor(rule.kind, own, short, periodEnd >= dayOf(ctx.now)) }
+        const lackedQuorum = notValid.some((s) => s.organisationId === organisationId && s.kind === rule.kind && within(s.heldOn))
+        return {
+          ruleId,
+          ...rule,
+          period,
+          periodStart,
+          periodEnd,
+          help: suggestHelp(rule.kind, own, lackedQuorum, periodEnd >= dayOf(ctx.now)),
+        }
       })
       const below = ancestorsOf(path, superiors).filter((superior) => superior.path.length > node.path.length)
-      const [toRing] = [...below, { id: organisationId, name: organisationName }].flatMap(({ id, name }) => {
+      const [secretaryToCall] = [...below, { id: organisationId, name: organisationName }].flatMap(({ id, name }) => {
         const secretary = secretaries.get(id)
         return secretary === undefined
           ? []
           : [{ organisationId: id, organisationName: name, memberId: secretary.memberId, name: secretary.name }]
       })
-      return [{ organisationId, organisationName, trail: trailBetween(node, path, superiors), others, secretary: toRing ?? null, items }]
+      return [
+        {
+          organisationId,
+          organisationName,
+          trail: formatBreadcrumbBetween(node, path, superiors),
+          others,
+          secretary: secretaryToCall ?? null,
+          items,
+        },
+      ]
     }),
     next: query.order === 'area' && groups.length > query.limit && last !== undefined ? Buffer.from(last).toString('base64url') : null,
   }

@@ -2,14 +2,14 @@
 import { verify, type Verdict } from '#pass'
 import { rateLimit, domainError, type Context, type DomainError, hashOf, type Node, type Services, sql, validationError } from '#platform'
 import { dayOf } from '#rules'
-import { findAt, registrationAt } from './parties.ts'
+import { findRegistrationAt, getRegistrationAt } from './parties.ts'
 import { coSign } from './passes.ts'
-import type { Stored } from './rows.ts'
-import { announce, checkDay, isTaken, moveOf, recordStep } from './steps.ts'
-import { trustNow } from './trust.ts'
+import type { StoredRegistration } from './rows.ts'
+import { announceStep, assertStepDate, isStepRecorded, getTransition, recordStep } from './steps.ts'
+import { getCurrentTrust } from './trust.ts'
 
 /** Result of looking up a pass copy or number. The lookup crosses the scopes of home and host. */
-export interface Shown {
+export interface PassLookup {
   county: string
   registrationId: string
   memberId: string
@@ -18,17 +18,17 @@ export interface Shown {
   passId: string | null
   passState: string
   validUntil: string
-  state: Stored['state']
+  state: StoredRegistration['state']
   copyStatus: number
 }
 
-export const shownBy = (ctx: Context, copyId: string): Promise<Shown | undefined> =>
-  ctx.find(sql<Shown>`select * from floating.of_copy(${copyId})`)
+export const findPassByCopyId = (ctx: Context, copyId: string): Promise<PassLookup | undefined> =>
+  ctx.find(sql<PassLookup>`select * from floating.of_copy(${copyId})`)
 
 /** A pass number, or a letter number if it starts with Z. */
-const numberShape = /^(Z?)(\d{6})-?(\d{4})-?(\d{4})$/i
+const passNumberPattern = /^(Z?)(\d{6})-?(\d{4})-?(\d{4})$/i
 
-const refusedAs = ({ sentence, next }: Verdict) =>
+const passRejectedError = ({ sentence, next }: Verdict) =>
   validationError('PASS_REFUSED', 'body.presented', `${sentence.zh}${next.zh}`, `${sentence.en} ${next.en}`)
 
 /**
@@ -36,17 +36,17 @@ const refusedAs = ({ sentence, next }: Verdict) =>
  * malformed number.
  * @throws DomainError TOO_MANY_ATTEMPTS
  */
-export async function shownByNumber(
+export async function findPassByNumber(
   ctx: Context,
   { secrets }: Pick<Services, 'secrets'>,
   presented: string,
   on: string,
-): Promise<Shown | undefined> {
-  const [, letter = '', county = '', ...rest] = numberShape.exec(presented) ?? []
+): Promise<PassLookup | undefined> {
+  const [, letter = '', county = '', ...rest] = passNumberPattern.exec(presented) ?? []
   if (county === '') return undefined
   await rateLimit(ctx, 'pass-number', secrets.passing('pass-number', ctx.account.id), 60, 3600)
   const number = `${letter.toUpperCase()}${[county, ...rest].join('-')}`
-  const found = await ctx.find(sql<Shown>`select * from floating.of_number(${county}, ${number})`)
+  const found = await ctx.find(sql<PassLookup>`select * from floating.of_number(${county}, ${number})`)
   return found?.passState === 'ACTIVE' && found.validUntil < on ? { ...found, passState: 'EXPIRED' } : found
 }
 
@@ -54,55 +54,58 @@ export async function shownByNumber(
  * Looks up a presented number or QR code.
  * @throws DomainError PASS_REFUSED, NOT_FOUND, TOO_MANY_ATTEMPTS
  */
-async function find(ctx: Context, services: Services, presented: string): Promise<Shown> {
-  if (numberShape.test(presented)) {
-    const found = await shownByNumber(ctx, services, presented, dayOf(ctx.now))
+async function getPresentedPass(ctx: Context, services: Services, presented: string): Promise<PassLookup> {
+  if (passNumberPattern.test(presented)) {
+    const found = await findPassByNumber(ctx, services, presented, dayOf(ctx.now))
     if (found !== undefined) return found
     throw validationError('PASS_REFUSED', 'body.presented', '没有这个证号，请核对后再输。', 'There is no pass of this number; check it.')
   }
-  const verdict = await verify(presented, await trustNow(ctx, services), ctx.now)
+  const verdict = await verify(presented, await getCurrentTrust(ctx, services), ctx.now)
   // The clerk sees the member in person, so a copy without a current holder proof is enough to report in.
-  const good = verdict.accepted || verdict.outcome === 'COPY' || verdict.outcome === 'PROOF_OLD'
-  const shown = verdict.pass === null ? undefined : await shownBy(ctx, verdict.pass.copyId)
+  const isAcceptable = verdict.accepted || verdict.outcome === 'COPY' || verdict.outcome === 'PROOF_OLD'
+  const lookup = verdict.pass === null ? undefined : await findPassByCopyId(ctx, verdict.pass.copyId)
   // If the copy was revoked because the pass ended, give the specific reason.
-  if (shown !== undefined && verdict.outcome === 'REVOKED' && shown.passState !== 'ACTIVE') throw ended(shown)
-  if (!good || shown === undefined) throw refusedAs(verdict)
-  return shown
+  if (lookup !== undefined && verdict.outcome === 'REVOKED' && lookup.passState !== 'ACTIVE') throw inactivePassError(lookup)
+  if (!isAcceptable || lookup === undefined) throw passRejectedError(verdict)
+  return lookup
 }
 
 /** Builds the error for an inactive pass, with the reason and what to do next. */
-export function ended({ passState, state }: Shown): DomainError {
-  const says = (zh: string, en: string) => validationError('PASS_REFUSED', 'body.presented', zh, en)
+export function inactivePassError({ passState, state }: PassLookup): DomainError {
+  const passError = (zh: string, en: string) => validationError('PASS_REFUSED', 'body.presented', zh, en)
   if (state === 'RETURNED')
-    return says('此人已经返回流出地，证已查验；再外出请先在家乡登记。', 'They have returned home; a new absence is registered there first.')
+    return passError(
+      '此人已经返回流出地，证已查验；再外出请先在家乡登记。',
+      'They have returned home; a new absence is registered there first.',
+    )
   if (passState === 'SUSPENDED')
-    return says('这张证在暂停中，请联系发证党委弄清原因。', 'This pass is suspended; ask the committee that issued it.')
+    return passError('这张证在暂停中，请联系发证党委弄清原因。', 'This pass is suspended; ask the committee that issued it.')
   if (passState === 'REVOKED')
-    return says('这张证已被收回，请联系发证党委；需要时由家乡另发新证。', 'This pass was revoked; ask its committee for a new one.')
+    return passError('这张证已被收回，请联系发证党委；需要时由家乡另发新证。', 'This pass was revoked; ask its committee for a new one.')
   if (passState === 'EXPIRED')
-    return says('这张证已经到期，请联系家乡支部换发。', 'This pass has expired; ask the home branch to renew it.')
+    return passError('这张证已经到期，请联系家乡支部换发。', 'This pass has expired; ask the home branch to renew it.')
   if (state === 'CLOSED')
-    return says(
+    return passError(
       '此人的外出已经办结，证和信都不再有效：请先向家乡支部核实。',
       'The absence is closed, and pass and letter with it; ask the home branch first.',
     )
-  return says('这张证已经作废或换发，请出示新证。', 'This pass has ended or was renewed; show the new one.')
+  return passError('这张证已经作废或换发，请出示新证。', 'This pass has ended or was renewed; show the new one.')
 }
 
 /**
  * Records a member's arrival at the host.
  * @throws DomainError PASS_REFUSED, WRONG_STATE, ID_TAKEN
  */
-export async function takeInAt(
+export async function recordArrival(
   ctx: Context,
   services: Services,
   host: Node,
   stepId: string,
   { presented, on }: { presented: string; on: string },
-): Promise<Stored> {
-  const shown = await find(ctx, services, presented)
-  if (shown.passState !== 'ACTIVE') throw ended(shown)
-  const { county, registrationId } = shown
+): Promise<StoredRegistration> {
+  const lookup = await getPresentedPass(ctx, services, presented)
+  if (lookup.passState !== 'ACTIVE') throw inactivePassError(lookup)
+  const { county, registrationId } = lookup
   const step = {
     id: stepId,
     action: 'REPORT_IN',
@@ -111,16 +114,16 @@ export async function takeInAt(
     note: host.name,
     hash: hashOf([registrationId, host.id, on]),
   } as const
-  const mine = await findAt(ctx, host, registrationId)
-  if (mine?.hostId === host.id && (await isTaken(ctx, county, stepId, step.hash))) return mine
-  checkDay(ctx, on, '1990-01-01')
-  moveOf({ state: shown.state, passState: 'ACTIVE' }, 'REPORT_IN', ['HOST'])
+  const existing = await findRegistrationAt(ctx, host, registrationId)
+  if (existing?.hostId === host.id && (await isStepRecorded(ctx, county, stepId, step.hash))) return existing
+  assertStepDate(ctx, on, '1990-01-01')
+  getTransition({ state: lookup.state, passState: 'ACTIVE' }, 'REPORT_IN', ['HOST'])
   const { taken } = await ctx.get(sql<{ taken: boolean }>`
     select floating.take_in(${county}, ${registrationId}, ${host.county}, ${host.id}, ${host.path}, ${on}) as taken`)
   if (!taken) throw domainError('WRONG_STATE', '此人刚刚在别处报到了，请刷新后再看。', 'They have just reported in elsewhere; look again.')
-  const stored = await registrationAt(ctx, host, registrationId)
-  const now = await recordStep(ctx, stored, step)
+  const stored = await getRegistrationAt(ctx, host, registrationId)
+  const updated = await recordStep(ctx, stored, step)
   await coSign(ctx, stored, host, on)
-  await announce(ctx, stored, step, { hostId: host.id })
-  return now
+  await announceStep(ctx, stored, step, { hostId: host.id })
+  return updated
 }

@@ -22,33 +22,33 @@ import { verify } from '#pass'
 import { sql } from '#platform'
 import { addDays, addMonths } from '#rules'
 import {
-  ago,
-  assigned,
-  begun,
-  bound,
-  confirmed,
-  deciding,
-  departure,
-  issued,
-  openStory,
-  registered,
-  shown,
-  type Story,
-  takenIn,
+  daysAgo,
+  assignToHostBranch,
+  startHostGathering,
+  bindPassToPhone,
+  confirmHostGathering,
+  passStepRequest,
+  departureBody,
+  issueTestPass,
+  createFloatingScenario,
+  registerDeparture,
+  presentPass,
+  type FloatingScenario,
+  reportInAtHost,
   today,
-  trustOf,
+  fetchTrustBundle,
 } from '../../../test/floating.ts'
 import { readPdf } from '../../../test/pdf.ts'
 
 let testApp: TestApp
-let story: Story
+let story: FloatingScenario
 
 beforeAll(async () => {
   testApp = await createTestApp()
 })
 afterAll(() => testApp.close())
 beforeEach(async () => {
-  story = await openStory(testApp)
+  story = await createFloatingScenario(testApp)
 })
 
 const year = Number(today.slice(0, 4))
@@ -56,12 +56,12 @@ const year = Number(today.slice(0, 4))
 describe('the full lifecycle', () => {
   test('attendance at the host creates one row that member, home and host all see, and is credited at home', async () => {
     const { member, memberId, secretary, hostBranch, home, branch } = story
-    const registrationId = await registered(story, memberId)
-    await issued(testApp, story, registrationId)
-    const phone = await bound(member)
-    await takenIn(story, phone)
-    await assigned(story, registrationId)
-    const gatheringId = await begun(story)
+    const registrationId = await registerDeparture(story, memberId)
+    await issueTestPass(testApp, story, registrationId)
+    const phone = await bindPassToPhone(member)
+    await reportInAtHost(story, phone)
+    await assignToHostBranch(story, registrationId)
+    const gatheringId = await startHostGathering(story)
     const params = { organisationId: branch, gatheringId }
     // The guest is on the roster without a vote, even before the entry check.
     const roster = (await hostBranch.call(getGathering, { params })).roster
@@ -73,10 +73,10 @@ describe('the full lifecycle', () => {
     })
     const check = await hostBranch.call(putDoorCheck, {
       params: { ...params, checkId: randomUUID() },
-      body: { presented: await shown(phone), deviceAt: new Date().toISOString(), admitted: true },
+      body: { presented: await presentPass(phone), deviceAt: new Date().toISOString(), admitted: true },
     })
     expect(check).toMatchObject({ outcome: 'VALID', admitted: true, elsewhere: false })
-    await confirmed(story, gatheringId)
+    await confirmHostGathering(story, gatheringId)
     await testApp.catchUp()
     const rows = await Promise.all([
       secretary.call(listParticipations, { params: { organisationId: home }, query: { memberId } }),
@@ -110,13 +110,13 @@ describe('the full lifecycle', () => {
 
   test('a hosted member is excused from home meetings, and their file shows the destination', async () => {
     const { member, memberId, secretary, home } = story
-    const registrationId = await registered(story, memberId)
+    const registrationId = await registerDeparture(story, memberId)
     await testApp.catchUp()
     const file = await secretary.call(getMember, { params: { organisationId: home, memberId } })
     expect(file).toMatchObject({ mobility: 'FLOW_OUT' })
     expect(file.flowDestination).toContain('某某工地')
-    await issued(testApp, story, registrationId)
-    await takenIn(story, await bound(member))
+    await issueTestPass(testApp, story, registrationId)
+    await reportInAtHost(story, await bindPassToPhone(member))
     const params = { organisationId: home, gatheringId: randomUUID() }
     const segments = [{ id: randomUUID(), kind: 'GENERAL_MEETING' as const }]
     await secretary.call(putGathering, {
@@ -148,36 +148,36 @@ test('opening or closing an unknown gathering to guests fails with NOT_FOUND', a
 describe('registering', () => {
   test('a second open registration is rejected, and repeating the first changes nothing', async () => {
     const { memberId, secretary, member, home } = story
-    const registrationId = await registered(story, memberId)
-    const again = await secretary.call(putRegistration, { params: { organisationId: home, registrationId }, body: departure(memberId) })
+    const registrationId = await registerDeparture(story, memberId)
+    const again = await secretary.call(putRegistration, { params: { organisationId: home, registrationId }, body: departureBody(memberId) })
     expect(again.version).toBe(1)
     const refusal = await secretary.refusal(putRegistration, {
       params: { organisationId: home, registrationId: randomUUID() },
-      body: departure(memberId, { reason: 'STUDY' }),
+      body: departureBody(memberId, { reason: 'STUDY' }),
     })
     expect(refusal.code).toBe('ALREADY_OUT')
-    const { memberId: _member, ...own } = departure(memberId)
+    const { memberId: _member, ...own } = departureBody(memberId)
     expect((await member.refusal(registerMyself, { params: { registrationId: randomUUID() }, body: own })).code).toBe('ALREADY_OUT')
   })
 
   test('advises a letter for a short absence, a transfer for a fixed place, and a branch for three who leave together', async () => {
     const { secretary, home } = story
     const ids = await testApp.addMembers('甲村党支部', 3)
-    const short = await registered(story, story.memberId, {
-      expectedBackOn: addMonths(ago(40), 3),
+    const short = await registerDeparture(story, story.memberId, {
+      expectedBackOn: addMonths(daysAgo(40), 3),
       destination: { areaCode: '530302', fixed: false },
     })
     const adviceOf = async (registrationId: string) =>
       (await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })).advice.map(({ ruleId }) => ruleId)
     expect(await adviceOf(short)).toEqual(['FLOW-CERTIFICATE'])
     const all = []
-    for (const id of ids) all.push(await registered(story, id, { destination: { areaCode: '530402', fixed: true } }))
+    for (const id of ids) all.push(await registerDeparture(story, id, { destination: { areaCode: '530402', fixed: true } }))
     expect(await adviceOf(all[0] ?? '')).toEqual(['FLOW-TRANSFER', 'FLOW-GROUP'])
   })
 
   test("a member's own registration appears in the secretary's list", async () => {
     const { member, memberId, secretary, home } = story
-    const { memberId: _own, ...body } = departure(memberId)
+    const { memberId: _own, ...body } = departureBody(memberId)
     const registrationId = randomUUID()
     const mine = await member.call(registerMyself, { params: { registrationId }, body })
     expect(mine.registration).toMatchObject({ id: registrationId, state: 'REGISTERED_OUT', may: ['REPORT_BACK'] })
@@ -190,27 +190,27 @@ describe('registering', () => {
 describe('the pass', () => {
   test('and its copies become invalid when a new pass is issued', async () => {
     const { member, memberId } = story
-    const registrationId = await registered(story, memberId)
-    await issued(testApp, story, registrationId)
-    const old = await bound(member)
-    expect((await verify(await shown(old), await trustOf(testApp), new Date())).outcome).toBe('VALID')
-    await issued(testApp, story, registrationId)
-    expect((await verify(await shown(old), await trustOf(testApp), new Date())).outcome).toBe('REVOKED')
-    const fresh = await bound(member)
-    expect((await verify(await shown(fresh), await trustOf(testApp), new Date())).outcome).toBe('VALID')
+    const registrationId = await registerDeparture(story, memberId)
+    await issueTestPass(testApp, story, registrationId)
+    const old = await bindPassToPhone(member)
+    expect((await verify(await presentPass(old), await fetchTrustBundle(testApp), new Date())).outcome).toBe('VALID')
+    await issueTestPass(testApp, story, registrationId)
+    expect((await verify(await presentPass(old), await fetchTrustBundle(testApp), new Date())).outcome).toBe('REVOKED')
+    const fresh = await bindPassToPhone(member)
+    expect((await verify(await presentPass(fresh), await fetchTrustBundle(testApp), new Date())).outcome).toBe('VALID')
   })
 
   test('has its suspension, resumption and revocation published in the status list', async () => {
     const { member, memberId, committee } = story
-    const registrationId = await registered(story, memberId)
-    await issued(testApp, story, registrationId)
-    const phone = await bound(member)
-    const outcome = async () => (await verify(await shown(phone), await trustOf(testApp), new Date())).outcome
-    await committee.call(takeStep, deciding(testApp, registrationId, 'SUSPEND'))
+    const registrationId = await registerDeparture(story, memberId)
+    await issueTestPass(testApp, story, registrationId)
+    const phone = await bindPassToPhone(member)
+    const outcome = async () => (await verify(await presentPass(phone), await fetchTrustBundle(testApp), new Date())).outcome
+    await committee.call(takeStep, passStepRequest(testApp, registrationId, 'SUSPEND'))
     expect(await outcome()).toBe('SUSPENDED')
-    await committee.call(takeStep, deciding(testApp, registrationId, 'RESUME'))
+    await committee.call(takeStep, passStepRequest(testApp, registrationId, 'RESUME'))
     expect(await outcome()).toBe('VALID')
-    await committee.call(takeStep, deciding(testApp, registrationId, 'REVOKE'))
+    await committee.call(takeStep, passStepRequest(testApp, registrationId, 'REVOKE'))
     expect(await outcome()).toBe('REVOKED')
     expect(
       (
@@ -224,7 +224,7 @@ describe('the pass', () => {
 
   test('cannot be issued by a committee that has no issuer key', async () => {
     const { memberId } = story
-    const registrationId = await registered(story, memberId)
+    const registrationId = await registerDeparture(story, memberId)
     const wrong = await testApp.signIn('COMMITTEE_ADMIN', '甲县委')
     const refusal = await wrong.refusal(takeStep, {
       params: { organisationId: testApp.node('甲县委').id, registrationId, stepId: randomUUID() },
@@ -237,8 +237,8 @@ describe('the pass', () => {
 describe('at the host', () => {
   test('a member can report in by pass number, but not with an unknown or revoked pass', async () => {
     const { memberId, committee, hostCommittee, host, secretary, home } = story
-    const registrationId = await registered(story, memberId)
-    await issued(testApp, story, registrationId)
+    const registrationId = await registerDeparture(story, memberId)
+    await issueTestPass(testApp, story, registrationId)
     const { pass } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     const arrive = (presented: string) =>
       ({ params: { organisationId: host, stepId: randomUUID() }, body: { presented, on: today } }) as const
@@ -246,16 +246,16 @@ describe('at the host', () => {
     expect((await hostCommittee.refusal(takeIn, arrive('https://example.com'))).code).toBe('PASS_REFUSED')
     const done = await hostCommittee.call(takeIn, arrive(pass?.number ?? ''))
     expect(done).toMatchObject({ state: 'REPORTED_IN', hostId: host, may: expect.arrayContaining(['ASSIGN', 'MOVE', 'CONTACT']) })
-    await committee.call(takeStep, deciding(testApp, registrationId, 'REVOKE'))
+    await committee.call(takeStep, passStepRequest(testApp, registrationId, 'REVOKE'))
     expect((await hostCommittee.refusal(takeIn, arrive(pass?.number ?? ''))).code).toBe('PASS_REFUSED')
   })
 
   test('after the host records a move, home can still read the registration and the host cannot', async () => {
     const { member, memberId, hostCommittee, host, secretary, home } = story
-    const registrationId = await registered(story, memberId)
-    await issued(testApp, story, registrationId)
-    await takenIn(story, await bound(member))
-    await assigned(story, registrationId)
+    const registrationId = await registerDeparture(story, memberId)
+    await issueTestPass(testApp, story, registrationId)
+    await reportInAtHost(story, await bindPassToPhone(member))
+    await assignToHostBranch(story, registrationId)
     const moved = await hostCommittee.call(takeStep, {
       params: { organisationId: host, registrationId, stepId: randomUUID() },
       body: { action: 'MOVE', on: today, destination: { areaCode: '530302', place: '另一个工地', unit: '', fixed: false } },
@@ -273,10 +273,10 @@ describe('at the host', () => {
 
   test('the member holds a guest post at the host branch until they move away', async () => {
     const { member, memberId, branch } = story
-    const registrationId = await registered(story, memberId)
-    await issued(testApp, story, registrationId)
-    await takenIn(story, await bound(member))
-    await assigned(story, registrationId)
+    const registrationId = await registerDeparture(story, memberId)
+    await issueTestPass(testApp, story, registrationId)
+    await reportInAtHost(story, await bindPassToPhone(member))
+    await assignToHostBranch(story, registrationId)
     const posts = await testApp.inside((ctx) => testApp.app.services.identity.posts(ctx, member.accountId))
     expect(posts.map(({ role, node }) => [role, node.id])).toContainEqual(['GUEST', branch])
     await member.call(takeMyStep, {
@@ -290,10 +290,10 @@ describe('at the host', () => {
 
   test('an admitted guest takes part whatever the verification result, even after the record is confirmed', async () => {
     const { member, memberId, hostBranch, hostRecorder, branch, secretary, home } = story
-    const registrationId = await registered(story, memberId)
-    await issued(testApp, story, registrationId)
-    const phone = await bound(member)
-    const gatheringId = await begun(story)
+    const registrationId = await registerDeparture(story, memberId)
+    await issueTestPass(testApp, story, registrationId)
+    const phone = await bindPassToPhone(member)
+    const gatheringId = await startHostGathering(story)
     // Admitting a copy without holder proof is a manual decision, so the person who does it cannot confirm the record.
     const check = (presented: string, admitted: boolean) =>
       hostRecorder.call(putDoorCheck, {
@@ -309,14 +309,14 @@ describe('at the host', () => {
       hasVote: false,
       state: 'PRESENT_ONSITE',
     })
-    await confirmed(story, gatheringId)
-    const other = await begun(story)
-    await confirmed(story, other)
+    await confirmHostGathering(story, gatheringId)
+    const other = await startHostGathering(story)
+    await confirmHostGathering(story, other)
     // The phone used at the door comes back online only after confirmation.
     await hostBranch.call(putDoorCheck, {
       params: { organisationId: branch, gatheringId: other, checkId: randomUUID() },
       body: {
-        presented: await shown(phone, new Date(Date.now() - 600_000)),
+        presented: await presentPass(phone, new Date(Date.now() - 600_000)),
         deviceAt: new Date(Date.now() - 600_000).toISOString(),
         admitted: true,
       },
@@ -337,10 +337,10 @@ describe('at the host', () => {
 
   test('an entry check looks up a typed number, and admits an unidentified visitor by name as an observer', async () => {
     const { memberId, hostRecorder, hostBranch, branch, secretary, home } = story
-    const registrationId = await registered(story, memberId)
-    await issued(testApp, story, registrationId)
+    const registrationId = await registerDeparture(story, memberId)
+    await issueTestPass(testApp, story, registrationId)
     const { pass } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
-    const gatheringId = await begun(story)
+    const gatheringId = await startHostGathering(story)
     const check = (presented: string, name: string) =>
       hostRecorder.ask(putDoorCheck, {
         params: { organisationId: branch, gatheringId, checkId: randomUUID() },
@@ -356,12 +356,12 @@ describe('at the host', () => {
 
   test('a guest admitted by letter number gets a participation record at home', async () => {
     const { memberId, hostRecorder, hostCommittee, host, branch, secretary, home } = story
-    const registrationId = await registered(story, memberId, { outOn: today, expectedBackOn: addDays(today, 20) })
+    const registrationId = await registerDeparture(story, memberId, { outOn: today, expectedBackOn: addDays(today, 20) })
     const params = { organisationId: home, registrationId }
     await secretary.call(takeStep, { params: { ...params, stepId: randomUUID() }, body: { action: 'CERTIFY', on: today } })
     const letter = await secretary.ask(getLetter, { params })
     const [presented = ''] = /Z\d{6}-\d{4}-\d{4}/.exec(readPdf(letter.body as Buffer).text) ?? []
-    const gatheringId = await begun(story)
+    const gatheringId = await startHostGathering(story)
     const check = await hostRecorder.call(putDoorCheck, {
       params: { organisationId: branch, gatheringId, checkId: randomUUID() },
       body: { presented: presented.toLowerCase(), deviceAt: new Date().toISOString(), admitted: true },
@@ -369,7 +369,7 @@ describe('at the host', () => {
     expect(check.sentence.zh).toContain('证明信')
     const arrival = { params: { organisationId: host, stepId: randomUUID() }, body: { presented, on: today } }
     expect(await hostCommittee.refusal(takeIn, arrival), 'to belong there takes a pass').toMatchObject({ code: 'WRONG_STATE' })
-    await confirmed(story, gatheringId)
+    await confirmHostGathering(story, gatheringId)
     await testApp.catchUp()
     const { items } = await secretary.call(listParticipations, { params: { organisationId: home }, query: { memberId } })
     expect(items).toMatchObject([{ gatheringId, attendance: 'PRESENT' }])
@@ -377,8 +377,8 @@ describe('at the host', () => {
 
   test('a typed number must match the name, is flagged when used in two places, and counts as a member at home', async () => {
     const { memberId, hostRecorder, hostBranch, branch, secretary, home } = story
-    const registrationId = await registered(story, memberId)
-    await issued(testApp, story, registrationId)
+    const registrationId = await registerDeparture(story, memberId)
+    await issueTestPass(testApp, story, registrationId)
     const { pass, name } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     const presented = pass?.number ?? ''
     const check = (person: Person, organisationId: string, gatheringId: string, said: string) =>
@@ -386,12 +386,12 @@ describe('at the host', () => {
         params: { organisationId, gatheringId, checkId: randomUUID() },
         body: { presented, name: said, deviceAt: new Date().toISOString(), admitted: true },
       })
-    const gatheringId = await begun(story)
+    const gatheringId = await startHostGathering(story)
     expect((await check(hostRecorder, branch, gatheringId, '韦昌盛')).body).toMatchObject({ code: 'NAME_NEEDED' })
     const { roster: before } = await hostBranch.call(getGathering, { params: { organisationId: branch, gatheringId } })
     expect(before.map((row) => row.memberId)).not.toContain(memberId)
     expect((await check(hostRecorder, branch, gatheringId, name)).body).toMatchObject({ elsewhere: false })
-    const atHome = await begun({ ...story, hostBranch: secretary, branch: home })
+    const atHome = await startHostGathering({ ...story, hostBranch: secretary, branch: home })
     expect((await check(secretary, home, atHome, name)).body).toMatchObject({ elsewhere: true })
     const { roster } = await secretary.call(getGathering, { params: { organisationId: home, gatheringId: atHome } })
     expect(roster.find((row) => row.memberId === memberId)).toMatchObject({ capacity: 'MEMBER', state: 'PRESENT_ONSITE' })
@@ -399,21 +399,23 @@ describe('at the host', () => {
 
   test('a typed number reports an expired, suspended or revoked pass', async () => {
     const { memberId, committee, hostBranch, hostCommittee, branch, host, secretary, home } = story
-    const registrationId = await registered(story, memberId)
-    const passId = await issued(testApp, story, registrationId)
+    const registrationId = await registerDeparture(story, memberId)
+    const passId = await issueTestPass(testApp, story, registrationId)
     const { pass } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     const presented = pass?.number ?? ''
-    const gatheringId = await begun(story)
+    const gatheringId = await startHostGathering(story)
     const said = async (deviceAt = new Date()) => {
       const params = { organisationId: branch, gatheringId, checkId: randomUUID() }
       const check = await hostBranch.call(putDoorCheck, { params, body: { presented, deviceAt: deviceAt.toISOString(), admitted: false } })
       return check.sentence.zh
     }
-    const set = (action: 'SUSPEND' | 'RESUME' | 'REVOKE') => committee.call(takeStep, deciding(testApp, registrationId, action))
+    const set = (action: 'SUSPEND' | 'RESUME' | 'REVOKE') => committee.call(takeStep, passStepRequest(testApp, registrationId, action))
     const until = (day: string) =>
-      testApp.inside((ctx) => ctx.query(sql`update floating.pass set issued_on = ${ago(60)}, valid_until = ${day} where id = ${passId}`))
+      testApp.inside((ctx) =>
+        ctx.query(sql`update floating.pass set issued_on = ${daysAgo(60)}, valid_until = ${day} where id = ${passId}`),
+      )
     expect(await said()).toContain('按证号查到')
-    await until(ago(1))
+    await until(daysAgo(1))
     expect(await said()).toContain('已经到期')
     expect(await said(new Date(Date.now() - 86_400_000)), 'on its last day').toContain('按证号查到')
     const arrival = { params: { organisationId: host, stepId: randomUUID() }, body: { presented, on: today } }
@@ -428,11 +430,11 @@ describe('at the host', () => {
 
   test("the host's answer to a dispute is visible to member, home and host", async () => {
     const { member, memberId, hostBranch, branch, secretary, home } = story
-    const registrationId = await registered(story, memberId)
-    await issued(testApp, story, registrationId)
-    await takenIn(story, await bound(member))
-    await assigned(story, registrationId)
-    await confirmed(story, await begun(story))
+    const registrationId = await registerDeparture(story, memberId)
+    await issueTestPass(testApp, story, registrationId)
+    await reportInAtHost(story, await bindPassToPhone(member))
+    await assignToHostBranch(story, registrationId)
+    await confirmHostGathering(story, await startHostGathering(story))
     await testApp.catchUp()
     const { participations } = await member.call(getMyLedger, { params: { year } })
     const [row] = participations

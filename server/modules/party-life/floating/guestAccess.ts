@@ -6,7 +6,7 @@ import { type Context, type Services, sql } from '#platform'
  * after other posts granted at the same moment.
  * @param memberIds limits the members; defaults to all
  */
-export async function welcomeGuests(ctx: Context, { forget }: Pick<Services, 'forget'>, memberIds?: readonly string[]): Promise<void> {
+export async function grantGuestPosts(ctx: Context, { forget }: Pick<Services, 'forget'>, memberIds?: readonly string[]): Promise<void> {
   await ctx.query(sql`
     with guest as (
       select distinct on (r.county, r.id) r.county, r.id, r.branch_id, r.reported_on, a.id as account_id, gen_random_uuid() as post_id

@@ -3,13 +3,13 @@ import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
 import { type Context, type Node, Scope, sql } from '#platform'
 import { addDays, cite, dayOf, homeSeason, springFestival, type RuleContext } from '#rules'
-import { creditsBetween } from './ledger.ts'
-import { listOf } from './participations.ts'
-import { select, isOver } from './rows.ts'
+import { calculateCredits } from './ledger.ts'
+import { listMemberParticipations } from './participations.ts'
+import { selectRegistrations, isAbsenceOver } from './rows.ts'
 
 type Homecoming = z.output<typeof contract.getHomecoming.returns>
 
-const most = 200
+const maxPeople = 200
 
 /** Returns the current season, or the next one. */
 function nextSeason(when: RuleContext) {
@@ -19,18 +19,24 @@ function nextSeason(when: RuleContext) {
 }
 
 /** Returns the season's dates, the members who may come home, and proposed gatherings. */
-export async function homecoming(ctx: Context, node: Node): Promise<Homecoming> {
+export async function getHomecoming(ctx: Context, node: Node): Promise<Homecoming> {
   const when = { on: dayOf(ctx.now), at: node.county }
   const { festival, from, until } = nextSeason(when)
-  const rows = await select(
+  const rows = await selectRegistrations(
     ctx,
-    sql`${new Scope(node.path).covers(sql`r.path`)} and not ${isOver}`,
-    sql`order by r.expected_back_on nulls last, r.name collate "C", r.id limit ${most}`,
+    sql`${new Scope(node.path).covers(sql`r.path`)} and not ${isAbsenceOver}`,
+    sql`order by r.expected_back_on nulls last, r.name collate "C", r.id limit ${maxPeople}`,
   )
   const year = Number(festival.slice(0, 4))
   const people = []
   for (const row of rows) {
-    const credits = await creditsBetween(ctx, row, await listOf(ctx, row.county, row.memberId, year), `${year}-01-01`, until)
+    const credits = await calculateCredits(
+      ctx,
+      row,
+      await listMemberParticipations(ctx, row.county, row.memberId, year),
+      `${year}-01-01`,
+      until,
+    )
     people.push({
       registrationId: row.id,
       name: row.name,

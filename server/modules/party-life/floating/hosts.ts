@@ -2,25 +2,25 @@
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/hosts'
 import { areaNames } from '#modules/directory/areas'
-import { reachOf, standingOf } from '#modules/party-life/meetings'
+import { getMeetingScope, getGatheringStatus } from '#modules/party-life/meetings'
 import { findNode, namesOf } from '#modules/directory/organisations'
 import { type Context, DomainError, type Node, save, sql } from '#platform'
 
-type Place = z.output<typeof contract.HostPlace>
+type HostPlace = z.output<typeof contract.HostPlace>
 
-interface Row extends Omit<Place, 'organisationName' | 'areaName' | 'activities' | 'kind'> {
+interface Row extends Omit<HostPlace, 'organisationName' | 'areaName' | 'activities' | 'kind'> {
   county: string
 }
 
 const columns = sql`h.organisation_id, h.county, h.county as "areaCode", h.address, h.hours, h.languages, h.route, h.phone,
   h.takes_in, h.version`
 
-async function present(ctx: Context, rows: readonly Row[]): Promise<Place[]> {
+async function serializeHostPlaces(ctx: Context, rows: readonly Row[]): Promise<HostPlace[]> {
   const ids = rows.map(({ organisationId }) => organisationId)
   const [names, areas, open, nodes] = await Promise.all([
     namesOf(ctx, ids),
     areaNames(ctx, [...new Set(rows.map(({ areaCode }) => areaCode))]),
-    openNear(ctx, [...new Set(rows.map(({ county }) => county))]),
+    listOpenGatherings(ctx, [...new Set(rows.map(({ county }) => county))]),
     Promise.all(ids.map((id) => findNode(ctx, id))),
   ])
   return rows.map(({ county, ...row }, n) => {
@@ -38,8 +38,8 @@ async function present(ctx: Context, rows: readonly Row[]): Promise<Place[]> {
 }
 
 /** Lists these counties' gatherings that are open to guests and start within a month. */
-function openNear(ctx: Context, counties: readonly string[]) {
-  return ctx.query(sql<Place['activities'][number] & { county: string; path: string }>`
+function listOpenGatherings(ctx: Context, counties: readonly string[]) {
+  return ctx.query(sql<HostPlace['activities'][number] & { county: string; path: string }>`
     select o.county, g.path, o.organisation_id, g.id as "gatheringId", g.title, g.planned_start, g.place
     from floating.open_gathering o join meetings.gathering g on g.county = o.county and g.id = o.gathering_id
     where o.county = any(${counties}::text[]) and g.planned_start between ${ctx.now}::timestamptz and ${ctx.now}::timestamptz + interval '1 month'
@@ -50,15 +50,15 @@ function openNear(ctx: Context, counties: readonly string[]) {
 export async function listHosts(
   ctx: Context,
   { areaCode = '', q }: { areaCode?: string | undefined; q: string },
-): Promise<{ items: Place[] }> {
+): Promise<{ items: HostPlace[] }> {
   const prefix = areaCode.slice(0, 6).replace(/(00)+$/, '')
   const rows = await ctx.query(sql<Row>`
     select ${columns} from floating.host_place h where starts_with(h.county, ${prefix}) order by not h.takes_in, h.county, h.address limit 200`)
-  const items = await present(ctx, rows)
-  const typed = q.trim().toLowerCase()
-  const holds = ({ organisationName, address, areaName, route }: Place) =>
-    [organisationName, address, areaName, route].some((text) => text.toLowerCase().includes(typed))
-  return { items: typed === '' ? items : items.filter(holds) }
+  const items = await serializeHostPlaces(ctx, rows)
+  const searchText = q.trim().toLowerCase()
+  const matches = ({ organisationName, address, areaName, route }: HostPlace) =>
+    [organisationName, address, areaName, route].some((text) => text.toLowerCase().includes(searchText))
+  return { items: searchText === '' ? items : items.filter(matches) }
 }
 
 const contentOf = ({ address, hours, languages, route, phone, takesIn }: z.output<typeof contract.HostPlaceInput>) =>
@@ -68,19 +68,19 @@ const contentOf = ({ address, hours, languages, route, phone, takesIn }: z.outpu
  * Creates or updates a host place. Idempotent.
  * @throws DomainError STALE_VERSION
  */
-export async function putPlace(ctx: Context, node: Node, input: z.output<typeof contract.HostPlaceInput>): Promise<Place> {
+export async function putHostPlace(ctx: Context, node: Node, input: z.output<typeof contract.HostPlaceInput>): Promise<HostPlace> {
   const { county, id } = node
   const { version, ...content } = input
-  const stored = () =>
+  const load = () =>
     ctx.find(sql<Row>`select ${columns} from floating.host_place h where h.county = ${county} and h.organisation_id = ${id} for update`)
-  const before = await stored()
+  const before = await load()
   if (before === undefined || contentOf(before) !== contentOf(input)) {
     if (version !== (before?.version ?? 0)) throw new DomainError('STALE_VERSION')
     await ctx.query(save('floating.host_place', before, { county, organisationId: id }, content))
     ctx.happened('floating.hostPlace.put', node, id, { person: null })
   }
-  const now = await stored()
-  const [place] = await present(ctx, now === undefined ? [] : [now])
+  const updated = await load()
+  const [place] = await serializeHostPlaces(ctx, updated === undefined ? [] : [updated])
   if (place === undefined) throw new DomainError('NOT_FOUND')
   return place
 }
@@ -89,15 +89,15 @@ export async function putPlace(ctx: Context, node: Node, input: z.output<typeof 
  * Returns whether a gathering is open to unassigned guests.
  * @throws DomainError NOT_FOUND if it is not this organisation's gathering
  */
-export async function isOpen(ctx: Context, node: Node, gatheringId: string): Promise<{ open: boolean }> {
-  const { county } = await heldHere(ctx, node, gatheringId)
+export async function getOpenToGuests(ctx: Context, node: Node, gatheringId: string): Promise<{ open: boolean }> {
+  const { county } = await getOwningBranch(ctx, node, gatheringId)
   return ctx.get(sql<{ open: boolean }>`
     select exists (select from floating.open_gathering where county = ${county} and gathering_id = ${gatheringId}) as open`)
 }
 
-async function heldHere(ctx: Context, node: Node, gatheringId: string): Promise<Node> {
-  const branch = await reachOf(ctx, node)
-  await standingOf(ctx, branch, gatheringId)
+async function getOwningBranch(ctx: Context, node: Node, gatheringId: string): Promise<Node> {
+  const branch = await getMeetingScope(ctx, node)
+  await getGatheringStatus(ctx, branch, gatheringId)
   return branch
 }
 
@@ -105,8 +105,8 @@ async function heldHere(ctx: Context, node: Node, gatheringId: string): Promise<
  * Opens or closes a gathering to unassigned guests.
  * @throws DomainError NOT_FOUND if it is not this organisation's gathering
  */
-export async function openToGuests(ctx: Context, node: Node, gatheringId: string, open: boolean): Promise<{ open: boolean }> {
-  const { county } = await heldHere(ctx, node, gatheringId)
+export async function setOpenToGuests(ctx: Context, node: Node, gatheringId: string, open: boolean): Promise<{ open: boolean }> {
+  const { county } = await getOwningBranch(ctx, node, gatheringId)
   await ctx.query(
     open
       ? sql`insert into floating.open_gathering (county, gathering_id, organisation_id) values (${county}, ${gatheringId}, ${node.id}) on conflict do nothing`

@@ -4,7 +4,7 @@
  */
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/passes'
-import { livingWithin, namesOf } from '#modules/directory/organisations'
+import { selectActiveSubtreeIds, namesOf } from '#modules/directory/organisations'
 import { kidOf, type Signer } from '#pass'
 import type { BodyOf } from '#contract/operation'
 import {
@@ -16,13 +16,13 @@ import {
   type Secrets,
   checkIdempotency,
   sql,
-  standingAt,
-  trustedKeys,
+  trustStatusAt,
+  queryTrustedKeys,
   trustKey,
   withdrawTrust,
 } from '#platform'
-import { addMonths, count, dayOf, nationalDefault } from '#rules'
-import { purposes, trustChanged } from './trust.ts'
+import { addMonths, ruleInteger, dayOf, nationalDefault } from '#rules'
+import { keyPurposes, invalidateTrustBundle } from './trust.ts'
 
 type Key = z.output<typeof contract.TrustedKey>
 
@@ -35,7 +35,7 @@ const issuingKinds = ['GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE']
  * Generates a committee's new signing key, effective immediately.
  * @throws DomainError KIND_NOT_APPLICABLE, ID_TAKEN
  */
-export async function addKey(ctx: Context, secrets: Secrets, committee: Node, keyId: string): Promise<void> {
+export async function createIssuerKey(ctx: Context, secrets: Secrets, committee: Node, keyId: string): Promise<void> {
   if (!issuingKinds.includes(committee.kind)) {
     throw domainError(
       'KIND_NOT_APPLICABLE',
@@ -43,9 +43,9 @@ export async function addKey(ctx: Context, secrets: Secrets, committee: Node, ke
       'Passes are issued by grassroots committees; choose one.',
     )
   }
-  const known = await ctx.find(sql<{ organisationId: string }>`
+  const existing = await ctx.find(sql<{ organisationId: string }>`
     select organisation_id from floating.issuer_key where county = ${committee.county} and id = ${keyId}`)
-  if (checkIdempotency(known, { organisationId: committee.id }, {}) !== undefined) return
+  if (checkIdempotency(existing, { organisationId: committee.id }, {}) !== undefined) return
   const pair = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify'])
   const [publicKey, privateKey] = await Promise.all([
     crypto.subtle.exportKey('jwk', pair.publicKey),
@@ -57,7 +57,7 @@ export async function addKey(ctx: Context, secrets: Secrets, committee: Node, ke
   await ctx.query(insert('floating.issuer_key', { county, kid, id: keyId, organisationId, privateSealed }))
   const { x = '', y = '' } = publicKey
   await trustKey(ctx, {
-    purpose: purposes.ISSUER,
+    purpose: keyPurposes.ISSUER,
     kid,
     holderId: committee.id,
     name: '',
@@ -65,19 +65,19 @@ export async function addKey(ctx: Context, secrets: Secrets, committee: Node, ke
     key: { kty: 'EC', crv: 'P-256', x, y },
     // Backdated by a minute, so that clock skew cannot make the first pass look older than its key.
     from: new Date(ctx.now.getTime() - 60_000).toISOString(),
-    until: `${addMonths(dayOf(ctx.now), count('FLOW-KEY-VALID', 'months', nationalDefault))}T00:00:00+08:00`,
+    until: `${addMonths(dayOf(ctx.now), ruleInteger('FLOW-KEY-VALID', 'months', nationalDefault))}T00:00:00+08:00`,
   })
   ctx.happened('floating.trustedKey.opened', committee, committee.id, { person: null, data: { kid } })
-  ctx.after(trustChanged)
+  ctx.after(invalidateTrustBundle)
 }
 
 /**
  * Returns a committee's current signing key.
  * @throws DomainError ISSUER_KEY_NEEDED
  */
-export async function signerOf(ctx: Context, secrets: Secrets, committee: Pick<Node, 'county' | 'id' | 'name'>): Promise<Signer> {
-  const trusted = await trustedKeys(ctx, purposes.ISSUER, sql`k.holder_id = ${committee.id}`)
-  const kid = trusted.find((each) => standingAt(each, ctx.now) === 'TRUSTED')?.kid ?? ''
+export async function getIssuerSigner(ctx: Context, secrets: Secrets, committee: Pick<Node, 'county' | 'id' | 'name'>): Promise<Signer> {
+  const trusted = await queryTrustedKeys(ctx, keyPurposes.ISSUER, sql`k.holder_id = ${committee.id}`)
+  const kid = trusted.find((each) => trustStatusAt(each, ctx.now) === 'TRUSTED')?.kid ?? ''
   const key = await ctx.find(sql<{ sealed: Buffer }>`
     select private_sealed as sealed from floating.issuer_key where county = ${committee.county} and kid = ${kid}`)
   if (key === undefined) {
@@ -105,7 +105,7 @@ export async function withdrawKey(
   node: Node,
   { purpose, kid, since, reason }: Withdrawal,
 ): Promise<void> {
-  const [key] = await trustedKeys(ctx, purposes[purpose], sql`k.kid = ${kid} and ${heldBelow(node, purpose)}`)
+  const [key] = await queryTrustedKeys(ctx, keyPurposes[purpose], sql`k.kid = ${kid} and ${isManagedBy(node, purpose)}`)
   if (key === undefined) throw new DomainError('NOT_FOUND')
   if (purpose === 'ROOT' && kid === certifiers[0]?.publicKey.kid) {
     throw domainError(
@@ -114,22 +114,22 @@ export async function withdrawKey(
       'This root signs the lists now. Have the system administrator put a new one in its place first.',
     )
   }
-  await withdrawTrust(ctx, purposes[purpose], kid, since, reason)
+  await withdrawTrust(ctx, keyPurposes[purpose], kid, since, reason)
   const holder = { id: key.holderId ?? node.id, county: purpose === 'ISSUER' ? key.area : node.county, path: node.path }
   ctx.happened('floating.trustedKey.withdrawn', holder, holder.id, { person: null, data: { kid } })
-  ctx.after(trustChanged)
+  ctx.after(invalidateTrustBundle)
 }
 
 /** SQL condition: this organisation manages the key. Only the top organisation manages root and partner keys. */
-const heldBelow = (node: Node, purpose: Key['purpose']) =>
-  purpose === 'ISSUER' ? sql`k.holder_id in (${livingWithin(node.path)})` : sql`${node.parentId === null}`
+const isManagedBy = (node: Node, purpose: Key['purpose']) =>
+  purpose === 'ISSUER' ? sql`k.holder_id in (${selectActiveSubtreeIds(node.path)})` : sql`${node.parentId === null}`
 
 /** Lists the issuer keys in this subtree. For the province, also lists root and partner keys. */
 export async function listKeys(ctx: Context, node: Node): Promise<{ items: Key[] }> {
-  const wanted = (['ROOT', 'PARTNER', 'ISSUER'] as const).map(async (purpose) =>
-    (await trustedKeys(ctx, purposes[purpose], sql`${heldBelow(node, purpose)}`)).map((key) => ({ ...key, purpose })),
+  const queries = (['ROOT', 'PARTNER', 'ISSUER'] as const).map(async (purpose) =>
+    (await queryTrustedKeys(ctx, keyPurposes[purpose], sql`${isManagedBy(node, purpose)}`)).map((key) => ({ ...key, purpose })),
   )
-  const keys = (await Promise.all(wanted)).flat().slice(0, 500)
+  const keys = (await Promise.all(queries)).flat().slice(0, 500)
   const [names, signed] = await Promise.all([
     namesOf(ctx, [...new Set(keys.flatMap(({ holderId }) => holderId ?? []))]),
     ctx.query(sql<{ kid: string; passes: number }>`

@@ -5,20 +5,22 @@ import { kindsHeldAt } from '#contract/party-life/meetings'
 import { listDuties } from '#modules/party-life/duties'
 import { findNode, namesOf } from '#modules/directory/organisations'
 import { type Context, DomainError, sql } from '#platform'
-import { cite, creditOf, dayOf, gatheringKinds, type TookPart } from '#rules'
-import { listOf, type Participation } from './participations.ts'
-import { happened, type Stored } from './rows.ts'
+import { cite, creditOf, dayOf, gatheringKinds, type FloatParticipation } from '#rules'
+import { listMemberParticipations, type Participation } from './participations.ts'
+import { recordRegistrationEvent, type StoredRegistration } from './rows.ts'
 
 type Ledger = z.output<typeof contract.YearLedger>
 type Credit = z.output<typeof contract.Credit>
 
 /** Gathering kinds that every member attends, which excludes committee meetings. */
-const ofMembers: readonly string[] = kindsHeldAt({ aboveBranches: false }).filter((kind) => gatheringKinds[kind].people !== 'COMMITTEE')
+const allMemberKinds: readonly string[] = kindsHeldAt({ aboveBranches: false }).filter(
+  (kind) => gatheringKinds[kind].people !== 'COMMITTEE',
+)
 
 /** Calculates the member's credit for each home branch duty whose period overlaps the date range. */
-export async function creditsBetween(
+export async function calculateCredits(
   ctx: Context,
-  { county, id, homeId, endedOn }: Stored,
+  { county, id, homeId, endedOn }: StoredRegistration,
   participations: readonly Participation[],
   from: string,
   until: string,
@@ -30,9 +32,15 @@ export async function creditsBetween(
     ctx.query(sql<{ on: string; kinds: string[]; state: string }>`
       select on_day as on, kinds, state from floating.home_parts(${county}, ${id}, ${`${from.slice(0, 4)}-01-01`}, ${`${until.slice(0, 4)}-12-31`})`),
   ])
-  const parts: TookPart[] = [
-    ...participations.map(({ on, kinds, attendance, hostName }): TookPart => ({ on, kinds, attendance, where: 'HOST', place: hostName })),
-    ...atHome.map(({ on, kinds, state }): TookPart => ({
+  const attendances: FloatParticipation[] = [
+    ...participations.map(({ on, kinds, attendance, hostName }): FloatParticipation => ({
+      on,
+      kinds,
+      attendance,
+      where: 'HOST',
+      place: hostName,
+    })),
+    ...atHome.map(({ on, kinds, state }): FloatParticipation => ({
       on,
       kinds,
       where: 'HOME',
@@ -42,17 +50,17 @@ export async function creditsBetween(
   ]
   const today = dayOf(ctx.now)
   return duties.items.flatMap(({ ruleId, ruleName, kind, period, periodStart, periodEnd, state }) => {
-    if (kind === null || !ofMembers.includes(kind) || state === 'NOT_APPLICABLE' || state === 'EXEMPT') return []
+    if (kind === null || !allMemberKinds.includes(kind) || state === 'NOT_APPLICABLE' || state === 'EXEMPT') return []
     const duty = { ruleId, ruleName, kind, period, periodStart, periodEnd }
-    const { credit, sentence } = creditOf({ ...duty, county }, parts, today, endedOn === null)
+    const { credit, sentence } = creditOf({ ...duty, county }, attendances, today, endedOn === null)
     return [{ ...duty, credit, sentence }]
   })
 }
 
-export async function ledgerOf(ctx: Context, stored: Stored, year: number): Promise<Ledger> {
+export async function getYearLedger(ctx: Context, stored: StoredRegistration, year: number): Promise<Ledger> {
   const { county, id, memberId, name, homeId, hostId, branchId } = stored
   const [participations, opinion, reports, names] = await Promise.all([
-    listOf(ctx, county, memberId, year),
+    listMemberParticipations(ctx, county, memberId, year),
     ctx.find(sql<NonNullable<Ledger['opinion']>>`
       select year, text, host_name, by_name, at from floating.opinion
       where county = ${county} and registration_id = ${id} and year = ${year}`),
@@ -64,7 +72,7 @@ export async function ledgerOf(ctx: Context, stored: Stored, year: number): Prom
       [homeId, hostId, branchId].filter((each) => each !== null),
     ),
   ])
-  const credits = await creditsBetween(ctx, stored, participations, `${year}-01-01`, `${year}-12-31`)
+  const credits = await calculateCredits(ctx, stored, participations, `${year}-01-01`, `${year}-12-31`)
   const hostName = names.get(branchId ?? hostId ?? '') ?? ''
   const dues = cite('FLOW-DUES')
   return {
@@ -77,7 +85,7 @@ export async function ledgerOf(ctx: Context, stored: Stored, year: number): Prom
     credits,
     opinion: opinion ?? null,
     reports,
-    draft: draftOf({ year, hostName, stored, participations, credits }),
+    draft: buildReportDraft({ year, hostName, stored, participations, credits }),
     dues: {
       zh: `党费交给组织关系所在支部，按月交，确有困难的可以按季度交。${dues.zh}`,
       en: `Dues are paid to the home branch, by the month or, in hardship, by the quarter. ${dues.en}`,
@@ -86,7 +94,7 @@ export async function ledgerOf(ctx: Context, stored: Stored, year: number): Prom
 }
 
 /** Builds a draft of the member's yearly report, prefilled from the records. */
-function draftOf({
+function buildReportDraft({
   year,
   hostName,
   stored,
@@ -95,7 +103,7 @@ function draftOf({
 }: {
   year: number
   hostName: string
-  stored: Stored
+  stored: StoredRegistration
   participations: readonly Participation[]
   credits: readonly Credit[]
 }): string {
@@ -120,7 +128,7 @@ function draftOf({
  * Creates or replaces the host's opinion of the member for a year.
  * @throws DomainError INVALID for a future year
  */
-export async function putOpinion(ctx: Context, stored: Stored, year: number, text: string): Promise<void> {
+export async function putOpinion(ctx: Context, stored: StoredRegistration, year: number, text: string): Promise<void> {
   if (year > Number(dayOf(ctx.now).slice(0, 4))) {
     throw new DomainError('INVALID', { fields: [{ path: 'params.year', message: '这一年还没有到 / that year has not come yet' }] })
   }
@@ -131,5 +139,5 @@ export async function putOpinion(ctx: Context, stored: Stored, year: number, tex
     values (${stored.county}, ${stored.id}, ${year}, ${text}, ${names.get(host) ?? ''}, ${ctx.account.name})
     on conflict (county, registration_id, year) do update set text = excluded.text, host_name = excluded.host_name, by_name = excluded.by_name, at = platform.now()
       where floating.opinion.text <> excluded.text`)
-  happened(ctx, stored, 'floating.registration.opinionPut', { year })
+  recordRegistrationEvent(ctx, stored, 'floating.registration.opinionPut', { year })
 }

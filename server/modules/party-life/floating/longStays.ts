@@ -1,8 +1,8 @@
 /** Members who have been at a fixed place, with one host or in another province, for so long that a transfer is due. Source: FLOW-TRANSFER. */
 import { type Context, type Node, sql } from '#platform'
-import { isOver } from './rows.ts'
+import { isAbsenceOver } from './rows.ts'
 
-interface Settled {
+interface LongStay {
   memberId: string
   name: string
   homeId: string
@@ -17,12 +17,12 @@ interface Settled {
 }
 
 /** Lists the long stays of the given member and of the given branch's members. */
-export const listSettled = (ctx: Context, memberId: string | null, branch: Node | undefined): Promise<Settled[]> =>
-  ctx.query(sql<Settled>`
+export const listLongStays = (ctx: Context, memberId: string | null, branch: Node | undefined): Promise<LongStay[]> =>
+  ctx.query(sql<LongStay>`
     select member_id, name, organisation_id as "homeId", host_id, area_code,
       case when host_id is null then coalesce(moved_on, out_on) else reported_on end as came_on, clocks ->> 'FLOW-TRANSFER' as since,
       coalesce(last_contact_on::text > clocks ->> 'FLOW-TRANSFER', false) as "isTalkedOver"
     from floating.registration r
     where (member_id = ${memberId}::uuid ${branch === undefined ? sql`` : sql`or (path = ${branch.path} and county = ${branch.county})`})
-      and not ${isOver} and clocks ->> 'FLOW-TRANSFER' <= platform.today()::text
+      and not ${isAbsenceOver} and clocks ->> 'FLOW-TRANSFER' <= platform.today()::text
     order by since, id limit 100`)

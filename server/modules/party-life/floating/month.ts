@@ -1,34 +1,34 @@
 /** A floating member's monthly calendar of home, host and open gatherings, with advice when two overlap. */
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
-import { listMine } from '#modules/party-life/meetings'
+import { listCallerGatherings } from '#modules/party-life/meetings'
 import { namesOf } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
-import { addDays, addMonths, nationalDefault, overlapSentence, type RuleContext } from '#rules'
-import { creditsBetween } from './ledger.ts'
-import { listOf } from './participations.ts'
-import type { Stored } from './rows.ts'
+import { addDays, addMonths, nationalDefault, adviseOnOverlap, type RuleContext } from '#rules'
+import { calculateCredits } from './ledger.ts'
+import { listMemberParticipations } from './participations.ts'
+import type { StoredRegistration } from './rows.ts'
 
 type Item = z.output<typeof contract.MonthItem>
 
-const mostItems = 200
+const maxItems = 200
 /** Assumed duration of a gathering that has no planned end. */
-const usualMilliseconds = 2 * 3_600_000
+const defaultDurationMs = 2 * 3_600_000
 
-const from = ({ plannedStart }: Item) => Date.parse(plannedStart)
-const until = (item: Item) => (item.plannedEnd === null ? from(item) + usualMilliseconds : Date.parse(item.plannedEnd))
-const meets = (one: Item, other: Item) => from(one) < until(other) && from(other) < until(one)
+const startMs = ({ plannedStart }: Item) => Date.parse(plannedStart)
+const endMs = (item: Item) => (item.plannedEnd === null ? startMs(item) + defaultDurationMs : Date.parse(item.plannedEnd))
+const overlaps = (one: Item, other: Item) => startMs(one) < endMs(other) && startMs(other) < endMs(one)
 
-export async function monthOf(
+export async function getMonthCalendar(
   ctx: Context,
-  stored: Stored | undefined,
+  registration: StoredRegistration | undefined,
   month: string,
 ): Promise<z.output<typeof contract.getMyMonth.returns>> {
   const counties = [
     ...new Set(ctx.account.posts.filter(({ role }) => role === 'MEMBER' || role === 'GUEST').map(({ node }) => node.county)),
   ]
-  const { items: own } = await listMine(ctx, counties, { month, limit: mostItems })
-  const homeId = stored?.homeId ?? ctx.account.posts.find(({ role }) => role === 'MEMBER')?.node.id
+  const { items: own } = await listCallerGatherings(ctx, counties, { month, limit: maxItems })
+  const homeId = registration?.homeId ?? ctx.account.posts.find(({ role }) => role === 'MEMBER')?.node.id
   const items = own
     .filter(({ state }) => state !== 'CANCELLED')
     .map((row): Item => ({
@@ -46,15 +46,18 @@ export async function monthOf(
       my: row.my?.state ?? null,
       overlap: null,
     }))
-  const open = (await openItems(ctx, stored, month)).filter(({ gatheringId }) => !items.some((item) => item.gatheringId === gatheringId))
-  const all = [...items, ...open].toSorted((one, other) => from(one) - from(other))
+  const open = (await listOpenGatherings(ctx, registration, month)).filter(
+    ({ gatheringId }) => !items.some((item) => item.gatheringId === gatheringId),
+  )
+  const all = [...items, ...open].toSorted((one, other) => startMs(one) - startMs(other))
   const year = Number(month.slice(0, 4))
-  const participations = stored === undefined ? [] : await listOf(ctx, stored.county, stored.memberId, year)
-  const when = { on: `${month}-01`, at: stored?.county ?? nationalDefault.at }
+  const participations =
+    registration === undefined ? [] : await listMemberParticipations(ctx, registration.county, registration.memberId, year)
+  const when = { on: `${month}-01`, at: registration?.county ?? nationalDefault.at }
   const last = addDays(addMonths(`${month}-01`, 1), -1)
   return {
     items: all.map((item) => ({ ...item, overlap: overlapOf(item, all, when) })),
-    credits: stored === undefined ? [] : await creditsBetween(ctx, stored, participations, `${month}-01`, last),
+    credits: registration === undefined ? [] : await calculateCredits(ctx, registration, participations, `${month}-01`, last),
   }
 }
 
@@ -64,17 +67,17 @@ export async function monthOf(
  */
 function overlapOf(item: Item, all: readonly Item[], when: RuleContext): Item['overlap'] {
   if (item.side === 'OPEN') return null
-  const other = all.find((each) => each.side !== item.side && each.side !== 'OPEN' && meets(each, item))
+  const other = all.find((each) => each.side !== item.side && each.side !== 'OPEN' && overlaps(each, item))
   if (other === undefined) return null
   const home = item.side === 'HOME' ? item : other
   const votes = home.kinds.includes('GENERAL_MEETING')
-  const { ruleId, sentence } = overlapSentence({ votes }, when)
+  const { ruleId, sentence } = adviseOnOverlap({ votes }, when)
   return { gatheringId: other.gatheringId, rather: votes ? 'HOME' : 'HOST', ruleId, sentence }
 }
 
 /** Lists the month's gatherings that are open to guests in the member's current prefecture. */
-async function openItems(ctx: Context, stored: Stored | undefined, month: string): Promise<Item[]> {
-  const area = stored?.hostCounty ?? stored?.areaCode
+async function listOpenGatherings(ctx: Context, registration: StoredRegistration | undefined, month: string): Promise<Item[]> {
+  const area = registration?.hostCounty ?? registration?.areaCode
   if (area === undefined) return []
   const first = `${month}-01T00:00:00+08:00`
   const rows = await ctx.query(sql<Omit<Item, 'side' | 'organisationName' | 'my' | 'overlap'>>`

@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
 import type { BodyOf, QueryOf } from '#contract/operation'
-import { findRecord, guestsAt, type GuestThere } from '#modules/party-life/meetings'
+import { findConfirmedRecord, listGuestAttendance, type GuestAttendance } from '#modules/party-life/meetings'
 import { namesOf } from '#modules/directory/organisations'
 import {
   domainError,
@@ -21,7 +21,7 @@ import {
   sql,
 } from '#platform'
 import { notifyParties } from './notifications.ts'
-import { isOver, isWithin, keepClocks, select, type Stored } from './rows.ts'
+import { isAbsenceOver, isCoveredDay, refreshDeadlines, selectRegistrations, type StoredRegistration } from './rows.ts'
 import { recordStep } from './steps.ts'
 
 export type Participation = z.output<typeof contract.Participation>
@@ -39,16 +39,16 @@ const columns = sql`p.id, p.member_id, p.name, p.organisation_id as "homeId", p.
   p.gathering_id, p.title, p.kinds, p.on_day as "on", p.attendance, p.recorded_by as "recordedByName", p.dispute,
   p.disputed_at, p.outcome, p.answer, p.answered_by, p.answered_at`
 
-async function present(ctx: Context, rows: readonly Row[]): Promise<Participation[]> {
+async function serializeParticipations(ctx: Context, rows: readonly Row[]): Promise<Participation[]> {
   const names = await namesOf(ctx, [...new Set(rows.map(({ homeId }) => homeId))])
-  return rows.map(({ dispute: said, disputedAt, outcome, answer: answerText, answeredBy, answeredAt, ...row }) => ({
+  return rows.map(({ dispute: disputeText, disputedAt, outcome, answer: answerText, answeredBy, answeredAt, ...row }) => ({
     ...row,
     homeName: names.get(row.homeId) ?? '',
     dispute:
-      said === null || disputedAt === null
+      disputeText === null || disputedAt === null
         ? null
         : {
-            text: said,
+            text: disputeText,
             at: disputedAt,
             answer:
               outcome === null || answeredAt === null
@@ -58,53 +58,73 @@ async function present(ctx: Context, rows: readonly Row[]): Promise<Participatio
   }))
 }
 
-const read = async (ctx: Context, condition: RawBuilder<unknown>, tail: RawBuilder<unknown> = sql``): Promise<Participation[]> =>
-  present(ctx, await ctx.query(sql<Row>`select ${columns} from floating.participation p where ${condition} ${tail}`))
+const queryParticipations = async (
+  ctx: Context,
+  condition: RawBuilder<unknown>,
+  tail: RawBuilder<unknown> = sql``,
+): Promise<Participation[]> =>
+  serializeParticipations(ctx, await ctx.query(sql<Row>`select ${columns} from floating.participation p where ${condition} ${tail}`))
 
-const newest = sql`order by p.on_day desc, p.id limit 500`
+const newestFirst = sql`order by p.on_day desc, p.id limit 500`
 
 const withinYear = (year: number | undefined) =>
   year === undefined ? sql`true` : sql`p.on_day between ${`${year}-01-01`} and ${`${year}-12-31`}`
 
 /** Lists the participations whose home or host is in this subtree. */
-export function listAt(ctx: Context, node: Node, query: QueryOf<typeof contract.listParticipations>): Promise<Participation[]> {
+export function listParticipationsInScope(
+  ctx: Context,
+  node: Node,
+  query: QueryOf<typeof contract.listParticipations>,
+): Promise<Participation[]> {
   const scope = new Scope(node.path)
-  return read(
+  return queryParticipations(
     ctx,
     sql`(${scope.covers(sql`p.path`)} or ${scope.covers(sql`p.host_path`)}) and ${withinYear(query.year)}
       and ${query.memberId === undefined ? sql`true` : sql`p.member_id = ${query.memberId}`}
       and ${query.disputed === 'true' ? sql`p.dispute is not null and p.outcome is null` : sql`true`}`,
-    newest,
+    newestFirst,
   )
 }
 
 /** Lists a member's participations in a year. */
-export const listOf = (ctx: Context, county: string, memberId: string, year: number): Promise<Participation[]> =>
-  read(ctx, sql`p.county = ${county} and p.member_id = ${memberId} and ${withinYear(year)}`, newest)
+export const listMemberParticipations = (ctx: Context, county: string, memberId: string, year: number): Promise<Participation[]> =>
+  queryParticipations(ctx, sql`p.county = ${county} and p.member_id = ${memberId} and ${withinYear(year)}`, newestFirst)
 
 /** Builds the SQL that inserts a participation for this registration. */
-export const partOf = ({ county, id, memberId, name, homeId, path }: Stored, part: Readonly<Record<string, unknown>>) =>
-  insert('floating.participation', { county, id: randomUUID(), registrationId: id, memberId, name, organisationId: homeId, path, ...part })
+export const insertParticipation = (
+  { county, id, memberId, name, homeId, path }: StoredRegistration,
+  values: Readonly<Record<string, unknown>>,
+) =>
+  insert('floating.participation', {
+    county,
+    id: randomUUID(),
+    registrationId: id,
+    memberId,
+    name,
+    organisationId: homeId,
+    path,
+    ...values,
+  })
 
 /**
  * Records a guest's participation from the host's confirmed roster, once. A late entry check changes the row to present, unless an answered
  * dispute has decided it.
  */
-async function record(ctx: Context, guest: GuestThere, hostName: string, late: boolean): Promise<boolean> {
-  const registrations = await select(
+async function recordParticipation(ctx: Context, guest: GuestAttendance, hostName: string, late: boolean): Promise<boolean> {
+  const registrations = await selectRegistrations(
     ctx,
     sql`r.member_id = ${guest.memberId} and r.out_on <= ${guest.heldOn}`,
-    sql`order by ${isOver}, r.out_on desc limit 20`,
+    sql`order by ${isAbsenceOver}, r.out_on desc limit 20`,
   )
   // Attendance before the pass was issued or after the absence ended does not count, even if the guest was admitted.
-  const registration = registrations.find((each) => isWithin(each, guest.heldOn))
+  const registration = registrations.find((each) => isCoveredDay(each, guest.heldOn))
   if (registration === undefined) return false
   const { county, memberId, homeId, path } = registration
   const { gatheringId, title, kinds, attendance } = guest
   const host = { hostCounty: guest.county, hostId: guest.organisationId, hostPath: guest.path, hostName }
-  const part = { ...host, gatheringId, title, kinds, onDay: guest.heldOn, attendance, recordedBy: guest.recorderName }
+  const values = { ...host, gatheringId, title, kinds, onDay: guest.heldOn, attendance, recordedBy: guest.recorderName }
   const rows = await ctx.query(sql`
-    ${partOf(registration, part)}
+    ${insertParticipation(registration, values)}
     on conflict (county, member_id, gathering_id) where gathering_id is not null do ${
       late
         ? sql`update set attendance = excluded.attendance, recorded_by = excluded.recorded_by
@@ -127,20 +147,26 @@ async function record(ctx: Context, guest: GuestThere, hostName: string, late: b
  * Emits an event for a guest admitted after confirmation, when the roster is closed. The projection writes the participation, because the
  * home branch is outside the host's scope.
  */
-export function recordLate(ctx: Context, { county, id: nodeId, path }: Node, gatheringId: string, memberId: string, name: string): void {
-  ctx.emit({ type: lateGuest, county, nodeId, path, subjectId: gatheringId, data: { memberId, name, byName: ctx.account.name } })
+export function recordLateGuest(
+  ctx: Context,
+  { county, id: nodeId, path }: Node,
+  gatheringId: string,
+  memberId: string,
+  name: string,
+): void {
+  ctx.emit({ type: lateGuestEvent, county, nodeId, path, subjectId: gatheringId, data: { memberId, name, byName: ctx.account.name } })
 }
 
-const amended = 'meetings.gathering.amended'
-const lateGuest = 'floating.guest.late'
-const answered = 'floating.participation.answered'
+const amendedEvent = 'meetings.gathering.amended'
+const lateGuestEvent = 'floating.guest.late'
+const answeredEvent = 'floating.participation.answered'
 
-async function lateAt(ctx: Context, { county, subjectId, data }: Event): Promise<GuestThere[]> {
-  const held = await findRecord(ctx, county, subjectId)
-  if (held === undefined) return []
+async function loadLateGuest(ctx: Context, { county, subjectId, data }: Event): Promise<GuestAttendance[]> {
+  const gathering = await findConfirmedRecord(ctx, county, subjectId)
+  if (gathering === undefined) return []
   return [
     {
-      ...held,
+      ...gathering,
       memberId: String(data['memberId']),
       name: String(data['name']),
       recorderName: String(data['byName']),
@@ -150,25 +176,26 @@ async function lateAt(ctx: Context, { county, subjectId, data }: Event): Promise
 }
 
 /** Writes participations for the guests of confirmed gatherings, and moves registrations from ASSIGNED to PARTICIPATING. */
-export const followRecords: Projection = {
+export const participationsProjection: Projection = {
   name: 'floating.followRecords',
-  listens: ['meetings.gathering.confirmed', amended, lateGuest, answered],
+  listens: ['meetings.gathering.confirmed', amendedEvent, lateGuestEvent, answeredEvent],
   async apply(ctx, events) {
     for (const event of events) {
-      if (event.type === amended) {
-        if (event.data['field'] === 'attendance') await rollCorrected(ctx, event)
+      if (event.type === amendedEvent) {
+        if (event.data['field'] === 'attendance') await applyAttendanceAmendment(ctx, event)
         continue
       }
-      if (event.type === answered) {
-        await corrected(ctx, event)
+      if (event.type === answeredEvent) {
+        await refreshAfterCorrection(ctx, event)
         continue
       }
-      const guests = event.type === lateGuest ? await lateAt(ctx, event) : await guestsAt(ctx, event.county, event.subjectId)
+      const guests =
+        event.type === lateGuestEvent ? await loadLateGuest(ctx, event) : await listGuestAttendance(ctx, event.county, event.subjectId)
       if (guests.length === 0) continue
       const names = await namesOf(ctx, [...new Set(guests.map(({ organisationId }) => organisationId))])
       for (const guest of guests) {
-        await record(ctx, guest, names.get(guest.organisationId) ?? '', event.type === lateGuest)
-        if (guest.attendance === 'PRESENT') await tookPart(ctx, guest)
+        await recordParticipation(ctx, guest, names.get(guest.organisationId) ?? '', event.type === lateGuestEvent)
+        if (guest.attendance === 'PRESENT') await markParticipating(ctx, guest)
       }
     }
   },
@@ -177,32 +204,35 @@ export const followRecords: Projection = {
 }
 
 /** Applies an attendance amendment to the amended guest only, because other guests may have been admitted after the roster was closed. */
-async function rollCorrected(ctx: Context, event: Event): Promise<void> {
-  const guest = (await guestsAt(ctx, event.county, event.subjectId)).find(({ memberId }) => memberId === event.data['of'])
+async function applyAttendanceAmendment(ctx: Context, event: Event): Promise<void> {
+  const guest = (await listGuestAttendance(ctx, event.county, event.subjectId)).find(({ memberId }) => memberId === event.data['of'])
   if (guest === undefined) return
   const row = await ctx.find(sql<{ county: string; id: string }>`
     update floating.participation set attendance = ${guest.attendance} where member_id = ${guest.memberId}
       and gathering_id = ${event.subjectId} and attendance <> ${guest.attendance} and outcome is null returning county, id`)
-  if (row !== undefined) await corrected(ctx, { ...event, county: row.county, data: { participationId: row.id } })
+  if (row !== undefined) await refreshAfterCorrection(ctx, { ...event, county: row.county, data: { participationId: row.id } })
 }
 
-async function tookPart(ctx: Context, { memberId, heldOn, path }: Pick<GuestThere, 'memberId' | 'heldOn' | 'path'>): Promise<void> {
+async function markParticipating(
+  ctx: Context,
+  { memberId, heldOn, path }: Pick<GuestAttendance, 'memberId' | 'heldOn' | 'path'>,
+): Promise<void> {
   const rows = await ctx.query(sql<{ county: string; id: string; first: boolean }>`
     update floating.registration r set last_took_part_on = greatest(r.last_took_part_on, ${heldOn}::date),
       state = case when r.state = 'ASSIGNED' and starts_with(${path}, r.host_path) then 'PARTICIPATING' else r.state end,
       version = case when r.state = 'ASSIGNED' and starts_with(${path}, r.host_path) then r.version + 1 else r.version end
     from floating.registration before
     where before.county = r.county and before.id = r.id and r.member_id = ${memberId} and r.out_on <= ${heldOn}
-      and not ${isOver}
+      and not ${isAbsenceOver}
     returning r.county, r.id, before.state = 'ASSIGNED' and r.state = 'PARTICIPATING' as first`)
   for (const { county, id, first: isFirst } of rows) {
     if (isFirst) await recordStep(ctx, { county, id }, { action: 'TAKE_PART', on: heldOn, side: 'RECORD' })
-    else await keepClocks(ctx, { county, id })
+    else await refreshDeadlines(ctx, { county, id })
   }
 }
 
 /** Updates the member's last participation date and deadlines after a correction. */
-async function corrected(ctx: Context, { county, data }: Event): Promise<void> {
+async function refreshAfterCorrection(ctx: Context, { county, data }: Event): Promise<void> {
   // Events written by earlier versions have no participation id.
   const { participationId } = data
   if (typeof participationId !== 'string') return
@@ -213,11 +243,11 @@ async function corrected(ctx: Context, { county, data }: Event): Promise<void> {
     update floating.registration r set last_took_part_on = (
       select max(p.on_day) from floating.participation p where p.county = r.county and p.registration_id = r.id and p.attendance = 'PRESENT')
     where r.county = ${county} and r.id = ${row.id}`)
-  if (row.attendance === 'PRESENT') await tookPart(ctx, row)
-  else await keepClocks(ctx, { county, id: row.id })
+  if (row.attendance === 'PRESENT') await markParticipating(ctx, row)
+  else await refreshDeadlines(ctx, { county, id: row.id })
 }
 
-interface Disputed extends Row {
+interface DisputedRow extends Row {
   county: string
   path: string
   registrationId: string
@@ -227,31 +257,31 @@ interface Disputed extends Row {
  * Loads and locks a participation for a dispute or its answer.
  * @throws DomainError NOT_FOUND
  */
-const disputed = (ctx: Context, id: string, mayRead: RawBuilder<unknown>): Promise<Disputed> =>
-  ctx.get(sql<Disputed>`
+const lockParticipation = (ctx: Context, id: string, mayRead: RawBuilder<unknown>): Promise<DisputedRow> =>
+  ctx.get(sql<DisputedRow>`
     select ${columns}, p.county, p.path, p.registration_id from floating.participation p
     where p.id = ${id} and ${mayRead} for update`)
 
-const homeOf = ({ homeId, county, path }: Disputed) => ({ id: homeId, county, path })
+const homeOf = ({ homeId, county, path }: DisputedRow) => ({ id: homeId, county, path })
 
 /** Stores a dispute or its answer and notifies the parties. */
-async function change(
+async function updateAndNotify(
   ctx: Context,
-  { id, county, homeId, memberId, hostId, registrationId }: Disputed,
+  { id, county, homeId, memberId, hostId, registrationId }: DisputedRow,
   changes: RawBuilder<unknown>,
   notice: { kind: string; href?: string },
-  words: Parameters<typeof notifyParties>[2],
+  messages: Parameters<typeof notifyParties>[2],
 ): Promise<void> {
   await ctx.query(sql`update floating.participation set ${changes} where county = ${county} and id = ${id}`)
-  await notifyParties(ctx, { id: registrationId, memberId, contactId: null, homeId, hostId }, words, { ...notice, once: id })
+  await notifyParties(ctx, { id: registrationId, memberId, contactId: null, homeId, hostId }, messages, { ...notice, once: id })
 }
 
 /**
  * Records the member's dispute of a participation. Idempotent. An answered dispute cannot be reopened.
  * @throws DomainError NOT_FOUND, WRONG_STATE
  */
-export async function dispute(ctx: Context, participationId: string, text: string): Promise<Participation> {
-  const row = await disputed(ctx, participationId, sql`p.member_id = ${ctx.account.subjectId}`)
+export async function disputeParticipation(ctx: Context, participationId: string, text: string): Promise<Participation> {
+  const row = await lockParticipation(ctx, participationId, sql`p.member_id = ${ctx.account.subjectId}`)
   if (row.outcome !== null) {
     throw domainError(
       'WRONG_STATE',
@@ -260,39 +290,39 @@ export async function dispute(ctx: Context, participationId: string, text: strin
     )
   }
   if (row.dispute !== text) {
-    const said = {
+    const message = {
       title: { zh: `${row.name}对${row.on}的参加记录有异议`, en: `${row.name} disputes the record of ${row.on}` },
       body: {
         zh: '请流入地核对后答复，本人和家乡支部都看得到。',
         en: 'The host looks into it and answers; member and home see the answer.',
       },
     }
-    const words = { HOME: said, HOST: said }
-    await change(ctx, row, sql`dispute = ${text}, disputed_at = platform.now()`, { kind: 'floating.disputed' }, words)
+    const messages = { HOME: message, HOST: message }
+    await updateAndNotify(ctx, row, sql`dispute = ${text}, disputed_at = platform.now()`, { kind: 'floating.disputed' }, messages)
     ctx.happened('floating.participation.disputed', homeOf(row), row.memberId, { data: { participationId } })
   }
-  return readAgain(ctx, row)
+  return reloadParticipation(ctx, row)
 }
 
 /**
  * Records the host's answer. The dispute and answer are kept whether or not the attendance is corrected.
  * @throws DomainError NOT_FOUND, WRONG_STATE
  */
-export async function answer(
+export async function answerDispute(
   ctx: Context,
   node: Node,
   participationId: string,
   input: BodyOf<typeof contract.answerDispute>,
 ): Promise<Participation> {
   const scope = new Scope(node.path)
-  const row = await disputed(ctx, participationId, sql`(${scope.covers(sql`p.path`)} or ${scope.covers(sql`p.host_path`)})`)
+  const row = await lockParticipation(ctx, participationId, sql`(${scope.covers(sql`p.path`)} or ${scope.covers(sql`p.host_path`)})`)
   if (row.dispute === null) throw domainError('WRONG_STATE', '这条记录没有异议。', 'Nobody disputes this row.')
   const { outcome, text } = input
   const attendance = outcome === 'CORRECTED' ? (input.attendance ?? 'PRESENT') : row.attendance
   const isRepeated = row.outcome === outcome && row.answer === text && row.attendance === attendance
   if (row.outcome !== null && !isRepeated) throw domainError('WRONG_STATE', '已经答复过了。', 'It has been answered already.')
   if (!isRepeated) {
-    await change(
+    await updateAndNotify(
       ctx,
       row,
       sql`outcome = ${outcome}, answer = ${text}, answered_by = ${ctx.account.name}, answered_at = platform.now(), attendance = ${attendance}`,
@@ -301,11 +331,11 @@ export async function answer(
     )
     ctx.happened('floating.participation.answered', homeOf(row), row.memberId, { data: { participationId } })
   }
-  return readAgain(ctx, row)
+  return reloadParticipation(ctx, row)
 }
 
-async function readAgain(ctx: Context, { county, id }: Disputed): Promise<Participation> {
-  const [row] = await read(ctx, sql`p.county = ${county} and p.id = ${id}`)
+async function reloadParticipation(ctx: Context, { county, id }: DisputedRow): Promise<Participation> {
+  const [row] = await queryParticipations(ctx, sql`p.county = ${county} and p.id = ${id}`)
   if (row === undefined) throw new DomainError('NOT_FOUND')
   return row
 }

@@ -9,11 +9,11 @@ import {
   type Node,
   type Services,
   sql,
-  trustedKeys,
+  queryTrustedKeys,
   trustKey,
   validationError,
 } from '#platform'
-import { purposes, trustChanged } from './trust.ts'
+import { keyPurposes, invalidateTrustBundle } from './trust.ts'
 
 /**
  * Registers a partner province by its root key. A new key needs a second person's approval.
@@ -46,7 +46,7 @@ export async function putPartner(
       'This is our own province; its root is not registered here.',
     )
   }
-  if ((await trustedKeys(ctx, purposes.PARTNER, sql`k.kid = ${kid}`)).length === 0) {
+  if ((await queryTrustedKeys(ctx, keyPurposes.PARTNER, sql`k.kid = ${kid}`)).length === 0) {
     await requireApproval(ctx, services, {
       operation: contract.putPartner,
       needs: 'agree:change',
@@ -59,7 +59,7 @@ export async function putPartner(
     })
   }
   const from = `${since}T00:00:00+08:00`
-  await trustKey(ctx, { purpose: purposes.PARTNER, kid, holderId: null, name, area: areaCode, key, from, until: null })
+  await trustKey(ctx, { purpose: keyPurposes.PARTNER, kid, holderId: null, name, area: areaCode, key, from, until: null })
   ctx.happened('floating.trustedKey.partner', node, node.id, { person: null, data: { kid } })
-  ctx.after(trustChanged)
+  ctx.after(invalidateTrustBundle)
 }

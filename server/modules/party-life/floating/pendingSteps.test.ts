@@ -17,38 +17,38 @@ import { putDoorCheck } from '#contract/party-life/passes'
 import { grantPost, listPosts } from '#contract/portal/posts'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { transact } from '#platform'
-import { addDays, holdWordings } from '#rules'
+import { addDays, setRuleOverrides } from '#rules'
 import {
-  ago,
-  assigned,
-  begun,
-  bound,
-  confirmed,
-  departure,
-  issued,
-  openStory,
-  registered,
-  type Story,
-  takenIn,
+  daysAgo,
+  assignToHostBranch,
+  startHostGathering,
+  bindPassToPhone,
+  confirmHostGathering,
+  departureBody,
+  issueTestPass,
+  createFloatingScenario,
+  registerDeparture,
+  type FloatingScenario,
+  reportInAtHost,
   today,
 } from '../../../test/floating.ts'
 import { withApproval } from '../../../test/approvals.ts'
 import { memberBody } from '../../../test/membership.ts'
 import { readPdf } from '../../../test/pdf.ts'
-import { remind } from './jobs.ts'
+import { sendDeadlineReminders } from './jobs.ts'
 
 let testApp: TestApp
-let story: Story
+let story: FloatingScenario
 beforeAll(async () => {
   testApp = await createTestApp()
 })
 afterAll(() => testApp.close())
 beforeEach(async () => {
-  story = await openStory(testApp)
+  story = await createFloatingScenario(testApp)
 })
 
 /** Returns a person's notifications and pending steps for a registration. */
-async function askedOf(person: Person, registrationId: string): Promise<{ told: string[]; turns: string[] }> {
+async function pendingFor(person: Person, registrationId: string): Promise<{ told: string[]; turns: string[] }> {
   await testApp.catchUp()
   const { items: notices } = await person.call(listNotifications)
   const { items } = await person.call(listFloatTurns)
@@ -63,7 +63,7 @@ const nothing = { told: [], turns: [] }
  * Plans a future gathering and sends its notice.
  * @returns the gathering id
  */
-async function toldAhead(secretary: Person, organisationId: string, days: number): Promise<string> {
+async function announceGathering(secretary: Person, organisationId: string, days: number): Promise<string> {
   const params = { organisationId, gatheringId: randomUUID() }
   const body = {
     title: `第${days}天的党日`,
@@ -91,16 +91,16 @@ test('updating a host place with a stale version is rejected', async () => {
 test('each step from registration to assignment notifies the next responsible officer', async () => {
   const { member, memberId, committee, secretary, hostBranch, branch, home } = story
   const registrationId = randomUUID()
-  const { memberId: _memberId, ...body } = departure(memberId, { outOn: ago(3) })
+  const { memberId: _memberId, ...body } = departureBody(memberId, { outOn: daysAgo(3) })
   await member.call(registerMyself, { params: { registrationId }, body })
-  expect(await askedOf(committee, registrationId)).toEqual({ told: ['floating.toIssue'], turns: ['ISSUE'] })
-  expect((await askedOf(secretary, registrationId)).turns).toEqual(['NAME_CONTACT'])
+  expect(await pendingFor(committee, registrationId)).toEqual({ told: ['floating.toIssue'], turns: ['ISSUE'] })
+  expect((await pendingFor(secretary, registrationId)).turns).toEqual(['NAME_CONTACT'])
   // Reading a registration must appear in the member's access log.
   await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
   expect((await member.call(listWhoLooked)).items.map(({ operation }) => operation)).toContain('floating.getRegistration')
 
-  await issued(testApp, story, registrationId, today)
-  expect(await askedOf(committee, registrationId)).toEqual(nothing)
+  await issueTestPass(testApp, story, registrationId, today)
+  expect(await pendingFor(committee, registrationId)).toEqual(nothing)
 
   await hostBranch.call(putHostPlace, {
     params: { organisationId: branch },
@@ -110,12 +110,12 @@ test('each step from registration to assignment notifies the next responsible of
     params: { registrationId, stepId: randomUUID() },
     body: { action: 'REPORT_IN', on: today, hostId: branch },
   })
-  expect(await askedOf(hostBranch, registrationId)).toEqual({ told: ['floating.toAssign'], turns: ['ASSIGN'] })
+  expect(await pendingFor(hostBranch, registrationId)).toEqual({ told: ['floating.toAssign'], turns: ['ASSIGN'] })
   await hostBranch.call(takeStep, {
     params: { organisationId: branch, registrationId, stepId: randomUUID() },
     body: { action: 'ASSIGN', on: today },
   })
-  expect(await askedOf(hostBranch, registrationId)).toEqual(nothing)
+  expect(await pendingFor(hostBranch, registrationId)).toEqual(nothing)
   expect((await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })).branchId).toBe(branch)
 })
 
@@ -126,28 +126,28 @@ test('for a short absence the branch writes a letter, and the member has it on t
     return secretary.ask(takeStep, { params, body: { action: 'CERTIFY', on: today } })
   }
   const [registrationId, until] = [randomUUID(), addDays(today, 29)]
-  const { memberId: _memberId, ...body } = departure(memberId, { outOn: today, expectedBackOn: until })
+  const { memberId: _memberId, ...body } = departureBody(memberId, { outOn: today, expectedBackOn: until })
   await member.call(registerMyself, { params: { registrationId }, body })
-  expect(await askedOf(committee, registrationId)).toEqual(nothing)
-  expect((await askedOf(secretary, registrationId)).turns).toEqual(['CERTIFY', 'NAME_CONTACT'])
+  expect(await pendingFor(committee, registrationId)).toEqual(nothing)
+  expect((await pendingFor(secretary, registrationId)).turns).toEqual(['CERTIFY', 'NAME_CONTACT'])
   expect(await member.refusal(getMyLetter)).toMatchObject({ status: 404 })
   // Deadlines that fall after the expected return are not shown.
   const { registration } = await member.call(getMyFloating)
   expect(registration?.clocks.map(({ ruleId }) => ruleId)).toEqual(['FLOW-RETURN'])
 
   expect((await write(registrationId)).status).toBe(200)
-  expect((await askedOf(secretary, registrationId)).turns).toEqual(['NAME_CONTACT'])
+  expect((await pendingFor(secretary, registrationId)).turns).toEqual(['NAME_CONTACT'])
   expect((await member.call(listNotifications)).items.map(({ title }) => title.zh)).toContain('党员证明信开好了')
   const { text } = readPdf((await member.ask(getMyLetter)).body as Buffer)
   for (const said of [`〔${today.slice(0, 4)}〕第1号`, '起外出务工', '本信有效期30天']) expect(text).toContain(said)
   const [other = ''] = await testApp.addMembers('甲村党支部', 1)
-  expect(await write(await registered(story, other)), 'that takes a pass').toMatchObject({ status: 409 })
+  expect(await write(await registerDeparture(story, other)), 'that takes a pass').toMatchObject({ status: 409 })
 })
 
 test('a letter can be written before departure, and becomes invalid if the absence dates change', async () => {
   const { member, memberId, secretary, home } = story
   const [registrationId, outOn] = [randomUUID(), addDays(today, 3)]
-  const { memberId: _memberId, ...body } = departure(memberId, { outOn, expectedBackOn: addDays(today, 20) })
+  const { memberId: _memberId, ...body } = departureBody(memberId, { outOn, expectedBackOn: addDays(today, 20) })
   await member.call(registerMyself, { params: { registrationId }, body })
   const step = { params: { organisationId: home, registrationId, stepId: randomUUID() }, body: { action: 'CERTIFY' as const, on: today } }
   const { version } = await secretary.call(takeStep, step)
@@ -157,12 +157,12 @@ test('a letter can be written before departure, and becomes invalid if the absen
   const longer = { ...noted, expectedBackOn: addDays(today, 60), version: registration?.version }
   expect((await member.call(registerMyself, { params: { registrationId }, body: longer })).registration?.hasLetter).toBe(false)
   expect(await member.refusal(getMyLetter)).toMatchObject({ status: 404 })
-  expect((await askedOf(secretary, registrationId)).turns).toContain('CERTIFY')
+  expect((await pendingFor(secretary, registrationId)).turns).toContain('CERTIFY')
 })
 
 test('a letter becomes invalid when contact is lost or the absence ends', async () => {
   const { memberId, secretary, hostBranch, home, branch } = story
-  const registrationId = await registered(story, memberId, { outOn: today, expectedBackOn: addDays(today, 20) })
+  const registrationId = await registerDeparture(story, memberId, { outOn: today, expectedBackOn: addDays(today, 20) })
   const params = { organisationId: home, registrationId }
   const take = (body: Omit<BodyIn<typeof takeStep>, 'on'>) =>
     secretary.call(takeStep, { params: { ...params, stepId: randomUUID() }, body: { on: today, ...body } })
@@ -175,7 +175,7 @@ test('a letter becomes invalid when contact is lost or the absence ends', async 
   expect(await take({ action: 'FIND', note: '来电', destination })).toMatchObject({ state: 'REGISTERED_OUT', hasLetter: false })
   await take({ action: 'RETURN' })
   await take({ action: 'CLOSE' })
-  const at = { organisationId: branch, gatheringId: await begun(story), checkId: randomUUID() }
+  const at = { organisationId: branch, gatheringId: await startHostGathering(story), checkId: randomUUID() }
   const check = await hostBranch.call(putDoorCheck, {
     params: at,
     body: { presented, deviceAt: new Date().toISOString(), admitted: false },
@@ -187,7 +187,7 @@ test('letter numbers are unique per branch, and a letter ends with the absence o
   const { secretary, committee, home } = story
   const [first = '', second = '', third = '', fourth = ''] = await testApp.addMembers('甲村党支部', 4)
   const write = async (memberId: string) => {
-    const registrationId = await registered(story, memberId, { outOn: today, expectedBackOn: addDays(today, 20) })
+    const registrationId = await registerDeparture(story, memberId, { outOn: today, expectedBackOn: addDays(today, 20) })
     const params = { organisationId: home, registrationId, stepId: randomUUID() }
     const { entries } = await secretary.call(takeStep, { params, body: { action: 'CERTIFY', on: today } })
     return { registrationId, number: Number(/第(\d+)号/.exec(entries.find(({ action }) => action === 'CERTIFY')?.note ?? '')?.[1]) }
@@ -228,13 +228,13 @@ test('letter numbers are unique per branch, and a letter ends with the absence o
 test('overdue deadlines stay pending for the home branch until it contacts the member', async () => {
   const { memberId, secretary, home } = story
   const [contactId = ''] = await testApp.addMembers('甲村党支部', 1)
-  const registrationId = await registered(story, memberId, { outOn: ago(300), expectedBackOn: ago(20), contactId })
-  expect((await askedOf(secretary, registrationId)).turns.toSorted()).toEqual(['CONTACT', 'RETURN'])
+  const registrationId = await registerDeparture(story, memberId, { outOn: daysAgo(300), expectedBackOn: daysAgo(20), contactId })
+  expect((await pendingFor(secretary, registrationId)).turns.toSorted()).toEqual(['CONTACT', 'RETURN'])
   await secretary.call(takeStep, {
     params: { organisationId: home, registrationId, stepId: randomUUID() },
     body: { action: 'CONTACT', on: today, how: 'TALK' },
   })
-  expect(await askedOf(secretary, registrationId)).toEqual(nothing)
+  expect(await pendingFor(secretary, registrationId)).toEqual(nothing)
 })
 
 test.each(['a post', 'signing in'] as const)('a member who gets an account by %s after assignment receives a guest post', async (way) => {
@@ -243,14 +243,14 @@ test.each(['a post', 'signing in'] as const)('a member who gets an account by %s
   const phone = way === 'signing in' ? '19988887778' : '19988887777'
   const name = way === 'signing in' ? '张绍华' : '张绍明'
   await secretary.call(putMember, { params: { organisationId: home, memberId }, body: memberBody({ name, phone }) })
-  const registrationId = await registered(story, memberId)
-  await issued(testApp, story, registrationId)
+  const registrationId = await registerDeparture(story, memberId)
+  await issueTestPass(testApp, story, registrationId)
   const { pass } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
   await hostCommittee.call(takeIn, {
     params: { organisationId: host, stepId: randomUUID() },
-    body: { presented: pass?.number ?? '', on: ago(20) },
+    body: { presented: pass?.number ?? '', on: daysAgo(20) },
   })
-  await assigned(story, registrationId)
+  await assignToHostBranch(story, registrationId)
   const guard = await testApp.signIn('SECURITY_ADMIN', '省委')
   const ways = {
     'a post': () =>
@@ -272,12 +272,12 @@ test.each(['a post', 'signing in'] as const)('a member who gets an account by %s
 
 test('an assigned member is added to gatherings the host has already announced, and is excused at home', async () => {
   const { member, memberId, secretary, home, hostBranch, branch } = story
-  const [there, here] = [await toldAhead(hostBranch, branch, 5), await toldAhead(secretary, home, 6)]
+  const [there, here] = [await announceGathering(hostBranch, branch, 5), await announceGathering(secretary, home, 6)]
   await testApp.catchUp()
-  const registrationId = await registered(story, memberId)
-  await issued(testApp, story, registrationId)
-  await takenIn(story, await bound(member))
-  await assigned(story, registrationId)
+  const registrationId = await registerDeparture(story, memberId)
+  await issueTestPass(testApp, story, registrationId)
+  await reportInAtHost(story, await bindPassToPhone(member))
+  await assignToHostBranch(story, registrationId)
   await testApp.catchUp()
   const rowAt = async (person: Person, organisationId: string, gatheringId: string) =>
     (await person.call(getGathering, { params: { organisationId, gatheringId } })).roster.find((row) => row.memberId === memberId)
@@ -291,13 +291,13 @@ test('an assigned member is added to gatherings the host has already announced, 
 test('attendance totals exclude excused home gatherings and include host gatherings', async () => {
   const { member, memberId, hostCommittee, host, secretary, home } = story
   const [chair = ''] = await testApp.addMembers('甲村党支部', 2)
-  const registrationId = await registered(story, memberId)
-  await issued(testApp, story, registrationId)
-  await takenIn(story, await bound(member))
-  await assigned(story, registrationId)
+  const registrationId = await registerDeparture(story, memberId)
+  await issueTestPass(testApp, story, registrationId)
+  await reportInAtHost(story, await bindPassToPhone(member))
+  await assignToHostBranch(story, registrationId)
   const recorder = await testApp.signIn('RECORDER', '甲村党支部')
   const atHome = { ...story, hostBranch: secretary, hostRecorder: recorder, branch: home, hostMemberId: chair }
-  for (const at of [story, atHome]) await confirmed(at, await begun(at))
+  for (const at of [story, atHome]) await confirmHostGathering(at, await startHostGathering(at))
   await testApp.catchUp()
   expect(await member.call(listMyGatherings)).toMatchObject({ present: 0, expected: 1 })
   // Participation at a host stays visible after the member moves away.
@@ -311,11 +311,11 @@ test('attendance totals exclude excused home gatherings and include host gatheri
 
 test("each party is notified of the others' steps, and a returned member is expected at home again", async () => {
   const { member, memberId, secretary, home, hostBranch } = story
-  const registrationId = await registered(story, memberId, { outOn: ago(40) })
-  await issued(testApp, story, registrationId)
-  await takenIn(story, await bound(member))
-  await assigned(story, registrationId)
-  const gatheringId = await toldAhead(secretary, home, 7)
+  const registrationId = await registerDeparture(story, memberId, { outOn: daysAgo(40) })
+  await issueTestPass(testApp, story, registrationId)
+  await reportInAtHost(story, await bindPassToPhone(member))
+  await assignToHostBranch(story, registrationId)
+  const gatheringId = await announceGathering(secretary, home, 7)
   const step = (action: 'REPORT_BACK' | 'RETURN', note = '') => ({ action, on: today, note })
   await member.call(takeMyStep, { params: { registrationId, stepId: randomUUID() }, body: step('REPORT_BACK', '都好') })
   const { registration } = await member.call(getMyFloating)
@@ -323,43 +323,45 @@ test("each party is notified of the others' steps, and a returned member is expe
   const { reason, destination, outOn, version } = registration
   const changed = { reason, destination, outOn, version, expectedBackOn: today }
   await member.call(registerMyself, { params: { registrationId }, body: changed })
-  expect((await askedOf(secretary, registrationId)).turns).toContain('RETURN')
+  expect((await pendingFor(secretary, registrationId)).turns).toContain('RETURN')
   const params = { organisationId: home, registrationId, stepId: randomUUID() }
   await secretary.call(takeStep, { params, body: step('RETURN') })
   await testApp.catchUp()
-  const toldTo = async (person: Person) =>
+  const notificationTitles = async (person: Person) =>
     (await person.call(listNotifications)).items.filter(({ kind }) => kind.startsWith('floating.')).map(({ title }) => title.zh)
   const { name } = registration
-  expect(await toldTo(secretary)).toEqual(expect.arrayContaining([`${name}已在乙镇党委报到`, `${name}向支部汇报了`, `${name}改了外出登记`]))
-  expect(await toldTo(hostBranch)).toContain(`${name}已经返回家乡支部`)
-  expect(await toldTo(member)).toContain('欢迎回来：活动证已经查验')
+  expect(await notificationTitles(secretary)).toEqual(
+    expect.arrayContaining([`${name}已在乙镇党委报到`, `${name}向支部汇报了`, `${name}改了外出登记`]),
+  )
+  expect(await notificationTitles(hostBranch)).toContain(`${name}已经返回家乡支部`)
+  expect(await notificationTitles(member)).toContain('欢迎回来：活动证已经查验')
   const { roster } = await secretary.call(getGathering, { params: { organisationId: home, gatheringId } })
   expect(roster.find((row) => row.memberId === memberId)).toMatchObject({ state: 'EXPECTED', leaveReason: null })
 })
 
 test('a dispute stays pending for the host until it is answered', async () => {
   const { member, memberId, hostBranch, branch } = story
-  const registrationId = await registered(story, memberId)
-  await issued(testApp, story, registrationId)
-  await takenIn(story, await bound(member))
-  await assigned(story, registrationId)
-  await confirmed(story, await begun(story))
+  const registrationId = await registerDeparture(story, memberId)
+  await issueTestPass(testApp, story, registrationId)
+  await reportInAtHost(story, await bindPassToPhone(member))
+  await assignToHostBranch(story, registrationId)
+  await confirmHostGathering(story, await startHostGathering(story))
   await testApp.catchUp()
   const { participations } = await member.call(getMyLedger, { params: { year: Number(today.slice(0, 4)) } })
   const participationId = participations[0]?.id ?? ''
   await member.call(disputeParticipation, { params: { participationId }, body: { text: '我在场' } })
-  expect((await askedOf(hostBranch, registrationId)).turns).toEqual(['ANSWER'])
+  expect((await pendingFor(hostBranch, registrationId)).turns).toEqual(['ANSWER'])
   const params = { organisationId: branch, participationId }
   await hostBranch.call(answerDispute, { params, body: { outcome: 'CORRECTED', text: '在场' } })
-  expect((await askedOf(hostBranch, registrationId)).turns).toEqual([])
+  expect((await pendingFor(hostBranch, registrationId)).turns).toEqual([])
 })
 
 test('an overdue reminder cites the local rule override that set the deadline', async () => {
   const source = '甲县组发〔2026〕9号'
-  holdWordings([{ ruleId: 'FLOW-CONTACT', at: '532530', from: ago(400), params: { months: 1, min: 1 }, source, article: null }])
-  await registered(story, story.memberId)
-  await transact(testApp.app.jobsPool, (ctx) => remind(ctx), { now: new Date(`${today}T09:20:00+08:00`) })
-  holdWordings([])
+  setRuleOverrides([{ ruleId: 'FLOW-CONTACT', at: '532530', from: daysAgo(400), params: { months: 1, min: 1 }, source, article: null }])
+  await registerDeparture(story, story.memberId)
+  await transact(testApp.app.jobsPool, (ctx) => sendDeadlineReminders(ctx), { now: new Date(`${today}T09:20:00+08:00`) })
+  setRuleOverrides([])
   const { items } = await story.secretary.call(listNotifications)
   const notice = items.find(({ body }) => body.zh.includes(source))
   expect(notice?.because.zh).toMatch(/^您是联系人/)

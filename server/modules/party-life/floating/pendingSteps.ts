@@ -8,7 +8,7 @@ import { holds, roleNames } from '#contract/roles'
 import { directlyBelow, findNode, namesOf, listAlternateApprovers } from '#modules/directory/organisations'
 import {
   type Context,
-  fewNames,
+  formatNameList,
   type Node,
   notify,
   type RawBuilder,
@@ -18,15 +18,15 @@ import {
   retractNotifications,
   type Task,
 } from '#platform'
-import { addDays, citationOf, count, dayOf, nationalDefault } from '#rules'
-import type { Stored } from './rows.ts'
+import { addDays, citationOf, ruleInteger, dayOf, nationalDefault } from '#rules'
+import type { StoredRegistration } from './rows.ts'
 
-type Turn = z.output<typeof FloatTurn>
+type PendingStep = z.output<typeof FloatTurn>
 /** The side responsible for a step. */
-type By = 'HOME' | 'HOME_COMMITTEE' | 'HOST'
+type ResponsibleSide = 'HOME' | 'HOME_COMMITTEE' | 'HOST'
 
-interface Kind {
-  by: By
+interface PendingStepDefinition {
+  by: ResponsibleSide
   /** SQL condition on `r` (floating.registration). Absent for disputes, which are in another table. */
   when?: (today: string) => RawBuilder<boolean>
   /** Builds the title from the names of the waiting members. */
@@ -42,23 +42,23 @@ interface Kind {
 }
 
 /** Number of days before a deadline at which its step becomes pending. */
-const soonDays = 14
+const leadDays = 14
 /** Maximum number of members listed per pending step. */
-const mostNamed = 20
+const maxListedMembers = 20
 
 /** SQL condition: the member is away and contact is not lost. */
-const inTouch = sql<boolean>`r.state in ('REGISTERED_OUT', 'PASS_ISSUED', 'REPORTED_IN', 'ASSIGNED', 'PARTICIPATING', 'MOVED')`
+const isAwayAndReachable = sql<boolean>`r.state in ('REGISTERED_OUT', 'PASS_ISSUED', 'REPORTED_IN', 'ASSIGNED', 'PARTICIPATING', 'MOVED')`
 /** SQL condition: the absence is short, so it needs a letter of membership instead of a pass. */
 const isShort = () => sql<boolean>`
-  coalesce(r.expected_back_on < r.out_on + make_interval(months => ${count('FLOW-CERTIFICATE', 'underMonths', nationalDefault)}), false)`
+  coalesce(r.expected_back_on < r.out_on + make_interval(months => ${ruleInteger('FLOW-CERTIFICATE', 'underMonths', nationalDefault)}), false)`
 /** SQL condition: the rule's deadline is on or before `by`, and the member has not been contacted since the deadline. */
-const unheard = (ruleId: string, by: string) => sql<boolean>`
-  (${inTouch} and r.clocks ->> ${ruleId} <= ${by} and coalesce(r.last_contact_on::text, '') <= r.clocks ->> ${ruleId})`
+const isDueWithoutContact = (ruleId: string, by: string) => sql<boolean>`
+  (${isAwayAndReachable} and r.clocks ->> ${ruleId} <= ${by} and coalesce(r.last_contact_on::text, '') <= r.clocks ->> ${ruleId})`
 const yesterday = (today: string) => addDays(today, -1)
-const soon = (today: string) => addDays(today, soonDays)
+const soon = (today: string) => addDays(today, leadDays)
 
 /** All steps that can be pending during an absence. */
-const kinds: Record<Turn['turn'], Kind> = {
+const stepDefinitions: Record<PendingStep['turn'], PendingStepDefinition> = {
   ISSUE: {
     by: 'HOME_COMMITTEE',
     when: () => sql`(r.state = 'REGISTERED_OUT' and not ${isShort()})`,
@@ -88,7 +88,7 @@ const kinds: Record<Turn['turn'], Kind> = {
   RENEW: {
     by: 'HOME_COMMITTEE',
     // A revoked pass is not proposed for renewal.
-    when: (today) => sql`(${inTouch} and r.clocks ->> 'FLOW-PASS-VALID' < ${soon(today)} and exists (select from floating.pass p
+    when: (today) => sql`(${isAwayAndReachable} and r.clocks ->> 'FLOW-PASS-VALID' < ${soon(today)} and exists (select from floating.pass p
       where p.county = r.county and p.registration_id = r.id and p.valid_until = r.valid_until and p.state in ('ACTIVE', 'EXPIRED')))`,
     title: ({ zh, en }) => ({ zh: `${zh}的活动证快到期了`, en: `The pass ends soon: ${en}` }),
     act: { zh: '换证', en: 'Renew it' },
@@ -96,34 +96,34 @@ const kinds: Record<Turn['turn'], Kind> = {
   },
   NAME_CONTACT: {
     by: 'HOME',
-    when: () => sql`(${inTouch} and r.contact_id is null)`,
+    when: () => sql`(${isAwayAndReachable} and r.contact_id is null)`,
     title: ({ zh, en }) => ({ zh: `${zh}外出，还没有支部联系人`, en: `Away without a contact person: ${en}` }),
     act: { zh: '定联系人', en: 'Name one' },
   },
   ARRIVE: {
     by: 'HOME',
-    when: (today) => unheard('FLOW-ARRIVE', yesterday(today)),
+    when: (today) => isDueWithoutContact('FLOW-ARRIVE', yesterday(today)),
     title: ({ zh, en }) => ({ zh: `${zh}过了期限还没有报到`, en: `Should have reported in by now: ${en}` }),
     act: { zh: '问一问', en: 'Ask them' },
     filter: 'clock=FLOW-ARRIVE',
   },
   CONTACT: {
     by: 'HOME',
-    when: (today) => sql`(${inTouch} and r.clocks ->> 'FLOW-CONTACT' < ${soon(today)})`,
+    when: (today) => sql`(${isAwayAndReachable} and r.clocks ->> 'FLOW-CONTACT' < ${soon(today)})`,
     title: ({ zh, en }) => ({ zh: `${zh}在外地，该联系一次了`, en: `Away, and due to hear from you: ${en}` }),
     act: { zh: '去联系', en: 'Get in touch' },
     filter: 'clock=FLOW-CONTACT',
   },
   RETURN: {
     by: 'HOME',
-    when: (today) => unheard('FLOW-RETURN', today),
+    when: (today) => isDueWithoutContact('FLOW-RETURN', today),
     title: ({ zh, en }) => ({ zh: `${zh}预计已经返回`, en: `Expected back by now: ${en}` }),
     act: { zh: '问一问', en: 'Ask them' },
     filter: 'clock=FLOW-RETURN',
   },
   TRANSFER: {
     by: 'HOME',
-    when: (today) => unheard('FLOW-TRANSFER', yesterday(today)),
+    when: (today) => isDueWithoutContact('FLOW-TRANSFER', yesterday(today)),
     title: ({ zh, en }) => ({
       zh: `${zh}在固定地点满六个月，商量转接组织关系`,
       en: `Six months at a fixed place, talk about a transfer: ${en}`,
@@ -146,7 +146,7 @@ const kinds: Record<Turn['turn'], Kind> = {
   },
   RING: {
     by: 'HOST',
-    when: (today) => unheard('FLOW-RADAR', yesterday(today)),
+    when: (today) => isDueWithoutContact('FLOW-RADAR', yesterday(today)),
     title: ({ zh, en }) => ({ zh: `${zh}好久没来参加活动`, en: `Not seen at a gathering for long: ${en}` }),
     act: { zh: '打个电话', en: 'Ring them' },
     filter: 'clock=FLOW-RADAR',
@@ -163,11 +163,11 @@ const kinds: Record<Turn['turn'], Kind> = {
  * nearest superior with another officer does; this returns the members for whom that is `node`. The search walks down the tree and stops
  * where another officer exists or there are no registrations.
  */
-async function withoutAnother(ctx: Context, node: Node): Promise<{ memberId: string; placeId: string }[]> {
-  const able = roleNames.filter((role) => holds(role, 'write:floating', true))
-  const alone: { memberId: string; placeId: string }[] = []
+async function listEscalatedMembers(ctx: Context, node: Node): Promise<{ memberId: string; placeId: string }[]> {
+  const officerRoles = roleNames.filter((role) => holds(role, 'write:floating', true))
+  const escalated: { memberId: string; placeId: string }[] = []
   /** SQL condition: the subtree of `o` is home or host of some registration. */
-  const isConcerned = sql.join(
+  const hasRegistrations = sql.join(
     [sql`r.path`, sql`r.host_path`, sql`r.branch_path`].map(
       (path) => sql`exists (select from floating.registration r where ${path} >= o.path and ${path} < left(o.path, -1) || '0')`,
     ),
@@ -177,65 +177,65 @@ async function withoutAnother(ctx: Context, node: Node): Promise<{ memberId: str
    * Organisations still to search below, mapped to their only officer (if any). Further down, only that officer can still be escalated
    * here.
    */
-  let passed = new Map<string, string | undefined>([[node.id, undefined]])
-  while (passed.size > 0) {
+  let frontier = new Map<string, string | undefined>([[node.id, undefined]])
+  while (frontier.size > 0) {
     const below = await ctx.query(sql<{ id: string; parentId: string; people: string[]; isOut: boolean }>`
       select o.id, o.parent_id, t.people, exists (select from floating.registration r where r.member_id = t.people[1]) as is_out
-      from (${directlyBelow([...passed.keys()])}) o cross join lateral (select array(
+      from (${directlyBelow([...frontier.keys()])}) o cross join lateral (select array(
         select distinct coalesce(a.subject_id, a.id) from platform.post p join platform.account a on a.id = p.account_id
-        where p.node_id = o.id and p.role = any(${able}::text[]) and a.closed_at is null and p.from_day <= platform.today()
-          and (p.until_day is null or p.until_day >= platform.today()) limit 2) as people) t where ${isConcerned}`)
-    const next: typeof passed = new Map()
+        where p.node_id = o.id and p.role = any(${officerRoles}::text[]) and a.closed_at is null and p.from_day <= platform.today()
+          and (p.until_day is null or p.until_day >= platform.today()) limit 2) as people) t where ${hasRegistrations}`)
+    const next: typeof frontier = new Map()
     for (const { id, parentId, people, isOut } of below) {
-      const [only, [person, another]] = [passed.get(parentId), people]
+      const [only, [person, another]] = [frontier.get(parentId), people]
       if (another !== undefined || (person !== undefined && (!isOut || (only ?? person) !== person))) continue
-      if (person !== undefined) alone.push({ memberId: person, placeId: id })
+      if (person !== undefined) escalated.push({ memberId: person, placeId: id })
       next.set(id, person ?? only)
     }
-    passed = next
+    frontier = next
   }
-  return alone
+  return escalated
 }
 
 /** Lists the pending steps for the caller's current post. */
-export async function myTurns(ctx: Context): Promise<Turn[]> {
+export async function listPendingFloatingSteps(ctx: Context): Promise<PendingStep[]> {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'write:floating')) return []
   const { node } = post
   const { id, subjectId } = ctx.account
-  const alone = await withoutAnother(ctx, node)
+  const escalated = await listEscalatedMembers(ctx, node)
   const scope = new Scope(node.path)
   /**
    * SQL condition: this organisation is responsible and the caller is not the member. Matches the exact path, or the subtree if some
    * members are escalated here.
    */
-  const isOurs = (place: RawBuilder<unknown>, member: RawBuilder<unknown>, ...paths: RawBuilder<unknown>[]) => {
-    const near = paths.map((path) => (alone.length === 0 ? sql`${path} = ${node.path}` : scope.covers(path)))
-    return sql<boolean>`((${sql.join(near, sql` or `)}) and ${member} is distinct from ${subjectId} and (${place} = ${node.id} or (${member}, ${place}) in (
-      select * from unnest(${alone.map(({ memberId }) => memberId)}::uuid[], ${alone.map(({ placeId }) => placeId)}::uuid[]))))`
+  const isResponsible = (place: RawBuilder<unknown>, member: RawBuilder<unknown>, ...paths: RawBuilder<unknown>[]) => {
+    const pathConditions = paths.map((path) => (escalated.length === 0 ? sql`${path} = ${node.path}` : scope.covers(path)))
+    return sql<boolean>`((${sql.join(pathConditions, sql` or `)}) and ${member} is distinct from ${subjectId} and (${place} = ${node.id} or (${member}, ${place}) in (
+      select * from unnest(${escalated.map(({ memberId }) => memberId)}::uuid[], ${escalated.map(({ placeId }) => placeId)}::uuid[]))))`
   }
-  const reach: Record<By, RawBuilder<boolean>> = {
-    HOME: isOurs(sql`r.organisation_id`, sql`r.member_id`, sql`r.path`),
+  const conditionBySide: Record<ResponsibleSide, RawBuilder<boolean>> = {
+    HOME: isResponsible(sql`r.organisation_id`, sql`r.member_id`, sql`r.path`),
     // An officer cannot issue a pass for themselves or for an absence they registered.
     HOME_COMMITTEE: holds(post.role, 'issue:pass')
       ? sql`(${scope.covers(sql`r.path`)} and not ${id} = any(r.hands) and r.member_id is distinct from ${subjectId})`
       : sql`false`,
-    HOST: isOurs(sql`coalesce(r.branch_id, r.host_id)`, sql`r.member_id`, sql`r.host_path`, sql`r.branch_path`),
+    HOST: isResponsible(sql`coalesce(r.branch_id, r.host_id)`, sql`r.member_id`, sql`r.host_path`, sql`r.branch_path`),
   }
   const today = dayOf(ctx.now)
   const waiting = floatTurns.flatMap((turn) => {
-    const { by, when } = kinds[turn]
+    const { by, when } = stepDefinitions[turn]
     if (when === undefined) return []
     return sql`(select ${turn} as turn, r.id, r.member_id, r.name, r.organisation_id as "homeId",
       concat_ws(' · ', nullif(r.place, ''), nullif(r.unit, '')) as place, count(*) over ()::int as count
-      from floating.registration r where ${reach[by]} and ${when(today)} order by r.out_on desc, r.id limit ${mostNamed})`
+      from floating.registration r where ${conditionBySide[by]} and ${when(today)} order by r.out_on desc, r.id limit ${maxListedMembers})`
   })
   // If the host is in another province, the home branch answers.
   const disputed = sql`(select 'ANSWER', p.registration_id, p.member_id, p.name, p.organisation_id, p.title, count(*) over ()::int
-    from floating.participation p where ${isOurs(sql`coalesce(p.host_id, p.organisation_id)`, sql`p.member_id`, sql`p.path`, sql`p.host_path`)}
-      and p.dispute is not null and p.outcome is null order by p.disputed_at limit ${mostNamed})`
+    from floating.participation p where ${isResponsible(sql`coalesce(p.host_id, p.organisation_id)`, sql`p.member_id`, sql`p.path`, sql`p.host_path`)}
+      and p.dispute is not null and p.outcome is null order by p.disputed_at limit ${maxListedMembers})`
   const rows = await ctx.query(sql<{
-    turn: Turn['turn']
+    turn: PendingStep['turn']
     id: string
     memberId: string
     name: string
@@ -246,19 +246,19 @@ export async function myTurns(ctx: Context): Promise<Turn[]> {
     ${sql.join([...waiting, disputed], sql` union all `)}`)
   const homes = await namesOf(ctx, [...new Set(rows.map(({ homeId }) => homeId))])
   return floatTurns.flatMap((turn) => {
-    const here = rows.filter((row) => row.turn === turn)
-    const [first] = here
+    const stepRows = rows.filter((row) => row.turn === turn)
+    const [first] = stepRows
     if (first === undefined) return []
-    const { by, title, act } = kinds[turn]
+    const { by, title, act } = stepDefinitions[turn]
     // The home branch is shown the destination. The other sides are also shown the name of the home branch.
-    const people = here.map(({ id: registrationId, memberId, name, homeId, place }) => ({
+    const people = stepRows.map(({ id: registrationId, memberId, name, homeId, place }) => ({
       registrationId,
       memberId,
       name,
       about: by === 'HOME' ? place : [homes.get(homeId) ?? '', place].filter((part) => part !== '').join(' · '),
     }))
-    const names = fewNames(
-      here.map(({ name }) => name),
+    const names = formatNameList(
+      stepRows.map(({ name }) => name),
       first.count,
     )
     return [{ turn, title: title(names), act, side: by === 'HOST' ? ('IN' as const) : ('OUT' as const), count: first.count, people }]
@@ -266,15 +266,15 @@ export async function myTurns(ctx: Context): Promise<Turn[]> {
 }
 
 /** Returns the console link for a pending step: the filtered list with the first registration selected. */
-function placeOf({ turn, side, count: all, people }: Turn): string {
+function consoleHref({ turn, side, count: all, people }: PendingStep): string {
   if (turn === 'ANSWER') return '/console/floating/participations?disputed=true'
-  const { filter } = kinds[turn]
+  const { filter } = stepDefinitions[turn]
   return `/console/floating?side=${side}${filter === undefined || all === 1 ? '' : `&${filter}`}&id=${people[0]?.registrationId ?? ''}`
 }
 
 /** Returns the caller's pending steps as entries for the task list. */
-export const tasksOf = async (ctx: Context): Promise<Task[]> =>
-  (await myTurns(ctx)).map((one) => {
+export const listFloatingTasks = async (ctx: Context): Promise<Task[]> =>
+  (await listPendingFloatingSteps(ctx)).map((one) => {
     const { turn, title, act, people } = one
     const about = people.length === 1 ? (people[0]?.about ?? '') : ''
     return {
@@ -283,7 +283,7 @@ export const tasksOf = async (ctx: Context): Promise<Task[]> =>
       title,
       act,
       note: { zh: about, en: about },
-      href: placeOf(one),
+      href: consoleHref(one),
       postId: ctx.post.id,
       since: null,
       due: null,
@@ -291,8 +291,11 @@ export const tasksOf = async (ctx: Context): Promise<Task[]> =>
   })
 
 /** Notifies the officers responsible for the next step, and retracts notifications for completed steps. */
-export async function tellTurns(ctx: Context, { county, id, memberId, name, homeId, hostId, hands }: Stored): Promise<void> {
-  for (const { by, when, title, told } of Object.values(kinds)) {
+export async function notifyPendingSteps(
+  ctx: Context,
+  { county, id, memberId, name, homeId, hostId, hands }: StoredRegistration,
+): Promise<void> {
+  for (const { by, when, title, told } of Object.values(stepDefinitions)) {
     if (told === undefined || when === undefined) continue
     const once = `${told.kind}:${id}`
     const waits = await ctx.find(
@@ -313,7 +316,7 @@ export async function tellTurns(ctx: Context, { county, id, memberId, name, home
         title: title({ zh: name, en: name }),
         body: told.body,
         because: { zh: `现在轮到您办。依据：${citationOf(told.ruleId)}`, en: `It is your turn. ${citationOf(told.ruleId)}` },
-        href: hrefOf(by === 'HOST' ? 'IN' : 'OUT', id),
+        href: pendingStepHref(by === 'HOST' ? 'IN' : 'OUT', id),
         once,
       })),
     )
@@ -321,4 +324,4 @@ export async function tellTurns(ctx: Context, { county, id, memberId, name, home
 }
 
 /** Returns the link for a registration's pending step. It opens a page on the phone, or the record on the console. */
-export const hrefOf = (side: 'OUT' | 'IN', registrationId: string): string => `/floating/turns?side=${side}&id=${registrationId}`
+export const pendingStepHref = (side: 'OUT' | 'IN', registrationId: string): string => `/floating/turns?side=${side}&id=${registrationId}`

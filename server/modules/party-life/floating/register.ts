@@ -1,13 +1,21 @@
 /** Registers an absence, entered by the branch or by the member. Idempotent. */
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/floating'
-import { findMember, findSelf, type Known, rosterOf } from '#modules/directory/members'
+import { findMember, findOwnMember, type MemberSummary, rosterOf } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
 import { type Context, DomainError, hashOf, type Node, assertNoViolation, save, checkIdempotency, sql, validationError } from '#platform'
-import { departureAmiss } from '#rules'
+import { validateDepartureDates } from '#rules'
 import { notifyParties } from './notifications.ts'
-import { isShort } from './parties.ts'
-import { endLetters, happened, keepClocks, refuseTaken, select, type Stored, isOver } from './rows.ts'
+import { isShortAbsence } from './parties.ts'
+import {
+  invalidateLetters,
+  recordRegistrationEvent,
+  refreshDeadlines,
+  assertIdUnused,
+  selectRegistrations,
+  type StoredRegistration,
+  isAbsenceOver,
+} from './rows.ts'
 
 type Input = Omit<z.output<typeof contract.RegistrationInput>, 'memberId'>
 
@@ -25,7 +33,7 @@ export async function registerOut(ctx: Context, branch: Node, id: string, member
       'Not a member here; choose one from the list.',
     )
   }
-  await put(ctx, member, id, input)
+  await saveRegistration(ctx, member, id, input)
 }
 
 /**
@@ -33,68 +41,75 @@ export async function registerOut(ctx: Context, branch: Node, id: string, member
  * @throws DomainError NOT_FOUND if the caller is not an active member; otherwise as `registerOut`
  */
 export async function registerSelf(ctx: Context, id: string, input: Input): Promise<void> {
-  const member = await findSelf(ctx)
+  const member = await findOwnMember(ctx)
   if (member === undefined || !member.attends) throw new DomainError('NOT_FOUND')
-  const stored = await put(ctx, member, id, input)
-  if (stored === undefined) return
+  const registration = await saveRegistration(ctx, member, id, input)
+  if (registration === undefined) return
   const contact =
-    stored.contactId === null
+    registration.contactId === null
       ? { zh: '请核对去向，定一名支部联系人', en: 'Check where they go and name a contact person' }
       : { zh: '请核对去向', en: 'Check where they go' }
-  const paper = isShort(stored)
+  const documentHint = isShortAbsence(registration)
     ? { zh: '再开一封党员证明信给他。', en: 'then write a letter of membership.' }
     : { zh: '发活动证的事已经提醒党委。', en: 'the committee has been asked for a pass.' }
-  const { name, expectedBackOn, version } = stored
-  const said =
+  const { name, expectedBackOn, version } = registration
+  const message =
     input.version === undefined
       ? {
           title: { zh: `${name}登记了外出`, en: `${name} has registered out` },
-          body: { zh: `${contact.zh}；${paper.zh}`, en: `${contact.en}; ${paper.en}` },
+          body: { zh: `${contact.zh}；${documentHint.zh}`, en: `${contact.en}; ${documentHint.en}` },
         }
       : {
           title: { zh: `${name}改了外出登记`, en: `${name} has changed the registration` },
           body: { zh: `预计返回：${expectedBackOn ?? '没有定'}。`, en: `Expected back: ${expectedBackOn ?? 'not said'}.` },
         }
-  await notifyParties(ctx, stored, { HOME: said }, { kind: 'floating.registered', once: `${id}:${version}` })
+  await notifyParties(ctx, registration, { HOME: message }, { kind: 'floating.registered', once: `${id}:${version}` })
 }
 
 /** @returns the saved registration, or undefined for a repeated request */
-async function put(ctx: Context, member: Known, id: string, input: Input): Promise<Stored | undefined> {
+async function saveRegistration(ctx: Context, member: MemberSummary, id: string, input: Input): Promise<StoredRegistration | undefined> {
   const { county, memberId } = member
   const { version, ...content } = input
   const hash = hashOf([memberId, content])
-  assertNoViolation(departureAmiss(input))
-  const [before] = await select(ctx, sql`r.county = ${county} and r.id = ${id}`, sql``, true)
+  assertNoViolation(validateDepartureDates(input))
+  const [before] = await selectRegistrations(ctx, sql`r.county = ${county} and r.id = ${id}`, sql``, true)
   if (checkIdempotency(before, { memberId }, { contentHash: hash }, version) !== undefined) return undefined
   if (before === undefined) {
-    await refuseTaken(ctx, county, id)
-    await refuseSecond(ctx, member)
+    await assertIdUnused(ctx, county, id)
+    await assertNoOpenRegistration(ctx, member)
   }
-  const contactName = await contactOf(ctx, member, input.contactId)
+  const contactName = await getContactName(ctx, member, input.contactId)
   const { name, phoneMasked, organisationId, path } = member
-  const { destination, ...said } = content
+  const { destination, ...fields } = content
   const hands = [...(before?.hands ?? []), ctx.account.id]
-  const first = { memberId, name, phoneMasked, organisationId, path, state: 'REGISTERED_OUT' }
+  const initialValues = { memberId, name, phoneMasked, organisationId, path, state: 'REGISTERED_OUT' }
   await ctx.query(
-    save('floating.registration', before, { county, id }, { ...said, ...destination, contactName, contentHash: hash, hands }, first),
+    save(
+      'floating.registration',
+      before,
+      { county, id },
+      { ...fields, ...destination, contactName, contentHash: hash, hands },
+      initialValues,
+    ),
   )
-  const stored = await keepClocks(ctx, { county, id })
-  if (before !== undefined && letterSays(before) !== letterSays(stored)) await endLetters(ctx, stored)
-  happened(ctx, stored, before === undefined ? 'floating.registration.registered' : 'floating.registration.changed', {
-    state: stored.state,
+  const registration = await refreshDeadlines(ctx, { county, id })
+  if (before !== undefined && certifiedFacts(before) !== certifiedFacts(registration)) await invalidateLetters(ctx, registration)
+  recordRegistrationEvent(ctx, registration, before === undefined ? 'floating.registration.registered' : 'floating.registration.changed', {
+    state: registration.state,
   })
-  return stored
+  return registration
 }
 
 /** Serialises the facts that a letter of membership certifies. */
-const letterSays = ({ reason, place, outOn, expectedBackOn }: Stored) => JSON.stringify([reason, place, outOn, expectedBackOn])
+const certifiedFacts = ({ reason, place, outOn, expectedBackOn }: StoredRegistration) =>
+  JSON.stringify([reason, place, outOn, expectedBackOn])
 
 /**
  * Checks that the member has no other open registration.
  * @throws DomainError ALREADY_OUT with its start date
  */
-async function refuseSecond(ctx: Context, { county, memberId, name }: Known): Promise<void> {
-  const [open] = await select(ctx, sql`r.county = ${county} and r.member_id = ${memberId} and not ${isOver}`)
+async function assertNoOpenRegistration(ctx: Context, { county, memberId, name }: MemberSummary): Promise<void> {
+  const [open] = await selectRegistrations(ctx, sql`r.county = ${county} and r.member_id = ${memberId} and not ${isAbsenceOver}`)
   if (open === undefined) return
   const zh = `${name}${open.outOn}已登记外出，还没有办结；地点变了请办“变更地点”，不用再登记。`
   const en = `${name} has been registered out since ${open.outOn}; if the place has changed, take the step “move” instead.`
@@ -105,7 +120,7 @@ async function refuseSecond(ctx: Context, { county, memberId, name }: Known): Pr
  * Returns the contact person's name.
  * @throws DomainError INVALID unless the contact is another member of the home branch
  */
-async function contactOf(ctx: Context, member: Known, contactId: string | null): Promise<string> {
+async function getContactName(ctx: Context, member: MemberSummary, contactId: string | null): Promise<string> {
   if (contactId === null) return ''
   const home = await findNode(ctx, member.organisationId)
   const found = home === undefined ? undefined : (await rosterOf(ctx, home)).find(({ memberId }) => memberId === contactId)

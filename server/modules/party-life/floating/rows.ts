@@ -4,7 +4,7 @@ import type { Clock, Destination, FloatEntry, Pass, Registration, RegistrationRo
 import { areaNames } from '#modules/directory/areas'
 import { namesOf } from '#modules/directory/organisations'
 import { type Context, DomainError, type RawBuilder, sql, advisoryLock } from '#platform'
-import { addDays, dayOf, departureAdvice, floatClocks, type FloatFacts, groupDeparture, stillToTry } from '#rules'
+import { addDays, dayOf, departureAdvice, floatClocks, type FloatFacts, groupDepartureAdvice, untriedTracingMethods } from '#rules'
 
 export type Row = z.output<typeof RegistrationRow>
 export type RegistrationDetail = z.output<typeof Registration>
@@ -13,7 +13,7 @@ export type PassView = z.output<typeof Pass>
 
 type Place = z.output<typeof Destination>
 
-export interface Stored extends FloatFacts, Place {
+export interface StoredRegistration extends FloatFacts, Place {
   id: string
   memberId: string
   name: string
@@ -54,24 +54,24 @@ const columns = sql`r.*, r.organisation_id as home_id, (
     where p.county = r.county and p.registration_id = r.id order by p.made_at desc limit 1) as pass_state`
 
 /** Returns whether a day is within the absence and not before its first pass or letter. */
-export const isWithin = ({ outOn, endedOn, passFrom }: Stored, on: string): boolean =>
+export const isCoveredDay = ({ outOn, endedOn, passFrom }: StoredRegistration, on: string): boolean =>
   on >= outOn && (endedOn === null || on <= endedOn) && passFrom !== null && on >= passFrom
 
 /** SQL condition on `r` (floating.registration): the absence has ended. */
-export const isOver = sql<boolean>`r.state in ('RETURNED', 'CLOSED')`
+export const isAbsenceOver = sql<boolean>`r.state in ('RETURNED', 'CLOSED')`
 
 /**
  * Loads matching registrations, and optionally locks them. The lock is a separate statement, so that a transaction that waited for it sees
  * a pass issued in the meantime.
  */
-export async function select(
+export async function selectRegistrations(
   ctx: Context,
   condition: RawBuilder<unknown>,
   tail: RawBuilder<unknown> = sql``,
   lock = false,
-): Promise<Stored[]> {
+): Promise<StoredRegistration[]> {
   if (lock) await ctx.query(sql`select from floating.registration r where ${condition} ${tail} for update`)
-  return ctx.query(sql<Stored>`select ${columns} from floating.registration r where ${condition} ${tail}`)
+  return ctx.query(sql<StoredRegistration>`select ${columns} from floating.registration r where ${condition} ${tail}`)
 }
 
 /**
@@ -79,7 +79,7 @@ export async function select(
  * cannot take the same id concurrently.
  * @throws DomainError ID_TAKEN
  */
-export async function refuseTaken(ctx: Context, county: string, id: string): Promise<void> {
+export async function assertIdUnused(ctx: Context, county: string, id: string): Promise<void> {
   const [, { taken }] = await Promise.all([
     advisoryLock(ctx, `floating ${id}`),
     ctx.get(sql<{ taken: boolean }>`select floating.taken(${id}, ${county}) as taken`),
@@ -88,9 +88,9 @@ export async function refuseTaken(ctx: Context, county: string, id: string): Pro
 }
 
 /** Records the event and audit row for a registration. Both belong to the home branch, whichever side acted. */
-export function happened(
+export function recordRegistrationEvent(
   ctx: Context,
-  { county, homeId, path, id, memberId }: Pick<Stored, 'county' | 'homeId' | 'path' | 'id' | 'memberId'>,
+  { county, homeId, path, id, memberId }: Pick<StoredRegistration, 'county' | 'homeId' | 'path' | 'id' | 'memberId'>,
   type: string,
   data: Record<string, unknown> = {},
 ): void {
@@ -98,25 +98,28 @@ export function happened(
 }
 
 /** Returns the registration's current deadlines. */
-export const clocksOf = (stored: Stored, today: string): z.output<typeof Clock>[] =>
-  floatClocks(stored, today).map(({ ruleId, dueOn, late, sentence }) => ({ ruleId, dueOn, late, sentence }))
+export const deadlinesOf = (registration: StoredRegistration, today: string): z.output<typeof Clock>[] =>
+  floatClocks(registration, today).map(({ ruleId, dueOn, late, sentence }) => ({ ruleId, dueOn, late, sentence }))
 
 /**
  * Stores the current due dates, so that lists can filter by overdue deadlines.
  * @returns the updated registration
  */
-export async function keepClocks(ctx: Context, { county, id }: Pick<Stored, 'county' | 'id'>): Promise<Stored> {
-  const [stored] = await select(ctx, sql`r.county = ${county} and r.id = ${id}`)
-  if (stored === undefined) throw new DomainError('NOT_FOUND')
+export async function refreshDeadlines(
+  ctx: Context,
+  { county, id }: Pick<StoredRegistration, 'county' | 'id'>,
+): Promise<StoredRegistration> {
+  const [registration] = await selectRegistrations(ctx, sql`r.county = ${county} and r.id = ${id}`)
+  if (registration === undefined) throw new DomainError('NOT_FOUND')
   const today = dayOf(ctx.now)
-  const clocks = Object.fromEntries(clocksOf(stored, today).map(({ ruleId, dueOn }) => [ruleId, dueOn]))
+  const clocks = Object.fromEntries(deadlinesOf(registration, today).map(({ ruleId, dueOn }) => [ruleId, dueOn]))
   await ctx.query(sql`
     update floating.registration set clocks = ${JSON.stringify(clocks)}::jsonb, clocked_on = ${today} where county = ${county} and id = ${id}`)
-  return { ...stored, clocks }
+  return { ...registration, clocks }
 }
 
 /** Serialises registrations for a list, adding organisation and area names. */
-export async function presentRows(ctx: Context, rows: readonly Stored[]): Promise<Row[]> {
+export async function serializeRegistrationRows(ctx: Context, rows: readonly StoredRegistration[]): Promise<Row[]> {
   const today = dayOf(ctx.now)
   const ids = rows.flatMap(({ homeId, hostId, branchId }) => [homeId, hostId, branchId]).filter((id) => id !== null)
   const [names, areas] = await Promise.all([
@@ -142,36 +145,36 @@ export async function presentRows(ctx: Context, rows: readonly Stored[]): Promis
     branchId: row.branchId,
     branchName: name(row.branchId),
     passState: row.passState,
-    clock: clocksOf(row, today)[0] ?? null,
+    clock: deadlinesOf(row, today)[0] ?? null,
   }))
 }
 
 /** Finds the latest valid letter of membership that the current home branch wrote for this absence. */
 export const findLetter = (
   ctx: Context,
-  { county, id, homeId }: Stored,
+  { county, id, homeId }: StoredRegistration,
 ): Promise<{ number: string; on: string; code: string | null } | undefined> =>
   ctx.find(sql<{ number: string; on: string; code: string | null }>`
     select note as number, on_day as on, letter_code as code from floating.entry where county = ${county} and registration_id = ${id}
       and action = 'CERTIFY' and letter_of = ${homeId} order by at desc limit 1`)
 
 /** Invalidates the letters of an absence whose facts have changed. The branch is then asked for a new one. */
-export const endLetters = (ctx: Context, { county, id }: Stored): Promise<unknown> =>
+export const invalidateLetters = (ctx: Context, { county, id }: StoredRegistration): Promise<unknown> =>
   ctx.query(sql`update floating.entry set letter_of = null where county = ${county} and registration_id = ${id} and letter_of is not null`)
 
 /**
  * Serialises a registration with its history, pass, deadlines and advice.
  * @param allowed the steps that the caller may take
  */
-export async function present(
+export async function serializeRegistration(
   ctx: Context,
-  stored: Stored,
+  registration: StoredRegistration,
   allowed: Pick<RegistrationDetail, 'may' | 'ownHand'>,
 ): Promise<RegistrationDetail> {
-  const { county, id } = stored
+  const { county, id } = registration
   const today = dayOf(ctx.now)
   const [[row], entries, [pass], together, letter] = await Promise.all([
-    presentRows(ctx, [stored]),
+    serializeRegistrationRows(ctx, [registration]),
     ctx.query(sql<Entry>`
       select e.id, e.action, e.on_day as on, e.at, e.side, e.by_name, e.how, e.note from floating.entry e
       where e.county = ${county} and e.registration_id = ${id} order by e.on_day desc, e.at desc, e.id`),
@@ -180,8 +183,8 @@ export async function present(
         p.issued_on, p.valid_until, p.issuer_id, p.co_signed_id,
         p.co_signed_on, p.reason from floating.pass p where p.county = ${county} and p.registration_id = ${id}
       order by p.made_at desc limit 1`),
-    leftTogether(ctx, stored),
-    findLetter(ctx, stored),
+    countGroupDeparture(ctx, registration),
+    findLetter(ctx, registration),
   ])
   if (row === undefined) throw new DomainError('NOT_FOUND')
   const names = await namesOf(
@@ -189,17 +192,17 @@ export async function present(
     [pass?.issuerId, pass?.coSignedId].filter((each): each is string => typeof each === 'string'),
   )
   const { coSignedId = null, ...view } = pass ?? {}
-  const group = groupDeparture(together, { on: today, at: stored.county })
+  const group = groupDepartureAdvice(together, { on: today, at: registration.county })
   const tried = entries.filter(({ action }) => action === 'CONTACT').map(({ how }) => how)
-  const clocks = clocksOf(stored, today)
+  const clocks = deadlinesOf(registration, today)
   return {
     ...row,
-    contactId: stored.contactId,
-    contactName: stored.contactName,
-    note: stored.note,
-    groupId: stored.groupId,
-    reportedOn: stored.reportedOn,
-    phoneMasked: stored.phoneMasked,
+    contactId: registration.contactId,
+    contactName: registration.contactName,
+    note: registration.note,
+    groupId: registration.groupId,
+    reportedOn: registration.reportedOn,
+    phoneMasked: registration.phoneMasked,
     pass:
       pass === undefined
         ? null
@@ -208,26 +211,27 @@ export async function present(
     entries,
     hasLetter: letter !== undefined,
     ...allowed,
-    advice: [departureAdvice(stored, stored.county), ...(group === undefined ? [] : [group])].map(({ ruleId, sentence }) => ({
+    advice: [departureAdvice(registration, registration.county), ...(group === undefined ? [] : [group])].map(({ ruleId, sentence }) => ({
       ruleId,
       sentence,
     })),
     toTry:
-      stored.state === 'LOST_CONTACT' || clocks.some(({ ruleId, late }) => late && (ruleId === 'FLOW-RADAR' || ruleId === 'FLOW-CONTACT'))
-        ? stillToTry(tried).map(({ kind, zh, en }) => ({ kind, sentence: { zh, en } }))
+      registration.state === 'LOST_CONTACT' ||
+      clocks.some(({ ruleId, late }) => late && (ruleId === 'FLOW-RADAR' || ruleId === 'FLOW-CONTACT'))
+        ? untriedTracingMethods(tried).map(({ kind, zh, en }) => ({ kind, sentence: { zh, en } }))
         : [],
-    version: stored.version,
+    version: registration.version,
   }
 }
 
 /** Members who leave for the same place within this many days count as leaving together. */
-const daysTogether = 31
+const groupDepartureDays = 31
 
 /** Counts the home branch's members who left for the same place at about the same time, including this one. */
-async function leftTogether(ctx: Context, { county, homeId, areaCode, outOn }: Stored): Promise<number> {
+async function countGroupDeparture(ctx: Context, { county, homeId, areaCode, outOn }: StoredRegistration): Promise<number> {
   const { n } = await ctx.get(sql<{ n: number }>`
     select count(*)::int as n from floating.registration r where r.county = ${county} and r.organisation_id = ${homeId} and r.area_code = ${areaCode}
-      and not ${isOver} and r.out_on between ${addDays(outOn, -daysTogether)} and ${addDays(outOn, daysTogether)}`)
+      and not ${isAbsenceOver} and r.out_on between ${addDays(outOn, -groupDepartureDays)} and ${addDays(outOn, groupDepartureDays)}`)
   return n
 }
 

@@ -21,24 +21,24 @@ import {
 import {
   addMonths,
   citationOf,
-  count,
+  ruleInteger,
   dayOf,
   departureAdvice,
   type FloatAction,
   type FloatField,
-  type FloatMove,
+  type FloatTransition,
   type FloatSide,
-  floatStateWords,
-  floatStep,
+  floatStateLabels,
+  findFloatTransition,
   floatSteps,
-  stillToTry,
-  waysToLook,
+  untriedTracingMethods,
+  minTracingMethods,
 } from '#rules'
-import { tellStep } from './notifications.ts'
-import { isShort } from './parties.ts'
-import { coSign, issue, numberOf, settlePass } from './passes.ts'
-import { endLetters, happened, keepClocks, type Stored, withoutHost } from './rows.ts'
-import { welcomeGuests } from './guestAccess.ts'
+import { notifyRegistrationStep } from './notifications.ts'
+import { isShortAbsence } from './parties.ts'
+import { coSign, issuePass, generatePassNumber, updatePassState } from './passes.ts'
+import { invalidateLetters, recordRegistrationEvent, refreshDeadlines, type StoredRegistration, withoutHost } from './rows.ts'
+import { grantGuestPosts } from './guestAccess.ts'
 
 /** A step's input. `hostId` is set only when members report in themselves. */
 export type StepInput = z.output<typeof contract.StepInput> & { hostId?: string | null }
@@ -49,10 +49,10 @@ type Changes = Readonly<Record<string, unknown>>
  * Returns whether this step was already recorded.
  * @throws DomainError ID_TAKEN if the id belongs to a different step
  */
-export async function isTaken(ctx: Context, county: string, stepId: string, hash: Buffer): Promise<boolean> {
-  const known = await ctx.find(sql<{ contentHash: Buffer }>`
+export async function isStepRecorded(ctx: Context, county: string, stepId: string, hash: Buffer): Promise<boolean> {
+  const existing = await ctx.find(sql<{ contentHash: Buffer }>`
     select content_hash from floating.entry where county = ${county} and id = ${stepId}`)
-  return checkIdempotency(known, {}, { contentHash: hash }) !== undefined
+  return checkIdempotency(existing, {}, { contentHash: hash }) !== undefined
 }
 
 /** A history entry. Automatic steps have no `id` or `hash`. */
@@ -75,45 +75,49 @@ interface Entry {
  */
 export async function recordStep(
   ctx: Context,
-  { county, id }: Pick<Stored, 'county' | 'id'>,
+  { county, id }: Pick<StoredRegistration, 'county' | 'id'>,
   { id: entryId = randomUUID(), action, on, side, how, note = '', letter, hash = Buffer.alloc(0) }: Entry,
   changes?: Changes,
-): Promise<Stored> {
+): Promise<StoredRegistration> {
   const step = { registrationId: id, action, onDay: on, side, how: how ?? undefined, note, letterOf: letter?.of, letterCode: letter?.code }
   const byName = ctx.caller.account?.name ?? ''
   await ctx.query(insert('floating.entry', { county, id: entryId, ...step, byName, contentHash: hash }))
   if (changes !== undefined) await ctx.query(update('floating.registration', { county, id }, changes))
-  return keepClocks(ctx, { county, id })
+  return refreshDeadlines(ctx, { county, id })
 }
 
 /**
  * Emits the step's event and notifies the parties.
  * @param hostId the host that the member joins or leaves
  */
-export async function announce(
+export async function announceStep(
   ctx: Context,
-  stored: Stored,
+  stored: StoredRegistration,
   { id, action, note }: { id: string; action: FloatAction; note: string },
   { hostId, branches = [] }: { hostId: string | null; branches?: (string | null)[] },
 ): Promise<void> {
-  happened(ctx, stored, 'floating.registration.stepped', { action, branches: branches.filter((each) => each !== null) })
-  await tellStep(ctx, stored, { stepId: id, action, note, hostId })
+  recordRegistrationEvent(ctx, stored, 'floating.registration.stepped', { action, branches: branches.filter((each) => each !== null) })
+  await notifyRegistrationStep(ctx, stored, { stepId: id, action, note, hostId })
 }
 
-const absence = { record: { zh: '这次外出', en: 'this absence' }, states: floatStateWords }
+const absence = { record: { zh: '这次外出', en: 'this absence' }, states: floatStateLabels }
 
 /**
  * Returns the transition for a step taken by one of these sides.
  * @throws DomainError WRONG_STATE with the reason why the step is not allowed
  */
-export function moveOf(standing: Parameters<typeof floatStep>[0], action: FloatAction, sides: readonly FloatSide[]): FloatMove {
-  const move = floatStep(standing, action, sides)
-  if (move !== undefined) return move
+export function getTransition(
+  status: Parameters<typeof findFloatTransition>[0],
+  action: FloatAction,
+  sides: readonly FloatSide[],
+): FloatTransition {
+  const transition = findFloatTransition(status, action, sides)
+  if (transition !== undefined) return transition
   const { by, needs, ...step } = floatSteps[action]
   if (!sides.some((side) => by.includes(side))) {
     throw domainError('WRONG_STATE', `${step.zh}不由您这一方办理。`, `Another side takes the step “${step.en}”.`)
   }
-  assertState(absence, step, standing.state)
+  assertState(absence, step, status.state)
   throw new DomainError('WRONG_STATE', needs && { sentence: { zh: needs.zh, en: needs.en } })
 }
 
@@ -121,7 +125,7 @@ export function moveOf(standing: Parameters<typeof floatStep>[0], action: FloatA
  * Checks that a date is between `notBefore` and today.
  * @throws DomainError DATES_DISAGREE
  */
-export function checkDay(ctx: Context, on: string, notBefore: string): void {
+export function assertStepDate(ctx: Context, on: string, notBefore: string): void {
   if (on > dayOf(ctx.now)) throw validationError('DATES_DISAGREE', 'body.on', '日期不能在将来。', 'The day lies in the future.')
   if (on < notBefore) throw validationError('DATES_DISAGREE', 'body.on', `日期不能早于${notBefore}。`, `The day is before ${notBefore}.`)
 }
@@ -130,18 +134,18 @@ export function checkDay(ctx: Context, on: string, notBefore: string): void {
  * Checks that the step's required fields are filled in.
  * @throws DomainError INVALID, EVIDENCE_NEEDED
  */
-function checkAnswers(input: StepInput): void {
-  for (const [field, said] of Object.entries(floatSteps[input.action].asks ?? {})) {
-    const answer = input[field as FloatField]
-    if (said === true || (answer !== null && answer !== '')) continue
-    throw validationError(field === 'note' ? 'EVIDENCE_NEEDED' : 'INVALID', `body.${field}`, said.zh, said.en)
+function assertRequiredFields(input: StepInput): void {
+  for (const [field, requirement] of Object.entries(floatSteps[input.action].asks ?? {})) {
+    const value = input[field as FloatField]
+    if (requirement === true || (value !== null && value !== '')) continue
+    throw validationError(field === 'note' ? 'EVIDENCE_NEEDED' : 'INVALID', `body.${field}`, requirement.zh, requirement.en)
   }
 }
 
-interface Taken {
+interface StepContext {
   ctx: Context
   services: Services
-  stored: Stored
+  stored: StoredRegistration
   /** The acting organisation. For a member's own step, the home branch. */
   node: Node
   id: string
@@ -158,38 +162,40 @@ interface Effect {
 }
 
 const latest = (one: string | null, other: string) => (one !== null && one > other ? one : other)
-const inTouch = ({ stored: { lastContactOn }, input: { on } }: Taken) => ({ lastContactOn: latest(lastContactOn, on) })
+const contactChanges = ({ stored: { lastContactOn }, input: { on } }: StepContext) => ({ lastContactOn: latest(lastContactOn, on) })
 
-const effects: Partial<Record<FloatAction, (taken: Taken) => Effect | Promise<Effect>>> = {
+const effects: Partial<Record<FloatAction, (stepContext: StepContext) => Effect | Promise<Effect>>> = {
   ISSUE: async ({ ctx, services, stored, node, id, input: { on } }) => ({
     note: node.name,
-    changes: { issuedOn: on, validUntil: await issue(ctx, services.secrets, node, stored, id, on) },
+    changes: { issuedOn: on, validUntil: await issuePass(ctx, services.secrets, node, stored, id, on) },
   }),
   async REPORT_IN({ ctx, stored, input: { on, hostId = null } }) {
-    const host = await hostFor(ctx, hostId)
+    const host = await getAcceptingHost(ctx, hostId)
     await coSign(ctx, stored, host, on)
     return { note: host.name, place: host, changes: { hostCounty: host.county, hostId: host.id, hostPath: host.path, reportedOn: on } }
   },
   CERTIFY: async ({ ctx, stored, input: { on } }) => ({
-    note: await letterNumber(ctx, stored, on),
-    letter: { of: stored.homeId, code: `Z${numberOf(stored.county)}` },
+    note: await nextLetterNumber(ctx, stored, on),
+    letter: { of: stored.homeId, code: `Z${generatePassNumber(stored.county)}` },
   }),
   async ASSIGN({ ctx, stored, node, input }) {
-    const branch = await branchFor(ctx, node, stored, input)
+    const branch = await getAssignableBranch(ctx, node, stored, input)
     return { place: branch, changes: { branchId: branch.id, branchPath: branch.path, groupId: input.groupId, guestPostId: null } }
   },
-  CONTACT: (taken) => ({ changes: inTouch(taken) }),
-  REPORT_BACK: (taken) => ({ changes: { lastReportOn: latest(taken.stored.lastReportOn, taken.input.on), ...inTouch(taken) } }),
+  CONTACT: (stepContext) => ({ changes: contactChanges(stepContext) }),
+  REPORT_BACK: (stepContext) => ({
+    changes: { lastReportOn: latest(stepContext.stored.lastReportOn, stepContext.input.on), ...contactChanges(stepContext) },
+  }),
   MOVE: ({ input: { on } }) => ({ changes: { movedOn: on, contentHash: Buffer.alloc(0) } }),
-  FIND: (taken) => ({ changes: { lostSince: null, movedOn: taken.input.on, ...inTouch(taken) } }),
+  FIND: (stepContext) => ({ changes: { lostSince: null, movedOn: stepContext.input.on, ...contactChanges(stepContext) } }),
   async LOSE({ ctx, stored, input: { on } }) {
-    await mayBeLost(ctx, stored)
+    await assertSearchedEnough(ctx, stored)
     // The member may be found somewhere other than the place in the letter.
-    await endLetters(ctx, stored)
+    await invalidateLetters(ctx, stored)
     return { changes: { lostSince: on } }
   },
   CLOSE({ stored, input: { on } }) {
-    if (stored.state === 'LOST_CONTACT') mayBeClosed(stored, on)
+    if (stored.state === 'LOST_CONTACT') assertLostLongEnough(stored, on)
     return {}
   },
 }
@@ -199,42 +205,42 @@ const effects: Partial<Record<FloatAction, (taken: Taken) => Effect | Promise<Ef
  * @throws DomainError WRONG_STATE, ID_TAKEN, DATES_DISAGREE; depending on the step also INVALID, EVIDENCE_NEEDED, KIND_NOT_APPLICABLE,
  * ISSUER_KEY_NEEDED
  */
-export async function takeStep(taken: Taken, sides: readonly FloatSide[]): Promise<void> {
-  const { ctx, services, stored, id, input } = taken
+export async function takeStep(stepContext: StepContext, sides: readonly FloatSide[]): Promise<void> {
+  const { ctx, services, stored, id, input } = stepContext
   const { county, outOn } = stored
   const { action, on, how, destination } = input
   const { before, leavesHost = false, asks } = floatSteps[action]
   const hash = hashOf([stored.id, input])
-  if (await isTaken(ctx, county, id, hash)) return
-  const move = moveOf(stored, action, sides)
+  if (await isStepRecorded(ctx, county, id, hash)) return
+  const transition = getTransition(stored, action, sides)
   const today = dayOf(ctx.now)
-  checkDay(ctx, on, before === 'ALWAYS' ? '1990-01-01' : before === 'FROM_TODAY' && today < outOn ? today : outOn)
-  checkAnswers(input)
-  const { changes, note = input.note, letter, place } = (await effects[action]?.(taken)) ?? {}
+  assertStepDate(ctx, on, before === 'ALWAYS' ? '1990-01-01' : before === 'FROM_TODAY' && today < outOn ? today : outOn)
+  assertRequiredFields(input)
+  const { changes, note = input.note, letter, place } = (await effects[action]?.(stepContext)) ?? {}
   const written = { ...changes, ...(asks?.destination !== undefined && destination) }
-  const isPlacedAnew = leavesHost || place !== undefined
-  if (isPlacedAnew) await endGuestPost(ctx, services, stored)
-  const entry = { id, action, on, side: move.side, how, note, letter, hash }
-  if (leavesHost && move.side === 'HOST') {
+  const changesPlacement = leavesHost || place !== undefined
+  if (changesPlacement) await endGuestPost(ctx, services, stored)
+  const entry = { id, action, on, side: transition.side, how, note, letter, hash }
+  if (leavesHost && transition.side === 'HOST') {
     // Write the other changes first, because the host loses access once it releases the member.
     await recordStep(ctx, stored, entry, written)
     await ctx.get(sql`select floating.let_go(${county}, ${stored.id}, ${on})`)
   } else {
-    await recordStep(ctx, stored, entry, { ...written, ...(leavesHost && withoutHost), state: move.state })
+    await recordStep(ctx, stored, entry, { ...written, ...(leavesHost && withoutHost), state: transition.state })
   }
-  if (place !== undefined) await welcomeGuests(ctx, services, [stored.memberId])
-  await settlePass(ctx, stored, move, note)
+  if (place !== undefined) await grantGuestPosts(ctx, services, [stored.memberId])
+  await updatePassState(ctx, stored, transition, note)
   const hostId = place?.id ?? stored.branchId ?? stored.hostId
   // `branches` are the branches whose rosters gain or lose the member.
-  await announce(ctx, stored, { id, action, note }, { hostId, branches: isPlacedAnew ? [stored.branchId, place?.id ?? null] : [] })
+  await announceStep(ctx, stored, { id, action, note }, { hostId, branches: changesPlacement ? [stored.branchId, place?.id ?? null] : [] })
 }
 
 /**
  * Allocates the branch's next letter number for the year.
  * @throws DomainError WRONG_STATE if the absence needs a pass
  */
-async function letterNumber(ctx: Context, stored: Stored, on: string): Promise<string> {
-  if (!isShort(stored)) throw new DomainError('WRONG_STATE', { sentence: departureAdvice(stored, stored.county).sentence })
+async function nextLetterNumber(ctx: Context, stored: StoredRegistration, on: string): Promise<string> {
+  if (!isShortAbsence(stored)) throw new DomainError('WRONG_STATE', { sentence: departureAdvice(stored, stored.county).sentence })
   const year = Number(on.slice(0, 4))
   const { last } = await ctx.get(sql<{ last: number }>`
     insert into floating.letter_count as c (county, organisation_id, year, last) values (${stored.county}, ${stored.homeId}, ${year}, 1)
@@ -246,17 +252,17 @@ async function letterNumber(ctx: Context, stored: Stored, on: string): Promise<s
  * Checks that enough search methods were tried before contact is declared lost. Source: FLOW-LOOK.
  * @throws DomainError EVIDENCE_NEEDED
  */
-async function mayBeLost(ctx: Context, { county, id }: Stored): Promise<void> {
+async function assertSearchedEnough(ctx: Context, { county, id }: StoredRegistration): Promise<void> {
   const rows = await ctx.query(sql<{ how: string }>`
     select distinct how from floating.entry where county = ${county} and registration_id = ${id} and action = 'CONTACT' and how <> 'TALK'`)
-  const least = waysToLook({ on: dayOf(ctx.now), at: county })
-  const left = stillToTry(rows.map(({ how }) => how))
-  if (rows.length >= least) return
+  const minMethods = minTracingMethods({ on: dayOf(ctx.now), at: county })
+  const untried = untriedTracingMethods(rows.map(({ how }) => how))
+  if (rows.length >= minMethods) return
   throw validationError(
     'EVIDENCE_NEEDED',
     'body.note',
-    `认定失联前至少用${least}种方式查找过，并写明经过；还可以：${left.map(({ zh }) => zh).join('；')}。`,
-    `Look in at least ${least} ways first, and say how; still to try: ${left.map(({ en }) => en).join('; ')}.`,
+    `认定失联前至少用${minMethods}种方式查找过，并写明经过；还可以：${untried.map(({ zh }) => zh).join('；')}。`,
+    `Look in at least ${minMethods} ways first, and say how; still to try: ${untried.map(({ en }) => en).join('; ')}.`,
   )
 }
 
@@ -264,8 +270,8 @@ async function mayBeLost(ctx: Context, { county, id }: Stored): Promise<void> {
  * Checks that contact has been lost for the required number of months. Source: MEM-LOST-SUSPEND.
  * @throws DomainError WRONG_STATE
  */
-function mayBeClosed({ county, lostSince }: Stored, on: string): void {
-  const due = addMonths(lostSince ?? on, count('MEM-LOST-SUSPEND', 'months', { on: lostSince ?? on, at: county }))
+function assertLostLongEnough({ county, lostSince }: StoredRegistration, on: string): void {
+  const due = addMonths(lostSince ?? on, ruleInteger('MEM-LOST-SUSPEND', 'months', { on: lostSince ?? on, at: county }))
   if (on >= due) return
   throw domainError(
     'WRONG_STATE',
@@ -280,11 +286,11 @@ const branchKinds = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
  * Loads a host where members can report in.
  * @throws DomainError KIND_NOT_APPLICABLE
  */
-async function hostFor(ctx: Context, hostId: string | null): Promise<Node> {
+async function getAcceptingHost(ctx: Context, hostId: string | null): Promise<Node> {
   const host = hostId === null ? undefined : await findNode(ctx, hostId)
-  const point = await ctx.find(sql<{ takesIn: boolean }>`
+  const hostPlace = await ctx.find(sql<{ takesIn: boolean }>`
     select takes_in from floating.host_place where county = ${host?.county ?? ''} and organisation_id = ${hostId}`)
-  if (host !== undefined && point?.takesIn === true) return host
+  if (host !== undefined && hostPlace?.takesIn === true) return host
   throw validationError(
     'KIND_NOT_APPLICABLE',
     'body.hostId',
@@ -297,7 +303,12 @@ async function hostFor(ctx: Context, hostId: string | null): Promise<Node> {
  * Loads the branch for an assignment, and checks that the branch and group belong to the host.
  * @throws DomainError KIND_NOT_APPLICABLE, INVALID
  */
-async function branchFor(ctx: Context, node: Node, { hostPath }: Stored, { branchId, groupId }: StepInput): Promise<Node> {
+async function getAssignableBranch(
+  ctx: Context,
+  node: Node,
+  { hostPath }: StoredRegistration,
+  { branchId, groupId }: StepInput,
+): Promise<Node> {
   const branch = branchId === null ? node : await findNode(ctx, branchId)
   if (branch === undefined || hostPath === null || !new Scope(hostPath).contains(branch.path)) {
     throw validationError('INVALID', 'body.branchId', '请选择本组织或下级的一个支部。', 'Choose a branch of this organisation or below it.')
@@ -313,7 +324,7 @@ async function branchFor(ctx: Context, node: Node, { hostPath }: Stored, { branc
 }
 
 /** Ends the member's guest post when they leave the host branch. */
-async function endGuestPost(ctx: Context, { forget }: Services, { guestPostId }: Stored): Promise<void> {
+async function endGuestPost(ctx: Context, { forget }: Services, { guestPostId }: StoredRegistration): Promise<void> {
   if (guestPostId === null) return
   await ctx.query(
     sql`update platform.post set until_day = platform.today() - 1, from_day = least(from_day, platform.today() - 1) where id = ${guestPostId}`,

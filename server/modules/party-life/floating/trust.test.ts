@@ -10,10 +10,20 @@ import { getPassTrust, importExchange, listTrustedKeys, putPartner, withdrawKey 
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { openTrust, verify } from '#pass'
 import { withApproval } from '../../../test/approvals.ts'
-import { ago, bound, issued, openStory, registered, shown, type Story, today, trustOf } from '../../../test/floating.ts'
+import {
+  daysAgo,
+  bindPassToPhone,
+  issueTestPass,
+  createFloatingScenario,
+  registerDeparture,
+  presentPass,
+  type FloatingScenario,
+  today,
+  fetchTrustBundle,
+} from '../../../test/floating.ts'
 
 let testApp: TestApp
-let story: Story
+let story: FloatingScenario
 let province: Person
 let colleague: Person
 let organisationId: string
@@ -22,7 +32,7 @@ const algorithm = { name: 'ECDSA', namedCurve: 'P-256' } as const
 
 beforeAll(async () => {
   testApp = await createTestApp()
-  story = await openStory(testApp)
+  story = await createFloatingScenario(testApp)
   province = await testApp.signIn('ORG_DEPARTMENT', '省委', { name: '王海燕' })
   colleague = await testApp.signIn('ORG_DEPARTMENT', '省委')
   organisationId = testApp.node('省委').id
@@ -35,7 +45,7 @@ interface Partner {
   put: (name: string, since: string) => Promise<unknown>
 }
 
-async function partner(): Promise<Partner> {
+async function createPartner(): Promise<Partner> {
   const pair = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify'])
   const { x = '', y = '' } = await crypto.subtle.exportKey('jwk', pair.publicKey)
   const key = { kty: 'EC', crv: 'P-256', x, y } as const
@@ -47,7 +57,7 @@ async function partner(): Promise<Partner> {
   return { kid, privateKey: pair.privateKey, put }
 }
 
-const fileOf = async ({ kid, privateKey }: Partner, copyId: string, days: readonly string[], madeOn = today): Promise<string> => {
+const buildSignedFile = async ({ kid, privateKey }: Partner, copyId: string, days: readonly string[], madeOn = today): Promise<string> => {
   const items = days.map((on) => ({
     id: randomUUID(),
     copyId,
@@ -62,15 +72,15 @@ const fileOf = async ({ kid, privateKey }: Partner, copyId: string, days: readon
     .setProtectedHeader({ alg: 'ES256', kid, typ: 'yigongli-participations+jws' })
     .sign(privateKey)
 }
-const importing = (file: string) => ({ params: { organisationId: story.home }, body: { file } })
+const importRequest = (file: string) => ({ params: { organisationId: story.home }, body: { file } })
 
 test("a withdrawal date cannot be moved later, and the key's passes stay rejected", async () => {
   const at = { organisationId: testApp.node('甲镇党委').id }
   const phone = await (async () => {
-    await issued(testApp, story, await registered(story, story.memberId))
-    return bound(story.member)
+    await issueTestPass(testApp, story, await registerDeparture(story, story.memberId))
+    return bindPassToPhone(story.member)
   })()
-  const outcome = async () => (await verify(await shown(phone), await trustOf(testApp), new Date())).outcome
+  const outcome = async () => (await verify(await presentPass(phone), await fetchTrustBundle(testApp), new Date())).outcome
   expect(await outcome()).toBe('VALID')
   const { items } = await story.department.call(listTrustedKeys, { params: at })
   const kid = items[0]?.kid ?? ''
@@ -82,23 +92,23 @@ test("a withdrawal date cannot be moved later, and the key's passes stay rejecte
 })
 
 test('a withdrawn partner stays withdrawn when it is registered again', async () => {
-  const other = await partner()
-  await other.put('广东省', ago(400))
+  const other = await createPartner()
+  await other.put('广东省', daysAgo(400))
   const roots = async () => {
     const { body } = await testApp.stranger.ask(getPassTrust, {})
     return (await openTrust(body as Uint8Array)).roots.map(({ name }) => name)
   }
   expect(await roots()).toContain('广东省')
-  const body = { purpose: 'PARTNER' as const, kid: other.kid, since: `${ago(100)}T00:00:00+08:00`, reason: '互认终止' }
+  const body = { purpose: 'PARTNER' as const, kid: other.kid, since: `${daysAgo(100)}T00:00:00+08:00`, reason: '互认终止' }
   const { items } = await province.call(withdrawKey, { params: { organisationId }, body })
   expect(items.find(({ kid }) => kid === other.kid)).toMatchObject({ purpose: 'PARTNER', reason: '互认终止', withdrawnByName: '王海燕' })
   await other.put('广东', today)
   expect(await roots()).not.toContain('广东')
   const { items: after } = await province.call(listTrustedKeys, { params: { organisationId } })
-  expect(after.find(({ kid }) => kid === other.kid)).toMatchObject({ name: '广东', validFrom: ago(400), reason: '互认终止' })
-  const refused = await story.secretary.refusal(importExchange, importing(await fileOf(other, randomUUID(), [today])))
+  expect(after.find(({ kid }) => kid === other.kid)).toMatchObject({ name: '广东', validFrom: daysAgo(400), reason: '互认终止' })
+  const refused = await story.secretary.refusal(importExchange, importRequest(await buildSignedFile(other, randomUUID(), [today])))
   expect(refused).toMatchObject({ code: 'EXCHANGE_UNTRUSTED' })
-  expect(refused.detail).toContain(ago(100))
+  expect(refused.detail).toContain(daysAgo(100))
   // Only the province can withdraw a partner.
   expect(await story.department.refusal(withdrawKey, { params: { organisationId: testApp.node('甲县委').id }, body })).toMatchObject({
     status: 404,
@@ -116,15 +126,15 @@ test('the root key in use cannot be withdrawn', async () => {
 test('items dated outside the absence, pass or partnership, or after the file, are skipped with a reason', async () => {
   const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
   const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId })
-  const registrationId = await registered(story, memberId)
+  const registrationId = await registerDeparture(story, memberId)
   // An earlier test withdrew the committee's key, so create a new one.
-  await openStory(testApp)
-  await issued(testApp, story, registrationId)
-  const { copyId } = await bound(member)
-  const other = await partner()
-  await other.put('贵州省', ago(35))
-  const days = [today, '2099-01-01', ago(60), ago(33), ago(36)]
-  const { added, left } = await story.secretary.call(importExchange, importing(await fileOf(other, copyId, days)))
+  await createFloatingScenario(testApp)
+  await issueTestPass(testApp, story, registrationId)
+  const { copyId } = await bindPassToPhone(member)
+  const other = await createPartner()
+  await other.put('贵州省', daysAgo(35))
+  const days = [today, '2099-01-01', daysAgo(60), daysAgo(33), daysAgo(36)]
+  const { added, left } = await story.secretary.call(importExchange, importRequest(await buildSignedFile(other, copyId, days)))
   expect(added).toBe(1)
   expect(Object.fromEntries(left.map(({ why, n }) => [why.zh, n]))).toEqual({
     活动日期晚于文件日期: 1,
@@ -133,11 +143,11 @@ test('items dated outside the absence, pass or partnership, or after the file, a
   })
   await story.secretary.call(takeStep, {
     params: { organisationId: story.home, registrationId, stepId: randomUUID() },
-    body: { action: 'RETURN', on: ago(1), note: '查验' },
+    body: { action: 'RETURN', on: daysAgo(1), note: '查验' },
   })
-  expect((await story.secretary.call(importExchange, importing(await fileOf(other, copyId, [today])))).left).toMatchObject([
+  expect((await story.secretary.call(importExchange, importRequest(await buildSignedFile(other, copyId, [today])))).left).toMatchObject([
     { why: { zh: '不在外出期间' }, n: 1 },
   ])
-  const ahead = await story.secretary.refusal(importExchange, importing(await fileOf(other, copyId, [today], '2099-01-01')))
+  const ahead = await story.secretary.refusal(importExchange, importRequest(await buildSignedFile(other, copyId, [today], '2099-01-01')))
   expect(ahead).toMatchObject({ code: 'EXCHANGE_UNTRUSTED' })
 })

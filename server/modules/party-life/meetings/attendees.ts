@@ -2,7 +2,7 @@
 import { type Context, type Node, sql } from '#platform'
 import type { State } from './states.ts'
 
-export interface Standing {
+export interface GatheringStatus {
   state: State
   /** Recorded duration in minutes, or null if there is no record yet. */
   lasted: number | null
@@ -12,12 +12,12 @@ export interface Standing {
  * Returns the status of this organisation's own gathering. Pass `lock` to prevent a concurrent confirmation.
  * @throws DomainError NOT_FOUND
  */
-export const standingOf = (ctx: Context, organisation: Node, id: string, lock = false): Promise<Standing> =>
-  ctx.get(sql<Standing>`
+export const getGatheringStatus = (ctx: Context, organisation: Node, id: string, lock = false): Promise<GatheringStatus> =>
+  ctx.get(sql<GatheringStatus>`
     select state, (extract(epoch from actual_end - actual_start) / 60)::int as lasted from meetings.gathering
     where county = ${organisation.county} and id = ${id} and (organisation_id = ${organisation.id}) is true ${lock ? sql`for update` : sql``}`)
 
-export interface Attended {
+export interface ConfirmedAttendance {
   gatheringId: string
   organisationId: string
   path: string
@@ -27,8 +27,8 @@ export interface Attended {
 }
 
 /** Lists the confirmed gatherings among `ids`, each with the members present on site or online. */
-export const attendedOf = (ctx: Context, county: string, ids: readonly string[]): Promise<Attended[]> =>
-  ctx.query(sql<Attended>`
+export const listConfirmedAttendance = (ctx: Context, county: string, ids: readonly string[]): Promise<ConfirmedAttendance[]> =>
+  ctx.query(sql<ConfirmedAttendance>`
     select g.id as "gatheringId", g.organisation_id, g.path, g.held_on, (extract(epoch from g.actual_end - g.actual_start) / 60)::int as lasted,
       array(select a.member_id from meetings.attendance a where a.county = g.county and a.gathering_id = g.id
         and a.state in ('PRESENT_ONSITE', 'PRESENT_ONLINE')) as "memberIds"
@@ -38,7 +38,7 @@ export const attendedOf = (ctx: Context, county: string, ids: readonly string[])
  * Finds a general meeting by id or day (the latest of that day) and the members currently present on site. Remote attendees are left out
  * because they cannot cast a paper ballot (ELEC-NO-PROXY).
  */
-export const inTheRoom = (
+export const findOnsiteAttendance = (
   ctx: Context,
   organisation: Node,
   which: { day: string } | { id: string },

@@ -28,30 +28,31 @@ const person = (n: number): Person => {
   if (found === undefined) throw new Error(`no person ${n}`)
   return found
 }
-const at = (gatheringId: string) => ({ organisationId: testApp.node('甲村党支部').id, gatheringId })
+const paramsFor = (gatheringId: string) => ({ organisationId: testApp.node('甲村党支部').id, gatheringId })
 
-async function begun(mode: 'ONSITE' | 'HYBRID' = 'HYBRID'): Promise<string> {
-  const gatheringId = await planned(mode)
-  await secretary.call(startGathering, { params: at(gatheringId), body: { at: now() } })
+async function createStartedGathering(mode: 'ONSITE' | 'HYBRID' = 'HYBRID'): Promise<string> {
+  const gatheringId = await createAnnouncedGathering(mode)
+  await secretary.call(startGathering, { params: paramsFor(gatheringId), body: { at: now() } })
   return gatheringId
 }
 
-async function planned(mode: 'ONSITE' | 'HYBRID' = 'HYBRID'): Promise<string> {
+async function createAnnouncedGathering(mode: 'ONSITE' | 'HYBRID' = 'HYBRID'): Promise<string> {
   const gatheringId = randomUUID()
   const body = { title: '主题党日', segments: [{ id: randomUUID(), kind: 'THEME_DAY' as const }], mode, plannedStart: now() }
-  await secretary.call(putGathering, { params: at(gatheringId), body })
-  await secretary.call(notifyGathering, { params: at(gatheringId) })
+  await secretary.call(putGathering, { params: paramsFor(gatheringId), body })
+  await secretary.call(notifyGathering, { params: paramsFor(gatheringId) })
   return gatheringId
 }
 
-const codeOf = (gatheringId: string) => secretary.call(getSignInCode, { params: at(gatheringId) })
-type How = BodyIn<typeof signInToGathering>
-const asked = (gatheringId: string, memberId: string, body: Omit<How, 'deviceAt'>) => ({
-  params: { ...at(gatheringId), memberId },
+const codeOf = (gatheringId: string) => secretary.call(getSignInCode, { params: paramsFor(gatheringId) })
+type CheckInBody = BodyIn<typeof signInToGathering>
+const checkInRequest = (gatheringId: string, memberId: string, body: Omit<CheckInBody, 'deviceAt'>) => ({
+  params: { ...paramsFor(gatheringId), memberId },
   body: { ...body, deviceAt: now() },
 })
-const online = (gatheringId: string, by: Person) => by.call(signInToGathering, asked(gatheringId, by.memberId, { how: 'ONLINE' }))
-const written = (gatheringId: string) =>
+const checkInOnline = (gatheringId: string, by: Person) =>
+  by.call(signInToGathering, checkInRequest(gatheringId, by.memberId, { how: 'ONLINE' }))
+const countWrites = (gatheringId: string) =>
   testApp.inside((ctx) =>
     ctx.get(sql<{ events: number; audits: number; present: number }>`
       select (select count(*)::int from platform.event where type = 'meetings.attendance.signedIn' and data->>'gatheringId' = ${gatheringId}) as events,
@@ -66,23 +67,23 @@ describe('check-in with the displayed code', () => {
   afterEach(() => vi.useRealTimers())
 
   test('a QR code is valid until its stated expiry, at most sixty seconds', async () => {
-    const gatheringId = await begun('ONSITE')
+    const gatheringId = await createStartedGathering('ONSITE')
     const { token, validUntil, url } = await codeOf(gatheringId)
     expect(url).toContain(token)
-    const lives = Date.parse(validUntil) - Date.now()
-    expect(lives).toBeLessThanOrEqual(60_000)
-    vi.setSystemTime(Date.now() + lives - 1)
-    const signedIn = await person(0).call(signInToGathering, asked(gatheringId, person(0).memberId, { how: 'CODE', token }))
+    const lifetimeMs = Date.parse(validUntil) - Date.now()
+    expect(lifetimeMs).toBeLessThanOrEqual(60_000)
+    vi.setSystemTime(Date.now() + lifetimeMs - 1)
+    const signedIn = await person(0).call(signInToGathering, checkInRequest(gatheringId, person(0).memberId, { how: 'CODE', token }))
     expect(signedIn).toMatchObject({ state: 'PRESENT_ONSITE', repeated: false })
     vi.setSystemTime(Date.now() + 2)
-    const refused = await person(1).refusal(signInToGathering, asked(gatheringId, person(1).memberId, { how: 'CODE', token }))
+    const refused = await person(1).refusal(signInToGathering, checkInRequest(gatheringId, person(1).memberId, { how: 'CODE', token }))
     expect(refused).toMatchObject({ status: 409, code: 'CODE_EXPIRED' })
     expect((await codeOf(gatheringId)).token).not.toBe(token)
   })
 
   test('a six-digit code lasts one to two minutes, and wrong attempts are limited per person and gathering', async () => {
-    const gatheringId = await begun('ONSITE')
-    const typed = (by: Person, token: string) => by.ask(signInToGathering, asked(gatheringId, by.memberId, { how: 'CODE', token }))
+    const gatheringId = await createStartedGathering('ONSITE')
+    const typed = (by: Person, token: string) => by.ask(signInToGathering, checkInRequest(gatheringId, by.memberId, { how: 'CODE', token }))
     const { digits } = await codeOf(gatheringId)
     expect(digits).toMatch(/^\d{6}$/)
     vi.setSystemTime(Date.now() + 60_000)
@@ -99,85 +100,89 @@ describe('check-in with the displayed code', () => {
   })
 
   test('a code from another gathering, an invented code and a missing code are rejected', async () => {
-    const gatheringId = await begun('ONSITE')
-    const { token } = await codeOf(await begun('ONSITE'))
+    const gatheringId = await createStartedGathering('ONSITE')
+    const { token } = await codeOf(await createStartedGathering('ONSITE'))
     for (const given of [{ token }, { token: 'AAAAAAAAAAAAAAAA' }, { token: '长' }, {}]) {
-      const refused = await person(0).refusal(signInToGathering, asked(gatheringId, person(0).memberId, { how: 'CODE', ...given }))
+      const refused = await person(0).refusal(signInToGathering, checkInRequest(gatheringId, person(0).memberId, { how: 'CODE', ...given }))
       expect(refused).toMatchObject({ code: 'CODE_EXPIRED' })
     }
-    expect(await written(gatheringId)).toEqual({ events: 0, audits: 0, present: 0 })
+    expect(await countWrites(gatheringId)).toEqual({ events: 0, audits: 0, present: 0 })
   })
 })
 
 describe("a member's own check-in and leave", () => {
   test('online check-in is idempotent, only for oneself, and rejected at on-site gatherings', async () => {
-    const [hybrid, onsite] = [await begun('HYBRID'), await begun('ONSITE')]
-    const first = await online(hybrid, person(0))
+    const [hybrid, onsite] = [await createStartedGathering('HYBRID'), await createStartedGathering('ONSITE')]
+    const first = await checkInOnline(hybrid, person(0))
     expect(first).toMatchObject({ state: 'PRESENT_ONLINE', repeated: false })
-    expect(await online(hybrid, person(0))).toEqual({ ...first, repeated: true })
-    expect(await written(hybrid)).toEqual({ events: 1, audits: 1, present: 1 })
-    expect(await person(1).refusal(signInToGathering, asked(hybrid, person(2).memberId, { how: 'ONLINE' }))).toMatchObject({
+    expect(await checkInOnline(hybrid, person(0))).toEqual({ ...first, repeated: true })
+    expect(await countWrites(hybrid)).toEqual({ events: 1, audits: 1, present: 1 })
+    expect(await person(1).refusal(signInToGathering, checkInRequest(hybrid, person(2).memberId, { how: 'ONLINE' }))).toMatchObject({
       status: 403,
       code: 'NOT_YOURS',
     })
-    expect(await person(1).refusal(signInToGathering, asked(onsite, person(1).memberId, { how: 'ONLINE' }))).toMatchObject({
+    expect(await person(1).refusal(signInToGathering, checkInRequest(onsite, person(1).memberId, { how: 'ONLINE' }))).toMatchObject({
       code: 'OUTSIDE_WINDOW',
     })
-    expect(await secretary.refusal(signInToGathering, asked(hybrid, person(1).memberId, { how: 'ONLINE' }))).toMatchObject({ status: 403 })
+    expect(await secretary.refusal(signInToGathering, checkInRequest(hybrid, person(1).memberId, { how: 'ONLINE' }))).toMatchObject({
+      status: 403,
+    })
   })
 
   test('check-in is rejected before the start, after the record is written, and for people not on the roster', async () => {
-    const early = await planned()
-    expect(await person(0).refusal(signInToGathering, asked(early, person(0).memberId, { how: 'ONLINE' }))).toMatchObject({
+    const early = await createAnnouncedGathering()
+    expect(await person(0).refusal(signInToGathering, checkInRequest(early, person(0).memberId, { how: 'ONLINE' }))).toMatchObject({
       code: 'WRONG_STATE',
     })
-    expect(await person(0).refusal(signInToGathering, asked(randomUUID(), person(0).memberId, { how: 'ONLINE' }))).toMatchObject({
+    expect(await person(0).refusal(signInToGathering, checkInRequest(randomUUID(), person(0).memberId, { how: 'ONLINE' }))).toMatchObject({
       status: 404,
     })
     const guest = await testApp.signIn('MEMBER', '甲村党支部', { memberId: randomUUID() })
-    const gatheringId = await begun()
-    expect(await guest.refusal(signInToGathering, asked(gatheringId, guest.memberId, { how: 'ONLINE' }))).toMatchObject({
+    const gatheringId = await createStartedGathering()
+    expect(await guest.refusal(signInToGathering, checkInRequest(gatheringId, guest.memberId, { how: 'ONLINE' }))).toMatchObject({
       code: 'NOT_ON_ROSTER',
     })
     const [other] = await testApp.addMembers('丙村党支部', 1)
     const stranger = await testApp.signIn('MEMBER', '丙村党支部', { memberId: other ?? '' })
-    expect(await stranger.refusal(signInToGathering, asked(gatheringId, stranger.memberId, { how: 'ONLINE' }))).toMatchObject({
+    expect(await stranger.refusal(signInToGathering, checkInRequest(gatheringId, stranger.memberId, { how: 'ONLINE' }))).toMatchObject({
       status: 404,
     })
-    const { version, actualStart } = await secretary.call(getGathering, { params: at(gatheringId) })
+    const { version, actualStart } = await secretary.call(getGathering, { params: paramsFor(gatheringId) })
     const began = actualStart ?? now()
     const actualEnd = new Date(Date.parse(began) + 60_000).toISOString()
     const body = { actualStart: began, actualEnd, hostId: person(0).memberId, agenda: [], minutes: '开过了', version }
-    const recorded = await secretary.call(putRecord, { params: at(gatheringId), body })
-    expect(await person(0).refusal(signInToGathering, asked(gatheringId, person(0).memberId, { how: 'ONLINE' }))).toMatchObject({
+    const recorded = await secretary.call(putRecord, { params: paramsFor(gatheringId), body })
+    expect(await person(0).refusal(signInToGathering, checkInRequest(gatheringId, person(0).memberId, { how: 'ONLINE' }))).toMatchObject({
       code: 'WRONG_STATE',
     })
-    expect(await secretary.refusal(confirmGathering, { params: at(gatheringId), body: { version: recorded.version } })).toMatchObject({
+    expect(
+      await secretary.refusal(confirmGathering, { params: paramsFor(gatheringId), body: { version: recorded.version } }),
+    ).toMatchObject({
       code: 'SAME_PERSON',
     })
   })
 
   test('every leave reason is accepted and stored', async () => {
-    const gatheringId = await planned()
+    const gatheringId = await createAnnouncedGathering()
     const one = person(0)
     for (const reason of leaveReasons) {
-      await one.call(askLeave, { params: { ...at(gatheringId), memberId: one.memberId }, body: { reason } })
-      const { roster } = await secretary.call(getGathering, { params: at(gatheringId) })
+      await one.call(askLeave, { params: { ...paramsFor(gatheringId), memberId: one.memberId }, body: { reason } })
+      const { roster } = await secretary.call(getGathering, { params: paramsFor(gatheringId) })
       expect(roster.find(({ memberId }) => memberId === one.memberId)?.leaveReason).toBe(reason)
     }
   })
 
   test('leave is only for oneself, notifies the secretary once, and is cancelled by checking in', async () => {
-    const gatheringId = await planned()
+    const gatheringId = await createAnnouncedGathering()
     const one = person(0)
-    const params = { ...at(gatheringId), memberId: one.memberId }
+    const params = { ...paramsFor(gatheringId), memberId: one.memberId }
     const leave = () => one.call(askLeave, { params, body: { reason: 'BORDER_PATROL', note: '三号界碑' } })
     await leave()
     await leave()
-    const told = (await secretary.call(listNotifications)).items.filter(
+    const notices = (await secretary.call(listNotifications)).items.filter(
       (item) => item.kind === 'meetings.leave' && item.href.includes(gatheringId),
     )
-    expect(told).toHaveLength(1)
+    expect(notices).toHaveLength(1)
     const events = await testApp.inside((ctx) =>
       ctx.query(
         sql<{
@@ -187,11 +192,11 @@ describe("a member's own check-in and leave", () => {
     )
     expect(events).toEqual([{ data: { gatheringId } }])
     expect(await person(1).refusal(askLeave, { params, body: { reason: 'OTHER' } })).toMatchObject({ status: 403, code: 'NOT_YOURS' })
-    await secretary.call(startGathering, { params: at(gatheringId), body: { at: now() } })
+    await secretary.call(startGathering, { params: paramsFor(gatheringId), body: { at: now() } })
     const row = async () =>
-      (await secretary.call(getGathering, { params: at(gatheringId) })).roster.find((r) => r.memberId === one.memberId)
+      (await secretary.call(getGathering, { params: paramsFor(gatheringId) })).roster.find((r) => r.memberId === one.memberId)
     expect(await row()).toMatchObject({ state: 'LEAVE', leaveReason: 'BORDER_PATROL', confirmedBy: 'SELF' })
-    await online(gatheringId, one)
+    await checkInOnline(gatheringId, one)
     expect(await row()).toMatchObject({ state: 'PRESENT_ONLINE', leaveReason: null })
     expect(await one.refusal(askLeave, { params, body: { reason: 'OTHER' } })).toMatchObject({ code: 'WRONG_STATE' })
   })
@@ -199,11 +204,11 @@ describe("a member's own check-in and leave", () => {
 
 describe('concurrent check-ins', () => {
   test('a hundred members each get their own response, one event and one audit row', async () => {
-    const gatheringId = await begun()
-    const answers = await Promise.all(people.map((one) => online(gatheringId, one)))
+    const gatheringId = await createStartedGathering()
+    const answers = await Promise.all(people.map((one) => checkInOnline(gatheringId, one)))
     expect(answers.map((answer) => answer.memberId)).toEqual(people.map((one) => one.memberId))
     expect(answers.every((answer) => !answer.repeated)).toBe(true)
-    expect(await written(gatheringId)).toEqual({ events: 100, audits: 100, present: 100 })
+    expect(await countWrites(gatheringId)).toEqual({ events: 100, audits: 100, present: 100 })
     const actors = await testApp.inside((ctx) =>
       ctx.query(sql<{ accountId: string }>`
         select distinct account_id as "accountId" from platform.event where type = 'meetings.attendance.signedIn' and data->>'gatheringId' = ${gatheringId}`),
@@ -212,31 +217,31 @@ describe('concurrent check-ins', () => {
   })
 
   test('duplicate requests from one member check in once and report the rest as repeated', async () => {
-    const gatheringId = await begun()
-    const answers = await Promise.all(Array.from({ length: 30 }, () => online(gatheringId, person(0))))
+    const gatheringId = await createStartedGathering()
+    const answers = await Promise.all(Array.from({ length: 30 }, () => checkInOnline(gatheringId, person(0))))
     expect(answers.filter((answer) => !answer.repeated)).toHaveLength(1)
     expect(new Set(answers.map((answer) => answer.confirmedAt)).size).toBe(1)
-    expect(await written(gatheringId)).toEqual({ events: 1, audits: 1, present: 1 })
+    expect(await countWrites(gatheringId)).toEqual({ events: 1, audits: 1, present: 1 })
   })
 
   test('rejected requests do not affect the others in their batch', async () => {
-    const gatheringId = await begun()
+    const gatheringId = await createStartedGathering()
     const calls = people
       .slice(0, 30)
       .map((one, n) =>
         n % 3 === 0
-          ? one.ask(signInToGathering, asked(gatheringId, one.memberId, { how: 'CODE', token: 'wrong' }))
+          ? one.ask(signInToGathering, checkInRequest(gatheringId, one.memberId, { how: 'CODE', token: 'wrong' }))
           : n % 3 === 1
-            ? one.ask(signInToGathering, asked(randomUUID(), one.memberId, { how: 'ONLINE' }))
-            : one.ask(signInToGathering, asked(gatheringId, one.memberId, { how: 'ONLINE' })),
+            ? one.ask(signInToGathering, checkInRequest(randomUUID(), one.memberId, { how: 'ONLINE' }))
+            : one.ask(signInToGathering, checkInRequest(gatheringId, one.memberId, { how: 'ONLINE' })),
       )
     const statuses = (await Promise.all(calls)).map((answer) => answer.status)
     expect(statuses).toEqual(statuses.map((_, n) => [409, 404, 200][n % 3]))
-    expect(await written(gatheringId)).toEqual({ events: 10, audits: 10, present: 10 })
+    expect(await countWrites(gatheringId)).toEqual({ events: 10, audits: 10, present: 10 })
   })
 
   test('a request that violates a database constraint does not fail the rest of its batch', async () => {
-    const gatheringId = await begun()
+    const gatheringId = await createStartedGathering()
     const unlucky = person(5)
     const owner = openPool(testApp.url, 'owner', 1)
     const alter = (change: string) => transact(owner, (ctx) => ctx.query(sql.raw(`alter table meetings.attendance ${change}`)))
@@ -245,10 +250,10 @@ describe('concurrent check-ins', () => {
     )
     try {
       const answers = await Promise.all(
-        people.slice(0, 12).map((one) => one.ask(signInToGathering, asked(gatheringId, one.memberId, { how: 'ONLINE' }))),
+        people.slice(0, 12).map((one) => one.ask(signInToGathering, checkInRequest(gatheringId, one.memberId, { how: 'ONLINE' }))),
       )
       expect(answers.map((answer) => answer.status)).toEqual(answers.map((_, n) => (n === 5 ? 500 : 200)))
-      expect(await written(gatheringId)).toMatchObject({ events: 11, present: 11 })
+      expect(await countWrites(gatheringId)).toMatchObject({ events: 11, present: 11 })
     } finally {
       await alter('drop constraint unlucky').finally(() => owner.end())
     }

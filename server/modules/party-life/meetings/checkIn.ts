@@ -8,17 +8,17 @@ import { timingSafeEqual } from 'node:crypto'
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/attendance'
 import { rateLimit, type Call, domainError, type Context, DomainError, isRateLimited, type Secrets, sql } from '#platform'
-import { signedIn } from './confirmed.ts'
-import { notOnRoster, notYours } from './steps.ts'
+import { checkInEventType } from './confirmed.ts'
+import { notOnRosterError, notYoursError } from './steps.ts'
 import type { State } from './states.ts'
 
 /** A QR token is valid in its own 30-second window and the next: at most 60 seconds. */
 const windowMilliseconds = 30_000
 /** A six-digit code is valid in its own minute and the next, which leaves time to type it. */
 const digitsMilliseconds = 60_000
-const mostWrong = 10
+const maxWrongAttempts = 10
 /** Window for counting wrong attempts. No gathering lasts longer. */
-const wrongSeconds = 86_400
+const attemptWindowSeconds = 86_400
 
 function tokenFor(secrets: Secrets, gatheringId: string, window: number): string {
   return secrets.passing('sign-in', `${gatheringId}:${window}`).subarray(0, 12).toString('base64url')
@@ -39,44 +39,44 @@ export function currentCode(secrets: Secrets, gatheringId: string, now: Date): {
   }
 }
 
-const isTyped = ({ body }: SignIn): boolean => body.how === 'CODE' && /^\d{6}$/.test(body.token ?? '')
+const hasDigitCode = ({ body }: CheckInCall): boolean => body.how === 'CODE' && /^\d{6}$/.test(body.token ?? '')
 
-function codeIsFresh(secrets: Secrets, call: SignIn, now: Date): boolean {
+function isCodeValid(secrets: Secrets, call: CheckInCall, now: Date): boolean {
   const { params, body } = call
-  const [codeFor, milliseconds] = isTyped(call) ? [digitsFor, digitsMilliseconds] : [tokenFor, windowMilliseconds]
+  const [codeFor, milliseconds] = hasDigitCode(call) ? [digitsFor, digitsMilliseconds] : [tokenFor, windowMilliseconds]
   const window = Math.floor(now.getTime() / milliseconds)
   return [window, window - 1].some((w) => {
-    const right = Buffer.from(codeFor(secrets, params.gatheringId, w))
+    const expected = Buffer.from(codeFor(secrets, params.gatheringId, w))
     const given = Buffer.from(body.token ?? '')
-    return right.length === given.length && timingSafeEqual(right, given)
+    return expected.length === given.length && timingSafeEqual(expected, given)
   })
 }
 
-type SignIn = Call<typeof contract.signInToGathering>
-type Answer = z.output<typeof contract.signInToGathering.returns>
+type CheckInCall = Call<typeof contract.signInToGathering>
+type CheckInResult = z.output<typeof contract.signInToGathering.returns>
 
-const expired = () =>
+const codeExpiredError = () =>
   domainError(
     'CODE_EXPIRED',
     '这个签到码已过期。请扫现场屏幕上最新的码，或请记录人点名。',
     'This code has expired. Scan the one now on the screen, or ask the recorder.',
   )
-const wrongDigits = () =>
+const wrongDigitsError = () =>
   domainError(
     'CODE_EXPIRED',
     '数字不对或已经换了。请输入屏幕上现在的六位数字，或扫码。',
     'These digits are wrong or have changed. Type the six now on the screen, or scan the code.',
   )
-const tooOften = () =>
+const tooManyAttemptsError = () =>
   domainError(
     'CODE_EXPIRED',
     '数字输错太多次，这次活动不能再用数字签到。请扫现场的码，或请记录人点名。',
     'Wrong digits were typed too often for this gathering. Scan the code there, or ask the recorder.',
   )
-const onsiteOnly = () =>
+const onsiteOnlyError = () =>
   domainError('OUTSIDE_WINDOW', '这次活动只在现场进行，请扫现场的签到码。', 'This gathering is on site only; scan the code there.')
 
-interface Found {
+interface SkippedRow {
   n: number
   found: boolean
   onRoster: boolean
@@ -88,31 +88,37 @@ interface Found {
 }
 
 /** Returns the rate limit key for one person at one gathering, or null if the request has no six-digit code. */
-const keyOf = (secrets: Secrets, call: SignIn): Buffer | null =>
-  isTyped(call) ? secrets.passing('sign-in tries', `${call.params.memberId}:${call.params.gatheringId}`.toLowerCase()) : null
+const rateLimitKey = (secrets: Secrets, call: CheckInCall): Buffer | null =>
+  hasDigitCode(call) ? secrets.passing('sign-in tries', `${call.params.memberId}:${call.params.gatheringId}`.toLowerCase()) : null
 
-const tries = 'meetings.signIn'
-const spent = (ctx: Context) => isRateLimited(ctx, tries, sql<Buffer | null>`asked.tries`, mostWrong, wrongSeconds)
+const rateLimitName = 'meetings.signIn'
+const attemptsExhausted = (ctx: Context) =>
+  isRateLimited(ctx, rateLimitName, sql<Buffer | null>`asked.tries`, maxWrongAttempts, attemptWindowSeconds)
 
 /**
  * Checks the codes in memory and puts errors into `outcomes`. After a person's first wrong six-digit code, all their later ones in the
  * batch are rejected too. Otherwise a thousand concurrent guesses would count as one attempt.
  */
-async function judgeCodes(ctx: Context, secrets: Secrets, calls: readonly SignIn[], outcomes: (Answer | DomainError | undefined)[]) {
-  const wrong = new Map<string, Buffer>()
+async function rejectInvalidCodes(
+  ctx: Context,
+  secrets: Secrets,
+  calls: readonly CheckInCall[],
+  outcomes: (CheckInResult | DomainError | undefined)[],
+) {
+  const failedKeys = new Map<string, Buffer>()
   for (const [n, call] of calls.entries()) {
     if (outcomes[n] !== undefined || call.body.how !== 'CODE') continue
-    const key = keyOf(secrets, call)
+    const key = rateLimitKey(secrets, call)
     const name = key?.toString('hex') ?? ''
-    if (!wrong.has(name) && codeIsFresh(secrets, call, ctx.now)) continue
-    outcomes[n] = key === null ? expired() : wrongDigits()
-    if (key !== null) wrong.set(name, key)
+    if (!failedKeys.has(name) && isCodeValid(secrets, call, ctx.now)) continue
+    outcomes[n] = key === null ? codeExpiredError() : wrongDigitsError()
+    if (key !== null) failedKeys.set(name, key)
   }
-  for (const key of wrong.values()) {
-    await rateLimit(ctx, tries, key, mostWrong, wrongSeconds).catch((error: unknown) => {
+  for (const key of failedKeys.values()) {
+    await rateLimit(ctx, rateLimitName, key, maxWrongAttempts, attemptWindowSeconds).catch((error: unknown) => {
       if (!(error instanceof DomainError)) throw error
       calls.forEach((call, n) => {
-        if (keyOf(secrets, call)?.equals(key) === true) outcomes[n] = tooOften()
+        if (rateLimitKey(secrets, call)?.equals(key) === true) outcomes[n] = tooManyAttemptsError()
       })
     })
   }
@@ -122,33 +128,33 @@ async function judgeCodes(ctx: Context, secrets: Secrets, calls: readonly SignIn
  * Checks in a batch of callers with one UPDATE.
  * @returns a result or an error for each call, in order
  */
-export async function signIn(ctx: Context, secrets: Secrets, calls: SignIn[]): Promise<(Answer | DomainError)[]> {
-  const outcomes: (Answer | DomainError | undefined)[] = calls.map(({ params, caller }) => {
-    if (caller.account?.subjectId !== params.memberId) return notYours()
+export async function checkInBatch(ctx: Context, secrets: Secrets, calls: CheckInCall[]): Promise<(CheckInResult | DomainError)[]> {
+  const outcomes: (CheckInResult | DomainError | undefined)[] = calls.map(({ params, caller }) => {
+    if (caller.account?.subjectId !== params.memberId) return notYoursError()
     return undefined
   })
-  await judgeCodes(ctx, secrets, calls, outcomes)
-  const open = calls.flatMap((call, n) => (outcomes[n] === undefined ? [{ call, n }] : []))
-  if (open.length === 0) return outcomes as (Answer | DomainError)[]
+  await rejectInvalidCodes(ctx, secrets, calls, outcomes)
+  const pending = calls.flatMap((call, n) => (outcomes[n] === undefined ? [{ call, n }] : []))
+  if (pending.length === 0) return outcomes as (CheckInResult | DomainError)[]
   const rows = await ctx.query(sql<{ n: number; at: string; heldOn: string | null }>`
     update meetings.attendance a set state = asked.state, leave_reason = null, confirmed_by = 'SELF', device_at = asked.device_at, confirmed_at = platform.now()
-    from (${asking(secrets, open)}) asked
+    from (${requestsRelation(secrets, pending)}) asked
     -- Look up each gathering by key. With a plain join, the planner scans all gatherings of the organisation.
     cross join lateral (
       select g.held_on, g.mode from meetings.gathering g where g.county = asked.county and g.id = asked.gathering_id
         and (g.organisation_id = asked.organisation_id) is true and g.state = 'IN_PROGRESS' offset 0) g
     where a.county = asked.county and a.gathering_id = asked.gathering_id and a.member_id = asked.member_id
       and (asked.state = 'PRESENT_ONSITE' or g.mode <> 'ONSITE') and a.state not in ('PRESENT_ONSITE', 'PRESENT_ONLINE')
-      ${open.some(({ call }) => isTyped(call)) ? sql`and not ${spent(ctx)}` : sql``}
+      ${pending.some(({ call }) => hasDigitCode(call)) ? sql`and not ${attemptsExhausted(ctx)}` : sql``}
     returning asked.n, a.confirmed_at as at, g.held_on`)
   for (const { n, at, heldOn } of rows) {
     const call = calls[n]
     if (call === undefined) continue
     const { node, params, caller, body } = call
-    outcomes[n] = { memberId: params.memberId, state: stateBy(body.how), confirmedAt: at, repeated: false }
+    outcomes[n] = { memberId: params.memberId, state: attendanceStateFor(body.how), confirmedAt: at, repeated: false }
     ctx.emit(
       {
-        type: signedIn,
+        type: checkInEventType,
         county: node.county,
         nodeId: node.id,
         path: node.path,
@@ -159,45 +165,45 @@ export async function signIn(ctx: Context, secrets: Secrets, calls: SignIn[]): P
     )
     ctx.audit({ operation: 'meetings.signInToGathering', county: node.county, subjectId: params.memberId, rows: 1 }, caller)
   }
-  await explain(ctx, secrets, calls, outcomes)
-  return outcomes as (Answer | DomainError)[]
+  await resolveSkippedCalls(ctx, secrets, calls, outcomes)
+  return outcomes as (CheckInResult | DomainError)[]
 }
 
-const stateBy = (how: SignIn['body']['how']) => (how === 'CODE' ? ('PRESENT_ONSITE' as const) : ('PRESENT_ONLINE' as const))
+const attendanceStateFor = (how: CheckInCall['body']['how']) => (how === 'CODE' ? ('PRESENT_ONSITE' as const) : ('PRESENT_ONLINE' as const))
 
 /** SQL relation with one row per request. */
-const asking = (secrets: Secrets, open: readonly { call: SignIn; n: number }[]) => sql`
-  select * from unnest(${open.map((o) => o.call.node.county)}::text[], ${open.map((o) => o.call.params.gatheringId)}::uuid[],
-    ${open.map((o) => o.call.node.id)}::uuid[], ${open.map((o) => o.call.params.memberId)}::uuid[],
-    ${open.map((o) => stateBy(o.call.body.how))}::text[], ${open.map((o) => o.call.body.deviceAt)}::timestamptz[], ${open.map((o) => o.n)}::int[],
-    ${open.map((o) => keyOf(secrets, o.call))}::bytea[]) as t(county, gathering_id, organisation_id, member_id, state, device_at, n, tries)`
+const requestsRelation = (secrets: Secrets, pending: readonly { call: CheckInCall; n: number }[]) => sql`
+  select * from unnest(${pending.map((o) => o.call.node.county)}::text[], ${pending.map((o) => o.call.params.gatheringId)}::uuid[],
+    ${pending.map((o) => o.call.node.id)}::uuid[], ${pending.map((o) => o.call.params.memberId)}::uuid[],
+    ${pending.map((o) => attendanceStateFor(o.call.body.how))}::text[], ${pending.map((o) => o.call.body.deviceAt)}::timestamptz[], ${pending.map((o) => o.n)}::int[],
+    ${pending.map((o) => rateLimitKey(secrets, o.call))}::bytea[]) as t(county, gathering_id, organisation_id, member_id, state, device_at, n, tries)`
 
 /**
  * Fills in the outcome of requests that updated no row. Runs as a second statement, so that it sees concurrent writes by other requests or
  * servers.
  */
-async function explain(
+async function resolveSkippedCalls(
   ctx: Context,
   secrets: Secrets,
-  calls: readonly SignIn[],
-  outcomes: (Answer | DomainError | undefined)[],
+  calls: readonly CheckInCall[],
+  outcomes: (CheckInResult | DomainError | undefined)[],
 ): Promise<void> {
   const rest = calls.flatMap((call, n) => (outcomes[n] === undefined ? [{ call, n }] : []))
   if (rest.length === 0) return
-  const rows = await ctx.query(sql<Found>`
-    select asked.n, g.id is not null as found, a.member_id is not null as "onRoster", g.state, g.mode, a.state as before, a.confirmed_at as at, ${spent(ctx)} as spent
-    from (${asking(secrets, rest)}) asked
+  const rows = await ctx.query(sql<SkippedRow>`
+    select asked.n, g.id is not null as found, a.member_id is not null as "onRoster", g.state, g.mode, a.state as before, a.confirmed_at as at, ${attemptsExhausted(ctx)} as spent
+    from (${requestsRelation(secrets, rest)}) asked
     left join meetings.gathering g on g.county = asked.county and g.id = asked.gathering_id and g.organisation_id = asked.organisation_id
     left join meetings.attendance a on a.county = asked.county and a.gathering_id = asked.gathering_id and a.member_id = asked.member_id`)
   for (const row of rows) {
     const call = calls[row.n]
-    if (call !== undefined) outcomes[row.n] = explained(row, call, ctx.now)
+    if (call !== undefined) outcomes[row.n] = outcomeOfSkippedCall(row, call, ctx.now)
   }
 }
 
-function explained(row: Found, call: SignIn, now: Date): Answer | DomainError {
+function outcomeOfSkippedCall(row: SkippedRow, call: CheckInCall, now: Date): CheckInResult | DomainError {
   if (!row.found) return new DomainError('NOT_FOUND')
-  if (!row.onRoster) return notOnRoster()
+  if (!row.onRoster) return notOnRosterError()
   if (row.before === 'PRESENT_ONSITE' || row.before === 'PRESENT_ONLINE') {
     return { memberId: call.params.memberId, state: row.before, confirmedAt: row.at ?? now.toISOString(), repeated: true }
   }
@@ -208,8 +214,8 @@ function explained(row: Found, call: SignIn, now: Date): Answer | DomainError {
       'The gathering is not in progress. If you were there, tell the recorder.',
     )
   }
-  if (row.mode === 'ONSITE' && call.body.how === 'ONLINE') return onsiteOnly()
-  if (row.spent) return tooOften()
+  if (row.mode === 'ONSITE' && call.body.how === 'ONLINE') return onsiteOnlyError()
+  if (row.spent) return tooManyAttemptsError()
   // The gathering started between the two statements, so a retry will succeed.
   return new DomainError('BUSY', { retryAfter: 1 })
 }

@@ -2,9 +2,9 @@
 import type { segmentKinds } from '#contract/party-life/meetings'
 import { ofMembership } from '#contract/roles'
 import { type Context, sql } from '#platform'
-import { isFew } from '#rules'
+import { isLowAttendance } from '#rules'
 
-export interface HeldSegment {
+export interface ConfirmedSegment {
   id: string
   gatheringId: string
   organisationId: string
@@ -18,22 +18,25 @@ export interface HeldSegment {
 }
 
 /** Confirmed segments of these organisations held within [from, until]. */
-export async function heldSegments(
+export async function listConfirmedSegments(
   ctx: Context,
   county: string,
   organisationIds: readonly string[],
   from: string,
   until: string,
-): Promise<HeldSegment[]> {
-  const rows = await ctx.query(sql<Omit<HeldSegment, 'few'> & { ruleId: string | null; eligible: number; present: number }>`
+): Promise<ConfirmedSegment[]> {
+  const rows = await ctx.query(sql<Omit<ConfirmedSegment, 'few'> & { ruleId: string | null; eligible: number; present: number }>`
     select s.id, s.gathering_id, g.organisation_id, g.group_id, s.kind, g.held_on, s.valid, s.rule_id, s.eligible, s.present, g.late_entry
     from meetings.gathering g join meetings.segment s on s.county = g.county and s.gathering_id = g.id
     where g.county = ${county} and g.organisation_id = any(${organisationIds}::uuid[]) and g.state in ('CONFIRMED', 'ARCHIVED')
       and g.held_on between ${from} and ${until} order by g.held_on, s.id`)
-  return rows.map(({ ruleId, eligible, present, ...held }) => ({ ...held, few: ruleId === null && isFew({ eligible, present }) }))
+  return rows.map(({ ruleId, eligible, present, ...segment }) => ({
+    ...segment,
+    few: ruleId === null && isLowAttendance({ eligible, present }),
+  }))
 }
 
-interface Passed {
+interface PassedResolution {
   heldOn: string
   title: string
   /** Numbers of voting members who were expected, present and in favour. */
@@ -43,8 +46,8 @@ interface Passed {
 }
 
 /** Lists the resolutions passed by confirmed general meetings on or after a day (Asia/Shanghai), oldest first. */
-export const passedSince = (ctx: Context, county: string, organisationId: string, day: string): Promise<Passed[]> =>
-  ctx.query(sql<Passed>`
+export const listPassedResolutions = (ctx: Context, county: string, organisationId: string, day: string): Promise<PassedResolution[]> =>
+  ctx.query(sql<PassedResolution>`
     select g.held_on, r.title, r.eligible, r.present, r.agree from meetings.gathering g
     cross join rows from (jsonb_to_recordset(g.resolutions) as (title text, eligible int, present int, agree int, passed boolean)) with ordinality r
     where g.county = ${county} and g.organisation_id = ${organisationId} and g.state in ('CONFIRMED', 'ARCHIVED') and g.held_on >= ${day} and r.passed
@@ -52,7 +55,7 @@ export const passedSince = (ctx: Context, county: string, organisationId: string
     order by g.held_on, g.actual_start, g.confirmed_at, g.id, r.ordinality`)
 
 /** Returns the last day on which a confirmed record shows the member present, or null. */
-export const lastAttended = async (ctx: Context, county: string, memberId: string): Promise<string | null> =>
+export const findLastAttendanceDay = async (ctx: Context, county: string, memberId: string): Promise<string | null> =>
   (
     await ctx.get(sql<{ day: string | null }>`
       select max(g.held_on) as day from meetings.attendance a join meetings.gathering g on g.county = a.county and g.id = a.gathering_id
@@ -63,7 +66,10 @@ export const lastAttended = async (ctx: Context, county: string, memberId: strin
  * Returns the day on which each organisation started using the platform: its first officer post, or its first gathering recorded on time if
  * that is earlier. Omits organisations that have not started.
  */
-export async function recordsFrom(ctx: Context, organisations: readonly { county: string; id: string }[]): Promise<Map<string, string>> {
+export async function getRecordStartDays(
+  ctx: Context,
+  organisations: readonly { county: string; id: string }[],
+): Promise<Map<string, string>> {
   const rows = await ctx.query(sql<{ id: string; day: string }>`
     select id, min(day) as day from (
       select organisation_id as id, held_on as day from meetings.gathering
@@ -76,31 +82,31 @@ export async function recordsFrom(ctx: Context, organisations: readonly { county
 }
 
 /** Event type of a member's own check-in. `data.heldOn` is the day it counts for, or null if the gathering has none yet. */
-export const signedIn = 'meetings.attendance.signedIn'
+export const checkInEventType = 'meetings.attendance.signedIn'
 
-export interface AboutGathering {
+export interface GatheringSummary {
   id: string
   title: string
   heldOn: string | null
-  kinds: HeldSegment['kind'][]
+  kinds: ConfirmedSegment['kind'][]
 }
 
 /** Title, day and kinds of these gatherings, by id. */
-export async function aboutGatherings(
+export async function getGatheringSummaries(
   ctx: Context,
-  asked: readonly { county: string; gatheringId: string }[],
-): Promise<Map<string, AboutGathering>> {
-  if (asked.length === 0) return new Map()
-  const rows = await ctx.query(sql<AboutGathering>`
+  keys: readonly { county: string; gatheringId: string }[],
+): Promise<Map<string, GatheringSummary>> {
+  if (keys.length === 0) return new Map()
+  const rows = await ctx.query(sql<GatheringSummary>`
     select g.id, g.title, g.held_on,
       array(select s.kind from meetings.segment s where s.county = g.county and s.gathering_id = g.id order by s.place) as kinds
-    from (select distinct * from unnest(${asked.map(({ county }) => county)}::text[], ${asked.map(({ gatheringId }) => gatheringId)}::uuid[])
+    from (select distinct * from unnest(${keys.map(({ county }) => county)}::text[], ${keys.map(({ gatheringId }) => gatheringId)}::uuid[])
       as t(county, id)) t join meetings.gathering g using (county, id)`)
   return new Map(rows.map((row) => [row.id, row]))
 }
 
 /** Lists the most recently confirmed gatherings across the platform, oldest first. */
-export async function lastConfirmed(ctx: Context, limit: number) {
+export async function listRecentlyConfirmed(ctx: Context, limit: number) {
   const rows = await ctx.query(sql<{
     id: string
     county: string

@@ -7,11 +7,11 @@ import type { putContribution } from '#contract/party-life/attendance'
 import type * as contract from '#contract/party-life/meetings'
 import type { BodyOf } from '#contract/operation'
 import { type Context, DomainError, insert, type Node, sql, validationError } from '#platform'
-import { callRoll } from './hold.ts'
-import { tellKeepers } from './notice.ts'
-import { stored } from './read.ts'
-import { assertMay } from './states.ts'
-import { notOnRoster } from './steps.ts'
+import { recordRollCall } from './hold.ts'
+import { notifyRecordKeepers } from './notice.ts'
+import { loadGathering } from './read.ts'
+import { assertStepAllowed } from './states.ts'
+import { notOnRosterError } from './steps.ts'
 
 type Contribution = z.output<typeof contract.Contribution>
 type Input = BodyOf<typeof putContribution>
@@ -21,49 +21,56 @@ const columns = sql`c.id, c.member_id, c.name, c.text, c.device_at, c.received_a
 
 type Row = Omit<Contribution, 'file'> & { fileId: string | null; fileName: string | null; mediaType: string | null }
 
-const shown = ({ fileId, fileName, mediaType, ...row }: Row): Contribution => ({
+const serializeContribution = ({ fileId, fileName, mediaType, ...row }: Row): Contribution => ({
   ...row,
   file: fileId === null ? null : { fileId, name: fileName ?? '', mediaType: mediaType ?? '' },
 })
 
 /** Lists a gathering's contributions in the order received. */
-export async function contributionsTo(ctx: Context, county: string, gatheringId: string): Promise<Contribution[]> {
+export async function listContributions(ctx: Context, county: string, gatheringId: string): Promise<Contribution[]> {
   const rows = await ctx.query(sql<Row>`
     select ${columns} from meetings.contribution c left join platform.file f on f.id = c.file_id
     where c.county = ${county} and c.gathering_id = ${gatheringId} order by c.received_at, c.id`)
-  return rows.map(shown)
+  return rows.map(serializeContribution)
 }
 
 /**
  * Stores the caller's contribution. Idempotent.
  * @throws DomainError WRONG_STATE, NOT_ON_ROSTER, INVALID, ID_TAKEN
  */
-export async function contribute(ctx: Context, organisation: Node, gatheringId: string, id: string, input: Input): Promise<Contribution> {
+export async function addContribution(
+  ctx: Context,
+  organisation: Node,
+  gatheringId: string,
+  id: string,
+  input: Input,
+): Promise<Contribution> {
   const { county, id: nodeId, path } = organisation
   const { text, fileId, deviceAt } = input
   const memberId = ctx.account.subjectId
-  const known = await ctx.find(sql<{ gatheringId: string; memberId: string; text: string; fileId: string | null }>`
+  const existing = await ctx.find(sql<{ gatheringId: string; memberId: string; text: string; fileId: string | null }>`
     select gathering_id, member_id, text, file_id from meetings.contribution
     where county = ${county} and id = ${id}`)
-  const gathering = await stored(ctx, organisation, gatheringId)
-  if (known !== undefined) {
-    const same = known.gatheringId === gatheringId && known.memberId === memberId && known.text === text && known.fileId === fileId
+  const gathering = await loadGathering(ctx, organisation, gatheringId)
+  if (existing !== undefined) {
+    const same =
+      existing.gatheringId === gatheringId && existing.memberId === memberId && existing.text === text && existing.fileId === fileId
     if (!same) throw new DomainError('ID_TAKEN')
-    return one(ctx, county, id)
+    return getContribution(ctx, county, id)
   }
-  assertMay('contribute', gathering.state)
-  const own = await ctx.find(sql<{ name: string }>`
+  assertStepAllowed('contribute', gathering.state)
+  const attendee = await ctx.find(sql<{ name: string }>`
     select name from meetings.attendance where county = ${county} and gathering_id = ${gatheringId} and member_id = ${memberId}`)
-  if (own === undefined || memberId === null) throw notOnRoster()
+  if (attendee === undefined || memberId === null) throw notOnRosterError()
   if (text.trim() === '' && fileId === null) {
     throw validationError('INVALID', 'body.text', '说几句或录一段再发。', 'Say something or record it first.')
   }
   const { said } = await ctx.get(sql<{ said: number }>`
     select count(*)::int as said from meetings.contribution where county = ${county} and gathering_id = ${gatheringId} and member_id = ${memberId}`)
-  if (said >= mostOfOne) throw enough()
-  await checkFile(ctx, fileId)
-  await ctx.query(insert('meetings.contribution', { county, id, gatheringId, memberId, name: own.name, text, fileId, deviceAt }))
-  await tellKeepers(ctx, organisation, gatheringId, {
+  if (said >= maxPerMember) throw tooManyContributionsError()
+  await assertOwnFile(ctx, fileId)
+  await ctx.query(insert('meetings.contribution', { county, id, gatheringId, memberId, name: attendee.name, text, fileId, deviceAt }))
+  await notifyRecordKeepers(ctx, organisation, gatheringId, {
     kind: 'meetings.contribution',
     title: { zh: `路上发言：${gathering.title}`, en: `From the way: ${gathering.title}` },
     body: { zh: '请听一听、看一看，决定是否计为线上到会。', en: 'Listen to it and decide whether it counts as present online.' },
@@ -71,31 +78,31 @@ export async function contribute(ctx: Context, organisation: Node, gatheringId: 
   })
   ctx.emit({ type: 'meetings.contribution.received', county, nodeId, path, subjectId: memberId, data: { gatheringId } })
   ctx.audit({ operation: 'meetings.putContribution', county, subjectId: memberId, rows: 1 })
-  return one(ctx, county, id)
+  return getContribution(ctx, county, id)
 }
 
 /** Maximum contributions per member and gathering, so that one member cannot flood the record. */
-const mostOfOne = 20
-const enough = () =>
+const maxPerMember = 20
+const tooManyContributionsError = () =>
   new DomainError('TOO_MANY_ATTEMPTS', {
     retryAfter: 3600,
     sentence: {
-      zh: `一次活动最多发${mostOfOne}条。请直接联系支部书记。`,
-      en: `At most ${mostOfOne} to one gathering; speak to the secretary.`,
+      zh: `一次活动最多发${maxPerMember}条。请直接联系支部书记。`,
+      en: `At most ${maxPerMember} to one gathering; speak to the secretary.`,
     },
   })
 
-async function one(ctx: Context, county: string, id: string): Promise<Contribution> {
-  return shown(
+async function getContribution(ctx: Context, county: string, id: string): Promise<Contribution> {
+  return serializeContribution(
     await ctx.get(sql<Row>`
       select ${columns} from meetings.contribution c left join platform.file f on f.id = c.file_id where c.county = ${county} and c.id = ${id}`),
   )
 }
 
-async function checkFile(ctx: Context, fileId: string | null): Promise<void> {
+async function assertOwnFile(ctx: Context, fileId: string | null): Promise<void> {
   if (fileId === null) return
-  const own = await ctx.find(sql`select id from platform.file where id = ${fileId} and account_id = ${ctx.account.id}`)
-  if (own === undefined)
+  const file = await ctx.find(sql`select id from platform.file where id = ${fileId} and account_id = ${ctx.account.id}`)
+  if (file === undefined)
     throw validationError('INVALID', 'body.fileId', '没有找到这段录音，请重新发送。', 'There is no such recording of yours; send it again.')
 }
 
@@ -103,20 +110,26 @@ async function checkFile(ctx: Context, fileId: string | null): Promise<void> {
  * Records whether a contribution counts as online attendance. Does not change a member who is present on site.
  * @throws DomainError NOT_FOUND, WRONG_STATE
  */
-export async function decide(ctx: Context, organisation: Node, gatheringId: string, id: string, counts: boolean): Promise<void> {
+export async function decideContribution(
+  ctx: Context,
+  organisation: Node,
+  gatheringId: string,
+  id: string,
+  counts: boolean,
+): Promise<void> {
   const { county } = organisation
-  const gathering = await stored(ctx, organisation, gatheringId, true)
-  const known = await ctx.get(sql<{ memberId: string; counts: boolean | null; deviceAt: string; state: string }>`
+  const gathering = await loadGathering(ctx, organisation, gatheringId, true)
+  const existing = await ctx.get(sql<{ memberId: string; counts: boolean | null; deviceAt: string; state: string }>`
     select c.member_id, c.counts, c.device_at, a.state from meetings.contribution c
     join meetings.attendance a on a.county = c.county and a.gathering_id = c.gathering_id and a.member_id = c.member_id
     where c.county = ${county} and c.id = ${id} and c.gathering_id = ${gatheringId}`)
-  if (known.counts === counts) return
-  assertMay('callRoll', gathering.state)
+  if (existing.counts === counts) return
+  assertStepAllowed('callRoll', gathering.state)
   await ctx.query(sql`
     update meetings.contribution set counts = ${counts}, decided_name = ${ctx.account.name} where county = ${county} and id = ${id}`)
   const mark = (state: 'PRESENT_ONLINE' | 'EXPECTED') =>
-    callRoll(ctx, organisation, gatheringId, [{ memberId: known.memberId, state, leaveReason: null, deviceAt: known.deviceAt }])
-  if (counts && known.state !== 'PRESENT_ONSITE' && known.state !== 'PRESENT_ONLINE') await mark('PRESENT_ONLINE')
-  if (known.counts === true && known.state === 'PRESENT_ONLINE') await mark('EXPECTED')
-  ctx.audit({ operation: 'meetings.decideContribution', county, subjectId: known.memberId, rows: 1 })
+    recordRollCall(ctx, organisation, gatheringId, [{ memberId: existing.memberId, state, leaveReason: null, deviceAt: existing.deviceAt }])
+  if (counts && existing.state !== 'PRESENT_ONSITE' && existing.state !== 'PRESENT_ONLINE') await mark('PRESENT_ONLINE')
+  if (existing.counts === true && existing.state === 'PRESENT_ONLINE') await mark('EXPECTED')
+  ctx.audit({ operation: 'meetings.decideContribution', county, subjectId: existing.memberId, rows: 1 })
 }

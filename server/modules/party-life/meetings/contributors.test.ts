@@ -32,69 +32,75 @@ beforeAll(async () => {
   await testApp.inside((ctx) =>
     ctx.query(sql`update platform.post set until_day = current_date - 1 where node_id = ${testApp.node(branch).id}`),
   )
-  secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: id(0) })
-  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬', memberId: id(1) })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: memberIdAt(0) })
+  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬', memberId: memberIdAt(1) })
   committee = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
 })
 afterAll(() => testApp.close())
 
-const id = (n: number): string => ids[n] ?? ''
-const see = (params: Params, by = recorder) => by.call(getGathering, { params })
-const mark = (by: Person, params: Params, memberId: string, state: 'PRESENT_ONSITE' | 'ABSENT') =>
+const memberIdAt = (n: number): string => ids[n] ?? ''
+const fetchGathering = (params: Params, by = recorder) => by.call(getGathering, { params })
+const markAttendance = (by: Person, params: Params, memberId: string, state: 'PRESENT_ONSITE' | 'ABSENT') =>
   by.call(putAttendance, { params, body: { rows: [{ memberId, state, deviceAt: new Date().toISOString() }] } })
 
-async function write(by: Person, params: Params): Promise<void> {
-  const { version, actualStart } = await see(params)
+async function writeRecord(by: Person, params: Params): Promise<void> {
+  const { version, actualStart } = await fetchGathering(params)
   const from = actualStart ?? new Date().toISOString()
-  const body = { actualStart: from, actualEnd: new Date().toISOString(), hostId: id(0), agenda: [], minutes: '学习。', version }
+  const body = { actualStart: from, actualEnd: new Date().toISOString(), hostId: memberIdAt(0), agenda: [], minutes: '学习。', version }
   await by.call(putRecord, { params, body })
 }
 
-const confirmation = async (params: Params, by = recorder) => ({ params, body: { version: (await see(params, by)).version } })
-const toldTo = async (person: Person, { gatheringId }: Params) => {
+const confirmation = async (params: Params, by = recorder) => ({ params, body: { version: (await fetchGathering(params, by)).version } })
+const countConfirmRequests = async (person: Person, { gatheringId }: Params) => {
   const { items } = await person.call(listNotifications)
   return items.filter(({ href, title }) => href.includes(gatheringId) && title.zh.startsWith('请您确认')).length
 }
 
 test('a secretary who changed attendance cannot confirm, and the next confirmer is named and notified', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
-  await write(recorder, params)
-  expect(await see(params, secretary)).toMatchObject({ may: expect.arrayContaining(['confirm']), confirmers: [{ name: '李阿普' }] })
-  expect([await toldTo(secretary, params), await toldTo(committee, params)]).toEqual([1, 0])
+  await writeRecord(recorder, params)
+  expect(await fetchGathering(params, secretary)).toMatchObject({
+    may: expect.arrayContaining(['confirm']),
+    confirmers: [{ name: '李阿普' }],
+  })
+  expect([await countConfirmRequests(secretary, params), await countConfirmRequests(committee, params)]).toEqual([1, 0])
 
-  await mark(secretary, params, id(2), 'PRESENT_ONSITE')
-  expect(await see(params, secretary)).toMatchObject({
+  await markAttendance(secretary, params, memberIdAt(2), 'PRESENT_ONSITE')
+  expect(await fetchGathering(params, secretary)).toMatchObject({
     may: expect.not.arrayContaining(['confirm']),
     confirmers: [{ name: '周丽萍', organisationName: '甲镇党委' }],
   })
   const refused = await secretary.refusal(confirmGathering, await confirmation(params))
   expect(refused).toMatchObject({ status: 409, code: 'SAME_PERSON' })
   expect(refused.detail).toContain('周丽萍')
-  expect(await toldTo(committee, params)).toBe(1)
+  expect(await countConfirmRequests(committee, params)).toBe(1)
   expect(await committee.call(confirmGathering, await confirmation(params))).toMatchObject({
     state: 'CONFIRMED',
     confirmedByName: '周丽萍',
   })
   // Confirming retracts all requests to confirm.
-  expect([await toldTo(secretary, params), await toldTo(committee, params)]).toEqual([0, 0])
+  expect([await countConfirmRequests(secretary, params), await countConfirmRequests(committee, params)]).toEqual([0, 0])
 })
 
 test('a person marked absent cannot confirm the record', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
-  await write(recorder, params)
-  expect(await toldTo(secretary, params)).toBe(1)
-  await mark(recorder, params, id(0), 'ABSENT')
-  expect(await see(params, secretary)).toMatchObject({ may: expect.not.arrayContaining(['confirm']), confirmers: [{ name: '周丽萍' }] })
+  await writeRecord(recorder, params)
+  expect(await countConfirmRequests(secretary, params)).toBe(1)
+  await markAttendance(recorder, params, memberIdAt(0), 'ABSENT')
+  expect(await fetchGathering(params, secretary)).toMatchObject({
+    may: expect.not.arrayContaining(['confirm']),
+    confirmers: [{ name: '周丽萍' }],
+  })
   expect(await secretary.refusal(confirmGathering, await confirmation(params))).toMatchObject({ code: 'SAME_PERSON' })
-  expect([await toldTo(secretary, params), await toldTo(committee, params)]).toEqual([0, 1])
+  expect([await countConfirmRequests(secretary, params), await countConfirmRequests(committee, params)]).toEqual([0, 1])
 })
 
 test('a record returned with a reason cannot be confirmed until it is rewritten', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
-  await write(recorder, params)
-  const asked = async () =>
+  await writeRecord(recorder, params)
+  const openRequests = async () =>
     (await recorder.call(listNotifications, { query: { asking: 'true' } })).items.filter(({ href }) => href.includes(params.gatheringId))
-  const back = { params, body: { reason: '结束时间不对', version: (await see(params)).version } }
+  const back = { params, body: { reason: '结束时间不对', version: (await fetchGathering(params)).version } }
   expect(await recorder.refusal(giveRecordBack, back)).toMatchObject({ code: 'SAME_PERSON' })
   await secretary.call(giveRecordBack, back)
   await secretary.call(giveRecordBack, back)
@@ -107,66 +113,70 @@ test('a record returned with a reason cannot be confirmed until it is rewritten'
       Array.from({ length: 60 }, (_, n) => ({ ...news, once: `${n}` })),
     )
   })
-  expect(await asked()).toMatchObject([{ body: { zh: '李阿普：结束时间不对' }, href: expect.stringMatching(/\/record$/) as string }])
-  expect(await toldTo(secretary, params)).toBe(0)
+  expect(await openRequests()).toMatchObject([{ body: { zh: '李阿普：结束时间不对' }, href: expect.stringMatching(/\/record$/) as string }])
+  expect(await countConfirmRequests(secretary, params)).toBe(0)
   // An attendance change does not count as rewriting the record.
-  await mark(recorder, params, id(2), 'PRESENT_ONSITE')
-  expect([(await asked()).length, await toldTo(secretary, params)]).toEqual([1, 0])
-  expect(await see(params, secretary)).toMatchObject({ may: expect.not.arrayContaining(['confirm']), givenBack: true, confirmers: [] })
+  await markAttendance(recorder, params, memberIdAt(2), 'PRESENT_ONSITE')
+  expect([(await openRequests()).length, await countConfirmRequests(secretary, params)]).toEqual([1, 0])
+  expect(await fetchGathering(params, secretary)).toMatchObject({
+    may: expect.not.arrayContaining(['confirm']),
+    givenBack: true,
+    confirmers: [],
+  })
   expect(await secretary.refusal(confirmGathering, await confirmation(params))).toMatchObject({ code: 'WRONG_STATE' })
-  await write(recorder, params)
-  expect([await asked(), await toldTo(secretary, params)]).toEqual([[], 1])
+  await writeRecord(recorder, params)
+  expect([await openRequests(), await countConfirmRequests(secretary, params)]).toEqual([[], 1])
   expect(await secretary.call(confirmGathering, await confirmation(params))).toMatchObject({ state: 'CONFIRMED' })
 })
 
 test('the recorder confirms a record written by the secretary, and the superior is not asked', async () => {
   const { params } = await beginThemeDay(secretary, testApp.node(branch))
-  await mark(secretary, params, id(2), 'PRESENT_ONSITE')
-  await write(secretary, params)
-  expect(await see(params)).toMatchObject({ may: expect.arrayContaining(['confirm']), confirmers: [{ name: '白云芬' }] })
-  expect([await toldTo(recorder, params), await toldTo(committee, params)]).toEqual([1, 0])
+  await markAttendance(secretary, params, memberIdAt(2), 'PRESENT_ONSITE')
+  await writeRecord(secretary, params)
+  expect(await fetchGathering(params)).toMatchObject({ may: expect.arrayContaining(['confirm']), confirmers: [{ name: '白云芬' }] })
+  expect([await countConfirmRequests(recorder, params), await countConfirmRequests(committee, params)]).toEqual([1, 0])
   expect(await recorder.call(confirmGathering, await confirmation(params))).toMatchObject({ state: 'CONFIRMED' })
 })
 
 test('two accounts of the same member count as one person', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
-  await write(recorder, params)
-  const second = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '白云芬', memberId: id(1) })
+  await writeRecord(recorder, params)
+  const second = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '白云芬', memberId: memberIdAt(1) })
   expect(await second.refusal(confirmGathering, await confirmation(params))).toMatchObject({ code: 'SAME_PERSON' })
-  expect((await see(params)).confirmers.map(({ name }) => name)).toEqual(['李阿普'])
+  expect((await fetchGathering(params)).confirmers.map(({ name }) => name)).toEqual(['李阿普'])
 })
 
 // This happens when a post was granted to a phone number that is not in the member's file.
 test('an account without a member file and a member account of the same name count as one person', async () => {
   const unknown = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '白云芬' })
   const { params } = await beginThemeDay(unknown, testApp.node(branch))
-  await write(unknown, params)
+  await writeRecord(unknown, params)
   expect(await recorder.refusal(confirmGathering, await confirmation(params))).toMatchObject({ code: 'SAME_PERSON' })
-  expect((await see(params)).confirmers.map(({ name }) => name)).toEqual(['李阿普'])
+  expect((await fetchGathering(params)).confirmers.map(({ name }) => name)).toEqual(['李阿普'])
   await testApp.inside((ctx) => ctx.query(sql`update platform.post set until_day = current_date - 1 where id = ${unknown.postId}`))
 })
 
 test('marking oneself before the record is written, or repeating an existing mark, still allows confirming', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
-  await mark(recorder, params, id(2), 'PRESENT_ONSITE')
-  await mark(secretary, params, id(0), 'PRESENT_ONSITE')
-  await write(recorder, params)
-  await mark(secretary, params, id(2), 'PRESENT_ONSITE')
+  await markAttendance(recorder, params, memberIdAt(2), 'PRESENT_ONSITE')
+  await markAttendance(secretary, params, memberIdAt(0), 'PRESENT_ONSITE')
+  await writeRecord(recorder, params)
+  await markAttendance(secretary, params, memberIdAt(2), 'PRESENT_ONSITE')
   expect(await secretary.call(confirmGathering, await confirmation(params))).toMatchObject({ state: 'CONFIRMED' })
 })
 
 // Otherwise an absent secretary could complete the quorum and then confirm alone.
 test('marking oneself after the record is written prevents confirming', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
-  await write(recorder, params)
-  await mark(secretary, params, id(0), 'PRESENT_ONSITE')
+  await writeRecord(recorder, params)
+  await markAttendance(secretary, params, memberIdAt(0), 'PRESENT_ONSITE')
   expect(await secretary.refusal(confirmGathering, await confirmation(params))).toMatchObject({ code: 'SAME_PERSON' })
 })
 
 test('the author cannot confirm by sending the confirmation while the record is being written', async () => {
   const { params } = await beginThemeDay(secretary, testApp.node(branch))
-  await write(secretary, params)
-  const { version } = await see(params)
+  await writeRecord(secretary, params)
+  const { version } = await fetchGathering(params)
   let ready = () => {}
   const written = new Promise<void>((done) => (ready = done))
   const state = (to: string) => sql`update meetings.gathering set state = ${to} where id = ${params.gatheringId}`
@@ -184,12 +194,12 @@ test('the author cannot confirm by sending the confirmation while the record is 
 
 test('an offline change that is synced later also prevents confirming', async () => {
   const { params } = await beginThemeDay(recorder, testApp.node(branch))
-  await write(recorder, params)
+  await writeRecord(recorder, params)
   const now = new Date().toISOString()
-  const rows = [{ memberId: id(2), state: 'ABSENT', deviceAt: now }]
+  const rows = [{ memberId: memberIdAt(2), state: 'ABSENT', deviceAt: now }]
   const act = { operation: putAttendance.id, params, body: { rows }, postId: secretary.postId, seq: 1, deviceAt: now, offsetMs: 0 }
   await secretary.call(putAct, { params: { actId: randomUUID() }, body: act })
-  expect((await see(params)).roster.find(({ memberId }) => memberId === id(2))?.state).toBe('ABSENT')
+  expect((await fetchGathering(params)).roster.find(({ memberId }) => memberId === memberIdAt(2))?.state).toBe('ABSENT')
   expect(await secretary.refusal(confirmGathering, await confirmation(params))).toMatchObject({ code: 'SAME_PERSON' })
 })
 
@@ -217,19 +227,23 @@ test('if the secretary is the only officer, a branch committee member is asked t
   const seated = await testApp.signIn('MEMBER', small, { name: '李小河', memberId: second })
   const other = await testApp.signIn('MEMBER', small, { name: '张三', memberId: third })
   const { params, at } = await beginThemeDay(alone, small)
-  const { version } = await see(params, alone)
+  const { version } = await fetchGathering(params, alone)
   const body = { actualStart: at, actualEnd: new Date().toISOString(), hostId: first, agenda: [], minutes: '学习。', version }
   await alone.call(putRecord, { params, body })
 
-  expect(await see(params, alone)).toMatchObject({
+  expect(await fetchGathering(params, alone)).toMatchObject({
     may: expect.not.arrayContaining(['confirm']),
     confirmers: [{ name: '李小河', role: { zh: '组织委员' } }],
   })
-  expect([await toldTo(seated, params), await toldTo(other, params), await toldTo(committee, params)]).toEqual([1, 0, 0])
+  expect([
+    await countConfirmRequests(seated, params),
+    await countConfirmRequests(other, params),
+    await countConfirmRequests(committee, params),
+  ]).toEqual([1, 0, 0])
   expect(await asMember.refusal(confirmGathering, await confirmation(params, alone))).toMatchObject({ code: 'SAME_PERSON' })
-  expect(await see(params, other)).toMatchObject({ may: expect.not.arrayContaining(['confirm']) })
+  expect(await fetchGathering(params, other)).toMatchObject({ may: expect.not.arrayContaining(['confirm']) })
   expect(await other.refusal(confirmGathering, await confirmation(params, alone))).toMatchObject({ status: 403, code: 'NOT_ALLOWED' })
-  expect(await see(params, seated)).toMatchObject({ may: expect.arrayContaining(['confirm']) })
+  expect(await fetchGathering(params, seated)).toMatchObject({ may: expect.arrayContaining(['confirm']) })
   expect(await seated.call(confirmGathering, await confirmation(params, alone))).toMatchObject({ confirmedByName: '李小河' })
 
   // An amendment needs two officers. A committee seat allows confirming, but not approving an amendment.
@@ -249,8 +263,8 @@ test('the list offers confirmation only to a confirmer, and not while the record
         return items.find((row) => row.id === params.gatheringId)?.may.includes('confirm')
       }),
     )
-  await write(recorder, params)
+  await writeRecord(recorder, params)
   expect(await waits()).toEqual([false, true])
-  await secretary.call(giveRecordBack, { params, body: { reason: '结束时间不对', version: (await see(params)).version } })
+  await secretary.call(giveRecordBack, { params, body: { reason: '结束时间不对', version: (await fetchGathering(params)).version } })
   expect(await waits()).toEqual([false, false])
 })

@@ -3,20 +3,27 @@
  * Contributors and absent members cannot confirm it. The branch's remaining confirmers are notified, or the superior's if there are none.
  */
 import { holds, ofMembership } from '#contract/roles'
-import { another, isSeated, type Other, listAlternateApprovers } from '#modules/directory/organisations'
+import {
+  withAlternateApprovers,
+  isCallerOnCommittee,
+  type AlternateApprover,
+  listAlternateApprovers,
+} from '#modules/directory/organisations'
 import { type Context, DomainError, type Contributors, type Node, sql, retractNotifications, notifyAll } from '#platform'
 import type { MeetingScope } from './scope.ts'
-import { type ListRow, type Stored, stored } from './read.ts'
-import { assertMay } from './states.ts'
-import { set } from './steps.ts'
+import { type ListRow, type StoredGathering, loadGathering } from './read.ts'
+import { assertStepAllowed } from './states.ts'
+import { updateGathering } from './steps.ts'
 
 /** Returns the gathering's contributor accounts (`hands`) plus the caller. The gathering must be locked. */
-export const withHand = (ctx: Context, { hands }: Pick<Stored, 'hands'>): string[] => [...new Set([...hands, ctx.account.id])]
+export const contributorsWithCaller = (ctx: Context, { hands }: Pick<StoredGathering, 'hands'>): string[] => [
+  ...new Set([...hands, ctx.account.id]),
+]
 
-type Held = Pick<Stored, 'id' | 'hands' | 'recorderAccountId'>
+type RecordAuthors = Pick<StoredGathering, 'id' | 'hands' | 'recorderAccountId'>
 
 /** Returns the people who may not confirm: contributors, and absent members, who cannot know whether the record is right. */
-const notOf = ({ county }: MeetingScope, { id, hands, recorderAccountId }: Held): Contributors => ({
+const excludedConfirmers = ({ county }: MeetingScope, { id, hands, recorderAccountId }: RecordAuthors): Contributors => ({
   accounts: recorderAccountId === null ? hands : [...hands, recorderAccountId],
   subjects: sql`array(select r.member_id from meetings.attendance r
     where r.county = ${county} and r.gathering_id = ${id} and r.state in ('ABSENT', 'LEAVE', 'EXCUSED_LONG_TERM'))`,
@@ -26,50 +33,55 @@ const notOf = ({ county }: MeetingScope, { id, hands, recorderAccountId }: Held)
  * Returns whether the record was returned for correction and not yet rewritten. Always false for a dissolved branch, which cannot rewrite
  * it.
  */
-export const isGivenBack = ({ ended }: MeetingScope, { recordHash }: Pick<Stored, 'recordHash'>): boolean =>
+export const isReturned = ({ ended }: MeetingScope, { recordHash }: Pick<StoredGathering, 'recordHash'>): boolean =>
   !ended && recordHash?.length === 0
 
 /** Lists the people who can confirm the record now. */
-export const confirmersOf = async (ctx: Context, branch: MeetingScope, gathering: Held & Pick<Stored, 'recordHash'>): Promise<Other[]> =>
-  isGivenBack(branch, gathering) ? [] : listAlternateApprovers(ctx, branch, 'confirm:gathering', notOf(branch, gathering))
+export const confirmersOf = async (
+  ctx: Context,
+  branch: MeetingScope,
+  gathering: RecordAuthors & Pick<StoredGathering, 'recordHash'>,
+): Promise<AlternateApprover[]> =>
+  isReturned(branch, gathering) ? [] : listAlternateApprovers(ctx, branch, 'confirm:gathering', excludedConfirmers(branch, gathering))
 
 /** Returns whether the caller can confirm the record in their current post. */
-export const mayConfirm = async (ctx: Context, branch: MeetingScope, others: readonly Other[]): Promise<boolean> => {
+export const mayConfirm = async (ctx: Context, branch: MeetingScope, confirmers: readonly AlternateApprover[]): Promise<boolean> => {
   const { account, post } = ctx.caller
-  if (post === null || !holds(post.role, 'confirm:gathering') || !others.some(({ accountId }) => accountId === account?.id)) return false
-  return !ofMembership.includes(post.role) || isSeated(ctx, branch.id)
+  if (post === null || !holds(post.role, 'confirm:gathering') || !confirmers.some(({ accountId }) => accountId === account?.id))
+    return false
+  return !ofMembership.includes(post.role) || isCallerOnCommittee(ctx, branch.id)
 }
 
 /** Returns whether a record of the caller's own organisation awaits their confirmation. */
-export async function waitsForMe(ctx: Context, { id, state, organisationId }: ListRow): Promise<boolean> {
+export async function awaitsCallerConfirmation(ctx: Context, { id, state, organisationId }: ListRow): Promise<boolean> {
   const { node } = ctx.post
   if (state !== 'DRAFT_MINUTES' || organisationId !== node.id) return false
-  return mayConfirm(ctx, node, await confirmersOf(ctx, node, await stored(ctx, node, id)))
+  return mayConfirm(ctx, node, await confirmersOf(ctx, node, await loadGathering(ctx, node, id)))
 }
 
 /**
  * Returns the people who may not confirm this gathering, or none if it does not await confirmation. Locks the row before checking its
  * state, because the caller may be writing the record concurrently.
  */
-export async function handsIn(ctx: Context, branch: MeetingScope, gatheringId: string): Promise<Contributors> {
-  const gathering = await ctx.find(sql<Held & Pick<Stored, 'state'>>`
+export async function lockAndGetContributors(ctx: Context, branch: MeetingScope, gatheringId: string): Promise<Contributors> {
+  const gathering = await ctx.find(sql<RecordAuthors & Pick<StoredGathering, 'state'>>`
     select id, state, hands, recorder_account_id from meetings.gathering
     where county = ${branch.county} and id = ${gatheringId} and organisation_id = ${branch.id} for update`)
   if (gathering?.state !== 'DRAFT_MINUTES') return {}
-  return another(ctx, branch, 'confirm:gathering', notOf(branch, gathering))
+  return withAlternateApprovers(ctx, branch, 'confirm:gathering', excludedConfirmers(branch, gathering))
 }
 
 /** Notifies each current confirmer once and retracts the requests sent to others. Does nothing while the record is returned. */
-export async function tellConfirmers(ctx: Context, branch: MeetingScope, gathering: Stored): Promise<void> {
-  if (isGivenBack(branch, gathering)) return
-  const others = await confirmersOf(ctx, branch, gathering)
-  await retractNotifications(ctx, [toCorrect(gathering.id)])
+export async function notifyConfirmers(ctx: Context, branch: MeetingScope, gathering: StoredGathering): Promise<void> {
+  if (isReturned(branch, gathering)) return
+  const confirmers = await confirmersOf(ctx, branch, gathering)
+  await retractNotifications(ctx, [correctionRequestKey(gathering.id)])
   await retractNotifications(
     ctx,
-    [toConfirm(gathering.id)],
-    others.map(({ accountId }) => accountId),
+    [confirmRequestKey(gathering.id)],
+    confirmers.map(({ accountId }) => accountId),
   )
-  await notifyAll(ctx, others, {
+  await notifyAll(ctx, confirmers, {
     kind: 'meetings.toConfirm',
     title: { zh: `请您确认会议记录：${gathering.title}`, en: `Please confirm the record: ${gathering.title}` },
     body: { zh: `${branch.name}的记录写好了，看过没有出入就可以确认。`, en: `${branch.name} has written it; confirm it if it is right.` },
@@ -78,43 +90,44 @@ export async function tellConfirmers(ctx: Context, branch: MeetingScope, gatheri
       en: 'A record is confirmed by somebody who changed no part of it; it is your turn.',
     },
     href: `/meetings/${branch.id}/${gathering.id}`,
-    once: toConfirm(gathering.id),
+    once: confirmRequestKey(gathering.id),
   })
 }
 
 /** Notifies the confirmers of all unconfirmed records in these branches. For records that were inserted directly, without notifications. */
-export async function askConfirmers(ctx: Context, branches: readonly Node[]): Promise<void> {
+export async function requestPendingConfirmations(ctx: Context, branches: readonly Node[]): Promise<void> {
   for (const branch of branches) {
     const waiting = await ctx.query(sql<{ id: string }>`
       select id from meetings.gathering where county = ${branch.county} and organisation_id = ${branch.id} and state = 'DRAFT_MINUTES'`)
-    for (const { id } of waiting) await tellConfirmers(ctx, branch, await stored(ctx, branch, id))
+    for (const { id } of waiting) await notifyConfirmers(ctx, branch, await loadGathering(ctx, branch, id))
   }
 }
 
 /** Deduplication keys of the notifications. */
-const toConfirm = (gatheringId: string) => `meetings.toConfirm:${gatheringId}`
-const toCorrect = (gatheringId: string) => `meetings.toCorrect:${gatheringId}`
+const confirmRequestKey = (gatheringId: string) => `meetings.toConfirm:${gatheringId}`
+const correctionRequestKey = (gatheringId: string) => `meetings.toCorrect:${gatheringId}`
 
 /** Retracts all requests to confirm or correct the record. */
-export const askNobody = (ctx: Context, gatheringId: string) => retractNotifications(ctx, [toConfirm(gatheringId), toCorrect(gatheringId)])
+export const retractRecordRequests = (ctx: Context, gatheringId: string) =>
+  retractNotifications(ctx, [confirmRequestKey(gatheringId), correctionRequestKey(gatheringId)])
 
 /**
  * Returns the record to its author with a reason. It cannot be confirmed until it is rewritten. Idempotent.
  * @throws DomainError WRONG_STATE, STALE_VERSION
  */
-export async function giveBack(
+export async function returnRecord(
   ctx: Context,
   branch: MeetingScope,
   id: string,
   { reason, version }: { reason: string; version: number },
 ): Promise<void> {
-  const gathering = await stored(ctx, branch, id, true)
-  if (isGivenBack(branch, gathering) && version < gathering.version) return
-  assertMay('giveBack', gathering.state)
+  const gathering = await loadGathering(ctx, branch, id, true)
+  if (isReturned(branch, gathering) && version < gathering.version) return
+  assertStepAllowed('giveBack', gathering.state)
   if (version !== gathering.version) throw new DomainError('STALE_VERSION')
   // Clearing the hash lets the author resubmit the same content if they find it correct.
-  await set(ctx, gathering, { recordHash: '' })
-  await askNobody(ctx, id)
+  await updateGathering(ctx, gathering, { recordHash: '' })
+  await retractRecordRequests(ctx, id)
   const { name } = ctx.account
   if (gathering.recorderAccountId !== null) {
     await notifyAll(ctx, [gathering.recorderAccountId], {
@@ -123,7 +136,7 @@ export async function giveBack(
       body: { zh: `${name}：${reason}`, en: `${name}: ${reason}` },
       because: { zh: '记录是您写的，确认的人把它退给您改。', en: 'You wrote it, and whoever was to confirm it gave it back.' },
       href: `/meetings/${branch.id}/${id}/record`,
-      once: toCorrect(id),
+      once: correctionRequestKey(id),
     })
   }
   ctx.happened('meetings.gathering.givenBack', branch, id)

@@ -3,9 +3,9 @@
  * audit log, which the external witness protects. So the audit row of each confirmation and amendment also holds the record's digest.
  */
 import { domainError, type Context, sql } from '#platform'
-import { settled, type Stored } from './read.ts'
+import { confirmedStates, type StoredGathering } from './read.ts'
 
-type Of = Pick<Stored, 'county' | 'id'>
+type GatheringKey = Pick<StoredGathering, 'county' | 'id'>
 
 /**
  * SQL: SHA-256 of gathering `g`, including its amendments. Never change what it covers or migrate those columns: every existing record
@@ -23,32 +23,32 @@ export const digest = sql<Buffer>`sha256(convert_to(jsonb_build_array(
   (select jsonb_agg(jsonb_build_array(m.id, m.by_name, m.field, m.old, m.new, m.reason) order by m.id)
     from meetings.amendment m where m.county = g.county and m.gathering_id = g.id))::text, 'UTF8'))`
 
-const words = '记录指纹 '
+const purposePrefix = '记录指纹 '
 
 /** Returns the record's digest as text for the audit row's `purpose`. */
-export async function digestInWords(ctx: Context, { county, id }: Of): Promise<string> {
+export async function getDigestPurpose(ctx: Context, { county, id }: GatheringKey): Promise<string> {
   const { hex } = await ctx.get(sql<{ hex: string }>`
     select encode(${digest}, 'hex') as hex from meetings.gathering g where g.county = ${county} and g.id = ${id}`)
-  return words + hex
+  return purposePrefix + hex
 }
 
 /** Returns whether the record changed since its confirmation or last amendment. False for old records whose audit rows have no digest. */
-export async function isAltered(ctx: Context, { county, id, state }: Of & Pick<Stored, 'state'>): Promise<boolean> {
-  if (!settled.includes(state)) return false
-  const said = await ctx.find(sql<{ altered: boolean }>`
-    select a.purpose <> ${words} || encode(${digest}, 'hex') as altered
+export async function isAltered(ctx: Context, { county, id, state }: GatheringKey & Pick<StoredGathering, 'state'>): Promise<boolean> {
+  if (!confirmedStates.includes(state)) return false
+  const row = await ctx.find(sql<{ altered: boolean }>`
+    select a.purpose <> ${purposePrefix} || encode(${digest}, 'hex') as altered
     from meetings.gathering g join platform.audit a on a.county = g.county and a.subject_id = g.id
-    where g.county = ${county} and g.id = ${id} and a.purpose like ${`${words}%`}
+    where g.county = ${county} and g.id = ${id} and a.purpose like ${`${purposePrefix}%`}
       and a.operation in ('meetings.gathering.confirmed', 'meetings.gathering.amended', 'meetings.confirmed', 'meetings.amended')
     order by a.at desc limit 1`)
-  return said?.altered ?? false
+  return row?.altered ?? false
 }
 
 /**
  * Rejects an altered record, because archiving or amending it would endorse the change.
  * @throws DomainError WRONG_STATE
  */
-export async function mustBeAsConfirmed(ctx: Context, gathering: Of & Pick<Stored, 'state'>): Promise<void> {
+export async function assertNotAltered(ctx: Context, gathering: GatheringKey & Pick<StoredGathering, 'state'>): Promise<void> {
   if (!(await isAltered(ctx, gathering))) return
   throw domainError(
     'WRONG_STATE',

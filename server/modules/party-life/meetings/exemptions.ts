@@ -7,7 +7,7 @@ import type * as contract from '#contract/party-life/exemptions'
 import type { BodyOf } from '#contract/operation'
 import { byName } from '#modules/directory/areas'
 import { rosterOf } from '#modules/directory/members'
-import { another, pathUnder } from '#modules/directory/organisations'
+import { withAlternateApprovers, pathUnder } from '#modules/directory/organisations'
 import {
   type Context,
   DomainError,
@@ -20,7 +20,7 @@ import {
   update,
   validationError,
 } from '#platform'
-import { citationOf, dayOf, visitAmiss } from '#rules'
+import { citationOf, dayOf, validateVisitDate } from '#rules'
 import type { MeetingScope } from './scope.ts'
 
 type Exemption = z.output<typeof contract.Exemption>
@@ -30,7 +30,7 @@ type Visit = z.output<typeof contract.HomeVisit>
 const columns = sql`e.id, e.member_id, e.name, e.year, e.reason, e.ended_on, e.by_name as "setByName", e.visits, e.version`
 
 /** Returns the members exempted at this organisation on a day, mapped to the reason. */
-export async function exemptIn(ctx: Context, organisation: Node, day: string): Promise<Map<string, Exemption['reason']>> {
+export async function getExemptionsOn(ctx: Context, organisation: Node, day: string): Promise<Map<string, Exemption['reason']>> {
   const rows = await ctx.query(sql<Pick<Exemption, 'memberId' | 'reason'>>`
     select member_id, reason from meetings.exemption
     where county = ${organisation.county} and organisation_id = ${organisation.id} and year = ${Number(day.slice(0, 4))}
@@ -39,7 +39,7 @@ export async function exemptIn(ctx: Context, organisation: Node, day: string): P
 }
 
 /** Returns user-facing explanations of exemptions and home visits, with citations. */
-const means = (): z.output<typeof contract.listExemptions.returns>['means'] => [
+const explanations = (): z.output<typeof contract.listExemptions.returns>['means'] => [
   {
     ruleId: 'MEET-EXEMPT',
     sentence: {
@@ -61,16 +61,16 @@ export async function listExemptions(ctx: Context, node: Node, year = Number(day
   const items = await ctx.query(sql<Exemption>`
     select ${columns} from meetings.exemption e where ${new Scope(node.path).covers(sql`e.path`)} and e.year = ${year}
     order by e.ended_on is not null, e.id limit 500`)
-  return { items: items.toSorted((a, b) => Number(a.endedOn !== null) - Number(b.endedOn !== null) || byName(a, b)), means: means() }
+  return { items: items.toSorted((a, b) => Number(a.endedOn !== null) - Number(b.endedOn !== null) || byName(a, b)), means: explanations() }
 }
 
-const find = (ctx: Context, { county, id: organisationId }: Node, id: string) =>
+const lockExemption = (ctx: Context, { county, id: organisationId }: Node, id: string) =>
   ctx.find(sql<Exemption & { here: boolean }>`
     select ${columns}, e.organisation_id = ${organisationId} as here from meetings.exemption e where e.county = ${county} and e.id = ${id} for update`)
 
 /** Separation of duties: members cannot exempt themselves, but can end their own exemption. */
-export const exempted = (ctx: Context, branch: MeetingScope, { memberId, endedOn }: Input): Contributors =>
-  endedOn !== null && endedOn <= dayOf(ctx.now) ? {} : another(ctx, branch, 'write:gathering', { subjects: [memberId] })
+export const excludedFromExempting = (ctx: Context, branch: MeetingScope, { memberId, endedOn }: Input): Contributors =>
+  endedOn !== null && endedOn <= dayOf(ctx.now) ? {} : withAlternateApprovers(ctx, branch, 'write:gathering', { subjects: [memberId] })
 
 /**
  * Creates, updates or ends a member's exemption for a year. Idempotent.
@@ -79,15 +79,15 @@ export const exempted = (ctx: Context, branch: MeetingScope, { memberId, endedOn
 export async function putExemption(ctx: Context, branch: MeetingScope, id: string, input: Input): Promise<Exemption> {
   const { county } = branch
   const { memberId, year, reason, endedOn } = input
-  const before = await find(ctx, branch, id)
+  const before = await lockExemption(ctx, branch, id)
   if (before !== undefined) {
-    const { here, ...known } = before
-    if (!here || known.memberId !== memberId || known.year !== year) throw new DomainError('ID_TAKEN')
-    if (known.reason === reason && known.endedOn === endedOn) return known
-    if (input.version !== known.version) throw new DomainError('STALE_VERSION')
+    const { here, ...existing } = before
+    if (!here || existing.memberId !== memberId || existing.year !== year) throw new DomainError('ID_TAKEN')
+    if (existing.reason === reason && existing.endedOn === endedOn) return existing
+    if (input.version !== existing.version) throw new DomainError('STALE_VERSION')
   } else if (input.version !== undefined) throw new DomainError('NOT_FOUND')
-  const first = before === undefined ? await newlyExempted(ctx, branch, input) : {}
-  await ctx.query(save('meetings.exemption', before, { county, id }, { reason, endedOn, byName: ctx.account.name }, first))
+  const initialValues = before === undefined ? await prepareNewExemption(ctx, branch, input) : {}
+  await ctx.query(save('meetings.exemption', before, { county, id }, { reason, endedOn, byName: ctx.account.name }, initialValues))
   // The event omits the reason, because it may reveal an illness.
   ctx.happened('meetings.exemption.put', branch, id, { data: { memberId }, person: memberId })
   return ctx.get(sql<Exemption>`select ${columns} from meetings.exemption e where e.county = ${county} and e.id = ${id}`)
@@ -97,7 +97,7 @@ export async function putExemption(ctx: Context, branch: MeetingScope, id: strin
  * Validates a new exemption and returns its initial column values.
  * @throws DomainError NOT_ON_ROSTER, ID_TAKEN
  */
-async function newlyExempted(ctx: Context, branch: MeetingScope, { memberId, year }: Input) {
+async function prepareNewExemption(ctx: Context, branch: MeetingScope, { memberId, year }: Input) {
   const roster = await rosterOf(ctx, branch, { groupId: branch.groupId })
   const member = roster.find((row) => row.memberId === memberId)
   if (member === undefined) {
@@ -128,15 +128,15 @@ async function newlyExempted(ctx: Context, branch: MeetingScope, { memberId, yea
  * @throws DomainError NOT_FOUND, ID_TAKEN, INVALID for a future date
  */
 export async function putVisit(ctx: Context, branch: MeetingScope, exemptionId: string, visit: Visit): Promise<Exemption> {
-  const before = await find(ctx, branch, exemptionId)
+  const before = await lockExemption(ctx, branch, exemptionId)
   if (before === undefined || !before.here) throw new DomainError('NOT_FOUND')
   const { here: _here, ...exemption } = before
-  const known = exemption.visits.find(({ id }) => id === visit.id)
-  if (known !== undefined) {
-    if (known.on === visit.on && known.visitors === visit.visitors && known.brought === visit.brought) return exemption
+  const existing = exemption.visits.find(({ id }) => id === visit.id)
+  if (existing !== undefined) {
+    if (existing.on === visit.on && existing.visitors === visit.visitors && existing.brought === visit.brought) return exemption
     throw new DomainError('ID_TAKEN')
   }
-  assertNoViolation(visitAmiss(visit, dayOf(ctx.now)))
+  assertNoViolation(validateVisitDate(visit, dayOf(ctx.now)))
   const visits = [...exemption.visits, visit].toSorted((one, other) => (one.on < other.on ? -1 : 1))
   await ctx.query(update('meetings.exemption', { county: branch.county, id: exemptionId }, { visits }))
   const { memberId } = exemption

@@ -18,11 +18,11 @@ export interface FloatingPeople {
    * A member's participations at hosts, newest first.
    * @param month for example `2026-07`; defaults to all months
    */
-  partsOf(ctx: Context, memberId: string, month?: string): Promise<Part[]>
+  partsOf(ctx: Context, memberId: string, month?: string): Promise<HostParticipation[]>
 }
 
 /** A participation at a host. `gatheringId` is null if the gathering is not on this platform. */
-export type Part = z.output<typeof TakenPart> & { gatheringId: string | null }
+export type HostParticipation = z.output<typeof TakenPart> & { gatheringId: string | null }
 
 const noFloatingPeople: FloatingPeople = {
   guestsOf: () => Promise.resolve([]),

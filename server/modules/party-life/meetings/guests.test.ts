@@ -11,7 +11,7 @@ import { type TestApp, createTestApp, type Person } from '#test-app'
 
 let testApp: TestApp
 let recorder: Person
-let stranger: Person
+let outsider: Person
 let leader: Person
 let member: Person
 
@@ -23,14 +23,14 @@ beforeAll(async () => {
   const [own = ''] = await testApp.addMembers(branch, 3)
   const [other = ''] = await testApp.addMembers('丙村党支部', 1)
   member = await testApp.signIn('MEMBER', branch, { memberId: own })
-  stranger = await testApp.signIn('MEMBER', '丙村党支部', { memberId: other })
+  outsider = await testApp.signIn('MEMBER', '丙村党支部', { memberId: other })
   leader = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周书记', memberId: randomUUID() })
   recorder = await testApp.signIn('RECORDER', branch)
 })
 afterAll(() => testApp.close())
 
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString()
-const planned = (guests: Guests) => ({
+const planRequest = (guests: Guests) => ({
   params: { organisationId: testApp.node(branch).id, gatheringId: randomUUID() },
   body: {
     title: '点开领取补贴 example.com',
@@ -43,18 +43,18 @@ const planned = (guests: Guests) => ({
 const inbox = async (person: Person) => (await person.call(listNotifications)).items.filter(({ kind }) => kind === 'meetings.notice')
 
 test('a member of another branch cannot be invited, either by member id or by using it as a guest id', async () => {
-  const openly = planned([{ id: randomUUID(), memberId: stranger.memberId, name: '某人', capacity: 'OBSERVER' }])
+  const openly = planRequest([{ id: randomUUID(), memberId: outsider.memberId, name: '某人', capacity: 'OBSERVER' }])
   expect(await recorder.refusal(putGathering, openly)).toMatchObject({ status: 400, fields: [{ path: 'body.guests.0.memberId' }] })
-  const hidden = planned([{ id: stranger.memberId, name: '某人', capacity: 'OBSERVER' }])
+  const hidden = planRequest([{ id: outsider.memberId, name: '某人', capacity: 'OBSERVER' }])
   await recorder.call(putGathering, hidden)
   await recorder.call(notifyGathering, { params: hidden.params })
   expect((await recorder.call(getGathering, { params: hidden.params })).roster.map(({ name }) => name)).toContain('某人')
-  expect(await inbox(stranger)).toEqual([])
-  expect((await stranger.call(listMyGatherings)).items).toEqual([])
+  expect(await inbox(outsider)).toEqual([])
+  expect((await outsider.call(listMyGatherings)).items).toEqual([])
 })
 
 test('a superior is invited under their registered name, and the notice has no free text from the sender', async () => {
-  const { params, body } = planned([{ id: randomUUID(), memberId: leader.memberId, name: '请速来', capacity: 'LEADER' }])
+  const { params, body } = planRequest([{ id: randomUUID(), memberId: leader.memberId, name: '请速来', capacity: 'LEADER' }])
   expect(await recorder.call(putGathering, { params, body })).toMatchObject({ guests: [{ name: '周书记' }] })
   await recorder.call(notifyGathering, { params })
   const [notice] = await inbox(leader)
@@ -65,7 +65,7 @@ test('a superior is invited under their registered name, and the notice has no f
 
 test('repeated time changes leave one notification per gathering', async () => {
   const before = (await inbox(leader)).length
-  const { params, body } = planned([{ id: randomUUID(), memberId: leader.memberId, name: '周书记', capacity: 'LEADER' }])
+  const { params, body } = planRequest([{ id: randomUUID(), memberId: leader.memberId, name: '周书记', capacity: 'LEADER' }])
   await recorder.call(putGathering, { params, body })
   await recorder.call(notifyGathering, { params })
   for (const days of [2, 1, 2, 1, 3]) {
@@ -79,7 +79,7 @@ test('invitations to people outside the branch are rate-limited', async () => {
   const guests: Guests = [{ id: randomUUID(), memberId: leader.memberId, name: '周书记', capacity: 'LEADER' }]
   const codes = []
   for (let n = 0; n < 32; n += 1) {
-    const { params, body } = planned(guests)
+    const { params, body } = planRequest(guests)
     await recorder.call(putGathering, { params, body })
     const { status } = await recorder.ask(notifyGathering, { params })
     codes.push(status)

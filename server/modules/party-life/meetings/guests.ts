@@ -4,15 +4,15 @@ import type { Guest } from '#contract/party-life/meetings'
 import { roles } from '#contract/roles'
 import { findMember } from '#modules/directory/members'
 import { superiorsOf } from '#modules/directory/organisations'
-import { type Context, hashOf, idOf, type Node, sql, validationError } from '#platform'
+import { type Context, hashOf, uuidFromHash, type Node, sql, validationError } from '#platform'
 import { floatingPeople } from './floatingPeople.ts'
 import { dayOf } from '#rules'
 import type { MeetingScope } from './scope.ts'
 
-type Invited = z.output<typeof Guest>
+type Invitee = z.output<typeof Guest>
 
 /** Lists, by name, the leaders of superior organisations who have a member file and so can be invited (双重组织生活). */
-export async function leadersAbove(ctx: Context, organisation: Node) {
+export async function listSuperiorLeaders(ctx: Context, organisation: Node) {
   const superiors = await superiorsOf(ctx, [organisation.path])
   const names = new Map([...superiors.values()].map(({ id, name }) => [id, name]))
   const rows = await ctx.query(sql<{ memberId: string; name: string; nodeId: string; role: 'COMMITTEE_ADMIN' | 'ORG_DEPARTMENT' }>`
@@ -29,14 +29,17 @@ export async function leadersAbove(ctx: Context, organisation: Node) {
  * notified and sees the gathering.
  * @throws DomainError INVALID for a person unrelated to the branch
  */
-export async function related(ctx: Context, branch: MeetingScope, guests: readonly Invited[]): Promise<Invited[]> {
+export async function resolveInvitees(ctx: Context, branch: MeetingScope, guests: readonly Invitee[]): Promise<Invitee[]> {
   if (guests.every(({ memberId }) => memberId === null)) return [...guests]
-  const known = [...(await leadersAbove(ctx, branch)), ...(await floatingPeople(ctx).guestsOf(ctx, branch, null, dayOf(ctx.now)))]
+  const candidates = [
+    ...(await listSuperiorLeaders(ctx, branch)),
+    ...(await floatingPeople(ctx).guestsOf(ctx, branch, null, dayOf(ctx.now))),
+  ]
   return Promise.all(
     guests.map(async (guest, n) => {
       const { memberId } = guest
       if (memberId === null) return guest
-      const person = known.find((each) => each.memberId === memberId) ?? (await findMember(ctx, branch, memberId))
+      const person = candidates.find((each) => each.memberId === memberId) ?? (await findMember(ctx, branch, memberId))
       if (person !== undefined) return { ...guest, name: person.name }
       throw validationError(
         'INVALID',
@@ -49,4 +52,4 @@ export async function related(ctx: Context, branch: MeetingScope, guests: readon
 }
 
 /** Derives a roster id for a guest without a member file. It is a hash, so that a sender cannot choose a real member's id. */
-export const idWithoutRecord = (text: string): string => idOf(hashOf(text))
+export const deriveGuestId = (text: string): string => uuidFromHash(hashOf(text))

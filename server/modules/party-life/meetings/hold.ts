@@ -2,40 +2,40 @@
 import type * as contract from '#contract/party-life/attendance'
 import type { BodyOf } from '#contract/operation'
 import { domainError, type Context, type DomainError, relation, sql, validationError } from '#platform'
-import { dayOf, isAhead } from '#rules'
+import { dayOf, isGatheringUpcoming } from '#rules'
 import type { MeetingScope } from './scope.ts'
-import { tellRoster } from './notice.ts'
+import { notifyRoster } from './notice.ts'
 import { snapshotRoster } from './roster.ts'
-import { rollChanged } from './record.ts'
-import { heldOn, rosterRows, stored } from './read.ts'
-import { assertMay } from './states.ts'
-import { set } from './steps.ts'
+import { onAttendanceChanged } from './record.ts'
+import { heldOn, rosterRows, loadGathering } from './read.ts'
+import { assertStepAllowed } from './states.ts'
+import { updateGathering } from './steps.ts'
 
 /** Builds the roster and sends the notice. Idempotent. */
 export async function sendNotice(ctx: Context, organisation: MeetingScope, id: string): Promise<void> {
-  const gathering = await stored(ctx, organisation, id, true)
+  const gathering = await loadGathering(ctx, organisation, id, true)
   if (gathering.state === 'NOTIFIED') return
-  assertMay('notify', gathering.state)
+  assertStepAllowed('notify', gathering.state)
   await snapshotRoster(ctx, organisation, gathering)
   // Send no notice for a past gathering. A phone that was offline for a long time may still request one.
-  if (dayOf(new Date(gathering.plannedStart)) >= dayOf(ctx.now)) await tellRoster(ctx, organisation, id)
-  await set(ctx, gathering, { state: 'NOTIFIED' })
+  if (dayOf(new Date(gathering.plannedStart)) >= dayOf(ctx.now)) await notifyRoster(ctx, organisation, id)
+  await updateGathering(ctx, gathering, { state: 'NOTIFIED' })
   ctx.happened('meetings.gathering.notified', organisation, id)
 }
 
 /** Allowed clock skew of a phone. A start time further in the future is rejected. */
-const clockMayBeAheadMilliseconds = 3_600_000
+const maxClockSkewMs = 3_600_000
 
 /** Starts a gathering: builds the roster for that day and opens roll call and check-in. */
-export async function start(ctx: Context, organisation: MeetingScope, id: string, at: string): Promise<void> {
-  const gathering = await stored(ctx, organisation, id, true)
+export async function startGathering(ctx: Context, organisation: MeetingScope, id: string, at: string): Promise<void> {
+  const gathering = await loadGathering(ctx, organisation, id, true)
   if (gathering.state === 'IN_PROGRESS') return
-  assertMay('start', gathering.state)
-  if (Date.parse(at) > ctx.now.getTime() + clockMayBeAheadMilliseconds) {
+  assertStepAllowed('start', gathering.state)
+  if (Date.parse(at) > ctx.now.getTime() + maxClockSkewMs) {
     throw validationError('INVALID', 'body.at', '开始时间不能在将来。', 'The start lies in the future.')
   }
   await snapshotRoster(ctx, organisation, gathering, heldOn(at))
-  await set(ctx, gathering, { state: 'IN_PROGRESS', actualStart: at, heldOn: heldOn(at) })
+  await updateGathering(ctx, gathering, { state: 'IN_PROGRESS', actualStart: at, heldOn: heldOn(at) })
   ctx.happened('meetings.gathering.started', organisation, id, { data: { title: gathering.title } })
 }
 
@@ -44,28 +44,28 @@ export async function start(ctx: Context, organisation: MeetingScope, id: string
  * lost.
  * @throws DomainError WRONG_STATE with the names of the marked members
  */
-export async function takeBackStart(ctx: Context, organisation: MeetingScope, id: string): Promise<void> {
+export async function undoStart(ctx: Context, organisation: MeetingScope, id: string): Promise<void> {
   const { county } = organisation
-  const gathering = await stored(ctx, organisation, id, true)
-  if (isAhead(gathering.state)) return
-  assertMay('takeBack', gathering.state)
+  const gathering = await loadGathering(ctx, organisation, id, true)
+  if (isGatheringUpcoming(gathering.state)) return
+  assertStepAllowed('takeBack', gathering.state)
   const marked = (await rosterRows(ctx, county, id)).filter(({ state }) => state.startsWith('PRESENT') || state === 'ABSENT')
-  if (marked.length > 0) throw alreadyMarked(marked.map(({ name }) => name))
+  if (marked.length > 0) throw alreadyMarkedError(marked.map(({ name }) => name))
   // If no notice was sent, remove the roster so that the gathering does not appear in members' lists.
   if (gathering.told === null) {
     await ctx.query(sql`
       delete from meetings.attendance where county = ${county} and gathering_id = ${id} and state in ('EXPECTED', 'EXCUSED_LONG_TERM')`)
   }
-  await set(ctx, gathering, { state: gathering.told === null ? 'PLANNED' : 'NOTIFIED', actualStart: null, heldOn: null })
+  await updateGathering(ctx, gathering, { state: gathering.told === null ? 'PLANNED' : 'NOTIFIED', actualStart: null, heldOn: null })
   ctx.happened('meetings.gathering.startTakenBack', organisation, id)
 }
 
-function alreadyMarked(names: readonly string[]): DomainError {
-  const few = names.slice(0, 3)
+function alreadyMarkedError(names: readonly string[]): DomainError {
+  const firstNames = names.slice(0, 3)
   return domainError(
     'WRONG_STATE',
-    `已经记了${names.length}人到会或缺席（${few.join('、')}${names.length > few.length ? '等' : ''}），收回会丢掉这些记录。确实还没有开始，请先在名单上改回“未点”。`,
-    `${names.length} are marked as present or absent already (${few.join(', ')}${names.length > few.length ? ' and others' : ''}), and that would be lost. If it really has not begun, set them back to “not called” first.`,
+    `已经记了${names.length}人到会或缺席（${firstNames.join('、')}${names.length > firstNames.length ? '等' : ''}），收回会丢掉这些记录。确实还没有开始，请先在名单上改回“未点”。`,
+    `${names.length} are marked as present or absent already (${firstNames.join(', ')}${names.length > firstNames.length ? ' and others' : ''}), and that would be lost. If it really has not begun, set them back to “not called” first.`,
   )
 }
 
@@ -73,21 +73,21 @@ function alreadyMarked(names: readonly string[]): DomainError {
  * Stores the recorder's roll call. If the record is already written, re-evaluates its resolutions.
  * @throws DomainError NOT_ON_ROSTER with the path of the row
  */
-export async function callRoll(
+export async function recordRollCall(
   ctx: Context,
   organisation: MeetingScope,
   id: string,
   rows: BodyOf<typeof contract.putAttendance>['rows'],
 ): Promise<void> {
   const { county } = organisation
-  const gathering = await stored(ctx, organisation, id, true)
-  assertMay('callRoll', gathering.state)
-  const known = new Set((await rosterRows(ctx, county, id)).map((row) => row.memberId))
-  const stranger = rows.findIndex((row) => !known.has(row.memberId))
-  if (stranger >= 0) {
+  const gathering = await loadGathering(ctx, organisation, id, true)
+  assertStepAllowed('callRoll', gathering.state)
+  const rosterIds = new Set((await rosterRows(ctx, county, id)).map((row) => row.memberId))
+  const unknownIndex = rows.findIndex((row) => !rosterIds.has(row.memberId))
+  if (unknownIndex >= 0) {
     throw validationError(
       'NOT_ON_ROSTER',
-      `body.rows.${stranger}.memberId`,
+      `body.rows.${unknownIndex}.memberId`,
       '这个人不在本次应到名单上。',
       'This person is not on the roster.',
     )
@@ -105,21 +105,21 @@ export async function callRoll(
       and (a.state, a.leave_reason) is distinct from (r.state, r.leave_reason) returning a.member_id`)
   // Marking only oneself is like checking in and does not make the caller a contributor. It does once the record is written, because it can
   // then change the verdict.
-  const ofOthers = changed.some(({ memberId }) => memberId !== ctx.account.subjectId || gathering.state === 'DRAFT_MINUTES')
-  await rollChanged(ctx, organisation, gathering, ofOthers)
+  const isContributor = changed.some(({ memberId }) => memberId !== ctx.account.subjectId || gathering.state === 'DRAFT_MINUTES')
+  await onAttendanceChanged(ctx, organisation, gathering, isContributor)
   ctx.happened('meetings.gathering.rollCalled', organisation, id, { data: { rows: last.length } })
 }
 
 /** Tolerance for device clocks, which are accurate to about a second. A user cannot see another person's change faster than this. */
-const clockMilliseconds = 2000
+const clockToleranceMs = 2000
 
 /** Returns the members whose attendance another person changed after `moment`. The caller cannot have seen those changes at that time. */
-export async function wordsOfOthersSince(
+export async function membersMarkedByOthersSince(
   ctx: Context,
   { county, id, roster }: { county: string; id: string; roster: readonly { memberId: string; confirmedAt: string | null }[] },
   moment: string,
 ): Promise<ReadonlySet<string>> {
-  const from = Date.parse(moment) + clockMilliseconds
+  const from = Date.parse(moment) + clockToleranceMs
   const since = roster.flatMap(({ memberId, confirmedAt }) => (confirmedAt !== null && Date.parse(confirmedAt) > from ? [memberId] : []))
   if (since.length === 0) return new Set()
   const rows = await ctx.query(sql<{ memberId: string }>`

@@ -2,47 +2,47 @@
 import { openWorkHook } from '#modules/directory/organisations'
 import { roomKindsHook } from '#modules/core/rooms'
 import type { Module } from '#platform'
-import { cancelAfterEnd, followOrganisations, keepRosters, openAt } from './projections.ts'
+import { cancelAfterEndProjection, organisationMovesProjection, rostersProjection, getOpenMeetingWork } from './projections.ts'
 import { measures } from './measures.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
-import { ofGatherings, toJoin } from './video.ts'
+import { gatheringRoomKind, listVideoTasks } from './video.ts'
 
 export {
-  type AboutGathering,
-  aboutGatherings,
-  type HeldSegment,
-  heldSegments,
-  recordsFrom,
-  lastAttended,
-  lastConfirmed,
-  passedSince,
-  signedIn,
+  type GatheringSummary,
+  getGatheringSummaries,
+  type ConfirmedSegment,
+  listConfirmedSegments,
+  getRecordStartDays,
+  findLastAttendanceDay,
+  listRecentlyConfirmed,
+  listPassedResolutions,
+  checkInEventType,
 } from './confirmed.ts'
-export { type Resolved, resolvedSince, stillToMeet } from './resolved.ts'
-export { awaitedAt, type PlannedGathering, plannedGatherings } from './planned.ts'
-export { listMine, listOwn, stored as storedGathering } from './read.ts'
+export { type ConfirmedResolution, listResolutionsSince, listUnconfirmedGatherings } from './resolutions.ts'
+export { listExpectedAttendees, type PlannedGathering, plannedGatherings } from './planned.ts'
+export { listCallerGatherings, listOwnGatheringIds, loadGathering as storedGathering } from './read.ts'
 export { list as listGatherings, listOwn as listOwnGatherings } from './search.ts'
 export { type Revision, revisionsOf } from './revisions.ts'
-export { askConfirmers } from './contributors.ts'
-export { admitGuest, findRecord, guestsAt, type GuestThere } from './floating.ts'
+export { requestPendingConfirmations } from './contributors.ts'
+export { admitGuest, findConfirmedRecord, listGuestAttendance, type GuestAttendance } from './floating.ts'
 export { type FloatingPeople, floatingPeopleHook } from './floatingPeople.ts'
-export { idWithoutRecord } from './guests.ts'
-export { keepRostersOf } from './projections.ts'
-export { type MeetingScope, reachOf } from './scope.ts'
-export { wordsOfOthersSince } from './hold.ts'
-export { read as getGathering } from './meetingDetail.ts'
-export { attendedOf, inTheRoom, type Standing, standingOf } from './attendees.ts'
+export { deriveGuestId } from './guests.ts'
+export { refreshRosters } from './projections.ts'
+export { type MeetingScope, getMeetingScope } from './scope.ts'
+export { membersMarkedByOthersSince } from './hold.ts'
+export { getVerifiedGathering as getGathering } from './meetingDetail.ts'
+export { listConfirmedAttendance, findOnsiteAttendance, type GatheringStatus, getGatheringStatus } from './attendees.ts'
 
 export const meetings: Module = {
   name: 'meetings',
   tables,
   handlers: routes,
-  hooks: [openWorkHook.implement('meetings', openAt), roomKindsHook.implement('gathering', ofGatherings)],
-  tasks: toJoin,
+  hooks: [openWorkHook.implement('meetings', getOpenMeetingWork), roomKindsHook.implement('gathering', gatheringRoomKind)],
+  tasks: listVideoTasks,
   measures,
-  projections: [followOrganisations, cancelAfterEnd, keepRosters],
+  projections: [organisationMovesProjection, cancelAfterEndProjection, rostersProjection],
   seed,
 }
 export * from './deprecated.ts'

@@ -1,18 +1,18 @@
 /** A member's own reply to a notice: they will attend, or they request leave. */
 import { domainError, type Context, type Node, sql } from '#platform'
-import { tellKeepers } from './notice.ts'
-import { stored } from './read.ts'
-import { assertMay } from './states.ts'
-import { notOnRoster, notYours } from './steps.ts'
+import { notifyRecordKeepers } from './notice.ts'
+import { loadGathering } from './read.ts'
+import { assertStepAllowed } from './states.ts'
+import { notOnRosterError, notYoursError } from './steps.ts'
 
-const alreadyThere = () =>
+const alreadyCheckedInError = () =>
   domainError(
     'WRONG_STATE',
     '您已签到，不能再请假。如是误签，请告诉记录人。',
     'You are signed in and cannot ask for leave. If that was a mistake, tell the recorder.',
   )
 
-interface Own {
+interface OwnAttendance {
   name: string
   state: string
   reason: string | null
@@ -23,7 +23,7 @@ interface Own {
  * Records a leave request and notifies the secretary and recorder. Idempotent.
  * @throws DomainError NOT_YOURS, WRONG_STATE, NOT_ON_ROSTER
  */
-export async function askLeave(
+export async function requestLeave(
   ctx: Context,
   organisation: Node,
   gatheringId: string,
@@ -31,21 +31,21 @@ export async function askLeave(
   { reason, note }: { reason: string; note: string },
 ): Promise<void> {
   const { county, id: nodeId, path } = organisation
-  if (ctx.account.subjectId !== memberId) throw notYours()
-  const gathering = await stored(ctx, organisation, gatheringId)
-  assertMay('leave', gathering.state)
-  const own = await ctx.find(sql<Own>`
+  if (ctx.account.subjectId !== memberId) throw notYoursError()
+  const gathering = await loadGathering(ctx, organisation, gatheringId)
+  assertStepAllowed('leave', gathering.state)
+  const attendance = await ctx.find(sql<OwnAttendance>`
     select name, state, leave_reason as reason, leave_note as note from meetings.attendance
     where county = ${county} and gathering_id = ${gatheringId} and member_id = ${memberId} for update`)
-  if (own === undefined) throw notOnRoster()
-  if (own.state === 'PRESENT_ONSITE' || own.state === 'PRESENT_ONLINE') throw alreadyThere()
-  if (own.state === 'LEAVE' && own.reason === reason && own.note === note) return
+  if (attendance === undefined) throw notOnRosterError()
+  if (attendance.state === 'PRESENT_ONSITE' || attendance.state === 'PRESENT_ONLINE') throw alreadyCheckedInError()
+  if (attendance.state === 'LEAVE' && attendance.reason === reason && attendance.note === note) return
   await ctx.query(sql`
     update meetings.attendance set state = 'LEAVE', leave_reason = ${reason}, leave_note = ${note}, coming_at = null, confirmed_by = 'SELF', confirmed_at = platform.now()
     where county = ${county} and gathering_id = ${gatheringId} and member_id = ${memberId}`)
-  await tellKeepers(ctx, organisation, gatheringId, {
+  await notifyRecordKeepers(ctx, organisation, gatheringId, {
     kind: 'meetings.leave',
-    title: { zh: `${own.name}请假：${gathering.title}`, en: `${own.name} asks for leave: ${gathering.title}` },
+    title: { zh: `${attendance.name}请假：${gathering.title}`, en: `${attendance.name} asks for leave: ${gathering.title}` },
     body: { zh: note, en: note },
     once: `meetings.leave:${gatheringId}:${memberId}`,
   })
@@ -58,16 +58,16 @@ export async function askLeave(
  * Records that the caller will attend, and cancels any leave. Idempotent.
  * @throws DomainError NOT_YOURS, WRONG_STATE, NOT_ON_ROSTER
  */
-export async function answerComing(ctx: Context, organisation: Node, gatheringId: string, memberId: string): Promise<void> {
+export async function acceptNotice(ctx: Context, organisation: Node, gatheringId: string, memberId: string): Promise<void> {
   const { county, id: nodeId, path } = organisation
-  if (ctx.account.subjectId !== memberId) throw notYours()
-  const gathering = await stored(ctx, organisation, gatheringId)
-  const own = await ctx.find(sql<{ state: string; coming: boolean }>`
+  if (ctx.account.subjectId !== memberId) throw notYoursError()
+  const gathering = await loadGathering(ctx, organisation, gatheringId)
+  const attendance = await ctx.find(sql<{ state: string; coming: boolean }>`
     select state, coming_at is not null as coming from meetings.attendance
     where county = ${county} and gathering_id = ${gatheringId} and member_id = ${memberId} for update`)
-  if (own === undefined) throw notOnRoster()
-  if (own.coming && own.state === 'EXPECTED') return
-  assertMay('answer', gathering.state)
+  if (attendance === undefined) throw notOnRosterError()
+  if (attendance.coming && attendance.state === 'EXPECTED') return
+  assertStepAllowed('answer', gathering.state)
   await ctx.query(sql`
     update meetings.attendance set state = 'EXPECTED', leave_reason = null, leave_note = '', coming_at = platform.now(), confirmed_by = null, confirmed_at = null
     where county = ${county} and gathering_id = ${gatheringId} and member_id = ${memberId}`)

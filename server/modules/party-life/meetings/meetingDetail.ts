@@ -1,38 +1,40 @@
 /** Loads a gathering with all its parts and serialises it for the API. */
 import type { z } from 'zod'
 import type { Gathering } from '#contract/party-life/meetings'
-import { apart } from '#modules/directory/members'
+import { disambiguateNames } from '#modules/directory/members'
 import { type Context, sql } from '#platform'
-import { headsOf, liveVerdicts, readVerdict } from '#rules'
-import { inWords } from './amend.ts'
-import { contributionsTo } from './contributions.ts'
-import { confirmersOf, isGivenBack, mayConfirm } from './contributors.ts'
+import { countRoster, liveVerdicts, classifyVerdict } from '#rules'
+import { formatAmendment } from './amend.ts'
+import { listContributions } from './contributions.ts'
+import { confirmersOf, isReturned, mayConfirm } from './contributors.ts'
 import { isAltered } from './digest.ts'
 import type { MeetingScope } from './scope.ts'
-import { isFellow, mustBeOpen, type Roster, rosterRows, settled, stored } from './read.ts'
+import { isMemberOrGuest, assertCanReadGathering, type Roster, rosterRows, confirmedStates, loadGathering } from './read.ts'
 import { signaturesOf } from './sign.ts'
-import { mayDo } from './states.ts'
+import { allowedGatheringSteps } from './states.ts'
 
 /** Hides other people's leave reasons from ordinary members and guests. */
-const discreet = (ctx: Context, roster: Roster): Roster =>
-  isFellow(ctx) ? roster.map((row) => (row.memberId === ctx.caller.account?.subjectId ? row : { ...row, leaveReason: null })) : roster
+const redactLeaveReasons = (ctx: Context, roster: Roster): Roster =>
+  isMemberOrGuest(ctx)
+    ? roster.map((row) => (row.memberId === ctx.caller.account?.subjectId ? row : { ...row, leaveReason: null }))
+    : roster
 
 /** Returns the gathering after checking the caller's access and comparing its digest with the audit log. */
-export async function read(ctx: Context, organisation: MeetingScope, id: string): Promise<z.output<typeof Gathering>> {
-  await mustBeOpen(ctx, organisation, id)
-  const gathering = await get(ctx, organisation, id)
+export async function getVerifiedGathering(ctx: Context, organisation: MeetingScope, id: string): Promise<z.output<typeof Gathering>> {
+  await assertCanReadGathering(ctx, organisation, id)
+  const gathering = await getGatheringDetail(ctx, organisation, id)
   return { ...gathering, altered: await isAltered(ctx, gathering) }
 }
 
 /** Returns the gathering as the response to a step. Skips the digest check, because steps reject an altered record. */
-export async function get(ctx: Context, organisation: MeetingScope, id: string): Promise<z.output<typeof Gathering>> {
+export async function getGatheringDetail(ctx: Context, organisation: MeetingScope, id: string): Promise<z.output<typeof Gathering>> {
   const { county } = organisation
   // Pipelined into one round trip.
   const [gathering, roster, signatures, contributions, amendments] = await Promise.all([
-    stored(ctx, organisation, id),
+    loadGathering(ctx, organisation, id),
     rosterRows(ctx, county, id),
     signaturesOf(ctx, county, id),
-    contributionsTo(ctx, county, id),
+    listContributions(ctx, county, id),
     ctx.query(sql<Omit<z.output<typeof Gathering>['amendments'][number], 'words'>>`
         select id, at, by_name, field, old, new, reason from meetings.amendment
         where county = ${county} and gathering_id = ${id} order by at`),
@@ -43,37 +45,37 @@ export async function get(ctx: Context, organisation: MeetingScope, id: string):
       ? []
       : await ctx.query(sql<z.output<typeof Gathering>['files'][number]>`
     select id as "fileId", name, media_type from platform.file where id = any(${fileIds}::uuid[])`)
-  const sameNames = await apart(ctx, county, roster, !isFellow(ctx))
-  const counted = headsOf(roster)
-  const verdicts = settled.includes(row.state) ? await fixedVerdicts(ctx, county, id) : liveVerdicts(row, counted)
-  const others = row.state === 'DRAFT_MINUTES' && ctx.caller.account !== null ? await confirmersOf(ctx, organisation, gathering) : []
+  const sameNames = await disambiguateNames(ctx, county, roster, !isMemberOrGuest(ctx))
+  const headcount = countRoster(roster)
+  const verdicts = confirmedStates.includes(row.state) ? await listStoredVerdicts(ctx, county, id) : liveVerdicts(row, headcount)
+  const confirmers = row.state === 'DRAFT_MINUTES' && ctx.caller.account !== null ? await confirmersOf(ctx, organisation, gathering) : []
   return {
     ...row,
-    ...(settled.includes(row.state) ? {} : { expected: counted.expected, present: counted.present }),
+    ...(confirmedStates.includes(row.state) ? {} : { expected: headcount.expected, present: headcount.present }),
     // Older records lack these fields.
-    speeches: row.speeches.map((speech) => ({ ...beforeProposals, ...speech })),
-    resolutions: row.resolutions.map((resolution) => ({ ...beforePapers, ...resolution })),
+    speeches: row.speeches.map((speech) => ({ ...speechDefaults, ...speech })),
+    resolutions: row.resolutions.map((resolution) => ({ ...resolutionDefaults, ...resolution })),
     organisationName: organisation.name,
     putOff: told?.putOff ?? null,
-    roster: discreet(ctx, roster).map((one) => ({ ...one, apart: sameNames.get(one.memberId) ?? null })),
+    roster: redactLeaveReasons(ctx, roster).map((one) => ({ ...one, apart: sameNames.get(one.memberId) ?? null })),
     contributions,
-    amendments: amendments.map((one) => ({ ...one, words: inWords(row, roster, one) })),
+    amendments: amendments.map((one) => ({ ...one, words: formatAmendment(row, roster, one) })),
     signatures,
     files,
     verdicts,
     altered: false,
-    may: mayDo(ctx, { ...row, roster, signatures }, await mayConfirm(ctx, organisation, others)),
-    givenBack: row.state === 'DRAFT_MINUTES' && isGivenBack(organisation, { recordHash }),
-    confirmers: others.map(({ name, role, organisationName }) => ({ name, role, organisationName })),
+    may: allowedGatheringSteps(ctx, { ...row, roster, signatures }, await mayConfirm(ctx, organisation, confirmers)),
+    givenBack: row.state === 'DRAFT_MINUTES' && isReturned(organisation, { recordHash }),
+    confirmers: confirmers.map(({ name, role, organisationName }) => ({ name, role, organisationName })),
   }
 }
 
-const beforeProposals = { itemId: null, proposal: false }
-const beforePapers = { papers: null }
+const speechDefaults = { itemId: null, proposal: false }
+const resolutionDefaults = { papers: null }
 
-async function fixedVerdicts(ctx: Context, county: string, id: string) {
+async function listStoredVerdicts(ctx: Context, county: string, id: string) {
   const verdicts = await ctx.query(sql<Omit<z.output<typeof Gathering>['verdicts'][number], 'reads'>>`
     select id as "segmentId", kind, valid, eligible, present, need, sentence, rule_id from meetings.segment
     where county = ${county} and gathering_id = ${id} and valid is not null order by place`)
-  return verdicts.map((verdict) => ({ ...verdict, reads: readVerdict(verdict) }))
+  return verdicts.map((verdict) => ({ ...verdict, reads: classifyVerdict(verdict) }))
 }

@@ -31,20 +31,20 @@ const bodyOf = (plannedStart = start) => ({
   mode: 'ONSITE' as const,
   plannedStart,
 })
-const idsOn = ({ roster }: { roster: { memberId: string }[] }) => roster.map(({ memberId }) => memberId)
+const rosterIds = ({ roster }: { roster: { memberId: string }[] }) => roster.map(({ memberId }) => memberId)
 
 test('a member who joins after the notice is notified and added to announced and running gatherings', async () => {
-  const [told, going] = [randomUUID(), randomUUID()].map((gatheringId) => ({ organisationId: organisationId(), gatheringId }))
-  if (told === undefined || going === undefined) throw new Error('two gatherings')
-  await secretary.call(meetings.putGathering, { params: told, body: bodyOf() })
-  await secretary.call(meetings.notifyGathering, { params: told })
-  await secretary.call(meetings.putGathering, { params: going, body: bodyOf(new Date().toISOString()) })
-  await secretary.call(meetings.startGathering, { params: going, body: { at: new Date().toISOString() } })
+  const [announced, running] = [randomUUID(), randomUUID()].map((gatheringId) => ({ organisationId: organisationId(), gatheringId }))
+  if (announced === undefined || running === undefined) throw new Error('two gatherings')
+  await secretary.call(meetings.putGathering, { params: announced, body: bodyOf() })
+  await secretary.call(meetings.notifyGathering, { params: announced })
+  await secretary.call(meetings.putGathering, { params: running, body: bodyOf(new Date().toISOString()) })
+  await secretary.call(meetings.startGathering, { params: running, body: { at: new Date().toISOString() } })
   const [newcomer = ''] = await testApp.addMembers('甲村党支部', 1)
   const self = await testApp.signIn('MEMBER', '甲村党支部', { name: '新来的', memberId: newcomer })
   await testApp.catchUp()
-  expect(idsOn(await secretary.call(meetings.getGathering, { params: told }))).toContain(newcomer)
-  expect(idsOn(await secretary.call(meetings.getGathering, { params: going }))).toContain(newcomer)
+  expect(rosterIds(await secretary.call(meetings.getGathering, { params: announced }))).toContain(newcomer)
+  expect(rosterIds(await secretary.call(meetings.getGathering, { params: running }))).toContain(newcomer)
   expect((await self.call(listNotifications)).items.map(({ title }) => title.zh).join()).toContain('党员大会')
 })
 
@@ -67,7 +67,7 @@ test('a former member is no longer expected', async () => {
   await withApproval(town, () => secretary.call(putStanding, { params, body }))
   const gathering = { organisationId: organisationId(), gatheringId: randomUUID() }
   await secretary.call(meetings.putGathering, { params: gathering, body: bodyOf() })
-  expect(idsOn(await secretary.call(meetings.notifyGathering, { params: gathering }))).not.toContain(left)
+  expect(rosterIds(await secretary.call(meetings.notifyGathering, { params: gathering }))).not.toContain(left)
 })
 
 test("backdating one member's affiliation does not remove the others from a past roster", async () => {
@@ -83,5 +83,5 @@ test("backdating one member's affiliation does not remove the others from a past
   const gathering = { organisationId: there, gatheringId: randomUUID() }
   const at = `${addDays(today, -30)}T11:30:00.000Z`
   await secretaryThere.call(meetings.putGathering, { params: gathering, body: bodyOf(at) })
-  expect(idsOn(await secretaryThere.call(meetings.startGathering, { params: gathering, body: { at } }))).toHaveLength(3)
+  expect(rosterIds(await secretaryThere.call(meetings.startGathering, { params: gathering, body: { at } }))).toHaveLength(3)
 })

@@ -4,54 +4,73 @@
  */
 import { segmentKinds } from '#contract/party-life/meetings'
 import { isCommittee, recordKeepers } from '#contract/roles'
-import { accountsOf, rateLimit, type Context, hashOf, holdersOf, type Node, notify, type LocalizedText, sql, notifyAll } from '#platform'
-import { within } from '#rules'
-import { type Roster, rosterRows, type Stored, stored, type Told } from './read.ts'
+import {
+  findAccountsBySubject,
+  rateLimit,
+  type Context,
+  hashOf,
+  listPostHolders,
+  type Node,
+  notify,
+  type LocalizedText,
+  sql,
+  notifyAll,
+} from '#platform'
+import { lowerFirstLetter } from '#rules'
+import { type Roster, rosterRows, type StoredGathering, loadGathering, type NoticeSnapshot } from './read.ts'
 
 const sameMoment = (one: string | null, other: string | null) =>
   one === other || (one !== null && other !== null && Date.parse(one) === Date.parse(other))
 
-const moved = (told: Told, { plannedStart, plannedEnd }: Stored) =>
-  !sameMoment(told.start, plannedStart) || !sameMoment(told.end, plannedEnd)
+const hasTimeChanged = (lastNotice: NoticeSnapshot, { plannedStart, plannedEnd }: StoredGathering) =>
+  !sameMoment(lastNotice.start, plannedStart) || !sameMoment(lastNotice.end, plannedEnd)
 
-const kindsOf = ({ segments }: Stored) => segments.map(({ kind }) => kind)
+const kindsOf = ({ segments }: StoredGathering) => segments.map(({ kind }) => kind)
 
 /** Returns the heading for a new notice, or undefined if nothing relevant changed since the last one. */
-function news(told: Told | null, gathering: Stored): LocalizedText | undefined {
-  if (told === null) return { zh: '会议通知', en: 'Notice' }
-  if (moved(told, gathering)) return { zh: '改期通知', en: 'New time' }
-  if (told.place !== gathering.place || told.mode !== gathering.mode) return { zh: '地点变更', en: 'New place' }
-  if (told.kinds !== undefined && kindsOf(gathering).some((kind) => told.kinds?.includes(kind) === false))
+function noticeHeading(lastNotice: NoticeSnapshot | null, gathering: StoredGathering): LocalizedText | undefined {
+  if (lastNotice === null) return { zh: '会议通知', en: 'Notice' }
+  if (hasTimeChanged(lastNotice, gathering)) return { zh: '改期通知', en: 'New time' }
+  if (lastNotice.place !== gathering.place || lastNotice.mode !== gathering.mode) return { zh: '地点变更', en: 'New place' }
+  if (lastNotice.kinds !== undefined && kindsOf(gathering).some((kind) => lastNotice.kinds?.includes(kind) === false))
     return { zh: '内容有增加', en: 'More to it' }
   return undefined
 }
 
 /** Notifies everyone on the roster who has not yet received the current notice. */
-export async function tellRoster(ctx: Context, organisation: Node, id: string, putOff?: Told['putOff']): Promise<void> {
-  const gathering = await stored(ctx, organisation, id)
+export async function notifyRoster(ctx: Context, organisation: Node, id: string, putOff?: NoticeSnapshot['putOff']): Promise<void> {
+  const gathering = await loadGathering(ctx, organisation, id)
   const { told, plannedStart: start, plannedEnd: end, place, mode } = gathering
-  const what = news(told, gathering)
-  const times = (told?.times ?? 0) + (what === undefined ? 0 : 1)
+  const heading = noticeHeading(told, gathering)
+  const noticeNumber = (told?.times ?? 0) + (heading === undefined ? 0 : 1)
   const last = putOff ?? told?.putOff
-  const now: Told = { start, end, place, mode, kinds: kindsOf(gathering), times, ...(last === undefined ? {} : { putOff: last }) }
-  if (what !== undefined) {
-    await ctx.query(sql`
-      update meetings.gathering set told = ${JSON.stringify(now)}::jsonb where county = ${organisation.county} and id = ${id}`)
+  const snapshot: NoticeSnapshot = {
+    start,
+    end,
+    place,
+    mode,
+    kinds: kindsOf(gathering),
+    times: noticeNumber,
+    ...(last === undefined ? {} : { putOff: last }),
   }
-  const again: LocalizedText = times === 1 ? { zh: '会议通知', en: 'Notice' } : { zh: '改期通知', en: 'New time' }
-  const invited = await send(ctx, organisation, { ...gathering, told: now }, what ?? again, times)
+  if (heading !== undefined) {
+    await ctx.query(sql`
+      update meetings.gathering set told = ${JSON.stringify(snapshot)}::jsonb where county = ${organisation.county} and id = ${id}`)
+  }
+  const repeatHeading: LocalizedText = noticeNumber === 1 ? { zh: '会议通知', en: 'Notice' } : { zh: '改期通知', en: 'New time' }
+  const invited = await sendToRoster(ctx, organisation, { ...gathering, told: snapshot }, heading ?? repeatHeading, noticeNumber)
   // Only user requests are rate-limited. The limit must not block a projection.
-  if (invited > 0 && ctx.caller.account !== null) await rateLimit(ctx, 'invitation', hashOf(organisation.id), mostInvitations, 86_400)
+  if (invited > 0 && ctx.caller.account !== null) await rateLimit(ctx, 'invitation', hashOf(organisation.id), maxInvitationsPerDay, 86_400)
 }
 
 /** Maximum times per day that an organisation can notify invitees from outside. */
-const mostInvitations = 30
+const maxInvitationsPerDay = 30
 
 /** Notifies the roster that the gathering is cancelled. */
-export const tellCancelled = (ctx: Context, organisation: Node, gathering: Stored): Promise<number> =>
-  send(ctx, organisation, gathering, { zh: '活动取消', en: 'Cancelled' }, (gathering.told?.times ?? 0) + 1)
+export const notifyCancellation = (ctx: Context, organisation: Node, gathering: StoredGathering): Promise<number> =>
+  sendToRoster(ctx, organisation, gathering, { zh: '活动取消', en: 'Cancelled' }, (gathering.told?.times ?? 0) + 1)
 
-const time = new Intl.DateTimeFormat('zh-CN', {
+const timeFormatZh = new Intl.DateTimeFormat('zh-CN', {
   timeZone: 'Asia/Shanghai',
   month: 'long',
   day: 'numeric',
@@ -60,7 +79,7 @@ const time = new Intl.DateTimeFormat('zh-CN', {
   minute: '2-digit',
   hour12: false,
 })
-const timeEn = new Intl.DateTimeFormat('en-GB', {
+const timeFormatEn = new Intl.DateTimeFormat('en-GB', {
   timeZone: 'Asia/Shanghai',
   month: 'short',
   day: 'numeric',
@@ -70,34 +89,38 @@ const timeEn = new Intl.DateTimeFormat('en-GB', {
 })
 
 /** Builds the notice body: time, place and agenda, or the reason for a cancellation. */
-function bodyOf({ title, plannedStart, place, segments, agenda, told, cancelReason }: Stored): LocalizedText {
+function bodyOf({ title, plannedStart, place, segments, agenda, told, cancelReason }: StoredGathering): LocalizedText {
   const start = new Date(plannedStart)
   if (cancelReason !== '')
-    return { zh: `原定${time.format(start)}。原因：${cancelReason}`, en: `It was to be on ${timeEn.format(start)}. Why: ${cancelReason}` }
+    return {
+      zh: `原定${timeFormatZh.format(start)}。原因：${cancelReason}`,
+      en: `It was to be on ${timeFormatEn.format(start)}. Why: ${cancelReason}`,
+    }
   // Segment kinds that the title does not mention.
-  const more = segments.map(({ kind }) => within(segmentKinds.words[kind])).filter(({ zh }) => !title.includes(zh))
+  const extraKinds = segments.map(({ kind }) => lowerFirstLetter(segmentKinds.words[kind])).filter(({ zh }) => !title.includes(zh))
   const items = agenda.map((item, n) => `${n + 1}. ${item.title}`)
   const putOff = told?.putOff
-  const said: LocalizedText[] = [
+  const sentences: LocalizedText[] = [
     {
-      zh: `${time.format(start)}，${place === '' ? '地点另行通知' : place}`,
-      en: `${timeEn.format(start)}, ${place === '' ? 'place to be announced' : place}`,
+      zh: `${timeFormatZh.format(start)}，${place === '' ? '地点另行通知' : place}`,
+      en: `${timeFormatEn.format(start)}, ${place === '' ? 'place to be announced' : place}`,
     },
   ]
   if (putOff !== undefined) {
     const from = new Date(putOff.from)
-    said.push({
-      zh: `原定${time.format(from)}，改期原因：${putOff.reason}`,
-      en: `It was to be on ${timeEn.format(from)}; why: ${putOff.reason}`,
+    sentences.push({
+      zh: `原定${timeFormatZh.format(from)}，改期原因：${putOff.reason}`,
+      en: `It was to be on ${timeFormatEn.format(from)}; why: ${putOff.reason}`,
     })
   }
-  if (more.length > 0) said.push({ zh: `内容：${more.map(({ zh }) => zh).join('、')}`, en: `With: ${more.map(({ en }) => en).join(', ')}` })
-  if (items.length > 0) said.push({ zh: `议题：${items.join('；')}`, en: `Agenda: ${items.join('; ')}` })
-  return { zh: said.map(({ zh }) => zh).join('。'), en: said.map(({ en }) => en).join('. ') }
+  if (extraKinds.length > 0)
+    sentences.push({ zh: `内容：${extraKinds.map(({ zh }) => zh).join('、')}`, en: `With: ${extraKinds.map(({ en }) => en).join(', ')}` })
+  if (items.length > 0) sentences.push({ zh: `议题：${items.join('；')}`, en: `Agenda: ${items.join('; ')}` })
+  return { zh: sentences.map(({ zh }) => zh).join('。'), en: sentences.map(({ en }) => en).join('. ') }
 }
 
 /** Explains why this person receives the notice. */
-function whyTold({ name, kind }: Node, { capacity, state }: Roster[number]): LocalizedText {
+function noticeReason({ name, kind }: Node, { capacity, state }: Roster[number]): LocalizedText {
   if (capacity === 'OBSERVER') return { zh: `${name}请您列席这次活动。`, en: `${name} invites you to sit in.` }
   if (capacity === 'LEADER') {
     return { zh: `${name}请您以普通党员身份参加（双重组织生活）。`, en: `${name} invites you to take part as an ordinary member.` }
@@ -122,32 +145,35 @@ function whyTold({ name, kind }: Node, { capacity, state }: Roster[number]): Loc
 const isInvited = ({ capacity }: Roster[number]) => capacity === 'OBSERVER' || capacity === 'LEADER'
 
 /** Builds a person's notice. Invitees get only the organisation and time, without the sender's free text. */
-function saidTo(
+function buildNotice(
   row: Roster[number],
   { name }: Node,
-  what: LocalizedText,
-  gathering: Stored,
+  heading: LocalizedText,
+  gathering: StoredGathering,
 ): { title: LocalizedText; body: LocalizedText } {
   const start = new Date(gathering.plannedStart)
   return isInvited(row)
     ? {
-        title: { zh: `${what.zh}：${name}的活动`, en: `${what.en}: a gathering of ${name}` },
-        body: { zh: `${time.format(start)}，地点和议题请打开看。`, en: `${timeEn.format(start)}; open it for place and agenda.` },
+        title: { zh: `${heading.zh}：${name}的活动`, en: `${heading.en}: a gathering of ${name}` },
+        body: {
+          zh: `${timeFormatZh.format(start)}，地点和议题请打开看。`,
+          en: `${timeFormatEn.format(start)}; open it for place and agenda.`,
+        },
       }
-    : { title: { zh: `${what.zh}：${gathering.title}`, en: `${what.en}: ${gathering.title}` }, body: bodyOf(gathering) }
+    : { title: { zh: `${heading.zh}：${gathering.title}`, en: `${heading.en}: ${gathering.title}` }, body: bodyOf(gathering) }
 }
 
 /** Notifies the officers who manage records of a member's leave or contribution. The message's `once` is its deduplication key. */
-export async function tellKeepers(
+export async function notifyRecordKeepers(
   ctx: Context,
   organisation: Node,
   gatheringId: string,
-  said: { kind: string; title: LocalizedText; body: LocalizedText; once: string },
+  message: { kind: string; title: LocalizedText; body: LocalizedText; once: string },
 ): Promise<void> {
-  const keepers = await holdersOf(ctx, organisation.id, recordKeepers)
+  const keepers = await listPostHolders(ctx, organisation.id, recordKeepers)
   const because: LocalizedText = { zh: '您负责这里的会议。', en: 'You look after the meetings here.' }
   const href = `/meetings/${organisation.id}/${gatheringId}`
-  await notifyAll(ctx, keepers, { ...said, because, href })
+  await notifyAll(ctx, keepers, { ...message, because, href })
 }
 
 /**
@@ -155,9 +181,15 @@ export async function tellKeepers(
  * @param noticeNumber number of notices for this gathering, including this one
  * @returns the number of invitees notified
  */
-async function send(ctx: Context, organisation: Node, gathering: Stored, what: LocalizedText, times: number): Promise<number> {
+async function sendToRoster(
+  ctx: Context,
+  organisation: Node,
+  gathering: StoredGathering,
+  heading: LocalizedText,
+  noticeNumber: number,
+): Promise<number> {
   const roster = await rosterRows(ctx, organisation.county, gathering.id)
-  const accounts = await accountsOf(
+  const accounts = await findAccountsBySubject(
     ctx,
     roster.map((row) => row.memberId),
   )
@@ -169,12 +201,12 @@ async function send(ctx: Context, organisation: Node, gathering: Stored, what: L
         {
           accountId,
           kind: 'meetings.notice',
-          ...saidTo(row, organisation, what, gathering),
-          because: whyTold(organisation, row),
+          ...buildNotice(row, organisation, heading, gathering),
+          because: noticeReason(organisation, row),
           // Members of a dissolved branch can no longer open its gatherings, so link to their own list.
           href: organisation.ended ? '/meetings' : `/meetings/${organisation.id}/${gathering.id}`,
-          once: `meetings.notice:${gathering.id}:${times}`,
-          insteadOf: `meetings.notice:${gathering.id}:${times - 1}`,
+          once: `meetings.notice:${gathering.id}:${noticeNumber}`,
+          insteadOf: `meetings.notice:${gathering.id}:${noticeNumber - 1}`,
         },
       ]
     })

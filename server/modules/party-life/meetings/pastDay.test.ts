@@ -11,8 +11,8 @@ import { memberBody, registerMembers } from '../../../test/membership.ts'
 
 const today = dayOf(new Date())
 const before = addDays(today, -100)
-const thatDay = addDays(today, -30)
-const at = `${thatDay}T14:00:00+08:00`
+const meetingDay = addDays(today, -30)
+const at = `${meetingDay}T14:00:00+08:00`
 
 let testApp: TestApp
 let secretary: Person
@@ -27,36 +27,36 @@ beforeAll(async () => {
 })
 afterAll(() => testApp.close())
 
-/** Plans and starts a general meeting dated `thatDay`. */
-async function writtenUp(start = at) {
+/** Plans and starts a general meeting dated `meetingDay`. */
+async function enterPastGathering(start = at) {
   const params = { organisationId: testApp.node('甲村党支部').id, gatheringId: randomUUID() }
   const segments = [{ id: randomUUID(), kind: 'GENERAL_MEETING' as const }]
   await secretary.call(meetings.putGathering, { params, body: { title: '党员大会', segments, mode: 'ONSITE', plannedStart: at } })
   return { params, gathering: await secretary.call(meetings.startGathering, { params, body: { at: start } }) }
 }
-const expectedAt = ({ roster }: { roster: { memberId: string; expected: boolean }[] }) =>
+const expectedIds = ({ roster }: { roster: { memberId: string; expected: boolean }[] }) =>
   roster.filter(({ expected }) => expected).map(({ memberId }) => memberId)
 
 test('the roster has the members of that day, including one who has since left', async () => {
-  expect(expectedAt((await writtenUp()).gathering).toSorted()).toEqual(members.toSorted())
+  expect(expectedIds((await enterPastGathering()).gathering).toSorted()).toEqual(members.toSorted())
   const [left = ''] = members
   const params = { organisationId: testApp.node('甲村党支部').id, memberId: left }
   const body = { stage: 'FORMER' as const, membership: 'TERMINATED' as const, reason: '录错了' }
   await withApproval(town, () => secretary.call(putStanding, { params, body }))
-  expect(expectedAt((await writtenUp()).gathering).toSorted()).toEqual(members.toSorted())
-  const now = await writtenUp(new Date().toISOString())
-  expect(expectedAt(now.gathering)).toHaveLength(36)
-  expect(expectedAt(now.gathering)).not.toContain(left)
+  expect(expectedIds((await enterPastGathering()).gathering).toSorted()).toEqual(members.toSorted())
+  const now = await enterPastGathering(new Date().toISOString())
+  expect(expectedIds(now.gathering)).toHaveLength(36)
+  expect(expectedIds(now.gathering)).not.toContain(left)
 })
 
 test("a gathering started with today's date gets the roster of the date in its record", async () => {
-  const { params, gathering } = await writtenUp(new Date().toISOString())
-  expect(expectedAt(gathering)).toHaveLength(36)
+  const { params, gathering } = await enterPastGathering(new Date().toISOString())
+  expect(expectedIds(gathering)).toHaveLength(36)
   const recorded = await secretary.call(putRecord, {
     params,
     body: {
       actualStart: at,
-      actualEnd: `${thatDay}T15:00:00+08:00`,
+      actualEnd: `${meetingDay}T15:00:00+08:00`,
       hostId: members[1] ?? '',
       agenda: [],
       minutes: '通过了计划。',
@@ -64,7 +64,7 @@ test("a gathering started with today's date gets the roster of the date in its r
       version: gathering.version,
     },
   })
-  expect(expectedAt(recorded).toSorted()).toEqual(members.toSorted())
+  expect(expectedIds(recorded).toSorted()).toEqual(members.toSorted())
 })
 
 test("a gathering held before any affiliation began expects the branch's first members", async () => {
@@ -73,7 +73,7 @@ test("a gathering held before any affiliation began expects the branch's first m
   const params = { organisationId: testApp.node('乙村党支部').id, gatheringId: randomUUID() }
   const segments = [{ id: randomUUID(), kind: 'THEME_DAY' as const }]
   await other.call(meetings.putGathering, { params, body: { title: '主题党日', segments, mode: 'ONSITE', plannedStart: at } })
-  expect(expectedAt(await other.call(meetings.startGathering, { params, body: { at } }))).toHaveLength(3)
+  expect(expectedIds(await other.call(meetings.startGathering, { params, body: { at } }))).toHaveLength(3)
 })
 
 test("a member's affiliation date can be corrected repeatedly", async () => {
@@ -81,7 +81,7 @@ test("a member's affiliation date can be corrected repeatedly", async () => {
   const params = { organisationId: testApp.node('乙村党支部').id, memberId: randomUUID() }
   const body = memberBody({ name: '白小梅' })
   let { version } = await other.call(putMember, { params, body })
-  for (const branchSince of [thatDay, before, thatDay]) {
+  for (const branchSince of [meetingDay, before, meetingDay]) {
     const saved = await other.call(putMember, { params, body: { ...body, branchSince, version } })
     expect(saved.branchSince).toBe(branchSince)
     version = saved.version

@@ -3,35 +3,35 @@ import { isCommittee } from '#contract/roles'
 import { kindsHeldAt } from '#contract/party-life/meetings'
 import type * as contract from '#contract/party-life/meetings'
 import type { BodyOf } from '#contract/operation'
-import { mustBeGroup, pathUnder, seatsOf } from '#modules/directory/organisations'
+import { assertGroupOfBranch, pathUnder, seatsOf } from '#modules/directory/organisations'
 import { type Context, DomainError, hashOf, insert, assertNoViolation, save, sql, validationError } from '#platform'
-import { committeesOf, endAmiss, planAmiss } from '#rules'
-import { related } from './guests.ts'
+import { committeePeriods, validatePlannedEnd, validateGatheringPlan } from '#rules'
+import { resolveInvitees } from './guests.ts'
 import type { MeetingScope } from './scope.ts'
-import { tellCancelled, tellRoster } from './notice.ts'
+import { notifyCancellation, notifyRoster } from './notice.ts'
 import { snapshotRoster } from './roster.ts'
-import { type Stored, stored, type Told } from './read.ts'
-import { revised } from './revisions.ts'
-import { assertMay } from './states.ts'
+import { type StoredGathering, loadGathering, type NoticeSnapshot } from './read.ts'
+import { incrementRevision } from './revisions.ts'
+import { assertStepAllowed } from './states.ts'
 
 type Plan = BodyOf<typeof contract.putGathering>
 
 const branchKinds = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GENERAL_BRANCH']
 
-const notApplicable = (zh: string, en: string) =>
+const kindNotApplicableError = (zh: string, en: string) =>
   new DomainError('KIND_NOT_APPLICABLE', { sentence: { zh, en }, fields: [{ path: 'body.segments', message: `${zh} / ${en}` }] })
 
 /**
  * Checks that this organisation or group can hold gatherings of these kinds.
  * @throws DomainError KIND_NOT_APPLICABLE, INVALID
  */
-async function checkKinds(ctx: Context, organisation: MeetingScope, { segments, groupId }: Plan): Promise<void> {
+async function assertKindsAllowed(ctx: Context, organisation: MeetingScope, { segments, groupId }: Plan): Promise<void> {
   const { name } = organisation
   if (organisation.groupId !== undefined && (groupId !== organisation.groupId || !segments.some(({ kind }) => kind === 'GROUP_MEETING'))) {
-    throw notApplicable('党小组长只安排本小组的党小组会。', 'A group leader plans meetings of the own group only.')
+    throw kindNotApplicableError('党小组长只安排本小组的党小组会。', 'A group leader plans meetings of the own group only.')
   }
   if (!branchKinds.includes(organisation.kind) && !isCommittee(organisation)) {
-    throw notApplicable(`${name}不是党支部一类的组织，不能安排组织生活。`, `${name} is not a branch and holds no such gatherings.`)
+    throw kindNotApplicableError(`${name}不是党支部一类的组织，不能安排组织生活。`, `${name} is not a branch and holds no such gatherings.`)
   }
   const kinds = segments.map((segment) => segment.kind)
   if (new Set(segments.map(({ id }) => id)).size !== segments.length) {
@@ -40,39 +40,42 @@ async function checkKinds(ctx: Context, organisation: MeetingScope, { segments, 
   const aboveBranches = isCommittee(organisation)
   if (!kinds.every((kind) => kindsHeldAt({ aboveBranches }).includes(kind))) {
     throw aboveBranches
-      ? notApplicable(
+      ? kindNotApplicableError(
           `${name}开委员会会议、中心组学习，讲党课；其他活动由支部开展。`,
           `${name} holds committee meetings, theory study and lectures; the rest is up to its branches.`,
         )
-      : notApplicable('理论学习中心组学习由党委开展。', 'Theory study groups are those of committees above branches.')
+      : kindNotApplicableError('理论学习中心组学习由党委开展。', 'Theory study groups are those of committees above branches.')
   }
   if (aboveBranches) {
     if ((await seatsOf(ctx, [organisation.id])).length === 0)
-      throw notApplicable(
+      throw kindNotApplicableError(
         `${name}还没有登记班子，不知道请谁参加：请先在“调整文件”登记届次和班子。`,
         `Nobody is registered as a member of ${name}: enter its term and seats by document first.`,
       )
   } else if (
     kinds.includes('COMMITTEE_MEETING') &&
-    committeesOf([{ startOn: '', seats: await seatsOf(ctx, [organisation.id]) }]).length === 0
+    committeePeriods([{ startOn: '', seats: await seatsOf(ctx, [organisation.id]) }]).length === 0
   ) {
-    throw notApplicable(`${name}没有设支部委员会，不开支委会；可以开支部党员大会。`, `${name} has no committee; hold a general meeting.`)
+    throw kindNotApplicableError(
+      `${name}没有设支部委员会，不开支委会；可以开支部党员大会。`,
+      `${name} has no committee; hold a general meeting.`,
+    )
   }
-  if (groupId !== null) await mustBeGroup(ctx, organisation, groupId)
+  if (groupId !== null) await assertGroupOfBranch(ctx, organisation, groupId)
 }
 
 /**
  * Creates or updates a plan. If the notice was already sent, a new time or place is announced and new invitees are notified.
  * @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, STALE_VERSION, WRONG_STATE
  */
-export async function plan(ctx: Context, organisation: MeetingScope, id: string, input: Plan): Promise<void> {
+export async function planGathering(ctx: Context, organisation: MeetingScope, id: string, input: Plan): Promise<void> {
   const { county } = organisation
   const { version, ...content } = input
   const hash = hashOf([organisation.id, content])
   const segmentIds = input.segments.map((segment) => segment.id)
   const [before, { taken }] = await Promise.all([
     ctx.find(sql<{
-      state: Stored['state']
+      state: StoredGathering['state']
       version: number
       contentHash: Buffer
       organisationId: string
@@ -86,16 +89,16 @@ export async function plan(ctx: Context, organisation: MeetingScope, id: string,
     select exists (select from meetings.segment where county = ${county} and id = any(${segmentIds}::uuid[]) and gathering_id <> ${id}) as taken`),
   ])
   if (before !== undefined) {
-    const foreign = organisation.groupId !== undefined && before.groupId !== organisation.groupId
-    if (before.organisationId !== organisation.id || foreign) throw new DomainError('ID_TAKEN')
+    const isOtherGroup = organisation.groupId !== undefined && before.groupId !== organisation.groupId
+    if (before.organisationId !== organisation.id || isOtherGroup) throw new DomainError('ID_TAKEN')
     // The same content is a retry, unless the caller has seen a postponement and is restoring the original time.
     if (before.contentHash.equals(hash) && (before.unmoved || version !== before.version)) return
     if (version !== before.version) throw new DomainError(version === undefined ? 'ID_TAKEN' : 'STALE_VERSION')
-    assertMay('plan', before.state)
+    assertStepAllowed('plan', before.state)
   } else if (version !== undefined) throw new DomainError('NOT_FOUND')
-  assertNoViolation(planAmiss(input))
-  await checkKinds(ctx, organisation, input)
-  const guests = await related(ctx, organisation, input.guests)
+  assertNoViolation(validateGatheringPlan(input))
+  await assertKindsAllowed(ctx, organisation, input)
+  const guests = await resolveInvitees(ctx, organisation, input.guests)
   if (taken)
     throw new DomainError('ID_TAKEN', {
       fields: [{ path: 'body.segments', message: '编号已用于另一次活动 / the id belongs to another gathering' }],
@@ -103,65 +106,71 @@ export async function plan(ctx: Context, organisation: MeetingScope, id: string,
   const { groupId, title, mode, place, plannedStart, plannedEnd, hostId, agenda } = input
   const path = groupId === null ? organisation.path : pathUnder(organisation.path, groupId)
   const planned = { groupId, path, title, mode, place, plannedStart, plannedEnd, hostId, agenda, guests, contentHash: hash }
-  const again = before === undefined ? {} : { revision: before.revision + 1, revisedAt: ctx.now }
+  const revisionFields = before === undefined ? {} : { revision: before.revision + 1, revisedAt: ctx.now }
   const segments = input.segments.map((segment, n) => ({ county, ...segment, gatheringId: id, place: n + 1, plannedStart }))
   // Pipelined into one round trip. The statements run in order.
   await Promise.all([
     ctx.query(
-      save('meetings.gathering', before, { county, id }, { ...planned, ...again }, { organisationId: organisation.id, state: 'PLANNED' }),
+      save(
+        'meetings.gathering',
+        before,
+        { county, id },
+        { ...planned, ...revisionFields },
+        { organisationId: organisation.id, state: 'PLANNED' },
+      ),
     ),
     ...(before === undefined ? [] : [ctx.query(sql`delete from meetings.segment where county = ${county} and gathering_id = ${id}`)]),
     ctx.query(insert('meetings.segment', segments)),
   ])
-  if (before !== undefined) await tellAgain(ctx, organisation, id)
+  if (before !== undefined) await announceChanges(ctx, organisation, id)
   ctx.happened('meetings.gathering.planned', organisation, id)
 }
 
 /** Refreshes the roster and announces the changes, if the notice was already sent. */
-async function tellAgain(ctx: Context, organisation: MeetingScope, id: string, putOff?: Told['putOff']): Promise<void> {
-  const gathering = await stored(ctx, organisation, id)
+async function announceChanges(ctx: Context, organisation: MeetingScope, id: string, putOff?: NoticeSnapshot['putOff']): Promise<void> {
+  const gathering = await loadGathering(ctx, organisation, id)
   if (gathering.told === null) return
   await snapshotRoster(ctx, organisation, gathering)
-  await tellRoster(ctx, organisation, id, putOff)
+  await notifyRoster(ctx, organisation, id, putOff)
 }
 
 /**
  * Sets a new time. If the notice was already sent, notifies the roster of the new time and the reason.
  * @throws DomainError INVALID if the new time is in the past or equals the announced time
  */
-export async function postpone(
+export async function postponeGathering(
   ctx: Context,
   organisation: MeetingScope,
   id: string,
   input: BodyOf<typeof contract.postponeGathering>,
 ): Promise<void> {
-  const gathering = await stored(ctx, organisation, id, true)
+  const gathering = await loadGathering(ctx, organisation, id, true)
   if (gathering.state === 'POSTPONED' && Date.parse(gathering.plannedStart) === Date.parse(input.plannedStart)) return
-  assertMay('postpone', gathering.state)
-  assertNoViolation(endAmiss(input))
+  assertStepAllowed('postpone', gathering.state)
+  assertNoViolation(validatePlannedEnd(input))
   const isSame = gathering.told !== null && Date.parse(gathering.plannedStart) === Date.parse(input.plannedStart)
   if (isSame || Date.parse(input.plannedStart) <= ctx.now.getTime()) {
     throw validationError('INVALID', 'body.plannedStart', '请选一个还没有到的新时间。', 'Choose a new time that is still to come.')
   }
   await Promise.all([
     ctx.query(sql`
-    update meetings.gathering set state = ${gathering.told === null ? 'PLANNED' : 'POSTPONED'}, planned_start = ${input.plannedStart}, planned_end = ${input.plannedEnd}, version = version + 1, ${revised}
+    update meetings.gathering set state = ${gathering.told === null ? 'PLANNED' : 'POSTPONED'}, planned_start = ${input.plannedStart}, planned_end = ${input.plannedEnd}, version = version + 1, ${incrementRevision}
     where county = ${organisation.county} and id = ${id}`),
     ctx.query(sql`
     update meetings.segment set planned_start = ${input.plannedStart} where county = ${organisation.county} and gathering_id = ${id}`),
   ])
-  await tellAgain(ctx, organisation, id, { from: gathering.plannedStart, reason: input.reason })
+  await announceChanges(ctx, organisation, id, { from: gathering.plannedStart, reason: input.reason })
   ctx.happened('meetings.gathering.postponed', organisation, id, { data: { reason: input.reason, from: gathering.plannedStart } })
 }
 
 /** Cancels a gathering. If the notice was already sent, notifies the roster. */
-export async function cancel(ctx: Context, organisation: MeetingScope, id: string, reason: string): Promise<void> {
-  const gathering = await stored(ctx, organisation, id, true)
+export async function cancelGathering(ctx: Context, organisation: MeetingScope, id: string, reason: string): Promise<void> {
+  const gathering = await loadGathering(ctx, organisation, id, true)
   if (gathering.state === 'CANCELLED') return
-  assertMay('cancel', gathering.state)
+  assertStepAllowed('cancel', gathering.state)
   await ctx.query(sql`
-    update meetings.gathering set state = 'CANCELLED', cancel_reason = ${reason}, version = version + 1, ${revised}
+    update meetings.gathering set state = 'CANCELLED', cancel_reason = ${reason}, version = version + 1, ${incrementRevision}
     where county = ${organisation.county} and id = ${id}`)
-  if (gathering.told !== null) await tellCancelled(ctx, organisation, { ...gathering, cancelReason: reason })
+  if (gathering.told !== null) await notifyCancellation(ctx, organisation, { ...gathering, cancelReason: reason })
   ctx.happened('meetings.gathering.cancelled', organisation, id, { data: { reason } })
 }

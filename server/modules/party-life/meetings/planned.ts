@@ -1,7 +1,7 @@
 /** Queries for planned gatherings and expected members, used by duty reminders and the call list. */
-import { mergedInto } from '#modules/directory/organisations'
+import { listMergedPredecessors } from '#modules/directory/organisations'
 import { type Context, type Node, sql } from '#platform'
-import type { HeldSegment } from './confirmed.ts'
+import type { ConfirmedSegment } from './confirmed.ts'
 
 export interface PlannedGathering {
   id: string
@@ -10,7 +10,7 @@ export interface PlannedGathering {
   state: string
   /** The day it is planned for, Asia/Shanghai. */
   day: string
-  kinds: HeldSegment['kind'][]
+  kinds: ConfirmedSegment['kind'][]
 }
 
 const dayPlanned = sql`(g.planned_start at time zone 'Asia/Shanghai')::date`
@@ -32,7 +32,7 @@ export async function plannedGatherings(
       and ${dayPlanned} between ${from} and ${until} order by g.planned_start, g.id`)
 }
 
-export interface Awaited {
+export interface ExpectedAttendee {
   gatheringId: string
   title: string
   plannedStart: string
@@ -47,8 +47,8 @@ export interface Awaited {
  * Lists the members expected at this organisation's announced future gatherings, soonest first. Includes cancelled gatherings until their
  * start time, because members invited by phone must also be phoned about the cancellation.
  */
-async function awaitedBy(ctx: Context, { county, id }: Node): Promise<Awaited[]> {
-  return ctx.query(sql<Awaited>`
+async function listOwnExpectedAttendees(ctx: Context, { county, id }: Node): Promise<ExpectedAttendee[]> {
+  return ctx.query(sql<ExpectedAttendee>`
     select g.id as "gatheringId", g.title, g.planned_start, g.place, g.state = 'CANCELLED' as "calledOff", a.member_id, a.name
     from meetings.gathering g join meetings.attendance a on a.county = g.county and a.gathering_id = g.id
     where g.county = ${county} and g.organisation_id = ${id} and (g.state in ('NOTIFIED', 'POSTPONED') or (g.state = 'CANCELLED' and g.told is not null)) and g.planned_start >= ${ctx.now}
@@ -59,11 +59,13 @@ async function awaitedBy(ctx: Context, { county, id }: Node): Promise<Awaited[]>
  * Lists the expected members of this organisation and of branches merged into it. A merged branch has no officer left to phone members
  * about its cancelled gatherings.
  */
-export async function awaitedAt(ctx: Context, node: Node): Promise<Awaited[]> {
-  const awaited = await awaitedBy(ctx, node)
-  for (const merged of await mergedInto(ctx, node.id)) {
+export async function listExpectedAttendees(ctx: Context, node: Node): Promise<ExpectedAttendee[]> {
+  const attendees = await listOwnExpectedAttendees(ctx, node)
+  for (const merged of await listMergedPredecessors(ctx, node.id)) {
     // The merged branch's roster is outside the caller's scope.
-    awaited.push(...(await ctx.as({ ...ctx.caller, post: { ...ctx.post, node: merged } }, (part) => awaitedBy(part, merged))))
+    attendees.push(
+      ...(await ctx.as({ ...ctx.caller, post: { ...ctx.post, node: merged } }, (mergedCtx) => listOwnExpectedAttendees(mergedCtx, merged))),
+    )
   }
-  return awaited
+  return attendees
 }

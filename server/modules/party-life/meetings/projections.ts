@@ -1,31 +1,31 @@
 /** Updates paths when an organisation moves, cancels future gatherings when it ends, and updates rosters when its members change. */
-import { findNode, followingMoves, type OpenWork, touchedBy } from '#modules/directory/organisations'
+import { findNode, createMovePathsProjection, type OpenWork, affectedOrganisationIds } from '#modules/directory/organisations'
 import { type Context, type Projection, type LocalizedText, sql } from '#platform'
-import { type MeetingScope, reachOf } from './scope.ts'
-import { tellConfirmers } from './contributors.ts'
-import { tellRoster } from './notice.ts'
+import { type MeetingScope, getMeetingScope } from './scope.ts'
+import { notifyConfirmers } from './contributors.ts'
+import { notifyRoster } from './notice.ts'
 import { snapshotRoster } from './roster.ts'
-import { cancel } from './plan.ts'
-import { heldIn, stored } from './read.ts'
+import { cancelGathering } from './plan.ts'
+import { belongsToScope, loadGathering } from './read.ts'
 
-export const followOrganisations = followingMoves('meetings', ['meetings.gathering', 'meetings.exemption'])
+export const organisationMovesProjection = createMovePathsProjection('meetings', ['meetings.gathering', 'meetings.exemption'])
 
 /** SQL condition: `g` is a future gathering of this branch or group that has not started. */
-const ahead = (ctx: Context, branch: MeetingScope) => sql`
-  ${heldIn(branch)} and state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and planned_start > ${ctx.now}`
+const isUpcoming = (ctx: Context, branch: MeetingScope) => sql`
+  ${belongsToScope(branch)} and state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and planned_start > ${ctx.now}`
 
-export const cancelAfterEnd: Projection = {
+export const cancelAfterEndProjection: Projection = {
   name: 'meetings.cancelAfterEnd',
   listens: ['organisations.organisation.merged', 'organisations.organisation.dissolved'],
   async apply(ctx, events) {
     for (const { nodeId, data } of events) {
       const [node, into] = [await findNode(ctx, nodeId), typeof data.into === 'string' ? await findNode(ctx, data.into) : undefined]
       if (node === undefined) continue
-      const branch = await reachOf(ctx, node)
+      const branch = await getMeetingScope(ctx, node)
       const reason = into === undefined ? `${node.name}已经撤销` : `${node.name}已并入${into.name}，请留意新支部的通知`
-      for (const { id } of await ctx.query(sql<{ id: string }>`select id from meetings.gathering g where ${ahead(ctx, branch)}`))
-        await cancel(ctx, branch, id, reason)
-      if (branch.groupId === undefined) await handUp(ctx, branch)
+      for (const { id } of await ctx.query(sql<{ id: string }>`select id from meetings.gathering g where ${isUpcoming(ctx, branch)}`))
+        await cancelGathering(ctx, branch, id, reason)
+      if (branch.groupId === undefined) await escalateUnconfirmedRecords(ctx, branch)
     }
   },
   // Nothing to reset: a cancelled gathering stays cancelled.
@@ -33,19 +33,19 @@ export const cancelAfterEnd: Projection = {
 }
 
 /** Asks the superior to confirm a dissolved branch's unconfirmed records, and retracts the earlier requests. */
-async function handUp(ctx: Context, branch: MeetingScope): Promise<void> {
+async function escalateUnconfirmedRecords(ctx: Context, branch: MeetingScope): Promise<void> {
   const unconfirmed = await ctx.query(sql<{ id: string }>`
     select id from meetings.gathering where county = ${branch.county} and organisation_id = ${branch.id} and state = 'DRAFT_MINUTES'`)
-  for (const { id } of unconfirmed) await tellConfirmers(ctx, branch, await stored(ctx, branch, id))
+  for (const { id } of unconfirmed) await notifyConfirmers(ctx, branch, await loadGathering(ctx, branch, id))
 }
 
 /** Adds new members to announced and running gatherings, and removes members who have left. */
-export const keepRosters: Projection = {
+export const rostersProjection: Projection = {
   name: 'meetings.keepRosters',
   listens: ['members.member.registered', 'members.member.changed', 'members.member.transferred'],
   async apply(ctx, events) {
-    const came = new Set(events.flatMap(({ type, nodeId }) => (type === 'members.member.registered' ? [nodeId] : [])))
-    for (const nodeId of touchedBy(events)) await keepRostersOf(ctx, nodeId, came.has(nodeId))
+    const withNewMembers = new Set(events.flatMap(({ type, nodeId }) => (type === 'members.member.registered' ? [nodeId] : [])))
+    for (const nodeId of affectedOrganisationIds(events)) await refreshRosters(ctx, nodeId, withNewMembers.has(nodeId))
   },
   // Nothing to reset: rosters are source records, and sent notices cannot be undone.
   async reset() {},
@@ -55,18 +55,18 @@ export const keepRosters: Projection = {
  * Updates the rosters of a branch's announced gatherings to its current members, and notifies the new ones.
  * @param includeInProgress also update gatherings that are in progress
  */
-export async function keepRostersOf(ctx: Context, nodeId: string, going: boolean): Promise<void> {
+export async function refreshRosters(ctx: Context, nodeId: string, includeInProgress: boolean): Promise<void> {
   const branch = await findNode(ctx, nodeId)
   if (branch === undefined || branch.ended) return
   const open = await ctx.query(sql<{ id: string }>`
-    select id from meetings.gathering g where (${ahead(ctx, branch)} and told is not null)
-      or (county = ${branch.county} and organisation_id = ${branch.id} and state = 'IN_PROGRESS' and ${going})`)
+    select id from meetings.gathering g where (${isUpcoming(ctx, branch)} and told is not null)
+      or (county = ${branch.county} and organisation_id = ${branch.id} and state = 'IN_PROGRESS' and ${includeInProgress})`)
   for (const { id } of open) {
-    const gathering = await stored(ctx, branch, id, true)
+    const gathering = await loadGathering(ctx, branch, id, true)
     // The gathering may have been cancelled while this transaction waited for the lock.
     if (!['PLANNED', 'NOTIFIED', 'POSTPONED', 'IN_PROGRESS'].includes(gathering.state)) continue
     await snapshotRoster(ctx, branch, gathering, gathering.heldOn ?? undefined)
-    if (gathering.state !== 'IN_PROGRESS') await tellRoster(ctx, branch, id)
+    if (gathering.state !== 'IN_PROGRESS') await notifyRoster(ctx, branch, id)
     // Makes phones that have cached the gathering reload its roster.
     ctx.emit({
       type: 'meetings.roster.kept',
@@ -79,7 +79,7 @@ export async function keepRostersOf(ctx: Context, nodeId: string, going: boolean
   }
 }
 
-interface Open {
+interface OpenGatheringCounts {
   ahead: number
   told: number
   going: number
@@ -87,14 +87,14 @@ interface Open {
 }
 
 /** Describes the effects of dissolving an organisation on its gatherings, and the unfinished ones that block it. */
-export async function openAt(ctx: Context, { id }: { id: string }): Promise<OpenWork> {
+export async function getOpenMeetingWork(ctx: Context, { id }: { id: string }): Promise<OpenWork> {
   const node = await findNode(ctx, id)
   if (node === undefined) return { effects: [], blockers: [] }
-  const branch = await reachOf(ctx, node)
-  const open = await ctx.get(sql<Open>`
-    select count(*) filter (where ${ahead(ctx, branch)})::int as ahead, count(*) filter (where ${ahead(ctx, branch)} and told is not null)::int as told,
+  const branch = await getMeetingScope(ctx, node)
+  const open = await ctx.get(sql<OpenGatheringCounts>`
+    select count(*) filter (where ${isUpcoming(ctx, branch)})::int as ahead, count(*) filter (where ${isUpcoming(ctx, branch)} and told is not null)::int as told,
       count(*) filter (where state = 'IN_PROGRESS' or (state in ('PLANNED', 'NOTIFIED', 'POSTPONED') and planned_start <= ${ctx.now}))::int as going, count(*) filter (where state = 'DRAFT_MINUTES')::int as unconfirmed
-    from meetings.gathering g where ${heldIn(branch)}`)
+    from meetings.gathering g where ${belongsToScope(branch)}`)
   const effects: LocalizedText[] = []
   if (open.ahead > 0)
     effects.push({
@@ -106,9 +106,9 @@ export async function openAt(ctx: Context, { id }: { id: string }): Promise<Open
       zh: `${open.unconfirmed}份会议记录还没有确认，由上级党组织确认。`,
       en: `Records that wait for confirmation (${open.unconfirmed}) are confirmed by the superior organisation.`,
     })
-  const going: LocalizedText = {
+  const blocker: LocalizedText = {
     zh: `有${open.going}次活动到了时间、还没有写记录，请先写完记录；没有开成的，请取消。`,
     en: `Gatherings whose time has come have no record yet (${open.going}); write it first, or cancel what did not take place.`,
   }
-  return { effects, blockers: open.going > 0 ? [going] : [] }
+  return { effects, blockers: open.going > 0 ? [blocker] : [] }
 }

@@ -11,7 +11,7 @@ import {
 import type { QueryOf } from '#contract/operation'
 import { isCommittee } from '#contract/roles'
 import { byName } from '#modules/directory/areas'
-import { isSeated, namesOf } from '#modules/directory/organisations'
+import { isCallerOnCommittee, namesOf } from '#modules/directory/organisations'
 import { type Context, type RawBuilder, sql } from '#platform'
 import { dayOf } from '#rules'
 import { floatingPeople } from './floatingPeople.ts'
@@ -29,7 +29,7 @@ const attendanceColumns = sql`a.member_id as "memberId", a.name, null::jsonb as 
   a.coming_at is not null as coming, a.confirmed_by as "confirmedBy", a.device_at as "deviceAt", a.confirmed_at as "confirmedAt"`
 
 /** The content of the last notice sent. `times` is the number of notices so far. */
-export interface Told {
+export interface NoticeSnapshot {
   start: string
   end: string | null
   place: string
@@ -41,7 +41,7 @@ export interface Told {
   putOff?: { from: string; reason: string }
 }
 
-export type Stored = Omit<
+export type StoredGathering = Omit<
   z.output<typeof Gathering>,
   | 'organisationName'
   | 'roster'
@@ -56,7 +56,7 @@ export type Stored = Omit<
   | 'confirmers'
   | 'putOff'
 > & {
-  told: Told | null
+  told: NoticeSnapshot | null
   recorderAccountId: string | null
   /** Accounts that changed any part of the record. */
   hands: string[]
@@ -70,18 +70,18 @@ export type Stored = Omit<
  * the planner uses the primary key instead of scanning the organisation's gatherings.
  * @throws DomainError NOT_FOUND
  */
-export async function stored(ctx: Context, organisation: MeetingScope, id: string, lock = false): Promise<Stored> {
-  const row = await ctx.get(sql<Omit<Stored, 'aboveBranches'>>`
+export async function loadGathering(ctx: Context, organisation: MeetingScope, id: string, lock = false): Promise<StoredGathering> {
+  const row = await ctx.get(sql<Omit<StoredGathering, 'aboveBranches'>>`
     select ${rowColumns}, g.group_id, g.actual_start, g.actual_end,
       g.host_id, g.host_name, g.recorder_name, g.confirmed_name as "confirmedByName", g.agenda,
       g.speeches, g.minutes, g.resolutions, g.late_reason, g.cancel_reason, encode(g.digest, 'hex') as digest,
       g.version, g.guests, g.told, g.recorder_account_id, g.hands, g.file_ids, g.record_hash
-    from meetings.gathering g where (${heldIn(organisation)}) is true and g.county = ${organisation.county} and g.id = ${id} ${lock ? sql`for update` : sql``}`)
+    from meetings.gathering g where (${belongsToScope(organisation)}) is true and g.county = ${organisation.county} and g.id = ${id} ${lock ? sql`for update` : sql``}`)
   return { ...row, aboveBranches: isCommittee(organisation) }
 }
 
 /** SQL condition: gathering `g` belongs to exactly this organisation or group. */
-export const heldIn = ({ county, id, groupId }: MeetingScope) => sql<boolean>`
+export const belongsToScope = ({ county, id, groupId }: MeetingScope) => sql<boolean>`
   g.county = ${county} and g.organisation_id = ${id} ${groupId === undefined ? sql`` : sql`and g.group_id = ${groupId}`}`
 
 /** Lists the roster by name, with expected people before invitees. */
@@ -91,14 +91,14 @@ export async function rosterRows(ctx: Context, county: string, gatheringId: stri
   return rows.toSorted((a, b) => Number(b.expected) - Number(a.expected) || byName(a, b))
 }
 
-export const isFellow = ({ caller: { post } }: Context): boolean => post?.role === 'MEMBER' || post?.role === 'GUEST'
+export const isMemberOrGuest = ({ caller: { post } }: Context): boolean => post?.role === 'MEMBER' || post?.role === 'GUEST'
 
 /**
  * Returns SQL conditions that limit which gatherings `g` a member can read. A committee meeting requires a seat or an invitation.
  * @returns no conditions for officers and seat holders
  */
-export async function openToFellow(ctx: Context, organisationId: string): Promise<RawBuilder<boolean>[]> {
-  if (!isFellow(ctx) || (await isSeated(ctx, organisationId))) return []
+export async function memberAccessConditions(ctx: Context, organisationId: string): Promise<RawBuilder<boolean>[]> {
+  if (!isMemberOrGuest(ctx) || (await isCallerOnCommittee(ctx, organisationId))) return []
   return [
     sql<boolean>`(not exists (select from meetings.segment s where s.county = g.county and s.gathering_id = g.id and s.kind = 'COMMITTEE_MEETING')
       or exists (select from meetings.attendance a where a.county = g.county and a.gathering_id = g.id and a.member_id = ${ctx.account.subjectId}))`,
@@ -106,23 +106,27 @@ export async function openToFellow(ctx: Context, organisationId: string): Promis
 }
 
 /** @throws DomainError NOT_FOUND if the caller is a member who may not read the gathering */
-export async function mustBeOpen(ctx: Context, { id: organisationId, county }: MeetingScope, id: string): Promise<void> {
-  const [open] = await openToFellow(ctx, organisationId)
-  if (open !== undefined) await ctx.get(sql`select from meetings.gathering g where g.county = ${county} and g.id = ${id} and ${open}`)
+export async function assertCanReadGathering(ctx: Context, { id: organisationId, county }: MeetingScope, id: string): Promise<void> {
+  const [condition] = await memberAccessConditions(ctx, organisationId)
+  if (condition !== undefined)
+    await ctx.get(sql`select from meetings.gathering g where g.county = ${county} and g.id = ${id} and ${condition}`)
 }
 
-export const settled = ['CONFIRMED', 'ARCHIVED']
+export const confirmedStates = ['CONFIRMED', 'ARCHIVED']
 /** States of a gathering that has started, confirmed or not. */
-export const begun = ['IN_PROGRESS', 'DRAFT_MINUTES', ...settled]
+export const startedStates = ['IN_PROGRESS', 'DRAFT_MINUTES', ...confirmedStates]
 
 /** SQL: the number of people marked present at gathering `g`, by check-in or roll call. */
-export const there = sql`(
+export const presentCount = sql`(
   select count(*)::int from meetings.attendance a
   where a.county = g.county and a.gathering_id = g.id and a.state in ('PRESENT_ONSITE', 'PRESENT_ONLINE'))`
 
 export type ListRow = Omit<z.output<typeof GatheringRow>, 'organisationName'>
 
-export async function named<Row extends ListRow>(ctx: Context, rows: Row[]): Promise<(Row & { organisationName: string })[]> {
+export async function withOrganisationNames<Row extends ListRow>(
+  ctx: Context,
+  rows: Row[],
+): Promise<(Row & { organisationName: string })[]> {
   const names = await namesOf(ctx, [...new Set(rows.map((row) => row.organisationId))])
   return rows.map((row) => ({ ...row, organisationName: names.get(row.organisationId) ?? '' }))
 }
@@ -134,15 +138,20 @@ export const plannedWithin = ({ from, until }: { from?: string | undefined; unti
 ]
 
 /** Lists the ids of this branch's own gatherings in a date range, newest first. Excludes descendants. */
-export async function listOwn(ctx: Context, branch: MeetingScope, days: { from: string; until: string }, most: number): Promise<string[]> {
+export async function listOwnGatheringIds(
+  ctx: Context,
+  branch: MeetingScope,
+  days: { from: string; until: string },
+  limit: number,
+): Promise<string[]> {
   const rows = await ctx.query(sql<{ id: string }>`
-    select g.id from meetings.gathering g where ${sql.join([heldIn(branch), ...plannedWithin(days)], sql` and `)}
-    order by g.planned_start desc, g.id desc limit ${most}`)
+    select g.id from meetings.gathering g where ${sql.join([belongsToScope(branch), ...plannedWithin(days)], sql` and `)}
+    order by g.planned_start desc, g.id desc limit ${limit}`)
   return rows.map(({ id }) => id)
 }
 
 /** The caller's own gatherings with their own attendance, newest first. */
-export async function listMine(ctx: Context, counties: readonly string[], query: QueryOf<typeof listMyGatherings>) {
+export async function listCallerGatherings(ctx: Context, counties: readonly string[], query: QueryOf<typeof listMyGatherings>) {
   const memberId = ctx.account.subjectId
   if (memberId === null) return { items: [], elsewhere: [], present: 0, expected: 0 }
   const month =
@@ -154,13 +163,13 @@ export async function listMine(ctx: Context, counties: readonly string[], query:
     select ${rowColumns}, (select to_jsonb(x) from (select ${attendanceColumns}) x) as my
     from meetings.attendance a join meetings.gathering g on g.county = a.county and g.id = a.gathering_id
     where a.county = any(${counties}::text[]) and a.member_id = ${memberId} ${month} order by g.planned_start desc limit ${query.limit}`)
-  const items = (await named(ctx, rows)).map((row) => ({
+  const items = (await withOrganisationNames(ctx, rows)).map((row) => ({
     ...row,
     my: row.my === null ? null : { ...row.my, deviceAt: utc(row.my.deviceAt), confirmedAt: utc(row.my.confirmedAt) },
   }))
-  const past = items.filter((row) => settled.includes(row.state) && isAsked(row.my))
-  const parts = await floatingPeople(ctx).partsOf(ctx, memberId, query.month)
-  const elsewhere = parts
+  const past = items.filter((row) => confirmedStates.includes(row.state) && isAsked(row.my))
+  const participations = await floatingPeople(ctx).partsOf(ctx, memberId, query.month)
+  const elsewhere = participations
     .filter(({ gatheringId }) => !items.some(({ id }) => id === gatheringId))
     .map(({ gatheringId: _id, ...part }) => part)
   return {

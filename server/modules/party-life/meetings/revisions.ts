@@ -9,7 +9,7 @@ export interface Revision {
 }
 
 /** SQL assignments to include in every update of time, place, title or cancellation. */
-export const revised = sql`revision = meetings.gathering.revision + 1, revised_at = platform.now()`
+export const incrementRevision = sql`revision = meetings.gathering.revision + 1, revised_at = platform.now()`
 
 export async function revisionsOf(ctx: Context, gatherings: readonly { county: string; id: string }[]): Promise<Map<string, Revision>> {
   const rows = await ctx.query(sql<Revision>`

@@ -3,17 +3,22 @@ import { isCommittee } from '#contract/roles'
 import { rosterOf } from '#modules/directory/members'
 import { seatsOf } from '#modules/directory/organisations'
 import { type Context, type Node, sql } from '#platform'
-import { dayOf, isOfCommittee } from '#rules'
-import { exemptIn } from './exemptions.ts'
+import { dayOf, isCommitteeMeeting } from '#rules'
+import { getExemptionsOn } from './exemptions.ts'
 import { floatingPeople } from './floatingPeople.ts'
-import type { Stored } from './read.ts'
-import { idWithoutRecord } from './guests.ts'
+import type { StoredGathering } from './read.ts'
+import { deriveGuestId } from './guests.ts'
 
 /**
  * Lists the members expected on a day: seat holders for a committee meeting or any gathering of a higher committee, the group for a group
  * meeting, otherwise the whole branch. Planning does not allow these kinds to be mixed.
  */
-async function expectedOn(ctx: Context, organisation: Node, { segments, groupId }: Pick<Stored, 'segments' | 'groupId'>, day: string) {
+async function listExpectedMembers(
+  ctx: Context,
+  organisation: Node,
+  { segments, groupId }: Pick<StoredGathering, 'segments' | 'groupId'>,
+  day: string,
+) {
   const kinds = new Set(segments.map((segment) => segment.kind))
   if (kinds.has('GROUP_MEETING') && groupId !== null) return rosterOf(ctx, organisation, { groupId, day })
   const all = await rosterOf(ctx, organisation, { day })
@@ -23,25 +28,25 @@ async function expectedOn(ctx: Context, organisation: Node, { segments, groupId 
 }
 
 /** SQL condition: the row has no reply or mark yet. Includes members excused as floating, who may have returned. */
-const isUnsaid = sql<boolean>`(known.coming_at is null and (known.state = 'EXPECTED' or (known.state = 'EXCUSED_LONG_TERM' and known.leave_reason = 'FLOATING')))`
+const hasNoResponse = sql<boolean>`(known.coming_at is null and (known.state = 'EXPECTED' or (known.state = 'EXCUSED_LONG_TERM' and known.leave_reason = 'FLOATING')))`
 
 /**
  * Updates the roster to the members of a day: adds new members, removes those who left, and preserves replies and marks. Members exempted
  * for the year (MEET-EXEMPT) are excused but still count as expected.
  * @param on the day the gathering was held, or today for a future one
  */
-export async function snapshotRoster(ctx: Context, organisation: Node, gathering: Stored, on = dayOf(ctx.now)): Promise<void> {
-  const members = await expectedOn(ctx, organisation, gathering, on)
+export async function snapshotRoster(ctx: Context, organisation: Node, gathering: StoredGathering, on = dayOf(ctx.now)): Promise<void> {
+  const members = await listExpectedMembers(ctx, organisation, gathering, on)
   const ids = members.map((member) => member.memberId)
-  const exempt = new Map(await exemptIn(ctx, organisation, dayOf(new Date(gathering.plannedStart))))
+  const exempt = new Map(await getExemptionsOn(ctx, organisation, dayOf(new Date(gathering.plannedStart))))
   // Floating members who take part at a host are excused at home (FLOW-LIFE).
   for (const id of await floatingPeople(ctx).awayFrom(ctx, organisation, on)) if (!exempt.has(id)) exempt.set(id, 'FLOATING')
-  const flowIn = isOfCommittee(gathering.segments)
+  const flowIn = isCommitteeMeeting(gathering.segments)
     ? []
     : (await floatingPeople(ctx).guestsOf(ctx, organisation, gathering.groupId, on)).filter(({ memberId }) => !ids.includes(memberId))
   const flowInIds = flowIn.map(({ memberId }) => memberId)
   const guests = gathering.guests
-    .map(({ id, memberId, ...guest }) => ({ ...guest, id: memberId ?? idWithoutRecord(`${gathering.id} ${id}`) }))
+    .map(({ id, memberId, ...guest }) => ({ ...guest, id: memberId ?? deriveGuestId(`${gathering.id} ${id}`) }))
     .filter(({ id }) => !ids.includes(id))
   const guestIds = guests.map(({ id }) => id)
   await ctx.query(sql`
@@ -68,6 +73,6 @@ export async function snapshotRoster(ctx: Context, organisation: Node, gathering
     from unnest(${flowInIds}::uuid[], ${flowIn.map(({ name }) => name)}::text[]) as f(id, name)
     on conflict (county, gathering_id, member_id) do update set name = excluded.name, capacity = excluded.capacity, has_vote = excluded.has_vote,
       expected = excluded.expected,
-      state = case when ${isUnsaid} then excluded.state else known.state end,
-      leave_reason = case when ${isUnsaid} then excluded.leave_reason else known.leave_reason end`)
+      state = case when ${hasNoResponse} then excluded.state else known.state end,
+      leave_reason = case when ${hasNoResponse} then excluded.leave_reason else known.leave_reason end`)
 }

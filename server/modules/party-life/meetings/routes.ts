@@ -13,55 +13,55 @@ import {
   handleGuarded,
   type RouteHandler,
   handleInBatches,
-  handleReading,
+  handleAuditedRead,
   type Node,
   type Services,
 } from '#platform'
-import { isSeated, seatGuests } from '#modules/directory/organisations'
+import { isCallerOnCommittee, syncCommitteeGuestPosts } from '#modules/directory/organisations'
 import { checkRecord } from './check.ts'
 import { amend } from './amend.ts'
-import { archive, confirm } from './confirm.ts'
-import { contribute, contributionsTo, decide } from './contributions.ts'
-import { exempted, listExemptions, putExemption, putVisit } from './exemptions.ts'
-import { leadersAbove } from './guests.ts'
-import { type MeetingScope, reachOf } from './scope.ts'
-import { giveBack, handsIn, waitsForMe } from './contributors.ts'
-import { callRoll, sendNotice, start, takeBackStart } from './hold.ts'
-import { answerComing, askLeave } from './leave.ts'
-import { cancel, plan, postpone } from './plan.ts'
-import { listMine, mustBeOpen, stored } from './read.ts'
-import { record } from './record.ts'
+import { archiveGathering, confirmGathering } from './confirm.ts'
+import { addContribution, listContributions, decideContribution } from './contributions.ts'
+import { excludedFromExempting, listExemptions, putExemption, putVisit } from './exemptions.ts'
+import { listSuperiorLeaders } from './guests.ts'
+import { type MeetingScope, getMeetingScope } from './scope.ts'
+import { returnRecord, lockAndGetContributors, awaitsCallerConfirmation } from './contributors.ts'
+import { recordRollCall, sendNotice, startGathering, undoStart } from './hold.ts'
+import { acceptNotice, requestLeave } from './leave.ts'
+import { cancelGathering, planGathering, postponeGathering } from './plan.ts'
+import { listCallerGatherings, assertCanReadGathering, loadGathering } from './read.ts'
+import { writeRecord } from './record.ts'
 import { list } from './search.ts'
-import { sign } from './sign.ts'
-import { currentCode, signIn } from './checkIn.ts'
-import { assertMay, mayDo } from './states.ts'
-import { openVideo, videoOf } from './video.ts'
-import { get, read } from './meetingDetail.ts'
+import { signRecord } from './sign.ts'
+import { currentCode, checkInBatch } from './checkIn.ts'
+import { assertStepAllowed, allowedGatheringSteps } from './states.ts'
+import { openVideo, getGatheringVideo } from './video.ts'
+import { getGatheringDetail, getVerifiedGathering } from './meetingDetail.ts'
 
 /** Returns the row with the group's id if it was requested through a group, because a group leader cannot use the branch's URLs. */
-const through = <Row extends { organisationId: string }>(node: Node, row: Row): Row =>
+const withGroupAddress = <Row extends { organisationId: string }>(node: Node, row: Row): Row =>
   node.kind === 'GROUP' ? { ...row, organisationId: node.id } : row
 
 type Step<O> = (ctx: Context, branch: MeetingScope, id: string, body: BodyOf<O>, call: Call<O>) => Promise<void>
 
 /** Builds a handler that runs a step and responds with the updated gathering. */
-const step = <O extends Operation>(operation: O, work: Step<O>, guards: Parameters<typeof handleGuarded<O>>[1] = {}): RouteHandler =>
+const handleStep = <O extends Operation>(operation: O, work: Step<O>, guards: Parameters<typeof handleGuarded<O>>[1] = {}): RouteHandler =>
   handleGuarded(operation, guards, async (ctx, call) => {
     const { gatheringId: id = '' } = call.params as Record<string, string>
-    const branch = await reachOf(ctx, call.node)
+    const branch = await getMeetingScope(ctx, call.node)
     await work(ctx, branch, id, call.body, call)
-    return through(call.node, await get(ctx, branch, id)) as ReturnsOf<O>
+    return withGroupAddress(call.node, await getGatheringDetail(ctx, branch, id)) as ReturnsOf<O>
   })
 
 /**
  * Checks that the file is an attachment or voice note of a gathering that the caller can read.
  * @throws DomainError NOT_FOUND
  */
-async function requireHeld(ctx: Context, branch: MeetingScope, gatheringId: string, fileId: string): Promise<void> {
-  await mustBeOpen(ctx, branch, gatheringId)
-  if ((await stored(ctx, branch, gatheringId)).fileIds.includes(fileId)) return
-  const spoken = await contributionsTo(ctx, branch.county, gatheringId)
-  if (!spoken.some(({ file }) => file?.fileId === fileId)) throw new DomainError('NOT_FOUND')
+async function assertGatheringFile(ctx: Context, branch: MeetingScope, gatheringId: string, fileId: string): Promise<void> {
+  await assertCanReadGathering(ctx, branch, gatheringId)
+  if ((await loadGathering(ctx, branch, gatheringId)).fileIds.includes(fileId)) return
+  const contributions = await listContributions(ctx, branch.county, gatheringId)
+  if (!contributions.some(({ file }) => file?.fileId === fileId)) throw new DomainError('NOT_FOUND')
 }
 
 /** Returns the counties of the caller's member and guest posts, or the current post's county if there are none. */
@@ -71,88 +71,96 @@ const ownCounties = (ctx: Context, { county }: Node): string[] => {
 }
 
 /** Guards for confirming or returning a record: seat holders are allowed, and contributors are excluded. */
-const byAnother = {
-  named: async (ctx: Context, { node }: { node: Node }) => isSeated(ctx, (await reachOf(ctx, node)).id),
+const confirmerGuards = {
+  named: async (ctx: Context, { node }: { node: Node }) => isCallerOnCommittee(ctx, (await getMeetingScope(ctx, node)).id),
   hands: async (ctx: Context, { node, params }: { node: Node; params: { gatheringId: string } }) =>
-    handsIn(ctx, await reachOf(ctx, node), params.gatheringId),
+    lockAndGetContributors(ctx, await getMeetingScope(ctx, node), params.gatheringId),
 }
 
 export function routes(services: Services): RouteHandler[] {
   return [
     handle(contract.listGatherings, async (ctx, { node, query }) => {
       const { items, next } = await list(ctx, node, query)
-      const shown = items.map(async (row) => {
-        const may = mayDo(ctx, { ...row, hostId: null, roster: [], signatures: [] }, await waitsForMe(ctx, row))
-        return { ...through(node, row), may }
+      const withAllowedSteps = items.map(async (row) => {
+        const may = allowedGatheringSteps(
+          ctx,
+          { ...row, hostId: null, roster: [], signatures: [] },
+          await awaitsCallerConfirmation(ctx, row),
+        )
+        return { ...withGroupAddress(node, row), may }
       })
-      return { items: await Promise.all(shown), next }
+      return { items: await Promise.all(withAllowedSteps), next }
     }),
-    handleReading(
+    handleAuditedRead(
       contract.getGathering,
       services,
-      async (ctx, { node, params }) => through(node, await read(ctx, await reachOf(ctx, node), params.gatheringId)),
+      async (ctx, { node, params }) =>
+        withGroupAddress(node, await getVerifiedGathering(ctx, await getMeetingScope(ctx, node), params.gatheringId)),
       // Attendance and leave reasons are personal data. Reads by a superior are audited; the branch's own reads are not.
       ({ roster }, ctx, { node }) => (ctx.post.node.id === node.id ? undefined : roster.length),
     ),
     handle(contract.getGatheringFile, async (ctx, { node, params: { gatheringId, fileId }, answer }) => {
-      await requireHeld(ctx, await reachOf(ctx, node), gatheringId, fileId)
+      await assertGatheringFile(ctx, await getMeetingScope(ctx, node), gatheringId, fileId)
       answer.kept(await services.files.openHeld(ctx, fileId))
       return undefined
     }),
-    step(contract.putGathering, plan),
-    handle(contract.listLeaders, async (ctx, { node }) => ({ items: await leadersAbove(ctx, await reachOf(ctx, node)) })),
-    step(contract.notifyGathering, async (ctx, branch, id, _body, { node }) => {
+    handleStep(contract.putGathering, planGathering),
+    handle(contract.listLeaders, async (ctx, { node }) => ({ items: await listSuperiorLeaders(ctx, await getMeetingScope(ctx, node)) })),
+    handleStep(contract.notifyGathering, async (ctx, branch, id, _body, { node }) => {
       // A seat holder may have got an account after the seat was entered.
-      await seatGuests(ctx, services, node)
+      await syncCommitteeGuestPosts(ctx, services, node)
       await sendNotice(ctx, branch, id)
     }),
-    handle(attendance.answerNotice, (ctx, { node, params }) => done(answerComing(ctx, node, params.gatheringId, params.memberId))),
-    step(contract.startGathering, (ctx, branch, id, { at }) => start(ctx, branch, id, at)),
-    step(contract.takeBackStart, takeBackStart),
-    step(attendance.putAttendance, (ctx, branch, id, { rows }) => callRoll(ctx, branch, id, rows)),
-    handleInBatches(attendance.signInToGathering, 200, (ctx, calls) => signIn(ctx, services.secrets, calls)),
+    handle(attendance.answerNotice, (ctx, { node, params }) => done(acceptNotice(ctx, node, params.gatheringId, params.memberId))),
+    handleStep(contract.startGathering, (ctx, branch, id, { at }) => startGathering(ctx, branch, id, at)),
+    handleStep(contract.takeBackStart, undoStart),
+    handleStep(attendance.putAttendance, (ctx, branch, id, { rows }) => recordRollCall(ctx, branch, id, rows)),
+    handleInBatches(attendance.signInToGathering, 200, (ctx, calls) => checkInBatch(ctx, services.secrets, calls)),
     handle(attendance.getSignInCode, async (ctx, { node, params: { gatheringId }, origin }) => {
-      const branch = await reachOf(ctx, node)
-      assertMay('callRoll', (await stored(ctx, branch, gatheringId)).state)
+      const branch = await getMeetingScope(ctx, node)
+      assertStepAllowed('callRoll', (await loadGathering(ctx, branch, gatheringId)).state)
       const code = currentCode(services.secrets, gatheringId, ctx.now)
       return { ...code, url: `${origin}/meetings/${branch.id}/${gatheringId}/sign-in?token=${code.token}` }
     }),
-    handle(attendance.askLeave, (ctx, { node, params, body }) => done(askLeave(ctx, node, params.gatheringId, params.memberId, body))),
+    handle(attendance.askLeave, (ctx, { node, params, body }) => done(requestLeave(ctx, node, params.gatheringId, params.memberId, body))),
     handle(attendance.putContribution, (ctx, { node, params, body }) =>
-      contribute(ctx, node, params.gatheringId, params.contributionId, body),
+      addContribution(ctx, node, params.gatheringId, params.contributionId, body),
     ),
-    step(attendance.decideContribution, (ctx, branch, id, { counts }, { params }) =>
-      decide(ctx, branch, id, params.contributionId, counts),
+    handleStep(attendance.decideContribution, (ctx, branch, id, { counts }, { params }) =>
+      decideContribution(ctx, branch, id, params.contributionId, counts),
     ),
-    handle(hybrid.getVideo, async (ctx, { node, params }) => videoOf(ctx, await reachOf(ctx, node), params.gatheringId)),
-    handle(hybrid.openVideo, async (ctx, { node, params }) => openVideo(ctx, await reachOf(ctx, node), params.gatheringId)),
-    step(recording.putRecord, record),
-    step(recording.signRecord, (ctx, branch, id, { version }) => sign(ctx, branch, id, version)),
+    handle(hybrid.getVideo, async (ctx, { node, params }) => getGatheringVideo(ctx, await getMeetingScope(ctx, node), params.gatheringId)),
+    handle(hybrid.openVideo, async (ctx, { node, params }) => openVideo(ctx, await getMeetingScope(ctx, node), params.gatheringId)),
+    handleStep(recording.putRecord, writeRecord),
+    handleStep(recording.signRecord, (ctx, branch, id, { version }) => signRecord(ctx, branch, id, version)),
     handleGuarded(
       recording.checkRecord,
       {
         named: async (ctx, { node, params }) => {
-          const branch = await reachOf(ctx, node)
-          return (await isSeated(ctx, branch.id)) || (await stored(ctx, branch, params.gatheringId)).hostId === ctx.account.subjectId
+          const branch = await getMeetingScope(ctx, node)
+          return (
+            (await isCallerOnCommittee(ctx, branch.id)) ||
+            (await loadGathering(ctx, branch, params.gatheringId)).hostId === ctx.account.subjectId
+          )
         },
       },
-      async (ctx, { node, params }) => ({ items: await checkRecord(ctx, await reachOf(ctx, node), params.gatheringId) }),
+      async (ctx, { node, params }) => ({ items: await checkRecord(ctx, await getMeetingScope(ctx, node), params.gatheringId) }),
     ),
-    step(recording.confirmGathering, (ctx, branch, id, { version }) => confirm(ctx, branch, id, version), byAnother),
-    step(recording.giveRecordBack, giveBack, byAnother),
-    step(recording.archiveGathering, archive),
-    step(contract.cancelGathering, (ctx, branch, id, { reason }) => cancel(ctx, branch, id, reason)),
-    step(contract.postponeGathering, postpone),
-    step(recording.amendGathering, (ctx, branch, id, body, { params }) => amend(ctx, services, branch, id, params.amendmentId, body)),
+    handleStep(recording.confirmGathering, (ctx, branch, id, { version }) => confirmGathering(ctx, branch, id, version), confirmerGuards),
+    handleStep(recording.giveRecordBack, returnRecord, confirmerGuards),
+    handleStep(recording.archiveGathering, archiveGathering),
+    handleStep(contract.cancelGathering, (ctx, branch, id, { reason }) => cancelGathering(ctx, branch, id, reason)),
+    handleStep(contract.postponeGathering, postponeGathering),
+    handleStep(recording.amendGathering, (ctx, branch, id, body, { params }) => amend(ctx, services, branch, id, params.amendmentId, body)),
     handle(exemptions.listExemptions, (ctx, { node, query }) => listExemptions(ctx, node, query.year)),
     handleGuarded(
       exemptions.putExemption,
-      { hands: async (ctx, { node, body }) => exempted(ctx, await reachOf(ctx, node), body) },
-      async (ctx, { node, params, body }) => putExemption(ctx, await reachOf(ctx, node), params.exemptionId, body),
+      { hands: async (ctx, { node, body }) => excludedFromExempting(ctx, await getMeetingScope(ctx, node), body) },
+      async (ctx, { node, params, body }) => putExemption(ctx, await getMeetingScope(ctx, node), params.exemptionId, body),
     ),
     handle(exemptions.putHomeVisit, async (ctx, { node, params, body }) =>
-      putVisit(ctx, await reachOf(ctx, node), params.exemptionId, { id: params.visitId, ...body }),
+      putVisit(ctx, await getMeetingScope(ctx, node), params.exemptionId, { id: params.visitId, ...body }),
     ),
-    handle(contract.listMyGatherings, (ctx, { node, query }) => listMine(ctx, ownCounties(ctx, node), query)),
+    handle(contract.listMyGatherings, (ctx, { node, query }) => listCallerGatherings(ctx, ownCounties(ctx, node), query)),
   ]
 }

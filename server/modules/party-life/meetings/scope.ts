@@ -6,7 +6,7 @@ import { type Context, DomainError, type Node } from '#platform'
 export type MeetingScope = Node & { groupId?: string }
 
 /** Returns the scope for a node. For a group, this is the parent branch limited to the group's meetings. */
-export async function reachOf(ctx: Context, node: Node): Promise<MeetingScope> {
+export async function getMeetingScope(ctx: Context, node: Node): Promise<MeetingScope> {
   if (node.kind !== 'GROUP' || node.parentId === null) return node
   const branch = await findNode(ctx, node.parentId)
   if (branch === undefined) throw new DomainError('NOT_FOUND')

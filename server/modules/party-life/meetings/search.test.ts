@@ -10,20 +10,20 @@ let testApp: TestApp
 let people: [person: Person, at: string][]
 
 /** Gatherings to insert. Each group is spread evenly over its date range. */
-const laid: [title: string, kind: string, count: number, from: string, until: string][] = [
+const fixtures: [title: string, kind: string, count: number, from: string, until: string][] = [
   ['主题党日：植树', 'THEME_DAY', 6000, '2026-01-01', '2026-09-30'],
   ['专题学习：去年的精神', 'PARTY_LECTURE', 21_000, '2025-03-05', '2025-03-28'],
   ['专题学习：去年的精神（补课）', 'PARTY_LECTURE', 40, '2025-04-02', '2025-06-29'],
   ['专题学习：前年的精神', 'ORG_LIFE_MEETING', 300, '2024-03-01', '2024-12-31'],
 ]
 /** SQL: gatherings of this kind. */
-const of = (kind: string) => `id in (select gathering_id from meetings.segment where kind = '${kind}')`
+const hasKind = (kind: string) => `id in (select gathering_id from meetings.segment where kind = '${kind}')`
 
 beforeAll(async () => {
   testApp = await createTestApp()
   const { id, county, path } = testApp.node('甲村党支部')
   await testApp.inside(async (ctx) => {
-    for (const [title, kind, count, from, until] of laid) {
+    for (const [title, kind, count, from, until] of fixtures) {
       await ctx.query(sql`
         insert into meetings.gathering (county, id, organisation_id, path, title, state, mode, planned_start, content_hash)
         select ${county}, gen_random_uuid(), ${id}, ${path}, ${title}, 'NOTIFIED', 'ONSITE',
@@ -52,14 +52,14 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 /** Returns the ids that match a SQL condition, using a simple reference query. */
-const everyOne = (holds: string) =>
+const referenceIds = (condition: string) =>
   testApp.inside(async (ctx) => {
     const rows = await ctx.query(sql<{ id: string }>`
-      select id from meetings.gathering where title <> '别处的' and ${sql.raw(holds)} order by planned_start desc, id desc`)
+      select id from meetings.gathering where title <> '别处的' and ${sql.raw(condition)} order by planned_start desc, id desc`)
     return rows.map((row) => row.id)
   })
 
-async function pages([person, at]: (typeof people)[number], query: QueryIn<typeof listGatherings>, count: number): Promise<string[]> {
+async function fetchPages([person, at]: (typeof people)[number], query: QueryIn<typeof listGatherings>, count: number): Promise<string[]> {
   const found: string[] = []
   let cursor: string | undefined
   for (let n = 0; n < count; n += 1) {
@@ -92,27 +92,27 @@ test.each([
   ['no filter', {}, 'true'],
   ['a title with no matches', { q: '查无此会' }, 'false'],
   ['a state with no matches', { q: '精神', state: 'ARCHIVED' as const }, 'false'],
-  ['a recent kind', { kind: 'THEME_DAY' as const }, of('THEME_DAY')],
-  ['a kind that only older gatherings have', { kind: 'PARTY_LECTURE' as const }, of('PARTY_LECTURE')],
+  ['a recent kind', { kind: 'THEME_DAY' as const }, hasKind('THEME_DAY')],
+  ['a kind that only older gatherings have', { kind: 'PARTY_LECTURE' as const }, hasKind('PARTY_LECTURE')],
   [
     'the same filter within one month',
     { kind: 'PARTY_LECTURE' as const, from: '2025-03-01', until: '2025-03-31' },
-    `${of('PARTY_LECTURE')} and planned_start < '2025-04-01'`,
+    `${hasKind('PARTY_LECTURE')} and planned_start < '2025-04-01'`,
   ],
   ['a kind and a title', { kind: 'PARTY_LECTURE' as const, q: '补课' }, `title like '%补课%'`],
-  ['a kind that is more common and recent in another county', { kind: 'ORG_LIFE_MEETING' as const }, of('ORG_LIFE_MEETING')],
+  ['a kind that is more common and recent in another county', { kind: 'ORG_LIFE_MEETING' as const }, hasKind('ORG_LIFE_MEETING')],
   ['a kind with no matches', { kind: 'DEMOCRATIC_REVIEW' as const }, 'false'],
-])('finds the newest matches for %s', async (_what, query, holds) => {
-  const expected = await everyOne(holds)
-  for (const one of people) expect(await pages(one, { ...query, limit: 60 }, 3)).toEqual(expected.slice(0, 180))
+])('finds the newest matches for %s', async (_what, query, condition) => {
+  const expected = await referenceIds(condition)
+  for (const one of people) expect(await fetchPages(one, { ...query, limit: 60 }, 3)).toEqual(expected.slice(0, 180))
 })
 
 test('order "soonest" returns the earliest gathering, and state BEGUN excludes planned ones', async () => {
-  const first = (await everyOne(`planned_start >= '2026-02-01'`)).at(-1)
-  const begun = (await everyOne('true'))[7]
+  const first = (await referenceIds(`planned_start >= '2026-02-01'`)).at(-1)
+  const begun = (await referenceIds('true'))[7]
   await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set state = 'IN_PROGRESS' where id = ${begun}`))
   for (const one of people) {
-    expect(await pages(one, { from: '2026-02-01', order: 'soonest', limit: 1 }, 2)).toEqual([first])
-    expect(await pages(one, { state: 'BEGUN' }, 2)).toEqual([begun])
+    expect(await fetchPages(one, { from: '2026-02-01', order: 'soonest', limit: 1 }, 2)).toEqual([first])
+    expect(await fetchPages(one, { state: 'BEGUN' }, 2)).toEqual([begun])
   }
 })

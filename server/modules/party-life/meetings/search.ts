@@ -6,15 +6,25 @@
  */
 import type { listGatherings } from '#contract/party-life/meetings'
 import type { QueryOf } from '#contract/operation'
-import { afterCursor, contains, type Context, keyOfMoment, type Node, pageOf, type RawBuilder, Scope, sql } from '#platform'
+import { afterCursor, contains, type Context, timestampKey, type Node, pageOf, type RawBuilder, Scope, sql } from '#platform'
 import { addDays, addMonths } from '#rules'
-import { begun, isFellow, type ListRow, named, openToFellow, plannedWithin, rowColumns, settled, there } from './read.ts'
+import {
+  startedStates,
+  isMemberOrGuest,
+  type ListRow,
+  withOrganisationNames,
+  memberAccessConditions,
+  plannedWithin,
+  rowColumns,
+  confirmedStates,
+  presentCount,
+} from './read.ts'
 
 type Query = QueryOf<typeof listGatherings>
-type Found = ListRow & { there: number; key: string }
+type SearchRow = ListRow & { there: number; key: string }
 
-const statesOf = (asked: NonNullable<Query['state']>): readonly string[] =>
-  asked === 'BEGUN' ? begun : asked === 'ON_RECORD' ? settled : [asked]
+const statesOf = (filter: NonNullable<Query['state']>): readonly string[] =>
+  filter === 'BEGUN' ? startedStates : filter === 'ON_RECORD' ? confirmedStates : [filter]
 
 /** SQL condition: segment `s` has the requested kind. For state ON_RECORD it must also be valid. */
 const isOfKind = ({ kind, state }: Query) => sql<boolean>`s.kind = ${kind} ${state === 'ON_RECORD' ? sql`and s.valid` : sql``}`
@@ -26,19 +36,19 @@ const heldIn = (period: string) =>
     : sql<boolean>`g.held_on between ${`${period}-01`} and ${addDays(addMonths(`${period}-01`, 1), -1)}`
 
 /** Rows to scan in time order before using a filter index. Also the largest number of matches worth fetching and sorting. */
-const few = 5000
+const scanLimit = 5000
 
-const newest = sql`order by g.planned_start desc, g.id desc`
+const newestFirst = sql`order by g.planned_start desc, g.id desc`
 
 /** Gatherings of this node and below, newest first, paged by (start, id). */
 export async function list(ctx: Context, node: Node, query: Query) {
   // A group's gatherings have the group's path but the branch's organisation id. Seat holders see only their committee's own gatherings.
-  const own = (query.reach === 'own' || isFellow(ctx)) && node.kind !== 'GROUP'
+  const own = (query.reach === 'own' || isMemberOrGuest(ctx)) && node.kind !== 'GROUP'
   const below = new Scope(node.path).covers(sql`g.path`)
-  const here = own ? sql<boolean>`${below} and g.county = ${node.county} and g.organisation_id = ${node.id}` : below
-  const inside = [here, ...plannedWithin(query), afterCursor(query.cursor, { at: sql`g.planned_start`, id: sql`g.id` })]
-  const beside = [
-    ...(await openToFellow(ctx, node.id)),
+  const inScope = own ? sql<boolean>`${below} and g.county = ${node.county} and g.organisation_id = ${node.id}` : below
+  const scopeConditions = [inScope, ...plannedWithin(query), afterCursor(query.cursor, { at: sql`g.planned_start`, id: sql`g.id` })]
+  const otherFilters = [
+    ...(await memberAccessConditions(ctx, node.id)),
     ...(query.state === undefined ? [] : [sql<boolean>`g.state = any(${statesOf(query.state)}::text[])`]),
     ...(query.heldIn === undefined ? [] : [heldIn(query.heldIn)]),
     ...(query.q === '' ? [] : [contains(sql`g.title`, query.q)]),
@@ -47,17 +57,24 @@ export async function list(ctx: Context, node: Node, query: Query) {
     query.kind === undefined
       ? []
       : [sql<boolean>`exists (select from meetings.segment s where s.county = g.county and s.gathering_id = g.id and ${isOfKind(query)})`]
-  const wanted = [...beside, ...ofKind]
+  const filters = [...otherFilters, ...ofKind]
   if (query.order === 'soonest') {
-    const first = await ask(ctx, all([...inside, ...wanted]), query.limit, sql`order by g.planned_start, g.id`)
-    return { items: await named(ctx, pageOf(first, query.limit).items), next: null }
+    const first = await queryGatherings(
+      ctx,
+      gatheringsWhere([...scopeConditions, ...filters]),
+      query.limit,
+      sql`order by g.planned_start, g.id`,
+    )
+    return { items: await withOrganisationNames(ctx, pageOf(first, query.limit).items), next: null }
   }
-  const most = query.limit + 1
+  const limit = query.limit + 1
   const rows =
-    (await alongKind(ctx, node, query, [here, ...beside], most)) ??
-    (wanted.length === 0 ? await ask(ctx, all(inside), most) : await search(ctx, query, inside, wanted, most))
+    (await scanByKind(ctx, node, query, [inScope, ...otherFilters], limit)) ??
+    (filters.length === 0
+      ? await queryGatherings(ctx, gatheringsWhere(scopeConditions), limit)
+      : await search(ctx, query, scopeConditions, filters, limit))
   const { items, next } = pageOf(rows, query.limit)
-  return { items: await named(ctx, items), next }
+  return { items: await withOrganisationNames(ctx, items), next }
 }
 
 /**
@@ -67,21 +84,25 @@ export async function list(ctx: Context, node: Node, query: Query) {
 export async function listOwn(ctx: Context, { county, id, path }: Node, query: Pick<Query, 'from' | 'until' | 'cursor' | 'limit'>) {
   const own = sql<boolean>`g.county = ${county} and g.organisation_id = ${id}`
   const after = afterCursor(query.cursor, { at: sql`g.planned_start`, id: sql`g.id` })
-  const open = await openToFellow(ctx, id)
+  const accessConditions = await memberAccessConditions(ctx, id)
   const { items, next } = pageOf(
-    await ask(ctx, all([own, ...open, new Scope(path).covers(sql`g.path`), ...plannedWithin(query), after]), query.limit + 1),
+    await queryGatherings(
+      ctx,
+      gatheringsWhere([own, ...accessConditions, new Scope(path).covers(sql`g.path`), ...plannedWithin(query), after]),
+      query.limit + 1,
+    ),
     query.limit,
   )
-  return { items: await named(ctx, items), next }
+  return { items: await withOrganisationNames(ctx, items), next }
 }
 
 type Conditions = readonly RawBuilder<boolean>[]
 
-const all = (conditions: Conditions) => sql`meetings.gathering g where ${sql.join(conditions, sql` and `)}`
+const gatheringsWhere = (conditions: Conditions) => sql`meetings.gathering g where ${sql.join(conditions, sql` and `)}`
 
-const ask = (ctx: Context, from: RawBuilder<unknown>, most: number, order = newest) =>
-  ctx.query(sql<Found>`
-    select ${rowColumns}, ${there} as there, ${keyOfMoment(sql`g.planned_start`)} as key from ${from} ${order} limit ${most}`)
+const queryGatherings = (ctx: Context, from: RawBuilder<unknown>, limit: number, order = newestFirst) =>
+  ctx.query(sql<SearchRow>`
+    select ${rowColumns}, ${presentCount} as there, ${timestampKey(sql`g.planned_start`)} as key from ${from} ${order} limit ${limit}`)
 
 /** True for prefectures and the province. They own enough of the province's newest segments of a kind to fill a page. */
 const isWide = ({ path }: Node) => path.split('/').length <= 3
@@ -90,62 +111,66 @@ const isWide = ({ path }: Node) => path.split('/').length <= 3
  * Scans the newest segments of the requested kind until the page is full. Returns undefined if this strategy does not apply or may have
  * missed matches.
  */
-async function alongKind(ctx: Context, node: Node, query: Query, conditions: Conditions, most: number): Promise<Found[] | undefined> {
+async function scanByKind(ctx: Context, node: Node, query: Query, conditions: Conditions, limit: number): Promise<SearchRow[] | undefined> {
   if (query.kind === undefined || !isWide(node)) return undefined
   const [at, id] = [sql`s.planned_start`, sql`s.gathering_id`]
   const ofKind = [isOfKind(query), ...plannedWithin(query, at), afterCursor(query.cursor, { at, id })]
   const order = sql`order by s.planned_start desc, s.gathering_id desc`
-  const looked = sql`(
-    select s.county, s.gathering_id, s.planned_start from meetings.segment s where ${sql.join(ofKind, sql` and `)} ${order} limit ${few}) s`
-  const rows = await ask(
+  const newestSegments = sql`(
+    select s.county, s.gathering_id, s.planned_start from meetings.segment s where ${sql.join(ofKind, sql` and `)} ${order} limit ${scanLimit}) s`
+  const rows = await queryGatherings(
     ctx,
-    sql`${looked} join meetings.gathering g on g.county = s.county and g.id = s.gathering_id where ${sql.join(conditions, sql` and `)}`,
-    most,
+    sql`${newestSegments} join meetings.gathering g on g.county = s.county and g.id = s.gathering_id where ${sql.join(conditions, sql` and `)}`,
+    limit,
     order,
   )
-  if (rows.length === most) return rows
-  const { count } = await ctx.get(sql<{ count: number }>`select count(*)::int as count from ${looked}`)
-  return count < few ? rows : undefined
+  if (rows.length === limit) return rows
+  const { count } = await ctx.get(sql<{ count: number }>`select count(*)::int as count from ${newestSegments}`)
+  return count < scanLimit ? rows : undefined
 }
 
 /** Returns the matches among the newest gatherings in scope. */
-const walk = (ctx: Context, inside: Conditions, wanted: Conditions, most: number) =>
-  ask(ctx, sql`(select * from ${all(inside)} ${newest} limit ${few}) g where ${sql.join(wanted, sql` and `)}`, most)
+const scanNewest = (ctx: Context, scopeConditions: Conditions, filters: Conditions, limit: number) =>
+  queryGatherings(
+    ctx,
+    sql`(select * from ${gatheringsWhere(scopeConditions)} ${newestFirst} limit ${scanLimit}) g where ${sql.join(filters, sql` and `)}`,
+    limit,
+  )
 
 /** Fetches all matches and sorts them. `offset 0` makes the planner use the filter's index instead of scanning in time order. */
-const gather = (ctx: Context, inside: Conditions, wanted: Conditions, most: number) =>
-  ask(ctx, sql`(select * from ${all([...inside, ...wanted])} offset 0) g`, most)
+const fetchByIndex = (ctx: Context, scopeConditions: Conditions, filters: Conditions, limit: number) =>
+  queryGatherings(ctx, sql`(select * from ${gatheringsWhere([...scopeConditions, ...filters])} offset 0) g`, limit)
 
 /** True for a range of at most one month, where searching month by month does not help. */
-const isShort = ({ from, until }: Query) => from !== undefined && until !== undefined && until <= addMonths(from, 1)
+const isWithinOneMonth = ({ from, until }: Query) => from !== undefined && until !== undefined && until <= addMonths(from, 1)
 
-async function search(ctx: Context, query: Query, inside: Conditions, wanted: Conditions, most: number): Promise<Found[]> {
-  const amongNewest = await walk(ctx, inside, wanted, most)
-  if (amongNewest.length >= most) return amongNewest
+async function search(ctx: Context, query: Query, scopeConditions: Conditions, filters: Conditions, limit: number): Promise<SearchRow[]> {
+  const amongNewest = await scanNewest(ctx, scopeConditions, filters, limit)
+  if (amongNewest.length >= limit) return amongNewest
   // Keep the index bitmap exact. A lossy bitmap would make PostgreSQL recheck millions of titles.
   await ctx.query(sql`set local work_mem = '32MB'`)
-  if (isShort(query)) return gather(ctx, inside, wanted, most)
+  if (isWithinOneMonth(query)) return fetchByIndex(ctx, scopeConditions, filters, limit)
   // MATERIALIZED makes the planner use the filter's index, as if all rows were needed. The count still stops at the limit.
   const { count } = await ctx.get(sql<{ count: number }>`
-    with matched as materialized (select from ${all([...inside, ...wanted])})
-    select count(*)::int as count from (select from matched limit ${few}) m`)
+    with matched as materialized (select from ${gatheringsWhere([...scopeConditions, ...filters])})
+    select count(*)::int as count from (select from matched limit ${scanLimit}) m`)
   // The first scan already found all matches.
   if (count === amongNewest.length) return amongNewest
-  return count < few ? gather(ctx, inside, wanted, most) : byMonth(ctx, inside, wanted, most)
+  return count < scanLimit ? fetchByIndex(ctx, scopeConditions, filters, limit) : searchByMonth(ctx, scopeConditions, filters, limit)
 }
 
 /**
  * Goes back to the latest month whose newest rows fill the page. The months after it have few matches, so they are fetched in one query.
  */
-async function byMonth(ctx: Context, inside: Conditions, wanted: Conditions, most: number): Promise<Found[]> {
+async function searchByMonth(ctx: Context, scopeConditions: Conditions, filters: Conditions, limit: number): Promise<SearchRow[]> {
   const { first, last } = await ctx.get(sql<{ first: string; last: string }>`
     select (min(planned_start) at time zone 'Asia/Shanghai')::date as first, (max(planned_start) at time zone 'Asia/Shanghai')::date as last
     from meetings.gathering`)
   for (let day = `${last.slice(0, 7)}-01`; day > addMonths(first, -1); day = addMonths(day, -1)) {
     const next = addMonths(day, 1)
-    const rows = await walk(ctx, [...inside, ...plannedWithin({ from: day, until: addDays(next, -1) })], wanted, most)
-    if (rows.length === most)
-      return [...(await gather(ctx, [...inside, ...plannedWithin({ from: next })], wanted, most)), ...rows].slice(0, most)
+    const rows = await scanNewest(ctx, [...scopeConditions, ...plannedWithin({ from: day, until: addDays(next, -1) })], filters, limit)
+    if (rows.length === limit)
+      return [...(await fetchByIndex(ctx, [...scopeConditions, ...plannedWithin({ from: next })], filters, limit)), ...rows].slice(0, limit)
   }
-  return gather(ctx, inside, wanted, most)
+  return fetchByIndex(ctx, scopeConditions, filters, limit)
 }

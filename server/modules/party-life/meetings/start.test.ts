@@ -19,16 +19,17 @@ afterAll(() => testApp.close())
 
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString()
 
-async function planned() {
+async function createPlannedGathering() {
   const params = { organisationId: testApp.node('甲村党支部').id, gatheringId: randomUUID() }
   const segments = [{ id: randomUUID(), kind: 'THEME_DAY' as const }]
   await secretary.call(putGathering, { params, body: { title: '主题党日', segments, mode: 'ONSITE', plannedStart: inDays(5) } })
   return params
 }
-const start = (params: Awaited<ReturnType<typeof planned>>) => secretary.call(startGathering, { params, body: { at: inDays(0) } })
+const start = (params: Awaited<ReturnType<typeof createPlannedGathering>>) =>
+  secretary.call(startGathering, { params, body: { at: inDays(0) } })
 
 test("undoing a start keeps the members' replies, and the gathering can be started again", async () => {
-  const params = await planned()
+  const params = await createPlannedGathering()
   await secretary.call(notifyGathering, { params })
   await member.call(askLeave, { params: { ...params, memberId: member.memberId }, body: { reason: 'ILLNESS' } })
   await start(params)
@@ -39,7 +40,7 @@ test("undoing a start keeps the members' replies, and the gathering can be start
 })
 
 test("undoing the start of an unannounced gathering removes it from members' lists", async () => {
-  const params = await planned()
+  const params = await createPlannedGathering()
   await start(params)
   expect(await secretary.call(takeBackStart, { params })).toMatchObject({ state: 'PLANNED', roster: [] })
   const { items } = await member.call(listMyGatherings)
@@ -47,7 +48,7 @@ test("undoing the start of an unannounced gathering removes it from members' lis
 })
 
 test('a start cannot be undone while a member is marked present, and the error names the member', async () => {
-  const params = await planned()
+  const params = await createPlannedGathering()
   const { roster } = await start(params)
   const mark = (state: 'PRESENT_ONSITE' | 'EXPECTED') =>
     secretary.call(putAttendance, { params, body: { rows: [{ memberId: member.memberId, state, deviceAt: inDays(0) }] } })

@@ -2,23 +2,27 @@
 import { gatheringStates } from '#contract/party-life/meetings'
 import { gatheringMay, type GatheringStep, gatheringSteps } from '#contract/steps'
 import { type Context, assertState } from '#platform'
-import { type GatheringState, withinEach } from '#rules'
+import { type GatheringState, lowerFirstLetters } from '#rules'
 
 export type State = GatheringState
 
-const life = { record: { zh: '这次活动', en: 'this gathering' }, states: withinEach(gatheringStates.words) }
+const stateLabels = { record: { zh: '这次活动', en: 'this gathering' }, states: lowerFirstLetters(gatheringStates.words) }
 
 /** @throws DomainError WRONG_STATE with the states in which the step is allowed */
-export const assertMay = (step: GatheringStep, state: State): void => assertState(life, gatheringSteps[step], state)
+export const assertStepAllowed = (step: GatheringStep, state: State): void => assertState(stateLabels, gatheringSteps[step], state)
 
-type Shown = Parameters<typeof gatheringMay>[0] & { organisationId: string }
+type GatheringView = Parameters<typeof gatheringMay>[0] & { organisationId: string }
 
 /**
  * Lists the steps that the caller may take now.
  * @param canConfirm whether the caller is a confirmer of the record
  */
-export function mayDo({ caller: { account, post } }: Context, gathering: Shown, confirms: boolean): GatheringStep[] {
+export function allowedGatheringSteps(
+  { caller: { account, post } }: Context,
+  gathering: GatheringView,
+  canConfirm: boolean,
+): GatheringStep[] {
   if (post === null) return []
-  const asker = { role: post.role, isAtHome: post.node.id === gathering.organisationId, memberId: account?.subjectId ?? null }
-  return gatheringMay(gathering, asker, confirms)
+  const requester = { role: post.role, isAtHome: post.node.id === gathering.organisationId, memberId: account?.subjectId ?? null }
+  return gatheringMay(gathering, requester, canConfirm)
 }

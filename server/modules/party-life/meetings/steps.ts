@@ -1,13 +1,13 @@
 /** Errors and the update function shared by the steps of a gathering. */
 import { domainError, type Context, DomainError, update } from '#platform'
-import type { Stored } from './read.ts'
+import type { StoredGathering } from './read.ts'
 
-export const notYours = () =>
+export const notYoursError = () =>
   new DomainError('NOT_YOURS', {
     status: 403,
     sentence: { zh: '只能为自己签到和请假。', en: 'You can only sign in and ask for leave for yourself.' },
   })
-export const notOnRoster = () =>
+export const notOnRosterError = () =>
   domainError(
     'NOT_ON_ROSTER',
     '您不在这次活动的应到名单上，请联系记录人。',
@@ -15,5 +15,8 @@ export const notOnRoster = () =>
   )
 
 /** Updates columns of a gathering. */
-export const set = (ctx: Context, { county, id }: Pick<Stored, 'county' | 'id'>, row: Parameters<typeof update>[2]): Promise<unknown> =>
-  ctx.query(update('meetings.gathering', { county, id }, row))
+export const updateGathering = (
+  ctx: Context,
+  { county, id }: Pick<StoredGathering, 'county' | 'id'>,
+  row: Parameters<typeof update>[2],
+): Promise<unknown> => ctx.query(update('meetings.gathering', { county, id }, row))

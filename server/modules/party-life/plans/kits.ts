@@ -37,17 +37,17 @@ async function publishersFor(ctx: Context, node: Node): Promise<Pick<Node, 'id' 
 }
 
 /** Lists the kits available to this organisation in a range of months, by month and then nearest publisher first. */
-export async function kitsFor(ctx: Context, node: Node, from: string, until: string): Promise<Kit[]> {
+export async function listAvailableKits(ctx: Context, node: Node, from: string, until: string): Promise<Kit[]> {
   const publishers = await publishersFor(ctx, node)
-  const nearness = new Map(publishers.map(({ id }, n) => [id, n]))
+  const distance = new Map(publishers.map(({ id }, n) => [id, n]))
   const rows = await ctx.query(
     kitsWhere(sql`k.county = any(${[...new Set(publishers.map(({ county }) => county))]}::text[])
-      and k.organisation_id = any(${[...nearness.keys()]}::uuid[]) and k.month between ${from} and ${until} and k.withdrawn_at is null`),
+      and k.organisation_id = any(${[...distance.keys()]}::uuid[]) and k.month between ${from} and ${until} and k.withdrawn_at is null`),
   )
   const order = ({ month, organisationId, title }: Row) =>
-    `${month} ${String(nearness.get(organisationId) ?? 99).padStart(2, '0')} ${title}`
-  const named = rows.map((row) => ({ ...row, organisationName: publishers.find(({ id }) => id === row.organisationId)?.name ?? '' }))
-  return named.toSorted((a, b) => (order(a) < order(b) ? -1 : 1))
+    `${month} ${String(distance.get(organisationId) ?? 99).padStart(2, '0')} ${title}`
+  const kits = rows.map((row) => ({ ...row, organisationName: publishers.find(({ id }) => id === row.organisationId)?.name ?? '' }))
+  return kits.toSorted((a, b) => (order(a) < order(b) ? -1 : 1))
 }
 
 /** Lists this organisation's own kits, including withdrawn ones, latest month first. */
@@ -65,7 +65,7 @@ export async function listKits(
   return { items: items.map((row) => ({ ...row, organisationName: node.name })), next }
 }
 
-async function own(ctx: Context, node: Node, id: string): Promise<Kit> {
+async function getOwnKit(ctx: Context, node: Node, id: string): Promise<Kit> {
   const row = await ctx.get(kitsWhere(sql`k.county = ${node.county} and k.id = ${id} and k.organisation_id = ${node.id}`))
   return { ...row, organisationName: node.name }
 }
@@ -83,14 +83,14 @@ export async function putKit(ctx: Context, node: Node, id: string, input: BodyOf
   }>`
     select organisation_id, version, content_hash, withdrawn_at is not null as withdrawn, file_ids
     from plans.kit where county = ${node.county} and id = ${id} for update`)
-  if (checkIdempotency(before, { organisationId: node.id }, { contentHash }, version) !== undefined) return own(ctx, node, id)
+  if (checkIdempotency(before, { organisationId: node.id }, { contentHash }, version) !== undefined) return getOwnKit(ctx, node, id)
   if (before?.withdrawn === true) {
     throw domainError('WRONG_STATE', '这个主题党日包已经撤回，请另发一个。', 'This kit was withdrawn; publish another one.')
   }
   await assertOwnsFiles(ctx, input.fileIds, before?.fileIds ?? [])
   await ctx.query(save('plans.kit', before, { county: node.county, id }, { ...content, contentHash }, { organisationId: node.id }))
   ctx.happened('plans.kit.published', node, id)
-  return own(ctx, node, id)
+  return getOwnKit(ctx, node, id)
 }
 
 /**
@@ -98,19 +98,19 @@ export async function putKit(ctx: Context, node: Node, id: string, input: BodyOf
  * @throws DomainError NOT_FOUND, STALE_VERSION
  */
 export async function withdrawKit(ctx: Context, node: Node, id: string, version: number): Promise<Kit> {
-  const kit = await own(ctx, node, id)
+  const kit = await getOwnKit(ctx, node, id)
   if (kit.withdrawnAt !== null) return kit
   if (kit.version !== version) throw new DomainError('STALE_VERSION')
   await ctx.query(sql`update plans.kit set withdrawn_at = ${ctx.now}, version = version + 1 where county = ${node.county} and id = ${id}`)
   ctx.happened('plans.kit.withdrawn', node, id)
-  return own(ctx, node, id)
+  return getOwnKit(ctx, node, id)
 }
 
 /**
  * Checks that the file belongs to a kit that this organisation can access.
  * @throws DomainError NOT_FOUND
  */
-export async function checkKitFile(ctx: Context, node: Node, kitId: string, fileId: string): Promise<void> {
+export async function assertKitFileAccess(ctx: Context, node: Node, kitId: string, fileId: string): Promise<void> {
   const publishers = await publishersFor(ctx, node)
   await ctx.get(sql`
     select id from plans.kit where county = any(${[...new Set(publishers.map(({ county }) => county))]}::text[]) and id = ${kitId}

@@ -7,15 +7,15 @@ import { listGatherings, putGathering } from '#contract/party-life/meetings'
 import type { BodyIn } from '#contract/operation'
 import { getKitFile, getPlanBasis, listKits, putKit, putMarketDays, putSeries, withdrawKit } from '#contract/party-life/plans'
 import { createTestApp, type TestApp, type Person } from '#test-app'
-import { addMonths, arrange, calendarOf, dayOf, habitsOf, type KnownGathering } from '#rules'
-import { tone } from '../../../test/sound.ts'
+import { addMonths, arrangeGatherings, calendarOf, dayOf, habitsOf, type KnownGathering } from '#rules'
+import { createWavTone } from '../../../test/audio.ts'
 
 let testApp: TestApp
 let secretary: Person
 let admin: Person
 const branch = () => testApp.node('甲村党支部')
 const town = () => testApp.node('甲镇党委')
-const at = () => ({ organisationId: branch().id })
+const branchParams = () => ({ organisationId: branch().id })
 
 const today = dayOf(new Date())
 const month = today.slice(0, 7)
@@ -44,7 +44,7 @@ afterAll(() => testApp.close())
 
 describe('a recurring gathering', () => {
   const seriesId = randomUUID()
-  const put = (body: BodyIn<typeof putSeries>) => ({ params: { ...at(), seriesId }, body })
+  const put = (body: BodyIn<typeof putSeries>) => ({ params: { ...branchParams(), seriesId }, body })
 
   test('is created idempotently and can be updated only with the latest version', async () => {
     const first = await secretary.call(putSeries, put(fixedDay))
@@ -53,7 +53,7 @@ describe('a recurring gathering', () => {
     const changed = await secretary.call(putSeries, put({ ...fixedDay, minutes: 60, version: first.version }))
     expect(changed).toMatchObject({ id: seriesId, minutes: 60, version: 2, until: null })
     expect(await secretary.refusal(putSeries, put({ ...fixedDay, minutes: 45, version: 1 }))).toMatchObject({ code: 'STALE_VERSION' })
-    expect((await secretary.call(getPlanBasis, { params: at() })).series).toEqual([changed])
+    expect((await secretary.call(getPlanBasis, { params: branchParams() })).series).toEqual([changed])
   })
 
   test.each([
@@ -64,21 +64,23 @@ describe('a recurring gathering', () => {
     [{ months: [3, 3] }, 'body.months', '不能选两次'],
     [{ on: { by: 'DATE' as const, day: 32 } }, 'body.on.day', ''],
     [{ start: '25:00' }, 'body.start', '19:30'],
-  ])('is rejected with the path of the invalid field: %j', async (wrong, path, says) => {
+  ])('is rejected with the path of the invalid field: %j', async (wrong, path, message) => {
     const body = { ...fixedDay, ...wrong } as BodyIn<typeof putSeries>
-    const { status, fields } = await secretary.refusal(putSeries, { params: { ...at(), seriesId: randomUUID() }, body })
+    const { status, fields } = await secretary.refusal(putSeries, { params: { ...branchParams(), seriesId: randomUUID() }, body })
     expect(status).toBe(400)
-    expect(fields.find((field) => field.path === path)?.message).toContain(says)
+    expect(fields.find((field) => field.path === path)?.message).toContain(message)
   })
 })
 
 test('setting market days is idempotent and rejects a stale version', async () => {
   const days = { market: { by: 'LUNAR_TEN' as const, ends: [3, 8] }, marketWish: 'AVOID' as const }
-  expect(await secretary.call(putMarketDays, { params: at(), body: { ...days, version: 0 } })).toEqual({ ...days, version: 1 })
-  expect(await secretary.call(putMarketDays, { params: at(), body: { ...days, version: 0 } })).toEqual({ ...days, version: 1 })
+  expect(await secretary.call(putMarketDays, { params: branchParams(), body: { ...days, version: 0 } })).toEqual({ ...days, version: 1 })
+  expect(await secretary.call(putMarketDays, { params: branchParams(), body: { ...days, version: 0 } })).toEqual({ ...days, version: 1 })
   const other = { market: null, marketWish: 'NONE' as const }
-  expect(await secretary.refusal(putMarketDays, { params: at(), body: { ...other, version: 0 } })).toMatchObject({ code: 'STALE_VERSION' })
-  expect(await secretary.call(putMarketDays, { params: at(), body: { ...other, version: 1 } })).toEqual({ ...other, version: 2 })
+  expect(await secretary.refusal(putMarketDays, { params: branchParams(), body: { ...other, version: 0 } })).toMatchObject({
+    code: 'STALE_VERSION',
+  })
+  expect(await secretary.call(putMarketDays, { params: branchParams(), body: { ...other, version: 1 } })).toEqual({ ...other, version: 2 })
 })
 
 describe('a kit from the town', () => {
@@ -87,16 +89,16 @@ describe('a kit from the town', () => {
   const kit = { month, title: '守边护林', agenda: [{ id: randomUUID(), title: '诵读公约' }], reading: '走一遍边境。', task: '认领一段路。' }
 
   test('is available with its files only to branches below the town', async () => {
-    const sound = tone(800)
+    const sound = createWavTone(800)
     await admin.call(putFile, { params: { fileId: kitFileId }, query: { name: '领读.wav' }, body: sound })
     const published = await admin.call(putKit, { params: params(), body: { ...kit, fileIds: [kitFileId] } })
     expect(await admin.call(putKit, { params: params(), body: { ...kit, fileIds: [kitFileId] } })).toEqual(published)
-    const { kits } = await secretary.call(getPlanBasis, { params: at() })
+    const { kits } = await secretary.call(getPlanBasis, { params: branchParams() })
     expect(kits).toMatchObject([{ id: kitId, organisationName: '甲镇党委', files: [{ fileId: kitFileId, mediaType: 'audio/wav' }] }])
-    expect((await secretary.call(getPlanBasis, { params: at(), query: { from: addMonths(`${month}-01`, 1).slice(0, 7) } })).kits).toEqual(
-      [],
-    )
-    expect((await secretary.ask(getKitFile, { params: { ...at(), kitId, kitFileId } })).body).toEqual(sound)
+    expect(
+      (await secretary.call(getPlanBasis, { params: branchParams(), query: { from: addMonths(`${month}-01`, 1).slice(0, 7) } })).kits,
+    ).toEqual([])
+    expect((await secretary.ask(getKitFile, { params: { ...branchParams(), kitId, kitFileId } })).body).toEqual(sound)
     const far = testApp.node('丙村党支部')
     const stranger = await testApp.signIn('BRANCH_SECRETARY', far)
     expect((await stranger.call(getPlanBasis, { params: { organisationId: far.id } })).kits).toEqual([])
@@ -113,8 +115,8 @@ describe('a kit from the town', () => {
     const version = 1
     const withdrawn = await admin.call(withdrawKit, { params: params(), body: { version } })
     expect(await admin.call(withdrawKit, { params: params(), body: { version } })).toEqual(withdrawn)
-    expect((await secretary.call(getPlanBasis, { params: at() })).kits).toEqual([])
-    expect(await secretary.refusal(getKitFile, { params: { ...at(), kitId, kitFileId } })).toMatchObject({ status: 404 })
+    expect((await secretary.call(getPlanBasis, { params: branchParams() })).kits).toEqual([])
+    expect(await secretary.refusal(getKitFile, { params: { ...branchParams(), kitId, kitFileId } })).toMatchObject({ status: 404 })
     expect((await admin.call(listKits, { params: { organisationId: town().id } })).items).toMatchObject([{ id: kitId }])
     expect(await admin.refusal(putKit, { params: params(), body: { ...kit, title: '另一个', version: 2 } })).toMatchObject({
       code: 'WRONG_STATE',
@@ -124,20 +126,20 @@ describe('a kit from the town', () => {
 
 describe('a proposed schedule', () => {
   const gatheringsKnown = async (): Promise<KnownGathering[]> => {
-    const { items } = await secretary.call(listGatherings, { params: at(), query: { limit: 200 } })
+    const { items } = await secretary.call(listGatherings, { params: branchParams(), query: { limit: 200 } })
     return items.map(({ segments, ...row }) => ({ ...row, plannedEnd: null, groupId: null, kinds: segments.map(({ kind }) => kind) }))
   }
 
   async function propose() {
     const [basis, duties] = await Promise.all([
-      secretary.call(getPlanBasis, { params: at() }),
-      secretary.call(listDuties, { params: at(), query: { from: today, limit: 200 } }),
+      secretary.call(getPlanBasis, { params: branchParams() }),
+      secretary.call(listDuties, { params: branchParams(), query: { from: today, limit: 200 } }),
     ])
     const until = duties.items.reduce((last, { period, periodEnd }) => (period.includes('Q') && periodEnd > last ? periodEnd : last), '')
     const calendar = calendarOf(`${month}-01`, until, basis)
     const gatherings = await gatheringsKnown()
     const habits = habitsOf(basis.series, gatherings, calendar)
-    return arrange({
+    return arrangeGatherings({
       today,
       county: basis.county,
       until,
@@ -156,7 +158,7 @@ describe('a proposed schedule', () => {
     expect(proposed.served).toBeGreaterThan(1)
     expect(proposed.gatherings.length).toBeLessThan(proposed.served)
     const bodies = proposed.gatherings.map(({ title, kinds, day, start, mode, place: where, groupId, agenda }) => ({
-      params: { ...at(), gatheringId: randomUUID() },
+      params: { ...branchParams(), gatheringId: randomUUID() },
       body: {
         title: title.zh,
         segments: kinds.map((kind) => ({ id: randomUUID(), kind })),

@@ -3,14 +3,14 @@ import * as contract from '#contract/party-life/plans'
 import { listNodes } from '#modules/directory/organisations'
 import { type Context, handle, type RouteHandler, type Node, type Services } from '#platform'
 import { addMonths, dayOf } from '#rules'
-import { checkKitFile, kitsFor, listKits, putKit, withdrawKit } from './kits.ts'
+import { assertKitFileAccess, listAvailableKits, listKits, putKit, withdrawKit } from './kits.ts'
 import { getMarketDays, listSeries, putMarketDays, putSeries } from './series.ts'
 
 /** Default number of future months for which kits are returned. */
 const monthsAhead = 2
 
 /** Loads the planning inputs other than duties and gatherings. */
-async function basis(
+async function getPlanBasis(
   ctx: Context,
   node: Node,
   query: { from?: string | undefined; until?: string | undefined },
@@ -22,21 +22,21 @@ async function basis(
     getMarketDays(ctx, node),
     listSeries(ctx, node),
     listNodes(ctx, node.path, ['GROUP']),
-    kitsFor(ctx, node, from, until),
+    listAvailableKits(ctx, node, from, until),
   ])
   const groups = below.filter(({ parentId }) => parentId === node.id).map(({ id, name }) => ({ id, name }))
   return { organisationId: node.id, county: node.county, ...days, series, groups, kits }
 }
 
 export const routes = (services: Services): RouteHandler[] => [
-  handle(contract.getPlanBasis, (ctx, { node, query }) => basis(ctx, node, query)),
+  handle(contract.getPlanBasis, (ctx, { node, query }) => getPlanBasis(ctx, node, query)),
   handle(contract.putMarketDays, (ctx, { node, body }) => putMarketDays(ctx, node, body)),
   handle(contract.putSeries, (ctx, { node, params, body }) => putSeries(ctx, node, params.seriesId, body)),
   handle(contract.listKits, (ctx, { node, query }) => listKits(ctx, node, query)),
   handle(contract.putKit, (ctx, { node, params, body }) => putKit(ctx, node, params.kitId, body)),
   handle(contract.withdrawKit, (ctx, { node, params, body }) => withdrawKit(ctx, node, params.kitId, body.version)),
   handle(contract.getKitFile, async (ctx, { node, params: { kitId, kitFileId }, answer }) => {
-    await checkKitFile(ctx, node, kitId, kitFileId)
+    await assertKitFileAccess(ctx, node, kitId, kitFileId)
     answer.kept(await services.files.openHeld(ctx, kitFileId))
     return undefined
   }),

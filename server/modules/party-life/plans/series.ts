@@ -2,9 +2,9 @@
 import type { z } from 'zod'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/party-life/plans'
-import { mustBeGroup } from '#modules/directory/organisations'
+import { assertGroupOfBranch } from '#modules/directory/organisations'
 import { type Context, DomainError, hashOf, type Node, save, checkIdempotency, sql, validationError } from '#platform'
-import { peopleOf } from '#rules'
+import { gatheringAudience } from '#rules'
 
 type Series = z.output<typeof contract.Series>
 
@@ -27,7 +27,7 @@ export async function putSeries(ctx: Context, organisation: Node, id: string, in
     select organisation_id, version, content_hash from plans.series
     where county = ${county} and id = ${id} for update`)
   if (checkIdempotency(before, { organisationId: organisation.id }, { contentHash }, version) === undefined) {
-    await check(ctx, organisation, input)
+    await assertValidSeries(ctx, organisation, input)
     const { on: dayRule, start: startTime, from: fromDay, until: untilDay, ...rest } = content
     const series = { ...rest, dayRule, startTime, fromDay, untilDay, contentHash }
     await ctx.query(save('plans.series', before, { county, id }, series, { organisationId: organisation.id }))
@@ -36,13 +36,13 @@ export async function putSeries(ctx: Context, organisation: Node, id: string, in
   return ctx.get(sql<Series>`select ${columns} from plans.series where county = ${county} and id = ${id}`)
 }
 
-async function check(ctx: Context, organisation: Node, input: BodyOf<typeof contract.putSeries>): Promise<void> {
+async function assertValidSeries(ctx: Context, organisation: Node, input: BodyOf<typeof contract.putSeries>): Promise<void> {
   const { kinds, groupId, months, from, until } = input
   if (new Set(kinds).size !== kinds.length)
     throw validationError('INVALID', 'body.kinds', '同一种活动不能选两次。', 'The same kind is chosen twice.')
   if (new Set(months).size !== months.length)
     throw validationError('INVALID', 'body.months', '同一个月不能选两次。', 'The same month is chosen twice.')
-  if (new Set(kinds.map((kind) => peopleOf({ kinds: [kind], groupId }))).size > 1) {
+  if (new Set(kinds.map((kind) => gatheringAudience({ kinds: [kind], groupId }))).size > 1) {
     const en = 'A committee or group meeting has another roster than a meeting of all; make them a series of their own.'
     throw validationError('INVALID', 'body.kinds', '支委会、党小组会与党员大会、主题党日的应到人员不同，请分别设置。', en)
   }
@@ -50,7 +50,7 @@ async function check(ctx: Context, organisation: Node, input: BodyOf<typeof cont
     throw validationError('INVALID', 'body.until', '结束日期不能早于开始日期。', 'The last day must not be before the first.')
   if (kinds.includes('GROUP_MEETING') && groupId === null)
     throw validationError('INVALID', 'body.groupId', '请选择开会的党小组。', 'Choose the group that meets.')
-  if (groupId !== null) await mustBeGroup(ctx, organisation, groupId)
+  if (groupId !== null) await assertGroupOfBranch(ctx, organisation, groupId)
 }
 
 export type MarketDays = ReturnsOf<typeof contract.putMarketDays>

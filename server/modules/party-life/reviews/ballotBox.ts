@@ -7,36 +7,36 @@ import type { z } from 'zod'
 import { BallotRows, scaleOf } from '#contract/party-life/ballots'
 import { grades } from '#contract/party-life/reviews'
 import { type Context, DomainError, sql, validationError } from '#platform'
-import { ballotsToCount } from '#rules'
-import { type Content, emptyContent, type Keeper } from './ballotStore.ts'
-import { noVotes, ofReview, type Stored, type Votes } from './read.ts'
+import { minBallotsToCount } from '#rules'
+import { type BoxContent, emptyContent, type BallotStore } from './ballotStore.ts'
+import { noVotes, ofReview, type StoredReview, type Votes } from './read.ts'
 
-type Of = Pick<Stored, 'county' | 'organisationId' | 'year'>
-interface Known {
+type ReviewKey = Pick<StoredReview, 'county' | 'organisationId' | 'year'>
+interface BoxRow {
   id: string
   keySealed: Buffer
   keeperId: string | null
 }
 
 /** Hash seed that separates these advisory locks from the platform's others. */
-const lockOfBoxes = 7_306_018
+const boxLockSeed = 7_306_018
 
 /** A box loaded from this machine's memory. */
-export interface Reached {
+export interface LoadedBox {
   keySealed: Buffer
-  content: Content
+  content: BoxContent
 }
 
 /** Returns the secret seed from which this box's tokens are derived. */
-export const seedOf = ({ content }: Reached): Buffer => Buffer.from(content.seed, 'base64')
+export const seedOf = ({ content }: LoadedBox): Buffer => Buffer.from(content.seed, 'base64')
 
-const lookFor = (ctx: Context, review: Of): Promise<Known | undefined> =>
-  ctx.find(sql<Known>`select id, key_sealed, keeper_id from reviews.box where ${ofReview(review)}`)
+const findBoxRow = (ctx: Context, review: ReviewKey): Promise<BoxRow | undefined> =>
+  ctx.find(sql<BoxRow>`select id, key_sealed, keeper_id from reviews.box where ${ofReview(review)}`)
 
 /** Creates the database row for a box. The first machine to access the box will store it. */
-export async function setUpBox(ctx: Context, keeper: Keeper, { county, organisationId, year }: Of): Promise<void> {
+export async function setUpBox(ctx: Context, store: BallotStore, { county, organisationId, year }: ReviewKey): Promise<void> {
   await ctx.query(
-    sql`insert into reviews.box (county, organisation_id, year, key_sealed) values (${county}, ${organisationId}, ${year}, ${keeper.newKey()})`,
+    sql`insert into reviews.box (county, organisation_id, year, key_sealed) values (${county}, ${organisationId}, ${year}, ${store.newKey()})`,
   )
 }
 
@@ -46,24 +46,24 @@ export async function setUpBox(ctx: Context, keeper: Keeper, { county, organisat
  * @returns undefined if the box does not exist or was destroyed
  * @throws DomainError BOX_ELSEWHERE
  */
-export async function findBox(ctx: Context, keeper: Keeper, review: Of): Promise<Reached | undefined> {
+export async function findBox(ctx: Context, store: BallotStore, review: ReviewKey): Promise<LoadedBox | undefined> {
   // An advisory lock stays in PostgreSQL's memory. A row lock would write to disk when each ballot arrived.
-  await ctx.query(sql`select pg_advisory_xact_lock(hashtextextended(${`${review.organisationId} ${review.year}`}, ${lockOfBoxes}))`)
-  const known = await lookFor(ctx, review)
-  if (known === undefined) return undefined
-  if (known.keeperId !== null && known.keeperId !== keeper.id) throw elsewhere()
-  const found = keeper.read(review, known.keySealed)
+  await ctx.query(sql`select pg_advisory_xact_lock(hashtextextended(${`${review.organisationId} ${review.year}`}, ${boxLockSeed}))`)
+  const row = await findBoxRow(ctx, review)
+  if (row === undefined) return undefined
+  if (row.keeperId !== null && row.keeperId !== store.id) throw boxElsewhereError()
+  const found = store.read(review, row.keySealed)
   // Never recreate a counted box. The difference between two counts could reveal a ballot.
-  if (found === undefined && keeper.isClosed(review)) return undefined
-  const { keySealed } = known
-  if (found !== undefined && known.keeperId !== null && known.id === found.id) return { keySealed, content: found }
+  if (found === undefined && store.isClosed(review)) return undefined
+  const { keySealed } = row
+  if (found !== undefined && row.keeperId !== null && row.id === found.id) return { keySealed, content: found }
   const content = found ?? emptyContent()
   await ctx.query(sql`
-    update reviews.box set keeper_id = ${keeper.id}, id = ${content.id}, lost = lost or ${found === undefined && known.keeperId !== null} where ${ofReview(review)}`)
+    update reviews.box set keeper_id = ${store.id}, id = ${content.id}, lost = lost or ${found === undefined && row.keeperId !== null} where ${ofReview(review)}`)
   await ctx.query(
-    sql`insert into reviews.keeper (id, seen_at) values (${keeper.id}, pg_catalog.now()) on conflict (id) do update set seen_at = excluded.seen_at, doubted_at = null`,
+    sql`insert into reviews.keeper (id, seen_at) values (${store.id}, pg_catalog.now()) on conflict (id) do update set seen_at = excluded.seen_at, doubted_at = null`,
   )
-  keeper.write(review, keySealed, content)
+  store.write(review, keySealed, content)
   return { keySealed, content }
 }
 
@@ -71,8 +71,8 @@ export async function findBox(ctx: Context, keeper: Keeper, review: Of): Promise
  * Like `findBox`, but throws if there is no box.
  * @throws DomainError NOT_FOUND, BOX_ELSEWHERE
  */
-export async function reachBox(ctx: Context, keeper: Keeper, review: Of): Promise<Reached> {
-  const box = await findBox(ctx, keeper, review)
+export async function loadBox(ctx: Context, store: BallotStore, review: ReviewKey): Promise<LoadedBox> {
+  const box = await findBox(ctx, store, review)
   if (box !== undefined) return box
   throw new DomainError('NOT_FOUND', {
     sentence: {
@@ -82,7 +82,7 @@ export async function reachBox(ctx: Context, keeper: Keeper, review: Of): Promis
   })
 }
 
-const elsewhere = () =>
+const boxElsewhereError = () =>
   new DomainError('BOX_ELSEWHERE', {
     status: 503,
     retryAfter: 2,
@@ -93,7 +93,7 @@ const elsewhere = () =>
   })
 
 /** Sorts by key, so that the box does not reveal the order of voting. */
-const sorted = <T>(entries: Record<string, T>): Record<string, T> =>
+const sortedByKey = <T>(entries: Record<string, T>): Record<string, T> =>
   Object.fromEntries(Object.entries(entries).toSorted(([a], [b]) => (a < b ? -1 : 1)))
 
 /**
@@ -103,18 +103,18 @@ const sorted = <T>(entries: Record<string, T>): Record<string, T> =>
  * @param blinded the phone's blinded token request
  * @returns false if either id already took a token with a different request
  */
-export function noteVoter(
-  keeper: Keeper,
-  review: Of,
-  { keySealed, content }: Reached,
-  who: readonly string[],
+export function registerVoter(
+  store: BallotStore,
+  review: ReviewKey,
+  { keySealed, content }: LoadedBox,
+  voterIds: readonly string[],
   blinded: Buffer,
   record: boolean,
 ): boolean {
-  const asked = blinded.toString('base64')
-  if (who.some((id) => (content.voters[id] ?? asked) !== asked)) return false
-  const voters = sorted({ ...content.voters, ...Object.fromEntries(who.map((id) => [id, asked])) })
-  if (record) keeper.write(review, keySealed, { ...content, voters })
+  const request = blinded.toString('base64')
+  if (voterIds.some((id) => (content.voters[id] ?? request) !== request)) return false
+  const voters = sortedByKey({ ...content.voters, ...Object.fromEntries(voterIds.map((id) => [id, request])) })
+  if (record) store.write(review, keySealed, { ...content, voters })
   return true
 }
 
@@ -122,7 +122,7 @@ export function noteVoter(
  * Decrypts a ballot. The plaintext exists only until it is added to the totals.
  * @throws DomainError BALLOT_INVALID
  */
-export async function openBallot({ content }: Reached, sealed: string): Promise<z.output<typeof BallotRows>> {
+export async function decryptBallot({ content }: LoadedBox, sealed: string): Promise<z.output<typeof BallotRows>> {
   try {
     const { plaintext } = await compactDecrypt(sealed, await importJWK(content.opens, 'ECDH-ES'))
     return BallotRows.parse(JSON.parse(new TextDecoder().decode(plaintext)))
@@ -136,10 +136,10 @@ export async function openBallot({ content }: Reached, sealed: string): Promise<
  * @param input the token's input value
  * @returns `repeated: true` if the token was already used; only the first ballot counts
  */
-export async function cast(
+export async function castBallot(
   ctx: Context,
-  keeper: Keeper,
-  review: Of,
+  store: BallotStore,
+  review: ReviewKey,
   input: string,
   rows: z.output<typeof BallotRows>,
 ): Promise<{ boxId: string; repeated: boolean }> {
@@ -149,40 +149,40 @@ export async function cast(
   const scale = scaleOf(review.year)
   if (rows.some(({ grade }) => !scale.includes(grade)))
     throw validationError('BALLOT_INVALID', 'body.sealed', '没有这个等次。', 'There is no such grade.')
-  const { keySealed, content } = await reachBox(ctx, keeper, review)
+  const { keySealed, content } = await loadBox(ctx, store, review)
   if (content.tokens.includes(input)) return { boxId: content.id, repeated: true }
   // The totals are being written to the database. One more ballot could be identified from the difference.
-  if (keeper.isClosed(review)) throw new DomainError('BUSY', { retryAfter: 5 })
+  if (store.isClosed(review)) throw new DomainError('BUSY', { retryAfter: 5 })
   const votes = { ...content.votes }
   for (const { memberId, grade } of rows) {
     const n = scale.indexOf(grade)
     votes[memberId] = (votes[memberId] ?? grades.map(() => 0)).map((count, i) => (i === n ? count + 1 : count))
   }
-  keeper.write(review, keySealed, { ...content, tokens: [...content.tokens, input].sort(), votes: sorted(votes) })
+  store.write(review, keySealed, { ...content, tokens: [...content.tokens, input].sort(), votes: sortedByKey(votes) })
   return { boxId: content.id, repeated: false }
 }
 
 /** Returns the number of ballots in the box, or null if another machine stores it. */
-export async function countBallots(ctx: Context, keeper: Keeper, review: Of): Promise<number | null> {
-  const known = await lookFor(ctx, review)
-  if (known === undefined || known.keeperId === null) return 0
-  return known.keeperId === keeper.id ? (keeper.read(review, known.keySealed)?.tokens.length ?? 0) : null
+export async function countBallots(ctx: Context, store: BallotStore, review: ReviewKey): Promise<number | null> {
+  const row = await findBoxRow(ctx, review)
+  if (row === undefined || row.keeperId === null) return 0
+  return row.keeperId === store.id ? (store.read(review, row.keySealed)?.tokens.length ?? 0) : null
 }
 
 /** Returns the totals of members who were rated on enough ballots. Blank ballots do not count, because they add no anonymity. */
-const linesToCount = ({ content }: Reached) =>
-  Object.entries(content.votes).filter(([, counts]) => counts.reduce((sum, count) => sum + count, 0) >= ballotsToCount())
+const countableVotes = ({ content }: LoadedBox) =>
+  Object.entries(content.votes).filter(([, counts]) => counts.reduce((sum, count) => sum + count, 0) >= minBallotsToCount())
 
-export const canBeCounted = (box: Reached): boolean => linesToCount(box).length > 0
+export const canBeCounted = (box: LoadedBox): boolean => countableVotes(box).length > 0
 
 /**
  * Closes the box permanently, so that its totals can never change.
  * @returns votes by member, without members rated on too few ballots
  */
-export function closeBox(keeper: Keeper, review: Of, box: Reached): Map<string, Votes> {
-  keeper.close(review)
+export function closeBox(store: BallotStore, review: ReviewKey, box: LoadedBox): Map<string, Votes> {
+  store.close(review)
   return new Map(
-    linesToCount(box).map(([memberId, counts]) => [
+    countableVotes(box).map(([memberId, counts]) => [
       memberId,
       grades.reduce((votes, grade, n) => ({ ...votes, [grade]: counts[n] ?? 0 }), noVotes()),
     ]),
@@ -190,7 +190,7 @@ export function closeBox(keeper: Keeper, review: Of, box: Reached): Map<string, 
 }
 
 /** Deletes the box and its key, counted or not. If another machine stores it, that machine deletes its copy within a minute. */
-export async function destroyBox(ctx: Context, keeper: Keeper, review: Of): Promise<void> {
+export async function destroyBox(ctx: Context, store: BallotStore, review: ReviewKey): Promise<void> {
   await ctx.query(sql`delete from reviews.box where ${ofReview(review)}`)
-  ctx.after(() => keeper.remove(review))
+  ctx.after(() => store.remove(review))
 }

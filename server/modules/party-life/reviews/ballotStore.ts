@@ -11,7 +11,7 @@ import { join } from 'node:path'
 import type { Secrets, Services } from '#platform'
 
 /** A box holds vote totals, voters and used tokens. It holds no single ballot, no order, and no link from a member to a token. */
-export interface Content {
+export interface BoxContent {
   /** A replacement box gets a new id, which makes phones resubmit their ballots. */
   id: string
   /** Secret from which tokens are derived, base64. Stored only here, so a stolen database cannot be used to forge tokens. */
@@ -28,18 +28,18 @@ export interface Content {
   votes: Record<string, number[]>
 }
 
-export interface Of {
+export interface BoxKey {
   organisationId: string
   year: string
 }
 
-const own = process.getuid?.()
-const nameOf = ({ organisationId, year }: Of) => `${organisationId}-${year}`
+const processUid = process.getuid?.()
+const fileNameOf = ({ organisationId, year }: BoxKey) => `${organisationId}-${year}`
 /** Suffix of temporary files for atomic writes. Those left by a killed process are deleted later. */
-const unfinished = '.new'
-const oldMilliseconds = 60_000
+const tempSuffix = '.new'
+const staleAfterMs = 60_000
 
-export const emptyContent = (): Content => ({
+export const emptyContent = (): BoxContent => ({
   id: randomUUID(),
   seed: randomBytes(32).toString('base64'),
   opens: generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey.export({ format: 'jwk' }),
@@ -48,7 +48,7 @@ export const emptyContent = (): Content => ({
   votes: {},
 })
 
-export class Keeper {
+export class BallotStore {
   readonly #secrets: Secrets
   readonly #memoryDir: string
   /** Folder with an empty marker file per closed box. The names do not depend on any key. */
@@ -67,7 +67,7 @@ export class Keeper {
   get #folder(): string {
     const names = this.#secrets
       .lookups('boxes', this.#memoryDir)
-      .map((hash) => join(this.#memoryDir, `yigongli-${own ?? 'boxes'}-${hash.toString('hex', 1, 9)}`))
+      .map((hash) => join(this.#memoryDir, `yigongli-${processUid ?? 'boxes'}-${hash.toString('hex', 1, 9)}`))
     return names.find((name) => existsSync(name)) ?? names[0] ?? ''
   }
 
@@ -83,19 +83,19 @@ export class Keeper {
     const folder = this.#folder
     mkdirSync(folder, { recursive: true, mode: 0o700 })
     const { uid } = lstatSync(folder)
-    if (own !== undefined && uid !== own) {
+    if (processUid !== undefined && uid !== processUid) {
       throw new Error(`${folder} 属于别的用户，请删除它或用 MEMORY_DIR 另指一处 / belongs to another user; remove it or name another place`)
     }
     const [id, file] = [randomUUID(), join(folder, 'keeper')]
-    const beside = join(folder, `${id}${unfinished}`)
-    writeFileSync(beside, id, { mode: 0o600 })
+    const tempFile = join(folder, `${id}${tempSuffix}`)
+    writeFileSync(tempFile, id, { mode: 0o600 })
     try {
-      linkSync(beside, file)
+      linkSync(tempFile, file)
     } catch (error) {
       // EEXIST means that another process created the id first.
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error
     }
-    rmSync(beside)
+    rmSync(tempFile)
     return readFileSync(file)
   }
 
@@ -108,8 +108,8 @@ export class Keeper {
    * Reads a box. Returns undefined if it is missing or corrupt.
    * @throws Error if its key cannot be decrypted
    */
-  read(review: Of, keySealed: Buffer): Content | undefined {
-    const sealed = this.#read(nameOf(review))
+  read(review: BoxKey, keySealed: Buffer): BoxContent | undefined {
+    const sealed = this.#read(fileNameOf(review))
     if (sealed === undefined) return undefined
     // Outside the try block: during key rotation a process may briefly lack the newest key, and the box must not count as lost.
     const key = this.#open(keySealed)
@@ -118,45 +118,45 @@ export class Keeper {
       decipher.setAuthTag(sealed.subarray(12, 28))
       const text = Buffer.concat([decipher.update(sealed.subarray(28)), decipher.final()]).toString('utf8')
       // Boxes opened by an earlier version have no voter list.
-      return { voters: {}, ...(JSON.parse(text) as Omit<Content, 'voters'>) }
+      return { voters: {}, ...(JSON.parse(text) as Omit<BoxContent, 'voters'>) }
     } catch {
       return undefined
     }
   }
 
   /** Replaces a box atomically. A killed process leaves either the old or the new content. */
-  write(review: Of, keySealed: Buffer, content: Content): void {
+  write(review: BoxKey, keySealed: Buffer, content: BoxContent): void {
     const nonce = randomBytes(12)
     const cipher = createCipheriv('aes-256-gcm', this.#open(keySealed), nonce)
     const sealed = Buffer.concat([cipher.update(JSON.stringify(content), 'utf8'), cipher.final()])
-    const file = join(this.#folder, nameOf(review))
-    writeFileSync(`${file}${unfinished}`, Buffer.concat([nonce, cipher.getAuthTag(), sealed]), { mode: 0o600 })
-    renameSync(`${file}${unfinished}`, file)
+    const file = join(this.#folder, fileNameOf(review))
+    writeFileSync(`${file}${tempSuffix}`, Buffer.concat([nonce, cipher.getAuthTag(), sealed]), { mode: 0o600 })
+    renameSync(`${file}${tempSuffix}`, file)
   }
 
   /** Closes a box permanently, whatever the database says later. It accepts no more ballots and is never replaced. */
-  close(review: Of): void {
+  close(review: BoxKey): void {
     mkdirSync(this.#closedDir, { recursive: true, mode: 0o700 })
     // The marker must be on disk before the totals reach the database.
-    writeFileSync(join(this.#closedDir, nameOf(review)), '', { mode: 0o600, flush: true })
+    writeFileSync(join(this.#closedDir, fileNameOf(review)), '', { mode: 0o600, flush: true })
   }
 
-  isClosed(review: Of): boolean {
-    return existsSync(join(this.#closedDir, nameOf(review)))
+  isClosed(review: BoxKey): boolean {
+    return existsSync(join(this.#closedDir, fileNameOf(review)))
   }
 
-  remove(review: Of): void {
-    rmSync(join(this.#folder, nameOf(review)), { force: true })
+  remove(review: BoxKey): void {
+    rmSync(join(this.#folder, fileNameOf(review)), { force: true })
   }
 
   /** Deletes all other boxes, so that no old totals remain of a box that was counted, discarded or moved to another machine. */
-  keepOnly(reviews: readonly Of[]): void {
-    const [folder, kept] = [this.#folder, new Set(['keeper', ...reviews.map(nameOf)])]
+  keepOnly(reviews: readonly BoxKey[]): void {
+    const [folder, namesToKeep] = [this.#folder, new Set(['keeper', ...reviews.map(fileNameOf)])]
     if (!existsSync(folder)) return
     for (const name of readdirSync(folder)) {
       const file = join(folder, name)
       // Skip recent files, because a box may have been created after the list was read.
-      if (!kept.has(name) && isOld(file)) rmSync(file, { force: true })
+      if (!namesToKeep.has(name) && isStale(file)) rmSync(file, { force: true })
     }
   }
 
@@ -175,7 +175,7 @@ export class Keeper {
 }
 
 /** Returns whether a file is old enough that no process is still writing it. */
-function isOld(file: string): boolean {
-  const written = statSync(file, { throwIfNoEntry: false })?.mtimeMs
-  return written !== undefined && written < Date.now() - oldMilliseconds
+function isStale(file: string): boolean {
+  const modifiedMs = statSync(file, { throwIfNoEntry: false })?.mtimeMs
+  return modifiedMs !== undefined && modifiedMs < Date.now() - staleAfterMs
 }

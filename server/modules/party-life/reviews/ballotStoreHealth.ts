@@ -4,36 +4,36 @@
  */
 import { type Context, type Services, sql, transact } from '#platform'
 import { findNodes } from '#modules/directory/organisations'
-import { Keeper } from './ballotStore.ts'
+import { BallotStore } from './ballotStore.ts'
 import { ofReview } from './read.ts'
-import { tellReviewed } from './notifications.ts'
+import { notifyReviewedMembers } from './notifications.ts'
 
-const sayMilliseconds = 30_000
+const heartbeatMs = 30_000
 /** Number of boxes per batch. */
-const atOnce = 100
+const batchSize = 100
 
 /**
  * Sends this store's heartbeat and deletes its obsolete boxes while the process serves requests.
  * @returns a function that stops the heartbeat
  */
-export function sayWeKeep(services: Services): () => void {
+export function startBallotStoreHeartbeat(services: Services): () => void {
   const { pool } = services
-  const keeper = new Keeper(services)
-  const say = () =>
+  const store = new BallotStore(services)
+  const sendHeartbeat = () =>
     transact(pool, async (ctx) => {
-      await ctx.query(sql`update reviews.keeper set seen_at = pg_catalog.now(), doubted_at = null where id = ${keeper.id}`)
-      await tidy(ctx, keeper)
+      await ctx.query(sql`update reviews.keeper set seen_at = pg_catalog.now(), doubted_at = null where id = ${store.id}`)
+      await removeObsoleteBoxes(ctx, store)
     }).catch(() => {})
-  void say()
-  const timer = setInterval(() => void say(), sayMilliseconds)
+  void sendHeartbeat()
+  const timer = setInterval(() => void sendHeartbeat(), heartbeatMs)
   return () => clearInterval(timer)
 }
 
 /** Deletes boxes that were counted, discarded or taken over by another machine. */
-export async function tidy(ctx: Context, keeper: Keeper): Promise<void> {
-  keeper.keepOnly(
+export async function removeObsoleteBoxes(ctx: Context, store: BallotStore): Promise<void> {
+  store.keepOnly(
     await ctx.query(sql<{ organisationId: string; year: string }>`
-      select organisation_id, year from reviews.box where keeper_id is null or keeper_id = ${keeper.id}`),
+      select organisation_id, year from reviews.box where keeper_id is null or keeper_id = ${store.id}`),
   )
 }
 
@@ -47,11 +47,11 @@ export async function replaceLostBoxes(ctx: Context): Promise<void | 'again'> {
     sql`update reviews.keeper set doubted_at = pg_catalog.now() where doubted_at is null and seen_at < pg_catalog.now() - interval '1 minute'`,
   )
   await ctx.query(sql`delete from reviews.keeper where doubted_at < pg_catalog.now() - interval '3 minutes'`)
-  const keepers = await ctx.query(sql<{ id: string }>`select id from reviews.keeper`)
+  const stores = await ctx.query(sql<{ id: string }>`select id from reviews.keeper`)
   await ctx.query(sql`
-    update reviews.box set keeper_id = null, lost = true where keeper_id <> all (${keepers.map(({ id }) => id)}::uuid[])`)
+    update reviews.box set keeper_id = null, lost = true where keeper_id <> all (${stores.map(({ id }) => id)}::uuid[])`)
   const lost = await ctx.query(sql<{ id: string; county: string; organisationId: string; year: string }>`
-    update reviews.box set lost = false where (county, id) in (select county, id from reviews.box where lost limit ${atOnce})
+    update reviews.box set lost = false where (county, id) in (select county, id from reviews.box where lost limit ${batchSize})
     returning id, county, organisation_id, year`)
   const branches = await findNodes(
     ctx,
@@ -60,7 +60,7 @@ export async function replaceLostBoxes(ctx: Context): Promise<void | 'again'> {
   for (const { id, year, ...box } of lost) {
     const voters = await ctx.query(sql<{ memberId: string }>`select member_id from reviews.voter where ${ofReview({ ...box, year })}`)
     const branch = branches.find((node) => node.id === box.organisationId)
-    if (branch !== undefined) await tellReviewed(ctx, branch, year, voters, 'lost', `:${id}`)
+    if (branch !== undefined) await notifyReviewedMembers(ctx, branch, year, voters, 'lost', `:${id}`)
   }
-  if (lost.length === atOnce) return 'again'
+  if (lost.length === batchSize) return 'again'
 }

@@ -9,28 +9,28 @@ import { ristretto255_oprf } from '@noble/curves/ed25519.js'
  * A request, using keys derived from `seed`. With `input` it computes a token, with `blinded` it evaluates a phone's request, and with
  * neither it returns the public key.
  */
-export interface Question {
+export interface TokenWorkerRequest {
   seed: Uint8Array
   about: string
   blinded?: Uint8Array
   input?: Uint8Array
 }
 /** Undefined if the blinded value is not a group element. */
-export type Answer = { evaluated: Uint8Array; proof: Uint8Array } | Uint8Array | undefined
+export type TokenWorkerResponse = { evaluated: Uint8Array; proof: Uint8Array } | Uint8Array | undefined
 
 const bytes = (text: string) => new TextEncoder().encode(text)
 
-function answer({ seed, about, blinded, input }: Question): Answer {
-  const review = ristretto255_oprf.poprf(bytes(about))
-  const { secretKey, publicKey } = review.deriveKeyPair(seed, bytes('yigongli ballot'))
-  if (input !== undefined) return review.evaluate(secretKey, input)
+function handleRequest({ seed, about, blinded, input }: TokenWorkerRequest): TokenWorkerResponse {
+  const poprf = ristretto255_oprf.poprf(bytes(about))
+  const { secretKey, publicKey } = poprf.deriveKeyPair(seed, bytes('yigongli ballot'))
+  if (input !== undefined) return poprf.evaluate(secretKey, input)
   if (blinded === undefined) return publicKey
   try {
-    return review.blindEvaluate(secretKey, blinded)
+    return poprf.blindEvaluate(secretKey, blinded)
   } catch {
     return undefined
   }
 }
 
 // oxlint-disable-next-line unicorn/require-post-message-target-origin -- a thread has no target
-parentPort?.on('message', (question: Question) => parentPort?.postMessage(answer(question)))
+parentPort?.on('message', (request: TokenWorkerRequest) => parentPort?.postMessage(handleRequest(request)))

@@ -1,6 +1,6 @@
 /** Review queries for other modules, such as duties. */
 import { type Context, type Node, sql } from '#platform'
-import { type Grade, peopleOf } from './read.ts'
+import { type Grade, listReviewedMembers } from './read.ts'
 
 export interface ClosedReview {
   organisationId: string
@@ -23,14 +23,14 @@ export async function closedReviews(
 }
 
 /** Returns the year and participants of the branch's open rating, or undefined. Does not reveal who has voted. */
-export async function ratingNow(
+export async function findOpenRating(
   ctx: Context,
   { id, county }: Node,
 ): Promise<{ year: string; people: { memberId: string; name: string }[] } | undefined> {
   const review = await ctx.find(sql<{ year: string }>`
     select year from reviews.review where county = ${county} and organisation_id = ${id} and state = 'RATING' order by year desc limit 1`)
   if (review === undefined) return undefined
-  return { year: review.year, people: await peopleOf(ctx, { county, organisationId: id, year: review.year }) }
+  return { year: review.year, people: await listReviewedMembers(ctx, { county, organisationId: id, year: review.year }) }
 }
 
 /**

@@ -2,46 +2,56 @@
 import type { z } from 'zod'
 import type { amendedFields, Letter } from '#contract/party-life/reviews'
 import { type Context, DomainError, type Node, type Secrets, sql } from '#platform'
-import { gradeIsNoDecision, votesToShow } from '#rules'
-import { type Grade, ofReview, peersOf, personOf, type Stored, type StoredPerson, stored, sumOf, type Votes } from './read.ts'
-import { assertMay } from './states.ts'
+import { gradeDisclaimer, minVotesToShow } from '#rules'
+import {
+  type Grade,
+  ofReview,
+  peerVotesOf,
+  getReviewedMember,
+  type StoredReview,
+  type StoredPerson,
+  loadReview,
+  sumOf,
+  type Votes,
+} from './read.ts'
+import { assertStepAllowed } from './states.ts'
 
 interface Assessment {
   text: string
   ownGrade: Grade | null
 }
 
-export interface Change {
+export interface ReviewAmendment {
   old: string
   new: string
   reason: string
 }
 
-const nothingWritten: Assessment = { text: '', ownGrade: null }
+const emptyAssessment: Assessment = { text: '', ownGrade: null }
 
-export const openAssessment = (secrets: Secrets, { assessmentSealed }: Pick<StoredPerson, 'assessmentSealed'>): Assessment =>
-  assessmentSealed === null ? nothingWritten : (JSON.parse(secrets.open(assessmentSealed)) as Assessment)
-export const openOpinion = (secrets: Secrets, { opinionSealed }: Pick<StoredPerson, 'opinionSealed'>): string =>
+export const decryptAssessment = (secrets: Secrets, { assessmentSealed }: Pick<StoredPerson, 'assessmentSealed'>): Assessment =>
+  assessmentSealed === null ? emptyAssessment : (JSON.parse(secrets.open(assessmentSealed)) as Assessment)
+export const decryptOpinion = (secrets: Secrets, { opinionSealed }: Pick<StoredPerson, 'opinionSealed'>): string =>
   opinionSealed === null ? '' : secrets.open(opinionSealed)
 
 /**
  * Stores a member's self-assessment. Idempotent.
  * @throws DomainError WRONG_STATE
  */
-export async function assess(
+export async function putSelfAssessment(
   ctx: Context,
   secrets: Secrets,
   branch: Node,
   year: string,
   memberId: string,
-  said: Assessment,
+  assessment: Assessment,
 ): Promise<void> {
-  const review = await stored(ctx, branch, year)
-  const person = await personOf(ctx, review, memberId, true)
-  const before = openAssessment(secrets, person)
-  if (before.text === said.text && before.ownGrade === said.ownGrade) return
-  assertMay('assess', review.state)
-  const sealed = said.text.trim() === '' && said.ownGrade === null ? null : secrets.seal(JSON.stringify(said))
+  const review = await loadReview(ctx, branch, year)
+  const person = await getReviewedMember(ctx, review, memberId, true)
+  const before = decryptAssessment(secrets, person)
+  if (before.text === assessment.text && before.ownGrade === assessment.ownGrade) return
+  assertStepAllowed('assess', review.state)
+  const sealed = assessment.text.trim() === '' && assessment.ownGrade === null ? null : secrets.seal(JSON.stringify(assessment))
   await ctx.query(
     sql`update reviews.person set assessment_sealed = ${sealed}, version = version + 1 where ${ofReview(review)} and member_id = ${memberId}`,
   )
@@ -52,19 +62,19 @@ export async function assess(
  * Decrypts all review documents of a member. The read is audited with its purpose, which the member can see.
  * @throws DomainError NOT_FOUND
  */
-export async function openPapers(ctx: Context, secrets: Secrets, branch: Node, year: string, memberId: string) {
-  const review = await stored(ctx, branch, year)
-  const person = await personOf(ctx, review, memberId)
+export async function getReviewDocuments(ctx: Context, secrets: Secrets, branch: Node, year: string, memberId: string) {
+  const review = await loadReview(ctx, branch, year)
+  const person = await getReviewedMember(ctx, review, memberId)
   ctx.audit({ operation: 'reviews.openPapers', county: branch.county, subjectId: memberId, rows: 1 })
-  const { text, ownGrade } = openAssessment(secrets, person)
+  const { text, ownGrade } = decryptAssessment(secrets, person)
   return {
     memberId,
     name: person.name,
     assessment: text,
     ownGrade,
     grade: person.grade,
-    opinion: openOpinion(secrets, person),
-    letter: review.closedOn === null ? null : await letter(ctx, secrets, branch.name, review, person, review.closedOn),
+    opinion: decryptOpinion(secrets, person),
+    letter: review.closedOn === null ? null : await buildLetter(ctx, secrets, branch.name, review, person, review.closedOn),
   }
 }
 
@@ -72,24 +82,24 @@ export async function openPapers(ctx: Context, secrets: Secrets, branch: Node, y
  * Returns the caller's feedback letter.
  * @throws DomainError NOT_FOUND until the review is closed
  */
-export async function myLetter(ctx: Context, secrets: Secrets, branch: Node, year: string, memberId: string) {
-  const review = await stored(ctx, branch, year)
-  if (review.closedOn === null) throw new DomainError('NOT_FOUND', { sentence: notReady })
-  const person = await personOf(ctx, review, memberId)
+export async function getOwnLetter(ctx: Context, secrets: Secrets, branch: Node, year: string, memberId: string) {
+  const review = await loadReview(ctx, branch, year)
+  if (review.closedOn === null) throw new DomainError('NOT_FOUND', { sentence: notReadyMessage })
+  const person = await getReviewedMember(ctx, review, memberId)
   ctx.audit({ operation: 'reviews.getMyLetter', county: branch.county, subjectId: memberId, rows: 1 })
-  return letter(ctx, secrets, branch.name, review, person, review.closedOn)
+  return buildLetter(ctx, secrets, branch.name, review, person, review.closedOn)
 }
 
-const notReady = {
+const notReadyMessage = {
   zh: '反馈意见书还没有写好，评议结束后会通知您。',
   en: 'Your letter is not ready; you will be told when the review is closed.',
 }
 
-async function letter(
+async function buildLetter(
   ctx: Context,
   secrets: Secrets,
   organisationName: string,
-  review: Stored,
+  review: StoredReview,
   person: StoredPerson,
   closedOn: string,
 ): Promise<z.output<typeof Letter>> {
@@ -100,25 +110,25 @@ async function letter(
     year: review.year,
     name: person.name,
     grade: person.grade,
-    opinion: openOpinion(secrets, person),
-    peers: votesInWords(peersOf(person), {
+    opinion: decryptOpinion(secrets, person),
+    peers: formatVotes(peerVotesOf(person), {
       zh: '党员互评（含本人票上自己的一行）',
       en: 'Peers (with the line about yourself on your own ballot)',
     }),
-    masses: votesInWords(person.masses, { zh: '群众测评', en: 'Masses' }),
-    noDecision: gradeIsNoDecision().sentence,
+    masses: formatVotes(person.masses, { zh: '群众测评', en: 'Masses' }),
+    noDecision: gradeDisclaimer().sentence,
     closedOn,
-    amendments: rows.map(({ sealed, ...row }) => ({ ...row, ...(JSON.parse(secrets.open(sealed)) as Change) })),
+    amendments: rows.map(({ sealed, ...row }) => ({ ...row, ...(JSON.parse(secrets.open(sealed)) as ReviewAmendment) })),
   }
 }
 
 /** Formats vote totals. Hides small totals, which could identify the voters. */
-function votesInWords(votes: Votes | null, who: { zh: string; en: string }) {
+function formatVotes(votes: Votes | null, label: { zh: string; en: string }) {
   const sum = votes === null ? 0 : sumOf(votes)
-  if (votes === null || sum < votesToShow())
-    return { zh: `${who.zh}：没有票，或者票数较少不列出。`, en: `${who.en}: no votes, or too few to be shown.` }
+  if (votes === null || sum < minVotesToShow())
+    return { zh: `${label.zh}：没有票，或者票数较少不列出。`, en: `${label.en}: no votes, or too few to be shown.` }
   return {
-    zh: `${who.zh}${sum}票：优秀${votes.EXCELLENT}、合格${votes.QUALIFIED}、基本合格${votes.BASICALLY_QUALIFIED}、不合格${votes.UNQUALIFIED}。`,
-    en: `${who.en}, ${sum} votes: excellent ${votes.EXCELLENT}, qualified ${votes.QUALIFIED}, basically qualified ${votes.BASICALLY_QUALIFIED}, not qualified ${votes.UNQUALIFIED}.`,
+    zh: `${label.zh}${sum}票：优秀${votes.EXCELLENT}、合格${votes.QUALIFIED}、基本合格${votes.BASICALLY_QUALIFIED}、不合格${votes.UNQUALIFIED}。`,
+    en: `${label.en}, ${sum} votes: excellent ${votes.EXCELLENT}, qualified ${votes.QUALIFIED}, basically qualified ${votes.BASICALLY_QUALIFIED}, not qualified ${votes.UNQUALIFIED}.`,
   }
 }

@@ -1,8 +1,8 @@
 /** Review notifications. Each is sent once per person. */
 import { listAlternateApprovers } from '#modules/directory/organisations'
-import { accountsOf, type Context, type Node, retractNotifications, notifyAll } from '#platform'
+import { findAccountsBySubject, type Context, type Node, retractNotifications, notifyAll } from '#platform'
 
-const told = {
+const messages = {
   opened: {
     title: { zh: '民主评议开始了：请写自评、投互评票', en: 'The review is open: write about yourself and cast your ballot' },
     body: {
@@ -38,31 +38,31 @@ const told = {
  * Notifies those of the given members who have an account.
  * @param once suffix of the deduplication key, for events that can happen more than once
  */
-export async function tellReviewed(
+export async function notifyReviewedMembers(
   ctx: Context,
   { id, name }: Pick<Node, 'id' | 'name'>,
   year: string,
   members: readonly { memberId: string }[],
-  what: keyof typeof told,
+  type: keyof typeof messages,
   once = '',
 ): Promise<void> {
-  const accounts = await accountsOf(
+  const accounts = await findAccountsBySubject(
     ctx,
     members.map(({ memberId }) => memberId),
   )
-  const { title, body, href } = told[what]
+  const { title, body, href } = messages[type]
   await notifyAll(ctx, accounts.values(), {
     kind: 'reviews.notice',
     title,
     body,
     because: { zh: `您参加${name}${year}年度民主评议。`, en: `You are reviewed in ${name} for ${year}.` },
     href: href(year),
-    once: `reviews.${what}:${id}:${year}${once}`,
+    once: `reviews.${type}:${id}:${year}${once}`,
   })
 }
 
 /** Tasks that officers cannot do for themselves, with the permission that a substitute needs. */
-const toOthers = {
+const substituteTasks = {
   toAssess: {
     may: 'assess:member',
     title: (name: string) => ({ zh: `请您写${name}的评定意见`, en: `Please write the opinion on ${name}` }),
@@ -84,34 +84,35 @@ const toOthers = {
 } as const
 
 /** Returns the deduplication key of a request to do this task for a member. */
-export const toDoFor = (what: keyof typeof toOthers, memberId: string, year: string) => `reviews.${what}:${memberId}:${year}`
+export const substituteRequestKey = (type: keyof typeof substituteTasks, memberId: string, year: string) =>
+  `reviews.${type}:${memberId}:${year}`
 
 /**
  * Asks other officers to do this task for the caller, and retracts the requests that are complete.
  * @param isPending whether the task is still open for a member
  */
-export async function tellOthers<Person extends { memberId: string; name: string }>(
+export async function notifySubstitutes<Person extends { memberId: string; name: string }>(
   ctx: Context,
   branch: Node,
   year: string,
-  what: keyof typeof toOthers,
+  type: keyof typeof substituteTasks,
   people: readonly Person[],
-  lacks: (person: Person) => boolean,
+  isPending: (person: Person) => boolean,
 ): Promise<void> {
-  const done = people.filter((person) => !lacks(person))
+  const done = people.filter((person) => !isPending(person))
   await retractNotifications(
     ctx,
-    done.map(({ memberId }) => toDoFor(what, memberId, year)),
+    done.map(({ memberId }) => substituteRequestKey(type, memberId, year)),
   )
   const own = people.find(({ memberId }) => memberId === ctx.account.subjectId)
   if (own === undefined || done.includes(own)) return
-  const { may, title, body, because } = toOthers[what]
+  const { may, title, body, because } = substituteTasks[type]
   await notifyAll(ctx, await listAlternateApprovers(ctx, branch, may, { subjects: [own.memberId] }), {
-    kind: `reviews.${what}`,
+    kind: `reviews.${type}`,
     title: title(own.name),
     body: body(branch.name),
     because,
     href: `/reviews/branch?of=${branch.id}`,
-    once: toDoFor(what, own.memberId, year),
+    once: substituteRequestKey(type, own.memberId, year),
   })
 }

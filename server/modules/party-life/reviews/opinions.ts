@@ -2,12 +2,12 @@
 import type { amendReview, closeReview, putOpinion } from '#contract/party-life/reviews'
 import type { BodyOf } from '#contract/operation'
 import { grades } from '#contract/party-life/reviews'
-import { another } from '#modules/directory/organisations'
+import { withAlternateApprovers } from '#modules/directory/organisations'
 import {
   type Context,
   DomainError,
   type Contributors,
-  holdersOf,
+  listPostHolders,
   insert,
   type Node,
   type Secrets,
@@ -17,25 +17,26 @@ import {
   validationError,
 } from '#platform'
 import { dayOf } from '#rules'
-import { type Change, openOpinion } from './documents.ts'
+import { type ReviewAmendment, decryptOpinion } from './documents.ts'
 import { checkVersion } from './prepare.ts'
-import { ofReview, peopleOf, personOf, quotaOf, type Stored, type StoredPerson, stored } from './read.ts'
-import { assertMay } from './states.ts'
-import { notOnRoster } from './steps.ts'
-import { tellOthers, tellReviewed, toDoFor } from './notifications.ts'
+import { ofReview, listReviewedMembers, getReviewedMember, quotaOf, type StoredReview, type StoredPerson, loadReview } from './read.ts'
+import { assertStepAllowed } from './states.ts'
+import { notOnRosterError } from './steps.ts'
+import { notifySubstitutes, notifyReviewedMembers, substituteRequestKey } from './notifications.ts'
 
-const listed = (names: readonly string[]) => names.join('、')
+const joinNames = (names: readonly string[]) => names.join('、')
 
 /** Separation of duties: members cannot write or amend their own grade and opinion. */
-export const notOneself = (ctx: Context, branch: Node, memberId: string): Contributors =>
-  another(ctx, branch, 'assess:member', { subjects: [memberId] })
+export const excludeReviewedMember = (ctx: Context, branch: Node, memberId: string): Contributors =>
+  withAlternateApprovers(ctx, branch, 'assess:member', { subjects: [memberId] })
 
-const lacks = ({ opinionSealed, probationary, grade }: StoredPerson) => opinionSealed === null || (!probationary && grade === null)
+const isOpinionMissing = ({ opinionSealed, probationary, grade }: StoredPerson) =>
+  opinionSealed === null || (!probationary && grade === null)
 
 /** Asks the secretary to close the review once all opinions are written. Retracts the request if one is removed. */
-async function tellComplete(ctx: Context, branch: Node, { year }: Stored, people: readonly StoredPerson[]): Promise<void> {
-  if (people.some(lacks)) return retractNotifications(ctx, [toClose(branch, year)])
-  const secretaries = await holdersOf(ctx, branch.id, ['BRANCH_SECRETARY'])
+async function notifyIfComplete(ctx: Context, branch: Node, { year }: StoredReview, people: readonly StoredPerson[]): Promise<void> {
+  if (people.some(isOpinionMissing)) return retractNotifications(ctx, [closeRequestKey(branch, year)])
+  const secretaries = await listPostHolders(ctx, branch.id, ['BRANCH_SECRETARY'])
   // The caller wrote the last opinion and needs no notification.
   const waiting = secretaries.filter((accountId) => accountId !== ctx.account.id)
   await notifyAll(ctx, waiting, {
@@ -44,18 +45,18 @@ async function tellComplete(ctx: Context, branch: Node, { year }: Stored, people
     body: { zh: '结束以后，每个人都能看到自己的反馈意见书。', en: 'Then everybody can read their letter.' },
     because: { zh: `您是${branch.name}的书记，轮到您。`, en: `You are the secretary of ${branch.name}; it is your turn.` },
     href: `/reviews/branch?of=${branch.id}`,
-    once: toClose(branch, year),
+    once: closeRequestKey(branch, year),
   })
 }
 
-const toClose = ({ id }: Node, year: string) => `reviews.toClose:${id}:${year}`
+const closeRequestKey = ({ id }: Node, year: string) => `reviews.toClose:${id}:${year}`
 
 /**
  * Stores a member's grade and opinion.
  * @param version version of the member's row, not of the review
  * @throws DomainError STALE_VERSION, WRONG_STATE, NOT_FOUND
  */
-export async function opine(
+export async function writeOpinion(
   ctx: Context,
   secrets: Secrets,
   branch: Node,
@@ -63,10 +64,10 @@ export async function opine(
   memberId: string,
   { grade, opinion, version }: BodyOf<typeof putOpinion>,
 ): Promise<void> {
-  const review = await stored(ctx, branch, year, true)
-  const person = await personOf(ctx, review, memberId, true)
-  if (person.grade === grade && (opinion === undefined || opinion === openOpinion(secrets, person))) return
-  assertMay('opine', review.state)
+  const review = await loadReview(ctx, branch, year, true)
+  const person = await getReviewedMember(ctx, review, memberId, true)
+  if (person.grade === grade && (opinion === undefined || opinion === decryptOpinion(secrets, person))) return
+  assertStepAllowed('opine', review.state)
   if (person.version !== version) throw new DomainError('STALE_VERSION')
   if (grade !== null && person.probationary) {
     throw validationError(
@@ -79,9 +80,9 @@ export async function opine(
   const sealed = opinion === undefined ? person.opinionSealed : opinion.trim() === '' ? null : secrets.seal(opinion)
   await ctx.query(sql`
     update reviews.person set grade = ${grade}, opinion_sealed = ${sealed}, version = version + 1 where ${ofReview(review)} and member_id = ${memberId}`)
-  const people = await peopleOf(ctx, review)
-  await tellOthers(ctx, branch, year, 'toAssess', people, lacks)
-  await tellComplete(ctx, branch, review, people)
+  const people = await listReviewedMembers(ctx, review)
+  await notifySubstitutes(ctx, branch, year, 'toAssess', people, isOpinionMissing)
+  await notifyIfComplete(ctx, branch, review, people)
   ctx.happened('reviews.opinion.written', branch, memberId, { data: { year } })
 }
 
@@ -89,17 +90,22 @@ export async function opine(
  * Closes the review and notifies the members that their letters are ready.
  * @throws DomainError REVIEW_INCOMPLETE, TOO_MANY_EXCELLENT, STALE_VERSION
  */
-export async function close(ctx: Context, branch: Node, year: string, { version, overReason }: BodyOf<typeof closeReview>): Promise<void> {
-  const review = await stored(ctx, branch, year, true)
+export async function completeReview(
+  ctx: Context,
+  branch: Node,
+  year: string,
+  { version, overReason }: BodyOf<typeof closeReview>,
+): Promise<void> {
+  const review = await loadReview(ctx, branch, year, true)
   if (review.state === 'CLOSED' && version < review.version) return
-  assertMay('close', review.state)
+  assertStepAllowed('close', review.state)
   checkVersion(review, version)
-  const people = await peopleOf(ctx, review)
-  const lacking = people.filter(lacks)
+  const people = await listReviewedMembers(ctx, review)
+  const lacking = people.filter(isOpinionMissing)
   if (lacking.length > 0) {
     throw new DomainError('REVIEW_INCOMPLETE', {
       sentence: {
-        zh: `还不能结束：${listed(lacking.map(({ name }) => name))}还缺等次或组织意见。`,
+        zh: `还不能结束：${joinNames(lacking.map(({ name }) => name))}还缺等次或组织意见。`,
         en: `It cannot be closed yet: grade or opinion is missing for ${lacking.map(({ name }) => name).join(', ')}.`,
       },
     })
@@ -118,8 +124,11 @@ export async function close(ctx: Context, branch: Node, year: string, { version,
   await ctx.query(sql`
     update reviews.review set state = 'CLOSED', closed_on = ${dayOf(ctx.now)}, closed_by_name = ${ctx.account.name},
       over_reason = ${quota.met ? '' : overReason}, rule_version = ${quota.ruleVersion}, version = version + 1 where ${ofReview(review)}`)
-  await retractNotifications(ctx, [toClose(branch, year), ...people.map(({ memberId }) => toDoFor('toTally', memberId, year))])
-  await tellReviewed(ctx, branch, year, people, 'closed')
+  await retractNotifications(ctx, [
+    closeRequestKey(branch, year),
+    ...people.map(({ memberId }) => substituteRequestKey('toTally', memberId, year)),
+  ])
+  await notifyReviewedMembers(ctx, branch, year, people, 'closed')
   ctx.happened('reviews.review.closed', branch, branch.id, { data: { year } })
 }
 
@@ -127,7 +136,7 @@ export async function close(ctx: Context, branch: Node, year: string, { version,
  * Amends a closed review and keeps the old value visible. Idempotent.
  * @throws DomainError ID_TAKEN, WRONG_STATE
  */
-export async function amend(
+export async function amendClosedReview(
   ctx: Context,
   secrets: Secrets,
   branch: Node,
@@ -135,25 +144,25 @@ export async function amend(
   id: string,
   input: BodyOf<typeof amendReview>,
 ): Promise<void> {
-  const review = await stored(ctx, branch, year, true)
-  const known = await ctx.find(sql<{ organisationId: string; year: string; memberId: string; sealed: Buffer }>`
+  const review = await loadReview(ctx, branch, year, true)
+  const existing = await ctx.find(sql<{ organisationId: string; year: string; memberId: string; sealed: Buffer }>`
     select organisation_id, year, member_id, sealed from reviews.amendment where county = ${branch.county} and id = ${id}`)
-  if (known !== undefined) {
-    const before = JSON.parse(secrets.open(known.sealed)) as Change
-    const again = known.organisationId === branch.id && known.year === year && known.memberId === input.memberId
-    if (again && before.new === input.new && before.reason === input.reason) return
+  if (existing !== undefined) {
+    const before = JSON.parse(secrets.open(existing.sealed)) as ReviewAmendment
+    const isSameTarget = existing.organisationId === branch.id && existing.year === year && existing.memberId === input.memberId
+    if (isSameTarget && before.new === input.new && before.reason === input.reason) return
     throw new DomainError('ID_TAKEN')
   }
-  assertMay('amend', review.state)
-  const person = await personOf(ctx, review, input.memberId, true).catch(() => {
-    throw notOnRoster('body.memberId')
+  assertStepAllowed('amend', review.state)
+  const person = await getReviewedMember(ctx, review, input.memberId, true).catch(() => {
+    throw notOnRosterError('body.memberId')
   })
   const grade = grades.find((one) => one === input.new)
   if (input.field === 'grade' && (grade === undefined || person.probationary)) {
     throw validationError('INVALID', 'body.new', '等次只能是优秀、合格、基本合格、不合格。', `A grade is one of ${grades.join(', ')}.`)
   }
-  const change: Change = {
-    old: input.field === 'grade' ? (person.grade ?? '') : openOpinion(secrets, person),
+  const change: ReviewAmendment = {
+    old: input.field === 'grade' ? (person.grade ?? '') : decryptOpinion(secrets, person),
     new: input.new,
     reason: input.reason,
   }
@@ -162,9 +171,9 @@ export async function amend(
   const sealed = secrets.seal(JSON.stringify(change))
   const { memberId, field } = input
   await ctx.query(insert('reviews.amendment', { county, id, organisationId, year, memberId, path, ...by, field, sealed }))
-  const written = input.field === 'grade' ? sql`grade = ${input.new}` : sql`opinion_sealed = ${secrets.seal(input.new)}`
+  const assignment = input.field === 'grade' ? sql`grade = ${input.new}` : sql`opinion_sealed = ${secrets.seal(input.new)}`
   await ctx.query(
-    sql`update reviews.person set ${written}, version = version + 1 where ${ofReview(review)} and member_id = ${input.memberId}`,
+    sql`update reviews.person set ${assignment}, version = version + 1 where ${ofReview(review)} and member_id = ${input.memberId}`,
   )
   await ctx.query(sql`update reviews.review set version = version + 1 where ${ofReview(review)}`)
   ctx.happened('reviews.review.amended', branch, input.memberId, { data: { year, field: input.field } })

@@ -1,25 +1,30 @@
 /** Prepares a review: its gathering, its preparation steps and the members to be reviewed. */
 import type { BodyOf } from '#contract/operation'
 import type { putPreparation } from '#contract/party-life/reviews'
-import { heldSegments } from '#modules/party-life/meetings'
+import { listConfirmedSegments } from '#modules/party-life/meetings'
 import { type RosterMember, rosterOf } from '#modules/directory/members'
 import { type Context, DomainError, type Node, put, sql, validationError } from '#platform'
 import { addMonths, dayOf } from '#rules'
 import { setUpBox } from './ballotBox.ts'
-import type { Keeper } from './ballotStore.ts'
-import { find, ofReview, type Stored, stored } from './read.ts'
-import { assertMay } from './states.ts'
-import { tellReviewed } from './notifications.ts'
+import type { BallotStore } from './ballotStore.ts'
+import { findReview, ofReview, type StoredReview, loadReview } from './read.ts'
+import { assertStepAllowed } from './states.ts'
+import { notifyReviewedMembers } from './notifications.ts'
 
 /** Organisations whose members review each other. */
-const reviewing = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
+const reviewingKinds = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
 
 /**
  * Creates a year's review or changes its linked gathering. Idempotent.
  * @throws DomainError KIND_NOT_APPLICABLE, WRONG_STATE, INVALID
  */
-export async function prepare(ctx: Context, branch: Node, year: string, { gatheringId }: { gatheringId: string | null }): Promise<void> {
-  if (!reviewing.includes(branch.kind)) {
+export async function prepareReview(
+  ctx: Context,
+  branch: Node,
+  year: string,
+  { gatheringId }: { gatheringId: string | null },
+): Promise<void> {
+  if (!reviewingKinds.includes(branch.kind)) {
     throw new DomainError('KIND_NOT_APPLICABLE', {
       sentence: {
         zh: `${branch.name}不直接开展民主评议，请在党员所在的党支部办理。`,
@@ -34,22 +39,24 @@ export async function prepare(ctx: Context, branch: Node, year: string, { gather
       '还没有到这一年，请选今年或以前。',
       'That year has not come; choose this one or an earlier one.',
     )
-  const before = await find(ctx, branch, year, true)
+  const before = await findReview(ctx, branch, year, true)
   if (before?.gatheringId === gatheringId) return
-  if (before !== undefined) assertMay('prepare', before.state)
-  if (gatheringId !== null) await checkGathering(ctx, branch, year, gatheringId)
+  if (before !== undefined) assertStepAllowed('prepare', before.state)
+  if (gatheringId !== null) await assertReviewGathering(ctx, branch, year, gatheringId)
   await ctx.query(sql`
     insert into reviews.review (county, organisation_id, year, path, state, gathering_id)
     values (${branch.county}, ${branch.id}, ${year}, ${branch.path}, 'PREPARING', ${gatheringId})
     on conflict (county, organisation_id, year) do update set gathering_id = excluded.gathering_id, version = reviews.review.version + 1`)
-  if (before === undefined) await fixRoster(ctx, branch, year)
+  if (before === undefined) await snapshotRoster(ctx, branch, year)
   ctx.happened(before === undefined ? 'reviews.review.begun' : 'reviews.review.prepared', branch, branch.id, { data: { year } })
 }
 
 /** Checks that the gathering is this branch's confirmed organisational-life meeting or review, held in that year or the next six months. */
-async function checkGathering(ctx: Context, branch: Node, year: string, gatheringId: string): Promise<void> {
-  const held = await heldSegments(ctx, branch.county, [branch.id], `${year}-01-01`, addMonths(`${year}-12-31`, 6))
-  const fits = held.some((one) => one.gatheringId === gatheringId && (one.kind === 'ORG_LIFE_MEETING' || one.kind === 'DEMOCRATIC_REVIEW'))
+async function assertReviewGathering(ctx: Context, branch: Node, year: string, gatheringId: string): Promise<void> {
+  const segments = await listConfirmedSegments(ctx, branch.county, [branch.id], `${year}-01-01`, addMonths(`${year}-12-31`, 6))
+  const fits = segments.some(
+    (one) => one.gatheringId === gatheringId && (one.kind === 'ORG_LIFE_MEETING' || one.kind === 'DEMOCRATIC_REVIEW'),
+  )
   if (fits) return
   const zh = `请选择本支部${year}年度已经确认记录的组织生活会或民主评议。`
   throw validationError(
@@ -64,7 +71,7 @@ async function checkGathering(ctx: Context, branch: Node, year: string, gatherin
  * Sets the reviewed members to today's roster and keeps their existing self-assessments.
  * @returns the members
  */
-async function fixRoster(ctx: Context, branch: Node, year: string): Promise<RosterMember[]> {
+async function snapshotRoster(ctx: Context, branch: Node, year: string): Promise<RosterMember[]> {
   const members = await rosterOf(ctx, branch)
   const ids = members.map(({ memberId }) => memberId)
   const review = { county: branch.county, organisationId: branch.id, year }
@@ -76,16 +83,16 @@ async function fixRoster(ctx: Context, branch: Node, year: string): Promise<Rost
 }
 
 /** Records the date and note of a preparation step. */
-export async function prepareStep(
+export async function recordPreparationStep(
   ctx: Context,
   branch: Node,
   year: string,
   { step, doneOn, note }: BodyOf<typeof putPreparation>,
 ): Promise<void> {
-  const review = await stored(ctx, branch, year, true)
+  const review = await loadReview(ctx, branch, year, true)
   const before = review.preparation[step]
   if ((before?.doneOn ?? null) === doneOn && (before?.note ?? '') === note) return
-  assertMay('prepare', review.state)
+  assertStepAllowed('prepare', review.state)
   if (doneOn !== null && doneOn > dayOf(ctx.now))
     throw validationError('INVALID', 'body.doneOn', '日期在将来，做完再记。', 'That day lies ahead; note it when it is done.')
   await ctx.query(sql`
@@ -97,18 +104,18 @@ export async function prepareStep(
  * Opens the ratings: freezes today's roster, creates the ballot box and notifies the members.
  * @throws DomainError STALE_VERSION, WRONG_STATE
  */
-export async function open(ctx: Context, keeper: Keeper, branch: Node, year: string, version: number): Promise<void> {
-  const review = await stored(ctx, branch, year, true)
+export async function openRatings(ctx: Context, store: BallotStore, branch: Node, year: string, version: number): Promise<void> {
+  const review = await loadReview(ctx, branch, year, true)
   if (review.state === 'RATING' && version < review.version) return
-  assertMay('open', review.state)
+  assertStepAllowed('open', review.state)
   checkVersion(review, version)
-  const members = await fixRoster(ctx, branch, year)
+  const members = await snapshotRoster(ctx, branch, year)
   await ctx.query(sql`update reviews.review set state = 'RATING', version = version + 1 where ${ofReview(review)}`)
-  await setUpBox(ctx, keeper, review)
-  await tellReviewed(ctx, branch, year, members, 'opened')
+  await setUpBox(ctx, store, review)
+  await notifyReviewedMembers(ctx, branch, year, members, 'opened')
   ctx.happened('reviews.review.opened', branch, branch.id, { data: { year } })
 }
 
-export function checkVersion(review: Stored, version: number): void {
+export function checkVersion(review: StoredReview, version: number): void {
   if (review.version !== version) throw new DomainError('STALE_VERSION')
 }

@@ -1,8 +1,8 @@
 /** Updates paths when a branch moves, and carries a transferred member's self-assessment to the new branch. */
-import { followingMoves } from '#modules/directory/organisations'
+import { createMovePathsProjection } from '#modules/directory/organisations'
 import { type Projection, sql } from '#platform'
 
-export const followOrganisations = followingMoves('reviews', [
+export const organisationMovesProjection = createMovePathsProjection('reviews', [
   'reviews.review',
   'reviews.person',
   'reviews.voter',
@@ -15,21 +15,21 @@ export const followOrganisations = followingMoves('reviews', [
  * Adds a transferred member, with their self-assessment from an open review, to the review that the new branch is preparing. The old branch
  * drops them when it opens its ratings.
  */
-export const followMembers: Projection = {
+export const memberTransfersProjection: Projection = {
   name: 'reviews.followMembers',
   listens: ['members.member.transferred'],
   async apply(ctx, events) {
     for (const { county, nodeId, subjectId, data } of events) {
-      const left = sql`r.county = ${data.fromCounty} and r.organisation_id = ${data.from}`
-      const here = sql`r.county = ${county} and r.organisation_id = ${nodeId}`
+      const inOldBranch = sql`r.county = ${data.fromCounty} and r.organisation_id = ${data.from}`
+      const inNewBranch = sql`r.county = ${county} and r.organisation_id = ${nodeId}`
       const ofReview = sql`(p.county, p.organisation_id, p.year) = (r.county, r.organisation_id, r.year)`
       await ctx.query(sql`
         insert into reviews.person (county, organisation_id, year, member_id, path, name, probationary, assessment_sealed)
         select n.county, n.organisation_id, n.year, p.member_id, n.path, p.name, p.probationary, p.assessment_sealed
-        from reviews.review r join reviews.person p on ${ofReview} join (select * from reviews.review r where ${here}) n on n.year = r.year
-        where ${left} and p.member_id = ${subjectId} and r.state <> 'CLOSED' and n.state = 'PREPARING' on conflict do nothing`)
+        from reviews.review r join reviews.person p on ${ofReview} join (select * from reviews.review r where ${inNewBranch}) n on n.year = r.year
+        where ${inOldBranch} and p.member_id = ${subjectId} and r.state <> 'CLOSED' and n.state = 'PREPARING' on conflict do nothing`)
       await ctx.query(sql`
-        update reviews.review r set people = (select count(*) from reviews.person p where ${ofReview}) where ${here} and state = 'PREPARING'`)
+        update reviews.review r set people = (select count(*) from reviews.person p where ${ofReview}) where ${inNewBranch} and state = 'PREPARING'`)
     }
   },
   // Nothing to reset: copied rows are kept.

@@ -10,7 +10,7 @@ export type Votes = z.output<typeof Tally>
 export type Grade = (typeof grades)[number]
 export type Step = (typeof preparations)[number]
 
-export interface Stored {
+export interface StoredReview {
   county: string
   organisationId: string
   year: string
@@ -48,21 +48,29 @@ const personColumns = sql`member_id, name, probationary, assessment_sealed, pape
   opinion_sealed, version`
 
 /** SQL: rows of this review. */
-export const ofReview = ({ county, organisationId, year }: Pick<Stored, 'county' | 'organisationId' | 'year'>) =>
+export const ofReview = ({ county, organisationId, year }: Pick<StoredReview, 'county' | 'organisationId' | 'year'>) =>
   sql<boolean>`county = ${county} and organisation_id = ${organisationId} and year = ${year}`
 
-export function find(ctx: Context, branch: Pick<Node, 'county' | 'id'>, year: string, lock = false): Promise<Stored | undefined> {
-  return ctx.find(sql<Stored>`
+export function findReview(
+  ctx: Context,
+  branch: Pick<Node, 'county' | 'id'>,
+  year: string,
+  lock = false,
+): Promise<StoredReview | undefined> {
+  return ctx.find(sql<StoredReview>`
     select ${columns} from reviews.review where ${ofReview({ county: branch.county, organisationId: branch.id, year })} ${lock ? sql`for update` : sql``}`)
 }
 
 /** The review of exactly this branch and year, optionally locked for a change. @throws DomainError NOT_FOUND */
-export function stored(ctx: Context, branch: Pick<Node, 'county' | 'id'>, year: string, lock = false): Promise<Stored> {
-  return ctx.get(sql<Stored>`
+export function loadReview(ctx: Context, branch: Pick<Node, 'county' | 'id'>, year: string, lock = false): Promise<StoredReview> {
+  return ctx.get(sql<StoredReview>`
     select ${columns} from reviews.review where ${ofReview({ county: branch.county, organisationId: branch.id, year })} ${lock ? sql`for update` : sql``}`)
 }
 
-export async function peopleOf(ctx: Context, review: Pick<Stored, 'county' | 'organisationId' | 'year'>): Promise<StoredPerson[]> {
+export async function listReviewedMembers(
+  ctx: Context,
+  review: Pick<StoredReview, 'county' | 'organisationId' | 'year'>,
+): Promise<StoredPerson[]> {
   const rows = await ctx.query(sql<StoredPerson>`select ${personColumns} from reviews.person where ${ofReview(review)} order by member_id`)
   return rows.toSorted((a, b) => Number(a.probationary) - Number(b.probationary) || byName(a, b))
 }
@@ -71,19 +79,20 @@ export async function peopleOf(ctx: Context, review: Pick<Stored, 'county' | 'or
  * Loads a reviewed member, and optionally locks the row.
  * @throws DomainError NOT_FOUND
  */
-export function personOf(ctx: Context, review: Stored, memberId: string, lock = false): Promise<StoredPerson> {
+export function getReviewedMember(ctx: Context, review: StoredReview, memberId: string, lock = false): Promise<StoredPerson> {
   return ctx.get(sql<StoredPerson>`
     select ${personColumns} from reviews.person where ${ofReview(review)} and member_id = ${memberId} ${lock ? sql`for update` : sql``}`)
 }
 
 /** Returns whether the ratings closed without any counted phone ballot. Members who cast one must then vote on paper. */
-export const areDestroyed = ({ state, ballots }: Pick<Stored, 'state' | 'ballots'>): boolean => state === 'OPINION' && ballots === 0
+export const werePhoneBallotsDiscarded = ({ state, ballots }: Pick<StoredReview, 'state' | 'ballots'>): boolean =>
+  state === 'OPINION' && ballots === 0
 
 export const noVotes = (): Votes => ({ EXCELLENT: 0, QUALIFIED: 0, BASICALLY_QUALIFIED: 0, UNQUALIFIED: 0 })
 export const sumOf = (votes: Votes): number => votes.EXCELLENT + votes.QUALIFIED + votes.BASICALLY_QUALIFIED + votes.UNQUALIFIED
 
 /** Adds paper and phone votes. Returns null before the count, or if there are no votes. */
-export function peersOf({ paper, phones }: Pick<StoredPerson, 'paper' | 'phones'>): Votes | null {
+export function peerVotesOf({ paper, phones }: Pick<StoredPerson, 'paper' | 'phones'>): Votes | null {
   if (phones === null) return null
   const [a, b] = [paper ?? noVotes(), phones]
   const peers = {

@@ -19,7 +19,7 @@ import { setSeats } from '#modules/directory/organisations'
 import { sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { readPdf } from '../../../test/pdf.ts'
-import { paperOf, transferMember } from '../../../test/transfer.ts'
+import { downloadStepDocument, transferMember } from '../../../test/transfer.ts'
 import { vote } from '../../../test/voter.ts'
 import { earlierToday } from '../../../test/gathering.ts'
 
@@ -37,8 +37,8 @@ let ids: string[]
 beforeAll(async () => {
   testApp = await createTestApp()
   ids = await testApp.addMembers(branch, 11)
-  secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: id(0) })
-  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬', memberId: id(1) })
+  secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李阿普', memberId: memberIdAt(0) })
+  recorder = await testApp.signIn('RECORDER', branch, { name: '白云芬', memberId: memberIdAt(1) })
   superior = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
   members = []
   for (const memberId of ids) members.push(await testApp.signIn('MEMBER', branch, { name: `党员${memberId.slice(0, 4)}`, memberId }))
@@ -53,16 +53,18 @@ beforeAll(async () => {
   await testApp.inside(async (ctx) => {
     await ctx.query(sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on, extended_to, seats)
       values (${testApp.node(branch).id}, 1, '2024-01-01', '2029-01-01', null, '[]'::jsonb) on conflict do nothing`)
-    await setSeats(ctx, [{ organisationId: testApp.node(branch).id, seats: [seat('书记', id(0)), seat('组织委员', id(1))] }])
+    await setSeats(ctx, [
+      { organisationId: testApp.node(branch).id, seats: [seat('书记', memberIdAt(0)), seat('组织委员', memberIdAt(1))] },
+    ])
   })
 })
 afterAll(() => testApp.close())
 
-const id = (n: number): string => ids[n] ?? ''
+const memberIdAt = (n: number): string => ids[n] ?? ''
 const member = (n: number): Person => members[n] ?? testApp.stranger
 const inBranch = <More extends object>(more: More) => ({ organisationId: testApp.node(branch).id, ...more })
-const at = <More extends object>(more: More) => inBranch({ year, ...more })
-const see = (by: Person = secretary) => by.call(reviews.getReview, { params: at({}) })
+const reviewParams = <More extends object>(more: More) => inBranch({ year, ...more })
+const fetchReview = (by: Person = secretary) => by.call(reviews.getReview, { params: reviewParams({}) })
 const votes = (excellent: number, qualified: number) => ({
   EXCELLENT: excellent,
   QUALIFIED: qualified,
@@ -74,20 +76,20 @@ const cast = (n: number, grade: (typeof reviews.grades)[number] | null = 'QUALIF
   vote(
     by,
     testApp.stranger,
-    at({}),
+    reviewParams({}),
     ids.filter((_, other) => other !== n).map((memberId) => ({ memberId, grade })),
   )
 const rowsOf = (table: string) => testApp.inside((ctx) => ctx.query(sql<Record<string, unknown>>`select * from ${sql.table(table)}`))
 
 describe('a review', () => {
   test("is created once, with the branch's roster and the preparation steps of the rule", async () => {
-    const begun = await recorder.call(reviews.putReview, { params: at({}), body: {} })
+    const begun = await recorder.call(reviews.putReview, { params: reviewParams({}), body: {} })
     expect(begun).toMatchObject({ state: 'PREPARING', version: 1, ballots: 0, gathering: null })
     expect(begun.people).toHaveLength(11)
     expect(begun.preparation.map(({ step }) => step)).toEqual(['STUDY', 'TALKS', 'OPINIONS', 'SELF_CHECK'])
-    expect(await recorder.call(reviews.putReview, { params: at({}), body: {} })).toMatchObject({ version: 1 })
+    expect(await recorder.call(reviews.putReview, { params: reviewParams({}), body: {} })).toMatchObject({ version: 1 })
     const studied = await recorder.call(reviews.putPreparation, {
-      params: at({}),
+      params: reviewParams({}),
       body: { step: 'STUDY', doneOn: today, note: '学党章' },
     })
     expect(studied.preparation[0]).toMatchObject({ doneOn: today, note: '学党章' })
@@ -95,22 +97,22 @@ describe('a review', () => {
     const township = { organisationId: testApp.node('甲镇党委').id, year }
     const office = await testApp.signIn('BRANCH_SECRETARY', '甲镇党委')
     expect(await office.refusal(reviews.putReview, { params: township, body: {} })).toMatchObject({ code: 'KIND_NOT_APPLICABLE' })
-    const ahead = { ...at({}), year: String(Number(year) + 1) }
+    const ahead = { ...reviewParams({}), year: String(Number(year) + 1) }
     expect(await secretary.refusal(reviews.putReview, { params: ahead, body: {} })).toMatchObject({
       status: 400,
       fields: [{ path: 'path.year' }],
     })
-    expect(await secretary.refusal(reviews.putReview, { params: at({}), body: { gatheringId: randomUUID() } })).toMatchObject({
+    expect(await secretary.refusal(reviews.putReview, { params: reviewParams({}), body: { gatheringId: randomUUID() } })).toMatchObject({
       fields: [{ path: 'body.gatheringId' }],
     })
   })
 
   test('notifies members once when it opens, and encrypts their self-assessments', async () => {
-    expect(await recorder.refusal(reviews.openRatings, { params: at({}), body: { version: 2 } })).toMatchObject({ status: 403 })
-    const { version } = await see()
-    const opened = await secretary.call(reviews.openRatings, { params: at({}), body: { version } })
+    expect(await recorder.refusal(reviews.openRatings, { params: reviewParams({}), body: { version: 2 } })).toMatchObject({ status: 403 })
+    const { version } = await fetchReview()
+    const opened = await secretary.call(reviews.openRatings, { params: reviewParams({}), body: { version } })
     expect(opened.state).toBe('RATING')
-    expect((await secretary.call(reviews.openRatings, { params: at({}), body: { version } })).version).toBe(opened.version)
+    expect((await secretary.call(reviews.openRatings, { params: reviewParams({}), body: { version } })).version).toBe(opened.version)
     const { items } = await member(3).call(listNotifications)
     expect(items.filter(({ kind }) => kind === 'reviews.notice')).toHaveLength(1)
 
@@ -122,7 +124,7 @@ describe('a review', () => {
       cast: false,
       mine: true,
     })
-    expect((await see()).people.find(({ memberId }) => memberId === id(3))).toMatchObject({ assessed: true })
+    expect((await fetchReview()).people.find(({ memberId }) => memberId === memberIdAt(3))).toMatchObject({ assessed: true })
     const stored = await testApp.inside((ctx) =>
       ctx.query(sql<{ sealed: Buffer | null }>`select assessment_sealed as sealed from reviews.person`),
     )
@@ -137,83 +139,93 @@ describe('a review', () => {
     await expect(cast(0)).rejects.toThrow('TOKEN_TAKEN')
     const guest = await testApp.signIn('MEMBER', '乙村党支部', { memberId: randomUUID() })
     await expect(cast(4, 'EXCELLENT', guest)).rejects.toThrow('404')
-    const shown = await see()
-    expect(shown).toMatchObject({ tokens: 2, ballots: 2 })
-    expect(shown.people.every(({ peers }) => peers === null)).toBe(true)
+    const review = await fetchReview()
+    expect(review).toMatchObject({ tokens: 2, ballots: 2 })
+    expect(review.people.every(({ peers }) => peers === null)).toBe(true)
     expect((await member(2).call(life.getMyLife)).review).toMatchObject({ cast: true })
   })
 
   test('is not counted with too few ballots, and is counted only once when there are enough', async () => {
-    const { version } = await see()
-    expect(await secretary.refusal(reviews.closeRatings, { params: at({}), body: { version } })).toMatchObject({ code: 'TOO_FEW_BALLOTS' })
+    const { version } = await fetchReview()
+    expect(await secretary.refusal(reviews.closeRatings, { params: reviewParams({}), body: { version } })).toMatchObject({
+      code: 'TOO_FEW_BALLOTS',
+    })
     for (const n of [4, 5, 6]) await cast(n)
     // The blank ballot does not count towards the minimum of five.
-    expect(await secretary.refusal(reviews.closeRatings, { params: at({}), body: { version } })).toMatchObject({ code: 'TOO_FEW_BALLOTS' })
+    expect(await secretary.refusal(reviews.closeRatings, { params: reviewParams({}), body: { version } })).toMatchObject({
+      code: 'TOO_FEW_BALLOTS',
+    })
     await cast(7)
 
     const rows = ids.map((memberId) => ({ memberId, paper: votes(1, 4), masses: votes(2, 7) }))
-    expect(await recorder.refusal(reviews.putTallies, { params: at({}), body: { massVoters: 8, rows } })).toMatchObject({
+    expect(await recorder.refusal(reviews.putTallies, { params: reviewParams({}), body: { massVoters: 8, rows } })).toMatchObject({
       code: 'VOTES_DO_NOT_ADD_UP',
       fields: [{ path: 'body.rows.0.masses' }],
     })
     const tooMany = rows.map((row) => ({ ...row, paper: votes(7, 5) }))
-    expect(await recorder.refusal(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows: tooMany } })).toMatchObject({
+    expect(await recorder.refusal(reviews.putTallies, { params: reviewParams({}), body: { massVoters: 9, rows: tooMany } })).toMatchObject({
       fields: [{ path: 'body.rows.0.paper' }],
     })
     // An officer cannot enter their own tally.
-    expect(await recorder.refusal(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows } })).toMatchObject({
+    expect(await recorder.refusal(reviews.putTallies, { params: reviewParams({}), body: { massVoters: 9, rows } })).toMatchObject({
       code: 'SAME_PERSON',
     })
     const [own, others] = [1, 0].map((is) => rows.filter(({ memberId }) => Number(memberId === recorder.memberId) === is))
-    await recorder.call(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows: others ?? [] } })
-    const entered = await secretary.call(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows: own ?? [] } })
-    expect((await recorder.call(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows } })).version).toBe(entered.version)
-    const giveUp = { params: at({}), body: { version: entered.version, withoutPhones: true } }
+    await recorder.call(reviews.putTallies, { params: reviewParams({}), body: { massVoters: 9, rows: others ?? [] } })
+    const entered = await secretary.call(reviews.putTallies, { params: reviewParams({}), body: { massVoters: 9, rows: own ?? [] } })
+    expect((await recorder.call(reviews.putTallies, { params: reviewParams({}), body: { massVoters: 9, rows } })).version).toBe(
+      entered.version,
+    )
+    const giveUp = { params: reviewParams({}), body: { version: entered.version, withoutPhones: true } }
     expect(await secretary.refusal(reviews.closeRatings, giveUp), 'good ballots are not destroyed').toMatchObject({ code: 'WRONG_STATE' })
 
-    const counted = await secretary.call(reviews.closeRatings, { params: at({}), body: { version: entered.version } })
+    const counted = await secretary.call(reviews.closeRatings, { params: reviewParams({}), body: { version: entered.version } })
     expect(counted.state).toBe('OPINION')
     // Paper: 1 excellent, 4 qualified. Phones: 1 excellent, 4 qualified, 1 blank. Totals are the same for voters and non-voters.
     expect(new Set(counted.people.map(({ peers }) => JSON.stringify(peers)))).toEqual(new Set([JSON.stringify(votes(2, 8))]))
     expect(counted).toMatchObject({ tokens: 6, ballots: 6 })
-    const later = [{ memberId: id(2), paper: votes(6, 0), masses: votes(2, 7) }]
-    expect(await recorder.refusal(reviews.putTallies, { params: at({}), body: { massVoters: 9, rows: later } })).toMatchObject({
+    const later = [{ memberId: memberIdAt(2), paper: votes(6, 0), masses: votes(2, 7) }]
+    expect(await recorder.refusal(reviews.putTallies, { params: reviewParams({}), body: { massVoters: 9, rows: later } })).toMatchObject({
       fields: [{ path: 'body.rows.0.paper' }],
     })
     await expect(cast(8)).rejects.toThrow('404')
-    expect((await see(superior)).people.every(({ peers, masses, paper }) => peers === null && masses === null && paper === null)).toBe(true)
+    expect(
+      (await fetchReview(superior)).people.every(({ peers, masses, paper }) => peers === null && masses === null && paper === null),
+    ).toBe(true)
   })
 
   test('closes only when all grades and opinions are written, and needs a reason if over a third are 优秀', async () => {
     const write = async (n: number, grade: (typeof reviews.grades)[number], opinion = '能履行党员义务。') => {
-      const version = (await see()).people.find(({ memberId }) => memberId === id(n))?.version ?? 0
-      const asked = { params: at({ memberId: id(n) }), body: { grade, opinion, version } }
+      const version = (await fetchReview()).people.find(({ memberId }) => memberId === memberIdAt(n))?.version ?? 0
+      const asked = { params: reviewParams({ memberId: memberIdAt(n) }), body: { grade, opinion, version } }
       return (n === 0 ? recorder : secretary).call(reviews.putOpinion, asked)
     }
     // The secretary cannot write their own grade.
-    const own = { params: at({ memberId: id(0) }), body: { grade: 'EXCELLENT' as const, opinion: '优秀。', version: 1 } }
+    const own = { params: reviewParams({ memberId: memberIdAt(0) }), body: { grade: 'EXCELLENT' as const, opinion: '优秀。', version: 1 } }
     expect(await secretary.refusal(reviews.putOpinion, own)).toMatchObject({ code: 'SAME_PERSON' })
     await write(5, 'QUALIFIED')
     expect((await recorder.call(listNotifications)).items.filter(({ kind }) => kind === 'reviews.toAssess')).toHaveLength(1)
     await write(0, 'EXCELLENT')
-    const { version } = await see()
-    const early = await secretary.refusal(reviews.closeReview, { params: at({}), body: { version } })
+    const { version } = await fetchReview()
+    const early = await secretary.refusal(reviews.closeReview, { params: reviewParams({}), body: { version } })
     expect(early).toMatchObject({ code: 'REVIEW_INCOMPLETE' })
     for (let n = 1; n < 11; n += 1) await write(n, n < 4 ? 'EXCELLENT' : 'QUALIFIED')
-    const shown = await see()
-    expect(shown.quota).toMatchObject({ met: false, most: 3, excellent: 4 })
-    expect(shown.quota.sentence.zh).toContain('11＜4×3')
-    expect(shown.noDecision.zh).toContain('不是对党籍的处理')
-    const refused = await secretary.refusal(reviews.closeReview, { params: at({}), body: { version: shown.version } })
+    const review = await fetchReview()
+    expect(review.quota).toMatchObject({ met: false, most: 3, excellent: 4 })
+    expect(review.quota.sentence.zh).toContain('11＜4×3')
+    expect(review.noDecision.zh).toContain('不是对党籍的处理')
+    const refused = await secretary.refusal(reviews.closeReview, { params: reviewParams({}), body: { version: review.version } })
     expect(refused).toMatchObject({ code: 'TOO_MANY_EXCELLENT', fields: [{ path: 'body.overReason' }] })
     await write(3, 'QUALIFIED')
-    const closed = await secretary.call(reviews.closeReview, { params: at({}), body: { version: (await see()).version } })
+    const closed = await secretary.call(reviews.closeReview, { params: reviewParams({}), body: { version: (await fetchReview()).version } })
     expect(closed).toMatchObject({ state: 'CLOSED', closedOn: today, closedByName: '李阿普', quota: { met: true } })
-    expect((await secretary.call(reviews.closeReview, { params: at({}), body: { version: shown.version } })).version).toBe(closed.version)
+    expect((await secretary.call(reviews.closeReview, { params: reviewParams({}), body: { version: review.version } })).version).toBe(
+      closed.version,
+    )
     expect(
       await recorder.refusal(reviews.putTallies, {
-        params: at({}),
-        body: { massVoters: 20, rows: [{ memberId: id(1), paper: votes(0, 0), masses: votes(0, 0) }] },
+        params: reviewParams({}),
+        body: { massVoters: 20, rows: [{ memberId: memberIdAt(1), paper: votes(0, 0), masses: votes(0, 0) }] },
       }),
     ).toMatchObject({ code: 'WRONG_STATE' })
   })
@@ -222,26 +234,28 @@ describe('a review', () => {
     const letter = await member(3).call(reviews.getMyLetter, { params: { year } })
     expect(letter).toMatchObject({ grade: 'QUALIFIED', opinion: '能履行党员义务。', amendments: [] })
     expect(letter.peers.zh).toContain('优秀')
-    const open = { params: at({ memberId: id(3) }) }
+    const open = { params: reviewParams({ memberId: memberIdAt(3) }) }
     expect(await secretary.refusal(reviews.openPapers, open)).toMatchObject({ code: 'PURPOSE_NEEDED' })
     expect(await recorder.refusal(reviews.openPapers, { ...open, purpose: '看看' })).toMatchObject({ status: 403 })
     const papers = await secretary.call(reviews.openPapers, { ...open, purpose: '打印反馈意见书' })
     expect(papers).toMatchObject({ assessment: '护边没有缺过班，不足是学习不够。', opinion: '能履行党员义务。', letter: { year } })
-    const looked = await testApp.inside((ctx) =>
+    const auditRows = await testApp.inside((ctx) =>
       ctx.query(sql<{ purpose: string | null }>`
-      select purpose from platform.audit where operation = 'reviews.openPapers' and subject_id = ${id(3)}`),
+      select purpose from platform.audit where operation = 'reviews.openPapers' and subject_id = ${memberIdAt(3)}`),
     )
-    expect(looked).toEqual([{ purpose: '打印反馈意见书' }])
+    expect(auditRows).toEqual([{ purpose: '打印反馈意见书' }])
   })
 
   test('shows both the old and the new value after an amendment', async () => {
-    const params = at({ amendmentId: randomUUID() })
-    const body = { memberId: id(3), field: 'grade' as const, new: 'EXCELLENT', reason: '漏计了两张票' }
+    const params = reviewParams({ amendmentId: randomUUID() })
+    const body = { memberId: memberIdAt(3), field: 'grade' as const, new: 'EXCELLENT', reason: '漏计了两张票' }
     expect(await secretary.refusal(reviews.amendReview, { params, body: { ...body, new: '很好' } })).toMatchObject({
       fields: [{ path: 'body.new' }],
     })
     await secretary.call(reviews.amendReview, { params, body })
-    expect((await secretary.call(reviews.amendReview, { params, body })).people.find(({ memberId }) => memberId === id(3))).toMatchObject({
+    expect(
+      (await secretary.call(reviews.amendReview, { params, body })).people.find(({ memberId }) => memberId === memberIdAt(3)),
+    ).toMatchObject({
       amended: 1,
     })
     expect(await secretary.refusal(reviews.amendReview, { params, body: { ...body, reason: '别的' } })).toMatchObject({ code: 'ID_TAKEN' })
@@ -257,9 +271,9 @@ test('a pledge is visible to the branch, can be followed up and closed, and crea
   const body = { procedure: 'promise', version: 1, answers: said }
   const step = (name: string, answers: object) => ({ step: name, answers: { ...answers }, seen: 9 })
   // A member's pledge is always their own, even if the request names another member.
-  const forAnother = { ...body, answers: { ...said, member: { memberId: id(4), name: '别人' } } }
+  const forAnother = { ...body, answers: { ...said, member: { memberId: memberIdAt(4), name: '别人' } } }
   const made = await member(2).call(cases.openMyCase, { params: { caseId }, body: forAnother })
-  expect(made).toMatchObject({ state: 'OPEN', waitsFor: [], entries: [{ answers: { ...said, member: { memberId: id(2) } } }] })
+  expect(made).toMatchObject({ state: 'OPEN', waitsFor: [], entries: [{ answers: { ...said, member: { memberId: memberIdAt(2) } } }] })
   await member(2).call(cases.openMyCase, { params: { caseId }, body })
   expect(await member(4).refusal(cases.openMyCase, { params: { caseId }, body })).toMatchObject({ code: 'ID_TAKEN' })
   const note = { params: inBranch({ caseId, entryId: randomUUID() }), body: step('follow', { note: '十月去了两次' }) }
@@ -280,7 +294,7 @@ test('a pledge is visible to the branch, can be followed up and closed, and crea
   const { entries } = await member(9).call(cases.getCase, { params: inBranch({ caseId }) })
   expect(entries.map(({ by, answers }) => [by.zh, Object.values(answers)[0]]).slice(1)).toEqual([
     ['白云芬', '十月去了两次'],
-    [`党员${id(2).slice(0, 4)}`, '全年巡护二十五次'],
+    [`党员${memberIdAt(2).slice(0, 4)}`, '全年巡护二十五次'],
   ])
   const stranger = await testApp.signIn('MEMBER', '乙村党支部')
   expect(await stranger.refusal(cases.listCases, { params: inBranch({}), query: { procedure: 'promise' } })).toMatchObject({ status: 404 })
@@ -289,7 +303,7 @@ test('a pledge is visible to the branch, can be followed up and closed, and crea
 test('the branch can enter a pledge for a member without a phone', async () => {
   const caseId = randomUUID()
   const roster = (await recorder.call(life.getMyLife)).branch
-  const answers = { text: '清扫活动室', member: roster.find(({ memberId }) => memberId === id(6)) }
+  const answers = { text: '清扫活动室', member: roster.find(({ memberId }) => memberId === memberIdAt(6)) }
   await recorder.call(cases.openCase, { params: inBranch({ caseId }), body: { procedure: 'promise', version: 1, answers } })
   const stranger = { ...answers, member: { memberId: randomUUID(), name: '别人' } }
   expect(
@@ -303,9 +317,9 @@ test('the branch can enter a pledge for a member without a phone', async () => {
 
 test('a talk stores only the date and the two members, and the list shows which required talks are missing', async () => {
   const talkId = randomUUID()
-  const talk = { day: today, memberId: id(1), otherMemberId: id(0) }
+  const talk = { day: today, memberId: memberIdAt(1), otherMemberId: memberIdAt(0) }
   await recorder.call(talks.putTalk, { params: inBranch({ talkId }), body: talk })
-  await member(5).call(talks.putMyTalk, { params: { talkId: randomUUID() }, body: { day: today, otherMemberId: id(0) } })
+  await member(5).call(talks.putMyTalk, { params: { talkId: randomUUID() }, body: { day: today, otherMemberId: memberIdAt(0) } })
   await recorder.call(talks.putTalk, { params: inBranch({ talkId }), body: talk })
   const { items, asked } = await secretary.call(talks.listTalks, { params: inBranch({}), query: { year } })
   expect(items).toHaveLength(2)
@@ -328,7 +342,7 @@ test('a talk stores only the date and the two members, and the list shows which 
   ])
   const wrong = (body: typeof talk) => recorder.refusal(talks.putTalk, { params: inBranch({ talkId: randomUUID() }), body })
   expect(await wrong({ ...talk, day: addDays(today, 2) })).toMatchObject({ code: 'TIMES_IMPOSSIBLE' })
-  expect(await wrong({ ...talk, otherMemberId: id(1) })).toMatchObject({ code: 'SAME_PERSON' })
+  expect(await wrong({ ...talk, otherMemberId: memberIdAt(1) })).toMatchObject({ code: 'SAME_PERSON' })
   expect(await wrong({ ...talk, otherMemberId: randomUUID() })).toMatchObject({ code: 'NOT_ON_ROSTER' })
   for (let n = 0; n < 2; n += 1) await recorder.call(talks.removeTalk, { params: inBranch({ talkId }) })
   expect((await secretary.call(talks.listTalks, { params: inBranch({}), query: { year } })).items).toHaveLength(1)
@@ -359,7 +373,7 @@ test('a political birthday is the anniversary of joining, and an oath renewal ne
     body: {
       actualStart: start,
       actualEnd: new Date().toISOString(),
-      hostId: id(0),
+      hostId: memberIdAt(0),
       agenda: [],
       minutes: '重温入党誓词。',
       version: called.version,
@@ -372,18 +386,18 @@ test('a political birthday is the anniversary of joining, and an oath renewal ne
 })
 
 test('a member keeps their grade and letter across two transfers', async () => {
-  const hand = async (role: 'COMMITTEE_ADMIN' | 'BRANCH_SECRETARY', name: string) => ({
+  const officer = async (role: 'COMMITTEE_ADMIN' | 'BRANCH_SECRETARY', name: string) => ({
     who: await testApp.signIn(role, name),
     at: testApp.node(name),
   })
-  const [here, there] = [await hand('COMMITTEE_ADMIN', '甲镇党委'), await hand('COMMITTEE_ADMIN', '乙镇党委')]
-  const [first, second] = [await hand('BRANCH_SECRETARY', branch), await hand('BRANCH_SECRETARY', '丙村党支部')]
-  const who = { memberId: id(3), name: (await member(3).call(getMyMember))?.name ?? '' }
+  const [here, there] = [await officer('COMMITTEE_ADMIN', '甲镇党委'), await officer('COMMITTEE_ADMIN', '乙镇党委')]
+  const [first, second] = [await officer('BRANCH_SECRETARY', branch), await officer('BRANCH_SECRETARY', '丙村党支部')]
+  const who = { memberId: memberIdAt(3), name: (await member(3).call(getMyMember))?.name ?? '' }
   await transferMember(who, { branch: first, sender: here, receiver: there, home: second })
   expect.soft((await member(3).call(life.getMyLife)).letters).toEqual([year])
   expect
     .soft((await member(3).ask(reviews.getMyLetter, { params: { year } })).body)
     .toMatchObject({ grade: 'EXCELLENT', organisationName: branch })
   const caseId = await transferMember(who, { branch: second, sender: there, receiver: here, home: first })
-  expect(readPdf(await paperOf(here, caseId, 'issue')).text).toContain(`已在转出前参加；${year}年度评为优秀。`)
+  expect(readPdf(await downloadStepDocument(here, caseId, 'issue')).text).toContain(`已在转出前参加；${year}年度评为优秀。`)
 })

@@ -12,24 +12,24 @@ import pg from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { getMyLife } from '#contract/party-life/anniversaries'
 import * as reviews from '#contract/party-life/reviews'
-import { copyDatabase, databaseUrl, onServer, createTestApp, type TestApp, type Person, type TestOrganisation } from '#test-app'
+import { copyDatabase, databaseUrl, runStatement, createTestApp, type TestApp, type Person, type TestOrganisation } from '#test-app'
 import { dayOf } from '#rules'
-import { rob } from '../../../test/ballotAnonymity.ts'
+import { guessVotes } from '../../../test/ballotAnonymity.ts'
 import { vote } from '../../../test/voter.ts'
 
 const branches = Array.from({ length: 5 }, (_, n) => `第${n + 1}党支部`)
 const membersOfEach = 25
-const votes = branches.length * membersOfEach
-const most = 5 * Math.sqrt(votes / 4)
+const voterCount = branches.length * membersOfEach
+const maxDeviation = 5 * Math.sqrt(voterCount / 4)
 const year = dayOf(new Date()).slice(0, 4)
-const at = (name: string, kind: TestOrganisation['kind'], above: string | null): TestOrganisation => ({
+const organisation = (name: string, kind: TestOrganisation['kind'], above: string | null): TestOrganisation => ({
   name,
   kind,
   above,
   county: '532530',
 })
 
-const written: string[] = []
+const logLines: string[] = []
 const copies = [1, 2].map(() => `copy_${randomBytes(6).toString('hex')}`)
 let testApp: TestApp
 /** While this client is connected, PostgreSQL retains the write-ahead log from `since`. */
@@ -38,11 +38,11 @@ let since: string
 
 beforeAll(async () => {
   const tree = [
-    at('县委', 'LOCAL_COMMITTEE', null),
-    at('镇党委', 'GRASSROOTS_COMMITTEE', '县委'),
-    ...branches.map((name) => at(name, 'BRANCH', '镇党委')),
+    organisation('县委', 'LOCAL_COMMITTEE', null),
+    organisation('镇党委', 'GRASSROOTS_COMMITTEE', '县委'),
+    ...branches.map((name) => organisation(name, 'BRANCH', '镇党委')),
   ]
-  testApp = await createTestApp(tree, { logLevel: 'debug', logTo: { write: (line) => void written.push(line) } })
+  testApp = await createTestApp(tree, { logLevel: 'debug', logTo: { write: (line) => void logLines.push(line) } })
   watcher = new pg.Client({ connectionString: databaseUrl(testApp.url, 'postgres') })
   await watcher.connect()
   const { rows } = await watcher.query<{ lsn: string }>(`select lsn from pg_create_physical_replication_slot('${copies[0]}', true, true)`)
@@ -50,7 +50,7 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   await watcher.end()
-  for (const name of copies) await onServer(databaseUrl(testApp.url, 'postgres'), `drop database if exists ${name} with (force)`)
+  for (const name of copies) await runStatement(databaseUrl(testApp.url, 'postgres'), `drop database if exists ${name} with (force)`)
   await testApp.close()
 })
 
@@ -61,7 +61,7 @@ const shuffled = <T>(list: readonly T[]): T[] =>
     .map(([, one]) => one)
 
 /** Copies the database, then waits until the application has reconnected. */
-async function copy(name: string): Promise<string> {
+async function snapshotDatabase(name: string): Promise<string> {
   const url = await copyDatabase(testApp.url, name)
   await expect.poll(async () => (await testApp.app.http.inject('/ready')).statusCode).toBe(200)
   return url
@@ -85,7 +85,7 @@ test('an attacker with the database, logs and keys guesses votes no better than 
 
   const urls: string[] = []
   for (const [n, { member, params }] of shuffled(voters).entries()) {
-    if (n === votes / 2) urls.push(await copy(copies[0] ?? ''))
+    if (n === voterCount / 2) urls.push(await snapshotDatabase(copies[0] ?? ''))
     const { review } = await member.call(getMyLife)
     await member.call(reviews.putMyAssessment, { params: { year }, body: { text: '护边没有缺过班。', ownGrade: 'QUALIFIED' } })
     const grade = truth.get(member.memberId) ?? null
@@ -96,27 +96,27 @@ test('an attacker with the database, logs and keys guesses votes no better than 
     expect(ballots).toBe(membersOfEach)
     await secretary.call(reviews.closeRatings, { params, body: { version } })
   }
-  urls.push(await copy(copies[1] ?? ''))
+  urls.push(await snapshotDatabase(copies[1] ?? ''))
 
-  const { guesses, opened } = await rob({
+  const { guesses, opened } = await guessVotes({
     copies: urls,
     server: { url: databaseUrl(testApp.url, 'postgres'), since, database: new URL(testApp.url).pathname.slice(1) },
-    log: written.join(''),
+    log: logLines.join(''),
     keys: testApp.app.services.secrets,
     branches: open.map(({ members }) => members.map(({ memberId }) => memberId)),
     grades: [
       ['EXCELLENT', 0],
       ['QUALIFIED', 1],
     ],
-    accomplices: new Map([...truth].slice(0, votes / 5)),
+    accomplices: new Map([...truth].slice(0, voterCount / 5)),
   })
-  expect(opened, 'the thief opens what everybody wrote about themselves').toBeGreaterThanOrEqual(votes)
+  expect(opened, 'the thief opens what everybody wrote about themselves').toBeGreaterThanOrEqual(voterCount)
   // If a method has no guess for a voter, toss a coin.
   const coin = () => (Math.random() < 0.5 ? 'EXCELLENT' : 'QUALIFIED')
-  const right = [...guesses].map(([way, said]) => ({
+  const scores = [...guesses].map(([way, guessed]) => ({
     way,
-    hits: [...truth].filter(([voter, grade]) => (said.get(voter) ?? coin()) === grade).length,
+    hits: [...truth].filter(([voter, grade]) => (guessed.get(voter) ?? coin()) === grade).length,
   }))
-  console.log(right.map(({ way, hits }) => `${way}: ${hits} of ${votes}`).join('\n'))
-  expect(right.filter(({ hits }) => Math.abs(hits - votes / 2) > most)).toEqual([])
+  console.log(scores.map(({ way, hits }) => `${way}: ${hits} of ${voterCount}`).join('\n'))
+  expect(scores.filter(({ hits }) => Math.abs(hits - voterCount / 2) > maxDeviation)).toEqual([])
 })

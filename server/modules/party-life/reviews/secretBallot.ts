@@ -2,11 +2,11 @@
  * Secret ballots for other modules. The caller decides who may vote. Tokens, box and count work as in a review (docs/adr/0018-ballots.md).
  */
 import { type Context, type Services, sql, type RunInTransaction } from '#platform'
-import { canBeCounted, closeBox, destroyBox, findBox, noteVoter, reachBox, seedOf, setUpBox } from './ballotBox.ts'
-import { Keeper } from './ballotStore.ts'
-import { amiss, tooFew } from './ratings.ts'
+import { canBeCounted, closeBox, destroyBox, findBox, registerVoter, loadBox, seedOf, setUpBox } from './ballotBox.ts'
+import { BallotStore } from './ballotStore.ts'
+import { findCountError, tooFewBallotsError } from './ratings.ts'
 import { ofReview } from './read.ts'
-import { taken, Tokens } from './tokens.ts'
+import { tokenTakenError, TokenIssuer } from './tokens.ts'
 
 /** `year` is the name of the box, as `BoxName` in contract/party-life/ballots.ts. */
 export interface Box {
@@ -20,11 +20,11 @@ export const boxIdOf = async (ctx: Context, box: Box): Promise<string | null> =>
   (await ctx.find(sql<{ id: string }>`select id from reviews.box where ${ofReview(box)} and keeper_id is not null`))?.id ?? null
 
 export class Boxes {
-  readonly #keeper: Keeper
-  readonly #tokens = new Tokens()
+  readonly #keeper: BallotStore
+  readonly #tokens = new TokenIssuer()
 
   constructor(services: Services) {
-    this.#keeper = new Keeper(services)
+    this.#keeper = new BallotStore(services)
   }
 
   setUp(ctx: Context, box: Box): Promise<void> {
@@ -33,7 +33,7 @@ export class Boxes {
 
   /** Returns the number of ballots in the box, or null if another machine stores it. */
   async ballots(ctx: Context, box: Box): Promise<number | null> {
-    const found = await ctx.as(ctx.caller, (part) => findBox(part, this.#keeper, box)).catch(elsewhereIsNull)
+    const found = await ctx.as(ctx.caller, (innerCtx) => findBox(innerCtx, this.#keeper, box)).catch(nullIfBoxElsewhere)
     return found === null ? null : (found?.content.tokens.length ?? 0)
   }
 
@@ -45,15 +45,15 @@ export class Boxes {
   async giveToken(within: RunInTransaction, blinded: Buffer, voter: (ctx: Context, boxId?: string) => Promise<Box>) {
     const take = (record: boolean) => async (ctx: Context) => {
       const box = await voter(ctx)
-      const reached = await reachBox(ctx, this.#keeper, box)
-      if (record) await voter(ctx, reached.content.id)
-      if (!noteVoter(this.#keeper, box, reached, [ctx.account.subjectId ?? '', ctx.account.id], blinded, record)) throw taken()
-      return { box, seed: seedOf(reached) }
+      const loaded = await loadBox(ctx, this.#keeper, box)
+      if (record) await voter(ctx, loaded.content.id)
+      if (!registerVoter(this.#keeper, box, loaded, [ctx.account.subjectId ?? '', ctx.account.id], blinded, record)) throw tokenTakenError()
+      return { box, seed: seedOf(loaded) }
     }
     const { box, seed } = await within(take(false))
-    const given = await this.#tokens.evaluate(seed, box, blinded)
+    const evaluation = await this.#tokens.evaluate(seed, box, blinded)
     await within(take(true))
-    return given
+    return evaluation
   }
 
   /**
@@ -63,21 +63,21 @@ export class Boxes {
    * @returns votes by person, best grade first, without people rated on too few ballots
    * @throws DomainError TOO_FEW_BALLOTS, BALLOTS_FORGED, BOX_ELSEWHERE
    */
-  async count(ctx: Context, box: Box, tokens: number, givesUp: boolean, check: (ballots: number) => void) {
-    const reached = await findBox(ctx, this.#keeper, box)
-    const fault = reached === undefined ? tooFew(0) : amiss(reached, tokens)
-    if (fault !== undefined && !givesUp) throw fault
-    const good = fault === undefined && reached !== undefined && canBeCounted(reached) ? reached : undefined
-    const ballots = good?.content.tokens.length ?? 0
+  async count(ctx: Context, box: Box, tokens: number, allowDiscard: boolean, check: (ballots: number) => void) {
+    const loaded = await findBox(ctx, this.#keeper, box)
+    const countError = loaded === undefined ? tooFewBallotsError(0) : findCountError(loaded, tokens)
+    if (countError !== undefined && !allowDiscard) throw countError
+    const countable = countError === undefined && loaded !== undefined && canBeCounted(loaded) ? loaded : undefined
+    const ballots = countable?.content.tokens.length ?? 0
     check(ballots)
     this.#keeper.close(box)
-    const sums = good === undefined ? [] : [...closeBox(this.#keeper, box, good)]
+    const sums = countable === undefined ? [] : [...closeBox(this.#keeper, box, countable)]
     await destroyBox(ctx, this.#keeper, box)
     return { ballots, votes: new Map(sums.map(([memberId, votes]) => [memberId, Object.values(votes)])) }
   }
 }
 
-function elsewhereIsNull(error: unknown): null {
+function nullIfBoxElsewhere(error: unknown): null {
   if ((error as { code?: unknown }).code === 'BOX_ELSEWHERE') return null
   throw error
 }

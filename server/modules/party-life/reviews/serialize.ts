@@ -3,12 +3,12 @@ import type { z } from 'zod'
 import { preparations, Review } from '#contract/party-life/reviews'
 import { holds } from '#contract/roles'
 import { reviewMay } from '#contract/steps'
-import { aboutGatherings } from '#modules/party-life/meetings'
+import { getGatheringSummaries } from '#modules/party-life/meetings'
 import { type Context, type Node, type LocalizedText, sql } from '#platform'
-import { gradeIsNoDecision, preparationSteps, type RuleContext } from '#rules'
+import { gradeDisclaimer, preparationSteps, type RuleContext } from '#rules'
 import { countBallots } from './ballotBox.ts'
-import type { Keeper } from './ballotStore.ts'
-import { ofReview, peersOf, peopleOf, quotaOf, type Step, type Stored, type StoredPerson, stored } from './read.ts'
+import type { BallotStore } from './ballotStore.ts'
+import { ofReview, peerVotesOf, listReviewedMembers, quotaOf, type Step, type StoredReview, type StoredPerson, loadReview } from './read.ts'
 import type { State } from './states.ts'
 import { listTalks } from './talks.ts'
 import { countTokens } from './tokens.ts'
@@ -17,18 +17,18 @@ import { countTokens } from './tokens.ts'
  * Returns the full review. Only the officers who run it get the vote totals.
  * @throws DomainError NOT_FOUND
  */
-export async function get(ctx: Context, keeper: Keeper, branch: Node, year: string): Promise<z.output<typeof Review>> {
-  const review = await stored(ctx, branch, year)
-  const people = await peopleOf(ctx, review)
+export async function getReviewDetail(ctx: Context, store: BallotStore, branch: Node, year: string): Promise<z.output<typeof Review>> {
+  const review = await loadReview(ctx, branch, year)
+  const people = await listReviewedMembers(ctx, review)
   const { post } = ctx.caller
-  const runs = post !== null && holds(post.role, 'write:review')
+  const isOfficer = post !== null && holds(post.role, 'write:review')
   const [amended, tokens, ballots, lacking, gatherings] = await Promise.all([
     ctx.query(sql<{ memberId: string; times: number }>`
       select member_id, count(*)::int as times from reviews.amendment where ${ofReview(review)} group by 1`),
     countTokens(ctx, review),
-    review.state === 'RATING' ? countBallots(ctx, keeper, review) : review.ballots,
-    runs && review.state !== 'CLOSED' ? lackingIn(ctx, branch, review, people) : [],
-    aboutGatherings(ctx, review.gatheringId === null ? [] : [{ county: branch.county, gatheringId: review.gatheringId }]),
+    review.state === 'RATING' ? countBallots(ctx, store, review) : review.ballots,
+    isOfficer && review.state !== 'CLOSED' ? listWarnings(ctx, branch, review, people) : [],
+    getGatheringSummaries(ctx, review.gatheringId === null ? [] : [{ county: branch.county, gatheringId: review.gatheringId }]),
   ])
   const { excellent, met, most, sentence, ruleId } = quotaOf(review, people)
   const { county: _county, path: _path, gatheringId, preparation, people: _people, ...rest } = review
@@ -47,9 +47,9 @@ export async function get(ctx: Context, keeper: Keeper, branch: Node, year: stri
       name: person.name,
       probationary: person.probationary,
       assessed: person.assessmentSealed !== null,
-      paper: runs ? person.paper : null,
-      peers: runs ? peersOf(person) : null,
-      masses: runs ? person.masses : null,
+      paper: isOfficer ? person.paper : null,
+      peers: isOfficer ? peerVotesOf(person) : null,
+      masses: isOfficer ? person.masses : null,
       grade: person.grade,
       hasOpinion: person.opinionSealed !== null,
       amended: amended.find(({ memberId }) => memberId === person.memberId)?.times ?? 0,
@@ -58,7 +58,7 @@ export async function get(ctx: Context, keeper: Keeper, branch: Node, year: stri
     tokens,
     ballots,
     quota: { met, most, excellent, sentence, ruleId },
-    noDecision: gradeIsNoDecision().sentence,
+    noDecision: gradeDisclaimer().sentence,
     lacking,
     may: post === null ? [] : reviewMay(review.state, { role: post.role, isAtHome: post.node.id === branch.id }),
   }
@@ -68,39 +68,39 @@ export async function get(ctx: Context, keeper: Keeper, branch: Node, year: stri
  * Lists warnings for officers: missing talks when the talk step is marked done, incomplete paper tallies, and, before closing, missing
  * self-assessments and preparation steps.
  */
-async function lackingIn(
+async function listWarnings(
   ctx: Context,
   branch: Node,
-  { year, state, preparation }: Stored,
+  { year, state, preparation }: StoredReview,
   people: readonly StoredPerson[],
 ): Promise<LocalizedText[]> {
   const isDone = (step: Step) => typeof preparation[step]?.doneOn === 'string'
   const { asked } = isDone('TALKS') ? await listTalks(ctx, branch, year) : { asked: [] }
   const untallied = people.filter(({ paper }) => paper === null)
   const unwritten = people.filter(({ assessmentSealed }) => assessmentSealed === null).length
-  const left = stepsOf({ on: `${year}-01-01`, at: branch.county }).filter((step) => !isDone(step))
-  const say = (isSo: boolean, zh: string, en: string): LocalizedText[] => (isSo ? [{ zh, en }] : [])
+  const skippedSteps = stepsOf({ on: `${year}-01-01`, at: branch.county }).filter((step) => !isDone(step))
+  const warnIf = (condition: boolean, zh: string, en: string): LocalizedText[] => (condition ? [{ zh, en }] : [])
   const names = untallied.map(({ name }) => name)
   return [
     ...asked.flatMap(({ met, sentence }) => (met ? [] : [sentence])),
-    ...say(
+    ...warnIf(
       state === 'RATING' && untallied.length > 0 && untallied.length < people.length,
       `${names.join('、')}的纸质票还没有录入，截止计票以后不能再录。`,
       `The votes on paper on ${names.join(', ')} are not entered yet; after the count they cannot be.`,
     ),
-    ...say(state === 'OPINION' && unwritten > 0, `还有 ${unwritten} 人没有写自评。`, `${unwritten} have not written about themselves.`),
-    ...say(
-      state === 'OPINION' && left.length > 0,
-      `这几步还没有做：${left.map((step) => preparations.words[step].zh).join('、')}。`,
-      `These steps were not taken: ${left.map((step) => preparations.words[step].en).join(', ')}.`,
+    ...warnIf(state === 'OPINION' && unwritten > 0, `还有 ${unwritten} 人没有写自评。`, `${unwritten} have not written about themselves.`),
+    ...warnIf(
+      state === 'OPINION' && skippedSteps.length > 0,
+      `这几步还没有做：${skippedSteps.map((step) => preparations.words[step].zh).join('、')}。`,
+      `These steps were not taken: ${skippedSteps.map((step) => preparations.words[step].en).join(', ')}.`,
     ),
   ]
 }
 
-const known: readonly Step[] = Review.shape.preparation.element.shape.step.options
-const stepsOf = (when: RuleContext): Step[] => preparationSteps(when).flatMap((step) => known.filter((one) => one === step))
+const knownSteps: readonly Step[] = Review.shape.preparation.element.shape.step.options
+const stepsOf = (when: RuleContext): Step[] => preparationSteps(when).flatMap((step) => knownSteps.filter((one) => one === step))
 
-export async function list(ctx: Context, branch: Node) {
+export async function listReviews(ctx: Context, branch: Node) {
   return {
     items: await ctx.query(sql<{ year: string; state: State; people: number; closedOn: string | null }>`
       select year, state, people, closed_on from reviews.review

@@ -2,11 +2,11 @@
 import { reviewStates } from '#contract/party-life/reviews'
 import { type ReviewState, type ReviewStep, reviewSteps } from '#contract/steps'
 import { assertState } from '#platform'
-import { withinEach } from '#rules'
+import { lowerFirstLetters } from '#rules'
 
 export type State = ReviewState
 
-const life = { record: { zh: '这次评议', en: 'this review' }, states: withinEach(reviewStates.words) }
+const stateLabels = { record: { zh: '这次评议', en: 'this review' }, states: lowerFirstLetters(reviewStates.words) }
 
 /** @throws DomainError WRONG_STATE with the states in which the step is allowed */
-export const assertMay = (step: ReviewStep, state: State): void => assertState(life, reviewSteps[step], state)
+export const assertStepAllowed = (step: ReviewStep, state: State): void => assertState(stateLabels, reviewSteps[step], state)

@@ -1,7 +1,7 @@
 /** Errors shared by the steps of this module. */
 import { validationError } from '#platform'
 
-export const notOnRoster = (path: string) =>
+export const notOnRosterError = (path: string) =>
   validationError(
     'NOT_ON_ROSTER',
     path,

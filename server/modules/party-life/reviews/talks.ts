@@ -4,10 +4,10 @@ import type { Talk } from '#contract/party-life/talks'
 import { rosterOf } from '#modules/directory/members'
 import { seatsOf } from '#modules/directory/organisations'
 import { type Context, DomainError, insert, type Node, sql, validationError } from '#platform'
-import { dayOf, talksAsked } from '#rules'
-import { notOnRoster } from './steps.ts'
+import { dayOf, checkTalkRequirements } from '#rules'
+import { notOnRosterError } from './steps.ts'
 
-type Held = z.output<typeof Talk>
+type TalkRow = z.output<typeof Talk>
 
 const columns = sql`id, day, member_id, name, other_member_id, other_name`
 const inYear = (year: string) => sql`day between ${`${year}-01-01`} and ${`${year}-12-31`}`
@@ -15,7 +15,7 @@ const inYear = (year: string) => sql`day between ${`${year}-01-01`} and ${`${yea
 /** Lists a year's talks, and whether each requirement of the rule is met (`asked`). */
 export async function listTalks(ctx: Context, branch: Node, year: string) {
   const [items, members, seats] = await Promise.all([
-    ctx.query(sql<Held>`
+    ctx.query(sql<TalkRow>`
       select ${columns} from reviews.talk where county = ${branch.county} and organisation_id = ${branch.id} and ${inYear(year)} order by day desc, id`),
     rosterOf(ctx, branch),
     seatsOf(ctx, [branch.id]),
@@ -25,7 +25,7 @@ export async function listTalks(ctx: Context, branch: Node, year: string) {
   const pairs = items.map(({ memberId, otherMemberId }) => [memberId, otherMemberId] as const)
   return {
     items,
-    asked: talksAsked(members, committee, pairs, beginning).map(({ between, met, sentence, ruleId }) => ({
+    asked: checkTalkRequirements(members, committee, pairs, beginning).map(({ between, met, sentence, ruleId }) => ({
       between,
       met,
       sentence,
@@ -35,8 +35,8 @@ export async function listTalks(ctx: Context, branch: Node, year: string) {
 }
 
 /** Lists a member's talks of the current year. */
-export async function myTalks(ctx: Context, branch: Node, memberId: string): Promise<Held[]> {
-  return ctx.query(sql<Held>`
+export async function listMemberTalks(ctx: Context, branch: Node, memberId: string): Promise<TalkRow[]> {
+  return ctx.query(sql<TalkRow>`
     select ${columns} from reviews.talk
     where county = ${branch.county} and organisation_id = ${branch.id} and ${inYear(dayOf(ctx.now).slice(0, 4))} and ${memberId}::uuid in (member_id, other_member_id)
     order by day desc, id`)
@@ -51,11 +51,11 @@ export async function putTalk(
   branch: Node,
   id: string,
   talk: { day: string; memberId: string; otherMemberId: string },
-): Promise<Held> {
+): Promise<TalkRow> {
   const [one, other] = talk.memberId < talk.otherMemberId ? [talk.memberId, talk.otherMemberId] : [talk.otherMemberId, talk.memberId]
-  const known = await ctx.find(sql<Held>`select ${columns} from reviews.talk where county = ${branch.county} and id = ${id}`)
-  if (known !== undefined) {
-    if (known.day === talk.day && known.memberId === one && known.otherMemberId === other) return known
+  const existing = await ctx.find(sql<TalkRow>`select ${columns} from reviews.talk where county = ${branch.county} and id = ${id}`)
+  if (existing !== undefined) {
+    if (existing.day === talk.day && existing.memberId === one && existing.otherMemberId === other) return existing
     throw new DomainError('ID_TAKEN')
   }
   if (one === other) throw validationError('SAME_PERSON', 'body.otherMemberId', '请选另一个人。', 'Choose another person.')
@@ -70,11 +70,11 @@ export async function putTalk(
   const nameOf = (memberId: string) => members.find((member) => member.memberId === memberId)?.name
   const [name, otherName] = [nameOf(one), nameOf(other)]
   if (name === undefined || otherName === undefined)
-    throw notOnRoster(nameOf(talk.otherMemberId) === undefined ? 'body.otherMemberId' : 'body.memberId')
-  const noted = { id, day: talk.day, memberId: one, name, otherMemberId: other, otherName }
-  await ctx.query(insert('reviews.talk', { ...noted, county: branch.county, organisationId: branch.id, path: branch.path }))
+    throw notOnRosterError(nameOf(talk.otherMemberId) === undefined ? 'body.otherMemberId' : 'body.memberId')
+  const row = { id, day: talk.day, memberId: one, name, otherMemberId: other, otherName }
+  await ctx.query(insert('reviews.talk', { ...row, county: branch.county, organisationId: branch.id, path: branch.path }))
   ctx.happened('reviews.talk.noted', branch, id)
-  return noted
+  return row
 }
 
 /** Deletes a talk that was recorded by mistake. Does nothing if it does not exist. */

@@ -1,10 +1,10 @@
 /** Turns pending review steps into tasks for the Today page (今天). */
-import { fewNames, type Context, type LocalizedText, type Task } from '#platform'
-import { myTurns, type Turn } from './pendingSteps.ts'
+import { formatNameList, type Context, type LocalizedText, type Task } from '#platform'
+import { listPendingReviewSteps, type PendingReviewStep } from './pendingSteps.ts'
 
-type Words = Pick<Task, 'title' | 'note' | 'act' | 'href'>
+type TaskText = Pick<Task, 'title' | 'note' | 'act' | 'href'>
 
-const words: Record<Turn['turn'], (turn: { year: string; names: LocalizedText; organisationId: string }) => Words> = {
+const taskTexts: Record<PendingReviewStep['turn'], (turn: { year: string; names: LocalizedText; organisationId: string }) => TaskText> = {
   ASSESS: ({ year }) => ({
     title: { zh: `写${year}年度个人自评`, en: `Write about yourself for ${year}` },
     note: {
@@ -52,11 +52,11 @@ const words: Record<Turn['turn'], (turn: { year: string; names: LocalizedText; o
   }),
 }
 
-export const tasksOf = async (ctx: Context): Promise<Task[]> =>
-  (await myTurns(ctx)).map(({ turn, organisationId, year, names }) => ({
+export const listReviewTasks = async (ctx: Context): Promise<Task[]> =>
+  (await listPendingReviewSteps(ctx)).map(({ turn, organisationId, year, names }) => ({
     key: `${turn} ${organisationId} ${year}`,
     kind: `reviews.${turn}`,
-    ...words[turn]({ year, organisationId, names: fewNames(names) }),
+    ...taskTexts[turn]({ year, organisationId, names: formatNameList(names) }),
     postId: ctx.caller.post?.id ?? null,
     since: null,
     due: null,

@@ -6,50 +6,53 @@ import { timingSafeEqual } from 'node:crypto'
 import { aboutReview, type putBallot } from '#contract/party-life/ballots'
 import type { BodyOf } from '#contract/operation'
 import { type Context, DomainError, type Node, sql, WorkerThread, validationError } from '#platform'
-import type { Answer, Question } from './blindSignature.worker.ts'
-import { noteVoter, reachBox, seedOf } from './ballotBox.ts'
-import type { Keeper } from './ballotStore.ts'
-import { ofReview, type Stored, stored } from './read.ts'
-import { assertMay } from './states.ts'
-import { notOnRoster } from './steps.ts'
+import type { TokenWorkerResponse, TokenWorkerRequest } from './blindSignature.worker.ts'
+import { registerVoter, loadBox, seedOf } from './ballotBox.ts'
+import type { BallotStore } from './ballotStore.ts'
+import { ofReview, type StoredReview, loadReview } from './read.ts'
+import { assertStepAllowed } from './states.ts'
+import { notOnRosterError } from './steps.ts'
 
 type Token = BodyOf<typeof putBallot>['token']
-type Of = Pick<Stored, 'organisationId' | 'year'>
+type ReviewKey = Pick<StoredReview, 'organisationId' | 'year'>
 
-const mostKept = 1000
+const maxCachedKeys = 1000
 
 /** Half of the POPRF output is enough to verify a token. */
 const outputBytes = 32
 
 /** Issues and verifies tokens. The box's `seed` (ballotStore.ts) can create tokens, so it must never leave the machine's memory. */
-export class Tokens {
-  readonly #thread = new WorkerThread<Question, Answer>(new URL('./blindSignature.worker.ts', import.meta.url), 'a token')
+export class TokenIssuer {
+  readonly #thread = new WorkerThread<TokenWorkerRequest, TokenWorkerResponse>(
+    new URL('./blindSignature.worker.ts', import.meta.url),
+    'a token',
+  )
   readonly #publicKeys = new Map<string, string>()
 
   /** Returns the box's public key, base64url. Cached, because every phone requests it. */
   async publicKey(seed: Buffer): Promise<string> {
     const name = seed.toString('base64')
-    const known = this.#publicKeys.get(name)
-    if (known !== undefined) return known
+    const cached = this.#publicKeys.get(name)
+    if (cached !== undefined) return cached
     const key = Buffer.from((await this.#thread.ask({ seed, about: '' })) as Uint8Array).toString('base64url')
-    if (this.#publicKeys.size >= mostKept) this.#publicKeys.clear()
+    if (this.#publicKeys.size >= maxCachedKeys) this.#publicKeys.clear()
     this.#publicKeys.set(name, key)
     return key
   }
 
   /** @throws DomainError BALLOT_INVALID when the token was not made for this review */
-  async check(seed: Uint8Array, review: Of, { input, output }: Token): Promise<void> {
-    const right = (await this.#thread.ask({ seed, about: aboutReview(review), input: Buffer.from(input, 'base64url') })) as Uint8Array
-    if (timingSafeEqual(right.subarray(0, outputBytes), Buffer.from(output, 'base64url'))) return
+  async check(seed: Uint8Array, review: ReviewKey, { input, output }: Token): Promise<void> {
+    const expected = (await this.#thread.ask({ seed, about: aboutReview(review), input: Buffer.from(input, 'base64url') })) as Uint8Array
+    if (timingSafeEqual(expected.subarray(0, outputBytes), Buffer.from(output, 'base64url'))) return
     throw validationError('BALLOT_INVALID', 'body.token', '这张投票凭证不是本次评议的。', 'This token was not made for this review.')
   }
 
   /** @throws DomainError INVALID */
-  async evaluate(seed: Uint8Array, review: Of, blinded: Buffer): Promise<{ evaluated: string; proof: string }> {
-    const given = await this.#thread.ask({ seed, about: aboutReview(review), blinded })
-    if (given === undefined || !('proof' in given))
+  async evaluate(seed: Uint8Array, review: ReviewKey, blinded: Buffer): Promise<{ evaluated: string; proof: string }> {
+    const result = await this.#thread.ask({ seed, about: aboutReview(review), blinded })
+    if (result === undefined || !('proof' in result))
       throw validationError('INVALID', 'body.blinded', '不是这条曲线上的点。', 'This is no element of the group.')
-    return { evaluated: Buffer.from(given.evaluated).toString('base64url'), proof: Buffer.from(given.proof).toString('base64url') }
+    return { evaluated: Buffer.from(result.evaluated).toString('base64url'), proof: Buffer.from(result.proof).toString('base64url') }
   }
 }
 
@@ -61,36 +64,36 @@ export class Tokens {
  */
 export async function takeToken(
   ctx: Context,
-  keeper: Keeper,
+  store: BallotStore,
   branch: Node,
   year: string,
   memberId: string,
   blinded: Buffer,
   record: boolean,
-): Promise<{ seed: Buffer; review: Of }> {
-  const review = await stored(ctx, branch, year)
+): Promise<{ seed: Buffer; review: ReviewKey }> {
+  const review = await loadReview(ctx, branch, year)
   const voter = await ctx.find(sql<{ blinded: Buffer | null }>`
     select blinded from reviews.voter where ${ofReview(review)} and member_id = ${memberId}`)
   if (voter === undefined) {
-    assertMay('cast', review.state)
+    assertStepAllowed('cast', review.state)
     const person = await ctx.find(sql`select 1 from reviews.person where ${ofReview(review)} and member_id = ${memberId}`)
-    if (person === undefined) throw notOnRoster('path.year')
+    if (person === undefined) throw notOnRosterError('path.year')
     if (record)
       await ctx.query(sql`
       insert into reviews.voter (county, organisation_id, year, member_id, path, blinded)
       values (${branch.county}, ${branch.id}, ${year}, ${memberId}, ${branch.path}, ${blinded})`)
-  } else if (voter.blinded?.equals(blinded) !== true) throw taken()
-  const box = await reachBox(ctx, keeper, review)
-  if (!noteVoter(keeper, review, box, [memberId, ctx.account.id], blinded, record)) throw taken()
+  } else if (voter.blinded?.equals(blinded) !== true) throw tokenTakenError()
+  const box = await loadBox(ctx, store, review)
+  if (!registerVoter(store, review, box, [memberId, ctx.account.id], blinded, record)) throw tokenTakenError()
   return { seed: seedOf(box), review }
 }
 
 /** Counts the members who have taken a token. */
-export async function countTokens(ctx: Context, review: Pick<Stored, 'county' | 'organisationId' | 'year'>): Promise<number> {
+export async function countTokens(ctx: Context, review: Pick<StoredReview, 'county' | 'organisationId' | 'year'>): Promise<number> {
   return (await ctx.get(sql<{ tokens: number }>`select count(*)::int as tokens from reviews.voter where ${ofReview(review)}`)).tokens
 }
 
-export const taken = () =>
+export const tokenTakenError = () =>
   new DomainError('TOKEN_TAKEN', {
     sentence: {
       zh: '您已在另一台手机上投过票，每人一次。那台手机如果坏了，请向记录人要一张纸质票。',

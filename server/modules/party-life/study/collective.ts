@@ -3,42 +3,48 @@ import type { z } from 'zod'
 import type { BodyOf } from '#contract/operation'
 import { holds } from '#contract/roles'
 import type { putStudyPlan, StudyItem, StudyPlan } from '#contract/party-life/study'
-import { type Standing, standingOf } from '#modules/party-life/meetings'
+import { type GatheringStatus, getGatheringStatus } from '#modules/party-life/meetings'
 import { type Context, DomainError, type Node, save, sql } from '#platform'
-import { minutesThatCount } from '#rules'
-import { titlesOf } from './packs.ts'
+import { creditedStudyMinutes } from '#rules'
+import { getPackTitles } from './packs.ts'
 
 type Items = z.output<typeof StudyItem>[]
 type Plan = z.output<typeof StudyPlan>
 
-interface Stored {
+interface StoredPlan {
   items: Items
   addedLater: boolean
   version: number
 }
 
-const isConfirmed = (state: Standing['state']) => state === 'CONFIRMED' || state === 'ARCHIVED'
+const isConfirmed = (state: GatheringStatus['state']) => state === 'CONFIRMED' || state === 'ARCHIVED'
 
 /**
  * Returns whether the caller can edit the plan: secretary or recorder before confirmation, only the secretary afterwards, and no one after
  * cancellation.
  */
-function mayChange({ caller: { post } }: Context, node: Node, state: Standing['state']): boolean {
+function mayChange({ caller: { post } }: Context, node: Node, state: GatheringStatus['state']): boolean {
   const needed = isConfirmed(state) ? 'amend:gathering' : 'write:gathering'
   return post !== null && state !== 'CANCELLED' && holds(post.role, needed, post.node.id === node.id)
 }
 
-const find = (ctx: Context, county: string, gatheringId: string) =>
-  ctx.find(sql<Stored>`
+const findPlan = (ctx: Context, county: string, gatheringId: string) =>
+  ctx.find(sql<StoredPlan>`
     select items, added_later, version from study.collective where county = ${county} and gathering_id = ${gatheringId}`)
 
-function shown(ctx: Context, node: Node, gatheringId: string, { state, lasted }: Standing, stored: Stored | undefined): Plan {
+function serializePlan(
+  ctx: Context,
+  node: Node,
+  gatheringId: string,
+  { state, lasted }: GatheringStatus,
+  stored: StoredPlan | undefined,
+): Plan {
   const items = stored?.items ?? []
   return {
     gatheringId,
     items,
-    minutes: minutesThatCount(items, null),
-    counted: isConfirmed(state) ? minutesThatCount(items, lasted) : null,
+    minutes: creditedStudyMinutes(items, null),
+    counted: isConfirmed(state) ? creditedStudyMinutes(items, lasted) : null,
     addedLater: stored?.addedLater ?? false,
     mayChange: mayChange(ctx, node, state),
     version: stored?.version ?? 0,
@@ -46,54 +52,60 @@ function shown(ctx: Context, node: Node, gatheringId: string, { state, lasted }:
 }
 
 /** @throws DomainError NOT_FOUND */
-export async function planOf(ctx: Context, node: Node, gatheringId: string): Promise<Plan> {
-  return shown(ctx, node, gatheringId, await standingOf(ctx, node, gatheringId), await find(ctx, node.county, gatheringId))
+export async function getStudyPlan(ctx: Context, node: Node, gatheringId: string): Promise<Plan> {
+  return serializePlan(
+    ctx,
+    node,
+    gatheringId,
+    await getGatheringStatus(ctx, node, gatheringId),
+    await findPlan(ctx, node.county, gatheringId),
+  )
 }
 
 /**
  * Sets a gathering's study plan. Items that refer to a pack get its current title. Idempotent.
  * @throws DomainError NOT_FOUND, WRONG_STATE, STALE_VERSION, TIMES_IMPOSSIBLE, INVALID
  */
-export async function setPlan(ctx: Context, node: Node, gatheringId: string, input: BodyOf<typeof putStudyPlan>): Promise<Plan> {
+export async function setStudyPlan(ctx: Context, node: Node, gatheringId: string, input: BodyOf<typeof putStudyPlan>): Promise<Plan> {
   const { county } = node
-  const standing = await standingOf(ctx, node, gatheringId, true)
-  const before = await find(ctx, county, gatheringId)
-  const titles = await titlesOf(
+  const status = await getGatheringStatus(ctx, node, gatheringId, true)
+  const before = await findPlan(ctx, county, gatheringId)
+  const titles = await getPackTitles(
     ctx,
     node,
     input.items.flatMap(({ packId }) => packId ?? []),
   )
-  const items = input.items.map((item, place) => ({ ...item, title: titleOf(item, place, titles) }))
+  const items = input.items.map((item, index) => ({ ...item, title: titleOf(item, index, titles) }))
   if (JSON.stringify(contentOf(before?.items ?? [])) === JSON.stringify(contentOf(items)))
-    return shown(ctx, node, gatheringId, standing, before)
-  if (!mayChange(ctx, node, standing.state)) throw notNow(standing.state)
+    return serializePlan(ctx, node, gatheringId, status, before)
+  if (!mayChange(ctx, node, status.state)) throw planLockedError(status.state)
   if (input.version !== (before?.version ?? 0)) throw new DomainError('STALE_VERSION')
-  refuseTooLong(items, standing.lasted)
-  const plan = { items, addedLater: isConfirmed(standing.state) }
+  assertFitsDuration(items, status.lasted)
+  const plan = { items, addedLater: isConfirmed(status.state) }
   await ctx.query(save('study.collective', before, { county, gatheringId }, plan, { organisationId: node.id }))
   ctx.happened('study.collective.planned', node, gatheringId, { data: { items: items.length }, rows: items.length })
-  return shown(ctx, node, gatheringId, standing, { ...plan, version: input.version + 1 })
+  return serializePlan(ctx, node, gatheringId, status, { ...plan, version: input.version + 1 })
 }
 
 /** Returns the fields in a fixed order for comparison, because jsonb does not preserve key order. */
 const contentOf = (items: Items) => items.map(({ id, packId, title, minutes, form }) => [id, packId, title, minutes, form])
 
-function titleOf({ packId, title }: Items[number], place: number, titles: ReadonlyMap<string, string>): string {
+function titleOf({ packId, title }: Items[number], index: number, titles: ReadonlyMap<string, string>): string {
   if (packId === null) return title
-  const known = titles.get(packId)
-  if (known !== undefined) return known
+  const packTitle = titles.get(packId)
+  if (packTitle !== undefined) return packTitle
   throw new DomainError('INVALID', {
     fields: [
       {
-        path: `body.items.${place}.packId`,
+        path: `body.items.${index}.packId`,
         message: '没有这个学习包，请从列表中选择，或只写内容名称 / no such pack; choose one from the list or write only what is studied',
       },
     ],
   })
 }
 
-function refuseTooLong(items: Items, lasted: number | null): void {
-  const minutes = minutesThatCount(items, null)
+function assertFitsDuration(items: Items, lasted: number | null): void {
+  const minutes = creditedStudyMinutes(items, null)
   if (lasted === null || minutes <= lasted) return
   throw new DomainError('TIMES_IMPOSSIBLE', {
     status: 400,
@@ -105,7 +117,7 @@ function refuseTooLong(items: Items, lasted: number | null): void {
   })
 }
 
-const notNow = (state: Standing['state']) =>
+const planLockedError = (state: GatheringStatus['state']) =>
   new DomainError('WRONG_STATE', {
     sentence: isConfirmed(state)
       ? {

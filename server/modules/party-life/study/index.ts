@@ -1,6 +1,6 @@
 /** Study: packs for all members, credited collective study, and one ledger per member. */
 import type { Module } from '#platform'
-import { followGatherings } from './learned.ts'
+import { studyCreditsProjection } from './credits.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
@@ -11,6 +11,6 @@ export const study: Module = {
   name: 'study',
   tables,
   handlers: routes,
-  projections: [followGatherings],
+  projections: [studyCreditsProjection],
   seed,
 }

@@ -2,12 +2,12 @@
 import type { z } from 'zod'
 import type { ReturnsOf } from '#contract/operation'
 import type { LearnedRow, Ledger, listLedgers } from '#contract/party-life/study'
-import { aboutGatherings } from '#modules/party-life/meetings'
+import { getGatheringSummaries } from '#modules/party-life/meetings'
 import { rosterOf } from '#modules/directory/members'
 import { findTerm } from '#modules/directory/organisations'
 import { type Context, type Node, type Services, sql } from '#platform'
-import { dayOf, nationalDefault, learningOf } from '#rules'
-import { trainedOf } from './trained.ts'
+import { dayOf, nationalDefault, calculateStudyProgress } from '#rules'
+import { listAttendedClasses } from './training.ts'
 
 interface Row {
   county: string
@@ -20,7 +20,7 @@ interface Row {
 }
 
 const columns = sql`l.county, l.member_id, l.gathering_id, l.organisation_id, l.held_on, l.minutes, l.training`
-const within = (year: string) => sql`l.held_on between ${`${year}-01-01`} and ${`${year}-12-31`}`
+const inYear = (year: string) => sql`l.held_on between ${`${year}-01-01`} and ${`${year}-12-31`}`
 
 export const yearOf = (ctx: Context, year: string | undefined): string => year ?? dayOf(ctx.now).slice(0, 4)
 
@@ -43,23 +43,23 @@ export async function myLedger(ctx: Context, services: Pick<Services, 'secrets'>
     memberId === null
       ? []
       : await ctx.query(sql<Row>`
-    select ${columns} from study.learned l where l.member_id = ${memberId} and ${within(year)} order by l.held_on desc, l.gathering_id`)
-  const leads = home !== undefined && memberId !== null && (await leadersOf(ctx, home.id, year)).has(memberId)
+    select ${columns} from study.learned l where l.member_id = ${memberId} and ${inYear(year)} order by l.held_on desc, l.gathering_id`)
+  const isLeader = home !== undefined && memberId !== null && (await leadersOf(ctx, home.id, year)).has(memberId)
   const at = home?.county ?? nationalDefault.at
-  const classes = memberId === null ? [] : await trainedOf(ctx, services, [memberId], year, at)
-  const learning = learningOf([...rows, ...classes], leads, year, dayOf(ctx.now), at)
+  const classes = memberId === null ? [] : await listAttendedClasses(ctx, services, [memberId], year, at)
+  const learning = calculateStudyProgress([...rows, ...classes], isLeader, year, dayOf(ctx.now), at)
   return {
     year,
     learning,
-    items: await described(ctx, rows),
+    items: await serializeLedgerRows(ctx, rows),
     classes: classes.map(({ memberId: _member, training: _training, ...row }) => row),
   }
 }
 
-async function described(ctx: Context, rows: readonly Row[]): Promise<z.output<typeof LearnedRow>[]> {
+async function serializeLedgerRows(ctx: Context, rows: readonly Row[]): Promise<z.output<typeof LearnedRow>[]> {
   const counties = [...new Set(rows.map(({ county }) => county))]
   const ids = rows.map(({ gatheringId }) => gatheringId)
-  const about = await aboutGatherings(ctx, rows)
+  const gatherings = await getGatheringSummaries(ctx, rows)
   const studied = await ctx.query(sql<{ id: string; titles: string[] }>`
     select gathering_id as id, array(select i ->> 'title' from jsonb_array_elements(items) i) as titles from study.collective
     where county = any(${counties}::text[]) and gathering_id = any(${ids}::uuid[])`)
@@ -70,14 +70,14 @@ async function described(ctx: Context, rows: readonly Row[]): Promise<z.output<t
     heldOn,
     minutes,
     training,
-    title: about.get(gatheringId)?.title ?? '',
-    kinds: about.get(gatheringId)?.kinds ?? [],
+    title: gatherings.get(gatheringId)?.title ?? '',
+    kinds: gatherings.get(gatheringId)?.kinds ?? [],
     studied: titles.get(gatheringId) ?? [],
   }))
 }
 
 /** Summarises each branch member's ledger, in roster order. Self-study is not tracked. */
-export async function ledgersOf(
+export async function listBranchLedgers(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
   branch: Node,
@@ -86,18 +86,18 @@ export async function ledgersOf(
   const roster = await rosterOf(ctx, branch)
   const memberIds = roster.map(({ memberId }) => memberId)
   const rows = await ctx.query(sql<Row>`
-    select ${columns} from study.learned l where l.member_id = any(${memberIds}::uuid[]) and ${within(year)}`)
+    select ${columns} from study.learned l where l.member_id = any(${memberIds}::uuid[]) and ${inYear(year)}`)
   const leaders = await leadersOf(ctx, branch.id, year)
-  const classes = await trainedOf(ctx, services, memberIds, year, branch.county)
+  const classes = await listAttendedClasses(ctx, services, memberIds, year, branch.county)
   const byMember = Map.groupBy(rows, ({ memberId }) => memberId)
   ctx.audit({ operation: 'study.listLedgers', county: branch.county, subjectId: branch.id, rows: roster.length })
   return {
     year,
     items: roster.map(({ memberId, name }) => {
-      const of = byMember.get(memberId) ?? []
+      const credits = byMember.get(memberId) ?? []
       const trained = classes.filter((one) => one.memberId === memberId)
-      const learning = learningOf([...of, ...trained], leaders.has(memberId), year, dayOf(ctx.now), branch.county)
-      return { memberId, name, gatherings: of.length, classes: trained.length, learning }
+      const learning = calculateStudyProgress([...credits, ...trained], leaders.has(memberId), year, dayOf(ctx.now), branch.county)
+      return { memberId, name, gatherings: credits.length, classes: trained.length, learning }
     }),
   }
 }

@@ -10,7 +10,7 @@ import {
   type Context,
   DomainError,
   hashOf,
-  keyOfMoment,
+  timestampKey,
   type Node,
   pageOf,
   type RawBuilder,
@@ -21,17 +21,17 @@ import {
   advisoryLock,
 } from '#platform'
 import { dayOf } from '#rules'
-import { partsFrom } from './parts.ts'
+import { buildParts } from './parts.ts'
 
 type PackInput = BodyOf<typeof putPack>
-type Stored = Omit<z.output<typeof Pack>, 'organisationName' | 'kinds'> & { county: string; path: string }
+type StoredPack = Omit<z.output<typeof Pack>, 'organisationName' | 'kinds'> & { county: string; path: string }
 
 const columns = sql`p.county, p.id, p.organisation_id, p.path, p.title, p.summary, p.parts, p.bytes, p.minutes,
   p.expires_on, p.published_at, p.withdrawn_at, p.withdraw_reason, p.version`
 
 const kindsOf = (parts: readonly z.output<typeof Part>[]) => [...new Set(parts.map(({ kind }) => kind))]
 
-async function shown(ctx: Context, rows: readonly Stored[]): Promise<z.output<typeof Pack>[]> {
+async function serializePacks(ctx: Context, rows: readonly StoredPack[]): Promise<z.output<typeof Pack>[]> {
   const names = await namesOf(ctx, [...new Set(rows.map(({ organisationId }) => organisationId))])
   return rows.map(({ county: _county, path: _path, ...row }) => ({
     ...row,
@@ -44,28 +44,28 @@ async function shown(ctx: Context, rows: readonly Stored[]): Promise<z.output<ty
 const isOffered = (ctx: Context) => sql<boolean>`p.withdrawn_at is null and (p.expires_on is null or p.expires_on >= ${dayOf(ctx.now)})`
 
 /** Returns the organisation of the caller's post, if that post can read gatherings. */
-const standsAt = (ctx: Context): Node | undefined =>
+const findReaderOrganisation = (ctx: Context): Node | undefined =>
   ctx.caller.post !== null && holds(ctx.caller.post.role, 'read:gathering') ? ctx.caller.post.node : undefined
 
 /** Packs that meet the condition, the newest first. */
 async function listWhere(ctx: Context, where: RawBuilder<unknown>, { cursor, limit }: QueryOf<typeof listPacks>) {
-  const rows = await ctx.query(sql<Stored & { key: string }>`
-    select ${columns}, ${keyOfMoment(sql`p.published_at`)} as key from study.pack p
+  const rows = await ctx.query(sql<StoredPack & { key: string }>`
+    select ${columns}, ${timestampKey(sql`p.published_at`)} as key from study.pack p
     where ${where} and ${afterCursor(cursor, { at: sql`p.published_at`, id: sql`p.id` })}
     order by p.published_at desc, p.id desc limit ${limit + 1}`)
   const { items, next } = pageOf(rows, limit)
-  return { items: (await shown(ctx, items)).map(({ parts: _parts, ...row }) => row), next }
+  return { items: (await serializePacks(ctx, items)).map(({ parts: _parts, ...row }) => row), next }
 }
 
 /** Lists the current packs published by the caller's organisation or its superiors. */
 export async function listOffered(ctx: Context, query: QueryOf<typeof listPacks>) {
-  const node = standsAt(ctx)
+  const node = findReaderOrganisation(ctx)
   if (node === undefined) return { items: [], next: null }
-  return listWhere(ctx, sql`${await byThoseAbove(ctx, node)} and ${isOffered(ctx)}`, query)
+  return listWhere(ctx, sql`${await publishedHereOrAbove(ctx, node)} and ${isOffered(ctx)}`, query)
 }
 
 /** SQL: published by this organisation or one of its superiors. */
-async function byThoseAbove(ctx: Context, node: Node): Promise<RawBuilder<unknown>> {
+async function publishedHereOrAbove(ctx: Context, node: Node): Promise<RawBuilder<unknown>> {
   const publishers = [...ancestorsOf(node.path, await superiorsOf(ctx, [node.path])), node]
   return sql`p.county = any(${[...new Set(publishers.map(({ county }) => county))]}::text[])
     and p.organisation_id = any(${publishers.map(({ id }) => id)}::uuid[])`
@@ -75,45 +75,45 @@ async function byThoseAbove(ctx: Context, node: Node): Promise<RawBuilder<unknow
  * Loads a pack that is offered to the caller's organisation or, for a publisher, was published within their scope.
  * @throws DomainError NOT_FOUND
  */
-async function readable(ctx: Context, id: string): Promise<Stored> {
-  const node = standsAt(ctx)
+async function getReadablePack(ctx: Context, id: string): Promise<StoredPack> {
+  const node = findReaderOrganisation(ctx)
   if (node === undefined) throw new DomainError('NOT_FOUND')
   const publishes = ctx.caller.post !== null && holds(ctx.caller.post.role, 'publish:study')
   const own = publishes ? new Scope(node.path).covers(sql`p.path`) : sql`false`
-  return ctx.get(sql<Stored>`
-    select ${columns} from study.pack p where p.id = ${id} and ((${await byThoseAbove(ctx, node)} and ${isOffered(ctx)}) or ${own})`)
+  return ctx.get(sql<StoredPack>`
+    select ${columns} from study.pack p where p.id = ${id} and ((${await publishedHereOrAbove(ctx, node)} and ${isOffered(ctx)}) or ${own})`)
 }
 
 export async function getPack(ctx: Context, id: string): Promise<z.output<typeof Pack>> {
-  return only(await shown(ctx, [await readable(ctx, id)]))
+  return firstOrThrow(await serializePacks(ctx, [await getReadablePack(ctx, id)]))
 }
 
-function only<T>([first]: readonly T[]): T {
+function firstOrThrow<T>([first]: readonly T[]): T {
   if (first === undefined) throw new DomainError('NOT_FOUND')
   return first
 }
 
 /** The file of a part the caller may read. @throws DomainError NOT_FOUND */
 export async function fileOfPart(ctx: Context, packId: string, partId: string): Promise<string> {
-  const { parts } = await readable(ctx, packId)
+  const { parts } = await getReadablePack(ctx, packId)
   const fileId = parts.find(({ id }) => id === partId)?.fileId ?? null
   if (fileId === null) throw new DomainError('NOT_FOUND')
   return fileId
 }
 
 /** Returns titles by pack id, for packs published by this organisation or its superiors. */
-export async function titlesOf(ctx: Context, node: Node, ids: readonly string[]): Promise<Map<string, string>> {
+export async function getPackTitles(ctx: Context, node: Node, ids: readonly string[]): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map()
   const rows = await ctx.query(sql<{ id: string; title: string }>`
-    select p.id, p.title from study.pack p where ${await byThoseAbove(ctx, node)} and p.id = any(${ids}::uuid[])`)
+    select p.id, p.title from study.pack p where ${await publishedHereOrAbove(ctx, node)} and p.id = any(${ids}::uuid[])`)
   return new Map(rows.map(({ id, title }) => [id, title]))
 }
 
 export const listPublished = (ctx: Context, node: Node, query: QueryOf<typeof listPacks>) =>
   listWhere(ctx, sql`p.county = ${node.county} and p.organisation_id = ${node.id}`, query)
 
-const ownPack = (ctx: Context, node: Node, id: string) =>
-  ctx.find(sql<Stored & { contentHash: Buffer }>`
+const lockPack = (ctx: Context, node: Node, id: string) =>
+  ctx.find(sql<StoredPack & { contentHash: Buffer }>`
     select ${columns}, p.content_hash from study.pack p where p.county = ${node.county} and p.id = ${id} for update`)
 
 /**
@@ -121,7 +121,7 @@ const ownPack = (ctx: Context, node: Node, id: string) =>
  * counties cannot take the same id concurrently.
  * @throws DomainError ID_TAKEN
  */
-async function refuseTaken(ctx: Context, county: string, id: string): Promise<void> {
+async function assertIdUnused(ctx: Context, county: string, id: string): Promise<void> {
   const [, taken] = await Promise.all([
     advisoryLock(ctx, `study.pack ${id}`),
     ctx.find(sql`select from study.pack where id = ${id} and county <> ${county}`),
@@ -133,21 +133,21 @@ async function refuseTaken(ctx: Context, county: string, id: string): Promise<vo
  * Publishes or updates a pack. Idempotent.
  * @throws DomainError ID_TAKEN, STALE_VERSION, NOT_FOUND, WRONG_STATE, INVALID
  */
-export async function publish(ctx: Context, node: Node, id: string, input: PackInput): Promise<z.output<typeof Pack>> {
+export async function publishPack(ctx: Context, node: Node, id: string, input: PackInput): Promise<z.output<typeof Pack>> {
   const { version, ...content } = input
   const contentHash = hashOf([node.id, content])
-  const before = await ownPack(ctx, node, id)
+  const before = await lockPack(ctx, node, id)
   if (checkIdempotency(before, { organisationId: node.id }, { contentHash }, version) !== undefined) return getPack(ctx, id)
-  if (before !== undefined && before.withdrawnAt !== null) throw withdrawnAlready()
-  if (before === undefined) await refuseTaken(ctx, node.county, id)
-  const parts = await partsFrom(ctx, input.parts, before?.parts ?? [])
+  if (before !== undefined && before.withdrawnAt !== null) throw alreadyWithdrawnError()
+  if (before === undefined) await assertIdUnused(ctx, node.county, id)
+  const parts = await buildParts(ctx, input.parts, before?.parts ?? [])
   const pack = { ...content, parts, bytes: parts.reduce((sum, part) => sum + part.bytes, 0), contentHash }
   await ctx.query(save('study.pack', before, { county: node.county, id }, pack, { organisationId: node.id, path: node.path }))
   ctx.happened('study.pack.published', node, id, { data: { title: input.title, again: before !== undefined } })
   return getPack(ctx, id)
 }
 
-const withdrawnAlready = () =>
+const alreadyWithdrawnError = () =>
   domainError(
     'WRONG_STATE',
     '这个学习包已经撤回，不能再改；请另发一个新的。',
@@ -158,8 +158,8 @@ const withdrawnAlready = () =>
  * Withdraws a pack. Phones delete it at their next sync. Idempotent.
  * @throws DomainError NOT_FOUND
  */
-export async function withdraw(ctx: Context, node: Node, id: string, reason: string): Promise<z.output<typeof Pack>> {
-  const before = await ownPack(ctx, node, id)
+export async function withdrawPack(ctx: Context, node: Node, id: string, reason: string): Promise<z.output<typeof Pack>> {
+  const before = await lockPack(ctx, node, id)
   if (before?.organisationId !== node.id) throw new DomainError('NOT_FOUND')
   if (before.withdrawnAt === null) {
     await ctx.query(sql`

@@ -4,9 +4,9 @@ import type { Part, PartInput } from '#contract/party-life/study'
 import { type Context, DomainError, sql } from '#platform'
 
 type Input = z.output<typeof PartInput>
-type Kept = z.output<typeof Part>
+type StoredPart = z.output<typeof Part>
 
-interface Sent {
+interface UploadedFile {
   id: string
   mediaType: string
   bytes: number
@@ -14,43 +14,43 @@ interface Sent {
 }
 
 /** Accepted media types for each kind of part. */
-const mediaOf: Record<Exclude<Kept['kind'], 'ARTICLE'>, { fits(mediaType: string): boolean; zh: string; en: string }> = {
+const mediaOf: Record<Exclude<StoredPart['kind'], 'ARTICLE'>, { fits(mediaType: string): boolean; zh: string; en: string }> = {
   AUDIO: { fits: (type) => type.startsWith('audio/'), zh: '音频（MP3、M4A、WAV）', en: 'a sound file (MP3, M4A, WAV)' },
   VIDEO: { fits: (type) => type.startsWith('video/'), zh: '视频（MP4、WebM）', en: 'a video (MP4, WebM)' },
   BOOKLET: { fits: (type) => type === 'application/pdf' || type.startsWith('image/'), zh: 'PDF 或图片', en: 'a PDF or a picture' },
 }
 
-const wrong = (place: number, name: string, zh: string, en: string) =>
-  new DomainError('INVALID', { fields: [{ path: `body.parts.${place}.${name}`, message: `${zh} / ${en}` }] })
+const invalidPartError = (index: number, name: string, zh: string, en: string) =>
+  new DomainError('INVALID', { fields: [{ path: `body.parts.${index}.${name}`, message: `${zh} / ${en}` }] })
 
 /**
  * Validates the parts and returns them in stored form. Each file must have been uploaded by the caller or be in the pack already.
  * @throws DomainError INVALID with the path of the part
  */
-export async function partsFrom(ctx: Context, inputs: readonly Input[], before: readonly Kept[]): Promise<Kept[]> {
-  const known = before.flatMap(({ fileId }) => fileId ?? [])
-  const wanted = inputs.flatMap(({ fileId }) => fileId ?? [])
-  const files = await ctx.query(sql<Sent>`
+export async function buildParts(ctx: Context, inputs: readonly Input[], before: readonly StoredPart[]): Promise<StoredPart[]> {
+  const existingFileIds = before.flatMap(({ fileId }) => fileId ?? [])
+  const requestedFileIds = inputs.flatMap(({ fileId }) => fileId ?? [])
+  const files = await ctx.query(sql<UploadedFile>`
     select id, media_type, bytes, encode(sha256, 'hex') as sha256 from platform.file
-    where id = any(${wanted}::uuid[]) and (account_id = ${ctx.account.id} or id = any(${known}::uuid[]))`)
+    where id = any(${requestedFileIds}::uuid[]) and (account_id = ${ctx.account.id} or id = any(${existingFileIds}::uuid[]))`)
   const byId = new Map(files.map((file) => [file.id, file]))
   if (new Set(inputs.map(({ id }) => id)).size !== inputs.length)
-    throw wrong(0, 'id', '每个部分要有自己的编号。', 'Each part needs an id of its own.')
-  return inputs.map((input, place) => (input.kind === 'ARTICLE' ? article(input, place) : filed(input, place, byId)))
+    throw invalidPartError(0, 'id', '每个部分要有自己的编号。', 'Each part needs an id of its own.')
+  return inputs.map((input, index) => (input.kind === 'ARTICLE' ? buildArticlePart(input, index) : buildFilePart(input, index, byId)))
 }
 
-function article({ id, kind, title, text, fileId }: Input, place: number): Kept {
-  if (text.trim() === '') throw wrong(place, 'text', '请写文章正文。', 'Write the text of the article.')
+function buildArticlePart({ id, kind, title, text, fileId }: Input, index: number): StoredPart {
+  if (text.trim() === '') throw invalidPartError(index, 'text', '请写文章正文。', 'Write the text of the article.')
   if (fileId !== null)
-    throw wrong(place, 'fileId', '文章只有文字；文件请另加一个部分。', 'An article is text only; add the file as another part.')
+    throw invalidPartError(index, 'fileId', '文章只有文字；文件请另加一个部分。', 'An article is text only; add the file as another part.')
   return { id, kind, title, text, fileId: null, mediaType: 'text/plain', bytes: Buffer.byteLength(text), sha256: '' }
 }
 
-function filed({ id, kind, title, text, fileId }: Input, place: number, files: ReadonlyMap<string, Sent>): Kept {
+function buildFilePart({ id, kind, title, text, fileId }: Input, index: number, files: ReadonlyMap<string, UploadedFile>): StoredPart {
   const media = mediaOf[kind as keyof typeof mediaOf]
   const file = files.get(fileId ?? '')
-  if (file === undefined) throw wrong(place, 'fileId', `请先上传${media.zh}。`, `Upload ${media.en} first.`)
+  if (file === undefined) throw invalidPartError(index, 'fileId', `请先上传${media.zh}。`, `Upload ${media.en} first.`)
   if (!media.fits(file.mediaType))
-    throw wrong(place, 'fileId', `这里要放${media.zh}，请换一个文件。`, `This must be ${media.en}; choose another file.`)
+    throw invalidPartError(index, 'fileId', `这里要放${media.zh}，请换一个文件。`, `This must be ${media.en}; choose another file.`)
   return { id, kind, title, text, fileId: file.id, mediaType: file.mediaType, bytes: file.bytes, sha256: file.sha256 }
 }

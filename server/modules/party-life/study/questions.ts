@@ -3,32 +3,32 @@ import type { z } from 'zod'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import type { askQuestion, listQuestions, Question } from '#contract/party-life/study'
 import {
-  accountsOf,
+  findAccountsBySubject,
   afterCursor,
   type Context,
   DomainError,
-  holdersOf,
-  keyOfMoment,
+  listPostHolders,
+  timestampKey,
   type Node,
   pageOf,
   checkIdempotency,
   sql,
   notifyAll,
 } from '#platform'
-import { titlesOf } from './packs.ts'
+import { getPackTitles } from './packs.ts'
 
-type Shown = z.output<typeof Question>
-type Stored = Shown & { organisationId: string; memberId: string }
+type QuestionView = z.output<typeof Question>
+type StoredQuestion = QuestionView & { organisationId: string; memberId: string }
 
 const columns = sql`q.id, q.pack_id, q.about, q.text, q.by_name, q.asked_at, q.answer, q.answered_by, q.answered_at`
 
-const find = (ctx: Context, node: Node, id: string) =>
-  ctx.find(sql<Stored>`
+const findQuestion = (ctx: Context, node: Node, id: string) =>
+  ctx.find(sql<StoredQuestion>`
     select ${columns}, q.organisation_id, q.member_id from study.question q
     where q.county = ${node.county} and q.id = ${id}`)
 
 /** Removes the internal fields. */
-function present({ organisationId: _organisation, memberId: _member, ...question }: Stored): Shown {
+function serializeQuestion({ organisationId: _organisation, memberId: _member, ...question }: StoredQuestion): QuestionView {
   return question
 }
 
@@ -36,18 +36,18 @@ function present({ organisationId: _organisation, memberId: _member, ...question
  * Stores a question and notifies the branch's officers. Idempotent.
  * @throws DomainError ID_TAKEN, NOT_FOUND
  */
-export async function ask(ctx: Context, node: Node, id: string, input: BodyOf<typeof askQuestion>): Promise<Shown> {
+export async function createQuestion(ctx: Context, node: Node, id: string, input: BodyOf<typeof askQuestion>): Promise<QuestionView> {
   const memberId = ctx.account.subjectId
   if (memberId === null) throw new DomainError('NOT_FOUND')
-  const before = await find(ctx, node, id)
-  const known = checkIdempotency(before, { memberId, organisationId: node.id }, { text: input.text, packId: input.packId })
-  if (known !== undefined) return present(known)
-  const about = input.packId === null ? '' : ((await titlesOf(ctx, node, [input.packId])).get(input.packId) ?? '')
-  const asked = await ctx.get(sql<Shown>`
+  const before = await findQuestion(ctx, node, id)
+  const existing = checkIdempotency(before, { memberId, organisationId: node.id }, { text: input.text, packId: input.packId })
+  if (existing !== undefined) return serializeQuestion(existing)
+  const about = input.packId === null ? '' : ((await getPackTitles(ctx, node, [input.packId])).get(input.packId) ?? '')
+  const question = await ctx.get(sql<QuestionView>`
     insert into study.question as q (county, id, organisation_id, path, member_id, by_name, pack_id, about, text)
     values (${node.county}, ${id}, ${node.id}, ${node.path}, ${memberId}, ${ctx.account.name}, ${input.packId}, ${about}, ${input.text}) returning ${columns}`)
   ctx.happened('study.question.asked', node, id)
-  const officers = await holdersOf(ctx, node.id, ['BRANCH_SECRETARY', 'RECORDER'])
+  const officers = await listPostHolders(ctx, node.id, ['BRANCH_SECRETARY', 'RECORDER'])
   await notifyAll(ctx, officers, {
     kind: 'study.question',
     title: { zh: `${ctx.account.name}向支部提了一个问题`, en: `${ctx.account.name} asks the branch` },
@@ -56,22 +56,22 @@ export async function ask(ctx: Context, node: Node, id: string, input: BodyOf<ty
     href: '/study/questions',
     once: `study.question:${id}`,
   })
-  return asked
+  return question
 }
 
 /**
  * Answers a question, replacing any earlier answer.
  * @throws DomainError NOT_FOUND
  */
-export async function answer(ctx: Context, node: Node, id: string, text: string): Promise<Shown> {
-  const before = await find(ctx, node, id)
+export async function answerQuestion(ctx: Context, node: Node, id: string, text: string): Promise<QuestionView> {
+  const before = await findQuestion(ctx, node, id)
   if (before?.organisationId !== node.id) throw new DomainError('NOT_FOUND')
-  if (before.answer === text) return present(before)
-  const answered = await ctx.get(sql<Shown>`
+  if (before.answer === text) return serializeQuestion(before)
+  const answered = await ctx.get(sql<QuestionView>`
     update study.question as q set answer = ${text}, answered_by = ${ctx.account.name}, answered_at = platform.now()
     where q.county = ${node.county} and q.id = ${id} returning ${columns}`)
   ctx.happened('study.question.answered', node, id)
-  const accountId = (await accountsOf(ctx, [before.memberId])).get(before.memberId)
+  const accountId = (await findAccountsBySubject(ctx, [before.memberId])).get(before.memberId)
   if (accountId !== undefined) {
     await notifyAll(ctx, [accountId], {
       kind: 'study.answer',
@@ -86,9 +86,9 @@ export async function answer(ctx: Context, node: Node, id: string, text: string)
 }
 
 /** Questions to this branch, the newest first. */
-export async function listAsked(ctx: Context, node: Node, { cursor, limit }: QueryOf<typeof listQuestions>) {
-  const rows = await ctx.query(sql<Shown & { key: string }>`
-    select ${columns}, ${keyOfMoment(sql`q.asked_at`)} as key from study.question q
+export async function listBranchQuestions(ctx: Context, node: Node, { cursor, limit }: QueryOf<typeof listQuestions>) {
+  const rows = await ctx.query(sql<QuestionView & { key: string }>`
+    select ${columns}, ${timestampKey(sql`q.asked_at`)} as key from study.question q
     where q.county = ${node.county} and q.organisation_id = ${node.id}
       and ${afterCursor(cursor, { at: sql`q.asked_at`, id: sql`q.id` })}
     order by q.asked_at desc, q.id desc limit ${limit + 1}`)
@@ -98,12 +98,12 @@ export async function listAsked(ctx: Context, node: Node, { cursor, limit }: Que
 }
 
 /** The caller's own questions, the newest first. */
-export async function listMine(ctx: Context): Promise<{ items: Shown[] }> {
+export async function listOwnQuestions(ctx: Context): Promise<{ items: QuestionView[] }> {
   const memberId = ctx.account.subjectId
   if (memberId === null) return { items: [] }
   return {
     items: await ctx.query(
-      sql<Shown>`select ${columns} from study.question q where q.member_id = ${memberId} order by q.asked_at desc limit 200`,
+      sql<QuestionView>`select ${columns} from study.question q where q.member_id = ${memberId} order by q.asked_at desc limit 200`,
     ),
   }
 }

@@ -8,10 +8,10 @@ import * as members from '#contract/directory/members'
 import type { BodyIn } from '#contract/operation'
 import * as study from '#contract/party-life/study'
 import { createTestApp, type TestApp, type Person } from '#test-app'
-import { rebuild } from '#platform'
+import { rebuildProjection } from '#platform'
 import { beginThemeDay, holdThemeDay } from '../../../test/gathering.ts'
-import { tone } from '../../../test/sound.ts'
-import { followGatherings } from './learned.ts'
+import { createWavTone } from '../../../test/audio.ts'
+import { studyCreditsProjection } from './credits.ts'
 
 let testApp: TestApp
 let town: Person
@@ -34,7 +34,7 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 const article = (text = '第一段。') => ({ id: randomUUID(), kind: 'ARTICLE' as const, title: '读一读', text })
-const sound = tone(5000)
+const sound = createWavTone(5000)
 
 async function publish(body: Partial<BodyIn<typeof study.putPack>> = {}, by = town, organisation = '甲镇党委') {
   const params = { organisationId: testApp.node(organisation).id, packId: randomUUID() }
@@ -47,14 +47,14 @@ async function upload(by = town): Promise<string> {
   return fileId
 }
 
-const offered = async (to: Person) => (await to.call(study.listPacks, {})).items.map(({ title }) => title)
+const offeredTitles = async (to: Person) => (await to.call(study.listPacks, {})).items.map(({ title }) => title)
 
 describe('a pack', () => {
   test('reports its size and is offered only to organisations below the publisher', async () => {
     const pack = await publish({ title: '只给甲镇', parts: [article('一二三')] })
     expect(pack).toMatchObject({ bytes: 9, kinds: ['ARTICLE'], organisationName: '甲镇党委' })
-    expect(await offered(member)).toContain('只给甲镇')
-    expect(await offered(await testApp.signIn('MEMBER', '丙村党支部'))).not.toContain('只给甲镇')
+    expect(await offeredTitles(member)).toContain('只给甲镇')
+    expect(await offeredTitles(await testApp.signIn('MEMBER', '丙村党支部'))).not.toContain('只给甲镇')
     const elsewhere = await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委')
     expect(await elsewhere.refusal(study.getPack, { params: { packId: pack.id } })).toMatchObject({ status: 404 })
     expect(await (await testApp.signIn('SYSTEM_ADMIN', '甲镇党委')).call(study.listPacks, {})).toEqual({ items: [], next: null })
@@ -88,8 +88,8 @@ describe('a pack', () => {
     const expired = await publish({ title: '过期的', expiresOn: '2020-01-01' })
     const gone = await publish({ title: '撤回的' })
     await town.call(study.withdrawPack, { params: { organisationId: gone.organisationId, packId: gone.id }, body: { reason: '有错字' } })
-    expect(await offered(member)).not.toEqual(expect.arrayContaining(['过期的']))
-    expect(await offered(member)).not.toEqual(expect.arrayContaining(['撤回的']))
+    expect(await offeredTitles(member)).not.toEqual(expect.arrayContaining(['过期的']))
+    expect(await offeredTitles(member)).not.toEqual(expect.arrayContaining(['撤回的']))
     for (const packId of [expired.id, gone.id]) expect((await member.refusal(study.getPack, { params: { packId } })).status).toBe(404)
     const { items, reach } = await town.call(study.listPublished, { params: { organisationId: gone.organisationId } })
     expect(items.find(({ id }) => id === gone.id)).toMatchObject({ withdrawReason: '有错字' })
@@ -121,10 +121,14 @@ describe('a pack', () => {
         url: `/api/study/packs/${pack.id}/parts/${part.id}/content`,
         headers: { ...member.headers, ...headers },
       })
-    const whole = await fetch({})
-    expect([whole.statusCode, whole.headers['accept-ranges'], whole.headers['content-type']]).toEqual([200, 'bytes', 'audio/wav'])
-    expect(whole.rawPayload.equals(sound)).toBe(true)
-    const rest = await fetch({ range: 'bytes=1000-', 'if-range': String(whole.headers['etag']) })
+    const fullResponse = await fetch({})
+    expect([fullResponse.statusCode, fullResponse.headers['accept-ranges'], fullResponse.headers['content-type']]).toEqual([
+      200,
+      'bytes',
+      'audio/wav',
+    ])
+    expect(fullResponse.rawPayload.equals(sound)).toBe(true)
+    const rest = await fetch({ range: 'bytes=1000-', 'if-range': String(fullResponse.headers['etag']) })
     expect([rest.statusCode, rest.headers['content-range']]).toEqual([206, `bytes 1000-${sound.length - 1}/${sound.length}`])
     expect(rest.rawPayload.equals(sound.subarray(1000))).toBe(true)
     expect((await fetch({ range: 'bytes=0-9' })).rawPayload.equals(sound.subarray(0, 10))).toBe(true)
@@ -163,12 +167,12 @@ describe('collective study', () => {
     const { version } = await recorder.call(recording.putRecord, { params, body: record })
     await secretary.call(recording.confirmGathering, { params, body: { version } })
     await testApp.catchUp()
-    const mine = await member.call(study.getMyLedger, {})
-    expect(mine.items).toMatchObject([
+    const ledger = await member.call(study.getMyLedger, {})
+    expect(ledger.items).toMatchObject([
       { gatheringId: params.gatheringId, minutes: 30, kinds: ['THEME_DAY'], studied: ['学习党章', '学习党章'] },
     ])
-    expect(mine.learning).toMatchObject({ tenths: 5, requiredTenths: 320, missingTenths: 315 })
-    expect(mine.learning.sentence.zh).toContain('还差31.5学时')
+    expect(ledger.learning).toMatchObject({ tenths: 5, requiredTenths: 320, missingTenths: 315 })
+    expect(ledger.learning.sentence.zh).toContain('还差31.5学时')
     const { items } = await secretary.call(study.listLedgers, { params: branchParams() })
     expect(Object.fromEntries(items.map(({ memberId, learning }) => [memberId, learning.tenths]))).toEqual(
       Object.fromEntries(memberIds.map((id, n) => [id, n < 3 ? 5 : 0])),
@@ -176,8 +180,8 @@ describe('collective study', () => {
     // The list is in roster order, not ranked by hours.
     const roster = await secretary.call(members.listMembers, { params: branchParams() })
     expect(items.map(({ memberId }) => memberId)).toEqual(roster.items.map(({ id }) => id))
-    await rebuild(testApp.app.jobsPool, followGatherings)
-    expect((await member.call(study.getMyLedger, {})).items).toEqual(mine.items)
+    await rebuildProjection(testApp.app.jobsPool, studyCreditsProjection)
+    expect((await member.call(study.getMyLedger, {})).items).toEqual(ledger.items)
   })
 
   test('can be added after confirmation only by the secretary, and is marked as added later', async () => {

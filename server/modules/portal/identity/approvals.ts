@@ -5,48 +5,50 @@ import * as contract from '#contract/portal/agreements'
 import { isOffice } from '#contract/roles'
 import { namesOf, listAlternateApprovers } from '#modules/directory/organisations'
 import {
-  type Agreement,
+  type Approval,
   type Context,
-  decide,
+  decideApproval,
   defineHook,
   DomainError,
   done,
   handle,
   type RouteHandler,
-  listAgreements,
+  listApprovals,
   type Projection,
   type Services,
   sql,
   retractNotifications,
   notifyAll,
-  withdraw,
+  withdrawApproval,
 } from '#platform'
 
-type Asked = Parameters<Services['perform']>[3]
+type OperationInput = Parameters<Services['perform']>[3]
 
 /** Hooks for an approval request that describes a record whose reads are audited. Notifications to approvers omit the description. */
-export interface WatchedWish {
+export interface AuditedApprovalHooks {
   /** Audits the caller's read. @returns false if the caller must not see the request */
-  read(ctx: Context, services: Services, wish: Agreement, asked: Asked): Promise<boolean>
+  read(ctx: Context, services: Services, request: Approval, input: OperationInput): Promise<boolean>
   /** Returns the page where the requester continues after approval. */
-  hrefOf(wish: Agreement, asked: Asked): string
+  hrefOf(request: Approval, input: OperationInput): string
 }
 
 /** Approval requests whose reads are audited by another module, keyed by operation id. */
-export const auditedApprovalsHook = defineHook<WatchedWish>('identity.auditedApprovals')
+export const auditedApprovalsHook = defineHook<AuditedApprovalHooks>('identity.auditedApprovals')
 
-async function askedIn(ctx: Context, { secrets }: Services, { county, id }: Agreement): Promise<Asked> {
+async function loadOperationInput(ctx: Context, { secrets }: Services, { county, id }: Approval): Promise<OperationInput> {
   const { sealed } = await ctx.get(
     sql<{ sealed: Buffer }>`select asked_sealed as sealed from platform.agreement where county = ${county} and id = ${id}`,
   )
-  return JSON.parse(secrets.open(sealed)) as Asked
+  return JSON.parse(secrets.open(sealed)) as OperationInput
 }
 
-const read = async (ctx: Context, services: Services, wish: Agreement): Promise<boolean> =>
-  (await ctx.hooks.find(auditedApprovalsHook, wish.operation)?.read(ctx, services, wish, await askedIn(ctx, services, wish))) ?? true
+const checkAndAuditRead = async (ctx: Context, services: Services, request: Approval): Promise<boolean> =>
+  (await ctx.hooks
+    .find(auditedApprovalsHook, request.operation)
+    ?.read(ctx, services, request, await loadOperationInput(ctx, services, request))) ?? true
 
 /** Notifies the requester of the decision. Both the route and the projection may call this; only the first call notifies. */
-function tellOutcome(ctx: Context, { id, accountId, about, fetched, reason }: Agreement, agreed: boolean, href = '/agreements') {
+function notifyRequester(ctx: Context, { id, accountId, about, fetched, reason }: Approval, agreed: boolean, href = '/agreements') {
   return notifyAll(ctx, [accountId], {
     kind: 'identity.agreement',
     href,
@@ -59,7 +61,7 @@ function tellOutcome(ctx: Context, { id, accountId, about, fetched, reason }: Ag
   })
 }
 
-async function present(ctx: Context, rows: readonly Agreement[]): Promise<z.output<typeof contract.Agreement>[]> {
+async function serializeApprovals(ctx: Context, rows: readonly Approval[]): Promise<z.output<typeof contract.Agreement>[]> {
   const names = await namesOf(ctx, [...new Set(rows.map(({ nodeId }) => nodeId))])
   return rows.map(({ id, operation, about, nodeId: organisationId, byName, state, fetched, madeAt, goodUntil, decidedByName, reason }) => {
     const organisationName = names.get(organisationId) ?? ''
@@ -67,31 +69,35 @@ async function present(ctx: Context, rows: readonly Agreement[]): Promise<z.outp
   })
 }
 
-export const agreementRoutes = (services: Services): RouteHandler[] => [
+export const approvalRoutes = (services: Services): RouteHandler[] => [
   handle(contract.listAgreements, async (ctx) => {
-    const { others, mine, decided } = await listAgreements(ctx)
-    const open = []
-    for (const wish of others) if (await read(ctx, services, wish)) open.push(wish)
-    return { others: await present(ctx, open), mine: await present(ctx, mine), decided: await present(ctx, decided) }
+    const { others, mine, decided } = await listApprovals(ctx)
+    const visible = []
+    for (const request of others) if (await checkAndAuditRead(ctx, services, request)) visible.push(request)
+    return {
+      others: await serializeApprovals(ctx, visible),
+      mine: await serializeApprovals(ctx, mine),
+      decided: await serializeApprovals(ctx, decided),
+    }
   }),
   handle(contract.decideAgreement, async (ctx, { params, body }) => {
-    const wish = (await listAgreements(ctx)).others.find(({ id }) => id === params.agreementId)
-    if (wish !== undefined && !(await read(ctx, services, wish))) throw new DomainError('NOT_FOUND')
-    const decided = await decide(ctx, services, services.operations, params.agreementId, body)
-    const watched = ctx.hooks.find(auditedApprovalsHook, decided.operation)
-    if (watched !== undefined && body.agreed)
-      await tellOutcome(ctx, decided, true, watched.hrefOf(decided, await askedIn(ctx, services, decided)))
+    const request = (await listApprovals(ctx)).others.find(({ id }) => id === params.agreementId)
+    if (request !== undefined && !(await checkAndAuditRead(ctx, services, request))) throw new DomainError('NOT_FOUND')
+    const decided = await decideApproval(ctx, services, services.operations, params.agreementId, body)
+    const hooks = ctx.hooks.find(auditedApprovalsHook, decided.operation)
+    if (hooks !== undefined && body.agreed)
+      await notifyRequester(ctx, decided, true, hooks.hrefOf(decided, await loadOperationInput(ctx, services, decided)))
     ctx.audit({ operation: contract.decideAgreement.id, county: decided.county, subjectId: decided.nodeId, rows: 1 })
-    const [shown] = await present(ctx, [decided])
-    if (shown === undefined) throw new Error('failed to serialize the approval')
-    return shown
+    const [serialized] = await serializeApprovals(ctx, [decided])
+    if (serialized === undefined) throw new Error('failed to serialize the approval')
+    return serialized
   }),
-  handle(contract.withdrawAgreement, (ctx, { params }) => done(withdraw(ctx, params.agreementId))),
+  handle(contract.withdrawAgreement, (ctx, { params }) => done(withdrawApproval(ctx, params.agreementId))),
 ]
 
-const untold = { zh: '内容打开后才显示，查阅会留下记录。', en: 'It is shown once you open it, and your look is recorded.' }
+const redactedBody = { zh: '内容打开后才显示，查阅会留下记录。', en: 'It is shown once you open it, and your look is recorded.' }
 
-const nobody = {
+const noApproverMessage = {
   title: { zh: '现在没有别人能同意', en: 'Nobody else can agree now' },
   because: {
     zh: '重要的事由两个人办理。请上级为另一名同志授予岗位；第二名安全管理员由运维人员设立。',
@@ -100,31 +106,37 @@ const nobody = {
 }
 
 /** Notifies approvers of new requests and requesters of decisions, and retracts notifications that no longer apply. */
-export const tellAgreements: Projection = {
+export const approvalNotificationsProjection: Projection = {
   name: 'identity.tellAgreements',
   listens: ['platform.agreement.'],
   async apply(ctx, events) {
     for (const { type, county, subjectId } of events) {
-      const asked = await ctx.find(sql<Agreement>`
+      const request = await ctx.find(sql<Approval>`
         select id, operation, needs, node_id, path, about, account_id, by_name, concerns, fetched, reason
         from platform.agreement where county = ${county} and id = ${subjectId}`)
-      if (asked === undefined) continue
+      if (request === undefined) continue
       if (type.endsWith('.asked')) {
-        const common = { kind: 'identity.toAgree', href: '/agreements', body: asked.about, once: `${type}:${subjectId}` }
-        const node = { id: asked.nodeId, path: asked.path, name: '', above: await agenciesAbove(ctx, asked.path) }
-        const others = await listAlternateApprovers(ctx, node, asked.needs, { accounts: [asked.accountId, ...asked.concerns] }, isOffice)
-        if (others.length === 0) await notifyAll(ctx, [asked.accountId], { ...common, ...nobody })
+        const common = { kind: 'identity.toAgree', href: '/agreements', body: request.about, once: `${type}:${subjectId}` }
+        const node = { id: request.nodeId, path: request.path, name: '', above: await agenciesAbove(ctx, request.path) }
+        const others = await listAlternateApprovers(
+          ctx,
+          node,
+          request.needs,
+          { accounts: [request.accountId, ...request.concerns] },
+          isOffice,
+        )
+        if (others.length === 0) await notifyAll(ctx, [request.accountId], { ...common, ...noApproverMessage })
         await notifyAll(ctx, others, {
           ...common,
-          ...(ctx.hooks.find(auditedApprovalsHook, asked.operation) !== undefined && { body: untold }),
-          title: { zh: `请您同意：${asked.byName}提出的一件事`, en: `Please decide on what ${asked.byName} asks for` },
+          ...(ctx.hooks.find(auditedApprovalsHook, request.operation) !== undefined && { body: redactedBody }),
+          title: { zh: `请您同意：${request.byName}提出的一件事`, en: `Please decide on what ${request.byName} asks for` },
           because: { zh: '重要的事由两个人办理，您负责这个范围。', en: 'What matters takes two people, and you answer for this place.' },
         })
         continue
       }
       await retractNotifications(ctx, [`platform.agreement.asked:${subjectId}`])
       if (type.endsWith('.withdrawn')) continue
-      await tellOutcome(ctx, asked, type.endsWith('.agreed'))
+      await notifyRequester(ctx, request, type.endsWith('.agreed'))
     }
   },
   async reset() {},

@@ -11,12 +11,12 @@ import * as audit from '#contract/portal/audit'
 import { signIn } from '#contract/portal/identity'
 import { getMember, listMembers } from '#contract/directory/members'
 import type { QueryIn } from '#contract/operation'
-import { type TestApp, createTestApp, othersEnded, type Person } from '#test-app'
+import { type TestApp, createTestApp, waitForOpenTransactions, type Person } from '#test-app'
 import { uploadAudit, readSecrets, sql, Witness } from '#platform'
 import { openWitness, type RunningWitness } from '#witness'
 import { filesBelow } from '../../../test/importGraph.ts'
 import { loadZone } from '../../../zoneModules.ts'
-import { nameOfAct } from './auditActions.ts'
+import { auditActionLabel } from './auditActions.ts'
 import { clockedClient } from '../../../test/clockedClient.ts'
 
 let testApp: TestApp
@@ -55,15 +55,15 @@ afterAll(async () => {
   await rm(folder, { recursive: true })
 })
 
-const find = async (query: QueryIn<typeof audit.listEntries>, who = auditor) => (await who.call(audit.listEntries, { query })).items
+const findEntries = async (query: QueryIn<typeof audit.listEntries>, who = auditor) => (await who.call(audit.listEntries, { query })).items
 
 describe('the auditor', () => {
   test('lists entries with actor, action, post and purpose, newest first', async () => {
-    const [list, member] = await find({ person: '李阿普' })
+    const [list, member] = await findEntries({ person: '李阿普' })
     expect(list).toMatchObject({ operation: 'members.listMembers', rows: 2, purpose: null })
     expect(member).toMatchObject({
       operation: 'members.getMember',
-      what: { zh: nameOfAct('members.getMember').zh },
+      what: { zh: auditActionLabel('members.getMember').zh },
       actorName: '李阿普',
       accountId: secretary.accountId,
       roleName: { zh: '支部书记' },
@@ -75,18 +75,18 @@ describe('the auditor', () => {
     const entry = await auditor.call(audit.getEntry, { params })
     expect(entry).toMatchObject({ ...member, county: testApp.node('甲村党支部').county })
     // Filtering by subject shows who opened one member's record.
-    expect((await find({ subject: entry.subjectId ?? '', county: entry.county })).map(({ operation }) => operation)).toContain(
+    expect((await findEntries({ subject: entry.subjectId ?? '', county: entry.county })).map(({ operation }) => operation)).toContain(
       'members.getMember',
     )
-    expect(await find({ subject: entry.accountId ?? '' })).toEqual([])
+    expect(await findEntries({ subject: entry.accountId ?? '' })).toEqual([])
   })
 
   test("finds reads of a member's record by the member's exact name", async () => {
-    const seen = await find({ concerned: '张建国' })
+    const seen = await findEntries({ concerned: '张建国' })
     expect(seen.map(({ actorName, operation }) => [actorName, operation])).toContainEqual(['李阿普', 'members.getMember'])
     const [{ transaction, id } = { transaction: '', id: '' }] = seen
     expect(await auditor.call(audit.getEntry, { params: { transaction, entryId: id } })).toMatchObject({ subjectName: '张建国' })
-    expect(await find({ concerned: '张建' })).toEqual([])
+    expect(await findEntries({ concerned: '张建' })).toEqual([])
   })
 
   test.each<[QueryIn<typeof audit.listEntries>, string[]]>([
@@ -97,24 +97,25 @@ describe('the auditor', () => {
     [{ person: '李' }, []],
     [{ kind: 'POSTS' }, []],
   ])('filters by %j', async (query, found) => {
-    expect((await find(query)).map(({ operation }) => operation)).toEqual(found)
+    expect((await findEntries(query)).map(({ operation }) => operation)).toEqual(found)
   })
 
   test('sees rejected out-of-scope requests and failed sign-ins', async () => {
     const organisationId = testApp.node('乙村党支部').id
     await secretary.refusal(listMembers, { params: { organisationId } })
-    expect(await find({ kind: 'REFUSED', person: '李阿普' })).toMatchObject([{ operation: 'members.listMembers', rows: 0 }])
+    expect(await findEntries({ kind: 'REFUSED', person: '李阿普' })).toMatchObject([{ operation: 'members.listMembers', rows: 0 }])
     const phone = await testApp.inside((ctx) => testApp.app.services.identity.phoneOf(ctx, secretary.accountId))
     const guess = { phone, deviceId: randomUUID(), deviceName: '别的手机', code: '000000' }
     await testApp.stranger.refusal(signIn, { body: guess })
-    expect(await find({ kind: 'REFUSED', subject: secretary.accountId })).toMatchObject([
+    expect(await findEntries({ kind: 'REFUSED', subject: secretary.accountId })).toMatchObject([
       { operation: 'identity.signIn', actorName: '系统' },
     ])
   })
 
   test('filters by date range', async () => {
     const dayBefore = (days: number) => new Date(Date.now() + 8 * 3_600_000 - days * 86_400_000).toISOString().slice(0, 10)
-    const rows = async (query: QueryIn<typeof audit.listEntries>) => (await find({ person: '旧事', ...query })).map((entry) => entry.rows)
+    const rows = async (query: QueryIn<typeof audit.listEntries>) =>
+      (await findEntries({ person: '旧事', ...query })).map((entry) => entry.rows)
     expect(await rows({ from: dayBefore(3) })).toEqual([1, 2, 3])
     expect(await rows({ until: dayBefore(58) })).toEqual([58, 59, 60])
     expect(await rows({ from: dayBefore(30), until: dayBefore(28) })).toEqual([28, 29, 30])
@@ -139,19 +140,19 @@ describe('the auditor', () => {
   })
 
   test('is audited when reading the audit log', async () => {
-    const [before] = await find({ person: '吴凯' })
-    const [after] = await find({ person: '吴凯' })
+    const [before] = await findEntries({ person: '吴凯' })
+    const [after] = await findEntries({ person: '吴凯' })
     expect(after?.id).not.toBe(before?.id)
     expect(after).toMatchObject({ operation: 'audit.listEntries', roleName: { zh: '审计管理员' } })
   })
 
   test('at county level sees only the actions of posts in that county', async () => {
     const lower = await testApp.signIn('AUDITOR', '甲县委')
-    const names = new Set((await find({}, lower)).map(({ actorName }) => actorName))
+    const names = new Set((await findEntries({}, lower)).map(({ actorName }) => actorName))
     expect(names).toContain('李阿普')
     expect(names).not.toContain('周丽萍')
     expect(names).not.toContain('旧事')
-    const [foreign] = await find({ person: '周丽萍' })
+    const [foreign] = await findEntries({ person: '周丽萍' })
     const params = { transaction: foreign?.transaction ?? '', entryId: foreign?.id ?? '' }
     expect(await lower.refusal(audit.getEntry, { params })).toMatchObject({ status: 404 })
   })
@@ -159,13 +160,13 @@ describe('the auditor', () => {
   // Otherwise moving a post in the database would hide its past actions from the responsible auditor.
   test('at county level still sees past actions after a post moves to another county', async () => {
     const lower = await testApp.signIn('AUDITOR', '甲县委')
-    const postIs = (at: string) =>
+    const movePost = (at: string) =>
       testApp.inside((ctx) => ctx.query(sql`update platform.post set node_id = ${testApp.node(at).id} where id = ${secretary.postId}`))
-    const before = await find({ person: '李阿普' }, lower)
+    const before = await findEntries({ person: '李阿普' }, lower)
     expect(before[0]).toMatchObject({ organisationName: '甲村党支部' })
-    await postIs('丙村党支部')
-    const after = await find({ person: '李阿普' }, lower)
-    await postIs('甲村党支部')
+    await movePost('丙村党支部')
+    const after = await findEntries({ person: '李阿普' }, lower)
+    await movePost('甲村党支部')
     expect(after).toEqual(before)
   })
 
@@ -187,13 +188,13 @@ describe('the auditor', () => {
       [exceljs.ValueType.String, '=1+1'],
       [exceljs.ValueType.String, '=HYPERLINK("http://x","看")'],
     ])
-    expect(await find({ kind: 'EXPORTS' })).toMatchObject([{ operation: 'audit.exportEntries', rows: 1 }])
+    expect(await findEntries({ kind: 'EXPORTS' })).toMatchObject([{ operation: 'audit.exportEntries', rows: 1 }])
   })
 })
 
 test('verification reports no findings for an intact log, and reports a changed row', async () => {
   const state = () => auditor.call(audit.getWitness)
-  await othersEnded(testApp.url)
+  await waitForOpenTransactions(testApp.url)
   await uploadAudit(testApp.app.jobsPool, new Witness(() => witness, secrets))
   await auditor.call(audit.verifyAudit)
   await expect.poll(async () => (await state()).reports.length).toBe(1)
@@ -217,7 +218,7 @@ test('verification reports no findings for an intact log, and reports a changed 
  * Scans the source for audit action names: `happened('x.y.z' …`, `audit({ operation: 'x.y' …`, and suffixes that helpers append to a
  * prefix.
  */
-function writtenActs(): string[] {
+function scanAuditActions(): string[] {
   const projectRoot = fileURLToPath(new URL('../../../..', import.meta.url))
   const files = filesBelow(projectRoot, 'server/modules').filter((path) => !path.endsWith('.test.ts'))
   const texts = new Map(files.map((path) => [path, readFileSync(join(projectRoot, path), 'utf8')]))
@@ -226,20 +227,20 @@ function writtenActs(): string[] {
     for (const [, named = ''] of text.matchAll(/\bhappened\(([^)]*)/g))
       for (const [, act = ''] of named.matchAll(/'([\w.]+)'/g)) if (act.startsWith(`${basename(moduleOf(path))}.`)) found.add(act)
     for (const match of text.matchAll(/\.audit\(\s*\{\s*operation(?:: (?:'([\w.]+)'|`([\w.]+)\$\{what\}`))?,/g)) {
-      const [, whole, prefix = /operation = `([\w.]+)\$\{what\}`/.exec(text)?.[1]] = match
-      if (whole !== undefined) found.add(whole)
+      const [, fullName, prefix = /operation = `([\w.]+)\$\{what\}`/.exec(text)?.[1]] = match
+      if (fullName !== undefined) found.add(fullName)
       else if (prefix !== undefined)
-        for (const what of handedTo(helperAround(text, match.index), moduleOf(path), texts)) found.add(prefix + what)
+        for (const what of stringArgumentsOf(enclosingFunctionName(text, match.index), moduleOf(path), texts)) found.add(prefix + what)
     }
   }
   return [...found]
 }
 
 const moduleOf = (path: string) => path.split('/').slice(0, 4).join('/')
-const helperAround = (text: string, index: number) => [...text.slice(0, index).matchAll(/function (\w+)\(/g)].at(-1)?.[1] ?? ''
+const enclosingFunctionName = (text: string, index: number) => [...text.slice(0, index).matchAll(/function (\w+)\(/g)].at(-1)?.[1] ?? ''
 
 /** Yields the first string argument of each call to a helper in its module; for a ternary, both strings. */
-function* handedTo(helper: string, module: string, texts: ReadonlyMap<string, string>): Generator<string> {
+function* stringArgumentsOf(helper: string, module: string, texts: ReadonlyMap<string, string>): Generator<string> {
   for (const [path, text] of texts) {
     if (moduleOf(path) !== module) continue
     for (const [, chosen = '', rest = ''] of text.matchAll(new RegExp(`\\b${helper}\\(ctx, [^'()]*((?:'[\\w.]+'(?: : )?)+)(.*)`, 'g'))) {
@@ -253,7 +254,7 @@ function* handedTo(helper: string, module: string, texts: ReadonlyMap<string, st
 test('every audit action in the source has a label', async () => {
   // Loading the intranet registers the labels of its actions.
   await loadZone('intranet')
-  const written = writtenActs()
+  const written = scanAuditActions()
   expect(written).toEqual(
     expect.arrayContaining([
       'members.getMember',
@@ -264,10 +265,10 @@ test('every audit action in the source has a label', async () => {
     ]),
   )
   expect(written.length).toBeGreaterThan(70)
-  expect(written.filter((act) => nameOfAct(act).zh === act)).toEqual([])
+  expect(written.filter((act) => auditActionLabel(act).zh === act)).toEqual([])
   expect(
     Object.values(audit.auditKinds)
       .flatMap(({ operations }): readonly string[] => operations)
-      .filter((act) => nameOfAct(act).zh === act),
+      .filter((act) => auditActionLabel(act).zh === act),
   ).toEqual([])
 })

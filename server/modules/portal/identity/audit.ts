@@ -3,10 +3,10 @@ import type { z } from 'zod'
 import * as contract from '#contract/portal/audit'
 import type { QueryOf } from '#contract/operation'
 import { type Role, roles } from '#contract/roles'
-import { everBelow, namesOf } from '#modules/directory/organisations'
-import { memberNamesOf, membersCalled } from '#modules/directory/members'
+import { selectPastAndPresentSubtreeIds, namesOf } from '#modules/directory/organisations'
+import { memberNamesOf, findMembersByName } from '#modules/directory/members'
 import {
-  accountsOf,
+  findAccountsBySubject,
   domainError,
   type Context,
   DomainError,
@@ -18,12 +18,12 @@ import {
   validationError,
   invalidCursor,
 } from '#platform'
-import { nameOfAct } from './auditActions.ts'
+import { auditActionLabel } from './auditActions.ts'
 
 type Filters = QueryOf<typeof contract.exportEntries>
-export type Entry = z.output<typeof contract.AuditRecord>
+export type AuditLogEntry = z.output<typeof contract.AuditRecord>
 
-interface Stored {
+interface AuditRow {
   id: string
   transaction: string
   at: string
@@ -41,10 +41,10 @@ const columns = sql`
   coalesce(a.post_node_id, p.node_id) as "nodeId", a.purpose, a.row_count as rows`
 
 /** Allowed gap between a transaction's id (assigned at its first write) and its audit row (written just before commit). */
-const longestSeconds = 600
+const maxTransactionSeconds = 600
 
 /**
- * SQL: the id of the first transaction that wrote at or after `moment`, accurate to `longestSeconds`. Uses a binary search over transaction
+ * SQL: the id of the first transaction that wrote at or after `moment`, accurate to `maxTransactionSeconds`. Uses a binary search over transaction
  * ids, because an index on the timestamp would slow down every write.
  */
 const transactionAt = (moment: RawBuilder<unknown>) => sql`(
@@ -61,9 +61,9 @@ const transactionAt = (moment: RawBuilder<unknown>) => sql`(
 const startOf = (day: string) => sql`(${day}::date::timestamp at time zone 'Asia/Shanghai')`
 
 /** SQL: the entry's subject is a member with this name, or their account. Includes the county, the first column of the subject index. */
-async function concerns(ctx: Context, name: string): Promise<RawBuilder<unknown>> {
-  const members = await membersCalled(ctx, ctx.scope, name)
-  const accounts = await accountsOf(
+async function subjectNameCondition(ctx: Context, name: string): Promise<RawBuilder<unknown>> {
+  const members = await findMembersByName(ctx, ctx.scope, name)
+  const accounts = await findAccountsBySubject(
     ctx,
     members.map(({ id }) => id),
   )
@@ -72,18 +72,18 @@ async function concerns(ctx: Context, name: string): Promise<RawBuilder<unknown>
 }
 
 /** SQL: the entry matches the filters and is in the auditor's scope. */
-async function matches(ctx: Context, node: Node, filters: Filters): Promise<RawBuilder<unknown>> {
+async function filterCondition(ctx: Context, node: Node, filters: Filters): Promise<RawBuilder<unknown>> {
   const { person, concerned, operation, kind, role, from, until, purpose, subject, county, members } = filters
   const conditions = [sql`true`]
   // The top-level auditor has no scope filter, and so also sees entries without a post: system actions and sign-ins.
   if (node.parentId !== null) {
-    const below = everBelow(node.id)
+    const below = selectPastAndPresentSubtreeIds(node.id)
     conditions.push(sql`(a.post_node_id in (${below})
       or a.post_node_id is null and a.post_id in (select id from platform.post where node_id in (${below})))`)
   }
   if (members === '0') conditions.push(sql`a.post_role is distinct from 'MEMBER'`)
   if (person !== undefined && person.trim() !== '') conditions.push(sql`a.actor_name = ${person.trim()}`)
-  if (concerned !== undefined && concerned.trim() !== '') conditions.push(await concerns(ctx, concerned))
+  if (concerned !== undefined && concerned.trim() !== '') conditions.push(await subjectNameCondition(ctx, concerned))
   if (operation !== undefined && operation !== '') conditions.push(sql`a.operation = ${operation}`)
   if (kind === 'REFUSED') conditions.push(sql`a.row_count = 0`)
   else if (kind !== undefined) conditions.push(sql`a.operation = any(${contract.auditKinds[kind].operations}::text[])`)
@@ -95,11 +95,13 @@ async function matches(ctx: Context, node: Node, filters: Filters): Promise<RawB
   if (county !== undefined) conditions.push(sql`a.county = ${county}`)
   if (from !== undefined) {
     const since = startOf(from)
-    conditions.push(sql`a.at >= ${since} and a.transaction >= ${transactionAt(sql`${since} - make_interval(secs => ${longestSeconds})`)}`)
+    conditions.push(
+      sql`a.at >= ${since} and a.transaction >= ${transactionAt(sql`${since} - make_interval(secs => ${maxTransactionSeconds})`)}`,
+    )
   }
   if (until !== undefined) {
     const end = sql`(${startOf(until)} + interval '1 day')`
-    conditions.push(sql`a.at < ${end} and a.transaction <= ${transactionAt(sql`${end} + make_interval(secs => ${longestSeconds})`)}`)
+    conditions.push(sql`a.at < ${end} and a.transaction <= ${transactionAt(sql`${end} + make_interval(secs => ${maxTransactionSeconds})`)}`)
   }
   return sql.join(conditions, sql` and `)
 }
@@ -108,68 +110,68 @@ async function matches(ctx: Context, node: Node, filters: Filters): Promise<RawB
  * SQL: the entry comes after the cursor, whose format is `transaction~id`.
  * @throws DomainError INVALID
  */
-function comesAfter(cursor: string | undefined): RawBuilder<unknown> {
+function cursorCondition(cursor: string | undefined): RawBuilder<unknown> {
   if (cursor === undefined) return sql`true`
   const [transaction = '', id] = cursor.split('~')
-  if (!isTransaction(transaction) || !isId(id)) throw invalidCursor()
+  if (!isTransactionId(transaction) || !isId(id)) throw invalidCursor()
   return sql`(a.transaction, a.id) < (${transaction}::xid8, ${id}::uuid)`
 }
 
-const find = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
-  ctx.query(sql<Stored>`
+const queryEntries = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
+  ctx.query(sql<AuditRow>`
     select ${columns} from platform.audit a left join platform.post p on p.id = a.post_id where ${where}
     order by a.transaction desc, a.id desc limit ${limit}`)
 
-async function present(ctx: Context, rows: readonly Stored[]): Promise<Entry[]> {
+async function serializeEntries(ctx: Context, rows: readonly AuditRow[]): Promise<AuditLogEntry[]> {
   const names = await namesOf(ctx, [...new Set(rows.flatMap(({ nodeId }) => nodeId ?? []))])
   return rows.map(({ nodeId, ...row }) => ({
     ...row,
-    what: nameOfAct(row.operation),
+    what: auditActionLabel(row.operation),
     roleName: row.role === null ? null : { zh: roles[row.role].zh, en: roles[row.role].en },
     organisationName: (nodeId === null ? undefined : names.get(nodeId)) ?? '',
   }))
 }
 
 /** Lists one page of audit entries, newest first. */
-export async function list(ctx: Context, node: Node, { cursor, limit, ...filters }: QueryOf<typeof contract.listEntries>) {
-  const rows = await find(ctx, sql`${await matches(ctx, node, filters)} and ${comesAfter(cursor)}`, limit + 1)
+export async function listAuditEntries(ctx: Context, node: Node, { cursor, limit, ...filters }: QueryOf<typeof contract.listEntries>) {
+  const rows = await queryEntries(ctx, sql`${await filterCondition(ctx, node, filters)} and ${cursorCondition(cursor)}`, limit + 1)
   const { items, next } = pageBy(rows, limit, (last) => `${last.transaction}~${last.id}`)
   ctx.audit({ operation: 'audit.listEntries', county: node.county, subjectId: null, rows: items.length })
-  return { items: await present(ctx, items), next }
+  return { items: await serializeEntries(ctx, items), next }
 }
 
 /** @throws DomainError TOO_MANY_RECORDS */
-export async function listForExport(ctx: Context, node: Node, filters: Filters): Promise<Entry[]> {
-  const rows = await find(ctx, await matches(ctx, node, filters), contract.mostExported + 1)
-  if (rows.length > contract.mostExported) throw tooMany()
+export async function listForExport(ctx: Context, node: Node, filters: Filters): Promise<AuditLogEntry[]> {
+  const rows = await queryEntries(ctx, await filterCondition(ctx, node, filters), contract.mostExported + 1)
+  if (rows.length > contract.mostExported) throw tooManyRecordsError()
   ctx.audit({ operation: 'audit.exportEntries', county: node.county, subjectId: null, rows: rows.length })
-  return present(ctx, rows)
+  return serializeEntries(ctx, rows)
 }
 
-const tooMany = () =>
+const tooManyRecordsError = () =>
   domainError(
     'TOO_MANY_RECORDS',
     `超过 ${contract.mostExported} 条，不能一次导出。请缩短时间，或按姓名、操作筛选。`,
     `More than ${contract.mostExported} entries are not exported at once. Choose a shorter time, a person or an act.`,
   )
 
-const isTransaction = (text: string): boolean => /^\d{1,19}$/.test(text)
+const isTransactionId = (text: string): boolean => /^\d{1,19}$/.test(text)
 
 /**
  * Returns one entry with its subject and post details.
  * @throws DomainError NOT_FOUND, INVALID
  */
-export async function get(ctx: Context, node: Node, transaction: string, id: string) {
-  if (!isTransaction(transaction))
+export async function getAuditEntry(ctx: Context, node: Node, transaction: string, id: string) {
+  if (!isTransactionId(transaction))
     throw validationError('INVALID', 'path.transaction', '需要记录里的事务编号。', 'Give the transaction of the entry.')
   const row = await ctx.get(sql<
-    Stored & { county: string; subjectId: string | null; from: string | null; until: string | null; grantedByName: string | null }
+    AuditRow & { county: string; subjectId: string | null; from: string | null; until: string | null; grantedByName: string | null }
   >`
     select ${columns}, a.county, a.subject_id, p.from_day as "from", p.until_day as "until", g.name as "grantedByName"
     from platform.audit a left join platform.post p on p.id = a.post_id left join platform.account g on g.id = p.granted_by
-    where a.transaction = ${transaction}::xid8 and a.id = ${id} and ${await matches(ctx, node, { members: '1' })}`)
+    where a.transaction = ${transaction}::xid8 and a.id = ${id} and ${await filterCondition(ctx, node, { members: '1' })}`)
   const { county, subjectId, from, until, grantedByName, ...rest } = row
-  const [entry] = await present(ctx, [rest])
+  const [entry] = await serializeEntries(ctx, [rest])
   if (entry === undefined) throw new DomainError('NOT_FOUND')
   ctx.audit({ operation: 'audit.getEntry', county: node.county, subjectId: null, rows: 1 })
   const subjectName = subjectId === null ? undefined : (await memberNamesOf(ctx, [subjectId])).get(subjectId)

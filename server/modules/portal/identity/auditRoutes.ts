@@ -3,14 +3,14 @@ import * as contract from '#contract/portal/audit'
 import { domainError, handle, type RouteHandler, handleInSteps, type Services, WitnessError } from '#platform'
 import { type Column, excel, fileName, workbook } from '#modules/portal/papers'
 import { dayOf } from '#rules'
-import { type Entry, get, list, listForExport } from './audit.ts'
+import { type AuditLogEntry, getAuditEntry, listAuditEntries, listForExport } from './audit.ts'
 
 const exportLimit = { atOnce: 1, mostWaiting: 10 }
 
-const shanghai = new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', dateStyle: 'short', timeStyle: 'medium' })
+const timestampFormat = new Intl.DateTimeFormat('sv-SE', { timeZone: 'Asia/Shanghai', dateStyle: 'short', timeStyle: 'medium' })
 
-const columns: Column<Entry>[] = [
-  { head: '时间', width: 20, value: (row) => shanghai.format(new Date(row.at)) },
+const columns: Column<AuditLogEntry>[] = [
+  { head: '时间', width: 20, value: (row) => timestampFormat.format(new Date(row.at)) },
   { head: '姓名', width: 12, value: (row) => row.actorName },
   { head: '岗位', width: 18, value: (row) => row.roleName?.zh ?? '' },
   { head: '党组织', width: 30, value: (row) => row.organisationName },
@@ -23,8 +23,8 @@ const columns: Column<Entry>[] = [
 
 export function auditRoutes({ audit }: Services): RouteHandler[] {
   return [
-    handle(contract.listEntries, (ctx, { node, query }) => list(ctx, node, query)),
-    handle(contract.getEntry, (ctx, { node, params }) => get(ctx, node, params.transaction, params.entryId)),
+    handle(contract.listEntries, (ctx, { node, query }) => listAuditEntries(ctx, node, query)),
+    handle(contract.getEntry, (ctx, { node, params }) => getAuditEntry(ctx, node, params.transaction, params.entryId)),
     handleInSteps(
       contract.exportEntries,
       async ({ node, query, answer }, within) => {
@@ -41,20 +41,20 @@ export function auditRoutes({ audit }: Services): RouteHandler[] {
     ),
     handleInSteps(contract.getWitness, async () => {
       const verifying = audit?.verifying ?? null
-      const nothing = { why: null, end: null, verifying, reports: [] }
-      if (audit === undefined) return { ...nothing, state: 'NONE' as const }
+      const defaults = { why: null, end: null, verifying, reports: [] }
+      if (audit === undefined) return { ...defaults, state: 'NONE' as const }
       try {
         const { end, reports } = await audit.look()
         // Skip reports that an earlier version stored in a different format.
-        const known = reports.flatMap((report) => contract.AuditReport.safeParse(report).data ?? [])
-        return { ...nothing, state: 'HERE' as const, end, reports: known }
+        const validReports = reports.flatMap((report) => contract.AuditReport.safeParse(report).data ?? [])
+        return { ...defaults, state: 'HERE' as const, end, reports: validReports }
       } catch (error) {
         if (!(error instanceof WitnessError)) throw error
-        return { ...nothing, state: 'AWAY' as const, why: error.message }
+        return { ...defaults, state: 'AWAY' as const, why: error.message }
       }
     }),
     handleInSteps(contract.verifyAudit, async ({ node }, within) => {
-      if (audit === undefined) throw noWitness()
+      if (audit === undefined) throw noWitnessError()
       await within(async (ctx) => ctx.audit({ operation: 'audit.verifyAudit', county: node.county, subjectId: null, rows: 1 }))
       audit.verify()
       return { begun: true as const }
@@ -62,7 +62,7 @@ export function auditRoutes({ audit }: Services): RouteHandler[] {
   ]
 }
 
-const noWitness = () =>
+const noWitnessError = () =>
   domainError(
     'WITNESS_AWAY',
     '没有设置审计见证，无从核对。请系统管理员设置 WITNESS_URL 和 WITNESS_KEY。',

@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import * as contract from '#contract/portal/posts'
 import { apart, type Role, roles } from '#contract/roles'
-import { endsBelow } from '#modules/directory/members'
+import { canEndSubordinatePost } from '#modules/directory/members'
 import { searchAgencies } from '#modules/directory/agencies'
 import { searchOrganisations } from '#modules/directory/organisations'
 import {
@@ -11,7 +11,7 @@ import {
   DomainError,
   handle,
   type RouteHandler,
-  handleReading,
+  handleAuditedRead,
   isId,
   requireApproval,
   type Node,
@@ -23,11 +23,11 @@ import {
   invalidCursor,
 } from '#platform'
 import { maskPhone } from '#rules'
-import { findWithoutPost, give } from './offices.ts'
-import { grant, ofBranches, presentPost } from './posts.ts'
-import { seekNext } from './successors.ts'
+import { findSecretaryWithoutPost, grantSecretaryPost } from './offices.ts'
+import { grantSinglePost, branchRoles, serializePost } from './posts.ts'
+import { updateVacancyNotice } from './successors.ts'
 
-interface Row {
+interface PostRow {
   id: string
   role: Role
   nodeId: string
@@ -40,14 +40,14 @@ interface Row {
 }
 
 /** SQL: the post is a member's or a guest's. These sort after officers. */
-const plain = sql<boolean>`p.role in ('MEMBER', 'GUEST')`
+const isMemberOrGuest = sql<boolean>`p.role in ('MEMBER', 'GUEST')`
 
-const held = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
-  ctx.query(sql<Row>`
+const queryCurrentPosts = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
+  ctx.query(sql<PostRow>`
     select p.id, p.role, p.node_id, p.from_day as "from", p.until_day as until, p.account_id,
-      a.name as "personName", a.phone_sealed as sealed, ${plain} as plain
+      a.name as "personName", a.phone_sealed as sealed, ${isMemberOrGuest} as plain
     from platform.post p join platform.account a on a.id = p.account_id
-    where ${where} and (p.until_day is null or p.until_day >= platform.today()) order by ${plain}, p.id limit ${limit}`)
+    where ${where} and (p.until_day is null or p.until_day >= platform.today()) order by ${isMemberOrGuest}, p.id limit ${limit}`)
 
 /**
  * Checks whether the caller may end a post. A security administrator may end any. Others may end posts below their organisation except the
@@ -57,32 +57,37 @@ const held = (ctx: Context, where: RawBuilder<unknown>, limit: number) =>
 function mayEnd({ post }: Context, role: Role, nodeId: string): boolean {
   if (post.role === 'SECURITY_ADMIN') return true
   if (role === 'MEMBER') return false
-  return endsBelow(post, role, nodeId) || (ofBranches.includes(role) && role !== 'BRANCH_SECRETARY')
+  return canEndSubordinatePost(post, role, nodeId) || (branchRoles.includes(role) && role !== 'BRANCH_SECRETARY')
 }
 
-const present = (ctx: Context, { secrets }: Services, node: Node, row: Row): z.output<typeof contract.HeldPost> => ({
-  ...presentPost({ ...row, node }),
+const serializeCurrentPost = (ctx: Context, { secrets }: Services, node: Node, row: PostRow): z.output<typeof contract.HeldPost> => ({
+  ...serializePost({ ...row, node }),
   personName: row.personName,
   phoneMasked: maskPhone(secrets.open(row.sealed)),
   mayEnd: mayEnd(ctx, row.role, row.nodeId),
   takesTwo: apart.includes(row.role),
 })
 
-function after(cursor: string | undefined): RawBuilder<unknown> {
+function cursorCondition(cursor: string | undefined): RawBuilder<unknown> {
   if (cursor === undefined) return sql`true`
   const [last, id = ''] = cursor.split('~')
   if (!isId(id)) throw invalidCursor()
-  return sql`(${plain}, p.id) > (${last === 'plain'}, ${id})`
+  return sql`(${isMemberOrGuest}, p.id) > (${last === 'plain'}, ${id})`
 }
 
-async function list(ctx: Context, services: Services, node: Node, { cursor, limit }: { cursor?: string | undefined; limit: number }) {
-  const rows = await held(ctx, sql`p.node_id = ${node.id} and ${after(cursor)}`, limit + 1)
+async function listCurrentPosts(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  { cursor, limit }: { cursor?: string | undefined; limit: number },
+) {
+  const rows = await queryCurrentPosts(ctx, sql`p.node_id = ${node.id} and ${cursorCondition(cursor)}`, limit + 1)
   const { items, next } = pageBy(rows, limit, (last) => `${last.plain ? 'plain' : 'office'}~${last.id}`)
-  const secretary = await findWithoutPost(ctx, node)
-  return { organisationName: node.name, items: items.map((row) => present(ctx, services, node, row)), next, secretary }
+  const secretary = await findSecretaryWithoutPost(ctx, node)
+  return { organisationName: node.name, items: items.map((row) => serializeCurrentPost(ctx, services, node, row)), next, secretary }
 }
 
-const askSuperior = () =>
+const askSuperiorError = () =>
   new DomainError('ASK_SUPERIOR', {
     status: 403,
     sentence: {
@@ -95,10 +100,10 @@ const askSuperior = () =>
  * Ends a post and notifies its holder.
  * @throws DomainError NOT_FOUND, ASK_SUPERIOR, AGREEMENT_NEEDED for the 三员
  */
-async function end(ctx: Context, services: Services, node: Node, postId: string) {
-  const [post] = await held(ctx, sql`p.id = ${postId} and p.node_id = ${node.id}`, 1)
+async function endCurrentPost(ctx: Context, services: Services, node: Node, postId: string) {
+  const [post] = await queryCurrentPosts(ctx, sql`p.id = ${postId} and p.node_id = ${node.id}`, 1)
   if (post === undefined) throw new DomainError('NOT_FOUND')
-  if (!mayEnd(ctx, post.role, node.id)) throw askSuperior()
+  if (!mayEnd(ctx, post.role, node.id)) throw askSuperiorError()
   const { accountId, personName, role } = post
   const name = { zh: `${node.name}的${roles[role].zh}`, en: `${roles[role].en.toLowerCase()} at ${node.name}` }
   if (apart.includes(role)) {
@@ -112,7 +117,7 @@ async function end(ctx: Context, services: Services, node: Node, postId: string)
     })
   }
   await services.identity.endPost(ctx, postId)
-  if (role === 'BRANCH_SECRETARY') await seekNext(ctx, node)
+  if (role === 'BRANCH_SECRETARY') await updateVacancyNotice(ctx, node)
   ctx.audit({ operation: 'identity.endPost', county: node.county, subjectId: accountId, rows: 1 })
   ctx.after(() => services.forget(accountId))
   await notifyAll(ctx, [accountId], {
@@ -130,28 +135,28 @@ async function end(ctx: Context, services: Services, node: Node, postId: string)
 }
 
 /** Daily limit of phone number lookups per security administrator. */
-const lookedUpADay = 200
+const maxLookupsPerDay = 200
 
-async function findOf(ctx: Context, services: Services, phone: string) {
+async function findPostsByPhone(ctx: Context, services: Services, phone: string) {
   const { identity, secrets } = services
-  await rateLimit(ctx, 'posts-of', secrets.passing('account', ctx.account.id), lookedUpADay, 86_400)
+  await rateLimit(ctx, 'posts-of', secrets.passing('account', ctx.account.id), maxLookupsPerDay, 86_400)
   const account = await identity.findAccount(ctx, phone)
-  const rows = account === undefined ? [] : await held(ctx, sql`p.account_id = ${account.id}`, 200)
+  const rows = account === undefined ? [] : await queryCurrentPosts(ctx, sql`p.account_id = ${account.id}`, 200)
   const nodes = await services.hierarchy.findAll(ctx, new Set(rows.map(({ nodeId }) => nodeId)))
   const items = rows.flatMap((row) => {
     const node = nodes.get(row.nodeId)
-    return node !== undefined && ctx.scope.contains(node.path) ? [present(ctx, services, node, row)] : []
+    return node !== undefined && ctx.scope.contains(node.path) ? [serializeCurrentPost(ctx, services, node, row)] : []
   })
   ctx.audit({ operation: 'identity.findPostsOf', county: ctx.post.node.county, subjectId: account?.id ?? null, rows: items.length })
   return { items }
 }
 
 export const postRoutes = (services: Services): RouteHandler[] => [
-  handle(contract.grantPost, (ctx, { params, body, node }) => grant(ctx, services, node, params.postId, body)),
-  handle(contract.putOffice, (ctx, { node, params }) => give(ctx, services, node, params.memberId)),
-  handleReading(contract.listPosts, services, (ctx, { node, query }) => list(ctx, services, node, query)),
-  handle(contract.endPost, (ctx, { node, params }) => end(ctx, services, node, params.postId)),
-  handle(contract.findPostsOf, (ctx, { body }) => findOf(ctx, services, body.phone)),
+  handle(contract.grantPost, (ctx, { params, body, node }) => grantSinglePost(ctx, services, node, params.postId, body)),
+  handle(contract.putOffice, (ctx, { node, params }) => grantSecretaryPost(ctx, services, node, params.memberId)),
+  handleAuditedRead(contract.listPosts, services, (ctx, { node, query }) => listCurrentPosts(ctx, services, node, query)),
+  handle(contract.endPost, (ctx, { node, params }) => endCurrentPost(ctx, services, node, params.postId)),
+  handle(contract.findPostsOf, (ctx, { body }) => findPostsByPhone(ctx, services, body.phone)),
   handle(contract.findPlaces, async (ctx, { query }) => {
     const { items } = await searchOrganisations(ctx, ctx.scope, { q: query.q, limit: 20 })
     const agencies = await searchAgencies(ctx, ctx.scope, query.q, 20 - Math.min(items.length, 10))

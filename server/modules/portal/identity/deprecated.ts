@@ -4,3 +4,9 @@ import { auditedApprovalsHook } from './approvals.ts'
 
 /** @deprecated Use `auditedApprovalsHook` in `Module.hooks`. */
 export const watchedWishes = legacyHookMap(auditedApprovalsHook)
+/** @deprecated Use `registerAuditActions`. */
+export { registerAuditActions as addActs } from './auditActions.ts'
+/** @deprecated Use `createAccountForPhone`. */
+export { createAccountForPhone as openFor } from './phoneNumbers.ts'
+/** @deprecated Use `AuditedApprovalHooks`. */
+export type { AuditedApprovalHooks as WatchedWish } from './approvals.ts'

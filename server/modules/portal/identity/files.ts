@@ -15,8 +15,8 @@ export function fileRoutes({ files }: Services): RouteHandler[] {
         if (!Buffer.isBuffer(bytes) || bytes.length === 0)
           throw validationError('INVALID', 'body', '这个文件是空的，请另选一个。', 'This file is empty; choose another.')
         const sent = { source: createHash('sha256').update(bytes).digest(), bytes: bytes.length }
-        const before = await within((ctx) => files.find(ctx, fileId, sent))
-        if (before !== undefined) return before
+        const existing = await within((ctx) => files.find(ctx, fileId, sent))
+        if (existing !== undefined) return existing
         const prepared = await files.prepare(bytes)
         return within((ctx) => files.put(ctx, fileId, query.name, prepared))
       },

@@ -4,21 +4,21 @@ import * as contract from '#contract/portal/notifications'
 import { listMyTasks } from '#contract/portal/tasks'
 import {
   domainError,
-  channelsOf,
-  chooseSms,
+  loadChannelSettings,
+  setSmsEnabled,
   afterCursor,
   DomainError,
   done,
   handle,
   type RouteHandler,
-  keyOfMoment,
+  timestampKey,
   pageOf,
   pushKeyOf,
   put,
   type Services,
   sql,
-  subscribe,
-  unsubscribe,
+  subscribeToPush,
+  unsubscribeFromPush,
 } from '#platform'
 
 type Notification = z.output<typeof contract.Notification>
@@ -28,7 +28,7 @@ export function inboxRoutes({ secrets, demo, tasks, zone }: Services): RouteHand
    * Rejects SMS and push settings on the intranet, which the daily digest must never leave.
    * @throws DomainError NOT_IN_THIS_ZONE
    */
-  function mustBeOutside(): void {
+  function assertExtranet(): void {
     if (zone === 'intranet')
       throw domainError(
         'NOT_IN_THIS_ZONE',
@@ -39,14 +39,14 @@ export function inboxRoutes({ secrets, demo, tasks, zone }: Services): RouteHand
   return [
     handle(listMyTasks, async (ctx) => ({ items: await tasks(ctx) })),
     handle(contract.listNotifications, async (ctx, { query }) => {
-      const asked = ctx.query(sql<Notification & { key: string }>`
-        select id, at, kind, title, body, because, href, read_at, ${keyOfMoment(sql`at`)} as key
+      const pageQuery = ctx.query(sql<Notification & { key: string }>`
+        select id, at, kind, title, body, because, href, read_at, ${timestampKey(sql`at`)} as key
         from platform.notification where account_id = ${ctx.account.id} and ${afterCursor(query.cursor, { at: sql`at`, id: sql`id` })}
           and ${query.asking === 'true' ? sql`kind ~ '[.]to[A-Z]'` : sql`true`}
         order by at desc, id desc limit ${query.limit + 1}`)
-      const counted = ctx.last(sql<{ unread: number }>`
+      const unreadQuery = ctx.last(sql<{ unread: number }>`
         select count(*)::int as unread from platform.notification where account_id = ${ctx.account.id} and read_at is null`)
-      const [rows, [count]] = await Promise.all([asked, counted])
+      const [rows, [count]] = await Promise.all([pageQuery, unreadQuery])
       return { ...pageOf(rows, query.limit), unread: count?.unread ?? 0 }
     }),
     handle(contract.readNotification, async (ctx, { params }) => {
@@ -65,15 +65,15 @@ export function inboxRoutes({ secrets, demo, tasks, zone }: Services): RouteHand
       await ctx.last(put('platform.notification_choice', ['accountId'], { accountId: ctx.account.id, ...body }))
       return body
     }),
-    handle(contract.getChannels, async (ctx) => ({ ...(await channelsOf(ctx)), pushKey: pushKeyOf(secrets), onlyShown: demo })),
+    handle(contract.getChannels, async (ctx) => ({ ...(await loadChannelSettings(ctx)), pushKey: pushKeyOf(secrets), onlyShown: demo })),
     handle(contract.putSms, (ctx, { body }) => {
-      mustBeOutside()
-      return done(chooseSms(ctx, body.on))
+      assertExtranet()
+      return done(setSmsEnabled(ctx, body.on))
     }),
     handle(contract.putPush, (ctx, { body }) => {
-      mustBeOutside()
-      return done(subscribe(ctx, secrets, body))
+      assertExtranet()
+      return done(subscribeToPush(ctx, secrets, body))
     }),
-    handle(contract.removePush, (ctx) => done(unsubscribe(ctx))),
+    handle(contract.removePush, (ctx) => done(unsubscribeFromPush(ctx))),
   ]
 }

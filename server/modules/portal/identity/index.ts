@@ -2,8 +2,8 @@
 import { postBatchStates, postProposalStates } from '#contract/portal/postBatches'
 import { assignPostsHook } from '#modules/directory/organisations'
 import type { Module } from '#platform'
-import { knowActs } from './auditActions.ts'
-import { agreementRoutes, tellAgreements } from './approvals.ts'
+import { registerOperationLabels } from './auditActions.ts'
+import { approvalRoutes, approvalNotificationsProjection } from './approvals.ts'
 import { auditRoutes } from './auditRoutes.ts'
 import { approvalTasks } from './batches/approvers.ts'
 import { batchRoutes } from './batches/routes.ts'
@@ -11,15 +11,15 @@ import { smsJob } from './batches/sms.ts'
 import { fileRoutes } from './files.ts'
 import { postRoutes } from './currentPosts.ts'
 import { inboxRoutes } from './inbox.ts'
-import { giveToRegistered, takeBackFirstSteps } from './offices.ts'
+import { syncPostsWithOffices, gettingStartedProjection } from './offices.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 
-export { addActs } from './auditActions.ts'
-export { type WatchedWish, auditedApprovalsHook } from './approvals.ts'
+export { registerAuditActions } from './auditActions.ts'
+export { type AuditedApprovalHooks, auditedApprovalsHook } from './approvals.ts'
 export type { PostProposal, ProposalResult } from './batches/check.ts'
 export { addPostProposals, checkPostProposals, submitPostBatch } from './batches/propose.ts'
-export { openFor } from './phoneNumbers.ts'
+export { createAccountForPhone } from './phoneNumbers.ts'
 export { startSession } from './routes.ts'
 export { roleNameAt } from './posts.ts'
 export { withdrawPostProposals } from './batches/withdraw.ts'
@@ -42,11 +42,11 @@ export const identity: Module = {
     },
   ],
   handlers(services) {
-    knowActs(services.operations)
-    return [routes, postRoutes, batchRoutes, agreementRoutes, inboxRoutes, fileRoutes, auditRoutes].flatMap((part) => part(services))
+    registerOperationLabels(services.operations)
+    return [routes, postRoutes, batchRoutes, approvalRoutes, inboxRoutes, fileRoutes, auditRoutes].flatMap((part) => part(services))
   },
-  hooks: [assignPostsHook.implement(giveToRegistered)],
-  projections: [tellAgreements, takeBackFirstSteps],
+  hooks: [assignPostsHook.implement(syncPostsWithOffices)],
+  projections: [approvalNotificationsProjection, gettingStartedProjection],
   tasks: approvalTasks,
   jobs: (services) => [smsJob(services)],
   seed,

@@ -13,14 +13,14 @@ import { memberBody } from '../../../test/membership.ts'
 
 let testApp: TestApp
 let town: Person
-let guard: Person
+let securityAdmin: Person
 let department: Person
 const today = dayOf(new Date())
 
 beforeAll(async () => {
   testApp = await createTestApp()
   town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '周丽萍' })
-  guard = await testApp.signIn('SECURITY_ADMIN', '省委', { name: '孙静' })
+  securityAdmin = await testApp.signIn('SECURITY_ADMIN', '省委', { name: '孙静' })
   department = await testApp.signIn('ORG_DEPARTMENT', '省委')
 })
 afterAll(() => testApp.close())
@@ -34,7 +34,7 @@ async function register(name: string, phone: string | null): Promise<string> {
 }
 
 /** Registers a member as secretary, with a seat that began 100 days ago. @param on the day the document takes effect */
-const lead = (memberId: string, on = today) =>
+const registerSecretary = (memberId: string, on = today) =>
   town.call(putChange, {
     params: { ...branch(), changeId: randomUUID() },
     body: {
@@ -54,11 +54,11 @@ const lead = (memberId: string, on = today) =>
     },
   })
 
-const titles = async (person: Person) => {
+const notificationTitles = async (person: Person) => {
   await testApp.catchUp()
   return (await person.call(listNotifications)).items.map(({ title }) => title.zh)
 }
-const lacking = async () => (await town.call(listPosts, { params: branch() })).secretary
+const secretaryWithoutPost = async () => (await town.call(listPosts, { params: branch() })).secretary
 const secretaries = async () =>
   (await town.call(listPosts, { params: branch() })).items
     .filter(({ role }) => role === 'BRANCH_SECRETARY')
@@ -68,24 +68,24 @@ test("registering a secretary requests the post; approval grants it and ends the
   const [before, next] = [await register('项敏雪', '19700000101'), await register('白世志', '19700000102')]
   const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId: next, name: '白世志' })
   const former = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部', { memberId: before, name: '项敏雪' })
-  await lead(before, addDays(today, -100))
-  await lead(next)
+  await registerSecretary(before, addDays(today, -100))
+  await registerSecretary(next)
 
-  expect(await lacking()).toEqual({ memberId: next, name: '白世志', asked: true })
-  expect(await titles(member)).toContain('您是甲村党支部的书记')
-  expect(await titles(guard)).toContain('请您同意：周丽萍提出的一件事')
+  expect(await secretaryWithoutPost()).toEqual({ memberId: next, name: '白世志', asked: true })
+  expect(await notificationTitles(member)).toContain('您是甲村党支部的书记')
+  expect(await notificationTitles(securityAdmin)).toContain('请您同意：周丽萍提出的一件事')
   // Only the security administrator can approve this request.
   expect((await department.call(listAgreements)).others).toEqual([])
-  const [waits] = (await guard.call(listAgreements)).others
-  expect(waits?.about.zh).toMatch(/^授予白世志（199\*{4}\d{4}）甲村党支部的支部书记岗位.*项敏雪的支部书记岗位同时结束。.*向本人核对。$/)
+  const [pending] = (await securityAdmin.call(listAgreements)).others
+  expect(pending?.about.zh).toMatch(/^授予白世志（199\*{4}\d{4}）甲村党支部的支部书记岗位.*项敏雪的支部书记岗位同时结束。.*向本人核对。$/)
   expect(await secretaries()).toEqual(['项敏雪'])
 
-  await guard.call(decideAgreement, { params: { agreementId: waits?.id ?? '' }, body: { agreed: true } })
+  await securityAdmin.call(decideAgreement, { params: { agreementId: pending?.id ?? '' }, body: { agreed: true } })
   expect(await secretaries()).toEqual(['白世志'])
-  expect(await lacking()).toBeNull()
-  expect(await titles(member)).toContain('您担任甲村党支部的支部书记')
+  expect(await secretaryWithoutPost()).toBeNull()
+  expect(await notificationTitles(member)).toContain('您担任甲村党支部的支部书记')
   expect((await former.ask(listPosts, { params: branch() })).status).not.toBe(200)
-  expect(await titles(guard)).toEqual([])
+  expect(await notificationTitles(securityAdmin)).toEqual([])
   // The predecessor must stay in the history of the term.
   const { term } = await town.call(getOrganisation, { params: branch(), query: { asOf: addDays(today, -1) } })
   expect(term?.seats).toMatchObject([{ name: '项敏雪', role: '书记' }])
@@ -97,18 +97,21 @@ test('the superior has a notification for as long as a branch has no secretary',
   await testApp.signIn('BRANCH_SECRETARY', at, { name: '陈国安' })
   const [post] = (await town.call(listPosts, { params })).items
   await town.call(endPost, { params: { ...params, postId: post?.id ?? '' } })
-  expect(await titles(town)).toContain('乙村党支部没有书记能办事了')
+  expect(await notificationTitles(town)).toContain('乙村党支部没有书记能办事了')
   const body = { name: '周梅红', phone: '19700000109', role: 'BRANCH_SECRETARY' as const, from: today, until: null }
-  await guard.call(grantPost, { params: { ...params, postId: randomUUID() }, body })
-  expect(await titles(town)).not.toContain('乙村党支部没有书记能办事了')
+  await securityAdmin.call(grantPost, { params: { ...params, postId: randomUUID() }, body })
+  expect(await notificationTitles(town)).not.toContain('乙村党支部没有书记能办事了')
 })
 
 test('a member without a phone number can be registered as secretary, but the post fails with PHONE_NEEDED', async () => {
   const memberId = await register('马永福', null)
-  await lead(memberId)
-  expect(await lacking()).toEqual({ memberId, name: '马永福', asked: false })
-  const asking = { params: { ...branch(), memberId } }
-  expect(await town.refusal(putOffice, asking)).toMatchObject({ code: 'PHONE_NEEDED', detail: expect.stringContaining('手机号') as string })
+  await registerSecretary(memberId)
+  expect(await secretaryWithoutPost()).toEqual({ memberId, name: '马永福', asked: false })
+  const request = { params: { ...branch(), memberId } }
+  expect(await town.refusal(putOffice, request)).toMatchObject({
+    code: 'PHONE_NEEDED',
+    detail: expect.stringContaining('手机号') as string,
+  })
   expect(await town.refusal(putOffice, { params: { ...branch(), memberId: randomUUID() } })).toMatchObject({ status: 404 })
   // Adding the number needs approval. Otherwise a secretary could enter their own second number and confirm their own records.
   const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
@@ -120,7 +123,7 @@ test('a member without a phone number can be registered as secretary, but the po
   const clerk = { id: randomUUID(), name: '张会计', phone: '19900000777', subjectId: null }
   await testApp.inside((ctx) => identity.ensureAccount(ctx, clerk))
   const other = await register('马永寿', clerk.phone)
-  await lead(other)
+  await registerSecretary(other)
   expect(await town.refusal(putOffice, { params: { ...branch(), memberId: other } })).toMatchObject({ code: 'PHONE_NEEDED' })
   const [account] = await testApp.inside((ctx) =>
     ctx.query(sql<{ of: string | null }>`select subject_id as of from platform.account where id = ${clerk.id}`),
@@ -135,10 +138,10 @@ test('an account created for an officer also gets a MEMBER post', async () => {
         select p.role from platform.post p join platform.account a on a.id = p.account_id where a.subject_id = ${memberId} order by p.role`),
     )
   const elected = await register('龙正华', '19700000111')
-  await lead(elected)
+  await registerSecretary(elected)
   expect(await posts(elected)).toEqual([{ role: 'MEMBER' }])
   const given = await register('刀玉香', '19700000112')
   const body = { name: '刀玉香', phone: '19700000112', role: 'RECORDER' as const, from: today, until: null }
-  await guard.call(grantPost, { params: { ...branch(), postId: randomUUID() }, body })
+  await securityAdmin.call(grantPost, { params: { ...branch(), postId: randomUUID() }, body })
   expect(await posts(given)).toEqual([{ role: 'MEMBER' }, { role: 'RECORDER' }])
 })

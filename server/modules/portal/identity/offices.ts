@@ -8,10 +8,10 @@ import type { z } from 'zod'
 import type { Post as PostShape } from '#contract/portal/identity'
 import { putOffice } from '#contract/portal/posts'
 import { roles } from '#contract/roles'
-import { phoneOf } from '#modules/directory/members'
-import { type Elected, type SeatHeld, seatsOf } from '#modules/directory/organisations'
+import { getMemberPhone } from '#modules/directory/members'
+import { type ElectionHandover, type CommitteeSeat, seatsOf } from '#modules/directory/organisations'
 import {
-  accountsOf,
+  findAccountsBySubject,
   domainError,
   type Context,
   DomainError,
@@ -26,17 +26,20 @@ import {
   notifyAll,
 } from '#platform'
 import { dayOf, maskPhone } from '#rules'
-import { settleIn } from './phoneNumbers.ts'
-import { presentPost, refuseSeparate } from './posts.ts'
-import { led, seekNext } from './successors.ts'
+import { ensureMemberPosts } from './phoneNumbers.ts'
+import { serializePost, assertSeparationOfDuties } from './posts.ts'
+import { kindsWithSecretary, updateVacancyNotice } from './successors.ts'
 
 const role = 'BRANCH_SECRETARY'
 
-const secretaryOf = async (ctx: Context, node: Node): Promise<SeatHeld | undefined> =>
-  led.includes(node.kind) ? (await seatsOf(ctx, [node.id])).find((seat) => seat.role === '书记') : undefined
+const secretaryOf = async (ctx: Context, node: Node): Promise<CommitteeSeat | undefined> =>
+  kindsWithSecretary.includes(node.kind) ? (await seatsOf(ctx, [node.id])).find((seat) => seat.role === '书记') : undefined
 
 /** Finds the registered secretary if they lack the post. `asked` is true while an approval request is pending. */
-export async function findWithoutPost(ctx: Context, node: Node): Promise<{ memberId: string; name: string; asked: boolean } | null> {
+export async function findSecretaryWithoutPost(
+  ctx: Context,
+  node: Node,
+): Promise<{ memberId: string; name: string; asked: boolean } | null> {
   const seat = await secretaryOf(ctx, node)
   if (seat === undefined) return null
   const { held, asked } = await ctx.get(sql<{ held: boolean; asked: boolean }>`
@@ -51,16 +54,16 @@ export async function findWithoutPost(ctx: Context, node: Node): Promise<{ membe
  * Returns the member's account id, and creates the account from their recorded phone number if needed.
  * @throws DomainError PHONE_NEEDED
  */
-async function accountOf(ctx: Context, services: Services, { memberId, name }: SeatHeld): Promise<string> {
+async function ensureMemberAccount(ctx: Context, services: Services, { memberId, name }: CommitteeSeat): Promise<string> {
   const { identity, secrets } = services
-  const known = (await accountsOf(ctx, [memberId])).get(memberId)
-  if (known !== undefined) return known
-  const { phone, organisationId } = await phoneOf(ctx, secrets, memberId)
+  const existingId = (await findAccountsBySubject(ctx, [memberId])).get(memberId)
+  if (existingId !== undefined) return existingId
+  const { phone, organisationId } = await getMemberPhone(ctx, secrets, memberId)
   // If the number already has an account, do not link it: a member record does not prove who owns it.
-  const made = phone === null ? undefined : await identity.openAccount(ctx, { name, phone, subjectId: memberId })
-  if (made !== undefined) {
-    await settleIn(ctx, services, made, memberId, organisationId)
-    return made
+  const createdId = phone === null ? undefined : await identity.openAccount(ctx, { name, phone, subjectId: memberId })
+  if (createdId !== undefined) {
+    await ensureMemberPosts(ctx, services, createdId, memberId, organisationId)
+    return createdId
   }
   throw domainError(
     'PHONE_NEEDED',
@@ -70,7 +73,11 @@ async function accountOf(ctx: Context, services: Services, { memberId, name }: S
 }
 
 /** Lists the members who hold the secretary post but none of these seats. */
-const listFormer = (ctx: Context, node: Node, seats: readonly SeatHeld[]): Promise<{ postId: string; accountId: string; name: string }[]> =>
+const listFormerSecretaries = (
+  ctx: Context,
+  node: Node,
+  seats: readonly CommitteeSeat[],
+): Promise<{ postId: string; accountId: string; name: string }[]> =>
   ctx.query(sql<{ postId: string; accountId: string; name: string }>`
     select p.id as "postId", a.id as "accountId", a.name from platform.post p join platform.account a on a.id = p.account_id
     where p.node_id = ${node.id} and p.role = ${role} and (p.until_day is null or p.until_day >= platform.today())
@@ -81,7 +88,7 @@ const listFormer = (ctx: Context, node: Node, seats: readonly SeatHeld[]): Promi
  * @param isElected skips approval: the superior has just approved the election and verified the phone number
  * @throws DomainError NOT_FOUND if the member is not the secretary, PHONE_NEEDED, POSTS_SEPARATE, AGREEMENT_NEEDED
  */
-export async function give(
+export async function grantSecretaryPost(
   ctx: Context,
   services: Services,
   node: Node,
@@ -91,12 +98,12 @@ export async function give(
   const { identity } = services
   const seat = await secretaryOf(ctx, node)
   if (seat?.memberId !== memberId) throw new DomainError('NOT_FOUND')
-  const accountId = await accountOf(ctx, services, seat)
+  const accountId = await ensureMemberAccount(ctx, services, seat)
   const posts = await identity.posts(ctx, accountId)
-  const held = posts.find((post) => post.role === role && post.node.id === node.id)
-  if (held !== undefined) return presentPost(held)
-  refuseSeparate(posts, role)
-  const former = await listFormer(
+  const existing = posts.find((post) => post.role === role && post.node.id === node.id)
+  if (existing !== undefined) return serializePost(existing)
+  assertSeparationOfDuties(posts, role)
+  const former = await listFormerSecretaries(
     ctx,
     node,
     (await seatsOf(ctx, [node.id])).filter((each) => each.role === '书记' || each.role === '副书记'),
@@ -119,24 +126,29 @@ export async function give(
   const post: Post = { id: randomUUID(), role, node, from: dayOf(ctx.now), until: null }
   await identity.putPost(ctx, { ...post, accountId, nodeId: node.id })
   for (const { postId } of former) await identity.endPost(ctx, postId)
-  await seekNext(ctx, node)
+  await updateVacancyNotice(ctx, node)
   ctx.audit({ operation: putOffice.id, county: node.county, subjectId: accountId, rows: 1 + former.length })
   ctx.after(() => services.forget())
-  await tellOf(ctx, post, accountId, former)
-  return presentPost(post)
+  await notifySecretaryChange(ctx, post, accountId, former)
+  return serializePost(post)
 }
 
-const beginKey = (nodeId: string) => `identity.toBegin:${nodeId}`
+const gettingStartedKey = (nodeId: string) => `identity.toBegin:${nodeId}`
 
 /** Retracts a new secretary's getting-started notification once the branch plans a gathering. */
-export const takeBackFirstSteps: Projection = {
+export const gettingStartedProjection: Projection = {
   name: 'identity.takeBackFirstSteps',
   listens: ['meetings.gathering.planned'],
-  apply: (ctx, events) => retractNotifications(ctx, [...new Set(events.map(({ nodeId }) => beginKey(nodeId)))]),
+  apply: (ctx, events) => retractNotifications(ctx, [...new Set(events.map(({ nodeId }) => gettingStartedKey(nodeId)))]),
   async reset() {},
 }
 
-async function tellOf(ctx: Context, { id, node }: Post, accountId: string, former: readonly { accountId: string }[]): Promise<void> {
+async function notifySecretaryChange(
+  ctx: Context,
+  { id, node }: Post,
+  accountId: string,
+  former: readonly { accountId: string }[],
+): Promise<void> {
   const because = { zh: '您的岗位有变化。', en: 'Your posts have changed.' }
   await notify(ctx, [
     {
@@ -146,7 +158,7 @@ async function tellOf(ctx: Context, { id, node }: Post, accountId: string, forme
       body: { zh: '先安排支部的下一次活动。', en: 'Arrange the next gathering of the branch first.' },
       because,
       href: '/meetings/plan',
-      once: beginKey(node.id),
+      once: gettingStartedKey(node.id),
       insteadOf: seatedKey(node),
     },
     ...former.map((one) => ({
@@ -164,16 +176,16 @@ async function tellOf(ctx: Context, { id, node }: Post, accountId: string, forme
 const seatedKey = ({ id }: Node) => `identity.seated:${id}`
 
 /** Swallows domain errors except PROOF_NEEDED, so that a failed grant does not undo the document. The branch page offers a retry. */
-function keptBack(error: unknown): void {
+function ignoreGrantError(error: unknown): void {
   if (!(error instanceof DomainError) || error.code === 'PROOF_NEEDED') throw error
 }
 
 /** Grants the recorder post to the 组织委员. Throws if they cannot sign in or are one of the 三员. */
-async function giveRecords(ctx: Context, services: Services, node: Node, seat: SeatHeld): Promise<void> {
-  const accountId = await accountOf(ctx, services, seat)
+async function grantRecorderPost(ctx: Context, services: Services, node: Node, seat: CommitteeSeat): Promise<void> {
+  const accountId = await ensureMemberAccount(ctx, services, seat)
   const posts = await services.identity.posts(ctx, accountId)
   if (posts.some((post) => post.role === 'RECORDER' && post.node.id === node.id)) return
-  refuseSeparate(posts, 'RECORDER')
+  assertSeparationOfDuties(posts, 'RECORDER')
   const postId = await services.identity.putPost(ctx, { accountId, role: 'RECORDER', nodeId: node.id })
   ctx.audit({ operation: putOffice.id, county: node.county, subjectId: accountId, rows: 1 })
   await notifyAll(ctx, [accountId], {
@@ -190,35 +202,40 @@ async function giveRecords(ctx: Context, services: Services, node: Node, seat: S
  * After an election, grants posts to the winners whose phone numbers were verified. Outgoing officers lose their posts even if a successor
  * cannot sign in yet.
  */
-async function handOver(ctx: Context, services: Services, node: Node, { outgoing, vouched }: Elected): Promise<void> {
+async function transferPostsAfterElection(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  { outgoing, vouched }: ElectionHandover,
+): Promise<void> {
   const seats = await seatsOf(ctx, [node.id])
   const leaders = seats.filter((seat) => seat.role === '书记' || seat.role === '副书记')
   const secretary = leaders.find((seat) => seat.role === '书记' && vouched.includes(seat.memberId))
-  if (secretary !== undefined) await give(ctx, services, node, secretary.memberId, true).catch(keptBack)
-  const gone = (from: readonly SeatHeld[]) => outgoing.filter(({ memberId }) => !from.some((seat) => seat.memberId === memberId))
+  if (secretary !== undefined) await grantSecretaryPost(ctx, services, node, secretary.memberId, true).catch(ignoreGrantError)
+  const leaversOf = (from: readonly CommitteeSeat[]) => outgoing.filter(({ memberId }) => !from.some((seat) => seat.memberId === memberId))
   // Also match by name, because a post may belong to an account that is not linked to the member record.
   const former = await ctx.query(sql<{ id: string }>`
     select p.id from platform.post p join platform.account a on a.id = p.account_id
     where p.node_id = ${node.id} and (p.until_day is null or p.until_day >= platform.today()) and exists (
-      select from jsonb_to_recordset(${JSON.stringify([...gone(leaders).map((seat) => ({ ...seat, post: role })), ...gone(seats).map((seat) => ({ ...seat, post: 'RECORDER' }))])}::jsonb)
+      select from jsonb_to_recordset(${JSON.stringify([...leaversOf(leaders).map((seat) => ({ ...seat, post: role })), ...leaversOf(seats).map((seat) => ({ ...seat, post: 'RECORDER' }))])}::jsonb)
         as s("memberId" uuid, name text, post text)
       where p.role = s.post and (a.subject_id = s."memberId" or (a.subject_id is null and a.name = s.name)))`)
   for (const { id } of former) await services.identity.endPost(ctx, id)
   const recorder = seats.find((seat) => seat.role === '组织委员' && vouched.includes(seat.memberId))
-  if (recorder !== undefined) await giveRecords(ctx, services, node, recorder).catch(keptBack)
-  await seekNext(ctx, node)
+  if (recorder !== undefined) await grantRecorderPost(ctx, services, node, recorder).catch(ignoreGrantError)
+  await updateVacancyNotice(ctx, node)
 }
 
 /**
  * Requests the post for a newly registered secretary. After an election, transfers the posts instead, and requests none for an unverified
  * number.
  */
-export async function giveToRegistered(ctx: Context, services: Services, node: Node, elected?: Elected): Promise<void> {
-  if (elected !== undefined && led.includes(node.kind)) return handOver(ctx, services, node, elected)
-  const without = await findWithoutPost(ctx, node)
-  if (without === null) return
-  await give(ctx, services, node, without.memberId).catch(keptBack)
-  const accountId = (await accountsOf(ctx, [without.memberId])).get(without.memberId)
+export async function syncPostsWithOffices(ctx: Context, services: Services, node: Node, elected?: ElectionHandover): Promise<void> {
+  if (elected !== undefined && kindsWithSecretary.includes(node.kind)) return transferPostsAfterElection(ctx, services, node, elected)
+  const secretary = await findSecretaryWithoutPost(ctx, node)
+  if (secretary === null) return
+  await grantSecretaryPost(ctx, services, node, secretary.memberId).catch(ignoreGrantError)
+  const accountId = (await findAccountsBySubject(ctx, [secretary.memberId])).get(secretary.memberId)
   if (accountId === undefined) return
   await notifyAll(ctx, [accountId], {
     kind: 'identity.post',

@@ -1,24 +1,30 @@
 /** Links a phone number to a person at first sign-in, and changes an account's number. */
 import { randomUUID } from 'node:crypto'
-import { endsInCases } from '#modules/core/cases'
+import { listIdentitySuffixes } from '#modules/core/cases'
 import { maskedNumberValues, smsContent } from '#contract/administration/smsTemplates'
-import { welcomeGuests } from '#modules/party-life/floating'
-import { keepOwnPhone, membersWithNumber } from '#modules/directory/members'
+import { grantGuestPosts } from '#modules/party-life/floating'
+import { updateOwnMemberPhone, listUnlinkedMembersByPhone } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
-import { personOf } from '#modules/directory/persons'
+import { findAccountPerson } from '#modules/directory/persons'
 import { type Context, onBehalfOf, type Services, notifyAll, validationError } from '#platform'
 import { maskPhone } from '#rules'
 
 /** Gives the account a MEMBER post at the member's branch, and guest posts at hosts that have already accepted the member. */
-export async function settleIn(ctx: Context, services: Services, accountId: string, memberId: string, branchId: string): Promise<void> {
+export async function ensureMemberPosts(
+  ctx: Context,
+  services: Services,
+  accountId: string,
+  memberId: string,
+  branchId: string,
+): Promise<void> {
   const { identity } = services
   if (!(await identity.posts(ctx, accountId)).some(({ role }) => role === 'MEMBER'))
     await identity.putPost(ctx, { accountId, role: 'MEMBER', nodeId: branchId, grantedBy: null })
-  await welcomeGuests(ctx, services, [memberId])
+  await grantGuestPosts(ctx, services, [memberId])
 }
 
 /** Only returned after a correct code, which stays valid. */
-const whichMember = () =>
+const whichMemberError = () =>
   validationError(
     'WHICH_MEMBER',
     'body.idEnd',
@@ -33,24 +39,24 @@ const whichMember = () =>
  * @returns undefined if no single member matches
  * @throws DomainError WHICH_MEMBER, NEW_HERE
  */
-export async function openFor(
+export async function createAccountForPhone(
   ctx: Context,
   services: Services,
   phone: string,
   { idEnd, name }: { idEnd?: string | undefined; name?: string | undefined },
 ): Promise<{ id: string } | undefined> {
   const { identity, secrets } = services
-  const left = await membersWithNumber(ctx, secrets, phone)
-  if (left.length === 0) return openResident(ctx, services, phone, name)
-  if (left.length > 1 && idEnd === undefined) throw whichMember()
-  const [member, another] = left.filter((one) => idEnd === undefined || one.idEnd === idEnd.toUpperCase())
+  const candidates = await listUnlinkedMembersByPhone(ctx, secrets, phone)
+  if (candidates.length === 0) return createResidentAccount(ctx, services, phone, name)
+  if (candidates.length > 1 && idEnd === undefined) throw whichMemberError()
+  const [member, another] = candidates.filter((one) => idEnd === undefined || one.idEnd === idEnd.toUpperCase())
   const branch = member === undefined ? undefined : await findNode(ctx, member.organisationId)
   if (member === undefined || another !== undefined || branch === undefined) return undefined
   const id = await identity.openAccount(ctx, { name: member.name, phone, subjectId: member.id })
   if (id === undefined) return undefined
-  await ctx.as(onBehalfOf({ id, name: member.name, subjectId: member.id, provenAt: ctx.now.toISOString() }), async (own) => {
-    await settleIn(own, services, id, member.id, branch.id)
-    own.audit({ operation: 'identity.signIn', county: branch.county, subjectId: member.id, rows: 1 })
+  await ctx.as(onBehalfOf({ id, name: member.name, subjectId: member.id, provenAt: ctx.now.toISOString() }), async (accountCtx) => {
+    await ensureMemberPosts(accountCtx, services, id, member.id, branch.id)
+    accountCtx.audit({ operation: 'identity.signIn', county: branch.county, subjectId: member.id, rows: 1 })
   })
   return { id }
 }
@@ -60,12 +66,15 @@ export async function openFor(
  * @throws DomainError WHICH_MEMBER if they are needed but missing
  */
 export async function isSamePerson(ctx: Context, services: Services, accountId: string, idEnd: string | undefined): Promise<boolean> {
-  const person = await personOf(ctx, services, accountId)
+  const person = await findAccountPerson(ctx, services, accountId)
   if (person === undefined) return true
   const { id: personId, end } = person
-  const ends = end === null ? await ctx.as(onBehalfOf({ id: accountId, personId }), (own) => endsInCases(own, services, personId)) : [end]
-  if (ends.length === 0) return true
-  if (idEnd !== undefined) return ends.includes(idEnd.toUpperCase())
+  const knownSuffixes =
+    end === null
+      ? await ctx.as(onBehalfOf({ id: accountId, personId }), (accountCtx) => listIdentitySuffixes(accountCtx, services, personId))
+      : [end]
+  if (knownSuffixes.length === 0) return true
+  if (idEnd !== undefined) return knownSuffixes.includes(idEnd.toUpperCase())
   const whose = end === null ? '您申请办事时写的' : ''
   const zh = `这部手机是第一次用。为确认是您本人，请再填${whose}身份证号的后四位。`
   throw validationError(
@@ -76,7 +85,7 @@ export async function isSamePerson(ctx: Context, services: Services, accountId: 
   )
 }
 
-async function openResident(ctx: Context, { identity }: Services, phone: string, name: string | undefined) {
+async function createResidentAccount(ctx: Context, { identity }: Services, phone: string, name: string | undefined) {
   if (name === undefined) {
     throw validationError('NEW_HERE', 'body.name', '第一次使用，请再填您的姓名。', 'You are here for the first time: add your name.')
   }
@@ -86,7 +95,7 @@ async function openResident(ctx: Context, { identity }: Services, phone: string,
 }
 
 /** How long to keep trying to notify the old number. */
-const aDay = 86_400
+const messageTtlSeconds = 86_400
 
 /**
  * Moves the caller's account to a number that they have verified, and warns the old number by SMS. Other devices stay signed in, so that
@@ -96,8 +105,8 @@ const aDay = 86_400
 export async function changePhone(ctx: Context, services: Services, phone: string): Promise<void> {
   const { identity, outgoing } = services
   const { id } = ctx.account
-  const before = await identity.phoneOf(ctx, id)
-  if (before === phone) return
+  const oldPhone = await identity.phoneOf(ctx, id)
+  if (oldPhone === phone) return
   if ((await identity.findAccount(ctx, phone)) !== undefined) {
     const zh = '这个号码已经用来登录另一个账号，请换一个号码，或联系支部书记。'
     throw validationError(
@@ -108,10 +117,10 @@ export async function changePhone(ctx: Context, services: Services, phone: strin
     )
   }
   await identity.movePhone(ctx, id, phone)
-  await keepOwnPhone(ctx, services, phone)
+  await updateOwnMemberPhone(ctx, services, phone)
   ctx.audit({ operation: 'identity.changePhone', county: ctx.caller.post?.node.county ?? '000000', subjectId: id, rows: 1 })
   const masked = maskPhone(phone)
-  await outgoing.write(ctx, id, before, smsContent('PHONE_CHANGED', maskedNumberValues(phone)), aDay)
+  await outgoing.write(ctx, id, oldPhone, smsContent('PHONE_CHANGED', maskedNumberValues(phone)), messageTtlSeconds)
   await notifyAll(ctx, [id], {
     kind: 'identity.phone',
     title: { zh: `您以后用${masked}登录`, en: `You sign in with ${masked} from now on` },

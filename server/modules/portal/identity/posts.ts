@@ -5,7 +5,7 @@ import type { Post as PostShape } from '#contract/portal/identity'
 import { grantPost } from '#contract/portal/posts'
 import type { BodyOf } from '#contract/operation'
 import { apart, innerRoles, isAgency, isCommittee, type Role, roles } from '#contract/roles'
-import { hasMembers, memberWith } from '#modules/directory/members'
+import { hasMembers, findMemberIdByPhone } from '#modules/directory/members'
 import { directlyBelow } from '#modules/directory/organisations'
 import {
   domainError,
@@ -21,8 +21,8 @@ import {
   validationError,
 } from '#platform'
 import { maskPhone } from '#rules'
-import { settleIn } from './phoneNumbers.ts'
-import { seekNext } from './successors.ts'
+import { ensureMemberPosts } from './phoneNumbers.ts'
+import { updateVacancyNotice } from './successors.ts'
 
 export function roleNameAt(role: Role, node: Pick<Node, 'kind'>): LocalizedText {
   // At a committee, the GUEST role means a seat on that committee.
@@ -30,7 +30,7 @@ export function roleNameAt(role: Role, node: Pick<Node, 'kind'>): LocalizedText 
   return { zh, en }
 }
 
-export function presentPost(post: Post): z.output<typeof PostShape> {
+export function serializePost(post: Post): z.output<typeof PostShape> {
   return {
     id: post.id,
     role: post.role,
@@ -46,26 +46,26 @@ export function presentPost(post: Post): z.output<typeof PostShape> {
 }
 
 /** Checks whether one person may not hold both roles. MEMBER is compatible with every role. */
-const excludes = (one: Role, other: Role) =>
+const rolesConflict = (one: Role, other: Role) =>
   one !== other && one !== 'MEMBER' && other !== 'MEMBER' && (apart.includes(one) || apart.includes(other))
 
-const endsBeforeItBegins = '岗位的截止日期不能早于起始日期 / a post cannot end before it begins'
+const invalidDatesMessage = '岗位的截止日期不能早于起始日期 / a post cannot end before it begins'
 
-const branches = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GROUP']
-export const ofBranches: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'GROUP_LEADER', 'MEMBER', 'GUEST']
+const branchKinds = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GROUP']
+export const branchRoles: readonly Role[] = ['BRANCH_SECRETARY', 'RECORDER', 'GROUP_LEADER', 'MEMBER', 'GUEST']
 
 /** Agencies have only these roles, and these roles exist only at agencies. */
-const ofAgencies: readonly Role[] = ['AGENCY_HEAD', 'CASE_OFFICER']
+const agencyRoles: readonly Role[] = ['AGENCY_HEAD', 'CASE_OFFICER']
 
 /** Kinds without subordinate organisations, where administrator roles make no sense. */
-const plainBranches = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'GROUP']
+const leafKinds = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'GROUP']
 
 /** Returns why this role cannot be held at this node, or undefined if it can. */
-export function findPlaceError(node: Node, role: Role): LocalizedText | undefined {
-  if (isAgency(node) === ofAgencies.includes(role) && (!plainBranches.includes(node.kind) || ofBranches.includes(role))) return undefined
+export function findRoleNodeError(node: Node, role: Role): LocalizedText | undefined {
+  if (isAgency(node) === agencyRoles.includes(role) && (!leafKinds.includes(node.kind) || branchRoles.includes(role))) return undefined
   const [instead, orElse] = isAgency(node)
     ? ['请选办事机构的岗位', 'choose a post of an agency']
-    : ofAgencies.includes(role)
+    : agencyRoles.includes(role)
       ? ['这个岗位只在办事机构授予', 'that post is held at government agencies only']
       : ['请选支部的岗位，或换到上级党组织授予', 'choose a post of a branch, or give it at a superior organisation']
   const zh = `${node.name}没有${roles[role].zh}这个岗位，${instead}。`
@@ -77,14 +77,14 @@ const hasBranches = async (ctx: Context, organisationId: string): Promise<boolea
   (await ctx.find(sql`select from (${directlyBelow([organisationId])}) o where o.kind <> 'GROUP' limit 1`)) !== undefined
 
 /** Checks whether the post's scope is wider than one branch. Such a grant needs a second approver. */
-const reachesFar = async (ctx: Context, role: Role, { id, kind }: Node): Promise<boolean> =>
-  !ofBranches.includes(role) || !branches.includes(kind) || (await hasBranches(ctx, id))
+const exceedsOneBranch = async (ctx: Context, role: Role, { id, kind }: Node): Promise<boolean> =>
+  !branchRoles.includes(role) || !branchKinds.includes(kind) || (await hasBranches(ctx, id))
 
 /**
  * Returns the grantee: the typed name and number, or the holder of a post in the caller's scope.
  * @throws DomainError NOT_FOUND
  */
-async function personOf(
+async function resolveGrantee(
   ctx: Context,
   { identity, hierarchy }: Services,
   { name = '', phone = '', holderOf }: BodyOf<typeof grantPost>,
@@ -101,7 +101,7 @@ async function personOf(
  * Grants a post, or changes its dates.
  * @throws DomainError INVALID, SAME_PERSON, POSTS_SEPARATE, ID_TAKEN, AGREEMENT_NEEDED
  */
-export async function grant(
+export async function grantSinglePost(
   ctx: Context,
   services: Services,
   node: Node,
@@ -111,42 +111,50 @@ export async function grant(
   const { role, from, until } = body
   if (services.zone !== 'intranet' && innerRoles.includes(role))
     throw validationError('INVALID', 'body.role', '这个岗位只在内网授予。', 'That post is granted on the intranet only.')
-  const { name, phone } = await personOf(ctx, services, body)
-  if (until !== null && until < from) throw new DomainError('INVALID', { fields: [{ path: 'body.until', message: endsBeforeItBegins }] })
+  const { name, phone } = await resolveGrantee(ctx, services, body)
+  if (until !== null && until < from) throw new DomainError('INVALID', { fields: [{ path: 'body.until', message: invalidDatesMessage }] })
   const { identity } = services
   // Link the account to the branch's member record, if any, so that the post ends with the membership.
   const branch = { ...node, id: (node.kind === 'GROUP' ? node.parentId : null) ?? node.id }
-  const subjectId = await memberWith(ctx, services.secrets, branch, name, phone)
+  const subjectId = await findMemberIdByPhone(ctx, services.secrets, branch, name, phone)
   const accountId = await identity.ensureAccount(ctx, { id: randomUUID(), name, phone, subjectId })
-  if (accountId === ctx.account.id) throw toOneself()
-  const held = await ctx.query(sql<{ id: string; accountId: string; nodeId: string; role: Role; from: string; until: string | null }>`
+  if (accountId === ctx.account.id) throw selfGrantError()
+  const existingPosts = await ctx.query(sql<{
+    id: string
+    accountId: string
+    nodeId: string
+    role: Role
+    from: string
+    until: string | null
+  }>`
     select id, account_id, node_id, role, from_day as "from", until_day as until from platform.post
     where id = ${postId} or (account_id = ${accountId} and (until_day is null or until_day >= platform.today()))`)
-  const before = held.find((post) => post.id === postId)
+  const before = existingPosts.find((post) => post.id === postId)
   if (before !== undefined && (before.accountId !== accountId || before.nodeId !== node.id || before.role !== role))
     throw new DomainError('ID_TAKEN')
-  const misplaced = findPlaceError(node, role)
+  const misplaced = findRoleNodeError(node, role)
   if (misplaced !== undefined) throw new DomainError('INVALID', { fields: roleField(misplaced) })
-  refuseSeparate(
-    held.filter((post) => post.id !== postId && post.accountId === accountId),
+  assertSeparationOfDuties(
+    existingPosts.filter((post) => post.id !== postId && post.accountId === accountId),
     role,
   )
   // A non-member needs approval, because the number could be the granter's second phone. A branch without members has no data to protect
   // yet.
-  const isStranger =
-    subjectId === null && (held.some((post) => post.accountId === accountId && post.nodeId !== node.id) || (await hasMembers(ctx, branch)))
+  const isOutsider =
+    subjectId === null &&
+    (existingPosts.some((post) => post.accountId === accountId && post.nodeId !== node.id) || (await hasMembers(ctx, branch)))
   // A change of dates needs approval too: it can revive an ended post, or end one of the 三员.
-  if ((before?.from !== from || before.until !== until) && (isStranger || (await reachesFar(ctx, role, node)))) {
+  if ((before?.from !== from || before.until !== until) && (isOutsider || (await exceedsOneBranch(ctx, role, node)))) {
     // Show the approver the account's name, not the typed name.
-    const known = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${accountId}`)
+    const account = await ctx.get(sql<{ name: string }>`select name from platform.account where id = ${accountId}`)
     const unproven = subjectId === null ? { zh: '，姓名未经核实', en: ', the name is not proven' } : { zh: '', en: '' }
     await requireApproval(ctx, services, {
       operation: grantPost,
       needs: 'agree:post',
       node,
       about: {
-        zh: `请${known.name}（${maskPhone(phone)}${unproven.zh}）担任${node.name}的${roles[role].zh}，${from}${until === null ? '起' : `至${until}`}。`,
-        en: `${known.name} (${maskPhone(phone)}${unproven.en}) is to be ${roles[role].en.toLowerCase()} at ${node.name}, from ${from}${until === null ? '' : ` to ${until}`}.`,
+        zh: `请${account.name}（${maskPhone(phone)}${unproven.zh}）担任${node.name}的${roles[role].zh}，${from}${until === null ? '起' : `至${until}`}。`,
+        en: `${account.name} (${maskPhone(phone)}${unproven.en}) is to be ${roles[role].en.toLowerCase()} at ${node.name}, from ${from}${until === null ? '' : ` to ${until}`}.`,
       },
       asked: { params: { organisationId: node.id, postId }, body },
       matter: [node.id, accountId, role],
@@ -154,8 +162,8 @@ export async function grant(
     })
   }
   await identity.putPost(ctx, { id: postId, accountId, role, nodeId: node.id, from, until })
-  if (role === 'BRANCH_SECRETARY') await seekNext(ctx, node)
-  if (subjectId !== null) await settleIn(ctx, services, accountId, subjectId, branch.id)
+  if (role === 'BRANCH_SECRETARY') await updateVacancyNotice(ctx, node)
+  if (subjectId !== null) await ensureMemberPosts(ctx, services, accountId, subjectId, branch.id)
   ctx.audit({ operation: 'identity.grantPost', county: node.county, subjectId: accountId, rows: 1 })
   ctx.after(() => services.forget(accountId))
   const { zh, en } = roles[role]
@@ -167,10 +175,10 @@ export async function grant(
     href: '/me',
     once: `identity.grantPost:${postId}:${from}:${until ?? ''}`,
   })
-  return presentPost({ id: postId, role, node, from, until })
+  return serializePost({ id: postId, role, node, from, until })
 }
 
-const toOneself = () =>
+const selfGrantError = () =>
   domainError(
     'SAME_PERSON',
     '不能给自己授予岗位，请由另一名安全管理员办理。',
@@ -180,17 +188,17 @@ const toOneself = () =>
 const roleField = ({ zh, en }: LocalizedText) => [{ path: 'body.role', message: `${zh} / ${en}` }]
 
 /** @throws DomainError POSTS_SEPARATE if the holder of these posts cannot have this role */
-export function refuseSeparate(posts: readonly { role: Role }[], wanted: Role): void {
-  const sentence = findSeparationError(posts, wanted)
+export function assertSeparationOfDuties(posts: readonly { role: Role }[], newRole: Role): void {
+  const sentence = findSeparationError(posts, newRole)
   if (sentence !== undefined) throw new DomainError('POSTS_SEPARATE', { sentence, fields: roleField(sentence) })
 }
 
 /** Returns why the holder of these posts cannot have this role, or undefined if they can. */
-export function findSeparationError(posts: readonly { role: Role }[], wanted: Role): LocalizedText | undefined {
-  const held = posts.find((post) => excludes(post.role, wanted))?.role
-  if (held === undefined) return undefined
+export function findSeparationError(posts: readonly { role: Role }[], newRole: Role): LocalizedText | undefined {
+  const conflictingRole = posts.find((post) => rolesConflict(post.role, newRole))?.role
+  if (conflictingRole === undefined) return undefined
   return {
-    zh: `此人已是${roles[held].zh}，不能兼任${roles[wanted].zh}：系统、安全、审计三员相互独立，也不兼业务岗位。`,
-    en: `This person is ${roles[held].en.toLowerCase()} already and cannot be ${roles[wanted].en.toLowerCase()} as well.`,
+    zh: `此人已是${roles[conflictingRole].zh}，不能兼任${roles[newRole].zh}：系统、安全、审计三员相互独立，也不兼业务岗位。`,
+    en: `This person is ${roles[conflictingRole].en.toLowerCase()} already and cannot be ${roles[newRole].en.toLowerCase()} as well.`,
   }
 }

@@ -4,8 +4,8 @@ import * as contract from '#contract/portal/identity'
 import type { Operation } from '#contract/operation'
 import { type Role, roles } from '#contract/roles'
 import { smsContent } from '#contract/administration/smsTemplates'
-import { membersWithNumber, ownCounties } from '#modules/directory/members'
-import { countiesOf } from '#modules/directory/persons'
+import { listUnlinkedMembersByPhone, ownCounties } from '#modules/directory/members'
+import { listOwnCaseCounties } from '#modules/directory/persons'
 import {
   rateLimit,
   type Call,
@@ -17,10 +17,10 @@ import {
   type RouteHandler,
   handleInSteps,
   hashPassword,
-  isPassword,
-  knownCookie,
+  verifyPassword,
+  knownDeviceCookie,
   listAccessLog,
-  refused,
+  signInRefusedError,
   type Services,
   sessionCookie,
   sessionDays,
@@ -29,13 +29,13 @@ import {
   notifyAll,
   type RunInTransaction,
 } from '#platform'
-import { nameOfAct } from './auditActions.ts'
-import { changePhone, isSamePerson, openFor } from './phoneNumbers.ts'
-import { presentPost } from './posts.ts'
+import { auditActionLabel } from './auditActions.ts'
+import { changePhone, isSamePerson, createAccountForPhone } from './phoneNumbers.ts'
+import { serializePost } from './posts.ts'
 
 const smsState = async (ctx: Context, { outgoing }: Services) => ((await outgoing.canSend(ctx)) ? {} : { withoutSms: true as const })
 
-async function presentMe(ctx: Context, services: Services, accountId: string, sessionId: string): Promise<z.output<typeof contract.Me>> {
+async function serializeMe(ctx: Context, services: Services, accountId: string, sessionId: string): Promise<z.output<typeof contract.Me>> {
   const account = await ctx.get(sql<{ name: string; subjectId: string | null; hasPassword: boolean }>`
     select name, subject_id, password_hash is not null as "hasPassword" from platform.account where id = ${accountId}`)
   const posts = await services.identity.posts(ctx, accountId)
@@ -47,7 +47,7 @@ async function presentMe(ctx: Context, services: Services, accountId: string, se
       account.subjectId === null || home === undefined
         ? null
         : { memberId: account.subjectId, county: home.county, organisationId: home.id, organisationName: home.name },
-    posts: posts.map(presentPost),
+    posts: posts.map(serializePost),
     sessionId,
     hasPassword: account.hasPassword,
     demo: services.demo,
@@ -56,11 +56,11 @@ async function presentMe(ctx: Context, services: Services, accountId: string, se
   }
 }
 
-const knownDays = 400
+const knownDeviceDays = 400
 /** Limit on codes sent to unregistered numbers per network, such as a village or a carrier's gateway. */
-const newNumbersAnHour = 200
+const maxNewNumberCodesPerHour = 200
 /** Limit on codes that one account may request for changing its number. */
-const newPhonesADay = 10
+const maxPhoneChangeCodesPerDay = 10
 
 /** Signs a person in on the calling device, after they have proved who they are: opens the session and sets the cookies. */
 export async function startSession(
@@ -71,7 +71,7 @@ export async function startSession(
 ): Promise<z.output<typeof contract.Me>> {
   const token = await services.identity.openSession(ctx, accountId, body.deviceId, body.deviceName)
   answer.cookie(sessionCookie, token, sessionDays * 86_400)
-  answer.cookie(knownCookie, device.remember(body.phone), knownDays * 86_400)
+  answer.cookie(knownDeviceCookie, device.remember(body.phone), knownDeviceDays * 86_400)
   const { id } = await ctx.get(sql<{ id: string }>`
     select id from platform.session where account_id = ${accountId} and device_id = ${body.deviceId} and revoked_at is null
     order by created_at desc, id desc limit 1`)
@@ -79,7 +79,7 @@ export async function startSession(
   await ctx.query(sql`
     update platform.session set revoked_at = platform.now()
     where account_id = ${accountId} and device_id = ${body.deviceId} and id <> ${id} and revoked_at is null`)
-  return presentMe(ctx, services, accountId, id)
+  return serializeMe(ctx, services, accountId, id)
 }
 
 /** Sets or removes the password, and notifies the owner in case another person did it. */
@@ -112,7 +112,7 @@ export function routes(services: Services): RouteHandler[] {
    * Returns the SMS limits.
    * @throws DomainError NOT_IN_THIS_ZONE on a real intranet, which only has passwords; SMS_NOT_CONFIGURED without a provider
    */
-  async function mustHaveCodes(ctx: Context): Promise<SmsLimits> {
+  async function requireSms(ctx: Context): Promise<SmsLimits> {
     if (services.zone === 'intranet' && !demo)
       throw domainError(
         'NOT_IN_THIS_ZONE',
@@ -129,10 +129,10 @@ export function routes(services: Services): RouteHandler[] {
     return limits
   }
 
-  type From = Pick<Call<Operation>, 'network' | 'device'>
+  type RequestOrigin = Pick<Call<Operation>, 'network' | 'device'>
 
   /** The cookie shows that the user signed in on this device before. The database shows whether they have revoked it since. */
-  const claim = async (ctx: Context, phone: string, { network, device }: From): Promise<Claimant> => ({
+  const claimantOf = async (ctx: Context, phone: string, { network, device }: RequestOrigin): Promise<Claimant> => ({
     phone,
     deviceId: device.id,
     network,
@@ -143,38 +143,38 @@ export function routes(services: Services): RouteHandler[] {
    * Creates a code and queues it to be sent after commit, so that a slow gateway delays no request. Codes to unregistered numbers (possible
    * residents) use a separate queue and are limited per network. The response and its timing are the same for every number.
    */
-  async function sendCode(ctx: Context, phone: string, from: From) {
-    const limits = await mustHaveCodes(ctx)
-    const claimant = await claim(ctx, phone, from)
+  async function sendCode(ctx: Context, phone: string, from: RequestOrigin) {
+    const limits = await requireSms(ctx)
+    const claimant = await claimantOf(ctx, phone, from)
     const { code, validSeconds } = await proofs.makeCode(ctx, claimant, limits)
     // Always run both lookups, so that timing reveals nothing.
-    const [account, [member]] = [await identity.findAccount(ctx, phone), await membersWithNumber(ctx, services.secrets, phone)]
+    const [account, [member]] = [await identity.findAccount(ctx, phone), await listUnlinkedMembersByPhone(ctx, services.secrets, phone)]
     const isKnown = (account ?? member) !== undefined
     if (code !== undefined) {
       const content = smsContent('CODE', { code }, { text: `验证码 ${code}，${validSeconds / 60} 分钟内有效。` })
-      const leaves = isKnown || (await mayBeNew(ctx, from.network))
-      await outgoing.write(ctx, `${isKnown ? '' : 'new '}${lineOf(claimant)}`, phone, content, leaves ? validSeconds : 0)
+      const shouldSend = isKnown || (await isWithinNewNumberLimit(ctx, from.network))
+      await outgoing.write(ctx, `${isKnown ? '' : 'new '}${queueKeyOf(claimant)}`, phone, content, shouldSend ? validSeconds : 0)
     }
     return { sent: true as const, validSeconds, ...(demo && code !== undefined ? { demoCode: code } : {}) }
   }
 
   /** Stops requests for random numbers from using up the SMS quota or spamming their owners. */
-  const mayBeNew = (ctx: Context, network: string): Promise<boolean> =>
-    rateLimit(ctx, 'new-number', services.secrets.passing('network', network), newNumbersAnHour, 3600).then(
+  const isWithinNewNumberLimit = (ctx: Context, network: string): Promise<boolean> =>
+    rateLimit(ctx, 'new-number', services.secrets.passing('network', network), maxNewNumberCodesPerHour, 3600).then(
       () => true,
       () => false,
     )
 
   /** A known device gets its own queue. Other devices share their network's queue. */
-  const lineOf = ({ isKnown, deviceId, network }: Claimant) => (isKnown ? deviceId : network)
+  const queueKeyOf = ({ isKnown, deviceId, network }: Claimant) => (isKnown ? deviceId : network)
 
   /**
    * Returns the account id if the credential was valid. Audits failed attempts on existing accounts.
    * @throws DomainError SIGN_IN_REFUSED
    */
-  function owner(ctx: Context, account: { id: string } | undefined, right: boolean): string {
-    if (account !== undefined && !right) ctx.audit({ operation: 'identity.signIn', county: '000000', subjectId: account.id, rows: 0 })
-    if (account === undefined || !right) throw refused()
+  function requireAccountId(ctx: Context, account: { id: string } | undefined, isValid: boolean): string {
+    if (account !== undefined && !isValid) ctx.audit({ operation: 'identity.signIn', county: '000000', subjectId: account.id, rows: 0 })
+    if (account === undefined || !isValid) throw signInRefusedError()
     return account.id
   }
 
@@ -182,38 +182,42 @@ export function routes(services: Services): RouteHandler[] {
    * Verifies a code or password and returns the account id. Password hashing holds no database connection.
    * @throws DomainError SIGN_IN_REFUSED
    */
-  async function prove(
+  async function verifyCredential(
     phone: string,
-    from: From,
+    from: RequestOrigin,
     {
       code,
       password,
-      ...says
+      ...identityHints
     }: { code?: string | undefined; password?: string | undefined; idEnd?: string | undefined; name?: string | undefined },
     within: RunInTransaction,
   ) {
     if (code !== undefined) {
       return within(async (ctx) => {
-        const claimant = await claim(ctx, phone, from)
-        const right = await proofs.isCode(ctx, claimant, code)
+        const claimant = await claimantOf(ctx, phone, from)
+        const isValid = await proofs.isCode(ctx, claimant, code)
         const account = await identity.findAccount(ctx, phone)
-        if (right && account !== undefined && !claimant.isKnown && !(await isSamePerson(ctx, services, account.id, says.idEnd)))
-          throw refused()
-        return owner(ctx, account ?? (right ? await openFor(ctx, services, phone, says) : undefined), right)
+        if (isValid && account !== undefined && !claimant.isKnown && !(await isSamePerson(ctx, services, account.id, identityHints.idEnd)))
+          throw signInRefusedError()
+        return requireAccountId(
+          ctx,
+          account ?? (isValid ? await createAccountForPhone(ctx, services, phone, identityHints) : undefined),
+          isValid,
+        )
       })
     }
     const { claimant, account } = await within(async (ctx) => {
-      const who = await claim(ctx, phone, from)
+      const who = await claimantOf(ctx, phone, from)
       await proofs.countPassword(ctx, who)
       return { claimant: who, account: await identity.findAccount(ctx, phone) }
     })
-    const right = await isPassword(
+    const right = await verifyPassword(
       claimant.isKnown ? 'known' : 'strangers',
-      lineOf(claimant),
+      queueKeyOf(claimant),
       account?.passwordHash ?? null,
       password ?? '',
     )
-    return within((ctx) => Promise.resolve(owner(ctx, account, right)))
+    return within((ctx) => Promise.resolve(requireAccountId(ctx, account, right)))
   }
 
   return [
@@ -225,24 +229,24 @@ export function routes(services: Services): RouteHandler[] {
           fields: [{ path: 'body.code', message: '请填写验证码或密码其中一项。 / give either the code or the password' }],
         })
       }
-      const accountId = await prove(body.phone, call, body, within)
+      const accountId = await verifyCredential(body.phone, call, body, within)
       return within((ctx) => startSession(ctx, services, accountId, call))
     }),
     handle(contract.requestProof, async (ctx, call) => sendCode(ctx, await identity.phoneOf(ctx, ctx.account.id), call)),
     handleInSteps(contract.prove, async (call, within) => {
       const phone = await within((ctx) => identity.phoneOf(ctx, ctx.account.id))
-      await prove(phone, call, call.body, within)
+      await verifyCredential(phone, call, call.body, within)
       return within(async (ctx) => {
         await identity.prove(ctx)
         ctx.after(() => services.forget(ctx.account.id))
         return { done: true as const }
       })
     }),
-    handle(contract.me, (ctx) => presentMe(ctx, services, ctx.account.id, ctx.account.sessionId)),
+    handle(contract.me, (ctx) => serializeMe(ctx, services, ctx.account.id, ctx.account.sessionId)),
     handle(contract.signOut, async (ctx, { query, answer }) => {
       await identity.signOut(ctx)
       answer.cookie(sessionCookie, 'out', 0)
-      if (query.terminal === 'shared') answer.cookie(knownCookie, 'out', 0)
+      if (query.terminal === 'shared') answer.cookie(knownDeviceCookie, 'out', 0)
       ctx.after(() => services.forget(ctx.account.id))
       return { done: true as const }
     }),
@@ -262,18 +266,18 @@ export function routes(services: Services): RouteHandler[] {
       return within((ctx) => changePassword(ctx, services, hashed))
     }),
     handle(contract.removePassword, async (ctx) => {
-      await mustHaveCodes(ctx)
+      await requireSms(ctx)
       return changePassword(ctx, services, null)
     }),
     handle(contract.requestNewPhone, async (ctx, call) => {
-      await rateLimit(ctx, 'new-phone', services.secrets.passing('account', ctx.account.id), newPhonesADay, 86_400)
+      await rateLimit(ctx, 'new-phone', services.secrets.passing('account', ctx.account.id), maxPhoneChangeCodesPerDay, 86_400)
       return sendCode(ctx, call.body.phone, call)
     }),
     handle(contract.changePhone, async (ctx, call) => {
       const { phone, code } = call.body
-      if (!(await proofs.isCode(ctx, await claim(ctx, phone, call), code))) throw refused()
+      if (!(await proofs.isCode(ctx, await claimantOf(ctx, phone, call), code))) throw signInRefusedError()
       await changePhone(ctx, services, phone)
-      call.answer.cookie(knownCookie, call.device.remember(phone), knownDays * 86_400)
+      call.answer.cookie(knownDeviceCookie, call.device.remember(phone), knownDeviceDays * 86_400)
       return { done: true as const }
     }),
     handle(contract.listDemoPeople, async (ctx) => ({
@@ -292,15 +296,15 @@ export function routes(services: Services): RouteHandler[] {
         ...(subjectId === null
           ? []
           : [...new Set([home.county, ...(await ownCounties(ctx))])].map((county) => ({ county, id: subjectId }))),
-        ...(personId === null ? [] : (await countiesOf(ctx)).map((county) => ({ county, id: personId }))),
+        ...(personId === null ? [] : (await listOwnCaseCounties(ctx)).map((county) => ({ county, id: personId }))),
       ]
-      const looks: Awaited<ReturnType<typeof listAccessLog>> = []
-      for (const { county, id } of records) looks.push(...(await listAccessLog(ctx, county, id)))
-      looks.sort((a, b) => (a.at < b.at ? 1 : -1))
+      const entries: Awaited<ReturnType<typeof listAccessLog>> = []
+      for (const { county, id } of records) entries.push(...(await listAccessLog(ctx, county, id)))
+      entries.sort((a, b) => (a.at < b.at ? 1 : -1))
       return {
-        items: looks.map(({ postRole, ...look }) => ({
-          ...look,
-          operationName: nameOfAct(look.operation),
+        items: entries.map(({ postRole, ...entry }) => ({
+          ...entry,
+          operationName: auditActionLabel(entry.operation),
           post: postRole === null ? '' : roles[postRole as Role].zh,
         })),
       }

@@ -1,16 +1,16 @@
 /** Notifies the superior when a branch has no secretary. */
 import { listAlternateApprovers } from '#modules/directory/organisations'
-import { type Context, holdersOf, type Node, retractNotifications, notifyAll } from '#platform'
+import { type Context, listPostHolders, type Node, retractNotifications, notifyAll } from '#platform'
 
 /** Kinds that are led by a 支部书记. */
-export const led = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GENERAL_BRANCH']
+export const kindsWithSecretary = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GENERAL_BRANCH']
 
-export const succeedKey = (nodeId: string) => `identity.toSucceed:${nodeId}`
+export const vacancyNoticeKey = (nodeId: string) => `identity.toSucceed:${nodeId}`
 
 /** Asks the branch's administrators to register a secretary if it has none. Otherwise retracts that notification. */
-export async function seekNext(ctx: Context, node: Node): Promise<void> {
-  if (!led.includes(node.kind)) return
-  if ((await holdersOf(ctx, node.id, ['BRANCH_SECRETARY'])).length > 0) return retractNotifications(ctx, [succeedKey(node.id)])
+export async function updateVacancyNotice(ctx: Context, node: Node): Promise<void> {
+  if (!kindsWithSecretary.includes(node.kind)) return
+  if ((await listPostHolders(ctx, node.id, ['BRANCH_SECRETARY'])).length > 0) return retractNotifications(ctx, [vacancyNoticeKey(node.id)])
   await notifyAll(ctx, await listAlternateApprovers(ctx, node, 'change:organisation', { accounts: [] }), {
     kind: 'identity.toSucceed',
     title: { zh: `${node.name}没有书记能办事了`, en: `Nobody can act as secretary of ${node.name} any more` },
@@ -20,6 +20,6 @@ export async function seekNext(ctx: Context, node: Node): Promise<void> {
     },
     because: { zh: `您负责${node.name}的设置。`, en: `You answer for how ${node.name} is set up.` },
     href: `/console/o/${node.id}/changes?new=TERM`,
-    once: succeedKey(node.id),
+    once: vacancyNoticeKey(node.id),
   })
 }

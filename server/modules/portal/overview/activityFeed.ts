@@ -4,35 +4,35 @@
  */
 import type { z } from 'zod'
 import type { Happening as Shape } from '#contract/portal/overview'
-import { aboutGatherings } from '#modules/party-life/meetings'
+import { getGatheringSummaries } from '#modules/party-life/meetings'
 import { namesOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { type Context, type Event, type RawBuilder, sql } from '#platform'
-import { isTold, sentenceOf } from './messages.ts'
+import { isFeedEvent, formatFeedMessage } from './messages.ts'
 
 export type Happening = z.output<typeof Shape>
 
 /** Returns the ids of the other organisations that an event refers to. */
-const others = ({ data }: Pick<Event, 'data'>) =>
+const relatedOrganisationIds = ({ data }: Pick<Event, 'data'>) =>
   [data.into, data.newId, data.newParentId].filter((id): id is string => typeof id === 'string')
 
 /** The event fields that the feed uses. */
-export type Tellable = Pick<Event, 'id' | 'type' | 'county' | 'nodeId' | 'path' | 'subjectId' | 'data' | 'at'>
+export type FeedEvent = Pick<Event, 'id' | 'type' | 'county' | 'nodeId' | 'path' | 'subjectId' | 'data' | 'at'>
 
 /** Adds feed entries for the relevant events, in order. Idempotent per event. */
-export async function recordHappenings(ctx: Context, events: readonly Tellable[]): Promise<void> {
-  const told = events.filter((event) => isTold(event.type))
-  if (told.length === 0) return
-  const meetings = told.filter((event) => event.type.startsWith('meetings.gathering.'))
-  const gatherings = await aboutGatherings(
+export async function recordHappenings(ctx: Context, events: readonly FeedEvent[]): Promise<void> {
+  const feedEvents = events.filter((event) => isFeedEvent(event.type))
+  if (feedEvents.length === 0) return
+  const meetings = feedEvents.filter((event) => event.type.startsWith('meetings.gathering.'))
+  const gatherings = await getGatheringSummaries(
     ctx,
     meetings.map(({ county, subjectId }) => ({ county, gatheringId: subjectId })),
   )
-  const names = await namesOf(ctx, [...new Set(told.flatMap((event) => [event.nodeId, ...others(event)]))])
-  const superiors = await superiorsOf(ctx, [...new Set(told.map((event) => event.path))])
-  const rows = told.map((event, n) => {
+  const names = await namesOf(ctx, [...new Set(feedEvents.flatMap((event) => [event.nodeId, ...relatedOrganisationIds(event)]))])
+  const superiors = await superiorsOf(ctx, [...new Set(feedEvents.map((event) => event.path))])
+  const rows = feedEvents.map((event, n) => {
     const name = names.get(event.nodeId) ?? ''
     const gathering = gatherings.get(event.subjectId)
-    const sentence = sentenceOf({ event, name, gathering, names })
+    const message = formatFeedMessage({ event, name, gathering, names })
     return {
       n,
       id: event.id,
@@ -44,8 +44,8 @@ export async function recordHappenings(ctx: Context, events: readonly Tellable[]
         .map((superior) => superior.name)
         .join(' › '),
       gathering_id: gathering?.id ?? null,
-      text_zh: sentence.zh,
-      text_en: sentence.en,
+      text_zh: message.zh,
+      text_en: message.en,
     }
   })
   const written = await ctx.query(sql<{ number: number }>`
@@ -55,49 +55,59 @@ export async function recordHappenings(ctx: Context, events: readonly Tellable[]
       organisation_name text, trail text, gathering_id uuid, text_zh text, text_en text)
     order by n
     on conflict (id) do nothing returning number`)
-  await spread(ctx, sql`h.number = any(${written.map((row) => row.number)}::bigint[])`)
+  await indexByAncestors(ctx, sql`h.number = any(${written.map((row) => row.number)}::bigint[])`)
 }
 
-const spread = (ctx: Context, which: RawBuilder<unknown>) =>
+const indexByAncestors = (ctx: Context, condition: RawBuilder<unknown>) =>
   ctx.query(sql`
     insert into overview.happening_at (organisation_id, number)
     select unnest(p.adds_to), h.number from overview.happening h join overview.place p on p.organisation_id = h.organisation_id and p.until is null
-    where ${which}
+    where ${condition}
     on conflict do nothing`)
 
 /** Moves the feed entries of moved organisations from their old ancestors to their new ones. */
-export async function respread(ctx: Context, organisationIds: readonly string[]): Promise<void> {
+export async function reindexHappenings(ctx: Context, organisationIds: readonly string[]): Promise<void> {
   if (organisationIds.length === 0) return
-  const theirs = sql`h.organisation_id = any(${organisationIds}::uuid[])`
-  await ctx.query(sql`delete from overview.happening_at a using overview.happening h where a.number = h.number and ${theirs}`)
-  await spread(ctx, theirs)
+  const condition = sql`h.organisation_id = any(${organisationIds}::uuid[])`
+  await ctx.query(sql`delete from overview.happening_at a using overview.happening h where a.number = h.number and ${condition}`)
+  await indexByAncestors(ctx, condition)
 }
 
-const shown = sql`h.id, h.at, h.type, h.organisation_id, h.organisation_name, h.trail,
+const columns = sql`h.id, h.at, h.type, h.organisation_id, h.organisation_name, h.trail,
   h.gathering_id, jsonb_build_object('zh', h.text_zh, 'en', h.text_en) as text`
 
 /** Lists the latest entries at or below an organisation, newest first. */
 export const listHappenings = (ctx: Context, organisationId: string, limit: number): Promise<Happening[]> =>
   ctx.query(sql<Happening>`
-    select ${shown} from (select number from overview.happening_at where organisation_id = ${organisationId} order by number desc limit ${limit}) a
+    select ${columns} from (select number from overview.happening_at where organisation_id = ${organisationId} order by number desc limit ${limit}) a
     join overview.happening h on h.number = a.number order by h.number desc`)
 
-export type Numbered = Happening & { number: number }
+export type NumberedHappening = Happening & { number: number }
 
 /** Lists entries at or below an organisation with `after` < number <= `until`, oldest first. */
-export const listAfter = (ctx: Context, organisationId: string, after: number, until: number, limit: number): Promise<Numbered[]> =>
-  ctx.query(sql<Numbered>`
-    select a.number, ${shown} from overview.happening_at a join overview.happening h on h.number = a.number
+export const listHappeningsBetween = (
+  ctx: Context,
+  organisationId: string,
+  after: number,
+  until: number,
+  limit: number,
+): Promise<NumberedHappening[]> =>
+  ctx.query(sql<NumberedHappening>`
+    select a.number, ${columns} from overview.happening_at a join overview.happening h on h.number = a.number
     where a.organisation_id = ${organisationId} and a.number > ${after} and a.number <= ${until} order by a.number limit ${limit}`)
 
 /** Lists all entries after a number, oldest first. `happenedFor` has the organisations whose feeds include the entry. */
-export const listNews = (ctx: Context, after: number, limit: number): Promise<(Numbered & { happenedFor: string[] })[]> =>
-  ctx.query(sql<Numbered & { happenedFor: string[] }>`
-    select h.number, ${shown}, array(select organisation_id from overview.happening_at a where a.number = h.number) as "happenedFor"
+export const listAllHappeningsAfter = (
+  ctx: Context,
+  after: number,
+  limit: number,
+): Promise<(NumberedHappening & { happenedFor: string[] })[]> =>
+  ctx.query(sql<NumberedHappening & { happenedFor: string[] }>`
+    select h.number, ${columns}, array(select organisation_id from overview.happening_at a where a.number = h.number) as "happenedFor"
     from overview.happening h where h.number > ${after} order by h.number limit ${limit}`)
 
 /** Returns the latest entry's number, or 0 if the feed is empty. */
-export async function newest(ctx: Context): Promise<number> {
+export async function latestHappeningNumber(ctx: Context): Promise<number> {
   const { number } = await ctx.get(sql<{ number: number }>`select coalesce(max(number), 0) as number from overview.happening`)
   return number
 }

@@ -6,11 +6,11 @@ import type { z } from 'zod'
 import type { Overview } from '#contract/portal/overview'
 import { type Context, type Node, projectionStatus } from '#platform'
 import { dayOf } from '#rules'
-import { count, type Counted } from './read.ts'
+import { buildOverview, type OverviewData } from './read.ts'
 import { rollupsName } from './records.ts'
 
 /** Each entry has at most a few hundred rows. */
-const most = 500
+const maxEntries = 500
 
 /** Describes how current the rollups are. @param lag the projection's lag in seconds */
 export const freshness = (ctx: Context, lag: number): z.output<typeof Overview>['asOf'] => ({
@@ -19,9 +19,9 @@ export const freshness = (ctx: Context, lag: number): z.output<typeof Overview>[
   source: rollupsName,
 })
 
-export class RememberedOverviews {
+export class OverviewCache {
   #mark: string | null = null
-  #counted = new Map<string, Counted>()
+  #counted = new Map<string, OverviewData>()
 
   /**
    * @param month such as `2026-03`; defaults to the current month
@@ -31,17 +31,17 @@ export class RememberedOverviews {
     const { lag, mark } = await projectionStatus(ctx, rollupsName)
     const asOf = freshness(ctx, lag)
     const today = dayOf(ctx.now)
-    const chosen = month ?? today.slice(0, 7)
-    if (mark === null) return { ...(await count(ctx, node, chosen)), asOf }
+    const selectedMonth = month ?? today.slice(0, 7)
+    if (mark === null) return { ...(await buildOverview(ctx, node, selectedMonth)), asOf }
     if (mark !== this.#mark) [this.#mark, this.#counted] = [mark, new Map()]
-    const counted = this.#counted
+    const cache = this.#counted
     // The key includes the caller's node, because the visible ancestors and floating counts depend on it.
-    const key = [ctx.post.node.path, node.id, chosen, today].join(' ')
-    const known = counted.get(key)
-    if (known !== undefined) return { ...known, asOf }
-    const fresh = await count(ctx, node, chosen)
-    if (counted.size >= most) counted.clear()
-    counted.set(key, fresh)
+    const key = [ctx.post.node.path, node.id, selectedMonth, today].join(' ')
+    const cached = cache.get(key)
+    if (cached !== undefined) return { ...cached, asOf }
+    const fresh = await buildOverview(ctx, node, selectedMonth)
+    if (cache.size >= maxEntries) cache.clear()
+    cache.set(key, fresh)
     return { ...fresh, asOf }
   }
 }

@@ -1,6 +1,6 @@
 /** Reads the totals of an organisation and its descendants with a few index lookups. */
 import { type Context, sql } from '#platform'
-import type { Numbers } from './records.ts'
+import type { MeasureCounts } from './records.ts'
 
 /**
  * Reads subtree totals, keyed by `id period`. A missing key means all zeros.
@@ -8,20 +8,20 @@ import type { Numbers } from './records.ts'
  */
 export async function countsOf(
   ctx: Context,
-  of: readonly { id: string; county: string }[],
+  nodes: readonly { id: string; county: string }[],
   periods: readonly string[],
   withCases = false,
-): Promise<Map<string, Numbers>> {
+): Promise<Map<string, MeasureCounts>> {
   // Join on (county, id) pairs. With two separate lists, PostgreSQL would look up every combination.
-  const rows = await ctx.query(sql<{ key: string; numbers: Numbers }>`
+  const rows = await ctx.query(sql<{ key: string; numbers: MeasureCounts }>`
     select o.id || ' ' || t.period as key, t.numbers
-    from (select distinct * from unnest(${of.map(({ county }) => county)}::text[], ${of.map(({ id }) => id)}::uuid[]) as u(county, id)) o
+    from (select distinct * from unnest(${nodes.map(({ county }) => county)}::text[], ${nodes.map(({ id }) => id)}::uuid[]) as u(county, id)) o
     cross join lateral (
       select period, numbers::json from overview.own where county = o.county and organisation_id = o.id and period = any(${periods}::text[]) and numbers <> '{}'
       union all select period, json_object_agg(measure, value) from overview.rollup
       where county = o.county and organisation_id = o.id and period = any(${periods}::text[]) and (${withCases} or not starts_with(measure, 'cases.'))
       group by period) t`)
-  const counts = new Map<string, Numbers>()
+  const counts = new Map<string, MeasureCounts>()
   for (const { key, numbers } of rows) {
     const sums = counts.get(key)
     if (sums === undefined) counts.set(key, numbers)
@@ -31,5 +31,5 @@ export async function countsOf(
 }
 
 /** Merges one organisation's counts for several periods. Each measure must occur in only one of them. */
-export const together = (counts: ReadonlyMap<string, Numbers>, id: string, periods: readonly string[]): Numbers =>
+export const mergePeriods = (counts: ReadonlyMap<string, MeasureCounts>, id: string, periods: readonly string[]): MeasureCounts =>
   Object.assign({}, ...periods.map((period) => counts.get(`${id} ${period}`)))

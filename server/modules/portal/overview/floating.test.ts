@@ -4,12 +4,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { putRegistration, takeStep } from '#contract/party-life/floating'
 import { getOverview } from '#contract/portal/overview'
 import { createTestApp, type TestApp, type Person } from '#test-app'
-import { departure, today } from '../../../test/floating.ts'
+import { departureBody, today } from '../../../test/floating.ts'
 import { registerMembers } from '../../../test/membership.ts'
 
 let testApp: TestApp
 let admin: Person
-const away = { 甲村党支部: 2, 乙村党支部: 9, 丙村党支部: 8 }
+const floatingByBranch = { 甲村党支部: 2, 乙村党支部: 9, 丙村党支部: 8 }
 
 const seenBy = async (person: Person, name: string) => {
   const { measures, children } = await person.call(getOverview, { params: { organisationId: testApp.node(name).id } })
@@ -19,7 +19,7 @@ const seenBy = async (person: Person, name: string) => {
 beforeAll(async () => {
   testApp = await createTestApp()
   admin = await testApp.signIn('ORG_DEPARTMENT', '省委')
-  for (const [branch, count] of Object.entries(away)) {
+  for (const [branch, count] of Object.entries(floatingByBranch)) {
     const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
     await registerMembers(secretary, testApp.node(branch), count, { mobility: 'FLOW_OUT', flowDestination: '浙江' })
   }
@@ -44,7 +44,7 @@ test('the sibling count stays hidden on its own page', async () => {
 
 test('a secretary sees the exact count of their own branch', async () => {
   for (const branch of ['甲村党支部', '乙村党支部'] as const) {
-    expect((await seenBy(await testApp.signIn('BRANCH_SECRETARY', branch), branch)).sum).toBe(away[branch])
+    expect((await seenBy(await testApp.signIn('BRANCH_SECRETARY', branch), branch)).sum).toBe(floatingByBranch[branch])
   }
 })
 
@@ -66,7 +66,7 @@ test('the count changes as soon as a member departs or returns', async () => {
   const [memberId = ''] = await testApp.addMembers('丙村党支部', 1)
   await testApp.catchUp()
   const params = { organisationId: testApp.node('丙村党支部').id, registrationId: randomUUID() }
-  await secretary.call(putRegistration, { params, body: departure(memberId) })
+  await secretary.call(putRegistration, { params, body: departureBody(memberId) })
   await testApp.catchUp()
   expect(await seenBy(admin, '省委')).toMatchObject({ sum: 20 })
   await secretary.call(takeStep, { params: { ...params, stepId: randomUUID() }, body: { action: 'RETURN', on: today } })

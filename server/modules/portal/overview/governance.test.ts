@@ -10,27 +10,27 @@ import { countCases, getGovernance, getOverview } from '#contract/portal/overvie
 import { type TestApp, createTestApp } from '#test-app'
 import { setClock, sql } from '#platform'
 import { procedures } from '#procedures/definitions'
-import { aboutPerson } from '#procedures/reports'
+import { personComplaintCode } from '#procedures/reports'
 import { addDays, addMonths, dayOf } from '#rules'
-import { chosen, type Desk, deskAt, deskOf, fillOffices } from '../../../test/offices.ts'
+import { nodeAnswer, type Desk, deskAt, deskOf, seedOffices } from '../../../test/offices.ts'
 import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
-import { city, community, report, township } from '../../../test/reporting.ts'
+import { city, community, submitTestReport, township } from '../../../test/reporting.ts'
 import { findDrift } from './index.ts'
 
 const [province, prefecture, otherTownship, thirdTownship] = ['530000000000', '532300000000', '532301101000', '532301103000']
 let testApp: TestApp
 let desks: Record<'governor' | 'mayor' | 'centre' | 'urban' | 'emergency' | 'town' | 'department' | 'committee' | 'secretary', Desk>
 /** Early in a month, so that advancing the clock stays in that month. */
-const begins = Date.parse(`${addMonths(`${dayOf(new Date()).slice(0, 7)}-01`, 1).slice(0, 7)}-12T10:00+08:00`)
+const startTime = Date.parse(`${addMonths(`${dayOf(new Date()).slice(0, 7)}-01`, 1).slice(0, 7)}-12T10:00+08:00`)
 
-async function assigned(more: Parameters<typeof report>[1], category = 'E0102'): Promise<string> {
-  const { id } = await report(testApp.stranger, more)
+async function createAssignedReport(more: Parameters<typeof submitTestReport>[1], category = 'E0102'): Promise<string> {
+  const { id } = await submitTestReport(testApp.stranger, more)
   await desks.centre.take(id, 'dispatch', { category, ownership: 'PUBLIC', to: 'URBAN' })
   return id
 }
 
 beforeAll(async () => {
-  setClock(new Date(begins))
+  setClock(new Date(startTime))
   testApp = await createTestApp([
     { name: '省委', kind: 'LOCAL_COMMITTEE', above: null, county: '530000' },
     { name: '州委', kind: 'LOCAL_COMMITTEE', above: '省委', county: '532300' },
@@ -39,7 +39,7 @@ beforeAll(async () => {
     { name: '社区党支部', kind: 'BRANCH', above: '镇党委', county: '532301', areaCode: community },
     { name: '公路局党委', kind: 'GRASSROOTS_COMMITTEE', above: '省委', county: '530000' },
   ])
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   const party = async (role: Parameters<TestApp['signIn']>[0], name: string) =>
     deskOf(await testApp.signIn(role, name), testApp.node(name).id)
   desks = {
@@ -64,29 +64,29 @@ beforeAll(async () => {
   await secretary.take((await ask('room-loan', { purpose: '写春联', usedOn: today })).id, 'lend')
   await ask('room-loan', { purpose: '排节目', usedOn: today })
   await ask('volunteer-hours', {
-    community: await chosen(testApp, secretary.organisationId),
+    community: await nodeAnswer(testApp, secretary.organisationId),
     what: '扫雪',
     day: addDays(today, -1),
     hours: 2,
   })
 
-  await urban.take(await assigned({ address: '桥头' }), 'fix', { note: '清走了' })
-  await assigned({ address: '桥头' })
-  await assigned({}, 'C0101')
+  await urban.take(await createAssignedReport({ address: '桥头' }), 'fix', { note: '清走了' })
+  await createAssignedReport({ address: '桥头' })
+  await createAssignedReport({}, 'C0101')
   for (const [areaCode, many] of [
     [community, 4],
     [otherTownship, 5],
     [thirdTownship, 2],
   ] as const)
-    for (let n = 0; n < many; n += 1) await report(testApp.stranger, { areaCode })
-  await report(testApp.stranger, { category: aboutPerson, what: '有人收礼' })
+    for (let n = 0; n < many; n += 1) await submitTestReport(testApp.stranger, { areaCode })
+  await submitTestReport(testApp.stranger, { category: personComplaintCode, what: '有人收礼' })
   await testApp.catchUp()
 })
 afterAll(() => testApp.close())
 
-const board = ({ person, organisationId: own }: Desk, organisationId = own) => person.call(getGovernance, { params: { organisationId } })
+const getBoard = ({ person, organisationId: own }: Desk, organisationId = own) => person.call(getGovernance, { params: { organisationId } })
 const today = ({ person, organisationId }: Desk) => person.call(countCases, { params: { organisationId } })
-const counted = (lines: Awaited<ReturnType<typeof board>>['systems']) =>
+const figuresBySystem = (lines: Awaited<ReturnType<typeof getBoard>>['systems']) =>
   Object.fromEntries(lines.flatMap(({ code, figures }) => (figures.opened > 0 ? [[code, figures]] : [])))
 const drift = () => testApp.inside((ctx) => findDrift(ctx))
 
@@ -96,34 +96,34 @@ const branch = { open: 1, late: 0, opened: 2, closed: 1 }
 test('an area counts cases of both trees for every user, excluding complaints and volunteer hours', async () => {
   const { governor, mayor, department } = desks
   for (const seen of [
-    await board(governor),
-    await board(mayor),
-    await board(department),
-    await board(department, testApp.node('市委').id),
+    await getBoard(governor),
+    await getBoard(mayor),
+    await getBoard(department),
+    await getBoard(department, testApp.node('市委').id),
   ]) {
-    expect(counted(seen.systems)).toEqual({ command, branch })
+    expect(figuresBySystem(seen.systems)).toEqual({ command, branch })
     expect(seen.reports).toEqual({ received: 14, open: 14, late: 0, repeated: 1 })
   }
-  expect([(await board(mayor)).own, (await board(department)).own]).toEqual([{ command }, { branch }])
+  expect([(await getBoard(mayor)).own, (await getBoard(department)).own]).toEqual([{ command }, { branch }])
   expect((await mayor.person.refusal(getOverview, { params: { organisationId: mayor.organisationId } })).status).toBe(403)
 })
 
 test('drills down by area code, and a committee that leads no area counts only its own cases', async () => {
   const { governor, department } = desks
-  const codes = (await board(governor)).below.map(({ area }) => area?.code ?? '')
+  const codes = (await getBoard(governor)).below.map(({ area }) => area?.code ?? '')
   expect([codes.length, codes]).toEqual([16, codes.toSorted()])
   for (const [above, code] of [
     [province, prefecture],
     [prefecture, city],
     [city, township],
   ] as const) {
-    const { below } = await board(governor, agencyId(above))
+    const { below } = await getBoard(governor, agencyId(above))
     expect(below.find(({ area }) => area?.code === code)?.systems).toEqual({ command, branch })
   }
-  const { trail, systems: lines } = await board(desks.mayor, agencyId(community))
-  expect([trail.map(({ name }) => name), counted(lines)]).toEqual([['楚雄市人民政府', '东瓜镇便民服务中心'], { branch }])
+  const { trail, systems: lines } = await getBoard(desks.mayor, agencyId(community))
+  expect([trail.map(({ name }) => name), figuresBySystem(lines)]).toEqual([['楚雄市人民政府', '东瓜镇便民服务中心'], { branch }])
   expect(
-    (await board(department)).below.map(({ shortName, area, systems: its, reports }) => [shortName, area?.code, its, reports?.open]),
+    (await getBoard(department)).below.map(({ shortName, area, systems: its, reports }) => [shortName, area?.code, its, reports?.open]),
   ).toEqual([
     ['公路局党委', undefined, {}, undefined],
     ['州委', prefecture, { command, branch }, 14],
@@ -132,31 +132,31 @@ test('drills down by area code, and a committee that leads no area counts only i
 
 test('small township report counts, and counts that would reveal them, are hidden in every view', async () => {
   const { mayor, committee } = desks
-  const { below } = await board(mayor)
+  const { below } = await getBoard(mayor)
   const figures = (code: string) => below.find(({ area }) => area?.code === code)?.reports
   // Showing the 5 would reveal the small count: 14 - 7 - 5 = 2.
   expect([township, otherTownship, thirdTownship].map((code) => figures(code)?.received)).toEqual([7, null, null])
   expect(figures(township)).toEqual({ received: 7, open: 7, late: 0, repeated: null })
-  for (const code of [township, otherTownship]) expect((await board(mayor, agencyId(code))).reports).toEqual(figures(code))
-  expect((await board(committee)).reports).toEqual(figures(township))
-  expect((await board(mayor, agencyId(otherTownship))).below.filter(({ reports }) => reports?.received !== null)).toEqual([])
+  for (const code of [township, otherTownship]) expect((await getBoard(mayor, agencyId(code))).reports).toEqual(figures(code))
+  expect((await getBoard(committee)).reports).toEqual(figures(township))
+  expect((await getBoard(mayor, agencyId(otherTownship))).below.filter(({ reports }) => reports?.received !== null)).toEqual([])
 })
 
 test('a relocated report is counted in its new area, and its unprocessed event is not drift', async () => {
-  const { id } = await report(testApp.stranger, { areaCode: thirdTownship })
+  const { id } = await submitTestReport(testApp.stranger, { areaCode: thirdTownship })
   await testApp.catchUp()
-  await desks.centre.take(id, 'relocate', { station: await chosen(testApp, agencyId(community)) })
+  await desks.centre.take(id, 'relocate', { station: await nodeAnswer(testApp, agencyId(community)) })
   expect(await drift()).toEqual([])
   await testApp.catchUp()
   expect(await drift()).toEqual([])
-  expect((await board(desks.committee)).reports?.received).toBe(8)
+  expect((await getBoard(desks.committee)).reports?.received).toBe(8)
 })
 
 test('cases with deadlines in minutes or hours count as late after the minute job runs', async () => {
-  setClock(new Date(begins + 13 * 3_600_000))
+  setClock(new Date(startTime + 13 * 3_600_000))
   await runJobToEnd(testApp.app, 'cases.keepMinutes')
   await testApp.catchUp()
-  const { reports, own } = await board(desks.mayor)
+  const { reports, own } = await getBoard(desks.mayor)
   expect(reports?.late).toBeGreaterThan(0)
   expect(own['command']?.late).toBeGreaterThan(0)
 })
@@ -196,7 +196,7 @@ test('a head sees that a subordinate office has an internal case, but not its co
 })
 
 test('the migration backfills case and report counters without logging drift', async () => {
-  const before = await board(desks.governor)
+  const before = await getBoard(desks.governor)
   const upgrade = await readFile(new URL('migrations/006_by_procedure.sql', import.meta.url), 'utf8')
   await testApp.inside(async (ctx) => {
     await ctx.query(sql`delete from overview.rollup where measure ~ '^(cases|reports)[.]'`)
@@ -206,7 +206,7 @@ test('the migration backfills case and report counters without logging drift', a
   })
   expect(await drift(), 'the check after every test file sees them').not.toEqual([])
   await runQueuedJobs(testApp.app, 'overview.countAgain')
-  expect({ ...(await board(desks.governor)), asOf: null }).toEqual({ ...before, asOf: null })
+  expect({ ...(await getBoard(desks.governor)), asOf: null }).toEqual({ ...before, asOf: null })
   expect(await testApp.inside((ctx) => ctx.query(sql`select from overview.drift`))).toEqual([])
 })
 

@@ -1,20 +1,21 @@
 /** Precomputed counts (rollups) for dashboards, and the activity feed. */
 import type { Module } from '#platform'
 import { jobs } from './reconcile.ts'
-import { rollups } from './projection.ts'
+import { rollupsProjection } from './projection.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
 import { tables } from './tables.ts'
 
 export { countsOf } from './counts.ts'
 export { type Drift, findDrift } from './reconcile.ts'
-export { countAll } from './records.ts'
+export { registerMeasures } from './records.ts'
 
 export const overview: Module = {
   name: 'overview',
   tables,
   handlers: routes,
-  projections: [rollups],
+  projections: [rollupsProjection],
   jobs,
   seed,
 }
+export * from './deprecated.ts'

@@ -11,7 +11,7 @@ import { agencies, agencyId } from '#modules/directory/agencies'
 import { areas } from '#modules/directory/areas'
 import { sql } from '#platform'
 import { addMonths, checkCharacter, dayOf } from '#rules'
-import { beginThemeDay, earlierToday, hereSince, holdThemeDay } from '../../../test/gathering.ts'
+import { beginThemeDay, earlierToday, backdatePosts, holdThemeDay } from '../../../test/gathering.ts'
 import { registerMembers } from '../../../test/membership.ts'
 import { runJobToEnd } from '../../../test/passTime.ts'
 
@@ -24,11 +24,11 @@ const daysSince = (day: string) => (Date.parse(today) - Date.parse(day)) / 86_40
 const levels = ['省委', '甲县委', '甲镇党委', '甲村党支部'] as const
 const viewers = new Map<string, Person>()
 /** A county and one of its townships. */
-const places = ['532530000000', '532530102000'] as const
+const areaCodes = ['532530000000', '532530102000'] as const
 const heads = new Map<string, Person>()
 
 /** Opens room-loan cases at a branch and approves the first `lent` of them. */
-async function askBranch(branch: string, asked: number, lent: number): Promise<void> {
+async function openRoomLoans(branch: string, asked: number, lent: number): Promise<void> {
   const [memberId = ''] = await testApp.addMembers(branch, 1)
   const [member, recorder] = [await testApp.signIn('MEMBER', branch, { memberId }), await testApp.signIn('RECORDER', branch)]
   for (let n = 0; n < asked; n += 1) {
@@ -43,12 +43,12 @@ async function askBranch(branch: string, asked: number, lent: number): Promise<v
 }
 
 /** Opens senior-card cases. Applicants who are old enough are approved at once; the other cases stay open. */
-async function askOffices(): Promise<void> {
+async function openSeniorCardCases(): Promise<void> {
   await testApp.inside(async (ctx) => {
     await areas.seed?.(ctx, testApp.app.services)
     await agencies.seed?.(ctx, testApp.app.services)
   })
-  for (const place of places) {
+  for (const place of areaCodes) {
     const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, agencyId(place)))
     if (node !== undefined) heads.set(place, await testApp.signIn('AGENCY_HEAD', node))
   }
@@ -69,7 +69,7 @@ async function askOffices(): Promise<void> {
 }
 
 /** Backdates some cases, so that some closed in a past month and some are overdue. */
-async function letCasesAge(): Promise<void> {
+async function backdateCases(): Promise<void> {
   await testApp.inside((ctx) =>
     ctx.query(sql`
       with ranked as (select id, row_number() over (partition by received_by, closed_on is null order by id) as n from cases.case)
@@ -85,7 +85,7 @@ beforeAll(async () => {
   for (const name of ['甲村党支部', '乙村党支部', '丙村党支部'] as const) {
     const branch = testApp.node(name)
     const [recorder, secretary] = [await testApp.signIn('RECORDER', branch), await testApp.signIn('BRANCH_SECRETARY', branch)]
-    await hereSince(testApp, branch, `${past}-01`)
+    await backdatePosts(testApp, branch, `${past}-01`)
     await registerMembers(secretary, branch, 5)
     await registerMembers(secretary, branch, 6, { mobility: 'FLOW_OUT', flowDestination: '浙江' })
     await registerMembers(secretary, branch, 1, { stage: 'PROBATIONARY', fullMemberOn: null })
@@ -97,10 +97,10 @@ beforeAll(async () => {
     await holdThemeDay(recorder, secretary, branch, 12)
     await beginThemeDay(recorder, branch)
   }
-  await askBranch('甲村党支部', 4, 2)
-  await askBranch('丙村党支部', 2, 1)
-  await askOffices()
-  await letCasesAge()
+  await openRoomLoans('甲村党支部', 4, 2)
+  await openRoomLoans('丙村党支部', 2, 1)
+  await openSeniorCardCases()
+  await backdateCases()
   // Held in another month than it was planned for.
   await testApp.inside((ctx) =>
     ctx.query(sql`
@@ -114,7 +114,7 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 /** Pages through a measure's list and returns its total. */
-async function opened(person: Person, name: MeasureName, asked: Asked): Promise<number> {
+async function sumList(person: Person, name: MeasureName, asked: Asked): Promise<number> {
   const { operation, params, query, adds } = measures[name].lists(asked)
   let sum = 0
   for (let cursor: string | null | undefined; cursor !== null;) {
@@ -135,15 +135,15 @@ describe.each(levels)('at %s', (name) => {
     if (person === undefined) throw new Error('no signed-in user for this node')
     const organisationId = testApp.node(name).id
     const overview = await person.call(getOverview, { params: { organisationId }, query: { month: asked } })
-    const said = Object.fromEntries(measureNames.map((measure) => [measure, overview.measures[measure]]))
+    const reported = Object.fromEntries(measureNames.map((measure) => [measure, overview.measures[measure]]))
     const found = Object.fromEntries(
       await Promise.all(
         measureNames.map(
-          async (measure) => [measure, await opened(person, measure, { organisationId, month: asked, day: today })] as const,
+          async (measure) => [measure, await sumList(person, measure, { organisationId, month: asked, day: today })] as const,
         ),
       ),
     )
-    expect(found).toEqual(said)
+    expect(found).toEqual(reported)
     // The denominator of the duty completion rate matches its list too.
     const query = { endsIn: asked, state: 'ASKED', reach: 'below', limit: 200 } as const
     const all = await person.call(listDuties, { params: { organisationId }, query })
@@ -152,7 +152,7 @@ describe.each(levels)('at %s', (name) => {
   })
 })
 
-test.each([...places, ...levels])('every case count at %s matches its list, including subordinates', async (place) => {
+test.each([...areaCodes, ...levels])('every case count at %s matches its list, including subordinates', async (place) => {
   const person = heads.get(place) ?? viewers.get(place)
   if (person === undefined) throw new Error('no signed-in user for this node')
   const params = { organisationId: heads.has(place) ? agencyId(place) : testApp.node(place).id }
@@ -174,15 +174,17 @@ test('every count on the duties page matches its list', async () => {
   const person = viewers.get('甲镇党委')
   const params = { organisationId: testApp.node('甲镇党委').id }
   const items = (await person?.call(summariseDuties, { params }))?.items ?? []
-  const said = items.flatMap(({ ruleId, period, counts }) => dutyStates.map((state) => ({ ruleId, period, state, count: counts[state] })))
+  const reported = items.flatMap(({ ruleId, period, counts }) =>
+    dutyStates.map((state) => ({ ruleId, period, state, count: counts[state] })),
+  )
   const found = await Promise.all(
-    said.map(async ({ count: _said, ...query }) => {
+    reported.map(async ({ count: _said, ...query }) => {
       const page = await person?.call(listDuties, { params, query: { ...query, reach: 'below' } })
       return { ...query, count: page?.items.length }
     }),
   )
   expect(found.length).toBeGreaterThan(0)
-  expect(found).toEqual(said)
+  expect(found).toEqual(reported)
 })
 
 test('the test data gives every measure a non-zero count', async () => {

@@ -4,13 +4,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { putChange } from '#contract/directory/organisations'
 import { getOverview, listHappenings } from '#contract/portal/overview'
 import { createTestApp, type TestApp, type Person } from '#test-app'
-import { type Context, rebuild, sql } from '#platform'
+import { type Context, rebuildProjection, sql } from '#platform'
 import { withApproval } from '../../../test/approvals.ts'
 import { addDays, dayOf } from '#rules'
 import { beginThemeDay, earlierToday, holdThemeDay } from '../../../test/gathering.ts'
 import { reconcile } from './reconcile.ts'
 import { findDrift } from './index.ts'
-import { rollups } from './projection.ts'
+import { rollupsProjection } from './projection.ts'
 import { seed } from './demo/seed.ts'
 
 let testApp: TestApp
@@ -19,7 +19,7 @@ const month = today.slice(0, 7)
 const people = new Map<string, Person>()
 
 /** Returns a cached, signed-in user with this post. */
-async function who(role: 'BRANCH_SECRETARY' | 'RECORDER' | 'ORG_DEPARTMENT' | 'COMMITTEE_ADMIN', at: string): Promise<Person> {
+async function userAt(role: 'BRANCH_SECRETARY' | 'RECORDER' | 'ORG_DEPARTMENT' | 'COMMITTEE_ADMIN', at: string): Promise<Person> {
   const known = people.get(`${role} ${at}`)
   if (known !== undefined) return known
   const person = await testApp.signIn(role, at)
@@ -27,20 +27,26 @@ async function who(role: 'BRANCH_SECRETARY' | 'RECORDER' | 'ORG_DEPARTMENT' | 'C
   return person
 }
 
-const begin = async (branch: string) => beginThemeDay(await who('RECORDER', branch), testApp.node(branch))
-const hold = async (branch: string, absent = 0, daysAgo = 0) =>
-  holdThemeDay(await who('RECORDER', branch), await who('BRANCH_SECRETARY', branch), testApp.node(branch), absent, earlierToday(daysAgo))
+const startMeeting = async (branch: string) => beginThemeDay(await userAt('RECORDER', branch), testApp.node(branch))
+const holdMeeting = async (branch: string, absent = 0, daysAgo = 0) =>
+  holdThemeDay(
+    await userAt('RECORDER', branch),
+    await userAt('BRANCH_SECRETARY', branch),
+    testApp.node(branch),
+    absent,
+    earlierToday(daysAgo),
+  )
 
 const overviewOf = async (name: string, more: { month?: string } = {}) =>
-  (await who('ORG_DEPARTMENT', '省委')).call(getOverview, { params: { organisationId: testApp.node(name).id }, query: more })
+  (await userAt('ORG_DEPARTMENT', '省委')).call(getOverview, { params: { organisationId: testApp.node(name).id }, query: more })
 
-async function decide(name: string, change: Parameters<typeof document>[0]) {
-  const [one, other] = [await who('ORG_DEPARTMENT', '省委'), await testApp.signIn('ORG_DEPARTMENT', '省委')]
+async function applyChange(name: string, change: Parameters<typeof changeDocument>[0]) {
+  const [one, other] = [await userAt('ORG_DEPARTMENT', '省委'), await testApp.signIn('ORG_DEPARTMENT', '省委')]
   const params = { organisationId: testApp.node(name).id, changeId: randomUUID() }
-  return withApproval(other, () => one.call(putChange, { params, body: document(change) }))
+  return withApproval(other, () => one.call(putChange, { params, body: changeDocument(change) }))
 }
 
-const document = (
+const changeDocument = (
   change:
     | { kind: 'MOVE'; newParentId: string }
     | { kind: 'MERGE'; into: string }
@@ -54,7 +60,7 @@ const document = (
 })
 
 const drift = () => testApp.inside((ctx) => findDrift(ctx))
-const kept = () =>
+const readRollupTables = () =>
   testApp.inside(async (ctx) => ({
     own: await ctx.query(sql<{ numbers: string }>`select o.*, numbers::text from overview.own o order by county, organisation_id, period`),
     rollup: await ctx.query(sql<{ value: number }>`select * from overview.rollup order by county, organisation_id, period, measure`),
@@ -63,7 +69,7 @@ const kept = () =>
 
 beforeAll(async () => {
   testApp = await createTestApp()
-  await rebuild(testApp.app.jobsPool, rollups)
+  await rebuildProjection(testApp.app.jobsPool, rollupsProjection)
   for (const [branch, count] of Object.entries({ 甲村党支部: 6, 乙村党支部: 4, 丙村党支部: 7 })) await testApp.addMembers(branch, count)
   await testApp.catchUp()
 })
@@ -73,7 +79,7 @@ describe('a gathering', () => {
   test('is counted once by its branch and each ancestor when confirmed, and nowhere else', async () => {
     const line = ['甲村党支部', '甲镇党委', '甲县委', '省委']
     const before = await Promise.all([...line, '乙县委'].map((name) => overviewOf(name)))
-    await hold('甲村党支部', 1)
+    await holdMeeting('甲村党支部', 1)
     await testApp.catchUp()
     await testApp.catchUp()
     const after = await Promise.all([...line, '乙县委'].map((name) => overviewOf(name)))
@@ -94,7 +100,7 @@ describe('a gathering', () => {
   })
 
   test('shows as lag until the projection has processed it', async () => {
-    await hold('乙村党支部')
+    await holdMeeting('乙村党支部')
     const behind = await overviewOf('省委')
     expect(behind.asOf.source).toBe('overview.rollups')
     expect(behind.asOf.lagMilliseconds).toBeGreaterThan(0)
@@ -107,7 +113,7 @@ describe('a gathering', () => {
 
   test('counts for today but not for the month while it is unconfirmed', async () => {
     const before = await overviewOf('乙县委')
-    await begin('丙村党支部')
+    await startMeeting('丙村党支部')
     await testApp.catchUp()
     const { measures } = await overviewOf('乙县委')
     expect(measures.begun).toBe(before.measures.begun + 1)
@@ -121,7 +127,7 @@ describe('duties', () => {
     const before = await overviewOf('省委')
     const branch = await overviewOf('丙村党支部')
     expect(branch.measures.dutiesDue + branch.measures.dutiesMissed).toBeGreaterThan(0)
-    await hold('丙村党支部')
+    await holdMeeting('丙村党支部')
     await testApp.catchUp()
     await testApp.catchUp()
     const after = await overviewOf('省委')
@@ -134,9 +140,9 @@ describe('duties', () => {
 
 describe('the activity feed', () => {
   test('lists one message per event, newest first, for the subtree only', async () => {
-    await hold('丙村党支部', 2)
+    await holdMeeting('丙村党支部', 2)
     await testApp.catchUp()
-    const secretary = await who('BRANCH_SECRETARY', '丙村党支部')
+    const secretary = await userAt('BRANCH_SECRETARY', '丙村党支部')
     const { items } = await secretary.call(listHappenings, {
       params: { organisationId: testApp.node('丙村党支部').id },
       query: { limit: 2 },
@@ -151,7 +157,7 @@ describe('the activity feed', () => {
       },
     })
     const below = await (
-      await who('ORG_DEPARTMENT', '甲县委')
+      await userAt('ORG_DEPARTMENT', '甲县委')
     ).call(listHappenings, { params: { organisationId: testApp.node('甲县委').id } })
     expect(below.items.length).toBeGreaterThan(0)
     expect(new Set(below.items.map((item) => item.organisationName))).toEqual(new Set(['甲村党支部', '乙村党支部']))
@@ -160,7 +166,7 @@ describe('the activity feed', () => {
 
 describe("outside the caller's scope", () => {
   test('the overview and the feed return 404', async () => {
-    const admin = await who('ORG_DEPARTMENT', '甲县委')
+    const admin = await userAt('ORG_DEPARTMENT', '甲县委')
     for (const operation of [getOverview, listHappenings]) {
       const refusal = await admin.refusal(operation, { params: { organisationId: testApp.node('乙县委').id } })
       expect(refusal).toMatchObject({ status: 404, code: 'NOT_FOUND' })
@@ -171,7 +177,7 @@ describe("outside the caller's scope", () => {
 })
 
 test('rejects a month outside 1900–2199, and returns a full series for the earliest month', async () => {
-  const admin = await who('ORG_DEPARTMENT', '甲县委')
+  const admin = await userAt('ORG_DEPARTMENT', '甲县委')
   const params = { organisationId: testApp.node('甲县委').id }
   for (const wrong of ['0000-10', '1899-12', '2200-01']) {
     expect(await admin.refusal(getOverview, { params, query: { month: wrong } })).toMatchObject({
@@ -189,14 +195,14 @@ describe('a change of the tree', () => {
   const past = addDays(today, -daysAgo).slice(0, 7)
 
   test('a move transfers current counts and feed entries, and leaves past months with the old parent', async () => {
-    await hold('甲村党支部', 1, daysAgo)
+    await holdMeeting('甲村党支部', 1, daysAgo)
     await testApp.catchUp()
     await testApp.catchUp()
     const then = { from: await overviewOf('甲县委', { month: past }), to: await overviewOf('乙县委', { month: past }) }
     expect(then.from.measures).toMatchObject({ gatherings: 1, expected: 6, present: 5 })
     const before = await overviewOf('乙县委')
     const moving = await overviewOf('甲镇党委')
-    await decide('甲镇党委', { kind: 'MOVE', newParentId: testApp.node('乙县委').id })
+    await applyChange('甲镇党委', { kind: 'MOVE', newParentId: testApp.node('乙县委').id })
     await testApp.catchUp()
     const after = await overviewOf('乙县委')
     expect(after.measures.gatherings).toBe(before.measures.gatherings + moving.measures.gatherings)
@@ -213,7 +219,7 @@ describe('a change of the tree', () => {
     expect(to.series).toEqual(then.to.series)
     expect(to.children.map((child) => child.name)).toEqual(['乙镇党委'])
     const { items } = await (
-      await who('ORG_DEPARTMENT', '甲县委')
+      await userAt('ORG_DEPARTMENT', '甲县委')
     ).call(listHappenings, { params: { organisationId: testApp.node('甲县委').id } })
     expect(items).toEqual([])
     expect(await drift()).toEqual([])
@@ -221,7 +227,7 @@ describe('a change of the tree', () => {
 
   test('a merge keeps the member and gathering totals, and marks the merged branch as ended', async () => {
     const before = await overviewOf('乙县委')
-    await decide('乙村党支部', { kind: 'MERGE', into: testApp.node('甲村党支部').id })
+    await applyChange('乙村党支部', { kind: 'MERGE', into: testApp.node('甲村党支部').id })
     await testApp.catchUp()
     await testApp.catchUp()
     const after = await overviewOf('乙县委')
@@ -249,7 +255,7 @@ describe('the overview cache', () => {
     const before = await gatherings()
     await testApp.inside(addThree)
     expect(await gatherings()).toBe(before)
-    await hold('甲村党支部')
+    await holdMeeting('甲村党支部')
     expect(await gatherings()).toBe(before + 3)
     await testApp.catchUp()
     expect(await gatherings()).toBe(before + 4)
@@ -260,7 +266,7 @@ describe('the overview cache', () => {
   test('shows a new name before the event is processed', async () => {
     await testApp.catchUp()
     await overviewOf('甲县委')
-    await decide('甲县委', { kind: 'RENAME', name: '中共甲县委员会', shortName: '甲县县委' })
+    await applyChange('甲县委', { kind: 'RENAME', name: '中共甲县委员会', shortName: '甲县县委' })
     expect((await overviewOf('甲县委')).shortName).toBe('甲县县委')
     await testApp.catchUp()
   })
@@ -282,17 +288,17 @@ describe('reconciliation', () => {
     })
     const found = (await drift()) ?? []
     expect(new Set(found.map((row) => row.what))).toEqual(new Set(['place', 'own', 'sum']))
-    const writtenDown = () => testApp.inside((ctx) => ctx.query(sql`select from overview.drift`))
-    const before = await writtenDown()
+    const loggedDrift = () => testApp.inside((ctx) => ctx.query(sql`select from overview.drift`))
+    const before = await loggedDrift()
     const repaired = await testApp.inside((ctx) => reconcile(ctx))
     expect(repaired?.length).toBeGreaterThanOrEqual(3)
     expect(await drift()).toEqual([])
-    expect(await writtenDown()).toHaveLength(before.length + (repaired?.length ?? 0))
+    expect(await loggedDrift()).toHaveLength(before.length + (repaired?.length ?? 0))
     expect(await testApp.inside((ctx) => reconcile(ctx))).toEqual([])
   })
 
   test('does not report unprocessed events as drift', async () => {
-    await hold('甲村党支部')
+    await holdMeeting('甲村党支部')
     expect(await drift()).toEqual([])
     expect(await testApp.inside((ctx) => reconcile(ctx))).toEqual([])
     await testApp.catchUp()
@@ -300,9 +306,9 @@ describe('reconciliation', () => {
   })
 
   test('a rebuild gives the same rollups as incremental updates', async () => {
-    const before = await kept()
-    await rebuild(testApp.app.jobsPool, rollups)
-    const after = await kept()
+    const before = await readRollupTables()
+    await rebuildProjection(testApp.app.jobsPool, rollupsProjection)
+    const after = await readRollupTables()
     expect(after.own.filter(({ numbers }) => numbers !== '{}')).toEqual(before.own.filter(({ numbers }) => numbers !== '{}'))
     expect(after.rollup.filter(({ value }) => value !== 0)).toEqual(before.rollup.filter(({ value }) => value !== 0))
     expect(after.place).toEqual(before.place)
@@ -311,16 +317,16 @@ describe('reconciliation', () => {
 
 describe('data seeded without events', () => {
   test('is counted, and its latest gatherings appear in the feed', async () => {
-    const before = await kept()
+    const before = await readRollupTables()
     await testApp.inside(async (ctx) => {
       for (const table of ['own', 'rollup', 'place', 'happening_at', 'happening'])
         await ctx.query(sql`delete from ${sql.table(`overview.${table}`)}`)
       await seed(ctx)
     })
-    expect((await kept()).place).toEqual(before.place)
+    expect((await readRollupTables()).place).toEqual(before.place)
     expect(await drift()).toEqual([])
     const { items } = await (
-      await who('ORG_DEPARTMENT', '省委')
+      await userAt('ORG_DEPARTMENT', '省委')
     ).call(listHappenings, { params: { organisationId: testApp.node('省委').id } })
     expect(new Set(items.map((item) => item.type))).toEqual(new Set(['meetings.gathering.confirmed']))
     expect(items.map((item) => item.at)).toEqual(

@@ -2,27 +2,35 @@
  * The rollup projection. An event selects the organisations and periods to recount. Only sign-ins, which arrive by the thousand, are added
  * incrementally.
  */
-import { aboutGatherings, signedIn } from '#modules/party-life/meetings'
+import { getGatheringSummaries, checkInEventType } from '#modules/party-life/meetings'
 import { type Context, type Event, type Projection } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
-import { recordHappenings, respread } from './activityFeed.ts'
-import { isOfCase, placesOfCases } from './places.ts'
-import { firstDayKept, rollupsName } from './records.ts'
-import { type Added, fill, followRekeyed, forgetRemoved, replaceBelow, settle, type Touched } from './rollups.ts'
+import { recordHappenings, reindexHappenings } from './activityFeed.ts'
+import { isCaseEvent, placesOfCases } from './places.ts'
+import { firstRetainedDay, rollupsName } from './records.ts'
+import {
+  type SignInDelta,
+  rebuildRollups,
+  moveRekeyedRollups,
+  deleteRollupsOf,
+  syncSubtreeAncestors,
+  recountRollups,
+  type OrganisationPeriod,
+} from './rollups.ts'
 
-const id = (value: unknown): string[] => (typeof value === 'string' ? [value] : [])
+const asIdList = (value: unknown): string[] => (typeof value === 'string' ? [value] : [])
 
 /** Returns the other organisations that an event affects. They are in the same county, except possibly the branch that a member left. */
-const alsoAbout = ({ data }: Event) => [...id(data.from), ...id(data.into), ...id(data.newId)]
+const relatedOrganisationIds = ({ data }: Event) => [...asIdList(data.from), ...asIdList(data.into), ...asIdList(data.newId)]
 
 /** Events that change an organisation's ancestors. */
-const places = new Set(['organisations.organisation.created', 'organisations.organisation.moved'])
+const treeEvents = new Set(['organisations.organisation.created', 'organisations.organisation.moved'])
 
 /** Events of gatherings that have not started and so affect no count. */
-const countsNothing = new Set(['planned', 'postponed', 'cancelled', 'notified'].map((step) => `meetings.gathering.${step}`))
+const uncountedEvents = new Set(['planned', 'postponed', 'cancelled', 'notified'].map((step) => `meetings.gathering.${step}`))
 
 /** Events that cannot change a gathering's date. Any other event may have changed it. */
-const keepsItsDay = new Set(['rollCalled', 'signed', 'confirmed', 'amended', 'archived'].map((step) => `meetings.gathering.${step}`))
+const sameDayEvents = new Set(['rollCalled', 'signed', 'confirmed', 'amended', 'archived'].map((step) => `meetings.gathering.${step}`))
 
 function monthsSince(ctx: Context, day: string): string[] {
   const months: string[] = []
@@ -30,16 +38,16 @@ function monthsSince(ctx: Context, day: string): string[] {
   return months
 }
 
-async function touchedBy(ctx: Context, events: readonly Event[]): Promise<Touched[]> {
-  const meetings = events.filter(({ type }) => type.startsWith('meetings.gathering.') && !countsNothing.has(type))
-  const gatherings = await aboutGatherings(
+async function findAffectedPeriods(ctx: Context, events: readonly Event[]): Promise<OrganisationPeriod[]> {
+  const meetings = events.filter(({ type }) => type.startsWith('meetings.gathering.') && !uncountedEvents.has(type))
+  const gatherings = await getGatheringSummaries(
     ctx,
     meetings.map(({ county, subjectId }) => ({ county, gatheringId: subjectId })),
   )
-  const first = firstDayKept(ctx)
+  const first = firstRetainedDay(ctx)
   const days: string[] = []
   for (let day = first; day <= dayOf(ctx.now); day = addDays(day, 1)) days.push(day)
-  const found = new Map<string, Touched>()
+  const found = new Map<string, OrganisationPeriod>()
   const touch = (county: string, organisationId: string, ...periods: string[]) => {
     for (const period of periods) found.set(`${organisationId} ${period}`, { county, organisationId, period })
   }
@@ -48,10 +56,10 @@ async function touchedBy(ctx: Context, events: readonly Event[]): Promise<Touche
     touch(county, organisationId, 'now', since.slice(0, 7), ...monthsSince(ctx, since))
   for (const event of events) {
     const { type, county, nodeId, subjectId } = event
-    if (type === signedIn || countsNothing.has(type) || isOfCase(event)) continue
+    if (type === checkInEventType || uncountedEvents.has(type) || isCaseEvent(event)) continue
     if (type.startsWith('meetings.')) {
       const heldOn = gatherings.get(subjectId)?.heldOn
-      const periods = keepsItsDay.has(type) ? days.filter((day) => day === heldOn) : [...days, ...monthsSince(ctx, first)]
+      const periods = sameDayEvents.has(type) ? days.filter((day) => day === heldOn) : [...days, ...monthsSince(ctx, first)]
       touch(county, nodeId, ...periods, ...(typeof heldOn === 'string' ? [heldOn.slice(0, 7)] : []))
     } else if (type.startsWith('duties.'))
       touch(
@@ -62,19 +70,20 @@ async function touchedBy(ctx: Context, events: readonly Event[]): Promise<Touche
       )
     else {
       // A member may have come from another county.
-      const [left = county] = id(event.data.fromCounty)
-      for (const about of [nodeId, ...alsoAbout(event)]) touch(about === event.data.from ? left : county, about, 'now')
+      const [previousCounty = county] = asIdList(event.data.fromCounty)
+      for (const about of [nodeId, ...relatedOrganisationIds(event)])
+        touch(about === event.data.from ? previousCounty : county, about, 'now')
     }
   }
   return [...found.values()]
 }
 
 /** Counts sign-in events per organisation and day, skipping days older than the daily rows' retention. */
-function signInsIn(ctx: Context, events: readonly Event[]): Added[] {
-  const first = firstDayKept(ctx)
-  const found = new Map<string, Added>()
+function countSignIns(ctx: Context, events: readonly Event[]): SignInDelta[] {
+  const first = firstRetainedDay(ctx)
+  const found = new Map<string, SignInDelta>()
   for (const { type, county, nodeId, data } of events) {
-    if (type !== signedIn || typeof data.heldOn !== 'string' || data.heldOn < first) continue
+    if (type !== checkInEventType || typeof data.heldOn !== 'string' || data.heldOn < first) continue
     const key = `${nodeId} ${data.heldOn}`
     const { signIns } = found.get(key) ?? { signIns: 0 }
     found.set(key, { county, organisationId: nodeId, period: data.heldOn, signIns: signIns + 1 })
@@ -82,11 +91,11 @@ function signInsIn(ctx: Context, events: readonly Event[]): Added[] {
   return [...found.values()]
 }
 
-export const rollups: Projection = {
+export const rollupsProjection: Projection = {
   name: rollupsName,
   listens: [
     'meetings.gathering.',
-    signedIn,
+    checkInEventType,
     'members.member.',
     'organisations.organisation.',
     'duties.organisation.recomputed',
@@ -94,18 +103,18 @@ export const rollups: Projection = {
     'ratings.',
   ],
   async apply(ctx, events) {
-    await followRekeyed(
+    await moveRekeyedRollups(
       ctx,
-      events.flatMap(({ nodeId, path, data }) => id(data.oldCounty).map((oldCounty) => ({ id: nodeId, path, oldCounty }))),
+      events.flatMap(({ nodeId, path, data }) => asIdList(data.oldCounty).map((oldCounty) => ({ id: nodeId, path, oldCounty }))),
     )
-    await forgetRemoved(
+    await deleteRollupsOf(
       ctx,
       events.flatMap(({ type, nodeId }) => (type === 'organisations.organisation.removed' ? [nodeId] : [])),
     )
-    for (const event of events) if (places.has(event.type)) await respread(ctx, await replaceBelow(ctx, event.nodeId))
-    await settle(ctx, await touchedBy(ctx, events), signInsIn(ctx, events))
+    for (const event of events) if (treeEvents.has(event.type)) await reindexHappenings(ctx, await syncSubtreeAncestors(ctx, event.nodeId))
+    await recountRollups(ctx, await findAffectedPeriods(ctx, events), countSignIns(ctx, events))
     await recordHappenings(ctx, events)
   },
-  reset: fill,
+  reset: rebuildRollups,
   refills: true,
 }

@@ -5,30 +5,30 @@ import { type MeasureName, measureNames } from '#contract/portal/measures'
 import { getOrganisation, type Kind, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import type { Context, Node } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
-import { listInMonth } from './children.ts'
-import { countsOf, together } from './counts.ts'
-import { hiddenFloating } from './floating.ts'
-import type { Numbers } from './records.ts'
+import { listChildrenInMonth } from './children.ts'
+import { countsOf, mergePeriods } from './counts.ts'
+import { findHiddenFloatingIds } from './floating.ts'
+import type { MeasureCounts } from './records.ts'
 
 const monthsShown = 12
 const branchKinds: readonly Kind[] = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
 
 /** Returns every measure, with 0 for missing ones. */
-const measuresOf = (numbers: Numbers, hidesFloating: boolean): z.output<typeof Measures> => ({
+const measuresOf = (numbers: MeasureCounts, hidesFloating: boolean): z.output<typeof Measures> => ({
   ...(Object.fromEntries(measureNames.map((name) => [name, numbers[name] ?? 0])) as Record<MeasureName, number>),
   ...(hidesFloating && { floating: null }),
 })
 
 /** The days of last month up to the same day as today, or to its end: 1 to 28 February on 30 March. */
-function daysBefore(today: string): string[] {
+function lastMonthToDate(today: string): string[] {
   const month = addMonths(`${today.slice(0, 7)}-01`, -1).slice(0, 7)
   const last = addDays(`${today.slice(0, 7)}-01`, -1)
   return Array.from({ length: Number(today.slice(8)) }, (_, n) => `${month}-${String(n + 1).padStart(2, '0')}`).filter((day) => day <= last)
 }
 
 /** Returns last month's totals up to the same day of the month, for comparison. */
-function sameDay(counts: ReadonlyMap<string, Numbers>, id: string, today: string): z.output<typeof Overview>['sameDay'] {
-  const days = daysBefore(today)
+function lastMonthTotals(counts: ReadonlyMap<string, MeasureCounts>, id: string, today: string): z.output<typeof Overview>['sameDay'] {
+  const days = lastMonthToDate(today)
   const sum = (name: MeasureName) => days.reduce((all, day) => all + (counts.get(`${id} ${day}`)?.[`day.${name}`] ?? 0), 0)
   const month = counts.get(`${id} ${days[0]?.slice(0, 7)}`) ?? {}
   const duties = (month['dutiesMet'] ?? 0) + (month['dutiesDue'] ?? 0) + (month['dutiesMissed'] ?? 0)
@@ -43,24 +43,27 @@ function sameDay(counts: ReadonlyMap<string, Numbers>, id: string, today: string
 }
 
 /** The cacheable part of an overview. `cache.ts` adds `asOf` for each request. */
-export type Counted = Omit<z.output<typeof Overview>, 'asOf'>
+export type OverviewData = Omit<z.output<typeof Overview>, 'asOf'>
 
 /**
  * Builds the overview for a month.
  * @param chosen such as `2026-03`
  * @throws DomainError NOT_FOUND
  */
-export async function count(ctx: Context, node: Node, chosen: string): Promise<Counted> {
+export async function buildOverview(ctx: Context, node: Node, chosen: string): Promise<OverviewData> {
   const today = dayOf(ctx.now)
   const months = Array.from({ length: monthsShown }, (_, n) => addMonths(`${chosen}-01`, n - monthsShown + 1).slice(0, 7))
   const [organisation, superiors, children, own] = await Promise.all([
     getOrganisation(ctx, node.id),
     superiorsOf(ctx, [node.path]),
-    listInMonth(ctx, node.id, chosen),
-    countsOf(ctx, [node], ['now', today, ...months, ...(chosen === today.slice(0, 7) ? daysBefore(today) : [])]),
+    listChildrenInMonth(ctx, node.id, chosen),
+    countsOf(ctx, [node], ['now', today, ...months, ...(chosen === today.slice(0, 7) ? lastMonthToDate(today) : [])]),
   ])
-  const line = ancestorsOf(node.path, superiors)
-  const [below, hidden] = await Promise.all([countsOf(ctx, children, [today, 'now', chosen]), hiddenFloating(ctx, [...line, node])])
+  const ancestors = ancestorsOf(node.path, superiors)
+  const [below, hidden] = await Promise.all([
+    countsOf(ctx, children, [today, 'now', chosen]),
+    findHiddenFloatingIds(ctx, [...ancestors, node]),
+  ])
   // A branch already knows its own floating members, so their count is not hidden from it.
   const isOwn = ctx.post.node.id === node.id && branchKinds.includes(organisation.kind)
   return {
@@ -70,8 +73,8 @@ export async function count(ctx: Context, node: Node, chosen: string): Promise<C
     kind: organisation.kind,
     areaCode: organisation.areaCode,
     month: chosen,
-    trail: line.filter((superior) => ctx.scope.contains(superior.path)).map(({ id, name }) => ({ id, name })),
-    measures: measuresOf(together(own, node.id, [today, 'now', chosen]), hidden.has(node.id) && !isOwn),
+    trail: ancestors.filter((superior) => ctx.scope.contains(superior.path)).map(({ id, name }) => ({ id, name })),
+    measures: measuresOf(mergePeriods(own, node.id, [today, 'now', chosen]), hidden.has(node.id) && !isOwn),
     // Omit dissolved children that have no counts in this month.
     children: children
       .filter(({ id, ended }) => !ended || below.has(`${id} ${chosen}`))
@@ -85,7 +88,7 @@ export async function count(ctx: Context, node: Node, chosen: string): Promise<C
         ended: child.ended,
         // A child that has moved away shows only that month's counts. Its current counts belong to its new parent.
         measures: measuresOf(
-          together(below, child.id, child.stays ? [today, 'now', chosen] : [chosen]),
+          mergePeriods(below, child.id, child.stays ? [today, 'now', chosen] : [chosen]),
           !child.stays || hidden.has(child.id),
         ),
       })),
@@ -93,6 +96,6 @@ export async function count(ctx: Context, node: Node, chosen: string): Promise<C
       const { gatherings, present, dutiesMet, dutiesMissed } = measuresOf(own.get(`${node.id} ${each}`) ?? {}, false)
       return { month: each, gatherings, present, dutiesMet, dutiesMissed }
     }),
-    sameDay: chosen === today.slice(0, 7) ? sameDay(own, node.id, today) : null,
+    sameDay: chosen === today.slice(0, 7) ? lastMonthTotals(own, node.id, today) : null,
   }
 }

@@ -12,18 +12,18 @@ import { getOverview } from '#contract/portal/overview'
 import type { z } from 'zod'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { addOrganisations, findNode, pathUnder, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
-import { catchUp, lockProjection, rebuild, sql } from '#platform'
+import { catchUp, lockProjection, rebuildProjection, sql } from '#platform'
 import { withApproval } from '../../../test/approvals.ts'
 import { addDays, addMonths, dayOf } from '#rules'
 import { beginThemeDay, holdThemeDay } from '../../../test/gathering.ts'
 import { findDrift } from './index.ts'
 import { countsOf } from './counts.ts'
-import { rollups } from './projection.ts'
-import { settle } from './rollups.ts'
+import { rollupsProjection } from './projection.ts'
+import { recountRollups } from './rollups.ts'
 
 let testApp: TestApp
 let admin: Person
-let other: Person
+let approver: Person
 const branches = ['甲村党支部', '乙村党支部', '丙村党支部'] as const
 const towns = ['甲镇党委', '乙镇党委', '甲县委', '乙县委'] as const
 const people = new Map<string, [recorder: Person, secretary: Person]>()
@@ -72,7 +72,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 async function change(name: string, what: z.input<typeof Change>, day = today): Promise<void> {
   const params = { organisationId: testApp.node(name).id, changeId: randomUUID() }
   const body = { documentNo: '云组发〔2026〕1号', decidedOn: day, effectiveOn: day, change: what }
-  const refused = await withApproval(other, () => admin.call(putChange, { params, body })).then(
+  const refused = await withApproval(approver, () => admin.call(putChange, { params, body })).then(
     () => '',
     (error: Error) => error.message,
   )
@@ -87,11 +87,11 @@ async function memberIds(name: string): Promise<string[]> {
 }
 
 /** The most recently started gathering of each branch. */
-const begun = new Map<string, { organisationId: string; gatheringId: string }>()
+const lastStarted = new Map<string, { organisationId: string; gatheringId: string }>()
 
 /** Signs in a member of the roster with the displayed code. */
 async function signIn(name: string, who: number): Promise<void> {
-  const params = begun.get(name)
+  const params = lastStarted.get(name)
   const [recorder] = staff(name)
   if (params === undefined || recorder === undefined) return
   const { roster } = await recorder.call(getGathering, { params })
@@ -105,16 +105,16 @@ async function signIn(name: string, who: number): Promise<void> {
   })
 }
 
-const fillAgain = () =>
+const refillRollups = () =>
   testApp.inside(async (ctx) => {
-    await lockProjection(ctx, rollups.name)
-    await rollups.reset(ctx)
+    await lockProjection(ctx, rollupsProjection.name)
+    await rollupsProjection.reset(ctx)
   })
 
-async function take(one: Step): Promise<number> {
+async function runStep(one: Step): Promise<number> {
   if (one.what === 'read') await testApp.catchUp()
   // Rebuild while events are unprocessed. Processing them later must not count their records twice.
-  else if (one.what === 'rebuild') await fillAgain()
+  else if (one.what === 'rebuild') await refillRollups()
   else if (one.what === 'sign in') await signIn(one.branch, one.who)
   else if (one.what === 'register') await testApp.addMembers(one.branch, one.count)
   else if (one.what === 'move') {
@@ -139,7 +139,7 @@ async function take(one: Step): Promise<number> {
       testApp.app.jobsPool,
       testApp.app.projections.filter(({ name }) => name === 'members.followBranches'),
     )
-    if (one.what === 'begin') begun.set(one.branch, (await beginThemeDay(recorder, testApp.node(one.branch))).params)
+    if (one.what === 'begin') lastStarted.set(one.branch, (await beginThemeDay(recorder, testApp.node(one.branch))).params)
     else {
       const at = new Date(Date.now() - one.daysAgo * 86_400_000 - 3_600_000).toISOString()
       await holdThemeDay(recorder, secretary, testApp.node(one.branch), one.absent, at)
@@ -149,18 +149,18 @@ async function take(one: Step): Promise<number> {
   return 0
 }
 
-const some = (rows: object[]) => rows.filter((row) => Object.values(row).some((value) => typeof value === 'number' && value !== 0))
+const nonZeroRows = (rows: object[]) => rows.filter((row) => Object.values(row).some((value) => typeof value === 'number' && value !== 0))
 
 /** All rollups of months before this one. */
 async function rollupsBefore(month: string): Promise<object[]> {
   const rows = await testApp.inside((ctx) =>
     ctx.query(sql<object>`select * from overview.rollup r where period < ${month} order by 1, 2, 3, 4`),
   )
-  return some(rows)
+  return nonZeroRows(rows)
 }
 
 /** Reference implementation: counts gatherings by `organisation month`, using the ancestors on the last day of each month. */
-async function addedUp(): Promise<Map<string, number>> {
+async function expectedGatheringCounts(): Promise<Map<string, number>> {
   const [steps, held] = await testApp.inside(async (ctx) => [
     await ctx.query(sql<{ id: string; from: string; above: string | null }>`
       select organisation_id as id, valid_from as from, parent_id as above from organisations.affiliation order by valid_from`),
@@ -179,7 +179,7 @@ async function addedUp(): Promise<Map<string, number>> {
 }
 
 /** Checks that the overview equals `sums` for every organisation and month, and that each parent equals the sum of its children. */
-async function compare(sums: ReadonlyMap<string, number>): Promise<void> {
+async function expectOverviewMatches(sums: ReadonlyMap<string, number>): Promise<void> {
   for (const name of [...towns, '省委']) {
     const params = { organisationId: testApp.node(name).id }
     const { series } = await admin.call(getOverview, { params })
@@ -195,16 +195,16 @@ async function compare(sums: ReadonlyMap<string, number>): Promise<void> {
 const drift = () => testApp.inside((ctx) => findDrift(ctx))
 
 /** Returns the province's total of gatherings over the series. */
-async function counted(): Promise<number> {
+async function provinceTotal(): Promise<number> {
   const overview = await admin.call(getOverview, { params: { organisationId: testApp.node('省委').id } })
   return overview.series.reduce((sum, month) => sum + month.gatherings, 0)
 }
 
 beforeAll(async () => {
   testApp = await createTestApp(undefined, { spoilt: true })
-  await rebuild(testApp.app.jobsPool, rollups)
+  await rebuildProjection(testApp.app.jobsPool, rollupsProjection)
   admin = await testApp.signIn('ORG_DEPARTMENT', '省委')
-  other = await testApp.signIn('ORG_DEPARTMENT', '省委')
+  approver = await testApp.signIn('ORG_DEPARTMENT', '省委')
   for (const name of branches) {
     people.set(name, [await testApp.signIn('RECORDER', name), await testApp.signIn('BRANCH_SECRETARY', name)])
     await testApp.addMembers(name, 4)
@@ -220,14 +220,14 @@ test(
     await fc.assert(
       fc.asyncProperty(fc.array(step, { minLength: 3, maxLength: 10 }), async (steps) => {
         for (const one of steps) {
-          held += await take(one)
+          held += await runStep(one)
           // Unprocessed events are lag, not drift.
           expect(await drift()).toEqual([])
         }
         await testApp.catchUp()
         expect(await drift()).toEqual([])
-        expect(await counted()).toBe(held)
-        await compare(await addedUp())
+        expect(await provinceTotal()).toBe(held)
+        await expectOverviewMatches(await expectedGatheringCounts())
       }),
       { numRuns: 8, endOnFailure: true },
     )
@@ -235,31 +235,31 @@ test(
     const kept = await testApp.inside((ctx) =>
       ctx.query(sql<object>`select * from overview.rollup r where length(period) <> 10 or period >= ${day} order by 1, 2, 3, 4`),
     )
-    await rebuild(testApp.app.jobsPool, rollups)
+    await rebuildProjection(testApp.app.jobsPool, rollupsProjection)
     const rebuilt = await testApp.inside((ctx) => ctx.query(sql<object>`select * from overview.rollup r order by 1, 2, 3, 4`))
-    expect(some(kept)).toEqual(some(rebuilt))
+    expect(nonZeroRows(kept)).toEqual(nonZeroRows(rebuilt))
   },
 )
 
 test('rollups match the records after a merge', async () => {
-  const before = await counted()
-  await take({ what: 'merge', branch: '乙村党支部', into: '甲村党支部' })
+  const before = await provinceTotal()
+  await runStep({ what: 'merge', branch: '乙村党支部', into: '甲村党支部' })
   expect(await drift()).toEqual([])
   await testApp.catchUp()
   expect(await drift()).toEqual([])
-  expect(await counted()).toBe(before)
+  expect(await provinceTotal()).toBe(before)
 })
 
 test('a sign-in counts once, whether the rebuild runs before or after its event is processed', async () => {
   const signIns = async () => (await admin.call(getOverview, { params: { organisationId: testApp.node('省委').id } })).measures.signIns
   const [recorder] = staff('甲村党支部')
   if (recorder === undefined) throw new Error('the branch has no recorder')
-  begun.set('甲村党支部', (await beginThemeDay(recorder, testApp.node('甲村党支部'), new Date().toISOString())).params)
+  lastStarted.set('甲村党支部', (await beginThemeDay(recorder, testApp.node('甲村党支部'), new Date().toISOString())).params)
   await testApp.catchUp()
   const before = await signIns()
   await signIn('甲村党支部', 0)
   await signIn('甲村党支部', 1)
-  await fillAgain()
+  await refillRollups()
   expect(await signIns()).toBe(before)
   await signIn('甲村党支部', 2)
   expect(await drift()).toEqual([])
@@ -294,8 +294,8 @@ test('sign-ins at an organisation without an overview.place row are added to its
   const before = await signIns(line)
   await testApp.inside(async (ctx) => {
     await addOrganisations(ctx, [{ id, kind: 'BRANCH', ...names, ...where, ...rest }])
-    await settle(ctx, [], [{ county: town.county, organisationId: id, period: today, signIns: 3 }])
-    await settle(ctx, [], [{ county: town.county, organisationId: id, period: today, signIns: 2 }])
+    await recountRollups(ctx, [], [{ county: town.county, organisationId: id, period: today, signIns: 3 }])
+    await recountRollups(ctx, [], [{ county: town.county, organisationId: id, period: today, signIns: 2 }])
   })
   expect(await signIns([{ id, county: town.county }])).toEqual([5])
   expect(await signIns(line)).toEqual(before.map((count) => count + 5))

@@ -1,12 +1,12 @@
 /** Compares the rollups with the records, and repairs and logs any drift. A healthy system has none. */
-import { everBelow } from '#modules/directory/organisations'
+import { selectPastAndPresentSubtreeIds } from '#modules/directory/organisations'
 import { type Context, type Event, lockProjection, type Job, type RawBuilder, type Services, sql, unreadEvents } from '#platform'
-import { countedIn, placesExpected, placesOfCases } from './places.ts'
-import { firstDayKept, recorded, rollupsName, together } from './records.ts'
-import { addUpAgain, inMemory, replace, settle, summed, type Touched } from './rollups.ts'
+import { nodesInCounty, placesExpected, placesOfCases } from './places.ts'
+import { firstRetainedDay, expectedCounts, rollupsName, groupMeasures } from './records.ts'
+import { recomputeSums, raiseWorkMem, syncAncestors, recountRollups, expectedSums, type OrganisationPeriod } from './rollups.ts'
 
 /** A row whose stored value (`kept`) differs from the expected value (`rightIs`). */
-export interface Drift extends Touched {
+export interface Drift extends OrganisationPeriod {
   /** What differs. `place`: the ancestors. `own`: the node's own counts. `sum`: the total of its descendants. */
   what: 'place' | 'own' | 'sum'
   kept: unknown
@@ -14,12 +14,12 @@ export interface Drift extends Touched {
 }
 
 /** With more unprocessed events than this, the drift check is skipped until the projection catches up. */
-const mostUnread = 10_000
+const maxUnreadEvents = 10_000
 
 /** SQL: the rows in which stored and expected counts differ. Both relations have the shape of `overview.own`. */
-const differing = (what: 'own' | 'sum', kept: RawBuilder<unknown>, right: RawBuilder<unknown>, firstDay: string) => sql<Drift>`
+const selectDifferences = (what: 'own' | 'sum', stored: RawBuilder<unknown>, expected: RawBuilder<unknown>, firstDay: string) => sql<Drift>`
   select county, organisation_id, period, ${what}::text as what, k.numbers as kept, r.numbers as "rightIs"
-  from (${kept}) k full join (${right}) r using (county, organisation_id, period)
+  from (${stored}) k full join (${expected}) r using (county, organisation_id, period)
   where coalesce(k.numbers, '{}') <> coalesce(r.numbers, '{}') and (length(period) <> 10 or period >= ${firstDay})`
 
 // Work on one county or period at a time, so that each statement stays within the time and memory limits at full size.
@@ -30,8 +30,8 @@ async function countiesOf(ctx: Context): Promise<string[]> {
 }
 
 function driftIn(ctx: Context, county: string): Promise<Drift[]> {
-  const right = recorded(ctx, ['now', 'month', 'day'], countedIn(county))
-  return ctx.query(differing('own', sql`select * from overview.own where county = ${county}`, right, firstDayKept(ctx)))
+  const expected = expectedCounts(ctx, ['now', 'month', 'day'], nodesInCounty(county))
+  return ctx.query(selectDifferences('own', sql`select * from overview.own where county = ${county}`, expected, firstRetainedDay(ctx)))
 }
 
 async function ownDrift(ctx: Context): Promise<Drift[]> {
@@ -49,29 +49,32 @@ async function sumDrift(ctx: Context, among?: readonly string[]): Promise<Drift[
     )
   const found: Drift[] = []
   for (const period of periods) {
-    const kept = together(sql`select * from overview.rollup where period = ${period}`)
-    found.push(...(await ctx.query(differing('sum', kept, together(summed([period])), firstDayKept(ctx)))))
+    const stored = groupMeasures(sql`select * from overview.rollup where period = ${period}`)
+    found.push(...(await ctx.query(selectDifferences('sum', stored, groupMeasures(expectedSums([period])), firstRetainedDay(ctx)))))
   }
   return found
 }
 
 /** SQL: each node's full ancestor history as one value, so that a comparison finds both extra and missing rows. */
-const history = (places: RawBuilder<unknown>) => sql`
+const ancestorHistory = (places: RawBuilder<unknown>) => sql`
   select county, organisation_id, jsonb_agg(jsonb_build_array(since, until, adds_to, adds_to_counties) order by since) as steps from ${places} group by 1, 2`
 
 const placeDrift = (ctx: Context) =>
   ctx.query(sql<Drift>`
     select county, organisation_id, 'now' as period, 'place' as what, p.steps as kept, r.steps as "rightIs"
-    from (${history(sql`(${placesExpected}) right_is`)}) r full join (${history(sql`overview.place`)}) p using (county, organisation_id)
+    from (${ancestorHistory(sql`(${placesExpected}) right_is`)}) r full join (${ancestorHistory(sql`overview.place`)}) p using (county, organisation_id)
     where r.steps is distinct from p.steps`)
 
 /** Finds the organisations affected by unprocessed events. Their differences are lag, not drift. */
-async function behind(ctx: Context, unread: readonly Pick<Event, 'type' | 'nodeId' | 'subjectId' | 'data'>[]): Promise<Set<string>> {
+async function findLaggingIds(
+  ctx: Context,
+  unread: readonly Pick<Event, 'type' | 'nodeId' | 'subjectId' | 'data'>[],
+): Promise<Set<string>> {
   const ids = new Set((await placesOfCases(ctx, unread)).map(({ organisationId }) => organisationId))
   for (const { type, nodeId, data } of unread) {
     for (const id of [nodeId, data.from, data.into, data.newId]) if (typeof id === 'string') ids.add(id)
     if (!type.startsWith('organisations.')) continue
-    for (const row of await ctx.query(sql<{ id: string }>`${everBelow(nodeId)}`)) ids.add(row.id)
+    for (const row of await ctx.query(sql<{ id: string }>`${selectPastAndPresentSubtreeIds(nodeId)}`)) ids.add(row.id)
   }
   return ids
 }
@@ -81,14 +84,14 @@ async function behind(ctx: Context, unread: readonly Pick<Event, 'type' | 'nodeI
  * @returns undefined if the projection lags too much
  */
 export async function findDrift(ctx: Context): Promise<Drift[] | undefined> {
-  await inMemory(ctx)
+  await raiseWorkMem(ctx)
   // Read the unprocessed events last, so that they include any write made during the comparison.
   const found = [...(await placeDrift(ctx)), ...(await ownDrift(ctx))]
   const sums = await sumDrift(ctx)
-  const unread = await unreadEvents(ctx, rollupsName, mostUnread + 1)
-  if (unread.length > mostUnread) return undefined
-  const ahead = await behind(ctx, unread)
-  return [...found.filter((row) => !ahead.has(row.organisationId)), ...sums]
+  const unread = await unreadEvents(ctx, rollupsName, maxUnreadEvents + 1)
+  if (unread.length > maxUnreadEvents) return undefined
+  const lagging = await findLaggingIds(ctx, unread)
+  return [...found.filter((row) => !lagging.has(row.organisationId)), ...sums]
 }
 
 /**
@@ -99,17 +102,17 @@ export async function reconcile(ctx: Context): Promise<Drift[] | undefined> {
   const candidates = await findDrift(ctx)
   if (candidates === undefined || candidates.length === 0) return candidates
   await lockProjection(ctx, rollupsName)
-  const ahead = await behind(ctx, await unreadEvents(ctx, rollupsName, mostUnread))
-  const still = candidates.filter((row) => !ahead.has(row.organisationId))
-  const misplaced = still.filter((row) => row.what === 'place').map((row) => row.organisationId)
-  const replaced = new Set(misplaced.length === 0 ? [] : await replace(ctx, sql`select unnest(${misplaced}::uuid[])`))
-  const wrong = still.filter((row) => row.what === 'own')
-  const settled = new Set((await settle(ctx, wrong)).map((row) => `${row.organisationId} ${row.period}`))
+  const lagging = await findLaggingIds(ctx, await unreadEvents(ctx, rollupsName, maxUnreadEvents))
+  const remaining = candidates.filter((row) => !lagging.has(row.organisationId))
+  const misplaced = remaining.filter((row) => row.what === 'place').map((row) => row.organisationId)
+  const replaced = new Set(misplaced.length === 0 ? [] : await syncAncestors(ctx, sql`select unnest(${misplaced}::uuid[])`))
+  const wrong = remaining.filter((row) => row.what === 'own')
+  const settled = new Set((await recountRollups(ctx, wrong)).map((row) => `${row.organisationId} ${row.period}`))
   // The repairs above apply deltas to the sums, so a wrong sum is still wrong, in the same period and by the same amount.
-  const sums = await sumDrift(ctx, [...new Set(still.filter((row) => row.what === 'sum').map((row) => row.period))])
-  await addUpAgain(ctx, sums)
+  const sums = await sumDrift(ctx, [...new Set(remaining.filter((row) => row.what === 'sum').map((row) => row.period))])
+  await recomputeSums(ctx, sums)
   const repaired = [
-    ...still.filter((row) => row.what === 'place' && replaced.has(row.organisationId)),
+    ...remaining.filter((row) => row.what === 'place' && replaced.has(row.organisationId)),
     ...wrong.filter((row) => settled.has(`${row.organisationId} ${row.period}`)),
     ...sums,
   ]
@@ -122,30 +125,30 @@ export async function reconcile(ctx: Context): Promise<Drift[] | undefined> {
 }
 
 /** Deletes daily rows from before last month, and feed entries older than 31 days. */
-async function forgetOld(ctx: Context): Promise<void> {
+async function purgeOldRows(ctx: Context): Promise<void> {
   await lockProjection(ctx, rollupsName)
-  await ctx.query(sql`delete from overview.own where length(period) = 10 and period < ${firstDayKept(ctx)}`)
-  await ctx.query(sql`delete from overview.rollup where length(period) = 10 and period < ${firstDayKept(ctx)}`)
+  await ctx.query(sql`delete from overview.own where length(period) = 10 and period < ${firstRetainedDay(ctx)}`)
+  await ctx.query(sql`delete from overview.rollup where length(period) = 10 and period < ${firstRetainedDay(ctx)}`)
   await ctx.query(sql`delete from overview.happening where at < ${ctx.now}::timestamptz - interval '31 days'`)
 }
 
-const placesAtOnce = 20
+const nodesPerBatch = 20
 
 /**
  * Backfills newly added measures; a migration queues this job. It locks the projection for a few nodes at a time, so that dashboards keep
  * updating, and logs no drift.
  */
-const countAgain: Job = {
+const backfillJob: Job = {
   name: 'overview.countAgain',
   slow: true,
   async steps(within) {
     for (const county of await within(countiesOf)) {
-      const lacking = await within((ctx) => driftIn(ctx, county))
-      const places = [...Map.groupBy(lacking, ({ organisationId }) => organisationId).values()]
-      for (let from = 0; from < places.length; from += placesAtOnce) {
+      const missing = await within((ctx) => driftIn(ctx, county))
+      const places = [...Map.groupBy(missing, ({ organisationId }) => organisationId).values()]
+      for (let from = 0; from < places.length; from += nodesPerBatch) {
         await within(async (ctx) => {
           await lockProjection(ctx, rollupsName)
-          await settle(ctx, places.slice(from, from + placesAtOnce).flat())
+          await recountRollups(ctx, places.slice(from, from + nodesPerBatch).flat())
         })
       }
     }
@@ -172,6 +175,6 @@ export const jobs = ({ metrics, log }: Services): Job[] => [
       }
     },
   },
-  { name: 'overview.forgetOld', cron: '40 19 * * *', work: forgetOld },
-  countAgain,
+  { name: 'overview.forgetOld', cron: '40 19 * * *', work: purgeOldRows },
+  backfillJob,
 ]

@@ -1,31 +1,31 @@
 /** Computes the expected counts from the source records. Incremental updates, rebuilds and reconciliation all use this definition. */
-import { signedIn } from '#modules/party-life/meetings'
-import { type Context, type Counted, type Module, type RawBuilder, sql, unreadOf } from '#platform'
+import { checkInEventType } from '#modules/party-life/meetings'
+import { type Context, type MeasureSource, type Module, type RawBuilder, sql, unreadEventsSql } from '#platform'
 import { addMonths, dayOf } from '#rules'
 
 export const rollupsName = 'overview.rollups'
 
 /** Returns the first day of last month. Daily rows are kept from then on, to compare the two months day by day. */
-export const firstDayKept = (ctx: Context): string => `${addMonths(`${dayOf(ctx.now).slice(0, 7)}-01`, -1).slice(0, 7)}-01`
+export const firstRetainedDay = (ctx: Context): string => `${addMonths(`${dayOf(ctx.now).slice(0, 7)}-01`, -1).slice(0, 7)}-01`
 
-export type Span = Counted['span']
+export type Span = MeasureSource['span']
 
 /** One organisation's counts for one period, by measure. Zeros are omitted. */
-export type Numbers = Record<string, number>
+export type MeasureCounts = Record<string, number>
 
 /** Subtracts sign-ins whose events are unprocessed, because the projection will add them later. */
-const signInsToCome: Counted = {
+const pendingSignIns: MeasureSource = {
   span: 'day',
   rows: (among, since) => sql`
     select e.county, e.node_id as organisation_id, e.data ->> 'heldOn' as period, 'signIns' as measure, -1 as value
-    from (${unreadOf(rollupsName, signedIn)}) e
+    from (${unreadEventsSql(rollupsName, checkInEventType)}) e
     where e.data ->> 'heldOn' >= ${since} and ${among === undefined ? sql`true` : sql`(e.county, e.node_id) in (${among})`}`,
 }
 
-const sources: Counted[] = [signInsToCome]
+const sources: MeasureSource[] = [pendingSignIns]
 
 /** Registers the measures of all modules. Called once, in server/modules.ts. */
-export function countAll(modules: readonly Module[]): void {
+export function registerMeasures(modules: readonly Module[]): void {
   sources.push(...modules.flatMap(({ measures }) => measures ?? []))
 }
 
@@ -35,16 +35,21 @@ export function countAll(modules: readonly Module[]): void {
  * @param among a relation (county, organisation_id), or undefined for all organisations
  * @param firstMonth rows for earlier months may be wrong
  */
-export function recorded(ctx: Context, spans: readonly Span[], among?: RawBuilder<unknown>, firstMonth = '1900-01'): RawBuilder<unknown> {
-  const since = (span: Span) => (span === 'day' ? firstDayKept(ctx) : `${firstMonth}-01`)
+export function expectedCounts(
+  ctx: Context,
+  spans: readonly Span[],
+  among?: RawBuilder<unknown>,
+  firstMonth = '1900-01',
+): RawBuilder<unknown> {
+  const since = (span: Span) => (span === 'day' ? firstRetainedDay(ctx) : `${firstMonth}-01`)
   const parts = sources
     .filter(({ span }) => spans.includes(span))
-    .map((counted) => sql`select county, organisation_id, period, measure, value from (${counted.rows(among, since(counted.span))}) source`)
-  return together(sql`
+    .map((source) => sql`select county, organisation_id, period, measure, value from (${source.rows(among, since(source.span))}) source`)
+  return groupMeasures(sql`
     select county, organisation_id, period collate "C" as period, measure, sum(value)::int as value from (${sql.join(parts, sql` union all `)}) part
     group by 1, 2, 3, 4`)
 }
 
 /** SQL: groups per-measure rows into one `numbers` object per organisation and period, omitting zeros. */
-export const together = (rows: RawBuilder<unknown>): RawBuilder<unknown> => sql`
+export const groupMeasures = (rows: RawBuilder<unknown>): RawBuilder<unknown> => sql`
   select county, organisation_id, period, jsonb_object_agg(measure, value) as numbers from (${rows}) r where value <> 0 group by 1, 2, 3`

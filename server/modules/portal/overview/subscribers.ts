@@ -3,18 +3,24 @@
  * written by any process. A local commit only makes it poll sooner.
  */
 import { type Channel, type Context, onCommit, type Pool, transact } from '#platform'
-import { type Happening, listAfter, listNews, newest, type Numbered } from './activityFeed.ts'
+import {
+  type Happening,
+  listHappeningsBetween,
+  listAllHappeningsAfter,
+  latestHappeningNumber,
+  type NumberedHappening,
+} from './activityFeed.ts'
 
 const idleMilliseconds = 150
 /** How long to poll fast after a local commit. The projection usually follows within milliseconds. */
 const eagerForMilliseconds = 1000
 const eagerMilliseconds = 20
 /** Maximum number of entries per query. */
-const most = 200
+const batchSize = 200
 /** Streams close after this time. The client reconnects and is authorised again, so a revoked post stops receiving entries. */
-const longestMilliseconds = 5 * 60_000
+const maxStreamMilliseconds = 5 * 60_000
 
-interface Follower {
+interface Subscriber {
   channel: Channel
   /** The number of the last entry sent. */
   seen: number
@@ -22,12 +28,12 @@ interface Follower {
   level: boolean
 }
 
-const withoutNumber = ({ number: _number, ...happening }: Numbered): Happening => happening
+const withoutNumber = ({ number: _number, ...happening }: NumberedHappening): Happening => happening
 
-export class Followers {
+export class FeedSubscribers {
   readonly #pool: Pool
   /** Subscribers by organisation id. */
-  readonly #following = new Map<string, Set<Follower>>()
+  readonly #following = new Map<string, Set<Subscriber>>()
   /** The number of the last entry dispatched. Undefined while there are no subscribers. */
   #position: number | undefined
   #running = false
@@ -45,21 +51,21 @@ export class Followers {
   /** Subscribes a channel to an organisation's subtree, from the channel's `lastId` or from now, until the channel closes. */
   follow(organisationId: string, channel: Channel): void {
     const lastId = /^\d{1,15}$/.test(channel.lastId ?? '') ? Number(channel.lastId) : undefined
-    const follower: Follower = { channel, seen: lastId ?? -1, level: false }
-    const here = this.#following.get(organisationId) ?? new Set()
-    this.#following.set(organisationId, here.add(follower))
-    const enough = setTimeout(() => channel.close(), longestMilliseconds)
+    const subscriber: Subscriber = { channel, seen: lastId ?? -1, level: false }
+    const subscribers = this.#following.get(organisationId) ?? new Set()
+    this.#following.set(organisationId, subscribers.add(subscriber))
+    const expiryTimer = setTimeout(() => channel.close(), maxStreamMilliseconds)
     channel.closed.addEventListener('abort', () => {
-      clearTimeout(enough)
-      here.delete(follower)
-      if (here.size === 0 && this.#following.get(organisationId) === here) this.#following.delete(organisationId)
+      clearTimeout(expiryTimer)
+      subscribers.delete(subscriber)
+      if (subscribers.size === 0 && this.#following.get(organisationId) === subscribers) this.#following.delete(organisationId)
       if (this.#following.size === 0) this.#wake()
     })
     if (!this.#running) {
       this.#running = true
       void this.#run()
     }
-    this.#catchUp(organisationId, follower).catch(() => channel.close())
+    this.#catchUp(organisationId, subscriber).catch(() => channel.close())
   }
 
   #read<T>(work: (ctx: Context) => Promise<T>): Promise<T> {
@@ -67,25 +73,25 @@ export class Followers {
   }
 
   /** Sends the missed entries up to the poller's position. After that the poller takes over. */
-  async #catchUp(organisationId: string, follower: Follower): Promise<void> {
-    const { channel } = follower
-    const now = await this.#read(newest)
-    follower.seen = follower.seen < 0 ? now : Math.min(follower.seen, now)
+  async #catchUp(organisationId: string, subscriber: Subscriber): Promise<void> {
+    const { channel } = subscriber
+    const latest = await this.#read(latestHappeningNumber)
+    subscriber.seen = subscriber.seen < 0 ? latest : Math.min(subscriber.seen, latest)
     while (!channel.closed.aborted) {
-      const until = (this.#position ??= now)
-      const missed = await this.#read((ctx) => listAfter(ctx, organisationId, follower.seen, until, most))
-      for (const happening of missed) this.#send(follower, happening)
-      if (missed.length < most && until === this.#position) {
-        follower.seen = Math.max(follower.seen, until)
-        follower.level = true
+      const until = (this.#position ??= latest)
+      const missed = await this.#read((ctx) => listHappeningsBetween(ctx, organisationId, subscriber.seen, until, batchSize))
+      for (const happening of missed) this.#send(subscriber, happening)
+      if (missed.length < batchSize && until === this.#position) {
+        subscriber.seen = Math.max(subscriber.seen, until)
+        subscriber.level = true
         return
       }
     }
   }
 
-  #send(follower: Follower, happening: Numbered): void {
-    follower.seen = happening.number
-    follower.channel.send(String(happening.number), 'happening', withoutNumber(happening))
+  #send(subscriber: Subscriber, happening: NumberedHappening): void {
+    subscriber.seen = happening.number
+    subscriber.channel.send(String(happening.number), 'happening', withoutNumber(happening))
   }
 
   async #run(): Promise<void> {
@@ -110,19 +116,19 @@ export class Followers {
   /** Reads new entries and sends them to their subscribers. @returns true if there were any */
   async #tell(): Promise<boolean> {
     if (this.#position === undefined) {
-      const now = await this.#read(newest)
-      this.#position ??= now
+      const latest = await this.#read(latestHappeningNumber)
+      this.#position ??= latest
     }
     const position = this.#position
-    const news = await this.#read((ctx) => listNews(ctx, position, most))
-    for (const { happenedFor, ...happening } of news) {
+    const entries = await this.#read((ctx) => listAllHappeningsAfter(ctx, position, batchSize))
+    for (const { happenedFor, ...happening } of entries) {
       this.#position = happening.number
       for (const organisationId of happenedFor) {
-        for (const follower of this.#following.get(organisationId) ?? []) {
-          if (follower.level && happening.number > follower.seen) this.#send(follower, happening)
+        for (const subscriber of this.#following.get(organisationId) ?? []) {
+          if (subscriber.level && happening.number > subscriber.seen) this.#send(subscriber, happening)
         }
       }
     }
-    return news.length > 0
+    return entries.length > 0
   }
 }

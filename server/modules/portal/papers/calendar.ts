@@ -3,15 +3,18 @@ import { ICalAlarmType, ICalCalendar, ICalEventStatus } from 'ical-generator'
 import type { z } from 'zod'
 import type { GatheringRow } from '#contract/party-life/meetings'
 import type { Revision } from '#modules/party-life/meetings'
-import { sittingOf } from '#rules'
+import { meetingSlotOf } from '#rules'
 
-type Dated = Pick<z.output<typeof GatheringRow>, 'id' | 'title' | 'place' | 'plannedStart' | 'plannedEnd' | 'state' | 'segments'>
+type CalendarGathering = Pick<
+  z.output<typeof GatheringRow>,
+  'id' | 'title' | 'place' | 'plannedStart' | 'plannedEnd' | 'state' | 'segments'
+>
 
 /** How often calendar apps should refresh. Source: RFC 7986, 5.7. */
 const refreshSeconds = 3600
 
 /** Returns the planned duration, or the usual one for this kind of gathering if no end is planned (PLAN-DAY). */
-const minutesOf = (row: Dated) => sittingOf({ ...row, groupId: null, kinds: row.segments.map(({ kind }) => kind) }).minutes
+const minutesOf = (row: CalendarGathering) => meetingSlotOf({ ...row, groupId: null, kinds: row.segments.map(({ kind }) => kind) }).minutes
 
 /** An event that another module adds to a user's personal calendar. It gets an alarm. */
 export interface CalendarEntry {
@@ -28,7 +31,7 @@ const alarmSeconds = 15 * 60
 /** @param revisions by gathering id; they make the output identical for an unchanged gathering */
 export function writeCalendar(
   name: string,
-  rows: readonly Dated[],
+  rows: readonly CalendarGathering[],
   revisions: ReadonlyMap<string, Revision>,
   entries: readonly CalendarEntry[] = [],
 ): string {

@@ -5,17 +5,17 @@ import type { getProcedure } from '#contract/core/procedures'
 import {
   type Answers,
   type Attached,
-  asked,
+  getVisibleFields,
   type CompiledCondition,
   type Field,
   type Form,
-  groundAsText,
+  formatCoordinates,
   isChosen,
-  isKnown,
+  isDerivedField,
   isMember,
   isPerson,
-  isSentence,
-  latestOf,
+  isLocalizedText,
+  mergeSubmissions,
   list,
   type Person,
 } from '#procedures'
@@ -28,34 +28,34 @@ export type Guide = ReturnsOf<typeof getProcedure>
 
 export const formOf = (guide: Guide, name: string | null) => (guide.forms[name ?? ''] ?? {}) as unknown as Form<CompiledCondition>
 
-export const machine = '系统自动办理'
+export const systemActorName = '系统自动办理'
 
 /** The notice of the right to appeal, required with a refusal. Source: 行政复议法 20, 行政诉讼法 46. */
-export const remedy = '如对本决定不服，可以自收到之日起六十日内依法申请行政复议，或者六个月内向人民法院提起行政诉讼。'
+export const appealNotice = '如对本决定不服，可以自收到之日起六十日内依法申请行政复议，或者六个月内向人民法院提起行政诉讼。'
 
-export const asSentence = (text: string): string => text.replace(/[^。！？]$/u, '$&。')
+export const withFullStop = (text: string): string => text.replace(/[^。！？]$/u, '$&。')
 
 /** The paragraphs of a ruling; undefined for any other decision. */
-export const ruled = ({ established, ordered }: Answers): string[] | undefined =>
+export const rulingParagraphs = ({ established, ordered }: Answers): string[] | undefined =>
   typeof established === 'string' && typeof ordered === 'string'
-    ? [`经查明：${asSentence(established)}`, '决定如下：', asSentence(ordered)]
+    ? [`经查明：${withFullStop(established)}`, '决定如下：', withFullStop(ordered)]
     : undefined
 
 /** @param fen whole 分 */
-export const inYuan = (fen: number): string => `${(fen / 100).toFixed(2)}元`
+export const formatYuan = (fen: number): string => `${(fen / 100).toFixed(2)}元`
 
 /** Describes attachments. Images count as pages; other files count as files, because their length is unknown. */
-function counted(files: readonly Attached[]): string {
+function describeAttachments(files: readonly Attached[]): string {
   const pages = files.filter(({ mediaType }) => mediaType.startsWith('image/')).length
   const others = files.length - pages
   return [...(pages > 0 ? [`照片或扫描件${pages}页`] : []), ...(others > 0 ? [`电子文件${others}份`] : [])].join('，')
 }
 
 /** Finishes the PDF, with page numbers only if it has several pages. */
-export const finished = (sheet: PdfDocument): Promise<Buffer> => sheet.finish(sheet.pages === 1 ? 1 : 0)
+export const finishPdf = (pdf: PdfDocument): Promise<Buffer> => pdf.finish(pdf.pages === 1 ? 1 : 0)
 
 /** Formats a field as on a paper form: check boxes (■是 □否), the answer, or a blank to fill in. */
-export function written({ type, options = {} }: Field<CompiledCondition>, value: unknown): string {
+export function formatFormField({ type, options = {} }: Field<CompiledCondition>, value: unknown): string {
   const boxes = type === 'yes/no' ? { true: { zh: '是' }, false: { zh: '否' } } : options
   if (Object.keys(boxes).length > 0) {
     const chosen = (Array.isArray(value) ? value : [value]).map(String)
@@ -68,39 +68,45 @@ export function written({ type, options = {} }: Field<CompiledCondition>, value:
     return `姓名：${name}\n身份证号：${identityNumber}\n手机号：${phone}`
   }
   if (isMember(value) || isChosen(value)) return value.name
-  if (isSentence(value)) return value.zh
+  if (isLocalizedText(value)) return value.zh
   if (value === undefined) return ''
-  if (type === 'files') return counted(value as Attached[])
-  if (type === 'spot' || type === 'outline') return `经纬度：${groundAsText(value)}`
+  if (type === 'files') return describeAttachments(value as Attached[])
+  if (type === 'spot' || type === 'outline') return `经纬度：${formatCoordinates(value)}`
   if (type === 'day') return formatDay(value as string)
-  if (typeof value === 'number') return type === 'money' ? inYuan(value) : String(value)
+  if (typeof value === 'number') return type === 'money' ? formatYuan(value) : String(value)
   return typeof value === 'string' ? value : ''
 }
 
-export const rowsOf = (form: Form<CompiledCondition>, answers: Answers | undefined): Cell[][] =>
-  (answers === undefined ? Object.entries(form).filter(([, field]) => !isKnown(field)) : asked(form, answers)).map(([key, field]) => [
-    { text: (answers === undefined ? field.words : (field.short ?? field.words)).zh, bold: true },
-    { text: written(field, answers?.[key]) },
-  ])
+export const formTableRows = (form: Form<CompiledCondition>, answers: Answers | undefined): Cell[][] =>
+  (answers === undefined ? Object.entries(form).filter(([, field]) => !isDerivedField(field)) : getVisibleFields(form, answers)).map(
+    ([key, field]) => [
+      { text: (answers === undefined ? field.words : (field.short ?? field.words)).zh, bold: true },
+      { text: formatFormField(field, answers?.[key]) },
+    ],
+  )
 
 /** Formats an answer briefly: only the selected options, and only a person's known details. */
-function said(field: Field<CompiledCondition>, answer: unknown): string {
+function formatAnswer(field: Field<CompiledCondition>, answer: unknown): string {
   if (typeof answer === 'boolean') return answer ? '是' : '否'
   if (isPerson(answer)) return [answer.name, answer.identityNumber, answer.phone].filter(Boolean).join('\u3000')
   const { options } = field
-  if (options === undefined) return written(field, answer)
+  if (options === undefined) return formatFormField(field, answer)
   return list(answer as string)
     .map((one) => options[one]?.zh)
     .join('、')
 }
 
 /** Returns [question, answer] pairs, skipping empty answers. @param keys limits the result to these fields */
-export const saidIn = (form: Form<CompiledCondition>, answers: Answers, keys?: readonly string[]): [question: string, answer: string][] =>
-  asked(form, answers).flatMap(([key, field]): [string, string][] => {
-    const text = answers[key] === undefined || keys?.includes(key) === false ? '' : said(field, answers[key])
+export const formatAnswers = (
+  form: Form<CompiledCondition>,
+  answers: Answers,
+  keys?: readonly string[],
+): [question: string, answer: string][] =>
+  getVisibleFields(form, answers).flatMap(([key, field]): [string, string][] => {
+    const text = answers[key] === undefined || keys?.includes(key) === false ? '' : formatAnswer(field, answers[key])
     return text === '' ? [] : [[(field.short ?? field.words).zh, text]]
   })
 
 /** Returns the latest value of each answer, up to and including this entry. */
-export const latest = (guide: Guide, { entries }: Case, until: Entry): Answers =>
-  latestOf(entries.slice(0, entries.indexOf(until) + 1).map(({ form, answers }) => ({ form: formOf(guide, form), answers })))
+export const answersAtEntry = (guide: Guide, { entries }: Case, until: Entry): Answers =>
+  mergeSubmissions(entries.slice(0, entries.indexOf(until) + 1).map(({ form, answers }) => ({ form: formOf(guide, form), answers })))

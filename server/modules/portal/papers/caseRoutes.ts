@@ -1,6 +1,6 @@
 /** Routes for case PDFs. They read the case with the caller's permissions, so a PDF shows only what the caller may see. */
-import { caseStepsHook, readShown } from '#modules/core/cases'
-import { handOut } from '#modules/core/certificates'
+import { caseStepsHook, readCaseUnrestricted } from '#modules/core/cases'
+import { signCaseCertificate } from '#modules/core/certificates'
 import { getCasePaper, getFollowedPaper, getMyCasePaper } from '#contract/core/caseDocuments'
 import * as cases from '#contract/core/cases'
 import { getProcedure, getProcedurePaper } from '#contract/core/procedures'
@@ -13,7 +13,7 @@ import type { Case, Guide } from './caseFormat.ts'
 import { isCertificate, writeCertificate } from './certificatePaper.ts'
 import { handlePaper } from './handlePaper.ts'
 import { type Item, writeItemForm, writeItemPaper } from './itemPaper.ts'
-import { transferPaper } from './transferPaper.ts'
+import { findTransferPaperWriter } from './transferPaper.ts'
 import { fileName } from './format.ts'
 
 export function caseRoutes(services: Services): RouteHandler[] {
@@ -28,24 +28,24 @@ export function caseRoutes(services: Services): RouteHandler[] {
   async function writerOf(
     ctx: Context,
     { caller, origin }: Pick<Call<Operation>, 'caller' | 'origin'>,
-    shown: Case,
+    caseView: Case,
     entryId: string,
     guide: Guide,
   ) {
-    if (isCertificate(shown, entryId)) {
-      const certificate = await handOut(ctx, services, shown, origin)
-      return () => writeCertificate(shown, certificate, guide)
+    if (isCertificate(caseView, entryId)) {
+      const certificate = await signCaseCertificate(ctx, services, caseView, origin)
+      return () => writeCertificate(caseView, certificate, guide)
     }
     const item = await itemOf(ctx, caller, guide)
-    const [follows, title = '收件回执'] = [
+    const [hooks, title = '收件回执'] = [
       ctx.hooks.find(caseStepsHook, guide.code),
-      shown.entries.find(({ id }) => id === entryId)?.paper?.zh,
+      caseView.entries.find(({ id }) => id === entryId)?.paper?.zh,
     ]
-    const mark = await follows?.seen?.(ctx, services, await readShown(ctx, services, shown), title)
+    const mark = await hooks?.seen?.(ctx, services, await readCaseUnrestricted(ctx, services, caseView), title)
     if (item === undefined)
-      return transferPaper(shown, entryId, guide, ctx.now) ?? (() => writeCasePaper(shown, entryId, guide, ctx.now, mark))
-    const whole = await readShown(ctx, services, shown)
-    return () => writeItemPaper(shown, whole, entryId, guide, item)
+      return findTransferPaperWriter(caseView, entryId, guide, ctx.now) ?? (() => writeCasePaper(caseView, entryId, guide, ctx.now, mark))
+    const caseDetail = await readCaseUnrestricted(ctx, services, caseView)
+    return () => writeItemPaper(caseView, caseDetail, entryId, guide, item)
   }
 
   const paperOf = async (
@@ -55,15 +55,15 @@ export function caseRoutes(services: Services): RouteHandler[] {
     of: Record<string, string> & { entryId: string },
   ) => {
     const { entryId, ...params } = of
-    const whole = (await perform(ctx, read, caller, { params, network })) as Case
-    const asked = { params: { code: whole.procedure }, query: { version: String(whole.version) } }
-    const guide = (await perform(ctx, getProcedure, caller, asked)) as Guide
-    if (whole.personal === 'erased') throw new DomainError('ENDED')
-    const write = await writerOf(ctx, { caller, origin }, whole, entryId, guide)
+    const caseDetail = (await perform(ctx, read, caller, { params, network })) as Case
+    const input = { params: { code: caseDetail.procedure }, query: { version: String(caseDetail.version) } }
+    const guide = (await perform(ctx, getProcedure, caller, input)) as Guide
+    if (caseDetail.personal === 'erased') throw new DomainError('ENDED')
+    const write = await writerOf(ctx, { caller, origin }, caseDetail, entryId, guide)
     return async () => {
       const paper = await write()
       if (paper === undefined) throw new DomainError('NOT_FOUND')
-      return { content: paper.content, name: fileName([...new Set([whole.words.zh, paper.title])], 'pdf') }
+      return { content: paper.content, name: fileName([...new Set([caseDetail.words.zh, paper.title])], 'pdf') }
     }
   }
   return [

@@ -8,3 +8,7 @@ export { formatDay as dayInWords } from './format.ts'
 export { PdfDocument as Sheet } from './pdfDocument.ts'
 /** @deprecated Use `calendarEntriesHook` in `Module.hooks`. */
 export const provideCalendarEntries = legacyHookSetter(calendarEntriesHook)
+/** @deprecated Use `finishPdf`. */
+export { finishPdf as finished } from './caseFormat.ts'
+/** @deprecated Use `requireApprovalForLargeExport`. */
+export { requireApprovalForLargeExport as agreedIfLarge } from './routes.ts'

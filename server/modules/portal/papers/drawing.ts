@@ -3,12 +3,12 @@ import { create } from 'qrcode'
 import type { Fonts } from './fonts.ts'
 import { breakLines, type Line, type Measure, type Run, widthOf } from './lineBreaking.ts'
 
-export const ink = '#000000'
-const hair = 0.5
+export const textColour = '#000000'
+const hairlineWidth = 0.5
 
-const widths = new Map<string, number>()
+const widthCache = new Map<string, number>()
 /** Matches a CJK character outside the Basic Multilingual Plane, which the main font may lack. */
-const rare = /([\u{20000}-\u{3ffff}])/u
+const rareCharacter = /([\u{20000}-\u{3ffff}])/u
 
 export class Pen {
   readonly #doc: PDFKit.PDFDocument
@@ -34,12 +34,12 @@ export class Pen {
   measure(size: number): Measure {
     return (character, bold) => {
       const key = `${bold ? 'b' : 'r'}${character}`
-      let wide = widths.get(key)
-      if (wide === undefined) {
-        wide = this.#doc.font(this.#face(character, bold)).fontSize(100).widthOfString(character) / 100
-        widths.set(key, wide)
+      let emWidth = widthCache.get(key)
+      if (emWidth === undefined) {
+        emWidth = this.#doc.font(this.#face(character, bold)).fontSize(100).widthOfString(character) / 100
+        widthCache.set(key, emWidth)
       }
-      return wide * size
+      return emWidth * size
     }
   }
 
@@ -54,31 +54,31 @@ export class Pen {
 
   draw(line: Line, x: number, size: number, lead: number, y: number): void {
     const measure = this.measure(size)
-    for (const { text, bold, x: begins } of line.pieces) {
-      let at = x + begins
-      for (const part of text.split(rare).filter(Boolean)) {
+    for (const { text, bold, x: offset } of line.pieces) {
+      let at = x + offset
+      for (const part of text.split(rareCharacter).filter(Boolean)) {
         const face = this.#face(part, bold)
         // Centre the text vertically. Noto Serif SC has an ascent of 1.151 em and a descent of 0.286 em.
         const where = [at, y + lead / 2 + size * 0.4325] as const
         const options = { lineBreak: false, characterSpacing: line.spacing, baseline: 'alphabetic' } as const
         // Fallback fonts have one weight, so simulate bold with a stroke.
-        const edge = bold && face !== 'bold' ? { fill: true, stroke: true } : {}
+        const fauxBold = bold && face !== 'bold' ? { fill: true, stroke: true } : {}
         this.#doc
           .lineWidth(size / 40)
           .font(face)
           .fontSize(size)
-        this.#doc.text(part, ...where, { ...options, ...edge })
+        this.#doc.text(part, ...where, { ...options, ...fauxBold })
         at += widthOf(part, bold, measure) + line.spacing * Array.from(part).length
       }
     }
   }
 
   rule(x1: number, y1: number, x2: number, y2: number): void {
-    this.#doc.lineWidth(hair).moveTo(x1, y1).lineTo(x2, y2).stroke(ink)
+    this.#doc.lineWidth(hairlineWidth).moveTo(x1, y1).lineTo(x2, y2).stroke(textColour)
   }
 
   rectangle(x: number, y: number, width: number, height: number): void {
-    this.#doc.lineWidth(hair).rect(x, y, width, height).stroke(ink)
+    this.#doc.lineWidth(hairlineWidth).rect(x, y, width, height).stroke(textColour)
   }
 
   code(url: string, x: number, y: number, side: number): void {
@@ -94,6 +94,6 @@ export class Pen {
         if (modules.get(row, column) !== 0) this.#doc.rect(x + column * unit, y + row * unit, unit + 0.05, unit + 0.05)
       }
     }
-    this.#doc.fill(ink)
+    this.#doc.fill(textColour)
   }
 }

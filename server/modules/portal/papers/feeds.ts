@@ -6,7 +6,7 @@ import type { z } from 'zod'
 import type * as contract from '#contract/portal/papers'
 import type { BodyOf } from '#contract/operation'
 import { holds, reaches } from '#contract/roles'
-import { reachOf, listMine, listOwnGatherings, revisionsOf } from '#modules/party-life/meetings'
+import { getMeetingScope, listCallerGatherings, listOwnGatherings, revisionsOf } from '#modules/party-life/meetings'
 import { namesOf } from '#modules/directory/organisations'
 import {
   defineSingleHook,
@@ -23,15 +23,15 @@ import {
 import { addDays, dayOf } from '#rules'
 import { type CalendarEntry, writeCalendar } from './calendar.ts'
 
-type Shown = z.output<typeof contract.Feed>
+type FeedRow = z.output<typeof contract.Feed>
 
 const columns = sql`id, organisation_id, label, created_at, read_on`
-const mostFeeds = 20
+const maxFeeds = 20
 
 /** SQL: the feed has this token, hashed with any of the keys. */
 const hasToken = ({ secrets }: Services, token: string) => sql<boolean>`token_hash = any(${secrets.lookups('feed', token)}::bytea[])`
 
-async function named(ctx: Context, rows: readonly Omit<Shown, 'organisationName'>[]): Promise<Shown[]> {
+async function withOrganisationNames(ctx: Context, rows: readonly Omit<FeedRow, 'organisationName'>[]): Promise<FeedRow[]> {
   const names = await namesOf(
     ctx,
     rows.flatMap((row) => row.organisationId ?? []),
@@ -39,74 +39,70 @@ async function named(ctx: Context, rows: readonly Omit<Shown, 'organisationName'
   return rows.map((row) => ({ ...row, organisationName: names.get(row.organisationId ?? '') ?? '' }))
 }
 
-export async function list(ctx: Context): Promise<Shown[]> {
-  const rows = await ctx.query(sql<Omit<Shown, 'organisationName'>>`
+export async function listFeeds(ctx: Context): Promise<FeedRow[]> {
+  const rows = await ctx.query(sql<Omit<FeedRow, 'organisationName'>>`
     select ${columns} from papers.feed where account_id = ${ctx.account.id} order by created_at desc`)
-  return named(ctx, rows)
+  return withOrganisationNames(ctx, rows)
 }
 
 /** Finds a post that may read this organisation's gatherings. */
-const readingPost = (posts: readonly Post[], node: Node): Post | undefined =>
+const findReadingPost = (posts: readonly Post[], node: Node): Post | undefined =>
   posts.find((post) => holds(post.role, 'read:gathering') && reaches(post, node))
 
-const tooMany = () =>
-  domainError(
-    'TOO_MANY_FEEDS',
-    `最多 ${mostFeeds} 个日历订阅，请先停用不用的。`,
-    `At most ${mostFeeds} feeds; revoke one you no longer use.`,
-  )
+const tooManyFeedsError = () =>
+  domainError('TOO_MANY_FEEDS', `最多 ${maxFeeds} 个日历订阅，请先停用不用的。`, `At most ${maxFeeds} feeds; revoke one you no longer use.`)
 
 /**
  * Creates a feed. Idempotent.
  * @throws DomainError NOT_FOUND, ID_TAKEN, TOO_MANY_FEEDS
  */
-export async function put(
+export async function putFeed(
   ctx: Context,
   services: Services,
   id: string,
   { token, organisationId, label }: BodyOf<typeof contract.putFeed>,
-): Promise<Shown> {
+): Promise<FeedRow> {
   const { id: accountId, posts } = ctx.account
-  const before = await ctx.find(sql<Omit<Shown, 'organisationName'> & { isOwn: boolean }>`
+  const before = await ctx.find(sql<Omit<FeedRow, 'organisationName'> & { isOwn: boolean }>`
     select ${columns}, account_id = ${accountId} and ${hasToken(services, token)} as "isOwn" from papers.feed where id = ${id}`)
-  const known = checkIdempotency(before, { isOwn: true }, { organisationId })
-  if (known !== undefined) {
-    const { isOwn: _own, ...row } = known
-    return (await named(ctx, [row]))[0] as Shown
+  const existing = checkIdempotency(before, { isOwn: true }, { organisationId })
+  if (existing !== undefined) {
+    const { isOwn: _own, ...row } = existing
+    return (await withOrganisationNames(ctx, [row]))[0] as FeedRow
   }
   if (organisationId !== null) {
     const node = await services.hierarchy.find(ctx, organisationId)
-    if (node === undefined || readingPost(posts, node) === undefined) throw new DomainError('NOT_FOUND')
+    if (node === undefined || findReadingPost(posts, node) === undefined) throw new DomainError('NOT_FOUND')
   }
-  if ((await list(ctx)).length >= mostFeeds) throw tooMany()
-  const row = await ctx.get(sql<Omit<Shown, 'organisationName'>>`
+  if ((await listFeeds(ctx)).length >= maxFeeds) throw tooManyFeedsError()
+  const row = await ctx.get(sql<Omit<FeedRow, 'organisationName'>>`
     insert into papers.feed (account_id, id, token_hash, organisation_id, label)
     values (${accountId}, ${id}, ${services.secrets.lookup('feed', token)}, ${organisationId}, ${label}) returning ${columns}`)
-  return (await named(ctx, [row]))[0] as Shown
+  return (await withOrganisationNames(ctx, [row]))[0] as FeedRow
 }
 
 /** @throws DomainError NOT_FOUND */
-export async function revoke(ctx: Context, id: string): Promise<void> {
+export async function revokeFeed(ctx: Context, id: string): Promise<void> {
   await ctx.get(sql<{ id: string }>`delete from papers.feed where id = ${id} and account_id = ${ctx.account.id} returning id`)
 }
 
-type Entries = (ctx: Context) => Promise<CalendarEntry[]>
+type EntryProvider = (ctx: Context) => Promise<CalendarEntry[]>
 
 /** Entries that a later module adds to the caller's own calendar. */
-export const calendarEntriesHook = defineSingleHook<Entries>('papers.calendarEntries')
+export const calendarEntriesHook = defineSingleHook<EntryProvider>('papers.calendarEntries')
 
-const entriesOf: Entries = async (ctx) => ctx.hooks.find(calendarEntriesHook)?.(ctx) ?? []
+const entriesOf: EntryProvider = async (ctx) => ctx.hooks.find(calendarEntriesHook)?.(ctx) ?? []
 
 /** Days shown before and after today: thirteen months, as in the phone's offline cache. */
-const shownDays = 396
+const windowDays = 396
 /** More gatherings than one organisation holds in that period. */
-const mostRows = 1000
+const maxRows = 1000
 
 /**
  * Returns the iCalendar text for a token.
  * @throws DomainError NOT_FOUND if the feed does not exist or its owner has lost access
  */
-export async function read(ctx: Context, services: Services, token: string): Promise<string> {
+export async function readFeed(ctx: Context, services: Services, token: string): Promise<string> {
   const feed = await ctx.get(sql<{ id: string; accountId: string; organisationId: string | null; name: string; subjectId: string | null }>`
     select f.id, f.account_id, f.organisation_id, a.name, a.subject_id
     from papers.feed f join platform.account a on a.id = f.account_id and a.closed_at is null where ${hasToken(services, token)}`)
@@ -122,14 +118,15 @@ export async function read(ctx: Context, services: Services, token: string): Pro
     if (home === undefined && entries.length === 0) throw new DomainError('NOT_FOUND')
     // A guest's gatherings are stored in the host's county.
     const counties = [...new Set(posts.filter(({ role }) => role === 'MEMBER' || role === 'GUEST').map(({ node }) => node.county))]
-    const { items } = home === undefined ? { items: [] } : await asOwner(home, (part) => listMine(part, counties, { limit: mostRows }))
+    const { items } =
+      home === undefined ? { items: [] } : await asOwner(home, (part) => listCallerGatherings(part, counties, { limit: maxRows }))
     return writeCalendar('我的组织生活', items, await revisionsOf(ctx, items), entries)
   }
   const node = await services.hierarchy.find(ctx, feed.organisationId)
-  const post = node === undefined ? undefined : readingPost(posts, node)
+  const post = node === undefined ? undefined : findReadingPost(posts, node)
   if (node === undefined || post === undefined) throw new DomainError('NOT_FOUND')
-  const span = { from: addDays(today, -shownDays), until: addDays(today, shownDays), limit: mostRows }
-  const branch = await reachOf(ctx, node)
+  const span = { from: addDays(today, -windowDays), until: addDays(today, windowDays), limit: maxRows }
+  const branch = await getMeetingScope(ctx, node)
   const { items } = await asOwner(post, (part) => listOwnGatherings(part, { ...branch, path: node.path }, span))
   return writeCalendar(node.name, items, await revisionsOf(ctx, items))
 }

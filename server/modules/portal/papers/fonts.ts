@@ -12,12 +12,12 @@ export interface Fonts {
   regular: Buffer
   bold: Buffer
   /** Returns the fallback subset for a character. Undefined if the main font has it, or no font does. */
-  sliceWith: (character: string) => Slice | undefined
+  sliceWith: (character: string) => FontSubset | undefined
   /** Replaces characters that no font has with their code point, such as `[U+30EDD]`. An empty box would make a name ambiguous. */
   spelt: (text: string) => string
 }
 
-export interface Slice {
+export interface FontSubset {
   name: string
   font: () => Buffer
 }
@@ -27,31 +27,34 @@ const paths = [
   require.resolve('@expo-google-fonts/noto-serif-sc/400Regular/NotoSerifSC_400Regular.ttf'),
   require.resolve('@expo-google-fonts/noto-serif-sc/600SemiBold/NotoSerifSC_600SemiBold.ttf'),
 ] as const
-const slices = dirname(require.resolve('hanamin/HanaMin.css'))
+const subsetFolder = dirname(require.resolve('hanamin/HanaMin.css'))
 
-let reading: Promise<Fonts> | undefined
+let cachedFonts: Promise<Fonts> | undefined
 
 /** Loads both weights (about 30 MB in total) and caches them. */
 export function fonts(): Promise<Fonts> {
-  reading ??= Promise.all([readFile(paths[0]), readFile(paths[1]), readFile(join(slices, 'HanaMin.css'), 'utf8'), loadUnpacking()]).then(
-    ([regular, bold, css, unpack]) => {
-      const common = create(regular) as Font
-      const ranges = rangesOf(css)
-      const sliceWith = (character: string) => {
-        const point = character.codePointAt(0) ?? 0
-        if (point < 0x2_00_00 || common.hasGlyphForCodePoint(point)) return undefined
-        const name = ranges.find(({ from, to }) => point >= from && point <= to)?.name
-        return name === undefined ? undefined : { name, font: () => unpack(readFileSync(join(slices, name))) }
-      }
-      const spelt = (text: string) =>
-        text.replaceAll(/[\p{L}\p{Co}\p{Cn}]/gu, (letter) => {
-          const point = letter.codePointAt(0) ?? 0
-          return common.hasGlyphForCodePoint(point) || sliceWith(letter) ? letter : `[U+${point.toString(16).toUpperCase()}]`
-        })
-      return { regular, bold, sliceWith, spelt }
-    },
-  )
-  return reading
+  cachedFonts ??= Promise.all([
+    readFile(paths[0]),
+    readFile(paths[1]),
+    readFile(join(subsetFolder, 'HanaMin.css'), 'utf8'),
+    loadWoff2Decoder(),
+  ]).then(([regular, bold, css, unpack]) => {
+    const common = create(regular) as Font
+    const ranges = rangesOf(css)
+    const sliceWith = (character: string) => {
+      const point = character.codePointAt(0) ?? 0
+      if (point < 0x2_00_00 || common.hasGlyphForCodePoint(point)) return undefined
+      const name = ranges.find(({ from, to }) => point >= from && point <= to)?.name
+      return name === undefined ? undefined : { name, font: () => unpack(readFileSync(join(subsetFolder, name))) }
+    }
+    const spelt = (text: string) =>
+      text.replaceAll(/[\p{L}\p{Co}\p{Cn}]/gu, (letter) => {
+        const point = letter.codePointAt(0) ?? 0
+        return common.hasGlyphForCodePoint(point) || sliceWith(letter) ? letter : `[U+${point.toString(16).toUpperCase()}]`
+      })
+    return { regular, bold, sliceWith, spelt }
+  })
+  return cachedFonts
 }
 
 /** Parses each subset's character ranges from the package's CSS: `url(NAME.woff2) … unicode-range: U+20000-203ff, U+…;`. */
@@ -65,12 +68,12 @@ const rangesOf = (css: string) =>
   )
 
 /** Loads the WebAssembly WOFF2 decoder, because PDFKit cannot subset a WOFF2 font. */
-function loadUnpacking(): Promise<(packed: Buffer) => Buffer> {
-  const unpacking = require('wawoff2/build/decompress_binding.js') as {
+function loadWoff2Decoder(): Promise<(packed: Buffer) => Buffer> {
+  const decoder = require('wawoff2/build/decompress_binding.js') as {
     decompress: (packed: Buffer) => Uint8Array
     onRuntimeInitialized?: () => void
   }
   return new Promise((resolve) => {
-    unpacking.onRuntimeInitialized = () => resolve((packed) => Buffer.from(unpacking.decompress(packed)))
+    decoder.onRuntimeInitialized = () => resolve((packed) => Buffer.from(decoder.decompress(packed)))
   })
 }

@@ -2,7 +2,7 @@
 import type { Operation, ReturnsOf } from '#contract/operation'
 import { type Call, type Context, type RouteHandler, handleInSteps } from '#platform'
 
-interface Written {
+interface GeneratedFile {
   content: Buffer
   /** The download name. Without it, the browser shows the file inline. */
   name?: string
@@ -16,7 +16,7 @@ const paperLimit = { atOnce: 2, mostWaiting: 40 }
 /** @param read loads the data in a transaction and returns a render function, which runs after the transaction because it is slow */
 export const handlePaper = <O extends Operation>(
   operation: O,
-  read: (ctx: Context, call: Call<O>) => Promise<() => Promise<Written>>,
+  read: (ctx: Context, call: Call<O>) => Promise<() => Promise<GeneratedFile>>,
   limit = paperLimit,
   guards?: Parameters<typeof handleInSteps<O>>[3],
 ): RouteHandler =>

@@ -1,19 +1,19 @@
 /** Generated documents: PDFs, Excel ledgers, yearbooks and calendar feeds. */
 import type { Module } from '#platform'
-import { bindingJob } from './binding.ts'
+import { yearbookJob } from './yearbookJob.ts'
 import { caseRoutes } from './caseRoutes.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
 export type { CalendarEntry } from './calendar.ts'
 export { calendarEntriesHook } from './feeds.ts'
-export { finished } from './caseFormat.ts'
+export { finishPdf } from './caseFormat.ts'
 export { fonts } from './fonts.ts'
 export { handlePaper } from './handlePaper.ts'
 export { type Column, excel, workbook } from './ledgers.ts'
 export { breakLines, naturalWidth } from './lineBreaking.ts'
 export { Pen } from './drawing.ts'
-export { agreedIfLarge } from './routes.ts'
+export { requireApprovalForLargeExport } from './routes.ts'
 export { body, type Cell, centred, note, PdfDocument, small } from './pdfDocument.ts'
 export { formatDay, fileName } from './format.ts'
 
@@ -21,6 +21,6 @@ export const papers: Module = {
   name: 'papers',
   tables,
   handlers: (services) => [...routes(services), ...caseRoutes(services)],
-  jobs: (services) => [bindingJob(services)],
+  jobs: (services) => [yearbookJob(services)],
 }
 export * from './deprecated.ts'

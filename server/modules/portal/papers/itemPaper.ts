@@ -7,9 +7,21 @@ import type { CaseDetail } from '#modules/core/cases'
 import { numberInParts } from '#contract/core/cases'
 import type { ReturnsOf } from '#contract/operation'
 import type { getItem } from '#contract/public-services/services'
-import { type Answers, type Clock, clocksOf, dueHere, timeInWords } from '#procedures'
-import { cited, mendingSteps } from '#procedures/services'
-import { asSentence, type Case, finished, formOf, type Guide, inYuan, latest, remedy, rowsOf, ruled, saidIn } from './caseFormat.ts'
+import { type Answers, type CaseClock, calculateCaseClocks, getEarliestDueDate, formatTimeLimit } from '#procedures'
+import { formatLegalBasis, typoCorrectionSteps } from '#procedures/services'
+import {
+  withFullStop,
+  type Case,
+  finishPdf,
+  formOf,
+  type Guide,
+  formatYuan,
+  answersAtEntry,
+  appealNotice,
+  formTableRows,
+  rulingParagraphs,
+  formatAnswers,
+} from './caseFormat.ts'
 import { fonts } from './fonts.ts'
 import { body, centred, note, PdfDocument, small } from './pdfDocument.ts'
 import { formatDay } from './format.ts'
@@ -18,7 +30,7 @@ export type Item = ReturnsOf<typeof getItem>
 type Fact = [name: string, text: string]
 
 /** The state of the case at the entry that issued the document. */
-interface Then {
+interface WordingContext {
   item: Item
   /** The opening phrase, such as 您于2026年3月2日提出的“高龄津贴”申请. */
   asked: string
@@ -30,7 +42,7 @@ interface Then {
   told: (key: string) => string
   /** The current state's deadline, such as 2026年3月9日前. */
   due: string
-  clocks: Clock[]
+  clocks: CaseClock[]
   /** The office that decides. */
   decider: string
 }
@@ -42,36 +54,39 @@ interface Wording {
   below?: string[]
 }
 
-const before = (due: Clock['due']): string =>
+const formatDeadline = (due: CaseClock['due']): string =>
   due === null ? '规定期限内' : `${formatDay(due.day)}前${due.provisional ? '（节假日公布后再核定）' : ''}`
 
 /** Formats the legal basis. A life-event bundle refers to its items' guides, because all their laws would fill the page. */
-const basisOf = ({ parts, basis }: Item): string => (parts.length > 0 ? '见各事项的办事指南' : basis.map((one) => cited(one).zh).join(''))
+const basisOf = ({ parts, basis }: Item): string =>
+  parts.length > 0 ? '见各事项的办事指南' : basis.map((one) => formatLegalBasis(one).zh).join('')
 
 const feesOf = ({ fees, parts }: Item): string =>
   fees
-    .map(({ name, fen, basis, rates }) => `${parts.length > 0 ? name.zh : ''}${rates ?? inYuan(fen)}，依据${cited(basis).zh}`)
+    .map(
+      ({ name, fen, basis, rates }) => `${parts.length > 0 ? name.zh : ''}${rates ?? formatYuan(fen)}，依据${formatLegalBasis(basis).zh}`,
+    )
     .join('\n') || '不收费'
 
 /** Table rows for the deciding office, the deadlines and the fee. */
-const terms = ({ item, said, clocks, decider }: Then): Fact[] => [
+const termsRows = ({ item, said, clocks, decider }: WordingContext): Fact[] => [
   ...(item.parts.length > 0 ? said('parts') : [['办理机关', decider] as Fact]),
-  ...clocks.map(({ words, time, due }): Fact => [words.zh, `${timeInWords(time).zh}${due === null ? '' : `，${before(due)}`}`]),
+  ...clocks.map(({ words, time, due }): Fact => [words.zh, `${formatTimeLimit(time).zh}${due === null ? '' : `，${formatDeadline(due)}`}`]),
   ['不计入期限', item.links.map(({ zh }) => zh).join('、')],
   ...said('delivery'),
   ['收费', feesOf(item)],
 ]
 
-const granted = ({ asked, known, said, told }: Then): Wording => ({
-  says: ruled(known) ?? [
+const approvalWording = ({ asked, known, said, told }: WordingContext): Wording => ({
+  says: rulingParagraphs(known) ?? [
     `${asked}，${known['promise'] === true ? '根据您的承诺，决定予以批准，事后核查' : '经审查符合条件，决定予以批准'}。`,
   ],
   facts: [['金额', told('amount')], ...said('account', 'delivery')],
-  below: [remedy],
+  below: [appealNotice],
 })
 
-/** Wordings by step, or else by state. Any other document uses `granted`. */
-const wordings: Record<string, (then: Then) => Wording> = {
+/** Wordings by step, or else by state. Any other document uses `approvalWording`. */
+const wordings: Record<string, (context: WordingContext) => Wording> = {
   RECEIVED: ({ item, asked, known, said, due }) => ({
     says: [`${asked}，已收到。`],
     facts: [...said(), ['收费', feesOf(item)]],
@@ -88,25 +103,25 @@ const wordings: Record<string, (then: Then) => Wording> = {
     says: [`${asked}，材料不齐全或者不符合法定形式。现将需要补正的全部内容一次告知如下：`, told('what')],
     below: [`请在${due}补正，可以用手机提交，也可以交到收件的窗口。到期不补正的，视为撤回申请，以后可以重新申请。`],
   }),
-  ACCEPTED: (then) => {
-    const { asked, step, clocks } = then
+  ACCEPTED: (context) => {
+    const { asked, step, clocks } = context
     const since = formatDay(clocks[0]?.since ?? '')
     const how = { silence: `在规定期限内没有告知补正，自${since}起即为受理`, join: '已随“一件事”一并受理' }[step]
-    return { says: [`${asked}，${how ?? '材料齐全、符合法定形式，决定予以受理'}。`], facts: terms(then) }
+    return { says: [`${asked}，${how ?? '材料齐全、符合法定形式，决定予以受理'}。`], facts: termsRows(context) }
   },
-  DEFICIENT: (then) => ({
-    says: [`${then.asked}，主要材料齐全，根据您的承诺先予受理。`],
-    facts: [...then.said('lacking', 'supplyBy'), ...terms(then)],
+  DEFICIENT: (context) => ({
+    says: [`${context.asked}，主要材料齐全，根据您的承诺先予受理。`],
+    facts: [...context.said('lacking', 'supplyBy'), ...termsRows(context)],
     below: ['承诺的材料补交后才作出决定；到期不补交的，视为撤回申请。'],
   }),
   // Source: 行政许可法 42.
-  extend: (then) => ({
+  extend: (context) => ({
     says: [
-      `${then.asked}，不能在原定期限内作出决定，经本机关负责人批准，延长办理期限。`,
-      `理由：${then.told('reason')}`,
+      `${context.asked}，不能在原定期限内作出决定，经本机关负责人批准，延长办理期限。`,
+      `理由：${context.told('reason')}`,
       '延长后的期限如下：',
     ],
-    facts: terms(then),
+    facts: termsRows(context),
   }),
   mend: ({ asked, step, known, told }) => ({
     says: [`${asked}，${told('slip')}有笔误，现予更正。`],
@@ -122,84 +137,87 @@ const wordings: Record<string, (then: Then) => Wording> = {
   }),
   NOT_ACCEPTED: ({ asked, told }) => ({
     says: [`${asked}，经审查，决定不予受理。`, `理由：${told('reason')}`, `办理途径：${told('where')}`],
-    below: [remedy],
+    below: [appealNotice],
   }),
-  REFUSED: ({ asked, told }) => ({ says: [`${asked}，经审查，决定不予批准。`, `理由：${told('reason')}`], below: [remedy] }),
-  STOPPED: ({ asked, told }) => ({ says: [`${asked}，决定终止办理。`, `理由：${told('reason')}`], below: [remedy] }),
+  REFUSED: ({ asked, told }) => ({ says: [`${asked}，经审查，决定不予批准。`, `理由：${told('reason')}`], below: [appealNotice] }),
+  STOPPED: ({ asked, told }) => ({ says: [`${asked}，决定终止办理。`, `理由：${told('reason')}`], below: [appealNotice] }),
   REVOKED: ({ item: { results }, asked, told }) => ({
     says: [
       `${asked}，此前根据您的承诺予以批准。经核查承诺不实，决定撤销${results.map(({ zh }) => `，所发“${zh}”不得再使用`).join('')}。`,
       `理由：${told('reason')}`,
     ],
-    below: [remedy],
+    below: [appealNotice],
   }),
 }
 /** States that use another state's wording. */
-const alike: Record<string, string> = { RUNNING: 'ACCEPTED' }
+const stateAliases: Record<string, string> = { RUNNING: 'ACCEPTED' }
 
 /**
  * Writes the document that an entry issued.
  * @param shown the case as the caller may see it, with masked values
  * @returns undefined if the entry issued no document
  */
-export async function writeItemPaper(shown: Case, whole: CaseDetail, entryId: string, guide: Guide, item: Item) {
+export async function writeItemPaper(shown: Case, caseDetail: CaseDetail, entryId: string, guide: Guide, item: Item) {
   const n = shown.entries.findIndex(({ id }) => id === entryId)
-  const [entry, row] = [shown.entries[n], whole.rows[n]]
+  const [entry, row] = [shown.entries[n], caseDetail.rows[n]]
   const title = n === 0 ? '收件回执' : entry?.paper?.zh
   if (entry === undefined || row === undefined || title === undefined) return undefined
-  const known = latest(guide, shown, entry)
-  const life = { ...whole.life, entries: whole.life.entries.slice(0, n + 1), answers: known }
+  const known = answersAtEntry(guide, shown, entry)
+  const life = { ...caseDetail.life, entries: caseDetail.life.entries.slice(0, n + 1), answers: known }
   const application = formOf(guide, guide.opens)
-  const decider = whole.offices.get('head')?.name ?? shown.office
-  const isMend = mendingSteps.includes(row.step)
-  const wording = (wordings[isMend ? 'mend' : row.step] ?? wordings[alike[row.state] ?? row.state] ?? granted)({
+  const decider = caseDetail.offices.get('head')?.name ?? shown.office
+  const isCorrection = typoCorrectionSteps.includes(row.step)
+  const wording = (wordings[isCorrection ? 'mend' : row.step] ?? wordings[stateAliases[row.state] ?? row.state] ?? approvalWording)({
     item,
     asked: `您于${formatDay(shown.openedOn)}提出的“${shown.words.zh}”申请`,
     step: entry.step,
     known,
-    said: (...keys) => saidIn(application, known, keys.length === 0 ? undefined : keys),
+    said: (...keys) => formatAnswers(application, known, keys.length === 0 ? undefined : keys),
     told(key) {
-      const [[, text] = ['', '']] = saidIn(formOf(guide, entry.form), entry.answers, [key])
-      return formOf(guide, entry.form)[key]?.type === 'text' ? asSentence(text) : text
+      const [[, text] = ['', '']] = formatAnswers(formOf(guide, entry.form), entry.answers, [key])
+      return formOf(guide, entry.form)[key]?.type === 'text' ? withFullStop(text) : text
     },
-    due: before(dueHere(whole.defined, life)),
-    clocks: clocksOf(whole.defined, life),
+    due: formatDeadline(getEarliestDueDate(caseDetail.defined, life)),
+    clocks: calculateCaseClocks(caseDetail.defined, life),
     decider,
   })
-  const sheet = new PdfDocument(await fonts(), { title, foot: `${shown.words.zh}　${shown.number}`, at: new Date(entry.at ?? entry.on) })
-  sheet.title(title)
-  sheet.right(`办件编号　${numberInParts(shown.number)}`, small, 0)
-  sheet.gap(8)
-  sheet.paragraph(`${(known['applicant'] as { name: string }).name}：`, body, 0)
-  for (const text of wording.says) sheet.paragraph(text)
+  const pdf = new PdfDocument(await fonts(), { title, foot: `${shown.words.zh}　${shown.number}`, at: new Date(entry.at ?? entry.on) })
+  pdf.title(title)
+  pdf.right(`办件编号　${numberInParts(shown.number)}`, small, 0)
+  pdf.gap(8)
+  pdf.paragraph(`${(known['applicant'] as { name: string }).name}：`, body, 0)
+  for (const text of wording.says) pdf.paragraph(text)
   const facts = wording.facts?.filter(([, text]) => text !== '') ?? []
-  sheet.gap(facts.length === 0 ? 0 : 6)
-  sheet.table(
+  pdf.gap(facts.length === 0 ? 0 : 6)
+  pdf.table(
     [110, 338],
     facts.map(([name, text]) => [centred(name, true), { text }]),
   )
-  sheet.gap(facts.length === 0 ? 0 : 6)
-  for (const text of wording.below ?? []) sheet.paragraph(text, facts.length === 0 ? body : facts.length > 6 ? note : small)
-  sheet.gap(4)
-  sheet.paragraph(`依据：${basisOf(item)}`, note, 0)
+  pdf.gap(facts.length === 0 ? 0 : 6)
+  for (const text of wording.below ?? []) pdf.paragraph(text, facts.length === 0 ? body : facts.length > 6 ? note : small)
+  pdf.gap(4)
+  pdf.paragraph(`依据：${basisOf(item)}`, note, 0)
   // The receiving office signs a receipt, the deciding office signs an approval, and the counter signs for automatic steps.
-  const taker = row.nodeId === null ? shown.office : entry.by.zh.replace(/代办$/, '')
-  sheet.closing(isMend || row.state in wordings || row.state in alike ? taker : decider, `（盖章）${formatDay(entry.on)}`)
-  return { title, content: await finished(sheet) }
+  const receivingOffice = row.nodeId === null ? shown.office : entry.by.zh.replace(/代办$/, '')
+  pdf.closing(
+    isCorrection || row.state in wordings || row.state in stateAliases ? receivingOffice : decider,
+    `（盖章）${formatDay(entry.on)}`,
+  )
+  return { title, content: await finishPdf(pdf) }
 }
 
 /** Writes an item's blank application form, with the required documents, the fee and the time limit. */
 export async function writeItemForm(guide: Guide, item: Item, now: Date): Promise<Buffer> {
   const title = `${guide.words.zh}申请表`
-  const sheet = new PdfDocument(await fonts(), { title, foot: title, at: now })
-  sheet.title(title)
+  const pdf = new PdfDocument(await fonts(), { title, foot: title, at: now })
+  pdf.title(title)
   const fields = Object.entries(formOf(guide, guide.opens)).filter(([, { type, atCounter }]) => type !== 'files' && atCounter !== true)
   const home = [{ text: '您住在哪个乡镇、哪个村？', bold: true }, { text: '' }]
-  sheet.table([170, 278], [home, ...rowsOf(Object.fromEntries(fields), undefined)], { height: 34 })
+  pdf.table([170, 278], [home, ...formTableRows(Object.fromEntries(fields), undefined)], { height: 34 })
   // Source: 行政许可法 31.
-  sheet.gap(6)
-  sheet.paragraph([{ text: '本人保证所填内容和所交材料真实。', bold: true }], note, 0, 70)
-  sheet.signatures(['申请人签名', '日期'])
+  pdf.gap(6)
+  pdf.paragraph([{ text: '本人保证所填内容和所交材料真实。', bold: true }], note, 0, 70)
+  pdf.signatures(['申请人签名', '日期'])
   const rows = item.papers
     .filter(({ spared }) => spared === null)
     .map(({ name, when, original, later }) => [
@@ -208,11 +226,10 @@ export async function writeItemForm(guide: Guide, item: Item, now: Date): Promis
       centred(original ? '原件' : '照片或复印件'),
     ])
   // Keep the instructions together, below the signature or on the next page.
-  sheet.keep(note.lead * 7 + (rows.length === 0 ? 0 : 36 * (rows.length + 1)))
-  sheet.centred('办事须知', small, true)
-  if (rows.length > 0)
-    sheet.table([170, 188, 90], rows, { head: ['要带的材料', '什么情况要交', '形式'].map((text) => centred(text, true)) })
-  sheet.gap(6)
+  pdf.keep(note.lead * 7 + (rows.length === 0 ? 0 : 36 * (rows.length + 1)))
+  pdf.centred('办事须知', small, true)
+  if (rows.length > 0) pdf.table([170, 188, 90], rows, { head: ['要带的材料', '什么情况要交', '形式'].map((text) => centred(text, true)) })
+  pdf.gap(6)
   const spared = item.papers.flatMap(({ name, spared: why }) => (why === null ? [] : [name.zh]))
   const lines = [
     ...(rows.length === 0 ? ['不用带材料。'] : []),
@@ -221,6 +238,6 @@ export async function writeItemForm(guide: Guide, item: Item, now: Date): Promis
     `依据：${basisOf(item)}。`,
     `填好后交给村便民服务站或乡镇便民服务中心，也可以用手机办。`,
   ]
-  sheet.paragraph(lines.join('\n'), note, 0)
-  return finished(sheet)
+  pdf.paragraph(lines.join('\n'), note, 0)
+  return finishPdf(pdf)
 }

@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type { Ledger } from '#contract/party-life/study'
 import type { Node } from '#platform'
-import { nationalDefault, inHours, tenthsOf } from '#rules'
+import { nationalDefault, formatStudyHours, toStudyHourTenths } from '#rules'
 import { fonts } from './fonts.ts'
 import { centred, note, PdfDocument, small } from './pdfDocument.ts'
 
@@ -10,32 +10,32 @@ import { centred, note, PdfDocument, small } from './pdfDocument.ts'
  * @param home the member's branch, if any
  * @param today the print date
  */
-export async function writeLearning(
+export async function writeStudyLedger(
   { year, learning, items, classes }: z.output<typeof Ledger>,
   { name, home, today }: { name: string; home: Node | undefined; today: string },
 ): Promise<Buffer> {
   const title = `${year}年党员学习台账`
-  const sheet = new PdfDocument(await fonts(), { title: `${name} ${title}`, foot: `${name}　${title}`, at: new Date(today) })
-  sheet.title(title)
-  sheet.centred([name, home?.name ?? ''].join('　').trim(), small)
-  sheet.gap(12)
-  sheet.paragraph(learning.sentence.zh, small, 0)
-  sheet.gap(12)
-  const when = { on: `${year}-01-01`, at: home?.county ?? nationalDefault.at }
-  const together = items.map(({ heldOn: on, title: held, studied, training, minutes }) => {
-    return { on, what: [held, studied.join('、')].filter((part) => part !== '').join('：'), training, minutes }
+  const pdf = new PdfDocument(await fonts(), { title: `${name} ${title}`, foot: `${name}　${title}`, at: new Date(today) })
+  pdf.title(title)
+  pdf.centred([name, home?.name ?? ''].join('　').trim(), small)
+  pdf.gap(12)
+  pdf.paragraph(learning.sentence.zh, small, 0)
+  pdf.gap(12)
+  const ruleContext = { on: `${year}-01-01`, at: home?.county ?? nationalDefault.at }
+  const gatheringRows = items.map(({ heldOn: on, title: gatheringTitle, studied, training, minutes }) => {
+    return { on, what: [gatheringTitle, studied.join('、')].filter((part) => part !== '').join('：'), training, minutes }
   })
-  const taught = classes.map(({ lastDay: on, title: what, minutes }) => ({ on, what, training: true, minutes }))
-  const rows = [...together, ...taught]
+  const classRows = classes.map(({ lastDay: on, title: what, minutes }) => ({ on, what, training: true, minutes }))
+  const rows = [...gatheringRows, ...classRows]
     .toSorted((a, b) => (a.on < b.on ? 1 : a.on > b.on ? -1 : 0))
     .map(({ on, what, training, minutes }) => [
       centred(on),
       { text: `${what}${training ? '（集中培训）' : ''}` },
-      centred(inHours(tenthsOf(minutes, when))),
+      centred(formatStudyHours(toStudyHourTenths(minutes, ruleContext))),
     ])
-  if (rows.length === 0) sheet.paragraph('这一年还没有记入的集体学习。', small, 0)
-  else sheet.table([84, 300, 64], rows, { head: ['日期', '活动与学习内容', '学时'].map((text) => centred(text, true)) })
-  sheet.gap(14)
-  sheet.paragraph(`由已确认的会议记录和培训班的参加情况自动生成，只计集体学习和集中培训；自学不记、不报。${today}`, note, 0)
-  return sheet.finish()
+  if (rows.length === 0) pdf.paragraph('这一年还没有记入的集体学习。', small, 0)
+  else pdf.table([84, 300, 64], rows, { head: ['日期', '活动与学习内容', '学时'].map((text) => centred(text, true)) })
+  pdf.gap(14)
+  pdf.paragraph(`由已确认的会议记录和培训班的参加情况自动生成，只计集体学习和集中培训；自学不记、不报。${today}`, note, 0)
+  return pdf.finish()
 }

@@ -6,13 +6,13 @@ import exceljs from 'exceljs'
 import { dutyStates } from '#contract/party-life/duties'
 import { gatheringModes, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
 import { type Context, type Node, assertNoTransaction } from '#platform'
-import { type CompiledCondition, cellOf, headOf, type Register, unitHead, untilHead, versionHead } from '#procedures'
+import { type CompiledCondition, answerToCell, getColumnHeader, type Register, unitHeader, untilHeader, versionHeader } from '#procedures'
 import type { RegisterEntry } from '#modules/directory/registers'
-import { floatStateWords, gatheringKinds } from '#rules'
-import { dayOfMoment, type Gathering, kindsOf, tight, timeOf } from './format.ts'
-import { type BranchYear, type Duty, dutiesOf, type FloatingRow, gatheringAt, gatheringsOf, yearsBelow } from './year.ts'
+import { floatStateLabels, gatheringKinds } from '#rules'
+import { dayOfMoment, type Gathering, kindsOf, removeDigitSpacing, formatClockTime } from './format.ts'
+import { type BranchYear, type Duty, listYearDuties, type FloatingRow, gatheringAt, listYearGatherings, listBranchYears } from './year.ts'
 
-type Value = string | number | Date | null
+type CellValue = string | number | Date | null
 
 /** A column of a sheet. */
 export interface Column<Row> {
@@ -20,11 +20,11 @@ export interface Column<Row> {
   width: number
   /** The Excel number format. Defaults to text. */
   format?: 'yyyy-mm-dd' | '0' | '0.00'
-  value(row: Row): Value
+  value(row: Row): CellValue
 }
 
 /** Converts a calendar date for Excel, which has no time zones. */
-const dateOf = (day: string | null): Date | null => (day === null ? null : new Date(`${day}T00:00:00Z`))
+const toExcelDate = (day: string | null): Date | null => (day === null ? null : new Date(`${day}T00:00:00Z`))
 
 /** Formats whether a gathering met its quorum, or that no quorum rule applies. */
 function validityOf({ verdicts }: Gathering): string {
@@ -34,10 +34,10 @@ function validityOf({ verdicts }: Gathering): string {
 }
 
 const gatheringColumns: Column<Gathering>[] = [
-  { head: '日期', width: 12, format: 'yyyy-mm-dd', value: (row) => dateOf(row.heldOn) },
-  { head: '开始', width: 8, value: (row) => (row.actualStart === null ? '' : timeOf(row.actualStart)) },
-  { head: '结束', width: 8, value: (row) => (row.actualEnd === null ? '' : timeOf(row.actualEnd)) },
-  { head: '计划日期', width: 12, format: 'yyyy-mm-dd', value: (row) => dateOf(dayOfMoment(row.plannedStart)) },
+  { head: '日期', width: 12, format: 'yyyy-mm-dd', value: (row) => toExcelDate(row.heldOn) },
+  { head: '开始', width: 8, value: (row) => (row.actualStart === null ? '' : formatClockTime(row.actualStart)) },
+  { head: '结束', width: 8, value: (row) => (row.actualEnd === null ? '' : formatClockTime(row.actualEnd)) },
+  { head: '计划日期', width: 12, format: 'yyyy-mm-dd', value: (row) => toExcelDate(dayOfMoment(row.plannedStart)) },
   { head: '名称', width: 44, value: (row) => row.title },
   { head: '类别', width: 28, value: kindsOf },
   { head: '方式', width: 12, value: (row) => gatheringModes.words[row.mode].zh },
@@ -62,17 +62,17 @@ const gatheringColumns: Column<Gathering>[] = [
 const dutyColumns: Column<Duty>[] = [
   { head: '事项', width: 26, value: (row) => row.ruleName },
   { head: '周期', width: 12, value: (row) => (row.period === '-' ? '' : row.period) },
-  { head: '起', width: 12, format: 'yyyy-mm-dd', value: (row) => dateOf(row.periodStart) },
-  { head: '止', width: 12, format: 'yyyy-mm-dd', value: (row) => dateOf(row.periodEnd) },
+  { head: '起', width: 12, format: 'yyyy-mm-dd', value: (row) => toExcelDate(row.periodStart) },
+  { head: '止', width: 12, format: 'yyyy-mm-dd', value: (row) => toExcelDate(row.periodEnd) },
   { head: '应完成次数', width: 12, format: '0', value: (row) => row.required },
   { head: '已完成次数', width: 12, format: '0', value: (row) => row.done },
   { head: '状态', width: 12, value: (row) => dutyStates.words[row.state].zh },
-  { head: '说明', width: 70, value: (row) => tight(row.why.zh) },
+  { head: '说明', width: 70, value: (row) => removeDigitSpacing(row.why.zh) },
   { head: '依据', width: 50, value: (row) => row.citation },
 ]
 
 /** The kinds of gathering that have a required frequency, in rule order. */
-const counted = segmentKinds.flatMap((kind) => {
+const requiredKinds = segmentKinds.flatMap((kind) => {
   const { zh: name, duty } = gatheringKinds[kind]
   return duty === null ? [] : [{ ruleId: duty.ruleId, name }]
 })
@@ -80,7 +80,7 @@ const counted = segmentKinds.flatMap((kind) => {
 const yearColumns: Column<BranchYear>[] = [
   { head: '上级党组织', width: 30, value: (row) => row.trail },
   { head: '党组织', width: 30, value: (row) => row.name },
-  ...counted.flatMap(({ ruleId, name }): Column<BranchYear>[] => [
+  ...requiredKinds.flatMap(({ ruleId, name }): Column<BranchYear>[] => [
     { head: `${name}应完成`, width: 12, format: '0', value: (row) => row.rules.get(ruleId)?.required ?? 0 },
     { head: `${name}已完成`, width: 12, format: '0', value: (row) => row.rules.get(ruleId)?.done ?? 0 },
   ]),
@@ -92,13 +92,13 @@ const floatingColumns: Column<FloatingRow>[] = [
   { head: '流出地支部', width: 28, value: (row) => row.homeName },
   { head: '去向', width: 30, value: (row) => row.destinationName },
   { head: '单位', width: 20, value: (row) => row.destination.unit },
-  { head: '外出日期', width: 12, format: 'yyyy-mm-dd', value: (row) => dateOf(row.outOn) },
-  { head: '预计返回', width: 12, format: 'yyyy-mm-dd', value: (row) => dateOf(row.expectedBackOn) },
-  { head: '状态', width: 18, value: (row) => floatStateWords[row.state].zh },
+  { head: '外出日期', width: 12, format: 'yyyy-mm-dd', value: (row) => toExcelDate(row.outOn) },
+  { head: '预计返回', width: 12, format: 'yyyy-mm-dd', value: (row) => toExcelDate(row.expectedBackOn) },
+  { head: '状态', width: 18, value: (row) => floatStateLabels[row.state].zh },
   { head: '流入地', width: 26, value: (row) => row.hostName },
   { head: '编入支部', width: 26, value: (row) => row.branchName },
-  { head: '活动证', width: 10, value: (row) => (row.passState === null ? '' : passWords[row.passState]) },
-  { head: '最近要办', width: 44, value: (row) => tight(row.clock?.sentence.zh ?? '') },
+  { head: '活动证', width: 10, value: (row) => (row.passState === null ? '' : passStateLabels[row.passState]) },
+  { head: '最近要办', width: 44, value: (row) => removeDigitSpacing(row.clock?.sentence.zh ?? '') },
 ]
 
 /** The media type of a workbook. */
@@ -136,7 +136,7 @@ export async function workbook<Row>(
   return Buffer.from(await book.xlsx.writeBuffer())
 }
 
-const source = '数据由平台上的记录自动汇总，不需要另行填写；更正请在原记录上办理。'
+const sourceNote = '数据由平台上的记录自动汇总，不需要另行填写；更正请在原记录上办理。'
 
 /** A kind of ledger. `read` runs inside a transaction and `write` outside it. */
 export interface Ledger<Row> {
@@ -145,37 +145,37 @@ export interface Ledger<Row> {
   write(node: Node, year: number, rows: readonly Row[]): Promise<Buffer>
 }
 
-export const gatheringBook = (node: Node, year: number, rows: readonly Gathering[]): Promise<Buffer> =>
-  workbook('会议活动台账', gatheringColumns, rows, [`${node.name}　${year}年度会议活动台账`, `共 ${rows.length} 条`, source])
+export const writeGatheringWorkbook = (node: Node, year: number, rows: readonly Gathering[]): Promise<Buffer> =>
+  workbook('会议活动台账', gatheringColumns, rows, [`${node.name}　${year}年度会议活动台账`, `共 ${rows.length} 条`, sourceNote])
 
-export const dutyBook = (node: Node, year: number, rows: readonly Duty[]): Promise<Buffer> =>
-  workbook('应办事项台账', dutyColumns, rows, [`${node.name}　${year}年度应办事项台账`, `共 ${rows.length} 条`, source])
+export const writeDutyWorkbook = (node: Node, year: number, rows: readonly Duty[]): Promise<Buffer> =>
+  workbook('应办事项台账', dutyColumns, rows, [`${node.name}　${year}年度应办事项台账`, `共 ${rows.length} 条`, sourceNote])
 
 export const gatheringLedger: Ledger<Gathering> = {
   name: '会议活动台账',
   async read(ctx, node, year) {
     const rows: Gathering[] = []
-    for (const { id } of await gatheringsOf(ctx, node, year)) rows.push(await gatheringAt(ctx, node, id))
+    for (const { id } of await listYearGatherings(ctx, node, year)) rows.push(await gatheringAt(ctx, node, id))
     return rows
   },
-  write: gatheringBook,
+  write: writeGatheringWorkbook,
 }
 
-export const dutyLedger: Ledger<Duty> = { name: '应办事项台账', read: dutiesOf, write: dutyBook }
+export const dutyLedger: Ledger<Duty> = { name: '应办事项台账', read: listYearDuties, write: writeDutyWorkbook }
 
 /** A superior's summary of the year, with one row per subordinate organisation. */
 export const yearLedger: Ledger<BranchYear> = {
   name: '各支部汇总表',
-  read: yearsBelow,
+  read: listBranchYears,
   write: (node, year, rows) =>
     workbook('年度汇总表', yearColumns, rows, [
       `${node.name}　${year}年度各党组织应办事项汇总表`,
       `共 ${rows.length} 个党组织，按隶属关系排列，不排名`,
-      source,
+      sourceNote,
     ]),
 }
 
-const passWords: Record<NonNullable<FloatingRow['passState']>, string> = {
+const passStateLabels: Record<NonNullable<FloatingRow['passState']>, string> = {
   ACTIVE: '有效',
   SUSPENDED: '暂停',
   REVOKED: '收回',
@@ -184,36 +184,36 @@ const passWords: Record<NonNullable<FloatingRow['passState']>, string> = {
 }
 
 /** Exports a register in the format that the import reads. The `说明` sheet lists the allowed values. */
-export function registerBook(
+export function writeRegisterWorkbook(
   node: Node,
   { words, about, fields, isPlace }: Register<CompiledCondition>,
   rows: readonly RegisterEntry[],
 ): Promise<Buffer> {
-  const asked = Object.entries(fields)
+  const fieldEntries = Object.entries(fields)
   const columns: Column<RegisterEntry>[] = [
-    ...asked.map(([key, field]): Column<RegisterEntry> => {
+    ...fieldEntries.map(([key, field]): Column<RegisterEntry> => {
       const format = field.type === 'day' ? 'yyyy-mm-dd' : field.type === 'number' ? '0' : undefined
-      const value = ({ answers }: RegisterEntry) => cellOf(field, answers[key])
-      return { head: headOf(field), width: field.type === 'text' ? 28 : 16, value, ...(format === undefined ? {} : { format }) }
+      const value = ({ answers }: RegisterEntry) => answerToCell(field, answers[key])
+      return { head: getColumnHeader(field), width: field.type === 'text' ? 28 : 16, value, ...(format === undefined ? {} : { format }) }
     }),
-    ...(isPlace === true ? [] : [{ head: unitHead, width: 28, value: ({ organisationName }: RegisterEntry) => organisationName }]),
-    { head: untilHead, width: 12, format: 'yyyy-mm-dd', value: ({ until }) => dateOf(until) },
-    { head: versionHead, width: 16, format: '0', value: ({ version }) => version },
+    ...(isPlace === true ? [] : [{ head: unitHeader, width: 28, value: ({ organisationName }: RegisterEntry) => organisationName }]),
+    { head: untilHeader, width: 12, format: 'yyyy-mm-dd', value: ({ until }) => toExcelDate(until) },
+    { head: versionHeader, width: 16, format: '0', value: ({ version }) => version },
   ]
-  const choices = asked.flatMap(([, field]) => {
+  const choices = fieldEntries.flatMap(([, field]) => {
     const several = field.type === 'some of' ? '（可以写几个，用顿号隔开）' : ''
     return field.options === undefined
       ? []
       : [
-          `${headOf(field)}${several}：${Object.values(field.options)
+          `${getColumnHeader(field)}${several}：${Object.values(field.options)
             .map(({ zh }) => zh)
             .join('、')}`,
         ]
   })
-  const how = '改好以后可以在“名册”里从 Excel 导入：同一单位里名称相同的是同一项。空着的所属单位就是导入的单位。'
-  return workbook(words.zh, columns, rows, [`${node.name}　${words.zh}`, about.zh, `共 ${rows.length} 项`, how, ...choices])
+  const instructions = '改好以后可以在“名册”里从 Excel 导入：同一单位里名称相同的是同一项。空着的所属单位就是导入的单位。'
+  return workbook(words.zh, columns, rows, [`${node.name}　${words.zh}`, about.zh, `共 ${rows.length} 项`, instructions, ...choices])
 }
 
 /** Exports the list of outbound or inbound floating members. */
-export const floatingList = (node: Node, name: string, rows: readonly FloatingRow[]): Promise<Buffer> =>
-  workbook(name, floatingColumns, rows, [`${node.name}　${name}`, `共 ${rows.length} 人`, source])
+export const writeFloatingWorkbook = (node: Node, name: string, rows: readonly FloatingRow[]): Promise<Buffer> =>
+  workbook(name, floatingColumns, rows, [`${node.name}　${name}`, `共 ${rows.length} 人`, sourceNote])

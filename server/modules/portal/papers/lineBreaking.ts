@@ -31,12 +31,12 @@ interface Unit {
   width: number
 }
 
-const closing = /^[，。、；：？！）》〉”’」』】〕％%…—·,.;:?!)\]}]$/u
-const opening = /^[（《〈“‘「『【〔([{]$/u
+const closingPunctuation = /^[，。、；：？！）》〉”’」』】〕％%…—·,.;:?!)\]}]$/u
+const openingPunctuation = /^[（《〈“‘「『【〔([{]$/u
 /** Control and format characters, which are not printed. */
-const unseen = /[\p{Cc}\p{Cf}]/gu
+const nonPrinting = /[\p{Cc}\p{Cf}]/gu
 /** Matches one unbreakable unit: white space, a number with its unit, a Latin word with inner punctuation, or any single character. */
-const parts = /\s+|\d+(?:[.:]\d+)*[年月日时分人票名次]|[\p{Script=Latin}\d]+(?:[-./_:@&+'][\p{Script=Latin}\d]+)*|./gsu
+const unitPattern = /\s+|\d+(?:[.:]\d+)*[年月日时分人票名次]|[\p{Script=Latin}\d]+(?:[-./_:@&+'][\p{Script=Latin}\d]+)*|./gsu
 
 /** Splits text into code points, the unit that the PDF positions. */
 const charactersOf = (text: string): string[] => Array.from(text)
@@ -53,14 +53,14 @@ export function breakLines(runs: readonly Run[], width: number, measure: Measure
   let units: Unit[] = []
   let used = indent
   const end = (isLast: boolean) => {
-    lines.push(compose(units, width, lines.length === 0 ? indent : 0, isLast))
+    lines.push(layoutLine(units, width, lines.length === 0 ? indent : 0, isLast))
     units = []
     used = 0
   }
   for (const unit of unitsOf(runs, width, measure)) {
     if (units.length === 0 && lines.length > 0 && isSpace(unit)) continue
     if (used + unit.width > width && units.length > 0) {
-      const carried = carry(units, unit)
+      const carried = takeUnitsForNextLine(units, unit)
       end(false)
       units = isSpace(unit) ? carried : [...carried, unit]
       used = units.reduce((sum, one) => sum + one.width, 0)
@@ -77,12 +77,12 @@ export function breakLines(runs: readonly Run[], width: number, measure: Measure
  * Removes and returns the units that must move to the next line: the character before closing punctuation, and trailing opening
  * punctuation.
  */
-function carry(units: Unit[], next: Unit): Unit[] {
+function takeUnitsForNextLine(units: Unit[], next: Unit): Unit[] {
   const carried: Unit[] = []
   while (units.length > 1 && carried.length < 6) {
     const first = carried[0] ?? next
     const last = units.at(-1)
-    if (last === undefined || !(closing.test(first.text) || opening.test(last.text))) break
+    if (last === undefined || !(closingPunctuation.test(first.text) || openingPunctuation.test(last.text))) break
     units.pop()
     carried.unshift(last)
   }
@@ -92,7 +92,7 @@ function carry(units: Unit[], next: Unit): Unit[] {
 
 function* unitsOf(runs: readonly Run[], width: number, measure: Measure): Generator<Unit> {
   for (const { text, bold = false } of runs) {
-    for (const [part] of text.replaceAll(unseen, ' ').matchAll(parts)) {
+    for (const [part] of text.replaceAll(nonPrinting, ' ').matchAll(unitPattern)) {
       const unit = { text: part, bold, width: widthOf(part, bold, measure) }
       // A word wider than the line is split into characters.
       if (unit.width <= width) yield unit
@@ -102,15 +102,15 @@ function* unitsOf(runs: readonly Run[], width: number, measure: Measure): Genera
 }
 
 /** The maximum extra spacing, as a fraction of a character's width. A line that needs more is not justified. */
-const mostStretch = 0.22
+const maxStretch = 0.22
 
-function compose(units: readonly Unit[], width: number, indent: number, isLast: boolean): Line {
+function layoutLine(units: readonly Unit[], width: number, indent: number, isLast: boolean): Line {
   const characters = units.reduce((sum, { text }) => sum + charactersOf(text).length, 0)
   const natural = units.reduce((sum, unit) => sum + unit.width, indent)
   const slack = width - natural
   const em = Math.max(...units.map((unit) => unit.width / charactersOf(unit.text).length), 0)
   const stretch = characters < 2 ? 0 : Math.max(0, slack) / (characters - 1)
-  const spacing = isLast || stretch > em * mostStretch ? 0 : stretch
+  const spacing = isLast || stretch > em * maxStretch ? 0 : stretch
   const pieces: Piece[] = []
   let x = indent
   for (const unit of units) {
@@ -127,7 +127,7 @@ export const naturalWidth = (line: Line, measure: Measure): number =>
   line.pieces.reduce((sum, { text, bold }) => sum + widthOf(text, bold, measure), 0)
 
 /** Truncates text to a width, with an ellipsis. */
-export function shorten(text: string, width: number, measure: Measure): string {
+export function truncateToWidth(text: string, width: number, measure: Measure): string {
   let used = 0
   for (const [i, character] of charactersOf(text).entries()) {
     used += measure(character, false)

@@ -1,9 +1,9 @@
 /** The meeting notice (会议通知) as a PDF. */
 import { gatheringModes } from '#contract/party-life/meetings'
-import { inChinese } from '#rules'
-import { pointer, type Reader } from './verification.ts'
+import { toChineseNumeral } from '#rules'
+import { addLinkFooter, type ReaderOptions } from './verification.ts'
 import { body, type PdfDocument } from './pdfDocument.ts'
-import { dateOf, type Gathering, kindsOf, timeOf } from './format.ts'
+import { formatDateWithWeekday, type Gathering, kindsOf, formatClockTime } from './format.ts'
 
 /** Returns the salutation. */
 function addressees({ segments, roster, aboveBranches }: Gathering): string {
@@ -16,18 +16,18 @@ function addressees({ segments, roster, aboveBranches }: Gathering): string {
 const isMeeting = ({ segments }: Gathering) => segments.some(({ kind }) => kind.endsWith('MEETING'))
 
 /** @param today the notice's date, formatted like `2026年11月5日` */
-export function writeNotice(sheet: PdfDocument, gathering: Gathering, reader: Reader, today: string): void {
+export function writeNotice(pdf: PdfDocument, gathering: Gathering, reader: ReaderOptions, today: string): void {
   const { plannedStart, place, mode, agenda, title } = gathering
   const verb = isMeeting(gathering) ? '召开' : '开展'
   const what = kindsOf(gathering)
-  sheet.title(gathering.organisationName, `关于${verb}${what}的通知`)
-  sheet.paragraph(addressees(gathering), undefined, 0)
-  const when = `${dateOf(plannedStart)}${timeOf(plannedStart)}`
-  sheet.paragraph(`定于${when}${place === '' ? '' : `在${place}`}${verb}${what}，请按时参加。现将有关事项通知如下。`)
+  pdf.title(gathering.organisationName, `关于${verb}${what}的通知`)
+  pdf.paragraph(addressees(gathering), undefined, 0)
+  const when = `${formatDateWithWeekday(plannedStart)}${formatClockTime(plannedStart)}`
+  pdf.paragraph(`定于${when}${place === '' ? '' : `在${place}`}${verb}${what}，请按时参加。现将有关事项通知如下。`)
   let n = 0
   const item = (name: string, text: string) => {
     n += 1
-    sheet.paragraph([{ text: `${inChinese(n)}、${name}：`, bold: true }, { text }])
+    pdf.paragraph([{ text: `${toChineseNumeral(n)}、${name}：`, bold: true }, { text }])
   }
   item('主题', title)
   item('时间', when)
@@ -36,14 +36,14 @@ export function writeNotice(sheet: PdfDocument, gathering: Gathering, reader: Re
   if (agenda.length > 0) {
     item('议程', '')
     agenda.forEach(({ title: name, note }, i) => {
-      sheet.paragraph(`${i + 1}. ${name}${note === '' ? '' : `。${note}`}`)
+      pdf.paragraph(`${i + 1}. ${name}${note === '' ? '' : `。${note}`}`)
     })
   }
   // Keep the last item with the sender and date, so that those are never alone on a page.
-  sheet.keep(body.lead * 5)
+  pdf.keep(body.lead * 5)
   item('请假', '因故不能参加的，请会前在手机上请假，或告知支部书记、组织委员。')
-  sheet.gap(body.lead)
-  sheet.right(gathering.organisationName)
-  sheet.right(today)
-  pointer(sheet, gathering, reader)
+  pdf.gap(body.lead)
+  pdf.right(gathering.organisationName)
+  pdf.right(today)
+  addLinkFooter(pdf, gathering, reader)
 }

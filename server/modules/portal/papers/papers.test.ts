@@ -20,7 +20,7 @@ import { createTestApp, type TestApp, type Person } from '#test-app'
 import { runJobBatch, type Node, sql } from '#platform'
 import { breakLines } from './lineBreaking.ts'
 import { earlierToday } from '../../../test/gathering.ts'
-import { foundGroup } from '../../../test/group.ts'
+import { createTestGroup } from '../../../test/group.ts'
 import { readPdf } from '../../../test/pdf.ts'
 import { readZip } from '../../../test/zip.ts'
 
@@ -30,13 +30,13 @@ let recorder: Person
 let secretary: Person
 let member: Person
 let memberIds: string[]
-let held: { organisationId: string; gatheringId: string }
-let planned: { organisationId: string; gatheringId: string }
+let confirmedMeeting: { organisationId: string; gatheringId: string }
+let plannedMeeting: { organisationId: string; gatheringId: string }
 const attached = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
 /** Looks like an Excel formula. */
 const title = '=HYPERLINK("x")巡边护河大会'
 const year = new Date(Date.now() + 8 * 3_600_000).getUTCFullYear()
-const begun = earlierToday()
+const startedAt = earlierToday()
 
 beforeAll(async () => {
   testApp = await createTestApp()
@@ -45,8 +45,8 @@ beforeAll(async () => {
   recorder = await testApp.signIn('RECORDER', branch, { name: '罗记录' })
   secretary = await testApp.signIn('BRANCH_SECRETARY', branch, { name: '李书记' })
   member = await testApp.signIn('MEMBER', branch, { memberId: memberIds[1] ?? '' })
-  held = await holdGeneralMeeting()
-  planned = await planThemeDay()
+  confirmedMeeting = await holdGeneralMeeting()
+  plannedMeeting = await planThemeDay()
 })
 
 afterAll(() => testApp.close())
@@ -79,11 +79,11 @@ async function holdGeneralMeeting() {
       segments: [{ id: randomUUID(), kind: 'GENERAL_MEETING' }],
       mode: 'ONSITE',
       place: '村委会党员活动室',
-      plannedStart: begun,
+      plannedStart: startedAt,
     },
   })
   await recorder.call(meetings.notifyGathering, { params })
-  await recorder.call(meetings.startGathering, { params, body: { at: begun } })
+  await recorder.call(meetings.startGathering, { params, body: { at: startedAt } })
   const { version } = await recorder.call(attendance.putAttendance, {
     params,
     body: {
@@ -91,7 +91,7 @@ async function holdGeneralMeeting() {
         memberId,
         state: n === 4 ? ('LEAVE' as const) : ('PRESENT_ONSITE' as const),
         leaveReason: n === 4 ? ('BORDER_PATROL' as const) : null,
-        deviceAt: begun,
+        deviceAt: startedAt,
       })),
     },
   })
@@ -100,7 +100,7 @@ async function holdGeneralMeeting() {
   const recorded = await recorder.call(recording.putRecord, {
     params,
     body: {
-      actualStart: begun,
+      actualStart: startedAt,
       actualEnd: new Date().toISOString(),
       hostId: memberIds[0] ?? '',
       agenda: [
@@ -119,30 +119,30 @@ async function holdGeneralMeeting() {
 }
 
 /** Downloads a file and returns its content and response headers. */
-async function bytesOf(person: Person, operation: Operation, params: Record<string, string>, query: Record<string, string> = {}) {
+async function download(person: Person, operation: Operation, params: Record<string, string>, query: Record<string, string> = {}) {
   const path = placeOf(operation).replaceAll(/:([A-Za-z]+)/g, (_all, name: string) => params[name] ?? '')
-  const answer = await testApp.app.http.inject({ method: 'GET', url: path, query, headers: person.headers })
-  const disposition = answer.headers['content-disposition'] ?? ''
+  const response = await testApp.app.http.inject({ method: 'GET', url: path, query, headers: person.headers })
+  const disposition = response.headers['content-disposition'] ?? ''
   return {
-    status: answer.statusCode,
-    mediaType: String(answer.headers['content-type']),
+    status: response.statusCode,
+    mediaType: String(response.headers['content-type']),
     name: decodeURIComponent(/filename\*=UTF-8''(.*)$/.exec(disposition)?.[1] ?? ''),
     disposition,
-    content: answer.rawPayload,
+    content: response.rawPayload,
   }
 }
 
 describe('PDFs', () => {
-  const paper = (person: Person, params: Record<string, string>, kind: string) => bytesOf(person, contract.getPaper, params, { kind })
+  const paper = (person: Person, params: Record<string, string>, kind: string) => download(person, contract.getPaper, params, { kind })
 
   test('minutes contain the place, attendance, leave reasons, agenda, votes and digest', async () => {
-    const { content, mediaType, name } = await paper(recorder, held, 'MINUTES')
+    const { content, mediaType, name } = await paper(recorder, confirmedMeeting, 'MINUTES')
     expect(mediaType).toBe('application/pdf')
     expect(name).toMatch(/^甲村党支部_\d{4}-\d\d-\d\d_=HYPERLINK\( x \)巡边护河大会_会议记录\.pdf$/)
     const { text, pages } = readPdf(content)
-    const { digest, roster, verdicts } = await recorder.call(meetings.getGathering, { params: held })
+    const { digest, roster, verdicts } = await recorder.call(meetings.getGathering, { params: confirmedMeeting })
     const names = new Map(roster.map((row) => [row.memberId, row.name]))
-    for (const said of [
+    for (const expectedText of [
       '甲村党支部',
       '支部党员大会记录',
       '村委会党员活动室',
@@ -157,7 +157,7 @@ describe('PDFs', () => {
       '1. 巡边排班表.pdf'.replaceAll(' ', ''),
       '— 1 —'.replaceAll(' ', ''),
     ]) {
-      expect(text, said).toContain(said)
+      expect(text, expectedText).toContain(expectedText)
     }
     expect(text).toContain(digest ?? 'no digest')
     expect(text).toContain((verdicts[0]?.sentence.zh ?? 'no verdict').replaceAll(' ', ''))
@@ -165,35 +165,41 @@ describe('PDFs', () => {
   })
 
   test('minutes altered in the database after confirmation show a warning instead of the digest', async () => {
-    const minutesAre = (change: string) =>
-      testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set minutes = ${sql.raw(change)} where id = ${held.gatheringId}`))
-    await minutesAre(`minutes || '。'`)
-    const { text } = readPdf((await paper(recorder, held, 'MINUTES')).content)
-    await minutesAre('left(minutes, -1)')
+    const setMinutes = (change: string) =>
+      testApp.inside((ctx) =>
+        ctx.query(sql`update meetings.gathering set minutes = ${sql.raw(change)} where id = ${confirmedMeeting.gatheringId}`),
+      )
+    await setMinutes(`minutes || '。'`)
+    const { text } = readPdf((await paper(recorder, confirmedMeeting, 'MINUTES')).content)
+    await setMinutes('left(minutes, -1)')
     expect(text).toContain('本件在确认之后被人直接在数据库里改过')
     expect(text).not.toContain('记录指纹')
   })
 
   test("a member's copy of the minutes omits leave reasons", async () => {
-    const { text } = readPdf((await paper(member, held, 'MINUTES')).content)
+    const { text } = readPdf((await paper(member, confirmedMeeting, 'MINUTES')).content)
     expect(text).toContain('（请假）')
     expect(text).not.toContain('巡边）')
   })
 
   test('the same record gives a byte-identical file', async () => {
-    const [one, two] = [await paper(recorder, held, 'MINUTES'), await paper(recorder, held, 'MINUTES')]
+    const [one, two] = [await paper(recorder, confirmedMeeting, 'MINUTES'), await paper(recorder, confirmedMeeting, 'MINUTES')]
     expect(one.content.equals(two.content)).toBe(true)
   })
 
   test('renders the notice, sign-in sheet and resolutions, and rejects empty or out-of-scope documents', async () => {
-    expect(readPdf((await paper(member, planned, 'NOTICE')).content).text).toMatch(/关于开展主题党日的通知.*全体党员：.*护林.*活动室/s)
-    const sheet = readPdf((await paper(recorder, planned, 'SIGN_IN_SHEET')).content).text
-    for (const { name } of (await recorder.call(meetings.getGathering, { params: planned })).roster) expect(sheet).toContain(name)
-    expect(readPdf((await paper(recorder, held, 'RESOLUTIONS')).content).text).toMatch(/决议（摘录）.*通过冬季巡边排班.*依据：/s)
-    const refused = { params: planned, query: { kind: 'MINUTES' as const } }
+    expect(readPdf((await paper(member, plannedMeeting, 'NOTICE')).content).text).toMatch(
+      /关于开展主题党日的通知.*全体党员：.*护林.*活动室/s,
+    )
+    const sheet = readPdf((await paper(recorder, plannedMeeting, 'SIGN_IN_SHEET')).content).text
+    for (const { name } of (await recorder.call(meetings.getGathering, { params: plannedMeeting })).roster) expect(sheet).toContain(name)
+    expect(readPdf((await paper(recorder, confirmedMeeting, 'RESOLUTIONS')).content).text).toMatch(
+      /决议（摘录）.*通过冬季巡边排班.*依据：/s,
+    )
+    const refused = { params: plannedMeeting, query: { kind: 'MINUTES' as const } }
     expect(await recorder.refusal(contract.getPaper, refused)).toMatchObject({ status: 409, code: 'NOTHING_ON_RECORD' })
     const neighbour = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
-    expect(await neighbour.refusal(contract.getPaper, { params: held })).toMatchObject({ status: 404 })
+    expect(await neighbour.refusal(contract.getPaper, { params: confirmedMeeting })).toMatchObject({ status: 404 })
   })
 
   test('no line begins with a closing mark or ends with an opening one, and a number keeps its unit', () => {
@@ -211,7 +217,7 @@ describe('PDFs', () => {
 
 describe('Excel ledgers', () => {
   test('have typed dates and numbers, a frozen header with filters, and no formulas', async () => {
-    const { content, name } = await bytesOf(recorder, contract.getGatheringLedger, { organisationId: branch.id }, { year: String(year) })
+    const { content, name } = await download(recorder, contract.getGatheringLedger, { organisationId: branch.id }, { year: String(year) })
     expect(name).toBe(`甲村党支部_${year}年度会议活动台账.xlsx`)
     const book = new exceljs.Workbook()
     await book.xlsx.load(content as unknown as exceljs.Buffer)
@@ -229,7 +235,7 @@ describe('Excel ledgers', () => {
     expect(sheet.autoFilter).toBeTruthy()
     const formulas = rows.flatMap((one) => (one === undefined ? [] : [one])).filter((one) => (one.values as unknown[]).some(isFormula))
     expect(formulas).toEqual([])
-    const duties = await bytesOf(recorder, contract.getDutyLedger, { organisationId: branch.id })
+    const duties = await download(recorder, contract.getDutyLedger, { organisationId: branch.id })
     await new exceljs.Workbook().xlsx.load(duties.content as unknown as exceljs.Buffer)
     expect(duties.name).toContain('应办事项台账')
   })
@@ -238,7 +244,7 @@ describe('Excel ledgers', () => {
     await testApp.catchUp()
     const town = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委')
     const organisationId = testApp.node('甲镇党委').id
-    const { content } = await bytesOf(town, contract.getDutyLedger, { organisationId }, { reach: 'below' })
+    const { content } = await download(town, contract.getDutyLedger, { organisationId }, { reach: 'below' })
     const book = new exceljs.Workbook()
     await book.xlsx.load(content as unknown as exceljs.Buffer)
     const [heads = [], ...rows] = (book.getWorksheet('年度汇总表')?.getSheetValues() ?? [])
@@ -254,23 +260,23 @@ const isFormula = (value: unknown) => typeof value === 'object' && value !== nul
 
 test('the roster, the sign-in sheet and the member list have the same order', async () => {
   const { items } = await secretary.call(listMembers, { params: { organisationId: branch.id } })
-  const { roster } = await recorder.call(meetings.getGathering, { params: planned })
+  const { roster } = await recorder.call(meetings.getGathering, { params: plannedMeeting })
   expect(roster.map(({ name }) => name)).toEqual(items.map(({ name }) => name))
-  const { text } = readPdf((await bytesOf(recorder, contract.getPaper, planned, { kind: 'SIGN_IN_SHEET' })).content)
+  const { text } = readPdf((await download(recorder, contract.getPaper, plannedMeeting, { kind: 'SIGN_IN_SHEET' })).content)
   const places = items.map(({ name }) => text.indexOf(name))
   expect(places).toEqual(places.toSorted((a, b) => a - b))
 })
 
 describe('calendar feeds', () => {
   const token = () => randomBytes(32).toString('base64url')
-  const read = (secret: string) => bytesOf(testApp.stranger, contract.readFeed, { token: secret })
+  const read = (secret: string) => download(testApp.stranger, contract.readFeed, { token: secret })
 
   test('a personal feed has time, place and title but no names, is created once, and returns 404 when revoked', async () => {
     const [feedId, secret] = [randomUUID(), token()]
     const body = { token: secret, label: '我的手机' }
-    const made = await member.call(contract.putFeed, { params: { feedId }, body })
-    expect(made.url).toMatch(new RegExp(`/feeds/${secret}\\.ics$`))
-    expect(await member.call(contract.putFeed, { params: { feedId }, body })).toEqual(made)
+    const feed = await member.call(contract.putFeed, { params: { feedId }, body })
+    expect(feed.url).toMatch(new RegExp(`/feeds/${secret}\\.ics$`))
+    expect(await member.call(contract.putFeed, { params: { feedId }, body })).toEqual(feed)
     expect(JSON.stringify(await member.call(contract.listFeeds))).not.toContain(secret)
     const { status, mediaType, content } = await read(secret)
     expect([status, mediaType]).toEqual([200, 'text/calendar; charset=utf-8'])
@@ -278,7 +284,7 @@ describe('calendar feeds', () => {
     const day = events.find((event) => event['SUMMARY'] === '主题党日；护林\\, 巡山')
     expect(day).toMatchObject({ LOCATION: '活动室', STATUS: 'CONFIRMED' })
     expect(day?.['DTSTART']).toMatch(/^\d{8}T\d{6}Z$/)
-    const { roster } = await recorder.call(meetings.getGathering, { params: planned })
+    const { roster } = await recorder.call(meetings.getGathering, { params: plannedMeeting })
     for (const { name } of roster) expect(content.toString()).not.toContain(name)
     expect(content.toString()).not.toMatch(/ATTENDEE|ORGANIZER|DESCRIPTION|巡边排班/)
     // The response does not wait for `readOn` to be saved.
@@ -322,7 +328,7 @@ describe('calendar feeds', () => {
       body: { token: secret, organisationId: branch.id, label: '办公电脑' },
     })
     const params = { organisationId: branch.id, gatheringId: randomUUID() }
-    const hence = (hours: number) => new Date(Date.now() + hours * 3_600_000).toISOString()
+    const hoursFromNow = (hours: number) => new Date(Date.now() + hours * 3_600_000).toISOString()
     const seen = async () => {
       const event = readCalendar((await read(secret)).content.toString()).find(({ UID }) => UID === `${params.gatheringId}@yigongli`)
       const moment = (name: string) => Date.parse((event?.[name] ?? '').replace(/(....)(..)(..)T(..)(..)(..)Z/, '$1-$2-$3T$4:$5:$6Z'))
@@ -331,14 +337,14 @@ describe('calendar feeds', () => {
       return { number: Number(event?.['SEQUENCE']), minutes: (moment('DTEND') - moment('DTSTART')) / 60_000, status: event?.['STATUS'] }
     }
     const body = { title: '支委会', segments: [{ id: randomUUID(), kind: 'THEME_DAY' as const }], mode: 'ONSITE' as const, place: '活动室' }
-    const plannedStart = hence(200)
-    await recorder.call(meetings.putGathering, { params, body: { ...body, plannedStart, plannedEnd: hence(203) } })
+    const plannedStart = hoursFromNow(200)
+    await recorder.call(meetings.putGathering, { params, body: { ...body, plannedStart, plannedEnd: hoursFromNow(203) } })
     expect(await seen()).toMatchObject({ number: 0, minutes: 180 })
     const { version } = await recorder.call(meetings.getGathering, { params })
     await recorder.call(meetings.putGathering, { params, body: { ...body, place: '村小学', plannedStart, version } })
     expect(await seen()).toMatchObject({ number: 1, minutes: 60 })
     await recorder.call(meetings.notifyGathering, { params })
-    const later = { plannedStart: hence(220), plannedEnd: hence(222), reason: '大雨' }
+    const later = { plannedStart: hoursFromNow(220), plannedEnd: hoursFromNow(222), reason: '大雨' }
     await recorder.call(meetings.postponeGathering, { params, body: later })
     expect(await seen()).toMatchObject({ number: 2, minutes: 120, status: 'CONFIRMED' })
     await secretary.call(meetings.cancelGathering, { params, body: { reason: '封路' } })
@@ -371,14 +377,14 @@ describe('calendar feeds', () => {
 })
 
 describe('a yearbook', () => {
-  const bind = async (form: 'PDF' | 'ZIP') => {
+  const requestYearbook = async (form: 'PDF' | 'ZIP') => {
     const params = { organisationId: branch.id, yearbookId: randomUUID() }
     const asked = await recorder.call(contract.putYearbook, { params, body: { year, form } })
     expect(await recorder.call(contract.putYearbook, { params, body: { year, form } })).toEqual(asked)
     expect(await recorder.refusal(contract.getYearbookFile, { params })).toMatchObject({ status: 409, code: 'NOT_READY' })
     return params
   }
-  const ready = async ({ yearbookId }: { yearbookId: string }) => {
+  const waitUntilFinished = async ({ yearbookId }: { yearbookId: string }) => {
     for (;;) {
       const { items } = await recorder.call(contract.listYearbooks, { params: { organisationId: branch.id } })
       const found = items.find(({ id }) => id === yearbookId)
@@ -394,26 +400,26 @@ describe('a yearbook', () => {
       particulars.map((name, n) => [name, particularFields[name].type === 'phone' ? `0873-${n}` : `某某${n}号`]),
     )
     await secretary.call(putParticulars, { params, body: { ...known, version } })
-    const pdf = await bind('PDF')
+    const pdf = await requestYearbook('PDF')
     await testApp.app.startWorker()
-    expect(await ready(pdf)).toMatchObject({ state: 'READY' })
-    const [cover = ''] = readPdf((await bytesOf(recorder, contract.getYearbookFile, pdf)).content).text.split(/目　*录/)
+    expect(await waitUntilFinished(pdf)).toMatchObject({ state: 'READY' })
+    const [cover = ''] = readPdf((await download(recorder, contract.getYearbookFile, pdf)).content).text.split(/目　*录/)
     for (const name of particulars) expect(cover).toContain(`${particulars.words[name].zh}：${known[name]}`)
   })
 
   test('is built by a job, as a PDF with contents or as a zip with valid checksums', async () => {
-    const [pdf, zip, dropped] = [await bind('PDF'), await bind('ZIP'), await bind('PDF')]
+    const [pdf, zip, dropped] = [await requestYearbook('PDF'), await requestYearbook('ZIP'), await requestYearbook('PDF')]
     await recorder.call(contract.dropYearbook, { params: dropped })
     await testApp.app.startWorker()
-    expect(await ready(pdf)).toMatchObject({ state: 'READY', done: 1, total: 1, failure: null })
-    const book = await bytesOf(recorder, contract.getYearbookFile, pdf)
+    expect(await waitUntilFinished(pdf)).toMatchObject({ state: 'READY', done: 1, total: 1, failure: null })
+    const book = await download(recorder, contract.getYearbookFile, pdf)
     expect(book).toMatchObject({ mediaType: 'application/pdf', name: `甲村党支部_${year}年度组织生活档案.pdf` })
     const { text } = readPdf(book.content)
     expect(text).toMatch(/目　*录.*应办事项一览.*1.*巡边护河大会\d.*支部党员大会记录/s)
 
-    const done = await ready(zip)
+    const done = await waitUntilFinished(zip)
     expect(done).toMatchObject({ state: 'READY', done: 1, total: 1 })
-    const bundle = await bytesOf(recorder, contract.getYearbookFile, zip)
+    const bundle = await download(recorder, contract.getYearbookFile, zip)
     expect(createHash('sha256').update(bundle.content).digest('hex')).toBe(done?.sha256)
     const files = readZip(bundle.content)
     const sums = (files.get('SHA256SUMS.txt') ?? Buffer.alloc(0)).toString().trimEnd().split('\n')
@@ -438,8 +444,8 @@ describe('a yearbook', () => {
     for (const path of links) expect(files.has(path), path).toBe(true)
     expect(index).toContain('主题党日；护林, 巡山')
 
-    expect((await ready(dropped))?.state).toBeUndefined()
-    expect((await bytesOf(secretary, contract.getYearbookFile, zip)).status).toBe(200)
+    expect((await waitUntilFinished(dropped))?.state).toBeUndefined()
+    expect((await download(secretary, contract.getYearbookFile, zip)).status).toBe(200)
     const neighbour = await testApp.signIn('RECORDER', '乙村党支部')
     expect(await neighbour.refusal(contract.getYearbookFile, { params: zip })).toMatchObject({ status: 404 })
     const under = { organisationId: testApp.node('乙村党支部').id, yearbookId: zip.yearbookId }
@@ -462,16 +468,16 @@ describe('a yearbook', () => {
   const zipOf = async () => {
     const params = { organisationId: branch.id, yearbookId: randomUUID() }
     await recorder.call(contract.putYearbook, { params, body: { year, form: 'ZIP' } })
-    return { params, bound: await ready(params) }
+    return { params, bound: await waitUntilFinished(params) }
   }
 
   // Truncation must not split a surrogate pair such as 𠮷.
   test('truncates file names at character boundaries, within 255 bytes', async () => {
     const long = `${'巡'.repeat(45)}${'𠮷👨‍👩‍👧'.repeat(12)}`
-    await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set title = ${long} where id = ${held.gatheringId}`))
+    await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set title = ${long} where id = ${confirmedMeeting.gatheringId}`))
     const { params, bound } = await zipOf()
     expect(bound).toMatchObject({ state: 'READY' })
-    const names = [...readZip((await bytesOf(recorder, contract.getYearbookFile, params)).content).keys()].flatMap((path) =>
+    const names = [...readZip((await download(recorder, contract.getYearbookFile, params)).content).keys()].flatMap((path) =>
       path.split('/'),
     )
     expect(names.filter((name) => name.includes('\uFFFD') || name.endsWith('\u200D') || Buffer.byteLength(name) > 255)).toEqual([])
@@ -479,7 +485,7 @@ describe('a yearbook', () => {
   })
 
   test('is marked FAILED when an attachment is unreadable, without crashing the app', async () => {
-    const { files } = await recorder.call(meetings.getGathering, { params: held })
+    const { files } = await recorder.call(meetings.getGathering, { params: confirmedMeeting })
     const { path } = await testApp.inside((ctx) => testApp.app.services.files.openHeld(ctx, files[0]?.fileId ?? ''))
     await rename(path, `${path}.away`)
     const { bound } = await zipOf()
@@ -530,20 +536,24 @@ test('namesakes are distinguished in the roster and the PDF, without showing bir
   const params = await planThemeDay()
   const seen = async (by: Person) =>
     new Map((await by.call(meetings.getGathering, { params })).roster.map(({ memberId, apart }) => [memberId, apart?.zh]))
-  const told = await seen(secretary)
-  expect([told.get(one ?? ''), told.get(other ?? ''), told.get(memberIds[0] ?? '')]).toEqual(['1970年生', '1988年生', undefined])
+  const qualifiers = await seen(secretary)
+  expect([qualifiers.get(one ?? ''), qualifiers.get(other ?? ''), qualifiers.get(memberIds[0] ?? '')]).toEqual([
+    '1970年生',
+    '1988年生',
+    undefined,
+  ])
   expect([...(await seen(member)).values()].every((words) => words === undefined)).toBe(true)
-  expect(readPdf((await bytesOf(recorder, contract.getPaper, params, { kind: 'SIGN_IN_SHEET' })).content).text).toContain(
+  expect(readPdf((await download(recorder, contract.getPaper, params, { kind: 'SIGN_IN_SHEET' })).content).text).toContain(
     '王伟（1988年生）',
   )
-  await foundGroup(testApp, testApp.node('甲村党支部'), '甲村第一党小组', [one ?? ''])
+  await createTestGroup(testApp, testApp.node('甲村党支部'), '甲村第一党小组', [one ?? ''])
   expect((await seen(member)).get(one ?? '')).toBe('甲村第一党小组')
 })
 
 test('PDFs render rare CJK characters in names', async () => {
   await testApp.inside((ctx) => ctx.query(sql`update members.member set name = '李𬎆𬀪' where id = ${memberIds[0]}`))
   const params = await planThemeDay('𠮷野村的主题党日')
-  const { text } = readPdf((await bytesOf(recorder, contract.getPaper, params, { kind: 'SIGN_IN_SHEET' })).content)
+  const { text } = readPdf((await download(recorder, contract.getPaper, params, { kind: 'SIGN_IN_SHEET' })).content)
   expect(text).toContain('𠮷野村的主题党日')
   expect(text).toContain('李𬎆𬀪')
   expect(text).not.toContain('□')
@@ -552,9 +562,9 @@ test('PDFs render rare CJK characters in names', async () => {
 // On the main thread, 50,000 characters would block all requests for about seven seconds.
 test('rendering long minutes does not block other requests', async () => {
   const long = Array.from({ length: 50_000 }, (_, n) => String.fromCodePoint(0x4e00 + (n % 6000))).join('')
-  await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set minutes = ${long} where id = ${held.gatheringId}`))
+  await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set minutes = ${long} where id = ${confirmedMeeting.gatheringId}`))
   let isWritten = false
-  const paper = member.ask(contract.getPaper, { params: held, query: { kind: 'MINUTES' } }).finally(() => {
+  const paper = member.ask(contract.getPaper, { params: confirmedMeeting, query: { kind: 'MINUTES' } }).finally(() => {
     isWritten = true
   })
   let answered = 0

@@ -6,17 +6,25 @@ import { getFloatingList, getLetter, printPass } from '#contract/portal/papers'
 import { type TestApp, createTestApp } from '#test-app'
 import { verify } from '#pass'
 import { sql } from '#platform'
-import { bound, issued, openStory, registered, shown, type Story, trustOf } from '../../../test/floating.ts'
+import {
+  bindPassToPhone,
+  issueTestPass,
+  createFloatingScenario,
+  registerDeparture,
+  presentPass,
+  type FloatingScenario,
+  fetchTrustBundle,
+} from '../../../test/floating.ts'
 
 let testApp: TestApp
-let story: Story
+let story: FloatingScenario
 let registrationId: string
 
 beforeAll(async () => {
   testApp = await createTestApp()
-  story = await openStory(testApp)
-  registrationId = await registered(story, story.memberId)
-  await issued(testApp, story, registrationId)
+  story = await createFloatingScenario(testApp)
+  registrationId = await registerDeparture(story, story.memberId)
+  await issueTestPass(testApp, story, registrationId)
 })
 afterAll(() => testApp.close())
 
@@ -24,7 +32,7 @@ const copyText = (id: string) =>
   testApp.inside((ctx) => ctx.get(sql<{ text: string }>`select text from floating.copy where id = ${id}`)).then(({ text }) => text)
 
 test('a printed pass and the phone pass are both valid, and printing can be repeated with the same id', async () => {
-  const phone = await bound(story.member)
+  const phone = await bindPassToPhone(story.member)
   const copyId = randomUUID()
   const print = () => story.secretary.ask(printPass, { params: { organisationId: story.home, registrationId, copyId } })
   const [first, again] = [await print(), await print()]
@@ -32,9 +40,9 @@ test('a printed pass and the phone pass are both valid, and printing can be repe
   expect((first.body as Buffer).subarray(0, 5).toString()).toBe('%PDF-')
   expect(again.status).toBe(200)
   const text = await copyText(copyId)
-  const trust = await trustOf(testApp)
+  const trust = await fetchTrustBundle(testApp)
   expect((await verify(text, trust, new Date())).outcome).toBe('VALID_PAPER')
-  expect((await verify(await shown(phone), trust, new Date())).outcome).toBe('VALID')
+  expect((await verify(await presentPass(phone), trust, new Date())).outcome).toBe('VALID')
 })
 
 test('returns the letter as a PDF and the list as a workbook', async () => {

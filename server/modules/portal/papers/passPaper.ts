@@ -3,27 +3,27 @@ import { floatReasons } from '#contract/party-life/floating'
 import type { printCopy } from '#modules/party-life/floating'
 import { maskName, qrLevel } from '#pass'
 import type { Node } from '#platform'
-import { citationOf, daysFrom } from '#rules'
+import { citationOf, countDaysInclusive } from '#rules'
 import { fonts } from './fonts.ts'
 import { body, centred, note, PdfDocument, small } from './pdfDocument.ts'
 import { formatDay } from './format.ts'
 
-type Printed = Awaited<ReturnType<typeof printCopy>>
+type PrintedCopy = Awaited<ReturnType<typeof printCopy>>
 
 /** QR code size in points, large enough to scan at arm's length. */
-const codeSide = 196
+const passQrSize = 196
 /** The letter's code has only twenty characters, so it can be smaller. */
-const letterSide = 84
+const letterQrSize = 84
 
 export async function writePass(
-  { copy, registration, pass }: Printed,
+  { copy, registration, pass }: PrintedCopy,
   { home, issuer, origin }: { home: string; issuer: string; origin: string },
   now: Date,
   today: string,
 ) {
-  const sheet = new PdfDocument(await fonts(), { title: '流动党员活动证', foot: `${home}　流动党员活动证`, at: now })
-  sheet.title('流动党员活动证')
-  sheet.table(
+  const pdf = new PdfDocument(await fonts(), { title: '流动党员活动证', foot: `${home}　流动党员活动证`, at: now })
+  pdf.title('流动党员活动证')
+  pdf.table(
     [110, 338],
     [
       [centred('姓名', true), { text: registration.name }],
@@ -33,21 +33,21 @@ export async function writePass(
       [centred('外出地点', true), { text: [registration.place, registration.unit].filter((part) => part !== '').join('，') }],
     ],
   )
-  sheet.gap(16)
-  sheet.code(copy.text, qrLevel(copy.text), codeSide)
-  sheet.gap(6)
-  sheet.centred(`二维码里只有“${maskName(registration.name)}”和支部名称，没有身份证号和电话。`, note)
-  sheet.gap(10)
-  sheet.paragraph('请持本证到流入地党组织报到，参加那里的组织生活；不在流入地表决、选举。党费交给组织关系所在支部。', small)
-  sheet.paragraph('核验时请同时看本人身份证件。返回后交验；遗失请立即告诉支部。', small)
-  sheet.gap(8)
-  sheet.paragraph(`核验办法：任何一部手机打开 ${origin}/verify，扫上面的码，没有网络也能核验。依据：${citationOf('FLOW-PASS')}`, note, 0)
-  sheet.gap(14)
-  sheet.right(`${issuer}　${formatDay(today)}`, small)
-  return sheet.finish(1)
+  pdf.gap(16)
+  pdf.code(copy.text, qrLevel(copy.text), passQrSize)
+  pdf.gap(6)
+  pdf.centred(`二维码里只有“${maskName(registration.name)}”和支部名称，没有身份证号和电话。`, note)
+  pdf.gap(10)
+  pdf.paragraph('请持本证到流入地党组织报到，参加那里的组织生活；不在流入地表决、选举。党费交给组织关系所在支部。', small)
+  pdf.paragraph('核验时请同时看本人身份证件。返回后交验；遗失请立即告诉支部。', small)
+  pdf.gap(8)
+  pdf.paragraph(`核验办法：任何一部手机打开 ${origin}/verify，扫上面的码，没有网络也能核验。依据：${citationOf('FLOW-PASS')}`, note, 0)
+  pdf.gap(14)
+  pdf.right(`${issuer}　${formatDay(today)}`, small)
+  return pdf.finish(1)
 }
 
-interface LetterOf {
+interface LetterData {
   name: string
   home: Node
   place: string
@@ -59,36 +59,36 @@ interface LetterOf {
 }
 
 /** Private reasons, which the letter omits. */
-const unsaid: readonly string[] = ['RETIREMENT_MOVE', 'OTHER']
+const privateReasons: readonly string[] = ['RETIREMENT_MOVE', 'OTHER']
 
 /** Writes the membership letter (党员证明信), to be signed and stamped by hand. */
 export async function writeLetter(
-  { name, home, place, reason, from, until, written }: LetterOf,
+  { name, home, place, reason, from, until, written }: LetterData,
   now: Date,
   today: string,
 ): Promise<Buffer> {
   const day = written?.on ?? today
-  const days = until !== null && until >= day ? String(daysFrom(day, until)) : '　　'
+  const days = until !== null && until >= day ? String(countDaysInclusive(day, until)) : '　　'
   const title = '党员证明信'
-  const sheet = new PdfDocument(await fonts(), { title, foot: `${home.name}　${title}`, at: now })
-  sheet.title(title)
-  sheet.right(written?.number ?? '第　　　号', small)
-  sheet.gap(10)
-  sheet.paragraph('　　　　　　　　党组织：', undefined, 0)
-  sheet.paragraph(
-    `${name}同志是中国共产党党员，组织关系在${home.name}。自${formatDay(from)}起外出${unsaid.includes(reason) ? '' : floatReasons.words[reason].zh}${place === '' ? '' : `，地点是${place}`}${until === null ? '' : `，预计${formatDay(until)}返回`}，请准予参加组织生活。`,
+  const pdf = new PdfDocument(await fonts(), { title, foot: `${home.name}　${title}`, at: now })
+  pdf.title(title)
+  pdf.right(written?.number ?? '第　　　号', small)
+  pdf.gap(10)
+  pdf.paragraph('　　　　　　　　党组织：', undefined, 0)
+  pdf.paragraph(
+    `${name}同志是中国共产党党员，组织关系在${home.name}。自${formatDay(from)}起外出${privateReasons.includes(reason) ? '' : floatReasons.words[reason].zh}${place === '' ? '' : `，地点是${place}`}${until === null ? '' : `，预计${formatDay(until)}返回`}，请准予参加组织生活。`,
   )
-  sheet.paragraph(`本信有效期${days}天。`)
-  sheet.gap(body.lead)
-  sheet.right(home.name)
-  sheet.right(`（盖章）${formatDay(day)}`)
-  sheet.gap(20)
+  pdf.paragraph(`本信有效期${days}天。`)
+  pdf.gap(body.lead)
+  pdf.right(home.name)
+  pdf.right(`（盖章）${formatDay(day)}`)
+  pdf.gap(20)
   if (typeof written?.code === 'string') {
-    sheet.code(written.code, 'M', letterSide)
-    sheet.gap(12)
-    sheet.centred(`在流入地参加活动时出示：扫码或输入 ${written.code}，参加情况记回所在支部。`, note)
-    sheet.gap(10)
+    pdf.code(written.code, 'M', letterQrSize)
+    pdf.gap(12)
+    pdf.centred(`在流入地参加活动时出示：扫码或输入 ${written.code}，参加情况记回所在支部。`, note)
+    pdf.gap(10)
   }
-  sheet.paragraph(`依据：${citationOf('FLOW-CERTIFICATE')}`, note, 0)
-  return sheet.finish(1)
+  pdf.paragraph(`依据：${citationOf('FLOW-CERTIFICATE')}`, note, 0)
+  return pdf.finish(1)
 }

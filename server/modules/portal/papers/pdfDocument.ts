@@ -7,22 +7,22 @@ import PDFDocument from 'pdfkit'
 import { create } from 'qrcode'
 import { assertNoTransaction } from '#platform'
 import type { Fonts } from './fonts.ts'
-import { naturalWidth, paragraphsOf, type Run, shorten, widthOf } from './lineBreaking.ts'
-import { ink, Pen } from './drawing.ts'
+import { naturalWidth, paragraphsOf, type Run, truncateToWidth, widthOf } from './lineBreaking.ts'
+import { textColour, Pen } from './drawing.ts'
 
 const page = { width: 595.28, height: 841.89, top: 92, bottom: 98, left: 73.64 } as const
 /** 28 characters of 16 pt. */
 const textWidth = 448
-const lowest = page.height - page.bottom
-const quiet = '#555555'
-const pine = '#0B6E5B'
+const textBottom = page.height - page.bottom
+const mutedColour = '#555555'
+const frameColour = '#0B6E5B'
 
 /** Text styles: font size and line height (`lead`). */
 export const body = { size: 16, lead: 29 } as const
 export const small = { size: 14, lead: 25 } as const
 export const note = { size: 11, lead: 18 } as const
 /** The footer, which holds small print, a QR code and the page number. */
-const foot = { size: 7.5, lead: 11.5, code: 54 } as const
+const footer = { size: 7.5, lead: 11.5, code: 54 } as const
 const cell = { size: 12, lead: 20 } as const
 const cellPadding = 6
 
@@ -40,7 +40,7 @@ export interface Cell {
 /** Creates a centred table cell. */
 export const centred = (text: string, bold = false): Cell => ({ text, align: 'center', bold })
 
-export interface SheetOptions {
+export interface PdfOptions {
   title: string
   /** Footer text on every page, which identifies a loose page. */
   foot: string
@@ -52,14 +52,14 @@ export class PdfDocument {
   readonly #doc: PDFKit.PDFDocument
   readonly #chunks: Buffer[] = []
   readonly #ended: Promise<void>
-  readonly #options: SheetOptions
+  readonly #options: PdfOptions
   /** Verification footers by page index. They replace the normal footer. */
   readonly #proofs = new Map<number, { url: string; lines: readonly string[] }>()
   #y: number = page.top
 
   readonly #pen: Pen
 
-  constructor(fonts: Fonts, options: SheetOptions) {
+  constructor(fonts: Fonts, options: PdfOptions) {
     this.#options = options
     this.#doc = new PDFDocument({
       size: [page.width, page.height],
@@ -107,7 +107,7 @@ export class PdfDocument {
 
   /** Starts a new page if less than this height remains. */
   keep(points: number): void {
-    if (this.#y + points > lowest) this.newPage()
+    if (this.#y + points > textBottom) this.newPage()
   }
 
   /** Writes a title, with each line centred. */
@@ -177,19 +177,19 @@ export class PdfDocument {
   }
 
   /** Writes each label followed by a signature line. */
-  signatures(words: readonly string[], style: Style = small): void {
+  signatures(labels: readonly string[], style: Style = small): void {
     const lead = style.lead * 1.7
     this.gap(style.lead)
-    this.keep(lead * Math.ceil(words.length / 2))
-    words.forEach((word, i) => {
+    this.keep(lead * Math.ceil(labels.length / 2))
+    labels.forEach((label, i) => {
       const x = page.left + (i % 2) * (textWidth / 2 + 10)
-      const [line] = this.#pen.lines([{ text: `${word}：` }], style.size, textWidth)
+      const [line] = this.#pen.lines([{ text: `${label}：` }], style.size, textWidth)
       if (line === undefined) return
       this.#pen.draw(line, x, style.size, lead, this.#y)
       const from = x + naturalWidth(line, this.#pen.measure(style.size))
       const base = this.#y + lead / 2 + style.size * 0.45
       this.#pen.rule(from, base, x + textWidth / 2 - 14, base)
-      if (i % 2 === 1 || i === words.length - 1) this.#y += lead
+      if (i % 2 === 1 || i === labels.length - 1) this.#y += lead
     })
   }
 
@@ -217,23 +217,23 @@ export class PdfDocument {
       return { content, width, lines }
     })
     let from = 0
-    const most = Math.max(...boxes.map(({ lines }) => lines.length))
-    while (from < most) {
-      const room = Math.floor((lowest - this.#y - cellPadding) / cell.lead)
-      const isWhole = most - from <= room && this.#y + height <= lowest
+    const lineCount = Math.max(...boxes.map(({ lines }) => lines.length))
+    while (from < lineCount) {
+      const room = Math.floor((textBottom - this.#y - cellPadding) / cell.lead)
+      const fits = lineCount - from <= room && this.#y + height <= textBottom
       // Move a short row to the next page. Split a long one.
-      if (!isWhole && (room < 3 || most - from <= 6)) {
+      if (!fits && (room < 3 || lineCount - from <= 6)) {
         this.newPage()
         if (head !== undefined) this.#row(wide, head, height, undefined)
         continue
       }
-      const count = Math.min(most - from, room)
-      const tall = Math.max(count * cell.lead + cellPadding, isWhole ? height : 0)
+      const count = Math.min(lineCount - from, room)
+      const rowHeight = Math.max(count * cell.lead + cellPadding, fits ? height : 0)
       let x = page.left
       for (const { content, width, lines } of boxes) {
-        this.#pen.rectangle(x, this.#y, width, tall)
+        this.#pen.rectangle(x, this.#y, width, rowHeight)
         const part = lines.slice(from, from + count)
-        const top = this.#y + (tall - part.length * cell.lead) / 2
+        const top = this.#y + (rowHeight - part.length * cell.lead) / 2
         part.forEach((line, i) => {
           const natural = naturalWidth(line, this.#pen.measure(cell.size))
           const left = content.align === 'center' ? x + (width - natural) / 2 : x + cellPadding
@@ -241,7 +241,7 @@ export class PdfDocument {
         })
         x += width
       }
-      this.#y += tall
+      this.#y += rowHeight
       from += count
     }
   }
@@ -250,20 +250,20 @@ export class PdfDocument {
   contentsLine(day: string, text: string, pageNumber: string, target: string, style: Style = small): void {
     this.keep(style.lead)
     const measure = this.#pen.measure(style.size)
-    const wide = (said: string) => widthOf(said, false, measure)
-    const put = (said: string, x: number) => {
-      const [line] = this.#pen.lines([{ text: said }], style.size, textWidth)
+    const wide = (value: string) => widthOf(value, false, measure)
+    const put = (value: string, x: number) => {
+      const [line] = this.#pen.lines([{ text: value }], style.size, textWidth)
       if (line !== undefined) this.#pen.draw(line, x, style.size, style.lead, this.#y)
     }
     const begin = page.left + (day === '' ? 0 : style.size * 5.5)
     const numberAt = page.left + textWidth - wide(pageNumber)
-    const shown = shorten(text, numberAt - begin - style.size * 2, measure)
+    const truncated = truncateToWidth(text, numberAt - begin - style.size * 2, measure)
     put(day, page.left)
-    put(shown, begin)
+    put(truncated, begin)
     put(pageNumber, numberAt)
-    this.#doc.fillColor(quiet)
-    for (let x = numberAt - 8; x > begin + wide(shown) + 6; x -= 5) this.#doc.circle(x, this.#y + style.lead / 2 + 2, 0.5).fill()
-    this.#doc.fillColor(ink)
+    this.#doc.fillColor(mutedColour)
+    for (let x = numberAt - 8; x > begin + wide(truncated) + 6; x -= 5) this.#doc.circle(x, this.#y + style.lead / 2 + 2, 0.5).fill()
+    this.#doc.fillColor(textColour)
     this.#doc.goTo(page.left, this.#y, textWidth, style.lead, target)
     this.#y += style.lead
   }
@@ -312,12 +312,12 @@ export class PdfDocument {
       this.#doc
         .lineWidth(weight)
         .rect(inset, inset, page.width - 2 * inset, page.height - 2 * inset)
-        .stroke(pine)
+        .stroke(frameColour)
   }
 
   /** Points left on this page. */
   get room(): number {
-    return lowest - this.#y
+    return textBottom - this.#y
   }
 
   /** Runs `write` at the top of an earlier page, then returns to the current position. */
@@ -351,26 +351,26 @@ export class PdfDocument {
     const [digits] = this.#pen.lines([{ text: `— ${n} —` }], 14, textWidth)
     if (digits === undefined) return
     const width = naturalWidth(digits, this.#pen.measure(14))
-    this.#pen.draw({ ...digits, spacing: 0 }, odd ? page.left + textWidth - width - 14 : page.left + 14, 14, 20, lowest + 18)
-    this.#doc.fillColor(quiet)
+    this.#pen.draw({ ...digits, spacing: 0 }, odd ? page.left + textWidth - width - 14 : page.left + 14, 14, 20, textBottom + 18)
+    this.#doc.fillColor(mutedColour)
     const proof = this.#proofs.get(index)
-    if (proof === undefined) this.#smallPrint([this.#options.foot], odd ? page.left : page.left + 100, lowest + 22, !odd)
+    if (proof === undefined) this.#smallPrint([this.#options.foot], odd ? page.left : page.left + 100, textBottom + 22, !odd)
     else {
-      this.#pen.rule(page.left, lowest + 8, page.left + textWidth, lowest + 8)
-      const x = odd ? page.left : page.left + textWidth - foot.code
-      this.#pen.code(proof.url, x, lowest + 15, foot.code)
-      this.#doc.fillColor(quiet)
-      this.#smallPrint(proof.lines, odd ? page.left + foot.code + 10 : page.left + 90, lowest + 18, false)
+      this.#pen.rule(page.left, textBottom + 8, page.left + textWidth, textBottom + 8)
+      const x = odd ? page.left : page.left + textWidth - footer.code
+      this.#pen.code(proof.url, x, textBottom + 15, footer.code)
+      this.#doc.fillColor(mutedColour)
+      this.#smallPrint(proof.lines, odd ? page.left + footer.code + 10 : page.left + 90, textBottom + 18, false)
     }
-    this.#doc.fillColor(ink)
+    this.#doc.fillColor(textColour)
   }
 
   #smallPrint(texts: readonly string[], x: number, y: number, atRight: boolean): void {
     const room = textWidth - 100
-    const lines = texts.flatMap((text) => this.#pen.lines([{ text }], foot.size, atRight ? room : room - foot.code - 4))
+    const lines = texts.flatMap((text) => this.#pen.lines([{ text }], footer.size, atRight ? room : room - footer.code - 4))
     lines.slice(0, 4).forEach((line, i) => {
-      const shift = atRight ? room - naturalWidth(line, this.#pen.measure(foot.size)) : 0
-      this.#pen.draw({ ...line, spacing: 0 }, x + shift, foot.size, foot.lead, y + i * foot.lead)
+      const shift = atRight ? room - naturalWidth(line, this.#pen.measure(footer.size)) : 0
+      this.#pen.draw({ ...line, spacing: 0 }, x + shift, footer.size, footer.lead, y + i * footer.lead)
     })
   }
 }

@@ -3,8 +3,8 @@ import type { Operation } from '#contract/operation'
 import * as contract from '#contract/portal/papers'
 import { holds } from '#contract/roles'
 import { getMyLedgerPaper } from '#contract/party-life/study'
-import { findLetter, findRegistration, ownRegistration, printCopy, standing } from '#modules/party-life/floating'
-import { memberOf } from '#modules/directory/members'
+import { findLetter, findRegistration, findOwnRegistration, printCopy, registrationGuard } from '#modules/party-life/floating'
+import { findMemberInCounty } from '#modules/directory/members'
 import { findNode, namesOf } from '#modules/directory/organisations'
 import {
   type Call,
@@ -13,36 +13,36 @@ import {
   done,
   handle,
   type RouteHandler,
-  isWithinDay,
+  consumeDailyQuota,
   requireApproval,
   type Node,
   type Services,
 } from '#platform'
 import { listRegister, registerToRead } from '#modules/directory/registers'
 import { dayOf } from '#rules'
-import { latestOf } from '#modules/public-services/services'
+import { searchLatestItems } from '#modules/public-services/services'
 import { homeOf, myLedger, yearOf } from '#modules/party-life/study'
-import * as binding from './binding.ts'
-import { catalogueBook } from './catalogueBook.ts'
+import * as binding from './yearbookJob.ts'
+import { writeCatalogueWorkbook } from './catalogueWorkbook.ts'
 import * as feeds from './feeds.ts'
 import { handlePaper } from './handlePaper.ts'
-import { excel, dutyLedger, floatingList, gatheringLedger, type Ledger, registerBook, yearLedger } from './ledgers.ts'
-import { writeLearning } from './learning.ts'
+import { excel, dutyLedger, writeFloatingWorkbook, gatheringLedger, type Ledger, writeRegisterWorkbook, yearLedger } from './ledgers.ts'
+import { writeStudyLedger } from './learning.ts'
 import { writePaper } from './paper.ts'
 import { writeLetter, writePass } from './passPaper.ts'
 import { fileName } from './format.ts'
-import { all, floatingOf, gatheringAt } from './year.ts'
+import { readAllPages, listAllFloating, gatheringAt } from './year.ts'
 
 const ledgerLimit = { atOnce: 2, mostWaiting: 20 }
 const feedLimit = { atOnce: 4, mostWaiting: 200 }
 
 /** Maximum rows that one person may export per day, across all files, without a second person's approval. */
-const mostAlone = 1000
+const maxRowsWithoutApproval = 1000
 
 /** Enough for all of the province's stations and their equipment. */
-const mostEntries = 50_000
+const maxRegisterEntries = 50_000
 
-interface Export {
+interface ExportRequest {
   operation: Operation
   node: Node
   name: string
@@ -54,8 +54,12 @@ interface Export {
  * Requires a second approver if the export exceeds the caller's daily row limit.
  * @throws DomainError AGREEMENT_NEEDED
  */
-export async function agreedIfLarge(ctx: Context, services: Services, { operation, node, name, rows, query }: Export): Promise<void> {
-  if (isWithinDay(ctx, 'export', [operation.id, node.id, query], rows, mostAlone)) return
+export async function requireApprovalForLargeExport(
+  ctx: Context,
+  services: Services,
+  { operation, node, name, rows, query }: ExportRequest,
+): Promise<void> {
+  if (consumeDailyQuota(ctx, 'export', [operation.id, node.id, query], rows, maxRowsWithoutApproval)) return
   await requireApproval(ctx, services, {
     operation,
     needs: 'agree:export',
@@ -66,7 +70,7 @@ export async function agreedIfLarge(ctx: Context, services: Services, { operatio
   })
 }
 
-type OfYear = Call<typeof contract.getGatheringLedger | typeof contract.getDutyLedger>
+type LedgerCall = Call<typeof contract.getGatheringLedger | typeof contract.getDutyLedger>
 
 /**
  * Loads the ledger of the requested or current year. An empty export is audited as one row, because zero rows would mean that it was
@@ -76,13 +80,13 @@ async function readLedger<Row>(
   ctx: Context,
   services: Services,
   operation: Operation,
-  { node, query }: Pick<OfYear, 'node' | 'query'>,
+  { node, query }: Pick<LedgerCall, 'node' | 'query'>,
   ledger: Ledger<Row>,
 ) {
   const year = query.year ?? Number(dayOf(ctx.now).slice(0, 4))
   const rows = await ledger.read(ctx, node, year)
   const name = `${year}年度${ledger.name}`
-  await agreedIfLarge(ctx, services, { operation, node, name, rows: rows.length, query: { ...query, year } })
+  await requireApprovalForLargeExport(ctx, services, { operation, node, name, rows: rows.length, query: { ...query, year } })
   ctx.audit({ operation: operation.id, county: node.county, subjectId: node.id, rows: Math.max(1, rows.length) })
   return async () => ({ content: await ledger.write(node, year, rows), mediaType: excel, name: fileName([node.name, name], 'xlsx') })
 }
@@ -93,7 +97,7 @@ async function readLedger<Row>(
  */
 async function readLetter(ctx: Context, registration: Awaited<ReturnType<typeof findRegistration>>, mustBeWritten = false) {
   const { id, county, memberId, homeId, name, place, reason, outOn, expectedBackOn, endedOn } = registration
-  const [home, member] = await Promise.all([findNode(ctx, homeId), memberOf(ctx, county, memberId)])
+  const [home, member] = await Promise.all([findNode(ctx, homeId), findMemberInCounty(ctx, county, memberId)])
   if (home === undefined || member?.attends !== true || endedOn !== null) throw new DomainError('NOT_FOUND')
   ctx.audit({ operation: 'papers.getLetter', county: home.county, subjectId: id, rows: 1 })
   const written = await findLetter(ctx, registration)
@@ -138,32 +142,36 @@ export function routes(services: Services): RouteHandler[] {
         })
       },
       undefined,
-      standing,
+      registrationGuard,
     ),
     handlePaper(
       contract.getLetter,
       async (ctx, { node, params }) => readLetter(ctx, await findRegistration(ctx, node, params.registrationId)),
       undefined,
-      standing,
+      registrationGuard,
     ),
     handlePaper(contract.getMyLetter, async (ctx) => {
-      const own = await ownRegistration(ctx)
+      const own = await findOwnRegistration(ctx)
       if (own === undefined) throw new DomainError('NOT_FOUND')
       return readLetter(ctx, own, true)
     }),
     handlePaper(getMyLedgerPaper, async (ctx, { query }) => {
       const ledger = await myLedger(ctx, services, yearOf(ctx, query.year))
       const about = { name: ctx.account.name, home: homeOf(ctx), today: dayOf(ctx.now) }
-      return async () => ({ content: await writeLearning(ledger, about) })
+      return async () => ({ content: await writeStudyLedger(ledger, about) })
     }),
     handlePaper(
       contract.getFloatingList,
       async (ctx, { node, query }) => {
         const name = query.side === 'OUT' ? '流出党员名册' : '流入党员名册'
-        const rows = await floatingOf(ctx, node, query.side)
-        await agreedIfLarge(ctx, services, { operation: contract.getFloatingList, node, name, rows: rows.length, query })
+        const rows = await listAllFloating(ctx, node, query.side)
+        await requireApprovalForLargeExport(ctx, services, { operation: contract.getFloatingList, node, name, rows: rows.length, query })
         ctx.audit({ operation: 'papers.getFloatingList', county: node.county, subjectId: node.id, rows: Math.max(1, rows.length) })
-        return async () => ({ content: await floatingList(node, name, rows), mediaType: excel, name: fileName([node.name, name], 'xlsx') })
+        return async () => ({
+          content: await writeFloatingWorkbook(node, name, rows),
+          mediaType: excel,
+          name: fileName([node.name, name], 'xlsx'),
+        })
       },
       ledgerLimit,
     ),
@@ -171,14 +179,14 @@ export function routes(services: Services): RouteHandler[] {
       contract.getRegisterBook,
       async (ctx, { node, params }) => {
         const { place, register } = await registerToRead(ctx, node, params.register)
-        const rows = await all(
+        const rows = await readAllPages(
           (cursor) => listRegister(ctx, place, register.code, { limit: 2000, ended: 'yes', ...cursor }),
           () => true,
-          mostEntries,
+          maxRegisterEntries,
         )
         ctx.audit({ operation: 'papers.getRegisterBook', county: node.county, subjectId: null, rows: Math.max(1, rows.length) })
         const name = fileName([node.name, register.words.zh], 'xlsx')
-        return async () => ({ content: await registerBook(node, register, rows), mediaType: excel, name })
+        return async () => ({ content: await writeRegisterWorkbook(node, register, rows), mediaType: excel, name })
       },
       ledgerLimit,
     ),
@@ -186,30 +194,32 @@ export function routes(services: Services): RouteHandler[] {
       getCatalogueBook,
       (ctx, { query }) => {
         const today = dayOf(ctx.now)
-        const [items, name] = [latestOf(query, today, services.demo), fileName(['事项目录', today], 'xlsx')]
-        return Promise.resolve(async () => ({ content: await catalogueBook(items, today), mediaType: excel, name }))
+        const [items, name] = [searchLatestItems(query, today, services.demo), fileName(['事项目录', today], 'xlsx')]
+        return Promise.resolve(async () => ({ content: await writeCatalogueWorkbook(items, today), mediaType: excel, name }))
       },
       ledgerLimit,
     ),
-    handle(contract.putYearbook, (ctx, { node, params, body, origin }) => binding.ask(ctx, node, params.yearbookId, body, origin)),
-    handle(contract.listYearbooks, async (ctx, { node }) => ({ items: await binding.list(ctx, node) })),
+    handle(contract.putYearbook, (ctx, { node, params, body, origin }) =>
+      binding.requestYearbook(ctx, node, params.yearbookId, body, origin),
+    ),
+    handle(contract.listYearbooks, async (ctx, { node }) => ({ items: await binding.listYearbooks(ctx, node) })),
     handle(contract.getYearbookFile, async (ctx, { node, params, answer }) => {
-      const { fileId, name } = await binding.take(ctx, node, params.yearbookId)
+      const { fileId, name } = await binding.getYearbookFile(ctx, node, params.yearbookId)
       answer.kept(await services.files.openHeld(ctx, fileId), name)
       ctx.audit({ operation: 'papers.getYearbookFile', county: node.county, subjectId: node.id, rows: 1 })
       return undefined
     }),
-    handle(contract.dropYearbook, (ctx, { node, params }) => done(binding.drop(ctx, node, params.yearbookId))),
+    handle(contract.dropYearbook, (ctx, { node, params }) => done(binding.deleteYearbook(ctx, node, params.yearbookId))),
     handle(contract.putFeed, async (ctx, { params, body, origin }) => ({
-      ...(await feeds.put(ctx, services, params.feedId, body)),
+      ...(await feeds.putFeed(ctx, services, params.feedId, body)),
       url: `${origin}/feeds/${body.token}.ics`,
     })),
-    handle(contract.listFeeds, async (ctx) => ({ items: await feeds.list(ctx) })),
-    handle(contract.revokeFeed, (ctx, { params }) => done(feeds.revoke(ctx, params.feedId))),
+    handle(contract.listFeeds, async (ctx) => ({ items: await feeds.listFeeds(ctx) })),
+    handle(contract.revokeFeed, (ctx, { params }) => done(feeds.revokeFeed(ctx, params.feedId))),
     handle(
       contract.readFeed,
       async (ctx, { params, answer }) => {
-        answer.bytes(Buffer.from(await feeds.read(ctx, services, params.token)), 'text/calendar; charset=utf-8')
+        answer.bytes(Buffer.from(await feeds.readFeed(ctx, services, params.token)), 'text/calendar; charset=utf-8')
         return undefined
       },
       feedLimit,

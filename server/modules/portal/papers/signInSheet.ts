@@ -1,14 +1,14 @@
 /** The sign-in sheet (签到表) as a PDF. It shows known leave and phone sign-ins, so that those members need not sign again. */
 import { capacities, leaveReasons } from '#contract/party-life/meetings'
-import { pointer, type Reader } from './verification.ts'
+import { addLinkFooter, type ReaderOptions } from './verification.ts'
 import { centred, type PdfDocument } from './pdfDocument.ts'
-import { type Gathering, kindsOf, nameIn, spanOf } from './format.ts'
+import { type Gathering, kindsOf, formatRosterName, formatTimeRange } from './format.ts'
 
 const rowHeight = 30
 /** Blank rows for unexpected attendees, if they fit on the page. */
-const mostSpareRows = 3
+const maxSpareRows = 3
 
-function known(row: Gathering['roster'][number], reader: Reader): string {
+function attendanceRemark(row: Gathering['roster'][number], reader: ReaderOptions): string {
   switch (row.state) {
     case 'PRESENT_ONLINE':
       return '线上参加'
@@ -25,14 +25,14 @@ function known(row: Gathering['roster'][number], reader: Reader): string {
   }
 }
 
-export function writeSignInSheet(sheet: PdfDocument, gathering: Gathering, reader: Reader): void {
+export function writeSignInSheet(pdf: PdfDocument, gathering: Gathering, reader: ReaderOptions): void {
   const { roster, plannedStart, actualStart, actualEnd, plannedEnd } = gathering
-  sheet.title(gathering.organisationName, `${kindsOf(gathering)}签到表`)
-  sheet.table(
+  pdf.title(gathering.organisationName, `${kindsOf(gathering)}签到表`)
+  pdf.table(
     [70, 154, 70, 154],
     [
       [centred('名称', true), { text: gathering.title }],
-      [centred('时间', true), { text: spanOf(actualStart ?? plannedStart, actualStart === null ? plannedEnd : actualEnd) }],
+      [centred('时间', true), { text: formatTimeRange(actualStart ?? plannedStart, actualStart === null ? plannedEnd : actualEnd) }],
       [
         centred('地点', true),
         { text: gathering.place },
@@ -42,25 +42,25 @@ export function writeSignInSheet(sheet: PdfDocument, gathering: Gathering, reade
       [centred('主持人', true), { text: gathering.hostName }, centred('记录人', true), { text: gathering.recorderName }],
     ],
   )
-  sheet.gap(12)
+  pdf.gap(12)
   const columns = [44, 92, 84, 138, 90]
-  sheet.table(
+  pdf.table(
     columns,
     roster.map((row, i) => [
       centred(`${i + 1}`),
-      centred(nameIn(row)),
+      centred(formatRosterName(row)),
       centred(capacities.words[row.capacity].zh),
       centred(''),
-      centred(known(row, reader)),
+      centred(attendanceRemark(row, reader)),
     ]),
     { head: ['序号', '姓名', '身份', '签名', '备注'].map((text) => centred(text, true)), height: rowHeight },
   )
-  const spare = Math.min(mostSpareRows, Math.floor(sheet.room / rowHeight))
+  const spare = Math.min(maxSpareRows, Math.floor(pdf.room / rowHeight))
   const empty = columns.map(() => centred(''))
-  sheet.table(
+  pdf.table(
     columns,
     Array.from({ length: spare }, () => empty),
     { height: rowHeight },
   )
-  pointer(sheet, gathering, reader)
+  addLinkFooter(pdf, gathering, reader)
 }

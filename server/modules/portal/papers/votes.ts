@@ -5,7 +5,7 @@ import type { Gathering } from './format.ts'
 export type Vote = Gathering['resolutions'][number]
 
 /** 举手表决。应到会有表决权党员9人，实到8人；赞成8票，反对0票，弃权0票。表决通过。 */
-export function voteInWords(vote: Vote): string {
+export function formatVote(vote: Vote): string {
   const { ballot, eligible, present, agree, against, abstain, writtenOpinions, passed, papers } = vote
   const written = writtenOpinions > 0 ? `（其中会前书面同意${writtenOpinions}票）` : ''
   const counted = papers === null ? '' : `发出选票${papers.given}张，收回${papers.returned}张，其中无效票${papers.invalid}张；`

@@ -2,46 +2,46 @@
 import type { ReturnsOf } from '#contract/operation'
 import type { listDuties } from '#contract/party-life/duties'
 import { listFloating } from '#modules/party-life/floating'
-import { getGathering, reachOf, listOwnGatherings } from '#modules/party-life/meetings'
-import { listDuties as readDuties, sumYear, type YearBelow } from '#modules/party-life/duties'
-import { getOrganisation, namesOf, superiorsOf, trailBetween } from '#modules/directory/organisations'
+import { getGathering, getMeetingScope, listOwnGatherings } from '#modules/party-life/meetings'
+import { listDuties as readDuties, sumDutiesForYear, type YearlyDutyTotal } from '#modules/party-life/duties'
+import { getOrganisation, namesOf, superiorsOf, formatBreadcrumbBetween } from '#modules/directory/organisations'
 import { domainError, type Context, type Node } from '#platform'
 import { addDays } from '#rules'
 import { dayOf, type Gathering } from './format.ts'
 
 /** More than any branch has in a year. Exceeding it means that a superior organisation was selected, or the data is wrong. */
-const mostRecords = 600
+const maxRecords = 600
 const pageSize = 200
 
-export interface Held {
+export interface GatheringSummary {
   id: string
   title: string
   day: string
   state: Gathering['state']
 }
 
-const tooMany = (most: number) =>
+const tooManyRecordsError = (maxRows: number) =>
   domainError(
     'TOO_MANY_RECORDS',
-    `超过 ${most} 条记录，无法编成一份。请选择一个下级党组织。`,
-    `More than ${most} records; choose an organisation below.`,
+    `超过 ${maxRows} 条记录，无法编成一份。请选择一个下级党组织。`,
+    `More than ${maxRows} records; choose an organisation below.`,
   )
 
 /**
  * Reads all pages of a list and returns the rows that pass the filter.
  * @throws DomainError TOO_MANY_RECORDS
  */
-export async function all<Row>(
+export async function readAllPages<Row>(
   pageAt: (cursor: { cursor?: string }) => Promise<{ items: readonly Row[]; next: string | null }>,
-  counts: (row: Row) => boolean,
-  most = mostRecords,
+  filter: (row: Row) => boolean,
+  maxRows = maxRecords,
 ): Promise<Row[]> {
   const found: Row[] = []
   let next: string | null = null
   do {
     const page = await pageAt(next === null ? {} : { cursor: next })
-    found.push(...page.items.filter(counts))
-    if (found.length > most) throw tooMany(most)
+    found.push(...page.items.filter(filter))
+    if (found.length > maxRows) throw tooManyRecordsError(maxRows)
     next = page.next
   } while (next !== null)
   return found
@@ -51,11 +51,11 @@ export async function all<Row>(
  * Lists an organisation's or group's own gatherings in a year, oldest first.
  * @throws DomainError TOO_MANY_RECORDS
  */
-export async function gatheringsOf(ctx: Context, node: Node, year: number): Promise<Held[]> {
-  const branch = await reachOf(ctx, node)
+export async function listYearGatherings(ctx: Context, node: Node, year: number): Promise<GatheringSummary[]> {
+  const branch = await getMeetingScope(ctx, node)
   // Widen the range, because a gathering planned for late December may have been held in January and count there.
   const span = { from: addDays(`${year}-01-01`, -45), until: addDays(`${year}-12-31`, 45), limit: pageSize }
-  const rows = await all(
+  const rows = await readAllPages(
     (cursor) => listOwnGatherings(ctx, { ...branch, path: node.path }, { ...span, ...cursor }),
     (row) => dayOf(row).startsWith(`${year}-`),
   )
@@ -69,7 +69,7 @@ export async function gatheringsOf(ctx: Context, node: Node, year: number): Prom
  * @throws DomainError NOT_FOUND
  */
 export const gatheringAt = async (ctx: Context, node: Node, id: string): Promise<Gathering> =>
-  getGathering(ctx, await reachOf(ctx, node), id)
+  getGathering(ctx, await getMeetingScope(ctx, node), id)
 
 export type Duty = ReturnsOf<typeof listDuties>['items'][number]
 
@@ -77,9 +77,9 @@ export type Duty = ReturnsOf<typeof listDuties>['items'][number]
  * Lists an organisation's own duties whose period ends in the year, oldest first.
  * @throws DomainError TOO_MANY_RECORDS
  */
-export async function dutiesOf(ctx: Context, node: Node, year: number): Promise<Duty[]> {
+export async function listYearDuties(ctx: Context, node: Node, year: number): Promise<Duty[]> {
   const span = { from: `${year}-01-01`, until: `${year}-12-31`, limit: pageSize, reach: 'own' as const }
-  const found = await all(
+  const found = await readAllPages(
     (cursor) => readDuties(ctx, node, { ...span, ...cursor }),
     ({ periodEnd }) => periodEnd.startsWith(`${year}-`),
   )
@@ -91,19 +91,19 @@ export interface BranchYear {
   name: string
   /** Its ancestors below the requesting organisation. */
   trail: string
-  rules: ReadonlyMap<string, YearBelow>
+  rules: ReadonlyMap<string, YearlyDutyTotal>
 }
 
 /** A prefecture has 9,000. */
-const mostBranches = 20_000
+const maxBranches = 20_000
 
 /**
  * Returns the year's duty totals of every subordinate organisation that has duties, in tree order.
  * @throws DomainError TOO_MANY_RECORDS
  */
-export async function yearsBelow(ctx: Context, node: Node, year: number): Promise<BranchYear[]> {
-  if ((await getOrganisation(ctx, node.id)).below > mostBranches) throw tooMany(mostBranches)
-  const branches = [...Map.groupBy(await sumYear(ctx, node, year), ({ path }) => path)]
+export async function listBranchYears(ctx: Context, node: Node, year: number): Promise<BranchYear[]> {
+  if ((await getOrganisation(ctx, node.id)).below > maxBranches) throw tooManyRecordsError(maxBranches)
+  const branches = [...Map.groupBy(await sumDutiesForYear(ctx, node, year), ({ path }) => path)]
   const ids = branches.flatMap(([, [first]]) => first?.organisationId ?? [])
   const [names, superiors] = await Promise.all([
     namesOf(ctx, ids),
@@ -114,7 +114,7 @@ export async function yearsBelow(ctx: Context, node: Node, year: number): Promis
   ])
   return branches.map(([path, rows], n) => ({
     name: names.get(ids[n] ?? '') ?? '',
-    trail: trailBetween(node, path, superiors),
+    trail: formatBreadcrumbBetween(node, path, superiors),
     rules: new Map(rows.map((row) => [row.ruleId, row])),
   }))
 }
@@ -122,15 +122,15 @@ export async function yearsBelow(ctx: Context, node: Node, year: number): Promis
 export type FloatingRow = Awaited<ReturnType<typeof listFloating>>['items'][number]
 
 /** A prefecture has 16,000 floating members. */
-const mostFloating = 40_000
+const maxFloatingRows = 40_000
 
 /**
  * Lists the outbound or inbound floating members of an organisation's subtree.
  * @throws DomainError TOO_MANY_RECORDS
  */
-export const floatingOf = (ctx: Context, node: Node, side: 'OUT' | 'IN'): Promise<FloatingRow[]> =>
-  all(
+export const listAllFloating = (ctx: Context, node: Node, side: 'OUT' | 'IN'): Promise<FloatingRow[]> =>
+  readAllPages(
     (cursor) => listFloating(ctx, node, { side, q: '', all: 'false', limit: pageSize, ...cursor }),
     () => true,
-    mostFloating,
+    maxFloatingRows,
   )

@@ -3,18 +3,18 @@ import { dutyStates } from '#contract/party-life/duties'
 import { gatheringStates } from '#contract/party-life/meetings'
 import { particulars } from '#contract/directory/particulars'
 import type { getOrganisation } from '#modules/directory/organisations'
-import { inChinese } from '#rules'
+import { toChineseNumeral } from '#rules'
 import type { Fonts } from './fonts.ts'
 import { writeMinutes } from './minutes.ts'
-import type { Reader } from './verification.ts'
+import type { ReaderOptions } from './verification.ts'
 import { centred, note, PdfDocument, small } from './pdfDocument.ts'
-import { formatDay, type Gathering, isSettled, tight } from './format.ts'
-import type { Duty, Held } from './year.ts'
+import { formatDay, type Gathering, isConfirmedRecord, removeDigitSpacing } from './format.ts'
+import type { Duty, GatheringSummary } from './year.ts'
 
 /** Table-of-contents lines per page. */
 const linesOnPage = 24
 
-interface Entry {
+interface ContentsEntry {
   /** The date shown before the title, such as 3月5日. Empty for undated sections. */
   day: string
   text: string
@@ -24,27 +24,33 @@ interface Entry {
 }
 
 /** 3月, 第一季度, 全年. */
-function periodInWords(period: string): string {
+function formatPeriod(period: string): string {
   const month = /^\d{4}-(\d\d)$/.exec(period)?.[1]
   if (month !== undefined) return `${Number(month)}月`
   const quarter = /^\d{4}-Q(\d)$/.exec(period)?.[1]
-  if (quarter !== undefined) return `第${inChinese(Number(quarter))}季度`
+  if (quarter !== undefined) return `第${toChineseNumeral(Number(quarter))}季度`
   return period === '-' ? '—' : '全年'
 }
 
 /** The organisation details for the cover. */
-type Bound = Pick<Awaited<ReturnType<typeof getOrganisation>>, 'shortName' | 'particulars'>
+type CoverOrganisation = Pick<Awaited<ReturnType<typeof getOrganisation>>, 'shortName' | 'particulars'>
 
 export class Yearbook {
   readonly #sheet: PdfDocument
   readonly #name: string
   readonly #year: number
-  readonly #reader: Reader
+  readonly #reader: ReaderOptions
   readonly #contents: number[]
-  readonly #entries: Entry[] = []
+  readonly #entries: ContentsEntry[] = []
 
   /** @param held the year's gatherings, used to reserve enough pages for the table of contents */
-  constructor(fonts: Fonts, { shortName: name, particulars: known }: Bound, year: number, held: readonly Held[], reader: Reader) {
+  constructor(
+    fonts: Fonts,
+    { shortName: name, particulars: details }: CoverOrganisation,
+    year: number,
+    held: readonly GatheringSummary[],
+    reader: ReaderOptions,
+  ) {
     this.#name = name
     this.#year = year
     this.#reader = reader
@@ -53,8 +59,8 @@ export class Yearbook {
       foot: `${name}　${year}年度组织生活档案`,
       at: new Date(`${year}-12-31T16:00:00Z`),
     })
-    this.#cover(known)
-    const recorded = held.filter(isSettled).length
+    this.#cover(details)
+    const recorded = held.filter(isConfirmedRecord).length
     const entries = recorded + (recorded < held.length ? 2 : 1)
     this.#contents = Array.from({ length: Math.ceil((entries + 2) / linesOnPage) }, () => {
       this.#sheet.newPage()
@@ -62,15 +68,15 @@ export class Yearbook {
     })
   }
 
-  #cover(known: Bound['particulars']): void {
-    const sheet = this.#sheet
-    sheet.goDown(170)
-    sheet.title(this.#name, `${this.#year}年度组织生活档案`)
-    sheet.goDown(290)
-    for (const name of particulars) if (known[name] !== undefined) sheet.centred(`${particulars.words[name].zh}：${known[name]}`, small)
-    sheet.goDown(556)
-    sheet.centred('本册由平台上已确认的记录编成，', small)
-    sheet.centred('每份记录末页印有指纹，可扫码核对。', small)
+  #cover(details: CoverOrganisation['particulars']): void {
+    const pdf = this.#sheet
+    pdf.goDown(170)
+    pdf.title(this.#name, `${this.#year}年度组织生活档案`)
+    pdf.goDown(290)
+    for (const name of particulars) if (details[name] !== undefined) pdf.centred(`${particulars.words[name].zh}：${details[name]}`, small)
+    pdf.goDown(556)
+    pdf.centred('本册由平台上已确认的记录编成，', small)
+    pdf.centred('每份记录末页印有指纹，可扫码核对。', small)
   }
 
   #begin(text: string, target: string, day = ''): void {
@@ -82,14 +88,14 @@ export class Yearbook {
   /** Adds the table of required and completed duties. */
   duties(rows: readonly Duty[]): void {
     this.#begin('应办事项一览', 'duties')
-    const sheet = this.#sheet
-    sheet.title('应办事项一览')
-    if (rows.length === 0) sheet.paragraph('本年度没有应办事项的记载。', small)
-    sheet.table(
+    const pdf = this.#sheet
+    pdf.title('应办事项一览')
+    if (rows.length === 0) pdf.paragraph('本年度没有应办事项的记载。', small)
+    pdf.table(
       [206, 74, 54, 54, 60],
       rows.map((row) => [
         { text: row.ruleName },
-        centred(periodInWords(row.period)),
+        centred(formatPeriod(row.period)),
         centred(`${row.required}`),
         centred(`${row.done}`),
         centred(dutyStates.words[row.state].zh),
@@ -98,9 +104,9 @@ export class Yearbook {
     )
     const open = rows.filter(({ state }) => state !== 'MET' && state !== 'UPCOMING')
     if (open.length === 0) return
-    sheet.gap(small.lead / 2)
-    sheet.heading('说明', small)
-    open.forEach((row, i) => sheet.paragraph(`${i + 1}. ${row.ruleName}：${tight(row.why.zh)}`, note, note.size * 2))
+    pdf.gap(small.lead / 2)
+    pdf.heading('说明', small)
+    open.forEach((row, i) => pdf.paragraph(`${i + 1}. ${row.ruleName}：${removeDigitSpacing(row.why.zh)}`, note, note.size * 2))
   }
 
   record(gathering: Gathering, day: string): void {
@@ -109,7 +115,7 @@ export class Yearbook {
   }
 
   /** Adds the list of planned gatherings that have no confirmed record. */
-  without(rows: readonly Held[]): void {
+  without(rows: readonly GatheringSummary[]): void {
     if (rows.length === 0) return
     this.#begin('未形成记录的安排', 'without')
     this.#sheet.title('未形成记录的安排')
@@ -122,17 +128,17 @@ export class Yearbook {
 
   /** Fills in the table of contents and returns the PDF. The cover and contents have no page numbers. */
   finish(): Promise<Buffer> {
-    const sheet = this.#sheet
-    const before = (this.#contents.at(-1) ?? 0) + 1
+    const pdf = this.#sheet
+    const frontPages = (this.#contents.at(-1) ?? 0) + 1
     let rest = this.#entries
     this.#contents.forEach((index, i) => {
-      sheet.onPage(index, () => {
-        if (i === 0) sheet.centred('目　　录', { size: 22, lead: 50 }, true)
+      pdf.onPage(index, () => {
+        if (i === 0) pdf.centred('目　　录', { size: 22, lead: 50 }, true)
         const count = i === 0 ? linesOnPage - 2 : linesOnPage
-        for (const { day, text, target, page } of rest.slice(0, count)) sheet.contentsLine(day, text, `${page + 1 - before}`, target)
+        for (const { day, text, target, page } of rest.slice(0, count)) pdf.contentsLine(day, text, `${page + 1 - frontPages}`, target)
         rest = rest.slice(count)
       })
     })
-    return sheet.finish(before)
+    return pdf.finish(frontPages)
   }
 }

@@ -5,32 +5,32 @@
 import { signInToGathering } from '#contract/party-life/attendance'
 import type * as contract from '#contract/portal/sync'
 import { type Call, type Caller, type Context, DomainError, type Services } from '#platform'
-import { callerOf, executeAct } from './commands.ts'
-import type { Done } from './incomingCommand.ts'
-import { onTime } from './clock.ts'
-import { type Arrived, arrivedOf, type Executed, keepReceipts, keyOf, receiptsOf } from './receipts.ts'
+import { callerOf, executeCommand } from './commands.ts'
+import type { CommandResult } from './incomingCommand.ts'
+import { toServerTime } from './clock.ts'
+import { type ReceivedCommand, toReceivedCommand, type ExecutedCommand, saveReceipts, keyOf, findReceipts } from './receipts.ts'
 
-type Asked = Arrived & { language: Caller['language'] }
+type BatchCommand = ReceivedCommand & { language: Caller['language'] }
 
 /** @returns a receipt or an error for each call, in order */
-export async function executeTogether(
+export async function executeCommandBatch(
   services: Pick<Services, 'perform' | 'performTogether'>,
   ctx: Context,
   calls: readonly Call<typeof contract.putAct>[],
-): Promise<(Executed | DomainError)[]> {
-  const asked = calls.map(({ params, body, caller }): Asked => {
+): Promise<(ExecutedCommand | DomainError)[]> {
+  const commands = calls.map(({ params, body, caller }): BatchCommand => {
     if (caller.account === null) throw new DomainError('NOT_SIGNED_IN')
-    return { ...arrivedOf(caller.account, params.actId, body), language: caller.language }
+    return { ...toReceivedCommand(caller.account, params.actId, body), language: caller.language }
   })
-  const done = await signInTogether(services, ctx, asked)
-  const outcomes: (Executed | DomainError)[] = []
-  for (const one of asked) outcomes.push(done.get(one) ?? (await alone(services, ctx, one)))
+  const done = await executeSignIns(services, ctx, commands)
+  const outcomes: (ExecutedCommand | DomainError)[] = []
+  for (const command of commands) outcomes.push(done.get(command) ?? (await executeSingle(services, ctx, command)))
   return outcomes
 }
 
-async function alone(services: Pick<Services, 'perform'>, ctx: Context, { account, actId, act, language }: Asked) {
+async function executeSingle(services: Pick<Services, 'perform'>, ctx: Context, { account, actId, act, language }: BatchCommand) {
   try {
-    return await executeAct(services, ctx, account, actId, act, language)
+    return await executeCommand(services, ctx, account, actId, act, language)
   } catch (error) {
     if (error instanceof DomainError) return error
     throw error
@@ -40,33 +40,34 @@ async function alone(services: Pick<Services, 'perform'>, ctx: Context, { accoun
 /**
  * Handles the sign-ins that already have a receipt or succeed in bulk. A duplicate within the batch runs afterwards and finds the receipt.
  */
-async function signInTogether(
+async function executeSignIns(
   { performTogether }: Pick<Services, 'performTogether'>,
   ctx: Context,
-  asked: readonly Asked[],
-): Promise<Map<Arrived, Executed | DomainError>> {
-  const byKey = new Map<string, Asked>()
-  for (const one of asked) if (one.act.operation === signInToGathering.id && !byKey.has(keyOf(one))) byKey.set(keyOf(one), one)
+  commands: readonly BatchCommand[],
+): Promise<Map<ReceivedCommand, ExecutedCommand | DomainError>> {
+  const byKey = new Map<string, BatchCommand>()
+  for (const command of commands)
+    if (command.act.operation === signInToGathering.id && !byKey.has(keyOf(command))) byKey.set(keyOf(command), command)
   const unique = [...byKey.values()]
   if (unique.length === 0) return new Map()
-  const outcomes = await receiptsOf(ctx, unique)
-  const fresh = unique.filter((one) => !outcomes.has(one))
-  const answers = await performTogether(
+  const outcomes = await findReceipts(ctx, unique)
+  const newCommands = unique.filter((command) => !outcomes.has(command))
+  const responses = await performTogether(
     ctx,
     signInToGathering,
-    fresh.map(({ account, act, language }) => {
-      const { params, body } = onTime(act, ctx.now)
+    newCommands.map(({ account, act, language }) => {
+      const { params, body } = toServerTime(act, ctx.now)
       return { caller: callerOf(account, act, language), params, body }
     }),
   )
-  const done = fresh.flatMap((one, n): [Asked, Done][] => {
-    const answer = answers[n]
-    return answer instanceof DomainError ? [] : [[one, { outcome: 'DONE', said: null, problem: null, answer }]]
+  const done = newCommands.flatMap((command, n): [BatchCommand, CommandResult][] => {
+    const answer = responses[n]
+    return answer instanceof DomainError ? [] : [[command, { outcome: 'DONE', said: null, problem: null, answer }]]
   })
-  const receipts = await keepReceipts(ctx, done)
+  const receipts = await saveReceipts(ctx, done)
   receipts.forEach((receipt, n) => {
-    const [one] = done[n] ?? []
-    if (one !== undefined) outcomes.set(one, receipt)
+    const [command] = done[n] ?? []
+    if (command !== undefined) outcomes.set(command, receipt)
   })
   return outcomes
 }

@@ -8,7 +8,7 @@ function gatheringOf({ type, subjectId, data }: Event): string | undefined {
   return type.startsWith('meetings.gathering.') ? subjectId : undefined
 }
 
-export const changes: Projection = {
+export const changesProjection: Projection = {
   name: 'sync.changes',
   listens: ['meetings.', 'sync.conflict.settled'],
   async apply(ctx, events) {
@@ -30,7 +30,7 @@ export const changes: Projection = {
 }
 
 /** Returns the latest revision number. */
-export async function revisionNow(ctx: Context): Promise<number> {
+export async function currentRevision(ctx: Context): Promise<number> {
   return (await ctx.get(sql<{ number: number }>`select number from sync.revision`)).number
 }
 

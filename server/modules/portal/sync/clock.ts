@@ -1,28 +1,28 @@
 /** A device's clock can be days off. This corrects its timestamps by the estimated offset, and caps them at the current time. */
-import type { ActInput } from './incomingCommand.ts'
+import type { CommandInput } from './incomingCommand.ts'
 
 /** Fields that hold device timestamps. */
-const said = new Set(['at', 'deviceAt'])
+const timestampFields = new Set(['at', 'deviceAt'])
 
 /** The minimum value of a JavaScript Date. */
-const earliest = -8.64e15
+const minDateMs = -8.64e15
 
-const corrected = (moment: string, offsetMs: number, now: Date): string =>
-  new Date(Math.max(earliest, Math.min(Date.parse(moment) + offsetMs, now.getTime()))).toISOString()
+const correctTimestamp = (moment: string, offsetMs: number, now: Date): string =>
+  new Date(Math.max(minDateMs, Math.min(Date.parse(moment) + offsetMs, now.getTime()))).toISOString()
 
-function correctedIn(value: unknown, offsetMs: number, now: Date): unknown {
-  if (Array.isArray(value)) return value.map((inner) => correctedIn(inner, offsetMs, now))
+function correctTimestampsIn(value: unknown, offsetMs: number, now: Date): unknown {
+  if (Array.isArray(value)) return value.map((inner) => correctTimestampsIn(inner, offsetMs, now))
   if (typeof value !== 'object' || value === null) return value
   return Object.fromEntries(
     Object.entries(value).map(([key, inner]) => {
-      const isMoment = said.has(key) && typeof inner === 'string' && !Number.isNaN(Date.parse(inner))
-      return [key, isMoment ? corrected(inner, offsetMs, now) : correctedIn(inner, offsetMs, now)]
+      const isMoment = timestampFields.has(key) && typeof inner === 'string' && !Number.isNaN(Date.parse(inner))
+      return [key, isMoment ? correctTimestamp(inner, offsetMs, now) : correctTimestampsIn(inner, offsetMs, now)]
     }),
   )
 }
 
 /** Returns the command with all device timestamps converted to server time. */
-export function onTime(act: ActInput, now: Date): ActInput {
-  const offset = act.offsetMs ?? 0
-  return { ...act, deviceAt: corrected(act.deviceAt, offset, now), body: correctedIn(act.body, offset, now) }
+export function toServerTime(command: CommandInput, now: Date): CommandInput {
+  const offset = command.offsetMs ?? 0
+  return { ...command, deviceAt: correctTimestamp(command.deviceAt, offset, now), body: correctTimestampsIn(command.body, offset, now) }
 }

@@ -5,25 +5,25 @@
 import { operations } from '#contract'
 import type { Operation } from '#contract/operation'
 import { type Account, type Caller, type Context, DomainError, inLanguage, type Services } from '#platform'
-import type { ActInput, Done } from './incomingCommand.ts'
-import { onTime } from './clock.ts'
-import { doIt } from './outcome.ts'
-import { arrivedOf, type Executed, keepReceipts, receiptsOf } from './receipts.ts'
+import type { CommandInput, CommandResult } from './incomingCommand.ts'
+import { toServerTime } from './clock.ts'
+import { applyCommand } from './outcome.ts'
+import { toReceivedCommand, type ExecutedCommand, saveReceipts, findReceipts } from './receipts.ts'
 
-const notOffline = () =>
+const onlineOnlyError = () =>
   new DomainError('INVALID', {
     fields: [{ path: 'body.operation', message: '这件事只能联网办理，请联网后再办 / this can only be done with a network' }],
   })
 
 /** @throws DomainError INVALID if the operation is not allowed offline */
-function operationOf({ operation: id }: ActInput): Operation {
+function operationOf({ operation: id }: CommandInput): Operation {
   const operation = operations.find((o) => o.id === id)
-  if (operation?.offline !== true) throw notOffline()
+  if (operation?.offline !== true) throw onlineOnlyError()
   return operation
 }
 
 /** Builds the caller for a command. If the author no longer holds its post, the post is null and the operation's access check decides. */
-export const callerOf = (account: Account, { postId }: ActInput, language: Caller['language']): Caller => ({
+export const callerOf = (account: Account, { postId }: CommandInput, language: Caller['language']): Caller => ({
   account,
   post: account.posts.find(({ id }) => id === postId) ?? null,
   purpose: null,
@@ -31,10 +31,10 @@ export const callerOf = (account: Account, { postId }: ActInput, language: Calle
 })
 
 /** Checks whether an error is temporary. Such errors get no receipt, so the device sends the command again. */
-const passes = (error: DomainError): boolean => error.status >= 500 || error.retryAfter !== undefined
+const isTransient = (error: DomainError): boolean => error.status >= 500 || error.retryAfter !== undefined
 
 /** Converts an error to a REFUSED result. */
-function refused(error: DomainError): Done {
+function rejectedResult(error: DomainError): CommandResult {
   const fields = error.fields.map(({ path, message }) => ({ path, message: inLanguage(message, 'zh') }))
   return {
     outcome: 'REFUSED',
@@ -49,28 +49,28 @@ function refused(error: DomainError): Done {
  * @param account the author, with their current posts
  * @throws DomainError ID_TAKEN, and temporary errors: BUSY, DATABASE_AWAY
  */
-export async function executeAct(
+export async function executeCommand(
   { perform }: Pick<Services, 'perform'>,
   ctx: Context,
   account: Account,
   actId: string,
-  act: ActInput,
+  act: CommandInput,
   language: Caller['language'] = 'zh',
-): Promise<Executed> {
-  const arrived = arrivedOf(account, actId, act)
-  const before = (await receiptsOf(ctx, [arrived])).get(arrived)
-  if (before instanceof DomainError) throw before
-  if (before !== undefined) return before
+): Promise<ExecutedCommand> {
+  const received = toReceivedCommand(account, actId, act)
+  const existing = (await findReceipts(ctx, [received])).get(received)
+  if (existing instanceof DomainError) throw existing
+  if (existing !== undefined) return existing
   const caller = callerOf(account, act, language)
-  let done: Done
+  let result: CommandResult
   try {
-    const timely = onTime(act, ctx.now)
-    done = await doIt(perform, ctx, { id: actId, operation: operationOf(act), caller, act: timely })
+    const corrected = toServerTime(act, ctx.now)
+    result = await applyCommand(perform, ctx, { id: actId, operation: operationOf(act), caller, act: corrected })
   } catch (error) {
-    if (!(error instanceof DomainError) || passes(error)) throw error
-    done = refused(error)
+    if (!(error instanceof DomainError) || isTransient(error)) throw error
+    result = rejectedResult(error)
   }
-  const [executed] = await keepReceipts(ctx, [[arrived, done]])
+  const [executed] = await saveReceipts(ctx, [[received, result]])
   if (executed === undefined) throw new Error('no receipt was saved for the command')
   return executed
 }

@@ -6,32 +6,32 @@ import { putAttendance } from '#contract/party-life/attendance'
 import type { Gathering } from '#contract/party-life/meetings'
 import { type Conflict, documents, nameOfField } from '#contract/portal/sync'
 import { operations } from '#contract'
-import { aboutGatherings } from '#modules/party-life/meetings'
+import { getGatheringSummaries } from '#modules/party-life/meetings'
 import { findNode } from '#modules/directory/organisations'
-import { type Caller, domainError, type Context, DomainError, holdersOf, type Node, type Services, sql, notifyAll } from '#platform'
-import type { Arriving } from './incomingCommand.ts'
+import { type Caller, domainError, type Context, DomainError, listPostHolders, type Node, type Services, sql, notifyAll } from '#platform'
+import type { IncomingCommand } from './incomingCommand.ts'
 
-type Shown = z.output<typeof Conflict>
+type ConflictView = z.output<typeof Conflict>
 
 /** Stores a conflict with both values, and notifies the users who can resolve it. */
-export async function leaveToRecorder(
+export async function recordConflict(
   ctx: Context,
-  arriving: Arriving,
+  command: IncomingCommand,
   { field, mine, theirs }: { field: string; mine: unknown; theirs: unknown },
 ): Promise<void> {
-  const { id: actId, operation, caller, act } = arriving
+  const { id: actId, operation, caller, act } = command
   const { organisationId = '', gatheringId = '' } = act.params
   const node = await findNode(ctx, organisationId)
   if (node === undefined || caller.account === null) throw new DomainError('NOT_FOUND')
   const { county, path } = node
-  if (field === 'attendance' && (await saysAnew(ctx, county, arriving, mine))) return
+  if (field === 'attendance' && (await updateOpenAttendanceConflict(ctx, county, command, mine))) return
   const id = randomUUID()
   await ctx.query(sql`
     insert into sync.conflict (county, id, organisation_id, path, gathering_id, act_id, account_id, by_name, operation, field, mine, theirs,
       device_at, received_at)
     values (${county}, ${id}, ${organisationId}, ${path}, ${gatheringId}, ${actId}, ${caller.account.id}, ${caller.account.name},
       ${operation.id}, ${field}, ${JSON.stringify(mine ?? null)}::jsonb, ${JSON.stringify(theirs ?? null)}::jsonb, ${act.deviceAt}, ${ctx.now})`)
-  await tellKeepers(ctx, node, { id, gatheringId, field, byName: caller.account.name })
+  await notifyRecorders(ctx, node, { id, gatheringId, field, byName: caller.account.name })
   ctx.emit({ type: 'sync.conflict.found', county, nodeId: node.id, path, subjectId: id, data: { gatheringId, field } }, caller)
   ctx.audit({ operation: 'sync.putAct', county, subjectId: gatheringId, rows: 1 }, caller)
 }
@@ -40,7 +40,12 @@ export async function leaveToRecorder(
  * Updates the member's open attendance conflict with their newer value, without a second notification.
  * @returns true if there was an open conflict
  */
-async function saysAnew(ctx: Context, county: string, { id: actId, caller, act }: Arriving, mine: unknown): Promise<boolean> {
+async function updateOpenAttendanceConflict(
+  ctx: Context,
+  county: string,
+  { id: actId, caller, act }: IncomingCommand,
+  mine: unknown,
+): Promise<boolean> {
   const waiting = await ctx.query(sql`
     update sync.conflict set mine = ${JSON.stringify(mine)}::jsonb, act_id = ${actId}, device_at = ${act.deviceAt}
     where county = ${county} and gathering_id = ${act.params['gatheringId']} and account_id = ${caller.account?.id}
@@ -48,12 +53,12 @@ async function saysAnew(ctx: Context, county: string, { id: actId, caller, act }
   return waiting.length > 0
 }
 
-async function tellKeepers(ctx: Context, node: Node, conflict: { id: string; gatheringId: string; field: string; byName: string }) {
+async function notifyRecorders(ctx: Context, node: Node, conflict: { id: string; gatheringId: string; field: string; byName: string }) {
   const { id, gatheringId, field, byName } = conflict
-  const title = (await aboutGatherings(ctx, [{ county: node.county, gatheringId }])).get(gatheringId)?.title ?? ''
+  const title = (await getGatheringSummaries(ctx, [{ county: node.county, gatheringId }])).get(gatheringId)?.title ?? ''
   const name = nameOfField(field)
-  const told = await holdersOf(ctx, node.id, recordKeepers)
-  await notifyAll(ctx, told, {
+  const recipients = await listPostHolders(ctx, node.id, recordKeepers)
+  await notifyAll(ctx, recipients, {
     kind: 'sync.conflict',
     title: { zh: `请核对：${title}`, en: `Please decide: ${title}` },
     body: { zh: `${byName}离线时写的“${name.zh}”与已记录的不同。`, en: `${byName} wrote another ${name.en} without a network.` },
@@ -63,18 +68,18 @@ async function tellKeepers(ctx: Context, node: Node, conflict: { id: string; gat
   })
 }
 
-interface Row extends Omit<Shown, 'recordTitle' | 'fieldName'> {
+interface ConflictRow extends Omit<ConflictView, 'recordTitle' | 'fieldName'> {
   operation: string
 }
 
 const columns = sql`id, organisation_id, gathering_id as "recordId", field, mine, theirs, by_name, device_at, received_at`
 
 /** Lists up to 200 open conflicts of an organisation, oldest first. */
-export async function listConflicts(ctx: Context, node: Node): Promise<{ items: Shown[] }> {
-  const rows = await ctx.query(sql<Omit<Row, 'operation'>>`
+export async function listConflicts(ctx: Context, node: Node): Promise<{ items: ConflictView[] }> {
+  const rows = await ctx.query(sql<Omit<ConflictRow, 'operation'>>`
     select ${columns} from sync.conflict where county = ${node.county} and organisation_id = ${node.id} and settled_at is null
     order by received_at, id limit 200`)
-  const about = await aboutGatherings(
+  const about = await getGatheringSummaries(
     ctx,
     rows.map(({ recordId: gatheringId }) => ({ county: node.county, gatheringId })),
   )
@@ -96,7 +101,7 @@ export async function settleConflict(
   keep: 'MINE' | 'THEIRS',
 ): Promise<void> {
   const { county, id: nodeId, path } = node
-  const row = await ctx.get(sql<Row & { kept: string | null }>`
+  const row = await ctx.get(sql<ConflictRow & { kept: string | null }>`
     select ${columns}, operation, kept from sync.conflict
     where county = ${county} and id = ${conflictId} and organisation_id = ${nodeId} for update`)
   if (row.kept === keep) return
@@ -107,14 +112,14 @@ export async function settleConflict(
       'Somebody has decided this already. To change it again, edit the record itself.',
     )
   }
-  if (keep === 'MINE') await write(ctx, perform, row)
+  if (keep === 'MINE') await applyOfflineValue(ctx, perform, row)
   await ctx.query(sql`
     update sync.conflict set settled_at = ${ctx.now}, settled_by = ${ctx.account.id}, kept = ${keep} where county = ${county} and id = ${conflictId}`)
   ctx.emit({ type: 'sync.conflict.settled', county, nodeId, path, subjectId: conflictId, data: { gatheringId: row.recordId, keep } })
   ctx.audit({ operation: 'sync.settleConflict', county, subjectId: row.recordId, rows: 1 })
 }
 
-async function write(ctx: Context, perform: Services['perform'], row: Row): Promise<void> {
+async function applyOfflineValue(ctx: Context, perform: Services['perform'], row: ConflictRow): Promise<void> {
   const caller: Caller = ctx.caller
   const document = documents[row.operation]
   const params = { organisationId: row.organisationId, [document?.named ?? 'gatheringId']: row.recordId }
@@ -125,6 +130,9 @@ async function write(ctx: Context, perform: Services['perform'], row: Row): Prom
   }
   const operation = operations.find(({ id }) => id === row.operation)
   if (document === undefined || operation === undefined) throw new Error(`${row.operation} is not a mergeable document`)
-  const whole = (await perform(ctx, document.read, caller, { params })) as z.output<typeof Gathering>
-  await perform(ctx, operation, caller, { params, body: { ...document.content(whole), [row.field]: row.mine, version: whole.version } })
+  const gathering = (await perform(ctx, document.read, caller, { params })) as z.output<typeof Gathering>
+  await perform(ctx, operation, caller, {
+    params,
+    body: { ...document.content(gathering), [row.field]: row.mine, version: gathering.version },
+  })
 }

@@ -1,7 +1,7 @@
 /** Offline support: queued commands and their receipts, conflicts, relayed packages and the offline snapshot. */
 import type { Module } from '#platform'
-import { changes } from './changes.ts'
-import { followOrganisations } from './projections.ts'
+import { changesProjection } from './changes.ts'
+import { organisationMovesProjection } from './projections.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 
@@ -9,5 +9,5 @@ export const sync: Module = {
   name: 'sync',
   tables,
   handlers: routes,
-  projections: [followOrganisations, changes],
+  projections: [organisationMovesProjection, changesProjection],
 }

@@ -30,7 +30,7 @@ interface Phone {
 }
 
 /** Generates a signing key and registers it for the user's device. */
-async function registered(person: Person): Promise<Phone> {
+async function registerDevice(person: Person): Promise<Phone> {
   const { publicKey, privateKey } = await generateKeyPair('ES256')
   const { x = '', y = '' } = await exportJWK(publicKey)
   const { keyId } = await person.call(putDeviceKey, { body: { kty: 'EC', crv: 'P-256', x, y } })
@@ -48,14 +48,14 @@ afterAll(() => testApp.close())
 
 beforeEach(async () => {
   recorder = await testApp.signIn('RECORDER', '甲村党支部', { name: '罗记录' })
-  phone = await registered(recorder)
+  phone = await registerDevice(recorder)
   const begun = await beginThemeDay(recorder, testApp.node('甲村党支部'))
   params = begun.params
   roster = begun.gathering.roster.map(({ memberId }) => memberId)
 })
 
 let seq = 0
-const present = (memberId = '', more: object = {}) => {
+const markPresentCommand = (memberId = '', more: object = {}) => {
   seq += 1
   const deviceAt = new Date().toISOString()
   const body = { rows: [{ memberId, state: 'PRESENT_ONSITE', leaveReason: null, deviceAt }] }
@@ -70,7 +70,7 @@ const contentOf = (acts: unknown[], more: object = {}) => ({
   ...more,
 })
 
-interface Sealing {
+interface PackageOptions {
   by?: Phone
   typ?: string
   /** Bytes in place of the deflated content. */
@@ -79,7 +79,7 @@ interface Sealing {
 }
 
 /** Encodes a package as the contract specifies: JSON → DEFLATE → JWS → JWE. */
-async function sealed(content: object, { by = phone, typ = packageType, small, kid }: Sealing = {}): Promise<string> {
+async function encodePackage(content: object, { by = phone, typ = packageType, small, kid }: PackageOptions = {}): Promise<string> {
   const { seal } = await recorder.call(getPackageKeys)
   const jws = await new CompactSign(small ?? deflateRawSync(JSON.stringify(content)))
     .setProtectedHeader({ alg: 'ES256', kid: by.keyId, typ })
@@ -89,7 +89,7 @@ async function sealed(content: object, { by = phone, typ = packageType, small, k
     .encrypt(await importJWK(seal, 'ECDH-ES+A256KW'))
 }
 
-const brought = (packageId: string, text: string) => ({ params: { packageId }, body: { sealed: text } })
+const deliveryRequest = (packageId: string, text: string) => ({ params: { packageId }, body: { sealed: text } })
 const stateOf = async (memberId = '') =>
   (await recorder.call(getGathering, { params })).roster.find((row) => row.memberId === memberId)?.state
 const receipts = () =>
@@ -99,12 +99,12 @@ const receipts = () =>
 
 describe('a package', () => {
   test('delivered by another user runs once as its author, and gets a signed receipt', async () => {
-    const sent = present(roster[0])
-    const acts = [sent, present(roster[1])]
+    const sent = markPresentCommand(roster[0])
+    const acts = [sent, markPresentCommand(roster[1])]
     // Commands run in `seq` order, regardless of their order in the package.
     const content = contentOf(acts.toReversed())
-    const text = await sealed(content)
-    const delivered = await carrier.call(putPackage, brought(content.packageId, text))
+    const text = await encodePackage(content)
+    const delivered = await carrier.call(putPackage, deliveryRequest(content.packageId, text))
     expect(delivered).toMatchObject({ packageId: content.packageId, acts: 2, repeated: false })
     expect([await stateOf(roster[0]), await stateOf(roster[1])]).toEqual(['PRESENT_ONSITE', 'PRESENT_ONSITE'])
     const [key] = (await recorder.call(getPackageKeys)).receipts
@@ -127,112 +127,114 @@ describe('a package', () => {
   })
 
   test('runs only once when delivered concurrently, by another user, or re-encrypted', async () => {
-    const content = contentOf([present(roster[0])])
-    const text = await sealed(content)
-    const all = await Promise.all(Array.from({ length: 5 }, () => carrier.call(putPackage, brought(content.packageId, text))))
+    const content = contentOf([markPresentCommand(roster[0])])
+    const text = await encodePackage(content)
+    const all = await Promise.all(Array.from({ length: 5 }, () => carrier.call(putPackage, deliveryRequest(content.packageId, text))))
     expect(all.filter(({ repeated }) => !repeated)).toHaveLength(1)
     expect(new Set(all.map(({ receivedAt }) => receivedAt)).size).toBe(1)
     const other = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
-    const again = await other.call(putPackage, brought(content.packageId, await sealed(content)))
+    const again = await other.call(putPackage, deliveryRequest(content.packageId, await encodePackage(content)))
     expect(again).toMatchObject({ repeated: true, acts: 1, receivedAt: all[0]?.receivedAt })
     expect(await receipts()).toBe(1)
     // A delivered package still returns its receipt after the phone's session is revoked.
     const current = (await recorder.call(listSessions)).items.find((session) => session.current)
     await recorder.call(revokeSession, { params: { sessionId: current?.id ?? '' } })
-    expect(await carrier.call(putPackage, brought(content.packageId, text))).toMatchObject({ repeated: true })
+    expect(await carrier.call(putPackage, deliveryRequest(content.packageId, text))).toMatchObject({ repeated: true })
   })
 
   test('runs its other commands when one is rejected and one reuses an id', async () => {
-    const taken = present(roster[0])
+    const taken = markPresentCommand(roster[0])
     const { id: actId, ...body } = taken
     await recorder.call(putAct, { params: { actId }, body: body as never })
-    const stranger = present(randomUUID())
-    const content = contentOf([{ ...taken, body: { rows: [] } }, stranger, present(roster[1])])
-    expect(await carrier.call(putPackage, brought(content.packageId, await sealed(content)))).toMatchObject({ acts: 2 })
+    const stranger = markPresentCommand(randomUUID())
+    const content = contentOf([{ ...taken, body: { rows: [] } }, stranger, markPresentCommand(roster[1])])
+    expect(await carrier.call(putPackage, deliveryRequest(content.packageId, await encodePackage(content)))).toMatchObject({ acts: 2 })
     expect(await stateOf(roster[1])).toBe('PRESENT_ONSITE')
-    const { id, ...asked } = stranger
-    const told = await recorder.call(putAct, { params: { actId: id }, body: asked as never })
-    expect(told).toMatchObject({ outcome: 'REFUSED', repeated: true, problem: { code: 'NOT_ON_ROSTER' } })
+    const { id, ...input } = stranger
+    const receipt = await recorder.call(putAct, { params: { actId: id }, body: input as never })
+    expect(receipt).toMatchObject({ outcome: 'REFUSED', repeated: true, problem: { code: 'NOT_ON_ROSTER' } })
   })
 
   test('has no more rights than its author', async () => {
     const foreign = { params: { ...params, organisationId: testApp.node('丙村党支部').id } }
-    const content = contentOf([present(roster[0], foreign), present(roster[0], { postId: carrier.postId })])
-    await carrier.call(putPackage, brought(content.packageId, await sealed(content)))
+    const content = contentOf([markPresentCommand(roster[0], foreign), markPresentCommand(roster[0], { postId: carrier.postId })])
+    await carrier.call(putPackage, deliveryRequest(content.packageId, await encodePackage(content)))
     expect(await stateOf(roster[0])).toBe('EXPECTED')
   })
 })
 
 describe('a bad package returns a specific error and runs nothing:', () => {
   const refused = async (packageId: string, text: string) => {
-    const { code, title } = await carrier.refusal(putPackage, brought(packageId, text))
+    const { code, title } = await carrier.refusal(putPackage, deliveryRequest(packageId, text))
     expect(await receipts()).toBe(0)
     return `${code}: ${title}`
   }
 
   test('a flipped bit at any position', async () => {
-    const content = contentOf([present(roster[0])])
-    const text = await sealed(content)
+    const content = contentOf([markPresentCommand(roster[0])])
+    const text = await encodePackage(content)
     const parts = text.split('.').map((part) => Buffer.from(part, 'base64url'))
     await fc.assert(
       fc.asyncProperty(fc.nat(parts.length - 1), fc.nat(), fc.nat(7), async (which, where, bit) => {
         const altered = parts.map((part) => Buffer.from(part))
         const part = altered[which] ?? Buffer.alloc(1)
         part[where % part.length] = (part[where % part.length] ?? 0) ^ (1 << bit)
-        const said = await refused(content.packageId, altered.map((each) => each.toString('base64url')).join('.'))
+        const error = await refused(content.packageId, altered.map((each) => each.toString('base64url')).join('.'))
         // A changed header can look like another platform's package, or like no package. Any other change is PACKAGE_DAMAGED.
-        expect(said).toMatch(which === 0 ? /^(PACKAGE_DAMAGED|PACKAGE_FOR_ANOTHER|INVALID)/ : /^PACKAGE_DAMAGED: 包裹在路上被改动/)
+        expect(error).toMatch(which === 0 ? /^(PACKAGE_DAMAGED|PACKAGE_FOR_ANOTHER|INVALID)/ : /^PACKAGE_DAMAGED: 包裹在路上被改动/)
       }),
       { numRuns: 60 },
     )
   })
 
   test("another platform's key, an unregistered phone, or another phone's signature", async () => {
-    const content = contentOf([present(roster[0])])
+    const content = contentOf([markPresentCommand(roster[0])])
     const { packageId } = content
-    expect(await refused(packageId, await sealed(content, { kid: 'another' }))).toMatch(/^PACKAGE_FOR_ANOTHER: 这个包裹是封给另一个平台的/)
+    expect(await refused(packageId, await encodePackage(content, { kid: 'another' }))).toMatch(
+      /^PACKAGE_FOR_ANOTHER: 这个包裹是封给另一个平台的/,
+    )
     const { privateKey } = await generateKeyPair('ES256')
     const unknown = /^PACKAGE_KEY_UNKNOWN: 包裹上的签名不是登记过的手机签的/
-    expect(await refused(packageId, await sealed(content, { by: { keyId: 'nobody', privateKey } }))).toMatch(unknown)
-    expect(await refused(packageId, await sealed(content, { by: { keyId: phone.keyId, privateKey } }))).toMatch(unknown)
+    expect(await refused(packageId, await encodePackage(content, { by: { keyId: 'nobody', privateKey } }))).toMatch(unknown)
+    expect(await refused(packageId, await encodePackage(content, { by: { keyId: phone.keyId, privateKey } }))).toMatch(unknown)
     // A device key is valid only for its owner, and only for the package type.
-    expect(await refused(packageId, await sealed(content, { by: await registered(carrier) }))).toMatch(unknown)
-    expect(await refused(packageId, await sealed(content, { typ: receiptType }))).toMatch(unknown)
+    expect(await refused(packageId, await encodePackage(content, { by: await registerDevice(carrier) }))).toMatch(unknown)
+    expect(await refused(packageId, await encodePackage(content, { typ: receiptType }))).toMatch(unknown)
   })
 
   test('a session that was revoked before delivery', async () => {
-    const act = present(roster[0])
+    const act = markPresentCommand(roster[0])
     const content = contentOf([act])
-    const text = await sealed(content)
+    const text = await encodePackage(content)
     const current = (await recorder.call(listSessions)).items.find((session) => session.current)
     await recorder.call(revokeSession, { params: { sessionId: current?.id ?? '' } })
     expect(await refused(content.packageId, text)).toMatch(/^PACKAGE_SESSION_ENDED: 打包的手机已退出登录/)
   })
 
   test('a reused package id, or an id that differs from the URL', async () => {
-    const content = contentOf([present(roster[0])])
-    const text = await sealed(content)
-    const other = await carrier.refusal(putPackage, brought(randomUUID(), text))
+    const content = contentOf([markPresentCommand(roster[0])])
+    const text = await encodePackage(content)
+    const other = await carrier.refusal(putPackage, deliveryRequest(randomUUID(), text))
     expect(other).toMatchObject({ code: 'INVALID', fields: [{ path: 'path.packageId' }] })
-    await carrier.call(putPackage, brought(content.packageId, text))
-    const second = await sealed({ ...content, acts: [present(roster[1])] })
-    expect(await carrier.refusal(putPackage, brought(content.packageId, second))).toMatchObject({ code: 'ID_TAKEN' })
+    await carrier.call(putPackage, deliveryRequest(content.packageId, text))
+    const second = await encodePackage({ ...content, acts: [markPresentCommand(roster[1])] })
+    expect(await carrier.refusal(putPackage, deliveryRequest(content.packageId, second))).toMatchObject({ code: 'ID_TAKEN' })
     expect(await stateOf(roster[1])).toBe('EXPECTED')
   })
 
   test('unreadable content, or a decompression bomb', async () => {
-    const { packageId, ...rest } = contentOf([present(roster[0])])
+    const { packageId, ...rest } = contentOf([markPresentCommand(roster[0])])
     const unreadable = /^PACKAGE_CONTENT: 包裹能打开/
     const bomb = deflateRawSync(Buffer.alloc(64 * 1024 * 1024))
     for (const small of [randomBytes(40), Buffer.from(''), deflateRawSync('[1'), deflateRawSync('"\\ud800"'), bomb])
-      expect(await refused(packageId, await sealed({}, { small }))).toMatch(unreadable)
+      expect(await refused(packageId, await encodePackage({}, { small }))).toMatch(unreadable)
     for (const content of [
       {},
       { packageId, ...rest, acts: [] },
       { packageId, ...rest, extra: 1 },
       { packageId, ...rest, acts: [{ id: 1 }] },
     ])
-      expect(await refused(packageId, await sealed(content))).toMatch(unreadable)
+      expect(await refused(packageId, await encodePackage(content))).toMatch(unreadable)
   })
 
   test('text that is not a package', async () => {
@@ -245,17 +247,17 @@ describe('a device key', () => {
   test('can be registered repeatedly by its session, but not by another', async () => {
     const { publicKey } = await generateKeyPair('ES256')
     const { x = '', y = '' } = await exportJWK(publicKey)
-    const asked = { body: { kty: 'EC' as const, crv: 'P-256' as const, x, y } }
-    const first = await recorder.call(putDeviceKey, asked)
-    expect(await recorder.call(putDeviceKey, asked)).toEqual(first)
-    expect(await carrier.refusal(putDeviceKey, asked)).toMatchObject({ code: 'ID_TAKEN' })
+    const input = { body: { kty: 'EC' as const, crv: 'P-256' as const, x, y } }
+    const first = await recorder.call(putDeviceKey, input)
+    expect(await recorder.call(putDeviceKey, input)).toEqual(first)
+    expect(await carrier.refusal(putDeviceKey, input)).toMatchObject({ code: 'ID_TAKEN' })
   })
 
   test('must be a point on the curve', async () => {
     const x = randomBytes(32).toString('base64url')
-    const asked = { body: { kty: 'EC' as const, crv: 'P-256' as const, x, y: x } }
-    expect(await recorder.refusal(putDeviceKey, asked)).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.x' }] })
-    const short = { body: { ...asked.body, x: 'AAAA' } }
+    const input = { body: { kty: 'EC' as const, crv: 'P-256' as const, x, y: x } }
+    expect(await recorder.refusal(putDeviceKey, input)).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.x' }] })
+    const short = { body: { ...input.body, x: 'AAAA' } }
     expect(await recorder.refusal(putDeviceKey, short)).toMatchObject({ code: 'INVALID', fields: [{ path: 'body.x' }] })
   })
 })

@@ -18,14 +18,14 @@ import {
   sql,
   type RunInTransaction,
 } from '#platform'
-import { executeAct } from './commands.ts'
+import { executeCommand } from './commands.ts'
 import type { Device } from './packageKeys.ts'
-import { type Opened, openFile, openPackage } from './packageOpen.ts'
+import { type OpenedPackage, openFile, openPackage } from './packageOpen.ts'
 
 type Receipt = z.output<typeof ReceiptContent>
 
 /** @throws DomainError as `openPackage`; PACKAGE_SESSION_ENDED; ID_TAKEN; INVALID if the URL has a different package id */
-export async function deliver(
+export async function deliverPackage(
   ctx: Context,
   services: Services,
   packageId: string,
@@ -34,11 +34,11 @@ export async function deliver(
 ): Promise<z.output<typeof Delivered>> {
   const opened = await openPackage(ctx, services.secrets, sealed)
   if (opened.content.packageId !== packageId) {
-    throw new DomainError('INVALID', { fields: [{ path: 'path.packageId', message: anotherId }] })
+    throw new DomainError('INVALID', { fields: [{ path: 'path.packageId', message: idMismatchMessage }] })
   }
-  const before = await stored(ctx, opened)
-  if (before === undefined) refuseEnded(ctx, opened.device, keptAt)
-  const receipt = before ?? (await take(ctx, services, opened))
+  const before = await findPackageReceipt(ctx, opened)
+  if (before === undefined) assertSessionWasActive(ctx, opened.device, keptAt)
+  const receipt = before ?? (await executePackage(ctx, services, opened))
   const { refused } = await ctx.get(sql<{ refused: number }>`
     select count(*)::int as refused from sync.act
     where account_id = ${opened.content.accountId} and id = any(${receipt.actIds}::uuid[]) and outcome = 'REFUSED'`)
@@ -48,13 +48,13 @@ export async function deliver(
     receivedAt: receipt.receivedAt,
     acts: receipt.actIds.length,
     repeated: before !== undefined,
-    receipt: await sign(services.secrets, receipt),
+    receipt: await signReceipt(services.secrets, receipt),
   }
 }
 
 /**
  * Stores a relayed file under its author's account. Idempotent, also if the author uploads it directly.
- * @throws DomainError as `deliver` and `Files`
+ * @throws DomainError as `deliverPackage` and `Files`
  */
 export async function deliverFile(
   within: RunInTransaction,
@@ -64,25 +64,25 @@ export async function deliverFile(
   keptAt?: string,
 ): Promise<void> {
   const { fileId, name, bytes, device } = await openFile(within, secrets, Buffer.isBuffer(sealed) ? sealed.toString('latin1') : '')
-  if (fileId !== id) throw new DomainError('INVALID', { fields: [{ path: 'path.fileId', message: anotherId }] })
+  if (fileId !== id) throw new DomainError('INVALID', { fields: [{ path: 'path.fileId', message: idMismatchMessage }] })
   const sent = { source: createHash('sha256').update(bytes).digest(), bytes: bytes.length }
-  const isThere = await within(async (ctx) => {
+  const exists = await within(async (ctx) => {
     const found = await files.find(ctx, id, sent, device.accountId)
-    if (found === undefined) refuseEnded(ctx, device, keptAt)
+    if (found === undefined) assertSessionWasActive(ctx, device, keptAt)
     return found !== undefined
   })
-  if (isThere) return
+  if (exists) return
   const prepared = await files.prepare(bytes)
   await within((ctx) => files.put(ctx, id, name, prepared, device.accountId))
 }
 
-const anotherId = '网址里的编号和包裹上的不一致，请重新读取包裹 / the address names another package; read it again'
+const idMismatchMessage = '网址里的编号和包裹上的不一致，请重新读取包裹 / the address names another package; read it again'
 
 /**
  * Finds the receipt of an earlier delivery.
  * @throws DomainError ID_TAKEN if that package had different content
  */
-async function stored(ctx: Context, { content: { packageId, accountId }, hash }: Opened): Promise<Receipt | undefined> {
+async function findPackageReceipt(ctx: Context, { content: { packageId, accountId }, hash }: OpenedPackage): Promise<Receipt | undefined> {
   const before = await ctx.find(sql<Receipt & { hash: Buffer }>`
     select id as "packageId", received_at, act_ids, content_hash as hash
     from sync.package where account_id = ${accountId} and id = ${packageId}`)
@@ -90,7 +90,7 @@ async function stored(ctx: Context, { content: { packageId, accountId }, hash }:
   return known && { packageId, receivedAt: known.receivedAt, actIds: known.actIds }
 }
 
-async function take(ctx: Context, services: Services, { content, hash, device }: Opened): Promise<Receipt> {
+async function executePackage(ctx: Context, services: Services, { content, hash, device }: OpenedPackage): Promise<Receipt> {
   const { packageId, accountId, acts } = content
   const posts = await services.identity.posts(ctx, accountId)
   const { name, subjectId, personId, sessionId } = device
@@ -98,7 +98,7 @@ async function take(ctx: Context, services: Services, { content, hash, device }:
   const actIds: string[] = []
   // Run the commands in the order in which they were written.
   for (const { id, ...act } of [...acts].sort((a, b) => a.seq - b.seq)) {
-    if (await isTaken(executeAct(services, ctx, author, id, act, ctx.caller.language))) actIds.push(id)
+    if (await wasAccepted(executeCommand(services, ctx, author, id, act, ctx.caller.language))) actIds.push(id)
   }
   const receivedAt = ctx.now.toISOString()
   // With two concurrent deliveries, the second conflicts here, is retried, and finds the first one's receipt.
@@ -117,9 +117,9 @@ async function take(ctx: Context, services: Services, { content, hash, device }:
  * Returns false if the command's id is taken, so that the other commands still run. The device gets the error when it sends that command
  * directly.
  */
-async function isTaken(done: Promise<unknown>): Promise<boolean> {
+async function wasAccepted(execution: Promise<unknown>): Promise<boolean> {
   try {
-    await done
+    await execution
     return true
   } catch (error) {
     if (error instanceof DomainError && error.code === 'ID_TAKEN') return false
@@ -127,7 +127,7 @@ async function isTaken(done: Promise<unknown>): Promise<boolean> {
   }
 }
 
-function sign(secrets: Secrets, receipt: Receipt): Promise<string> {
+function signReceipt(secrets: Secrets, receipt: Receipt): Promise<string> {
   const [pair] = secrets.receipts
   if (pair === undefined) throw new Error('no key pair for signing receipts')
   return new CompactSign(Buffer.from(JSON.stringify(receipt)))
@@ -139,9 +139,9 @@ function sign(secrets: Secrets, receipt: Receipt): Promise<string> {
  * Rejects a package from an ended session. The device's own date is ignored, because a thief could sign any date. An earlier `keptAt`
  * counts only when the author submits it from a new session.
  */
-function refuseEnded(ctx: Context, { accountId, endsAt }: Device, keptAt: string | undefined): void {
-  const signedBy = keptAt !== undefined && accountId === ctx.account.id ? new Date(keptAt) : ctx.now
-  if (Math.min(signedBy.getTime(), ctx.now.getTime()) < Date.parse(endsAt)) return
+function assertSessionWasActive(ctx: Context, { accountId, endsAt }: Device, keptAt: string | undefined): void {
+  const latestSigningTime = keptAt !== undefined && accountId === ctx.account.id ? new Date(keptAt) : ctx.now
+  if (Math.min(latestSigningTime.getTime(), ctx.now.getTime()) < Date.parse(endsAt)) return
   throw domainError(
     'PACKAGE_SESSION_ENDED',
     '打包的手机已退出登录，或被本人撤销，包裹里的事一件也没有办。请本人重新登录：事都还在手机里，联网后会自己发出，也可以重新打包。',

@@ -5,7 +5,7 @@ import { createPublicKey } from 'node:crypto'
 import { calculateJwkThumbprint, type JWK } from 'jose'
 import type * as contract from '#contract/portal/packages'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { rateLimit, type Context, DomainError, requireRecentAuth, type Secrets, sql, trustedKeys, trustKey } from '#platform'
+import { rateLimit, type Context, DomainError, requireRecentAuth, type Secrets, sql, queryTrustedKeys, trustKey } from '#platform'
 
 /** The purpose of device keys in the trust ledger. */
 const purpose = 'sync.device'
@@ -16,7 +16,7 @@ export function platformKeys({ packages, receipts }: Secrets): ReturnsOf<typeof 
   return { seal: seal.publicKey, receipts: receipts.map((pair) => pair.publicKey) }
 }
 
-const malformed = '这把公钥不在 P-256 曲线上，请重新生成后再登记 / not a point of P-256; make a new key and register that'
+const invalidKeyMessage = '这把公钥不在 P-256 曲线上，请重新生成后再登记 / not a point of P-256; make a new key and register that'
 
 /**
  * Registers a signing key for the caller's session.
@@ -32,12 +32,12 @@ export async function putDeviceKey(
   try {
     createPublicKey({ key, format: 'jwk' })
   } catch {
-    throw new DomainError('INVALID', { fields: [{ path: 'body.x', message: malformed }] })
+    throw new DomainError('INVALID', { fields: [{ path: 'body.x', message: invalidKeyMessage }] })
   }
   await rateLimit(ctx, 'device-key', secrets.passing('device-key', accountId), 30, 86_400)
   const keyId = await calculateJwkThumbprint(key)
   // A key can act for its owner from anywhere, so a new one requires recent authentication. Devices normally register it at sign-in.
-  const known = await trustedKeys(ctx, purpose, sql`k.holder_id = ${sessionId} and k.kid = ${keyId}`)
+  const known = await queryTrustedKeys(ctx, purpose, sql`k.holder_id = ${sessionId} and k.kid = ${keyId}`)
   if (known.length === 0) requireRecentAuth(ctx.account)
   const { expiresAt } = await ctx.get(sql<{ expiresAt: string }>`
     select expires_at from platform.session where id = ${sessionId}`)
@@ -52,8 +52,8 @@ export async function putDeviceKey(
     from: ctx.now.toISOString(),
     until: expiresAt,
   })
-  const [held] = await trustedKeys(ctx, purpose, sql`k.kid = ${keyId}`)
-  if (held?.holderId !== sessionId) throw new DomainError('ID_TAKEN')
+  const [stored] = await queryTrustedKeys(ctx, purpose, sql`k.kid = ${keyId}`)
+  if (stored?.holderId !== sessionId) throw new DomainError('ID_TAKEN')
   return { keyId, sessionId }
 }
 
@@ -69,11 +69,11 @@ export interface Device {
 }
 
 export async function findDevice(ctx: Context, keyId: string): Promise<Device | undefined> {
-  const [trusted] = await trustedKeys(ctx, purpose, sql`k.kid = ${keyId}`)
+  const [trusted] = await queryTrustedKeys(ctx, purpose, sql`k.kid = ${keyId}`)
   if (trusted === undefined) return undefined
-  const whose = await ctx.find(sql<Omit<Device, 'key'>>`
+  const owner = await ctx.find(sql<Omit<Device, 'key'>>`
     select s.account_id, s.id as "sessionId", a.name, a.subject_id, a.person_id,
       least(s.revoked_at, s.expires_at, a.closed_at, ${trusted.until}::timestamptz, ${trusted.withdrawnAsOf}::timestamptz) as ends_at
     from platform.session s join platform.account a on a.id = s.account_id where s.id = ${trusted.holderId}`)
-  return whose && { ...whose, key: trusted.key }
+  return owner && { ...owner, key: trusted.key }
 }

@@ -1,4 +1,4 @@
 /** Updates conflict rows when their organisation moves. */
-import { followingMoves } from '#modules/directory/organisations'
+import { createMovePathsProjection } from '#modules/directory/organisations'
 
-export const followOrganisations = followingMoves('sync', ['sync.conflict'])
+export const organisationMovesProjection = createMovePathsProjection('sync', ['sync.conflict'])

@@ -2,44 +2,52 @@
 import type { z } from 'zod'
 import type { Receipt } from '#contract/portal/sync'
 import { type Account, type Context, DomainError, hashOf, insert, sql } from '#platform'
-import type { ActInput, Done } from './incomingCommand.ts'
+import type { CommandInput, CommandResult } from './incomingCommand.ts'
 
-type ReceiptOf = z.output<typeof Receipt>
+type StoredReceipt = z.output<typeof Receipt>
 
 /** A receipt with the operation's response in `answer`, which is null for a repeated command. */
-export interface Executed extends ReceiptOf {
+export interface ExecutedCommand extends StoredReceipt {
   repeated: boolean
   answer: unknown
 }
 
 /** A received command with its author. */
-export interface Arrived {
+export interface ReceivedCommand {
   account: Account
   actId: string
-  act: ActInput
+  act: CommandInput
   /** The content hash, which detects a different command under the same id. */
   hash: Buffer
 }
 
-export const arrivedOf = (account: Account, actId: string, act: ActInput): Arrived => ({ account, actId, act, hash: hashOfAct(act) })
+export const toReceivedCommand = (account: Account, actId: string, act: CommandInput): ReceivedCommand => ({
+  account,
+  actId,
+  act,
+  hash: hashCommand(act),
+})
 
-const hashOfAct = ({ operation, params, body, base, postId, deviceAt }: ActInput): Buffer =>
+const hashCommand = ({ operation, params, body, base, postId, deviceAt }: CommandInput): Buffer =>
   hashOf([operation, params, body ?? null, base ?? null, postId, deviceAt])
 
 /** A command's unique key. */
 const key = (accountId: string, actId: string): string => `${accountId} ${actId}`
-export const keyOf = ({ account, actId }: Arrived): string => key(account.id, actId)
+export const keyOf = ({ account, actId }: ReceivedCommand): string => key(account.id, actId)
 
 /** Finds existing receipts. A command whose id was used with different content maps to an ID_TAKEN error. */
-export async function receiptsOf(ctx: Context, acts: readonly Arrived[]): Promise<Map<Arrived, Executed | DomainError>> {
-  const rows = await ctx.query(sql<ReceiptOf & { accountId: string; hash: Buffer }>`
+export async function findReceipts(
+  ctx: Context,
+  commands: readonly ReceivedCommand[],
+): Promise<Map<ReceivedCommand, ExecutedCommand | DomainError>> {
+  const rows = await ctx.query(sql<StoredReceipt & { accountId: string; hash: Buffer }>`
     select account_id, id as "actId", a.operation, a.outcome, a.device_at, a.received_at, a.said, a.problem, a.content_hash as hash
-    from unnest(${acts.map(({ account }) => account.id)}::uuid[], ${acts.map(({ actId }) => actId)}::uuid[]) as asked(account_id, id)
+    from unnest(${commands.map(({ account }) => account.id)}::uuid[], ${commands.map(({ actId }) => actId)}::uuid[]) as asked(account_id, id)
     join sync.act a using (account_id, id)`)
-  const kept = new Map(rows.map((row) => [key(row.accountId, row.actId), row]))
+  const rowsByKey = new Map(rows.map((row) => [key(row.accountId, row.actId), row]))
   return new Map(
-    acts.flatMap((act): [Arrived, Executed | DomainError][] => {
-      const row = kept.get(keyOf(act))
+    commands.flatMap((act): [ReceivedCommand, ExecutedCommand | DomainError][] => {
+      const row = rowsByKey.get(keyOf(act))
       if (row === undefined) return []
       const { accountId: _author, hash, ...receipt } = row
       return [[act, hash.equals(act.hash) ? { ...receipt, repeated: true, answer: null } : new DomainError('ID_TAKEN')]]
@@ -48,15 +56,18 @@ export async function receiptsOf(ctx: Context, acts: readonly Arrived[]): Promis
 }
 
 /** Saves receipts. With two concurrent copies of a command, the second conflicts here, is retried, and finds the first one's receipt. */
-export async function keepReceipts(ctx: Context, acts: readonly (readonly [Arrived, Done])[]): Promise<Executed[]> {
-  if (acts.length === 0) return []
+export async function saveReceipts(
+  ctx: Context,
+  commands: readonly (readonly [ReceivedCommand, CommandResult])[],
+): Promise<ExecutedCommand[]> {
+  if (commands.length === 0) return []
   const receivedAt = ctx.now.toISOString()
-  const rows = acts.map(([{ account, actId, act, hash }, { outcome, said, problem }]) => {
+  const rows = commands.map(([{ account, actId, act, hash }, { outcome, said, problem }]) => {
     const { operation, seq, deviceAt, offsetMs } = act
     return { accountId: account.id, id: actId, operation, contentHash: hash, seq, deviceAt, offsetMs, receivedAt, outcome, said, problem }
   })
   await ctx.query(insert('sync.act', rows))
-  return acts.map(([{ actId, act }, { outcome, said, problem, answer }]) => ({
+  return commands.map(([{ actId, act }, { outcome, said, problem, answer }]) => ({
     actId,
     operation: act.operation,
     outcome,

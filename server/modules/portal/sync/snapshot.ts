@@ -23,14 +23,14 @@ import { getShown, listShown } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
 import { holds } from '#contract/roles'
 import { type getShelf, keyOf, type ShelfEntry, shortKey } from '#contract/portal/sync'
-import { openCasesOf, shownTo } from '#modules/core/cases'
+import { listOwnOpenCaseIds, listPublicCaseIds } from '#modules/core/cases'
 import { isRegisteredOut } from '#modules/party-life/floating'
-import { reachOf, listOwn } from '#modules/party-life/meetings'
+import { getMeetingScope, listOwnGatheringIds } from '#modules/party-life/meetings'
 import { type Context, DomainError, type Post, type Services } from '#platform'
 import { procedures } from '#procedures/definitions'
 import { addDays, addMonths, dayOf } from '#rules'
 import { commonItems } from '#modules/public-services/services'
-import { changedSince, revisionNow } from './changes.ts'
+import { changedSince, currentRevision } from './changes.ts'
 
 type Entry = z.output<typeof ShelfEntry>
 type Page = ReturnsOf<typeof getShelf>
@@ -42,8 +42,8 @@ const monthsKept = 13
 const doneDaysKept = 60
 const dutyDaysAhead = 400
 /** Gatherings per page, few enough for a weak connection. */
-const mostInPage = 25
-const mostListed = 600
+const gatheringsPerPage = 25
+const maxGatherings = 600
 
 const Cursor = z.strictObject({
   /** The format version. Increase it when the pages need data that older responses lack; phones then download everything again. */
@@ -62,10 +62,10 @@ const Cursor = z.strictObject({
 })
 type Cursor = z.output<typeof Cursor>
 
-const encode = (cursor: Cursor) => Buffer.from(JSON.stringify(cursor)).toString('base64url')
+const encodeCursor = (cursor: Cursor) => Buffer.from(JSON.stringify(cursor)).toString('base64url')
 
 /** Returns undefined for an invalid cursor, which causes a full download. */
-function decode(since: string | undefined): Cursor | undefined {
+function decodeCursor(since: string | undefined): Cursor | undefined {
   if (since === undefined) return undefined
   try {
     return Cursor.safeParse(JSON.parse(Buffer.from(since, 'base64url').toString())).data
@@ -76,7 +76,7 @@ function decode(since: string | undefined): Cursor | undefined {
 
 const stampOf = (value: unknown) => createHash('sha256').update(JSON.stringify(value)).digest('base64url').slice(0, 10)
 
-interface Question {
+interface SnapshotQuery {
   operation: Operation
   params?: Record<string, string>
   query?: Record<string, unknown>
@@ -89,7 +89,7 @@ interface Question {
 }
 
 /** Keeps open duties and recently completed ones. */
-const recent = (today: string) => (answer: unknown) => {
+const filterRecentDuties = (today: string) => (answer: unknown) => {
   const { items } = answer as Duties
   const since = addDays(today, -doneDaysKept)
   return {
@@ -101,12 +101,18 @@ const recent = (today: string) => (answer: unknown) => {
 }
 
 /** Must match the mobile app's query (web/mobile/core/cases/news). */
-const newsHere = (post: Post | null) => ({ limit: 20, ...(post === null ? {} : { county: post.node.county }) })
+const newsQuery = (post: Post | null) => ({ limit: 20, ...(post === null ? {} : { county: post.node.county }) })
 
 /** Lists the queries to cache for this post, other than gatherings. */
-function questions(post: Post | null, today: string, away: boolean, openCases: readonly string[], shown: readonly string[]): Question[] {
+function snapshotQueries(
+  post: Post | null,
+  today: string,
+  isFloating: boolean,
+  openCases: readonly string[],
+  publishedIds: readonly string[],
+): SnapshotQuery[] {
   const [month, next] = [today.slice(0, 7), addMonths(`${today.slice(0, 7)}-01`, 1).slice(0, 7)]
-  const own: Question[] = [
+  const own: SnapshotQuery[] = [
     { operation: me },
     { operation: getMyMember, daily: true },
     { operation: listNotifications, query: { limit: 30 } },
@@ -116,14 +122,14 @@ function questions(post: Post | null, today: string, away: boolean, openCases: r
     { operation: listMyCases },
     ...openCases.map((caseId) => ({ operation: getMyCase, params: { caseId } })),
     // Published articles, for offline reading. Recalled ones are removed from the phone.
-    { operation: listShown, query: newsHere(post) },
-    ...shown.map((caseId) => ({ operation: getShown, params: { caseId }, daily: true as const })),
+    { operation: listShown, query: newsQuery(post) },
+    ...publishedIds.map((caseId) => ({ operation: getShown, params: { caseId }, daily: true as const })),
     // Procedures and their forms, so that users can apply offline.
     { operation: listProcedures, daily: true },
     ...procedures.map(({ code }) => ({ operation: getProcedure, params: { code }, daily: true as const })),
     { operation: listItems, query: { view: 'common' }, daily: true },
     ...commonItems.flatMap((code) => [getItem, getProcedure].map((operation) => ({ operation, params: { code }, daily: true as const }))),
-    ...(away
+    ...(isFloating
       ? [
           { operation: getMyFloating },
           { operation: getMyLedger, params: { year: today.slice(0, 4) } },
@@ -158,7 +164,7 @@ function questions(post: Post | null, today: string, away: boolean, openCases: r
             params,
             query: { from: addDays(today, -dutyDaysAhead), until: addDays(today, dutyDaysAhead), limit: 200 },
             moving: true as const,
-            keep: recent(today),
+            keep: filterRecentDuties(today),
           },
           { operation: summariseDuties, params },
         ]
@@ -167,10 +173,10 @@ function questions(post: Post | null, today: string, away: boolean, openCases: r
 }
 
 /** Runs a query. Returns undefined if the record is missing or the post has no access. */
-type Ask = (question: Question) => Promise<unknown>
+type RunQuery = (request: SnapshotQuery) => Promise<unknown>
 
-const asking =
-  (ctx: Context, perform: Services['perform']): Ask =>
+const createQueryRunner =
+  (ctx: Context, perform: Services['perform']): RunQuery =>
   async ({ operation, params = {}, query = {} }) => {
     try {
       const text = Object.fromEntries(Object.entries(query).map(([name, value]) => [name, String(value)]))
@@ -184,12 +190,12 @@ const asking =
 /** Lists the gatherings of the post's own organisation, newest first. Those of subordinates are left to the console. */
 async function gatheringsOf(ctx: Context, post: Post | null, from: string, until: string) {
   if (post === null || !holds(post.role, 'read:gathering')) return { branch: undefined, places: [] }
-  const branch = await reachOf(ctx, post.node)
-  const ids = await listOwn(ctx, branch, { from, until }, mostListed)
+  const branch = await getMeetingScope(ctx, post.node)
+  const ids = await listOwnGatheringIds(ctx, branch, { from, until }, maxGatherings)
   return { branch, places: ids.map((gatheringId) => ({ organisationId: post.node.id, gatheringId })) }
 }
 
-const entryOf = ({ operation, params = {}, query = {} }: Question, answer: unknown): Entry => ({
+const entryOf = ({ operation, params = {}, query = {} }: SnapshotQuery, answer: unknown): Entry => ({
   operation: operation.id,
   params,
   query,
@@ -197,93 +203,93 @@ const entryOf = ({ operation, params = {}, query = {} }: Question, answer: unkno
 })
 
 /** Returns one page of changes since a cursor. */
-export async function pageOf(ctx: Context, perform: Services['perform'], since: string | undefined): Promise<Page> {
+export async function getSnapshotPage(ctx: Context, perform: Services['perform'], since: string | undefined): Promise<Page> {
   const { post } = ctx.caller
-  const ask = asking(ctx, perform)
+  const runQuery = createQueryRunner(ctx, perform)
   const today = dayOf(ctx.now)
   const [from, until] = [addMonths(today, -monthsKept), addMonths(today, monthsKept)]
-  const now = await revisionNow(ctx)
+  const latestRevision = await currentRevision(ctx)
   const postName = post === null ? '' : `${post.id} ${post.role} ${post.node.id}`
-  const known = decode(since)
-  const before = known?.post === postName ? known : undefined
-  const [entries, small] = await smallEntries(
-    ask,
-    questions(post, today, await isRegisteredOut(ctx), await openCasesOf(ctx), await shownTo(ctx, newsHere(post))),
-    before,
+  const decoded = decodeCursor(since)
+  const previous = decoded?.post === postName ? decoded : undefined
+  const [entries, small] = await loadChangedEntries(
+    runQuery,
+    snapshotQueries(post, today, await isRegisteredOut(ctx), await listOwnOpenCaseIds(ctx), await listPublicCaseIds(ctx, newsQuery(post))),
+    previous,
     today,
   )
   const { branch, places } = await gatheringsOf(ctx, post, from, until)
   const changed =
-    branch === undefined || before === undefined || before.revision < 0
+    branch === undefined || previous === undefined || previous.revision < 0
       ? undefined
       : await changedSince(
           ctx,
           branch.county,
           places.map(({ gatheringId }) => gatheringId),
-          before.revision,
+          previous.revision,
         )
-  const wanted = places.filter(({ gatheringId }) => changed?.has(gatheringId) ?? true)
-  const [sent, left] = cut(wanted, before?.after ?? null)
+  const toSend = places.filter(({ gatheringId }) => changed?.has(gatheringId) ?? true)
+  const [sent, left] = slicePage(toSend, previous?.after ?? null)
   for (const params of sent) {
-    const answer = await ask({ operation: getGathering, params })
+    const answer = await runQuery({ operation: getGathering, params })
     if (answer !== undefined) entries.push(entryOf({ operation: getGathering, params }, answer))
   }
   const keys = [...Object.keys(small), ...places.map((params) => shortKey(keyOf({ operation: getGathering.id, params })))]
   const held = stampOf(keys.toSorted())
-  const to = before?.to ?? now
-  const within = left > 0
+  const to = previous?.to ?? latestRevision
+  const isPaging = left > 0
   // Paging can take days. If anything changed meanwhile, ask the phone to continue until it is up to date.
-  const more = within || to < now
+  const more = isPaging || to < latestRevision
   const cursor: Cursor = {
     shape: 2,
     post: postName,
     small,
     held,
     // -1 means that the first full download is still in progress.
-    revision: within ? (before?.revision ?? -1) : to,
-    to: within ? to : null,
-    after: within ? (sent.at(-1)?.gatheringId ?? null) : null,
+    revision: isPaging ? (previous?.revision ?? -1) : to,
+    to: isPaging ? to : null,
+    after: isPaging ? (sent.at(-1)?.gatheringId ?? null) : null,
   }
-  return { postId: post?.id ?? null, entries, held: held === before?.held ? null : keys, cursor: encode(cursor), more, from, until }
+  return { postId: post?.id ?? null, entries, held: held === previous?.held ? null : keys, cursor: encodeCursor(cursor), more, from, until }
 }
 
 /** Returns the page that follows the gathering `after`, and how many gatherings remain. */
-function cut<Place extends { gatheringId: string }>(places: readonly Place[], after: string | null): [sent: Place[], left: number] {
+function slicePage<Place extends { gatheringId: string }>(places: readonly Place[], after: string | null): [sent: Place[], left: number] {
   const rest = places.slice(after === null ? 0 : places.findIndex(({ gatheringId }) => gatheringId === after) + 1)
-  return [rest.slice(0, mostInPage), Math.max(0, rest.length - mostInPage)]
+  return [rest.slice(0, gatheringsPerPage), Math.max(0, rest.length - gatheringsPerPage)]
 }
 
 /** Runs the queries, and returns the changed entries and the stamps of all entries. */
-async function smallEntries(
-  ask: Ask,
-  asked: readonly Question[],
-  before: Cursor | undefined,
+async function loadChangedEntries(
+  runQuery: RunQuery,
+  requests: readonly SnapshotQuery[],
+  previous: Cursor | undefined,
   today: string,
 ): Promise<[entries: Entry[], stamps: Record<string, string>]> {
   const entries: Entry[] = []
   const stamps: Record<string, string> = {}
-  const all = [...asked]
-  for (let question = all.shift(); question !== undefined; question = all.shift()) {
-    const { operation, daily, moving, keep } = question
-    const { query: _days, ...always } = question
-    const named: Question = moving === true ? always : question
+  const all = [...requests]
+  for (let request = all.shift(); request !== undefined; request = all.shift()) {
+    const { operation, daily, moving, keep } = request
+    const { query: _days, ...always } = request
+    const named: SnapshotQuery = moving === true ? always : request
     const key = shortKey(keyOf({ ...named, operation: operation.id }))
-    if (daily === true && before?.small[key] === today) {
+    if (daily === true && previous?.small[key] === today) {
       stamps[key] = today
       continue
     }
-    const whole = await ask(question)
-    if (whole === undefined) continue
-    const answer = keep === undefined ? whole : keep(whole)
+    const response = await runQuery(request)
+    if (response === undefined) continue
+    const answer = keep === undefined ? response : keep(response)
     stamps[key] = daily === true ? today : stampOf(answer)
-    if (stamps[key] !== before?.small[key]) entries.push(entryOf(named, answer))
-    if (operation === listDuties) all.push(...rulesOf(answer as Duties))
+    if (stamps[key] !== previous?.small[key]) entries.push(entryOf(named, answer))
+    if (operation === listDuties) all.push(...ruleQueriesOf(answer as Duties))
   }
   return [entries, stamps]
 }
 
 /** Builds queries for the rules behind these duties, so that users can read them offline. */
-const rulesOf = ({ items }: Duties): Question[] =>
+const ruleQueriesOf = ({ items }: Duties): SnapshotQuery[] =>
   [...new Map(items.map((duty) => [`${duty.ruleId} ${duty.ruleVersion}`, duty])).values()].map(({ ruleId, ruleVersion: version }) => ({
     operation: getRule,
     params: { ruleId },

@@ -9,7 +9,7 @@ import { getPlanBasis, putKit, withdrawKit } from '#contract/party-life/plans'
 import { documents, getShelf, keyOf, listConflicts, putAct, settleConflict, shortKey } from '#contract/portal/sync'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql, transact } from '#platform'
-import { foundGroup } from '../../../test/group.ts'
+import { createTestGroup } from '../../../test/group.ts'
 import { beginThemeDay } from '../../../test/gathering.ts'
 
 let testApp: TestApp
@@ -43,7 +43,12 @@ beforeEach(async () => {
 
 let seq = 0
 /** Builds a command as a phone queues it. */
-const act = (person: Person, operation: Operation, asked: Partial<BodyIn<typeof putAct>>, more: Partial<BodyIn<typeof putAct>> = {}) => {
+const buildCommand = (
+  person: Person,
+  operation: Operation,
+  fields: Partial<BodyIn<typeof putAct>>,
+  more: Partial<BodyIn<typeof putAct>> = {},
+) => {
   seq += 1
   const written: BodyIn<typeof putAct> = {
     operation: operation.id,
@@ -53,36 +58,36 @@ const act = (person: Person, operation: Operation, asked: Partial<BodyIn<typeof 
     deviceAt: new Date().toISOString(),
     offsetMs: 0,
   }
-  return { params: { actId: randomUUID() }, body: { ...written, ...asked, ...more } }
+  return { params: { actId: randomUUID() }, body: { ...written, ...fields, ...more } }
 }
 const mark = (memberId: string, state: string, deviceAt = new Date().toISOString()) => ({ rows: [{ memberId, state, deviceAt }] })
 const stateOf = async (memberId: string) =>
   (await recorder.call(meetings.getGathering, { params })).roster.find((row) => row.memberId === memberId)?.state
-const count = (type: string) =>
+const countEvents = (type: string) =>
   testApp.inside(async (ctx) => (await ctx.get(sql<{ n: number }>`select count(*)::int as n from platform.event where type = ${type}`)).n)
 
 describe('an offline command', () => {
   test('returns the same receipt and changes nothing when repeated', async () => {
-    const sent = act(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'PRESENT_ONSITE') })
+    const sent = buildCommand(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'PRESENT_ONSITE') })
     const first = await recorder.call(putAct, sent)
     expect(first).toMatchObject({ outcome: 'DONE', repeated: false, answer: { present: 1 } })
-    const called = await count('meetings.gathering.rollCalled')
+    const called = await countEvents('meetings.gathering.rollCalled')
     const again = await recorder.call(putAct, sent)
     expect(again).toEqual({ ...first, repeated: true, answer: null })
-    expect(await count('meetings.gathering.rollCalled')).toBe(called)
+    expect(await countEvents('meetings.gathering.rollCalled')).toBe(called)
   })
 
   test('runs once when sent many times concurrently', async () => {
-    const called = await count('meetings.gathering.rollCalled')
-    const sent = act(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'PRESENT_ONSITE') })
+    const called = await countEvents('meetings.gathering.rollCalled')
+    const sent = buildCommand(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'PRESENT_ONSITE') })
     const receipts = await Promise.all(Array.from({ length: 6 }, () => recorder.call(putAct, sent)))
     expect(receipts.filter((receipt) => !receipt.repeated)).toHaveLength(1)
     expect(new Set(receipts.map((receipt) => receipt.receivedAt)).size).toBe(1)
-    expect(await count('meetings.gathering.rollCalled')).toBe(called + 1)
+    expect(await countEvents('meetings.gathering.rollCalled')).toBe(called + 1)
   })
 
   test('runs on retry if its first transaction failed before commit', async () => {
-    const sent = act(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'PRESENT_ONSITE') })
+    const sent = buildCommand(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'PRESENT_ONSITE') })
     await expect(
       transact(testApp.app.jobsPool, async (ctx) => {
         await ctx.query(sql`insert into sync.act (account_id, id, operation, content_hash, seq, device_at, received_at, outcome)
@@ -95,14 +100,14 @@ describe('an offline command', () => {
   })
 
   test('fails with ID_TAKEN if its id was used for different content', async () => {
-    const sent = act(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'ABSENT') })
+    const sent = buildCommand(recorder, attendance.putAttendance, { body: mark(roster[1] ?? '', 'ABSENT') })
     await recorder.call(putAct, sent)
     const other = { ...sent, body: { ...sent.body, body: mark(roster[2] ?? '', 'ABSENT') } }
     expect(await recorder.refusal(putAct, other)).toMatchObject({ code: 'ID_TAKEN' })
   })
 
   test('gets a REFUSED receipt with the reason when rejected, also on retry', async () => {
-    const sent = act(recorder, attendance.putAttendance, { body: mark(randomUUID(), 'ABSENT') })
+    const sent = buildCommand(recorder, attendance.putAttendance, { body: mark(randomUUID(), 'ABSENT') })
     const receipt = await recorder.call(putAct, sent)
     expect(receipt).toMatchObject({ outcome: 'REFUSED', problem: { code: 'NOT_ON_ROSTER', fields: [{ path: 'body.rows.0.memberId' }] } })
     expect(await recorder.call(putAct, sent)).toMatchObject({ outcome: 'REFUSED', repeated: true, problem: receipt.problem })
@@ -111,11 +116,15 @@ describe('an offline command', () => {
   test("runs with the permissions of its author's post, and only for offline operations", async () => {
     const foreign = await testApp.signIn('RECORDER', '丙村党支部')
     const body = { body: mark(roster[1] ?? '', 'ABSENT') }
-    expect(await foreign.call(putAct, act(foreign, attendance.putAttendance, body))).toMatchObject({ problem: { code: 'NOT_FOUND' } })
-    expect(await member.call(putAct, act(member, attendance.putAttendance, body))).toMatchObject({ problem: { code: 'NOT_ALLOWED' } })
-    const lost = act(recorder, attendance.putAttendance, body, { postId: foreign.postId })
+    expect(await foreign.call(putAct, buildCommand(foreign, attendance.putAttendance, body))).toMatchObject({
+      problem: { code: 'NOT_FOUND' },
+    })
+    expect(await member.call(putAct, buildCommand(member, attendance.putAttendance, body))).toMatchObject({
+      problem: { code: 'NOT_ALLOWED' },
+    })
+    const lost = buildCommand(recorder, attendance.putAttendance, body, { postId: foreign.postId })
     expect(await recorder.call(putAct, lost)).toMatchObject({ outcome: 'REFUSED', problem: { code: 'NOT_ALLOWED' } })
-    const online = act(secretary, recording.confirmGathering, { body: { version: 3 } })
+    const online = buildCommand(secretary, recording.confirmGathering, { body: { version: 3 } })
     expect(await secretary.call(putAct, online)).toMatchObject({ problem: { code: 'INVALID', fields: [{ path: 'body.operation' }] } })
   })
 })
@@ -125,7 +134,7 @@ describe('a device clock that is wrong', () => {
   const wrong = () => new Date(Date.now() + twoDays).toISOString()
 
   test('is corrected by the estimated offset', async () => {
-    const sent = act(
+    const sent = buildCommand(
       recorder,
       attendance.putAttendance,
       { body: mark(roster[1] ?? '', 'ABSENT', wrong()) },
@@ -145,7 +154,12 @@ describe('a device clock that is wrong', () => {
       plannedStart: wrong(),
     }
     await recorder.call(meetings.putGathering, { params: planned, body })
-    const sent = act(recorder, meetings.startGathering, { params: planned, body: { at: wrong() } }, { deviceAt: wrong(), offsetMs: null })
+    const sent = buildCommand(
+      recorder,
+      meetings.startGathering,
+      { params: planned, body: { at: wrong() } },
+      { deviceAt: wrong(), offsetMs: null },
+    )
     expect(await recorder.call(putAct, sent)).toMatchObject({ outcome: 'DONE', answer: { state: 'IN_PROGRESS' } })
   })
 
@@ -156,7 +170,7 @@ describe('a device clock that is wrong', () => {
     const seen = documents[recording.putRecord.id]?.content(whole)
     const base = { ...seen, actualStart: after(3) }
     const body = { ...seen, actualStart: after(-20), actualEnd: after(30), hostId: roster[0], minutes: '巡边排班' }
-    expect(await recorder.call(putAct, act(recorder, recording.putRecord, { body, base }))).toMatchObject({ outcome: 'DONE' })
+    expect(await recorder.call(putAct, buildCommand(recorder, recording.putRecord, { body, base }))).toMatchObject({ outcome: 'DONE' })
   })
 })
 
@@ -180,7 +194,7 @@ describe('two edits of a plan', () => {
 
   test('are merged when they change different fields', async () => {
     const { where, base } = await plan()
-    const sent = act(recorder, meetings.putGathering, { params: where, body: { ...base, title: '护边主题党日' }, base })
+    const sent = buildCommand(recorder, meetings.putGathering, { params: where, body: { ...base, title: '护边主题党日' }, base })
     const receipt = await recorder.call(putAct, sent)
     expect(receipt).toMatchObject({ outcome: 'MERGED', answer: { title: '护边主题党日', place: '界河边' } })
     expect(receipt.said?.zh).toContain('地点')
@@ -188,7 +202,7 @@ describe('two edits of a plan', () => {
 
   test('keep the stored value and create a conflict when they change the same field', async () => {
     const { where, base } = await plan()
-    const sent = act(recorder, meetings.putGathering, { params: where, body: { ...base, title: '护边', place: '学习室' }, base })
+    const sent = buildCommand(recorder, meetings.putGathering, { params: where, body: { ...base, title: '护边', place: '学习室' }, base })
     expect(await recorder.call(putAct, sent)).toMatchObject({ outcome: 'CONFLICT', answer: { title: '护边', place: '界河边' } })
     const at = { organisationId: params.organisationId }
     const open = (await secretary.call(listConflicts, { params: at })).items.filter((c) => c.recordId === where.gatheringId)
@@ -206,7 +220,7 @@ describe('commands in one batch', () => {
   test('each get their own result: done, repeated, rejected or ID_TAKEN', async () => {
     const { token } = await recorder.call(attendance.getSignInCode, { params })
     const signIn = (person: Person, memberId: string, code = token) =>
-      act(person, attendance.signInToGathering, {
+      buildCommand(person, attendance.signInToGathering, {
         params: { ...params, memberId },
         body: { how: 'CODE', token: code, deviceAt: new Date().toISOString() },
       })
@@ -215,7 +229,7 @@ describe('commands in one batch', () => {
     const [own = '', theirs = '', wrong = '', stranger = ''] = members
     const before = signIn(member, own)
     const receipt = await member.call(putAct, before)
-    const signedIn = await count('meetings.attendance.signedIn')
+    const signedIn = await countEvents('meetings.attendance.signedIn')
     const good = signIn(second, theirs)
     const outcomes = await Promise.all([
       member.call(putAct, before),
@@ -224,7 +238,7 @@ describe('commands in one batch', () => {
       third.call(putAct, signIn(third, wrong, 'no such code at all')),
       fourth.call(putAct, signIn(fourth, own)),
       member.ask(putAct, { ...signIn(member, own), params: before.params }),
-      recorder.call(putAct, act(recorder, attendance.putAttendance, { body: mark(stranger, 'ABSENT') })),
+      recorder.call(putAct, buildCommand(recorder, attendance.putAttendance, { body: mark(stranger, 'ABSENT') })),
     ])
     expect(outcomes[0]).toEqual({ ...receipt, repeated: true, answer: null })
     expect(outcomes[1].repeated).not.toBe(outcomes[2].repeated)
@@ -232,7 +246,7 @@ describe('commands in one batch', () => {
     expect(outcomes[4]).toMatchObject({ outcome: 'REFUSED' })
     expect(outcomes[5]).toMatchObject({ status: 409, body: { code: 'ID_TAKEN' } })
     expect(outcomes[6]).toMatchObject({ outcome: 'DONE' })
-    expect(await count('meetings.attendance.signedIn')).toBe(signedIn + 1)
+    expect(await countEvents('meetings.attendance.signedIn')).toBe(signedIn + 1)
     expect(await Promise.all([theirs, wrong, stranger].map(stateOf))).toEqual(['PRESENT_ONSITE', 'EXPECTED', 'ABSENT'])
   })
 })
@@ -246,19 +260,19 @@ describe('merging attendance', () => {
       body: { how: 'CODE', token, deviceAt: new Date().toISOString() },
     })
     const base = [{ memberId: self, state: 'EXPECTED' }]
-    const receipt = await recorder.call(putAct, act(recorder, attendance.putAttendance, { body: mark(self, 'ABSENT'), base }))
+    const receipt = await recorder.call(putAct, buildCommand(recorder, attendance.putAttendance, { body: mark(self, 'ABSENT'), base }))
     expect(receipt).toMatchObject({ outcome: 'MERGED' })
     expect(await stateOf(self)).toBe('PRESENT_ONSITE')
     const seen = [{ memberId: self, state: 'PRESENT_ONSITE' }]
-    await recorder.call(putAct, act(recorder, attendance.putAttendance, { body: mark(self, 'ABSENT'), base: seen }))
+    await recorder.call(putAct, buildCommand(recorder, attendance.putAttendance, { body: mark(self, 'ABSENT'), base: seen }))
     expect(await stateOf(self)).toBe('ABSENT')
   })
 
   test('on-site attendance wins over a later online mark, and counts once', async () => {
     const id = roster[2] ?? ''
     const base = [{ memberId: id, state: 'EXPECTED' }]
-    await secretary.call(putAct, act(secretary, attendance.putAttendance, { body: mark(id, 'PRESENT_ONSITE'), base }))
-    await recorder.call(putAct, act(recorder, attendance.putAttendance, { body: mark(id, 'PRESENT_ONLINE'), base }))
+    await secretary.call(putAct, buildCommand(secretary, attendance.putAttendance, { body: mark(id, 'PRESENT_ONSITE'), base }))
+    await recorder.call(putAct, buildCommand(recorder, attendance.putAttendance, { body: mark(id, 'PRESENT_ONLINE'), base }))
     expect(await stateOf(id)).toBe('PRESENT_ONSITE')
     expect((await recorder.call(meetings.getGathering, { params })).present).toBe(1)
   })
@@ -268,10 +282,13 @@ describe('merging attendance', () => {
     const id = roster[3] ?? ''
     const early = new Date(Date.now() - 60_000).toISOString()
     const taps = (['EXPECTED', 'PRESENT_ONSITE', 'PRESENT_ONLINE', 'LEAVE', 'ABSENT'] as const).map((state) => ({ memberId: id, state }))
-    await secretary.call(putAct, act(secretary, attendance.putAttendance, { body: mark(id, 'PRESENT_ONSITE'), base: taps.slice(0, 1) }))
+    await secretary.call(
+      putAct,
+      buildCommand(secretary, attendance.putAttendance, { body: mark(id, 'PRESENT_ONSITE'), base: taps.slice(0, 1) }),
+    )
     const outcomes: string[] = []
     for (const [n, { state }] of taps.slice(1).entries()) {
-      const tap = act(recorder, attendance.putAttendance, { body: mark(id, state), base: taps.slice(n, n + 1) })
+      const tap = buildCommand(recorder, attendance.putAttendance, { body: mark(id, state), base: taps.slice(n, n + 1) })
       outcomes.push((await recorder.call(putAct, { ...tap, body: { ...tap.body, deviceAt: early } })).outcome)
     }
     expect(outcomes).toEqual(['DONE', 'MERGED', 'MERGED', 'MERGED'])
@@ -284,15 +301,17 @@ describe('merging attendance', () => {
     const deviceAt = new Date(Date.now() - 600_000).toISOString()
     const signIn = { params: where, body: { how: 'CODE', token: 'seen-without-a-network', deviceAt } }
     // An online user with an expired code gets the error directly, and no conflict is created.
-    expect(await member.call(putAct, act(member, attendance.signInToGathering, signIn))).toMatchObject({
+    expect(await member.call(putAct, buildCommand(member, attendance.signInToGathering, signIn))).toMatchObject({
       outcome: 'REFUSED',
       problem: { code: 'CODE_EXPIRED' },
     })
     const late = { deviceAt }
-    expect(await member.call(putAct, act(member, attendance.signInToGathering, signIn, late))).toMatchObject({ outcome: 'CONFLICT' })
+    expect(await member.call(putAct, buildCommand(member, attendance.signInToGathering, signIn, late))).toMatchObject({
+      outcome: 'CONFLICT',
+    })
     expect(await stateOf(self)).toBe('EXPECTED')
     // Repeating the sign-in updates the one conflict.
-    const again = () => member.call(putAct, act(member, attendance.signInToGathering, signIn, late))
+    const again = () => member.call(putAct, buildCommand(member, attendance.signInToGathering, signIn, late))
     expect([(await again()).outcome, (await again()).outcome]).toEqual(['CONFLICT', 'CONFLICT'])
     const at = { organisationId: params.organisationId }
     const [open, ...more] = (await recorder.call(listConflicts, { params: at })).items.filter((c) => c.recordId === params.gatheringId)
@@ -300,7 +319,7 @@ describe('merging attendance', () => {
     expect(open).toMatchObject({ field: 'attendance', mine: { memberId: self, state: 'PRESENT_ONSITE' } })
     await recorder.call(settleConflict, { params: { ...at, conflictId: open?.id ?? '' }, body: { keep: 'MINE' } })
     expect(await stateOf(self)).toBe('PRESENT_ONSITE')
-    expect(await member.call(putAct, act(member, attendance.signInToGathering, signIn, late))).toMatchObject({ outcome: 'DONE' })
+    expect(await member.call(putAct, buildCommand(member, attendance.signInToGathering, signIn, late))).toMatchObject({ outcome: 'DONE' })
   })
 })
 
@@ -325,8 +344,8 @@ describe('the offline snapshot', () => {
     await testApp.catchUp()
     const first = await pull(recorder)
     expect(keysOf(first)).toEqual(expect.arrayContaining([gatheringKey(params), 'identity.me']))
-    const calm = await pull(recorder, first.cursor)
-    expect([calm.entries, calm.held]).toEqual([[], null])
+    const unchanged = await pull(recorder, first.cursor)
+    expect([unchanged.entries, unchanged.held]).toEqual([[], null])
     await recorder.call(attendance.putAttendance, { params, body: mark(roster[1] ?? '', 'ABSENT') as never })
     await testApp.catchUp()
     const next = await pull(recorder, first.cursor)
@@ -361,7 +380,7 @@ describe('the offline snapshot', () => {
   })
 
   test("gives a group leader only the group's meetings and their changes", async () => {
-    const group = await foundGroup(testApp, testApp.node('甲村党支部'), '甲村第一党小组')
+    const group = await createTestGroup(testApp, testApp.node('甲村党支部'), '甲村第一党小组')
     const leader = await testApp.signIn('GROUP_LEADER', group, { name: '普阿诺', memberId: members[0] ?? '' })
     const own = { organisationId: group.id, gatheringId: randomUUID() }
     const segments = [{ id: randomUUID(), kind: 'GROUP_MEETING' as const }]

@@ -1,14 +1,22 @@
 /**
  * Partner API for service cases. A department's system reads applications, so that staff need not retype them, and sends back their steps.
  */
-import { itsKind, move, present, readCaseDetail, refuse, refuseAmiss, type CaseDetail } from '#modules/core/cases'
+import {
+  caseKindSql,
+  applyStep,
+  serializeCase,
+  readCaseDetail,
+  assertStepAllowed,
+  assertValidAnswers,
+  type CaseDetail,
+} from '#modules/core/cases'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/public-services/partners'
 import { holds } from '#contract/roles'
 import { domainError, type Context, DomainError, onBehalfOf, isId, pageOf, type Services, sql, invalidCursor } from '#platform'
-import { filesIn, list } from '#procedures'
+import { getAttachedFiles, list } from '#procedures'
 import { dayOf } from '#rules'
-import { type Partner, partnerOf } from './partners.ts'
+import { type Partner, authenticatePartner } from './partners.ts'
 
 type Keys = Pick<Services, 'secrets'>
 
@@ -16,9 +24,9 @@ const sidesOf = ({ agencyId }: Partner, { offices }: CaseDetail) =>
   [...offices].flatMap(([side, { id }]) => (id === agencyId ? [side] : []))
 
 /** SQL condition: a partner system may handle task `t`. Escalated tasks and read-only access are for people only. */
-export const isTaken = sql`t.side in ('window', 'department', 'head', 'station') and not t.raised`
+export const isPartnerTask = sql`t.side in ('window', 'department', 'head', 'station') and not t.raised`
 
-const renewKey = () =>
+const renewKeyError = () =>
   domainError(
     'NOT_ALLOWED',
     '请本单位现任负责人换一个新密钥，再办理办件。',
@@ -29,10 +37,10 @@ const renewKey = () =>
  * Authenticates a department's system. The user who received its key must still head the agency.
  * @throws DomainError KEY_REFUSED, NOT_ALLOWED
  */
-async function systemOf(ctx: Context, { identity }: Pick<Services, 'identity'>): Promise<Partner> {
-  const partner = await partnerOf(ctx, undefined, 'DEPARTMENT')
+async function authenticateDepartment(ctx: Context, { identity }: Pick<Services, 'identity'>): Promise<Partner> {
+  const partner = await authenticatePartner(ctx, undefined, 'DEPARTMENT')
   const posts = partner.keyedBy === null ? undefined : await identity.posts(ctx, partner.keyedBy)
-  if (posts?.some(({ role, node }) => node.id === partner.agencyId && holds(role, 'decide:case', true)) === false) throw renewKey()
+  if (posts?.some(({ role, node }) => node.id === partner.agencyId && holds(role, 'decide:case', true)) === false) throw renewKeyError()
   return partner
 }
 
@@ -40,40 +48,44 @@ async function systemOf(ctx: Context, { identity }: Pick<Services, 'identity'>):
  * Runs `work` with access to only this case, and writes an audit row that the applicant can see.
  * @throws DomainError KEY_REFUSED, NOT_ALLOWED, NOT_FOUND
  */
-export async function withGivenCase<T>(
+export async function withAssignedCase<T>(
   ctx: Context,
   keys: Keys & Pick<Services, 'identity'>,
   caseId: string,
-  does: 'read' | 'move',
-  work: (part: Context, whole: CaseDetail, partner: Partner) => Promise<T>,
+  action: 'read' | 'move',
+  work: (caseCtx: Context, detail: CaseDetail, partner: Partner) => Promise<T>,
 ): Promise<T> {
-  const partner = await systemOf(ctx, keys)
-  return ctx.as({ ...onBehalfOf({ id: partner.id, name: `对接系统：${partner.name}` }), record: caseId }, async (part) => {
-    const which = sql`k.id = ${caseId} and ${itsKind} = 'service'
-      and exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.node_id = ${partner.agencyId} and ${isTaken})`
-    const whole = await readCaseDetail(part, keys, which, does === 'move')
-    const { id: operation } = does === 'move' ? contract.moveGivenCase : contract.getGivenCase
-    part.audit({ operation, county: whole.county, subjectId: whole.applicantId, rows: 1 })
-    return work(part, whole, partner)
+  const partner = await authenticateDepartment(ctx, keys)
+  return ctx.as({ ...onBehalfOf({ id: partner.id, name: `对接系统：${partner.name}` }), record: caseId }, async (caseCtx) => {
+    const which = sql`k.id = ${caseId} and ${caseKindSql} = 'service'
+      and exists (select from cases.turn t where t.county = k.county and t.case_id = k.id and t.node_id = ${partner.agencyId} and ${isPartnerTask})`
+    const detail = await readCaseDetail(caseCtx, keys, which, action === 'move')
+    const { id: operation } = action === 'move' ? contract.moveGivenCase : contract.getGivenCase
+    caseCtx.audit({ operation, county: detail.county, subjectId: detail.applicantId, rows: 1 })
+    return work(caseCtx, detail, partner)
   })
 }
 
-export async function listGivenCases(ctx: Context, services: Services, { cursor, limit }: QueryOf<typeof contract.listGivenCases>) {
-  const { agencyId } = await systemOf(ctx, services)
+export async function listAssignedCases(ctx: Context, services: Services, { cursor, limit }: QueryOf<typeof contract.listGivenCases>) {
+  const { agencyId } = await authenticateDepartment(ctx, services)
   if (cursor !== undefined && !isId(cursor)) throw invalidCursor()
   const rows = await ctx.query(sql<ReturnsOf<typeof contract.listGivenCases>['items'][number] & { key: string }>`
     select distinct k.id, k.number, k.procedure, k.state, k.entries, k.id::text as key
     from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
-    where t.node_id = ${agencyId} and t.done_on is null and ${isTaken} and ${itsKind} = 'service' and ${cursor === undefined ? sql`true` : sql`k.id > ${cursor}`}
+    where t.node_id = ${agencyId} and t.done_on is null and ${isPartnerTask} and ${caseKindSql} = 'service' and ${cursor === undefined ? sql`true` : sql`k.id > ${cursor}`}
     order by k.id limit ${limit + 1}`)
   const { items, next } = pageOf(rows, limit)
   return { items, next: next === null ? null : (items.at(-1)?.id ?? null) }
 }
 
-export async function getGivenCase(ctx: Context, whole: CaseDetail, partner: Partner): Promise<ReturnsOf<typeof contract.getGivenCase>> {
-  const { id, number, procedure, version, state, waitsFor, steps } = await present(ctx, whole, {
+export async function serializeAssignedCase(
+  ctx: Context,
+  detail: CaseDetail,
+  partner: Partner,
+): Promise<ReturnsOf<typeof contract.getGivenCase>> {
+  const { id, number, procedure, version, state, waitsFor, steps } = await serializeCase(ctx, detail, {
     own: false,
-    sides: sidesOf(partner, whole),
+    sides: sidesOf(partner, detail),
   })
   return {
     id,
@@ -81,54 +93,54 @@ export async function getGivenCase(ctx: Context, whole: CaseDetail, partner: Par
     procedure,
     version,
     state,
-    areaCode: whole.areaCode,
+    areaCode: detail.areaCode,
     due: waitsFor.find(({ yours }) => yours)?.due ?? null,
-    entries: whole.rows.length,
-    answers: whole.life.answers,
-    steps: steps.flatMap(({ step, form }) => (whole.defined.steps[step]?.recuses === true ? [] : [{ step, form }])),
+    entries: detail.rows.length,
+    answers: detail.life.answers,
+    steps: steps.flatMap(({ step, form }) => (detail.defined.steps[step]?.recuses === true ? [] : [{ step, form }])),
   }
 }
 
 export const hasFile = ({ rows }: CaseDetail, fileId: string): boolean =>
-  rows.flatMap(({ answers }) => filesIn(answers)).some((file) => file.fileId === fileId)
+  rows.flatMap(({ answers }) => getAttachedFiles(answers)).some((file) => file.fileId === fileId)
 
 /**
  * Returns the user who received the key. They could act through it, so the system gets no more rights than they have, and its steps count
  * as theirs for separation of duties.
  * @throws DomainError NOT_ALLOWED
  */
-async function holderOf(ctx: Context, { keyedBy }: Partner) {
+async function getKeyHolder(ctx: Context, { keyedBy }: Partner) {
   const holder = await ctx.find(sql<{ id: string; name: string; personId: string | null; subjectId: string | null }>`
     select id, name, person_id, subject_id from platform.account where id = ${keyedBy}`)
   if (holder !== undefined) return holder
-  throw renewKey()
+  throw renewKeyError()
 }
 
 /**
  * Takes a step under the same rules as for staff. Idempotent by `entryId`.
  * @throws DomainError WRONG_STATE, SAME_PERSON, STALE_VERSION, INVALID, ID_TAKEN
  */
-export async function moveGivenCase(
+export async function takeAssignedCaseStep(
   ctx: Context,
   keys: Services,
-  whole: CaseDetail,
+  detail: CaseDetail,
   partner: Partner,
   entryId: string,
   { step, answers, official, seen }: BodyOf<typeof contract.moveGivenCase>,
 ): Promise<void> {
-  const { defined, rows, life } = whole
-  const before = rows.find(({ id }) => id === entryId)
-  if (before?.step === step && before.nodeId === partner.agencyId) return
-  if (before !== undefined) throw new DomainError('ID_TAKEN')
+  const { defined, rows, life } = detail
+  const existing = rows.find(({ id }) => id === entryId)
+  if (existing?.step === step && existing.nodeId === partner.agencyId) return
+  if (existing !== undefined) throw new DomainError('ID_TAKEN')
   const { by = [], form = '', notWhoDid = [], recuses } = Object.hasOwn(defined.steps, step) ? (defined.steps[step] ?? {}) : {}
-  const side = (recuses === true ? undefined : list(by).find((one) => sidesOf(partner, whole).includes(one))) ?? ''
-  const holder = await holderOf(ctx, partner)
-  await ctx.as({ ...onBehalfOf(holder), record: whole.id }, (part) => refuse(part, whole, { step, side }))
+  const side = (recuses === true ? undefined : list(by).find((one) => sidesOf(partner, detail).includes(one))) ?? ''
+  const holder = await getKeyHolder(ctx, partner)
+  await ctx.as({ ...onBehalfOf(holder), record: detail.id }, (caseCtx) => assertStepAllowed(caseCtx, detail, { step, side }))
   if (seen !== rows.length) throw new DomainError('STALE_VERSION')
   if (rows.some((row) => notWhoDid.includes(row.step) && row.answers['official'] === official))
     throw new DomainError('SAME_PERSON', {
       sentence: { zh: '审查和决定须由不同的人办理。', en: 'Whoever examined it does not decide it.' },
     })
-  refuseAmiss(defined, side, defined.forms[form] ?? {}, answers, dayOf(ctx.now), life.answers)
-  await move(ctx, keys, whole, { entryId, step, side, nodeId: partner.agencyId, answers, brought: { official }, handOf: holder.id })
+  assertValidAnswers(defined, side, defined.forms[form] ?? {}, answers, dayOf(ctx.now), life.answers)
+  await applyStep(ctx, keys, detail, { entryId, step, side, nodeId: partner.agencyId, answers, brought: { official }, handOf: holder.id })
 }

@@ -2,7 +2,7 @@
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/partners'
 import { holds } from '#contract/roles'
-import { addJob, afterCursor, type Context, insert, type Job, keyOfMoment, type Node, pageOf, sql, type TasksOf } from '#platform'
+import { addJob, afterCursor, type Context, insert, type Job, timestampKey, type Node, pageOf, sql, type TaskSource } from '#platform'
 
 export interface Delivery {
   /** The partner's county. */
@@ -17,21 +17,21 @@ export interface Delivery {
 }
 
 /** SQL condition: partner `p` is not revoked and its agency is not closed. */
-export const isInUse = sql`(p.key_hash is not null and exists (select from agencies.agency g where g.id = p.agency_id and g.closed_on is null))`
+export const isActivePartner = sql`(p.key_hash is not null and exists (select from agencies.agency g where g.id = p.agency_id and g.closed_on is null))`
 /** SQL condition: partner `p` is active and has a webhook URL. */
-export const listens = sql`(${isInUse} and p.webhook <> '')`
+export const hasWebhook = sql`(${isActivePartner} and p.webhook <> '')`
 
-const wake = (ctx: Context) => addJob(ctx, 'partners.deliver', {}, { key: 'partners.deliver' })
+const queueDeliveryJob = (ctx: Context) => addJob(ctx, 'partners.deliver', {}, { key: 'partners.deliver' })
 
 /** Queues deliveries. Idempotent by id. */
 export async function putDeliveries(ctx: Context, deliveries: readonly Delivery[]): Promise<void> {
   if (deliveries.length === 0) return
   const rows = deliveries.map((one) => ({ ...one, nextAt: ctx.now }))
   await ctx.query(sql`${insert('partners.delivery', rows)} on conflict do nothing`)
-  await wake(ctx)
+  await queueDeliveryJob(ctx)
 }
 
-const isFor = (node: Node, partnerId: string) =>
+const belongsToPartner = (node: Node, partnerId: string) =>
   sql`county = ${node.county} and partner_id = (select p.id from partners.partner p where p.id = ${partnerId} and p.agency_id = ${node.id})`
 
 export async function listDeliveries(
@@ -41,29 +41,29 @@ export async function listDeliveries(
   { state, cursor, limit }: QueryOf<typeof contract.listDeliveries>,
 ) {
   const rows = await ctx.query(sql<ReturnsOf<typeof contract.listDeliveries>['items'][number] & { key: string }>`
-    select id, type, subject, made_at, state, attempts, failure, status, ${keyOfMoment(sql`made_at`)} as key from partners.delivery
-    where ${isFor(node, partnerId)} and ${state === undefined ? sql`true` : sql`state = ${state}`}
+    select id, type, subject, made_at, state, attempts, failure, status, ${timestampKey(sql`made_at`)} as key from partners.delivery
+    where ${belongsToPartner(node, partnerId)} and ${state === undefined ? sql`true` : sql`state = ${state}`}
       and ${afterCursor(cursor, { at: sql`made_at`, id: sql`id` })} order by made_at desc, id desc limit ${limit + 1}`)
   return pageOf(rows, limit)
 }
 
 /** Requeues one delivery, or all undelivered ones, for immediate sending. They keep their ids and the attempt count restarts. */
-export async function replay(ctx: Context, node: Node, partnerId: string, id?: string): Promise<{ count: number }> {
+export async function requeueDeliveries(ctx: Context, node: Node, partnerId: string, id?: string): Promise<{ count: number }> {
   const { length: count } = await ctx.query(sql`
     update partners.delivery set state = 'WAITING', attempts = 0, failure = null, status = null, next_at = ${ctx.now}
-    where ${isFor(node, partnerId)} and ${id === undefined ? sql`state <> 'DELIVERED'` : sql`id = ${id}`} returning id`)
-  await wake(ctx)
+    where ${belongsToPartner(node, partnerId)} and ${id === undefined ? sql`state <> 'DELIVERED'` : sql`id = ${id}`} returning id`)
+  await queueDeliveryJob(ctx)
   ctx.happened('partners.delivery.replayed', node, partnerId, { rows: count })
   return { count }
 }
 
 /** Gives the agency's head a task for each partner that has dead letters to replay. */
-export const toReplay: TasksOf = async (ctx) => {
+export const listDeadLetterTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'change:agency', true)) return []
   const dead = await ctx.query(sql<{ id: string; name: string; count: number }>`
     select p.id, p.name, count(*)::int from partners.partner p join partners.delivery d on d.county = ${post.node.county} and d.partner_id = p.id and d.state = 'DEAD'
-    where p.agency_id = ${post.node.id} and ${listens} group by 1, 2`)
+    where p.agency_id = ${post.node.id} and ${hasWebhook} group by 1, 2`)
   return dead.map(({ id, name, count }) => ({
     key: id,
     kind: 'partners.dead',
@@ -77,17 +77,17 @@ export const toReplay: TasksOf = async (ctx) => {
   }))
 }
 
-const keptDays = 30
-const mostForgotten = 5000
+const retentionDays = 30
+const purgeBatchSize = 5000
 
 /** Purges old delivered rows nightly at 03:25 Asia/Shanghai. Undelivered rows are kept. */
-export const forgetOld: Job = {
+export const purgeDeliveriesJob: Job = {
   name: 'partners.forgetOld',
   cron: '25 19 * * *',
   async work(ctx) {
-    const gone = await ctx.query(sql`
+    const deleted = await ctx.query(sql`
       delete from partners.delivery where (county, id) in (
-        select county, id from partners.delivery where state = 'DELIVERED' and next_at < platform.today() - ${keptDays}::int limit ${mostForgotten}) returning id`)
-    return gone.length === mostForgotten ? 'again' : undefined
+        select county, id from partners.delivery where state = 'DELIVERED' and next_at < platform.today() - ${retentionDays}::int limit ${purgeBatchSize}) returning id`)
+    return deleted.length === purgeBatchSize ? 'again' : undefined
   },
 }

@@ -1,15 +1,15 @@
 /** Open311 GeoReport v2 routes. Responses and errors are JSON, or XML with the specification's element names. */
 import * as contract from '#contract/public-services/georeport'
 import type { Operation, ReturnsOf } from '#contract/operation'
-import { type Call, type Context, handle, type RouteHandler, inLanguage, type Refusal, type Services } from '#platform'
+import { type Call, type Context, handle, type RouteHandler, inLanguage, type ErrorFormatter, type Services } from '#platform'
 import { listUpdates, postRequest, postUpdate } from './open311Keyed.ts'
-import { countyOf, discovery, getRequest, getService, getToken, listRequests, listServices } from './open311Public.ts'
-import { xmlOf } from './xml.ts'
+import { getJurisdiction, discovery, getRequest, getService, getToken, listRequests, listServices } from './open311Public.ts'
+import { buildXml } from './xml.ts'
 
 const xmlType = 'text/xml; charset=utf-8'
 
 /** The XML element name for the items of each list. */
-const itemOf: Record<string, string> = {
+const listItemNames: Record<string, string> = {
   endpoints: 'endpoint',
   formats: 'format',
   services: 'service',
@@ -20,18 +20,18 @@ const itemOf: Record<string, string> = {
   errors: 'error',
 }
 
-function element(name: string, value: unknown): unknown {
-  const item = itemOf[name]
-  if (item !== undefined) return { [item]: [value].flat().map((each) => element(item, each)) }
+function toXmlElement(name: string, value: unknown): unknown {
+  const item = listItemNames[name]
+  if (item !== undefined) return { [item]: [value].flat().map((each) => toXmlElement(item, each)) }
   if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, element(key, inner)]))
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, toXmlElement(key, inner)]))
 }
 
-const asXml = (root: string, value: unknown) => xmlOf({ [root]: element(root, value) })
+const asXml = (root: string, value: unknown) => buildXml({ [root]: toXmlElement(root, value) })
 
 /** Formats an error. The specification defines only 400, 403 and 404; retryable statuses (429, 5xx) are also kept. */
-const refusal: Refusal = ({ status: ours, fields, sentence }, language, path) => {
-  const status = [403, 404, 429].includes(ours) || ours >= 500 ? ours : 400
+const formatError: ErrorFormatter = ({ status: originalStatus, fields, sentence }, language, path) => {
+  const status = [403, 404, 429].includes(originalStatus) || originalStatus >= 500 ? originalStatus : 400
   const named = fields.map(
     (field) => `${field.path.replace(/^\w+\./, '').replaceAll(/\p{C}/gu, '')}: ${inLanguage(field.message, language)}`,
   )
@@ -46,21 +46,21 @@ function route<O extends Operation>(
   root: string,
   work: (ctx: Context, call: Call<O>) => Promise<ReturnsOf<O>>,
 ): RouteHandler {
-  const handled = handle(operation, async (ctx, call) => {
+  const handler = handle(operation, async (ctx, call) => {
     const result = await work(ctx, call)
     if ((call.params as { format?: string }).format === 'xml') call.answer.bytes(Buffer.from(asXml(root, result)), xmlType)
     return result
   })
-  return { ...handled, refusal }
+  return { ...handler, refusal: formatError }
 }
 
 const [requests, updates] = ['service_requests', 'service_request_updates']
 
-export const open311 = (services: Services): RouteHandler[] => [
+export const open311Routes = (services: Services): RouteHandler[] => [
   route(contract.getDiscovery, 'discovery', async (ctx, { origin }) => discovery(ctx, origin, services.demo)),
-  route(contract.listServices, 'services', async (ctx, { query }) => listServices(ctx, await countyOf(ctx, query))),
+  route(contract.listServices, 'services', async (ctx, { query }) => listServices(ctx, await getJurisdiction(ctx, query))),
   route(contract.getService, 'service_definition', async (ctx, { query, params }) =>
-    getService(ctx, await countyOf(ctx, query), params.code),
+    getService(ctx, await getJurisdiction(ctx, query), params.code),
   ),
   route(contract.postRequest, requests, (ctx, { query, body, origin }) => postRequest(ctx, services, origin, { ...query, ...body })),
   route(contract.getToken, requests, (ctx, { params }) => getToken(ctx, params.token)),

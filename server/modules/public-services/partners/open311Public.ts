@@ -3,31 +3,35 @@ import { actsAsCounty } from '#modules/directory/areas'
 import type * as contract from '#contract/public-services/georeport'
 import type { QueryOf } from '#contract/operation'
 import { type Context, DomainError, isId, sql, validationError } from '#platform'
-import { categories, categoryOf, groups, other, termOf } from '#procedures/reports'
-import { bookOf, type PublicReport, readPublic, stateWords } from '#modules/public-services/reports'
+import { categories, categoryOf, categoryGroups, fallbackCategoryCode, getCategorySettings } from '#procedures/reports'
+import { getRoutingRules, type PublicReport, readPublic, reportStateLabel } from '#modules/public-services/reports'
 import { addDays, dayOf } from '#rules'
 
 /** Source: GeoReport v2, GET Service Requests. */
-const mostDays = 90
+const maxRangeDays = 90
 /** When this interface last changed. */
 const changeset = '2026-12-25T00:00:00+08:00'
 
-const say = ({ caller }: Context, zh: string, en: string) => ({ zh, en })[caller.language]
-export const missing = (name: string) => validationError('INVALID', `query.${name}`, '这一项必须填。', 'This is required.')
-export const unknown = (name: string) => new DomainError('NOT_FOUND', { sentence: { zh: `没有这个 ${name}。`, en: `No such ${name}.` } })
-export const startOf = (day: string) => `${day}T00:00:00+08:00`
+const localize = ({ caller }: Context, zh: string, en: string) => ({ zh, en })[caller.language]
+export const missingParameterError = (name: string) => validationError('INVALID', `query.${name}`, '这一项必须填。', 'This is required.')
+export const unknownParameterError = (name: string) =>
+  new DomainError('NOT_FOUND', { sentence: { zh: `没有这个 ${name}。`, en: `No such ${name}.` } })
+export const startOfDay = (day: string) => `${day}T00:00:00+08:00`
 
 /** Validates `jurisdiction_id` and returns it as a county code. @throws DomainError INVALID, NOT_FOUND */
-export async function countyOf(ctx: Context, { jurisdiction_id: county }: { jurisdiction_id?: string | undefined }): Promise<string> {
-  if (!county) throw missing('jurisdiction_id')
+export async function getJurisdiction(
+  ctx: Context,
+  { jurisdiction_id: county }: { jurisdiction_id?: string | undefined },
+): Promise<string> {
+  if (!county) throw missingParameterError('jurisdiction_id')
   if (await ctx.find(sql`select from areas.area where code = ${`${county}000000`} and ${actsAsCounty('area')}`)) return county
-  throw unknown('jurisdiction_id')
+  throw unknownParameterError('jurisdiction_id')
 }
 
 export const discovery = (ctx: Context, origin: string, demo: boolean) => ({
   changeset,
-  contact: `${say(ctx, 'jurisdiction_id 是 6 位县级区划代码。', 'jurisdiction_id is the six-digit code of a county.')} ${origin}/api/docs`,
-  key_service: say(ctx, '请向当地受理中心申请 api_key。', 'Ask the centre of the county for an api_key.'),
+  contact: `${localize(ctx, 'jurisdiction_id 是 6 位县级区划代码。', 'jurisdiction_id is the six-digit code of a county.')} ${origin}/api/docs`,
+  key_service: localize(ctx, '请向当地受理中心申请 api_key。', 'Ask the centre of the county for an api_key.'),
   endpoints: [
     {
       specification: 'http://wiki.open311.org/GeoReport_v2',
@@ -40,17 +44,17 @@ export const discovery = (ctx: Context, origin: string, demo: boolean) => ({
 })
 
 export async function listServices(ctx: Context, county: string) {
-  const book = await bookOf(ctx, county)
+  const rules = await getRoutingRules(ctx, county)
   return categories
-    .filter(({ code }) => !termOf(book, code).ended)
+    .filter(({ code }) => !getCategorySettings(rules, code).ended)
     .map(({ code, words, signs }) => ({
       service_code: code,
       service_name: words[ctx.caller.language],
-      description: say(ctx, termOf(book, code).opens, words.en),
+      description: localize(ctx, getCategorySettings(rules, code).opens, words.en),
       metadata: true,
       type: 'realtime',
       keywords: signs.join(','),
-      group: groups[code.slice(0, 3)]?.[ctx.caller.language] ?? '',
+      group: categoryGroups[code.slice(0, 3)]?.[ctx.caller.language] ?? '',
     }))
 }
 
@@ -59,12 +63,12 @@ export async function listServices(ctx: Context, county: string) {
  * @throws DomainError NOT_FOUND
  */
 export async function getService(ctx: Context, county: string, code: string) {
-  if (categoryOf(code).code !== code) throw unknown('service_code')
+  if (categoryOf(code).code !== code) throw unknownParameterError('service_code')
   const values = await ctx.query(sql<{ key: string; name: string }>`
     select code as key, short_name as name from areas.area where level = 'TOWNSHIP' and starts_with(code, ${county}) order by code`)
   const words = {
-    description: say(ctx, '在哪个乡镇（街道）？', 'In which township?'),
-    datatype_description: say(ctx, '选一个', 'Choose one'),
+    description: localize(ctx, '在哪个乡镇（街道）？', 'In which township?'),
+    datatype_description: localize(ctx, '选一个', 'Choose one'),
   }
   return {
     service_code: code,
@@ -72,7 +76,7 @@ export async function getService(ctx: Context, county: string, code: string) {
   }
 }
 
-const asRequest = ({ caller: { language } }: Context, origin: string, one: PublicReport) => ({
+const toServiceRequest = ({ caller: { language } }: Context, origin: string, one: PublicReport) => ({
   service_request_id: one.number,
   status: one.isOpen ? 'open' : 'closed',
   status_notes: one.stateWords[language],
@@ -80,8 +84,8 @@ const asRequest = ({ caller: { language } }: Context, origin: string, one: Publi
   service_code: one.category,
   description: one.summary,
   agency_responsible: one.unitName ?? undefined,
-  requested_datetime: startOf(one.madeOn),
-  updated_datetime: startOf(one.movedOn),
+  requested_datetime: startOfDay(one.madeOn),
+  updated_datetime: startOfDay(one.movedOn),
   expected_datetime: one.dueOn === null ? undefined : `${one.dueOn}T23:59:59+08:00`,
   address: one.areaName,
   lat: one.spot?.[1],
@@ -90,35 +94,35 @@ const asRequest = ({ caller: { language } }: Context, origin: string, one: Publi
 })
 
 /** SQL condition: the report has one of these numbers. The first six digits of a number are its county. */
-const isNumbered = (numbers: string[]) => sql`r.id = any(array(
+const hasNumber = (numbers: string[]) => sql`r.id = any(array(
   select k.id from unnest(${numbers}::text[]) n join cases.case k on k.county = left(n, 6) and k.number = n))`
 
 /**
  * Finds a partner's order that is not public under its own number. Returns the public report that it became, or else only its status. A
  * complaint looks like any other report that is handled elsewhere.
  */
-async function findFiled(ctx: Context, origin: string, number: string) {
+async function findPartnerRequest(ctx: Context, origin: string, number: string) {
   const order = await ctx.find(sql<{ caseId: string | null; state: string | null; category: string; madeAt: string }>`
     select t.case_id, t.made_at, r.state, r.category from partners.order o join reports.token t on t.id = o.token_id left join reports.report r on r.id = t.case_id
     where o.number = ${number} order by t.made_at limit 1`)
   if (order === undefined) return undefined
-  const [became] = await readPublic(ctx, sql`r.id = ${order.caseId}`, 1)
-  if (became !== undefined) return { ...asRequest(ctx, origin, became), service_request_id: number }
+  const [current] = await readPublic(ctx, sql`r.id = ${order.caseId}`, 1)
+  if (current !== undefined) return { ...toServiceRequest(ctx, origin, current), service_request_id: number }
   const state = order.state ?? (order.caseId === null ? 'WITHDRAWN' : 'ELSEWHERE')
   return {
     service_request_id: number,
-    service_code: state === 'NEW' ? order.category : other,
-    requested_datetime: startOf(dayOf(new Date(order.madeAt))),
+    service_code: state === 'NEW' ? order.category : fallbackCategoryCode,
+    requested_datetime: startOfDay(dayOf(new Date(order.madeAt))),
     status: state === 'NEW' ? 'open' : 'closed',
-    status_notes: stateWords(state)[ctx.caller.language],
+    status_notes: reportStateLabel(state)[ctx.caller.language],
   }
 }
 
 /** Returns one service request. @throws DomainError NOT_FOUND, also for a non-public report from the mobile app */
 export async function getRequest(ctx: Context, origin: string, number: string) {
-  const [one] = await readPublic(ctx, isNumbered([number]), 1)
-  const found = one === undefined ? await findFiled(ctx, origin, number) : asRequest(ctx, origin, one)
-  if (found === undefined) throw unknown('service_request_id')
+  const [one] = await readPublic(ctx, hasNumber([number]), 1)
+  const found = one === undefined ? await findPartnerRequest(ctx, origin, number) : toServiceRequest(ctx, origin, one)
+  if (found === undefined) throw unknownParameterError('service_request_id')
   return found
 }
 
@@ -126,32 +130,32 @@ export async function getRequest(ctx: Context, origin: string, number: string) {
  * Builds the date filter in whole days (Asia/Shanghai), so that a binary search cannot reveal the minute of a report.
  * @throws DomainError INVALID
  */
-function isWithin({ now }: Context, dates: (string | undefined)[]) {
+function inDateRange({ now }: Context, dates: (string | undefined)[]) {
   const [from, until] = dates.map((moment) => (moment ? dayOf(new Date(moment)) : undefined))
-  const last = until ?? (from === undefined ? dayOf(now) : addDays(from, mostDays))
-  const first = from ?? addDays(last, -mostDays)
-  if (first > last || addDays(first, mostDays) < last)
+  const last = until ?? (from === undefined ? dayOf(now) : addDays(from, maxRangeDays))
+  const first = from ?? addDays(last, -maxRangeDays)
+  if (first > last || addDays(first, maxRangeDays) < last)
     throw validationError(
       'INVALID',
       'query.end_date',
-      `应在 start_date 之后${mostDays}天内。`,
-      `Must be within ${mostDays} days after start_date.`,
+      `应在 start_date 之后${maxRangeDays}天内。`,
+      `Must be within ${maxRangeDays} days after start_date.`,
     )
-  return sql`r.made_at >= ${startOf(first)}::timestamptz and r.made_at < ${startOf(addDays(last, 1))}::timestamptz`
+  return sql`r.made_at >= ${startOfDay(first)}::timestamptz and r.made_at < ${startOfDay(addDays(last, 1))}::timestamptz`
 }
 
-export async function listRequests(ctx: Context, origin: string, asked: QueryOf<typeof contract.listRequests>) {
-  const { service_request_id: numbers, service_code: codes, status } = asked
+export async function listRequests(ctx: Context, origin: string, query: QueryOf<typeof contract.listRequests>) {
+  const { service_request_id: numbers, service_code: codes, status } = query
   const which = numbers
-    ? [isNumbered(numbers.split(/,\s*/))]
+    ? [hasNumber(numbers.split(/,\s*/))]
     : [
-        sql`r.county = ${await countyOf(ctx, asked)}`,
-        isWithin(ctx, [asked.start_date, asked.end_date]),
+        sql`r.county = ${await getJurisdiction(ctx, query)}`,
+        inDateRange(ctx, [query.start_date, query.end_date]),
         ...(codes ? [sql`r.category = any(${codes.split(/,\s*/)}::text[])`] : []),
         ...(status === 'open' || status === 'closed' ? [sql`r.is_open = ${status === 'open'}`] : []),
       ]
-  return (await readPublic(ctx, sql.join(which, sql` and `), asked.page_size, (asked.page - 1) * asked.page_size)).map((one) =>
-    asRequest(ctx, origin, one),
+  return (await readPublic(ctx, sql.join(which, sql` and `), query.page_size, (query.page - 1) * query.page_size)).map((one) =>
+    toServiceRequest(ctx, origin, one),
   )
 }
 
@@ -162,7 +166,7 @@ export async function getToken(ctx: Context, token: string) {
   const order = isId(token)
     ? await ctx.find(sql<{ number: string }>`select number from partners.order where token_id = ${token}`)
     : undefined
-  if (order === undefined) throw unknown('token')
+  if (order === undefined) throw unknownParameterError('token')
   const [one] = await readPublic(ctx, sql`r.id = (select case_id from reports.token where id = ${token})`, 1)
   return { service_request_id: one?.number ?? order.number, token }
 }

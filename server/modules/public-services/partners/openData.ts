@@ -8,15 +8,15 @@ import { handle, type RouteHandler, sql } from '#platform'
 import { findProcedure } from '#procedures/definitions'
 import { categories, categoryOf } from '#procedures/reports'
 import { isOfMonth, isShownIn, type PublicReport, readPublic } from '#modules/public-services/reports'
-import { startOf } from './open311Public.ts'
-import { xmlOf } from './xml.ts'
+import { startOfDay } from './open311Public.ts'
+import { buildXml } from './xml.ts'
 
 /** Far more than a county has in a month. */
-const mostRows = 100_000
-const mostInFeed = 50
+const maxRows = 100_000
+const maxFeedItems = 50
 
 /** The files and their dictionary are made from this one list. */
-const columns: [name: string, of: (one: PublicReport) => unknown, zh: string, en: string][] = [
+const columns: [name: string, of: (report: PublicReport) => unknown, zh: string, en: string][] = [
   [
     'number',
     (r) => numberInParts(r.number),
@@ -56,43 +56,43 @@ const csvOf = (header: string[], rows: object[], isFirst = true) =>
   )
 
 const names = columns.map(([name]) => name)
-const cellsOf = (one: PublicReport) => Object.fromEntries(columns.map(([name, of]) => [name, of(one)]))
-const featureOf = (one: PublicReport) => ({
+const cellsOf = (report: PublicReport) => Object.fromEntries(columns.map(([name, of]) => [name, of(report)]))
+const featureOf = (report: PublicReport) => ({
   type: 'Feature',
-  geometry: one.spot && { type: 'Point', coordinates: one.spot },
-  properties: cellsOf(one),
+  geometry: report.spot && { type: 'Point', coordinates: report.spot },
+  properties: cellsOf(report),
 })
 
 /** Feed readers treat the description as HTML, so it is escaped a second time. */
-const itemOf = (one: PublicReport, link: string, language: 'zh' | 'en') => ({
-  title: [categoryOf(one.category).words[language], one.areaName, one.stateWords[language]].join(' · '),
-  link: `${link}#${one.id}`,
-  description: one.summary.replaceAll('&', '&amp;').replaceAll('<', '&lt;'),
-  guid: { '@_isPermaLink': 'false', '#text': `urn:uuid:${one.id}` },
-  pubDate: new Date(startOf(one.madeOn)).toUTCString(),
+const toFeedItem = (report: PublicReport, link: string, language: 'zh' | 'en') => ({
+  title: [categoryOf(report.category).words[language], report.areaName, report.stateWords[language]].join(' · '),
+  link: `${link}#${report.id}`,
+  description: report.summary.replaceAll('&', '&amp;').replaceAll('<', '&lt;'),
+  guid: { '@_isPermaLink': 'false', '#text': `urn:uuid:${report.id}` },
+  pubDate: new Date(startOfDay(report.madeOn)).toUTCString(),
 })
 
 /** Serializes rows in batches and yields to other requests in between. A large county's month takes half a second. */
-async function inPortions<T>(rows: readonly PublicReport[], write: (some: PublicReport[]) => T): Promise<T[]> {
+async function serializeInBatches<T>(rows: readonly PublicReport[], write: (batch: PublicReport[]) => T): Promise<T[]> {
   const written: T[] = []
   for (let n = 0; n < rows.length; n += 100) written.push(await others(write(rows.slice(n, n + 100))))
   return written
 }
 
-export const openData: RouteHandler[] = [
+export const openDataRoutes: RouteHandler[] = [
   handle(
     contract.getOpenData,
     async (ctx, { params: { county, month, ending }, answer }) => {
       await ctx.get(sql`select from areas.area where code = ${`${county}000000`} and ${actsAsCounty('area')}`)
-      const rows = await readPublic(ctx, sql`r.county = ${county} and ${isOfMonth(ctx, month)}`, mostRows)
+      const rows = await readPublic(ctx, sql`r.county = ${county} and ${isOfMonth(ctx, month)}`, maxRows)
       const name = `reports-${county}-${month}.${ending}`
       if (ending === 'csv')
         return answer.bytes(
-          Buffer.concat([csvOf(names, []), ...(await inPortions(rows, (some) => csvOf(names, some.map(cellsOf), false)))]),
+          Buffer.concat([csvOf(names, []), ...(await serializeInBatches(rows, (batch) => csvOf(names, batch.map(cellsOf), false)))]),
           csvType,
           name,
         )
-      const features = await inPortions(rows, (some) => some.map((one) => JSON.stringify(featureOf(one))).join())
+      const features = await serializeInBatches(rows, (batch) => batch.map((report) => JSON.stringify(featureOf(report))).join())
       answer.bytes(Buffer.from(`{"type":"FeatureCollection","features":[${features.join()}]}`), 'application/geo+json', name)
     },
     { atOnce: 1, mostWaiting: 50 },
@@ -112,8 +112,8 @@ export const openData: RouteHandler[] = [
       { zh: `${name}的随手拍`, en: `Reports in ${name}` }[language],
       `${origin}/nearby?area=${code}&name=${encodeURIComponent(name)}`,
     ]
-    const item = (await readPublic(ctx, isShownIn(code), mostInFeed)).map((one) => itemOf(one, link, language))
+    const item = (await readPublic(ctx, isShownIn(code), maxFeedItems)).map((report) => toFeedItem(report, link, language))
     const rss = { '@_version': '2.0', channel: { title, link, description: title, language, item } }
-    answer.bytes(Buffer.from(xmlOf({ rss })), 'application/rss+xml; charset=utf-8')
+    answer.bytes(Buffer.from(buildXml({ rss })), 'application/rss+xml; charset=utf-8')
   }),
 ]

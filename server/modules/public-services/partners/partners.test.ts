@@ -12,43 +12,52 @@ import type { BodyIn } from '#contract/operation'
 import * as contract from '#contract/public-services/partners'
 import { putReport } from '#contract/public-services/reports'
 import { listMyTasks } from '#contract/portal/tasks'
-import { onServer, type TestApp, createTestApp, type Person } from '#test-app'
-import { rebuild, setClock, sql } from '#platform'
+import { runStatement, type TestApp, createTestApp, type Person } from '#test-app'
+import { rebuildProjection, setClock, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
-import { tablesWith } from '../../../test/leakMarkers.ts'
-import { genericClient } from '../../../test/georeport/client.ts'
-import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
+import { findTablesContaining } from '../../../test/leakMarkers.ts'
+import { createGeoReportClient } from '../../../test/georeport/client.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
 import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
-import { asReport, city, community, drawGrid, photoOf, report, sendFile, township } from '../../../test/reporting.ts'
-import { announceReports } from './announce.ts'
+import {
+  reportRequest,
+  city,
+  community,
+  createGrid,
+  solidColourPhoto,
+  submitTestReport,
+  uploadReportFile,
+  township,
+} from '../../../test/reporting.ts'
+import { webhookProjection } from './announce.ts'
 
 type Values = Record<string, string>
 type System = Awaited<ReturnType<typeof register>>
-let testApp: TestApp, anybody: Person, ours: string, theirs: string
+let testApp: TestApp, anonymous: Person, appOrigin: string, partnerOrigin: string
 let centre: Desk, urban: Desk
 let app: System, hotline: System, cleaners: System, builders: System
 
 const [county, today] = [city.slice(0, 6), addDays(dayOf(new Date()), 1)]
 const reporter = { name: '金丝雀', phone: '13987650001' }
-const signed = `垃圾没人收，${reporter.name} ${reporter.phone}`
+const textWithIdentity = `垃圾没人收，${reporter.name} ${reporter.phone}`
 const [log, outputs]: [string[], string[]] = [[], []]
-const heard: { path: string; headers: Values; body: string }[] = []
-const behaves = new Map<string, (answer: ServerResponse) => unknown>()
+const receivedWebhooks: { path: string; headers: Values; body: string }[] = []
+const responseOverrides = new Map<string, (answer: ServerResponse) => unknown>()
 const server = createServer((request, answer) => {
   const path = request.url ?? ''
   void text(request).then((body) => {
-    heard.push({ path, headers: request.headers as Values, body })
-    return behaves.get(path)?.(answer) ?? answer.end()
+    receivedWebhooks.push({ path, headers: request.headers as Values, body })
+    return responseOverrides.get(path)?.(answer) ?? answer.end()
   })
 })
 
 async function register({ person: head, organisationId: agencyId }: Desk, kind: 'APP' | 'HOTLINE' | 'DEPARTMENT', path: string) {
   const [params, body] = [
     { agencyId, partnerId: randomUUID() },
-    { name: path, kind, webhook: theirs + path },
+    { name: path, kind, webhook: partnerOrigin + path },
   ]
   const { key: secret = '', signingSecret = '' } = (await head.call(contract.putPartner, { params, body })).keys ?? {}
-  const about = (number: string) => heard.filter((one) => one.path === path && one.body.includes(number))
+  const about = (number: string) => receivedWebhooks.filter((one) => one.path === path && one.body.includes(number))
   return {
     head,
     params,
@@ -64,13 +73,17 @@ async function register({ person: head, organisationId: agencyId }: Desk, kind: 
 beforeAll(async () => {
   setClock(new Date(`${today}T10:17:00+08:00`))
   await once(server.listen(0, '127.0.0.1'), 'listening')
-  theirs = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
-  testApp = await createTestApp(undefined, { webhookOrigins: [theirs], logLevel: 'trace', logTo: { write: (line) => void log.push(line) } })
+  partnerOrigin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  testApp = await createTestApp(undefined, {
+    webhookOrigins: [partnerOrigin],
+    logLevel: 'trace',
+    logTo: { write: (line) => void log.push(line) },
+  })
   testApp.app.http.addHook('onSend', async (_request, _reply, payload) => void outputs.push(String(payload)))
-  ours = await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
-  anybody = testApp.stranger
-  await fillOffices(testApp)
-  await drawGrid(testApp)
+  appOrigin = await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
+  anonymous = testApp.stranger
+  await seedOffices(testApp)
+  await createGrid(testApp)
   centre = await deskAt(testApp, '李春华', city, 'ANY', 'AGENCY_HEAD')
   urban = await deskAt(testApp, '罗有才', city, 'URBAN', 'AGENCY_HEAD')
   app = await register(centre, 'APP', '/app')
@@ -84,24 +97,27 @@ afterAll(async () => {
 })
 
 const rubbish = { category: 'E0102', ownership: 'PUBLIC' }
-const soon = (holds: () => unknown) => vi.waitFor(holds, { interval: 5, timeout: 10_000 })
-const arrived = (system: System) => soon(async () => expect(await system.deliveries('WAITING')).toEqual([]))
+const waitUntil = (holds: () => unknown) => vi.waitFor(holds, { interval: 5, timeout: 10_000 })
+const waitForDeliveries = (system: System) => waitUntil(async () => expect(await system.deliveries('WAITING')).toEqual([]))
 async function deliver(...to: System[]) {
   await testApp.catchUp()
   await runQueuedJobs(testApp.app, 'partners.deliver')
-  for (const system of to) await arrived(system)
+  for (const system of to) await waitForDeliveries(system)
 }
 const rowOf = (number = '') => testApp.inside((ctx) => ctx.get(sql<{ id: string }>`select * from reports.report where number = ${number}`))
-const ofOrder = (orderNumber: string) => ({ secret: hotline.secret, params: { orderNumber } })
-const order = (orderNumber: string, more: Partial<BodyIn<typeof contract.putOrder>> = {}) =>
-  anybody.call(contract.putOrder, { ...ofOrder(orderNumber), body: { what: signed, areaCode: community, reporter, ...more } })
-const read = async (path: string) => (await fetch(ours + path)).text()
+const orderRequest = (orderNumber: string) => ({ secret: hotline.secret, params: { orderNumber } })
+const submitOrder = (orderNumber: string, more: Partial<BodyIn<typeof contract.putOrder>> = {}) =>
+  anonymous.call(contract.putOrder, {
+    ...orderRequest(orderNumber),
+    body: { what: textWithIdentity, areaCode: community, reporter, ...more },
+  })
+const read = async (path: string) => (await fetch(appOrigin + path)).text()
 const parsed = (xml: string): unknown => new XMLParser({ parseTagValue: false, ignoreDeclaration: true }).parse(xml, true)
 
 async function open311(path: string, values: Values = {}, method = 'GET') {
   const form = new URLSearchParams({ jurisdiction_id: county, ...values })
   const answer = await fetch(
-    `${ours}/open311/v2/${path}?${method === 'GET' ? form.toString() : ''}`,
+    `${appOrigin}/open311/v2/${path}?${method === 'GET' ? form.toString() : ''}`,
     method === 'GET' ? {} : { method, body: form },
   )
   const body = (path.endsWith('.xml') ? parsed(await answer.text()) : await answer.json()) as Values[]
@@ -113,14 +129,14 @@ const post = (format: string, more: Values = {}) => {
   const thing = {
     service_code: 'E0102',
     address_id: community,
-    description: `${signed} ${person.email}`,
-    media_url: `${theirs}/canary.jpg`,
+    description: `${textWithIdentity} ${person.email}`,
+    media_url: `${partnerOrigin}/canary.jpg`,
   }
   return open311(`requests.${format}`, { api_key: app.secret, lat: '', ...thing, ...person, ...more }, 'POST')
 }
 
 test('a generic GeoReport v2 client can file a report and track it', async () => {
-  const call = genericClient(`${ours}/open311/v2`, { jurisdiction_id: county, api_key: app.secret })
+  const call = createGeoReportClient(`${appOrigin}/open311/v2`, { jurisdiction_id: county, api_key: app.secret })
   const [service] = await call<Values[]>('service types')
   const { attributes } = await call<{ attributes: { code: string; values: Values[] }[] }>(
     '(extended) definition of a service type',
@@ -167,13 +183,13 @@ test('Open311 supports form bodies and XML, and updates can be listed and posted
     },
   })
   expect(await open311('servicerequestupdates.json', { api_key: hotline.secret })).toEqual([])
-  const update = { ...person, service_request_id, update_id: '1', status: 'OPEN', description: signed }
-  const say = ({ secret }: System) => open311('servicerequestupdates.json', { ...update, api_key: secret }, 'POST')
-  expect(await say(hotline)).toMatchObject([{ code: 404 }])
-  expect(await say(app)).toEqual(await say(app))
+  const update = { ...person, service_request_id, update_id: '1', status: 'OPEN', description: textWithIdentity }
+  const postUpdate = ({ secret }: System) => open311('servicerequestupdates.json', { ...update, api_key: secret }, 'POST')
+  expect(await postUpdate(hotline)).toMatchObject([{ code: 404 }])
+  expect(await postUpdate(app)).toEqual(await postUpdate(app))
   expect(await rowOf(service_request_id)).toMatchObject({ source: 'PARTNER', reopened: true, entries: 4 })
   const latest = async () => (await open311('servicerequestupdates.json', { api_key: app.secret })).at(-1)
-  expect(await latest(), 'known as its own').toMatchObject((await say(app))[0] ?? {})
+  expect(await latest(), 'known as its own').toMatchObject((await postUpdate(app))[0] ?? {})
   await urban.take(id, 'fix', { note: '又清了' })
   await open311('servicerequestupdates.json', { ...update, update_id: '2', api_key: app.secret }, 'POST')
   expect(await latest(), 'disputed').toMatchObject({ status: 'OPEN' })
@@ -184,7 +200,7 @@ test('Open311 supports form bodies and XML, and updates can be listed and posted
   expect(await rowOf(foreign?.['service_request_id'])).toMatchObject({ words: '*** ***: rubbish' })
   const form = new FormData()
   form.set('media', new Blob(['photo']))
-  expect(await (await fetch(`${ours}/open311/v2/requests.json`, { method: 'POST', body: form })).text()).toContain('multipart')
+  expect(await (await fetch(`${appOrigin}/open311/v2/requests.json`, { method: 'POST', body: form })).text()).toContain('multipart')
 })
 
 test.for<[number, Values]>([
@@ -205,9 +221,9 @@ test.for<[number, Values]>([
 })
 
 test('public endpoints reveal no exact time, exact location, unreviewed text or complaint', async () => {
-  const photo = await sendFile(anybody, await photoOf('green').toBuffer())
-  const mine = await report(anybody, {
-    what: `未审的话 ${signed}`,
+  const photo = await uploadReportFile(anonymous, await solidColourPhoto('green').toBuffer())
+  const mine = await submitTestReport(anonymous, {
+    what: `未审的话 ${textWithIdentity}`,
     category: 'E0101',
     spot: [101.51673, 25.05619],
     reporter,
@@ -219,7 +235,7 @@ test('public endpoints reveal no exact time, exact location, unreviewed text or 
     params: { organisationId: centre.organisationId, caseId: mine.id },
     body: { summary, photoIds: [photo] },
   })
-  const call = genericClient(`${ours}/open311/v2`, { jurisdiction_id: county, service_code: 'E0101' })
+  const call = createGeoReportClient(`${appOrigin}/open311/v2`, { jurisdiction_id: county, service_code: 'E0101' })
   for (const at of [`${today}T03:00:00+08:00`, `${today}T23:00:00+08:00`])
     expect(await call('requests', { start_date: at, end_date: at })).toMatchObject([
       { requested_datetime: `${today}T00:00:00+08:00`, lat: 25.056, description: summary, media_url: expect.stringContaining(photo) },
@@ -246,7 +262,7 @@ test('public endpoints reveal no exact time, exact location, unreviewed text or 
 })
 
 test('the request list supports CORS, paging and common date formats', async () => {
-  const list = `${ours}/open311/v2/requests.json?jurisdiction_id=${county}`
+  const list = `${appOrigin}/open311/v2/requests.json?jurisdiction_id=${county}`
   const part = async (more: string) => (await (await fetch(list + more)).json()) as unknown[]
   const all = await part('')
   expect(await part('&page=2&page_size=1')).toEqual([all[1]])
@@ -255,8 +271,8 @@ test('the request list supports CORS, paging and common date formats', async () 
 })
 
 test('a hotline order passes through two department systems, and the caller confirms the result', async () => {
-  const fileId = await sendFile(anybody, await photoOf('red').toBuffer())
-  const [{ number }, again] = await Promise.all([order('A-1', { fileIds: [fileId] }), order('A-1', { fileIds: [fileId] })])
+  const fileId = await uploadReportFile(anonymous, await solidColourPhoto('red').toBuffer())
+  const [{ number }, again] = await Promise.all([submitOrder('A-1', { fileIds: [fileId] }), submitOrder('A-1', { fileIds: [fileId] })])
   expect(again).toEqual({ number })
   const { id: caseId } = await rowOf(number)
   const by = ({ secret }: System) => ({ secret, params: { caseId, fileId, entryId: randomUUID() } })
@@ -269,57 +285,61 @@ test('a hotline order passes through two department systems, and the caller conf
     [cleaners, 404],
     [hotline, 403],
   ] as const)
-    expect(await anybody.refusal(contract.getGivenFile, by(other))).toMatchObject({ status })
-  expect(await anybody.refusal(contract.moveGiven, { ...by(builders), body: { step: 'notOurs', note, to: 'constructor' } })).toMatchObject({
+    expect(await anonymous.refusal(contract.getGivenFile, by(other))).toMatchObject({ status })
+  expect(
+    await anonymous.refusal(contract.moveGiven, { ...by(builders), body: { step: 'notOurs', note, to: 'constructor' } }),
+  ).toMatchObject({
     status: 400,
   })
-  await anybody.call(contract.moveGiven, { ...by(builders), body: { step: 'notOurs', note, to: 'URBAN' } })
-  expect(await anybody.refusal(contract.moveGiven, { ...by(builders), body: { step: 'fix', note } })).toMatchObject({ code: 'WRONG_STATE' })
+  await anonymous.call(contract.moveGiven, { ...by(builders), body: { step: 'notOurs', note, to: 'URBAN' } })
+  expect(await anonymous.refusal(contract.moveGiven, { ...by(builders), body: { step: 'fix', note } })).toMatchObject({
+    code: 'WRONG_STATE',
+  })
   await deliver(builders, cleaners, hotline)
   expect([builders.events(number), cleaners.events(number)]).toMatchObject([[given, { type: 'yigongli.report.moved' }], [given]])
-  expect(await anybody.call(contract.listGiven, by(cleaners))).toHaveProperty('items.0.id', caseId)
-  expect(await anybody.call(contract.getGiven, by(cleaners))).toMatchObject({ what: '垃圾没人收，*** ***', before: [{ fileId }] })
-  expect(await anybody.call(contract.getGivenFile, by(cleaners))).toBeInstanceOf(Buffer)
-  const after = await sendFile(anybody, await photoOf('blue').toBuffer())
-  await anybody.refusal(contract.getGivenFile, { ...by(cleaners), params: { caseId, fileId: after } })
+  expect(await anonymous.call(contract.listGiven, by(cleaners))).toHaveProperty('items.0.id', caseId)
+  expect(await anonymous.call(contract.getGiven, by(cleaners))).toMatchObject({ what: '垃圾没人收，*** ***', before: [{ fileId }] })
+  expect(await anonymous.call(contract.getGivenFile, by(cleaners))).toBeInstanceOf(Buffer)
+  const after = await uploadReportFile(anonymous, await solidColourPhoto('blue').toBuffer())
+  await anonymous.refusal(contract.getGivenFile, { ...by(cleaners), params: { caseId, fileId: after } })
   const steps: BodyIn<typeof contract.moveGiven>[] = [
     { step: 'tell', note },
     { step: 'postpone', note, until: addDays(today, 2) },
     { step: 'fix', note, fileIds: [after] },
   ]
   for (const asked of steps.map((body) => ({ ...by(cleaners), body })))
-    for (const twice of [asked, asked]) await anybody.call(contract.moveGiven, twice)
+    for (const twice of [asked, asked]) await anonymous.call(contract.moveGiven, twice)
   await deliver(hotline)
   expect(hotline.events(number)).toHaveLength(3)
-  expect(await anybody.call(contract.getOrder, ofOrder('A-1'))).toMatchObject({
+  expect(await anonymous.call(contract.getOrder, orderRequest('A-1'))).toMatchObject({
     state: 'FIXED',
     report: { after: [{ fileId: after }], said: { by: { zh: '楚雄市城市管理局' } } },
   })
-  expect(await anybody.refusal(contract.getOrder, { ...ofOrder('A-1'), secret: app.secret })).toMatchObject({ status: 404 })
+  expect(await anonymous.refusal(contract.getOrder, { ...orderRequest('A-1'), secret: app.secret })).toMatchObject({ status: 404 })
   const params = { orderNumber: 'A-1', entryId: randomUUID() }
-  await anybody.call(contract.answerOrder, { secret: hotline.secret, params, body: { step: 'confirm', verdict: 'GOOD' } })
+  await anonymous.call(contract.answerOrder, { secret: hotline.secret, params, body: { step: 'confirm', verdict: 'GOOD' } })
   expect(await rowOf(number)).toMatchObject({ source: 'HOTLINE', solved: true, verdict: 'GOOD', entries: 9 })
 })
 
 test('an order tracks the report it is merged into but not a complaint, and a unit cannot confirm its own work', async () => {
   const own = { secret: cleaners.secret, params: { orderNumber: 'B-1', entryId: randomUUID() } }
-  const { number: original } = await anybody.call(contract.putOrder, { ...own, body: { what: '垃圾', areaCode: community } })
-  await centre.take((await rowOf((await order('B-1')).number)).id, 'duplicate', { original })
-  expect(await anybody.call(contract.getOrder, ofOrder('B-1'))).toHaveProperty('report.number', original)
-  await centre.take((await rowOf((await order('B-2')).number)).id, 'divert')
-  expect(await anybody.call(contract.getOrder, ofOrder('B-2'))).toMatchObject({ state: 'ELSEWHERE', report: null })
+  const { number: original } = await anonymous.call(contract.putOrder, { ...own, body: { what: '垃圾', areaCode: community } })
+  await centre.take((await rowOf((await submitOrder('B-1')).number)).id, 'duplicate', { original })
+  expect(await anonymous.call(contract.getOrder, orderRequest('B-1'))).toHaveProperty('report.number', original)
+  await centre.take((await rowOf((await submitOrder('B-2')).number)).id, 'divert')
+  expect(await anonymous.call(contract.getOrder, orderRequest('B-2'))).toMatchObject({ state: 'ELSEWHERE', report: null })
   const { id } = await rowOf(original)
   await centre.take(id, 'dispatch', rubbish)
   await urban.take(id, 'fix', { note: '清了' })
-  expect((await anybody.refusal(contract.answerOrder, { ...own, body: { step: 'confirm' } })).detail).toContain('不能替')
+  expect((await anonymous.refusal(contract.answerOrder, { ...own, body: { step: 'confirm' } })).detail).toContain('不能替')
   await deliver(app, hotline, cleaners, builders)
 })
 
 test('keys are shown once and only their agency can revoke or renew them; webhook URLs must be on the allowlist', async () => {
   const { head, params, body, secret } = await register(urban, 'DEPARTMENT', '/second')
-  const statusOf = async (key = '') => (await anybody.ask(contract.listGiven, { secret: key })).status
+  const statusOf = async (key = '') => (await anonymous.ask(contract.listGiven, { secret: key })).status
   expect(await head.call(contract.putPartner, { params, body })).toEqual({ keys: null })
-  for (const webhook of ['http://169.254.169.254/', `${theirs}@example.org/`, 'http://127.0.0.1:1/', `blob:${theirs}/`, 'x'])
+  for (const webhook of ['http://169.254.169.254/', `${partnerOrigin}@example.org/`, 'http://127.0.0.1:1/', `blob:${partnerOrigin}/`, 'x'])
     expect(await head.refusal(contract.putPartner, { params, body: { ...body, webhook } })).toHaveProperty('fields.0.path', 'body.webhook')
   await expect(register(urban, 'HOTLINE', '/no')).rejects.toThrow('body.kind')
   const foreign = { params: { ...params, partnerId: hotline.params.partnerId } }
@@ -334,17 +354,17 @@ test('keys are shown once and only their agency can revoke or renew them; webhoo
 
 test('a hanging partner blocks no other; deliveries survive a one-day outage, and after two days become replayable dead letters', async () => {
   const hanging: ServerResponse[] = []
-  behaves.set('/cleaners', (answer) => hanging.push(answer))
-  behaves.set('/builders', (answer) => answer.writeHead(307, { location: '/canary' }).end())
+  responseOverrides.set('/cleaners', (answer) => hanging.push(answer))
+  responseOverrides.set('/builders', (answer) => answer.writeHead(307, { location: '/canary' }).end())
   async function giveTo(to: string) {
-    const { number } = await order(randomUUID())
+    const { number } = await submitOrder(randomUUID())
     await centre.take((await rowOf(number)).id, 'dispatch', { ...rubbish, to })
     await deliver(hotline)
     return number
   }
   const [first, lost] = [await giveTo('URBAN'), await giveTo('HOUSING')]
-  await soon(() => expect([hanging.length, builders.about(lost).length]).toEqual([1, 1]))
-  behaves.set('/cleaners', (answer) => answer.destroy())
+  await waitUntil(() => expect([hanging.length, builders.about(lost).length]).toEqual([1, 1]))
+  responseOverrides.set('/cleaners', (answer) => answer.destroy())
   hanging[0]?.destroy()
   /** Runs the job twice per attempt: before the attempt is due, when it must send nothing, and again when it is due. */
   async function tryUntil(attempts: number) {
@@ -352,21 +372,21 @@ test('a hanging partner blocks no other; deliveries survive a one-day outage, an
       await runJobToEnd(testApp.app, 'partners.deliver')
       setClock(new Date(Date.now() + Math.min(2 ** (n - 1), 60) * 60_000 + 5000))
       await runJobToEnd(testApp.app, 'partners.deliver')
-      await soon(() => expect(builders.about(lost)).toHaveLength(n + 1))
+      await waitUntil(() => expect(builders.about(lost)).toHaveLength(n + 1))
     }
   }
   await tryUntil(31)
   const second = await giveTo('URBAN')
   expect(await cleaners.deliveries('WAITING')).toMatchObject([{ subject: second }, { subject: first, failure: 'NO_ANSWER' }])
-  behaves.delete('/cleaners')
+  responseOverrides.delete('/cleaners')
   await tryUntil(55)
-  await arrived(cleaners)
+  await waitForDeliveries(cleaners)
   expect(await cleaners.deliveries('DEAD')).toEqual([])
-  await soon(async () => expect(await builders.deliveries('DEAD')).toMatchObject([{ attempts: 55, failure: 'REFUSED', status: 307 }]))
+  await waitUntil(async () => expect(await builders.deliveries('DEAD')).toMatchObject([{ attempts: 55, failure: 'REFUSED', status: 307 }]))
   expect((await builders.head.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('1条消息没有送到/builders')
-  behaves.clear()
+  responseOverrides.clear()
   expect(await builders.head.call(contract.replayDeliveries, { params: builders.params, body: {} })).toEqual({ count: 1 })
-  await rebuild(testApp.app.jobsPool, announceReports)
+  await rebuildProjection(testApp.app.jobsPool, webhookProjection)
   await deliver(builders)
   const ids = builders.about(lost).map(({ headers }) => headers['webhook-id'])
   expect([ids.length, new Set(ids).size]).toEqual([56, 1])
@@ -374,18 +394,18 @@ test('a hanging partner blocks no other; deliveries survive a one-day outage, an
 
 test('a webhook is not sent to an origin that was removed from the allowlist', async () => {
   testApp.app.services.webhookOrigins = []
-  await order('C-1')
+  await submitOrder('C-1')
   await deliver()
-  await soon(async () => expect(await hotline.deliveries('WAITING')).toMatchObject([{ failure: 'NOT_ALLOWED' }]))
+  await waitUntil(async () => expect(await hotline.deliveries('WAITING')).toMatchObject([{ failure: 'NOT_ALLOWED' }]))
   await runJobToEnd(testApp.app, 'partners.forgetOld')
   expect(await hotline.deliveries('WAITING'), 'what has not arrived is kept').toHaveLength(1)
 })
 
 test("the reporter's identity appears in no response, webhook, table or log, even when a request is rejected or fails", async () => {
-  await anybody.refusal(putReport, asReport({ what: signed, reporter, areaCode: 'x' }))
-  await onServer(testApp.url, 'alter table reports.reporter add check (false) not valid')
-  await anybody.refusal(putReport, asReport({ what: signed, reporter }))
-  await expect(order('D-1')).rejects.toThrow('UNEXPECTED')
+  await anonymous.refusal(putReport, reportRequest({ what: textWithIdentity, reporter, areaCode: 'x' }))
+  await runStatement(testApp.url, 'alter table reports.reporter add check (false) not valid')
+  await anonymous.refusal(putReport, reportRequest({ what: textWithIdentity, reporter }))
+  await expect(submitOrder('D-1')).rejects.toThrow('UNEXPECTED')
   const query = new URLSearchParams({
     ...person,
     api_key: app.secret,
@@ -393,15 +413,15 @@ test("the reporter's identity appears in no response, webhook, table or log, eve
     service_code: 'E0102',
     address_id: community,
   })
-  await fetch(`${ours}/open311/v2/requests.json?${query.toString()}`, { method: 'POST' })
+  await fetch(`${appOrigin}/open311/v2/requests.json?${query.toString()}`, { method: 'POST' })
   expect(log.filter((line) => line.includes('request failed'))).toHaveLength(3)
   expect(testApp.messages.map(({ phone }) => phone)).toContain(reporter.phone)
   const [canaries, keys] = [
     ['丝雀', encodeURIComponent('丝雀'), reporter.phone, 'canary'],
     [app.secret, app.signingSecret],
   ]
-  const everything = JSON.stringify([log, outputs, heard])
+  const everything = JSON.stringify([log, outputs, receivedWebhooks])
   expect(everything).toContain('<rss')
   expect([...canaries.filter((one) => everything.includes(one)), ...keys.filter((one) => log.join().includes(one))]).toEqual([])
-  expect(await tablesWith(testApp.url, ['丝雀', reporter.phone, 'canary', ...keys])).toEqual([])
+  expect(await findTablesContaining(testApp.url, ['丝雀', reporter.phone, 'canary', ...keys])).toEqual([])
 })

@@ -4,8 +4,8 @@ import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/partners'
 import { type Context, DomainError, type Node, save, checkIdempotency, type Services, sql, update, validationError } from '#platform'
 import { hashOfSecret, isCentre } from '#modules/public-services/reports'
-import { isInUse } from './deliveries.ts'
-import { isAllowed } from './webhooks.ts'
+import { isActivePartner } from './deliveries.ts'
+import { isAllowedWebhookUrl } from './webhooks.ts'
 
 export interface Partner {
   id: string
@@ -18,7 +18,7 @@ export interface Partner {
   keyedBy: string | null
 }
 
-const refused = {
+const invalidKeyMessage = {
   zh: '密钥不对、已停用，或不能用于这个接口。请找登记它的单位。',
   en: 'The key is wrong, revoked, or not for this interface. Ask the agency that registered it.',
 }
@@ -28,18 +28,20 @@ const refused = {
  * @param kind the required kind of partner; any kind by default
  * @throws DomainError KEY_REFUSED
  */
-export async function partnerOf(ctx: Context, key = ctx.caller.secret ?? '', kind?: Partner['kind']): Promise<Partner> {
-  const partner = await ctx.find(sql<Partner>`select * from partners.partner p where key_hash = ${hashOfSecret(key)} and ${isInUse}`)
+export async function authenticatePartner(ctx: Context, key = ctx.caller.secret ?? '', kind?: Partner['kind']): Promise<Partner> {
+  const partner = await ctx.find(
+    sql<Partner>`select * from partners.partner p where key_hash = ${hashOfSecret(key)} and ${isActivePartner}`,
+  )
   if (partner !== undefined && partner.kind === (kind ?? partner.kind)) return partner
-  throw new DomainError('KEY_REFUSED', { status: 403, sentence: refused })
+  throw new DomainError('KEY_REFUSED', { status: 403, sentence: invalidKeyMessage })
 }
 
-const counted = (state: string) =>
+const deliveryCount = (state: string) =>
   sql`(select count(*)::int from partners.delivery d where d.county = p.county and d.partner_id = p.id and d.state = ${sql.lit(state)})`
 
 export const listPartners = (ctx: Context, node: Node) =>
   ctx.query(sql<ReturnsOf<typeof contract.listPartners>['items'][number]>`
-    select id, name, kind, webhook, version, key_hash is null as revoked, ${counted('WAITING')} as waiting, ${counted('DEAD')} as dead
+    select id, name, kind, webhook, version, key_hash is null as revoked, ${deliveryCount('WAITING')} as waiting, ${deliveryCount('DEAD')} as dead
     from partners.partner p where agency_id = ${node.id} order by revoked, name, id`)
 
 /**
@@ -53,7 +55,7 @@ export async function putPartner(
   id: string,
   { kind, renew, version, ...content }: BodyOf<typeof contract.putPartner>,
 ): Promise<ReturnsOf<typeof contract.putPartner>> {
-  if (content.webhook !== '' && !isAllowed(services, content.webhook))
+  if (content.webhook !== '' && !isAllowedWebhookUrl(services, content.webhook))
     throw validationError(
       'INVALID',
       'body.webhook',
@@ -62,18 +64,18 @@ export async function putPartner(
     )
   if (kind === 'HOTLINE' && !(await isCentre(ctx, node)))
     throw validationError('INVALID', 'body.kind', '热线由政府或受理中心登记。', 'A government or its centre registers the hotline.')
-  const before = await ctx.find(
+  const existing = await ctx.find(
     sql<Partner & { renew: boolean }>`select *, false as renew from partners.partner where id = ${id} for update`,
   )
   const owner = { agencyId: node.id, county: node.county, kind }
-  if (checkIdempotency(before, owner, { ...content, renew }, version) !== undefined) return { keys: null }
-  const keys = before === undefined || renew ? newKeys() : null
-  const kept = keys && {
+  if (checkIdempotency(existing, owner, { ...content, renew }, version) !== undefined) return { keys: null }
+  const keys = existing === undefined || renew ? newKeys() : null
+  const keyColumns = keys && {
     keyHash: hashOfSecret(keys.key),
     signingSealed: services.secrets.seal(keys.signingSecret),
     keyedBy: ctx.account.id,
   }
-  await ctx.query(save('partners.partner', before, { id }, { ...content, ...kept }, owner))
+  await ctx.query(save('partners.partner', existing, { id }, { ...content, ...keyColumns }, owner))
   ctx.happened('partners.partner.saved', node, id)
   if (keys !== null) ctx.happened('partners.key.issued', node, id)
   return { keys }
@@ -85,7 +87,7 @@ const newKeys = () => ({
 })
 
 /** Revokes a partner's API key. @throws DomainError NOT_FOUND */
-export async function revoke(ctx: Context, node: Node, id: string): Promise<void> {
+export async function revokePartnerKey(ctx: Context, node: Node, id: string): Promise<void> {
   await ctx.get(sql`${update('partners.partner', { id, agencyId: node.id }, { keyHash: null })} returning t.id`)
   ctx.happened('partners.key.revoked', node, id)
 }

@@ -7,34 +7,34 @@ import { smsContent } from '#contract/administration/smsTemplates'
 import { addJob, rateLimit, type Context, DomainError, type Job, notify, type Projection, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
 import { hashOfSecret } from './rate.ts'
-import { findServed, isRated, isStaffPhone, readCase } from './served.ts'
+import { findRatableCase, isRatable, isStaffPhone, readCase } from './ratable.ts'
 
 const daySeconds = 86_400
 /** Daily limit per phone. Numbers are unverified, so it stops a user from spamming another person or rating for a whole village. */
-const mostADay = 5
-const atOnce = 20
-const mostForgotten = 5000
+const maxLinksPerDay = 5
+const batchSize = 20
+const purgeBatchSize = 5000
 
-export const followCases: Projection = {
+export const ratingLinksProjection: Projection = {
   name: 'ratings.followCases',
   listens: ['cases.case.moved'],
   async apply(ctx, events) {
     const ids = [...new Set(events.map(({ subjectId }) => subjectId))]
     const ended = await ctx.query(sql<{ id: string; isOrder: boolean }>`
       select k.id, k.procedure = 'bad-review' as is_order from cases.case k
-      where k.id = any(${ids}::uuid[]) and (${isRated} or (k.procedure = 'bad-review' and k.closed_on >= platform.today() - 1))`)
+      where k.id = any(${ids}::uuid[]) and (${isRatable} or (k.procedure = 'bad-review' and k.closed_on >= platform.today() - 1))`)
     const rated = ended.flatMap(({ id, isOrder }) => (isOrder ? [] : [id]))
-    for (let n = 0; n < rated.length; n += atOnce)
-      await addJob(ctx, 'ratings.sendLinks', { ids: rated.slice(n, n + atOnce) }, { behind: 1 })
+    for (let n = 0; n < rated.length; n += batchSize)
+      await addJob(ctx, 'ratings.sendLinks', { ids: rated.slice(n, n + batchSize) }, { behind: 1 })
     for (const { id, isOrder } of ended) if (isOrder) await addJob(ctx, 'ratings.tellAnswer', { id }, { key: `ratings.tellAnswer ${id}` })
   },
   // A rebuild cannot undo sent messages.
   async reset() {},
 }
 
-async function isWithinBudget(ctx: Context, { secrets }: Services, phone: string): Promise<boolean> {
+async function isWithinDailyLimit(ctx: Context, { secrets }: Services, phone: string): Promise<boolean> {
   try {
-    await rateLimit(ctx, 'rating link', secrets.passing('rating link', phone), mostADay, daySeconds)
+    await rateLimit(ctx, 'rating link', secrets.passing('rating link', phone), maxLinksPerDay, daySeconds)
     return true
   } catch (error) {
     if (error instanceof DomainError) return false
@@ -46,39 +46,39 @@ async function isWithinBudget(ctx: Context, { secrets }: Services, phone: string
  * Sends the rating link once per case. A case with no phone number, or with a staff member's number, gets no link and counts as unrated.
  */
 async function sendLink(ctx: Context, services: Services, id: string): Promise<void> {
-  const served = await findServed(ctx, services, await readCase(ctx, services, id))
-  const phone = served?.applicant?.phone
-  if (served === undefined || !phone || served.lastDay < dayOf(ctx.now)) return
-  const { county, number } = served.whole
+  const ratable = await findRatableCase(ctx, services, await readCase(ctx, services, id))
+  const phone = ratable?.applicant?.phone
+  if (ratable === undefined || !phone || ratable.lastDay < dayOf(ctx.now)) return
+  const { county, number } = ratable.whole
   if ((await ctx.find(sql`select from ratings.rating where county = ${county} and id = ${id}`)) !== undefined) return
-  if ((await isStaffPhone(ctx, services, served, phone)) || !(await isWithinBudget(ctx, services, phone))) return
+  if ((await isStaffPhone(ctx, services, ratable, phone)) || !(await isWithinDailyLimit(ctx, services, phone))) return
   const secret = randomBytes(16).toString('base64url')
-  const made = await ctx.find(sql`
-    insert into ratings.rating (county, id, last_day, secret_hash) values (${county}, ${id}, ${served.lastDay}, ${hashOfSecret(secret)})
+  const inserted = await ctx.find(sql`
+    insert into ratings.rating (county, id, last_day, secret_hash) values (${county}, ${id}, ${ratable.lastDay}, ${hashOfSecret(secret)})
     on conflict do nothing returning id`)
-  if (made === undefined) return
+  if (inserted === undefined) return
   const [end, link] = [number.slice(-4), `/rate/${id}#${secret}`]
   const text = `您的办件（尾号${end}）已办结。评价自愿，不影响以后办事。链接请勿给别人：${services.origin()}${link}`
   await services.outgoing.write(ctx, 'ratings', phone, smsContent('CASE_CLOSED', { number: end }, { text, link }), daySeconds)
 }
 
-const sendLinks = (services: Services): Job => ({
+const sendLinksJob = (services: Services): Job => ({
   name: 'ratings.sendLinks',
   async steps(within, { ids }) {
     for (const id of ids as string[]) await within((ctx) => sendLink(ctx, services, id))
   },
 })
 
-const tellAnswer = (services: Services): Job => ({
+const notifyRaterJob = (services: Services): Job => ({
   name: 'ratings.tellAnswer',
   async work(ctx, { id: orderId }) {
     const rating = await ctx.find(sql<{ id: string; hasLink: boolean }>`
       select id, secret_hash is not null as has_link from ratings.rating where order_id = ${orderId}`)
-    const served = rating && (await findServed(ctx, services, await readCase(ctx, services, rating.id)))
-    if (served === undefined) return
-    const { id, number, applicantId } = served.whole
+    const ratable = rating && (await findRatableCase(ctx, services, await readCase(ctx, services, rating.id)))
+    if (ratable === undefined) return
+    const { id, number, applicantId } = ratable.whole
     const end = number.slice(-4)
-    const phone = served.applicant?.phone
+    const phone = ratable.applicant?.phone
     if (rating?.hasLink === true && phone)
       await services.outgoing.write(
         ctx,
@@ -106,19 +106,19 @@ const tellAnswer = (services: Services): Job => ({
 })
 
 /** Purges expired links nightly at 03:50 Asia/Shanghai. The row of an unused link is deleted. */
-const forgetLinks: Job = {
+const purgeLinksJob: Job = {
   name: 'ratings.forgetLinks',
   cron: '50 19 * * *',
   async work(ctx) {
     const { count } = await ctx.get(sql<{ count: number }>`
       with past as (
         select county, id, level from ratings.rating
-        where secret_hash is not null and order_id is null and last_day < platform.today() limit ${mostForgotten}),
+        where secret_hash is not null and order_id is null and last_day < platform.today() limit ${purgeBatchSize}),
       unused as (delete from ratings.rating where (county, id) in (select county, id from past where level is null)),
       used as (update ratings.rating set secret_hash = null where (county, id) in (select county, id from past where level is not null))
       select count(*)::int as count from past`)
-    return count === mostForgotten ? 'again' : undefined
+    return count === purgeBatchSize ? 'again' : undefined
   },
 }
 
-export const jobs = (services: Services): Job[] => [sendLinks(services), tellAnswer(services), forgetLinks]
+export const jobs = (services: Services): Job[] => [sendLinksJob(services), notifyRaterJob(services), purgeLinksJob]

@@ -5,13 +5,13 @@ import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { type getRating, isBad, type putRating, ratingReasons } from '#contract/public-services/ratings'
 import { domainError, type Context, advisoryLock, sql, validationError, type Services } from '#platform'
 import { dayOf } from '#rules'
-import { followOrder, openOrder } from './order.ts'
-import { findServed, isStaffDevice, type Keys, type Served } from './served.ts'
+import { getOrderStatus, openOrder } from './order.ts'
+import { findRatableCase, isStaffDevice, type Keys, type RatableCase } from './ratable.ts'
 
 type Rating = ReturnsOf<typeof getRating>
-type Given = BodyOf<typeof putRating>
+type RatingInput = BodyOf<typeof putRating>
 
-interface Kept {
+interface RatingRow {
   level: string | null
   reasons: string[]
   orderId: string | null
@@ -19,35 +19,40 @@ interface Kept {
 
 export const hashOfSecret = (secret: string): Buffer => hash('sha256', secret, 'buffer')
 
-async function read(ctx: Context, keys: Keys, caseId: string, deviceId: string) {
+async function loadRating(ctx: Context, keys: Keys, caseId: string, deviceId: string) {
   const whole = await readCaseDetail(ctx, keys, sql`k.id = ${caseId}`)
-  const served = await findServed(ctx, keys, whole)
+  const served = await findRatableCase(ctx, keys, whole)
   const kept = await ctx.find(
-    sql<Kept>`select level, reasons, order_id from ratings.rating where county = ${whole.county} and id = ${caseId}`,
+    sql<RatingRow>`select level, reasons, order_id from ratings.rating where county = ${whole.county} and id = ${caseId}`,
   )
-  return { whole, served, kept, state: await stateOf(ctx, served, kept, deviceId) }
+  return { whole, served, kept, state: await getRatingState(ctx, served, kept, deviceId) }
 }
 
-async function stateOf(ctx: Context, served: Served | undefined, kept: Kept | undefined, deviceId: string): Promise<Rating['state']> {
+async function getRatingState(
+  ctx: Context,
+  served: RatableCase | undefined,
+  stored: RatingRow | undefined,
+  deviceId: string,
+): Promise<Rating['state']> {
   if (served === undefined) return 'NONE'
   if (await isStaffDevice(ctx, served, deviceId)) return 'NOT_HERE'
-  if (kept?.level) return 'GIVEN'
+  if (stored?.level) return 'GIVEN'
   return served.lastDay < dayOf(ctx.now) ? 'OVER' : 'OPEN'
 }
 
-export async function show(ctx: Context, keys: Keys, caseId: string, deviceId: string): Promise<Rating> {
-  const { whole, served, kept, state } = await read(ctx, keys, caseId, deviceId)
+export async function getRatingView(ctx: Context, keys: Keys, caseId: string, deviceId: string): Promise<Rating> {
+  const { whole, served, kept, state } = await loadRating(ctx, keys, caseId, deviceId)
   return {
     state,
     words: whole.defined.words,
     until: served?.lastDay ?? null,
     offices: served?.offices.map(({ id, name }) => ({ id, name })) ?? [],
     canRing: Boolean(served?.applicant?.phone),
-    order: state === 'GIVEN' && kept?.orderId ? await followOrder(ctx, keys, kept.orderId) : null,
+    order: state === 'GIVEN' && kept?.orderId ? await getOrderStatus(ctx, keys, kept.orderId) : null,
   }
 }
 
-const refusals = {
+const errorsByState = {
   NONE: ['WRONG_STATE', '这件事还没有办结，或者不在评价范围内。', 'This case has not been decided, or is not one that is rated.'],
   GIVEN: ['WRONG_STATE', '这件事已经评价过了，每件只评一次。', 'This case has been rated; each is rated once.'],
   OVER: ['WRONG_STATE', '评价的期限已经过了。', 'The time for rating is over.'],
@@ -55,19 +60,19 @@ const refusals = {
 } as const
 
 /** Saves a rating and opens an order for a bad review. Idempotent. @throws DomainError WRONG_STATE, NOT_ALLOWED, INVALID */
-export async function rate(ctx: Context, keys: Services, caseId: string, deviceId: string, sent: Given): Promise<void> {
-  const given = { ...sent, words: sent.words.trim(), reasons: ratingReasons.filter((reason) => sent.reasons.includes(reason)) }
-  const { level, reasons } = given
+export async function saveRating(ctx: Context, keys: Services, caseId: string, deviceId: string, input: RatingInput): Promise<void> {
+  const normalized = { ...input, words: input.words.trim(), reasons: ratingReasons.filter((reason) => input.reasons.includes(reason)) }
+  const { level, reasons } = normalized
   await advisoryLock(ctx, `rating ${caseId}`)
-  const { whole, served, kept, state } = await read(ctx, keys, caseId, deviceId)
+  const { whole, served, kept, state } = await loadRating(ctx, keys, caseId, deviceId)
   if (state === 'GIVEN' && kept?.level === level && kept.reasons.join() === reasons.join()) return
   if (state !== 'OPEN' || served === undefined) {
-    const [code, zh, en] = refusals[state === 'OPEN' ? 'NONE' : state]
+    const [code, zh, en] = errorsByState[state === 'OPEN' ? 'NONE' : state]
     throw domainError(code, zh, en)
   }
-  if (!isBad(level) && given.words !== '')
+  if (!isBad(level) && normalized.words !== '')
     throw validationError('INVALID', 'body.words', '只有差评的话会转给单位，满意的不用写。', 'Words are passed on with a bad review alone.')
-  const orderId = isBad(level) ? await openOrder(ctx, keys, served, given) : null
+  const orderId = isBad(level) ? await openOrder(ctx, keys, served, normalized) : null
   const { county, id, receivedBy } = whole
   await ctx.query(sql`
     insert into ratings.rating (county, id, last_day, level, reasons, order_id) values (${county}, ${id}, ${served.lastDay}, ${level}, ${reasons}::text[], ${orderId})

@@ -12,7 +12,7 @@ import { setClock, sql } from '#platform'
 import { nextWorkingDay } from '#procedures'
 import { addDays, checkCharacter, dayOf, rule } from '#rules'
 import { withApproval } from '../../../test/approvals.ts'
-import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
 import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
 import { Person } from '../../../test/person.ts'
 
@@ -20,14 +20,14 @@ const [county, town, otherTown] = ['532530000000', '532530102000', '532530103000
 const today = dayOf(new Date())
 const receiptSecret = 'ABCDEFGH23'
 let testApp: TestApp
-let clerk: Desk, colleague: Desk, lone: Desk, centre: Desk, government: Desk
+let clerk: Desk, colleague: Desk, onlyClerk: Desk, centre: Desk, government: Desk
 
 beforeAll(async () => {
   testApp = await createTestApp()
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   clerk = await deskAt(testApp, '罗窗口', town)
   colleague = await deskAt(testApp, '镇主任', town, undefined, 'AGENCY_HEAD')
-  lone = await deskAt(testApp, '白独守', otherTown)
+  onlyClerk = await deskAt(testApp, '白独守', otherTown)
   centre = await deskAt(testApp, '何复核', county, 'ANY')
   government = await deskAt(testApp, '段县长', county, undefined, 'AGENCY_HEAD')
 })
@@ -37,10 +37,10 @@ afterAll(() => testApp.close())
 const device = (deviceId: string = randomUUID()) =>
   new Person(testApp.app.http, { accountId: '', postId: '', memberId: null, token: '', deviceId })
 
-let made = 0
-function somebody(phone = `198${String(made).padStart(8, '0')}`, born = 1940) {
-  made += 1
-  const digits = `530000${born}0102${String(made).padStart(3, '0')}`
+let applicantCount = 0
+function makeApplicant(phone = `198${String(applicantCount).padStart(8, '0')}`, born = 1940) {
+  applicantCount += 1
+  const digits = `530000${born}0102${String(applicantCount).padStart(3, '0')}`
   return { name: '罗阿妹', identityNumber: `${digits}${checkCharacter(digits)}`, phone }
 }
 
@@ -52,15 +52,15 @@ async function messagesTo(phone: string): Promise<string[]> {
   return testApp.messages.flatMap((message) => (message.phone === phone ? [message.text] : []))
 }
 
-async function atCounter({ person, organisationId }: Desk, applicant = somebody()) {
-  const body = { procedure: 'senior-card', version: 1, areaCode: person === lone.person ? otherTown : town, secret: receiptSecret }
+async function applyAtCounter({ person, organisationId }: Desk, applicant = makeApplicant()) {
+  const body = { procedure: 'senior-card', version: 1, areaCode: person === onlyClerk.person ? otherTown : town, secret: receiptSecret }
   return person.call(openCase, { params: { organisationId, caseId: randomUUID() }, body: { ...body, answers: { person: applicant } } })
 }
 
 /** Issues a senior card at the counter and returns the applicant's rating link. */
-async function served(desk = clerk) {
-  const applicant = somebody()
-  const { id, number } = await atCounter(desk, applicant)
+async function serveApplicant(desk = clerk) {
+  const applicant = makeApplicant()
+  const { id, number } = await applyAtCounter(desk, applicant)
   const [message = ''] = await messagesTo(applicant.phone)
   const link = { params: { caseId: id }, secret: message.split(`/rate/${id}#`)[1] ?? '' }
   const rate = (body: BodyIn<typeof putRating>) => device().call(putRating, { ...link, body })
@@ -73,21 +73,21 @@ async function orderAt({ person, organisationId }: Desk) {
 }
 
 /** Returns this month's statistics as they appear on their publication day. */
-async function numbers({ person, organisationId }: Desk) {
+async function getPublishedStatistics({ person, organisationId }: Desk) {
   await testApp.catchUp()
-  const asked = { params: { organisationId }, query: { month: today.slice(0, 7) } }
-  const [now, early] = [new Date(), await person.call(countRatings, asked)]
+  const request = { params: { organisationId }, query: { month: today.slice(0, 7) } }
+  const [now, early] = [new Date(), await person.call(countRatings, request)]
   expect(
     [early.all, ...early.below].flatMap(({ given }) => given ?? []),
     'nothing is shown while one more can come',
   ).toEqual([])
   setClock(`${early.publishedOn}T00:00:00+08:00`)
-  return person.call(countRatings, asked).finally(() => setClock(now))
+  return person.call(countRatings, request).finally(() => setClock(now))
 }
 
 describe('a rating', () => {
   test("can be given once, with the link's secret but not the receipt's, and the secret is not stored", async () => {
-    const { id, link, rate, read, phone } = await served()
+    const { id, link, rate, read, phone } = await serveApplicant()
     const body = { level: 'GOOD' as const, reasons: ['MANNER' as const] }
     expect(await device().refusal(putRating, { ...link, secret: receiptSecret, body })).toMatchObject({ code: 'NOT_FOUND' })
     expect(await read()).toMatchObject({ state: 'OPEN', until: addDays(today, 30), words: { zh: '老年人优待证' } })
@@ -102,7 +102,7 @@ describe('a rating', () => {
   })
 
   test('is rejected on a staff device, even after sign-out, and on a device without an id', async () => {
-    const { link, read } = await served()
+    const { link, read } = await serveApplicant()
     const gone = await deskAt(testApp, '已下班', town)
     await testApp.inside((ctx) =>
       ctx.query(sql`update platform.session set revoked_at = platform.now() where account_id = ${gone.person.accountId}`),
@@ -111,7 +111,7 @@ describe('a rating', () => {
       expect(await holder.call(getRating, link)).toMatchObject({ state: 'NOT_HERE' })
       expect(await holder.refusal(putRating, { ...link, body: { level: 'VERY_GOOD' } })).toMatchObject({ code: 'NOT_ALLOWED' })
     }
-    expect(await lone.person.call(getRating, link), 'staff of another office are residents here').toMatchObject({ state: 'OPEN' })
+    expect(await onlyClerk.person.call(getRating, link), 'staff of another office are residents here').toMatchObject({ state: 'OPEN' })
     expect(await read()).toMatchObject({ state: 'OPEN' })
   })
 
@@ -120,10 +120,10 @@ describe('a rating', () => {
       ctx.get(sql<{ sealed: Buffer }>`select phone_sealed as sealed from platform.account where id = ${colleague.person.accountId}`),
     )
     const before = testApp.messages.length
-    await atCounter(clerk, somebody(testApp.app.services.secrets.open(sealed)))
-    await atCounter(clerk, somebody(''))
-    await atCounter(clerk, somebody(undefined, 2000))
-    await clerk.take((await atCounter(clerk, somebody(undefined, 2000))).id, 'withdraw')
+    await applyAtCounter(clerk, makeApplicant(testApp.app.services.secrets.open(sealed)))
+    await applyAtCounter(clerk, makeApplicant(''))
+    await applyAtCounter(clerk, makeApplicant(undefined, 2000))
+    await clerk.take((await applyAtCounter(clerk, makeApplicant(undefined, 2000))).id, 'withdraw')
     await messagesTo('')
     expect(testApp.messages.slice(before)).toEqual([])
   })
@@ -136,7 +136,7 @@ describe('a rating', () => {
     const params = { caseId: randomUUID() }
     await resident.call(openMyCase, {
       params,
-      body: { procedure: 'senior-card', version: 1, areaCode: town, answers: { person: somebody() } },
+      body: { procedure: 'senior-card', version: 1, areaCode: town, answers: { person: makeApplicant() } },
     })
     expect(await neighbour.refusal(putMyRating, { params, body: { level: 'BAD' } })).toMatchObject({ code: 'NOT_FOUND' })
     await resident.call(putMyRating, { params, body: { level: 'VERY_GOOD' } })
@@ -148,14 +148,15 @@ describe('a rating', () => {
 
 describe('a bad review', () => {
   test('goes anonymously to a colleague of the handler, and the rater reads the answer through the link', async () => {
-    const { rate, read, name, phone, number, id } = await served()
+    const { rate, read, name, phone, number, id } = await serveApplicant()
     const { order } = await rate({ level: 'BAD', reasons: ['SPEED'], words: '等了两个小时' })
     expect(order).toMatchObject({ office: '金水河镇便民服务中心', due: nextWorkingDay(today, '532530'), answer: null })
     expect(await colleague.waiting()).toContain('差评整改：待回访核实')
     expect((await clerk.waiting()).join()).not.toContain('差评')
     const shown = await orderAt(colleague)
     expect(shown.entries[0]?.answers).toMatchObject({ level: 'BAD', said: '等了两个小时', reach: 'NONE' })
-    for (const told of [name, phone, number, id, '优待证', clerk.person.accountId]) expect(JSON.stringify(shown)).not.toContain(told)
+    for (const identifier of [name, phone, number, id, '优待证', clerk.person.accountId])
+      expect(JSON.stringify(shown)).not.toContain(identifier)
     const params = { organisationId: clerk.organisationId, caseId: shown.id }
     expect(await clerk.person.refusal(getCase, { params })).toMatchObject({ code: 'NOT_FOUND' })
     await clerk.refused(shown.id, 'verify', { found: '没有的事' })
@@ -167,9 +168,9 @@ describe('a bad review', () => {
   })
 
   test('names a rater who agreed to a call, and is escalated if the only clerk handled the case', async () => {
-    const { rate, phone, number } = await served(lone)
+    const { rate, phone, number } = await serveApplicant(onlyClerk)
     await rate({ level: 'VERY_BAD', mayRing: true })
-    expect((await lone.waiting()).join()).not.toContain('差评')
+    expect((await onlyClerk.waiting()).join()).not.toContain('差评')
     const { id, entries } = await orderAt(government)
     expect(entries[0]?.answers).toMatchObject({ who: `罗阿妹 ${phone}`, rated: `老年人优待证 ${number}` })
     await government.take(id, 'verify', { found: '已回访' })
@@ -181,9 +182,9 @@ describe('a bad review', () => {
 
 describe('statistics', () => {
   test('hide groups of fewer than five ratings and do not count unrated cases as satisfied', async () => {
-    expect((await numbers(clerk)).all).toMatchObject({ closed: 6, given: null })
-    for (const level of ['FAIR', 'GOOD'] as const) await (await served()).rate({ level, reasons: ['MANNER'] })
-    const { all, below, trail } = await numbers(centre)
+    expect((await getPublishedStatistics(clerk)).all).toMatchObject({ closed: 6, given: null })
+    for (const level of ['FAIR', 'GOOD'] as const) await (await serveApplicant()).rate({ level, reasons: ['MANNER'] })
+    const { all, below, trail } = await getPublishedStatistics(centre)
     expect(trail.map(({ name }) => name)).toEqual(['金平县人民政府'])
     expect(all).toMatchObject({ closed: 9, excluded: 0, given: { rated: 6, satisfied: 4, levels: { GOOD: 2, BAD: 1, VERY_BAD: 1 } } })
     expect(all.given?.reasons).toMatchObject({ MANNER: { good: 3, bad: 0 }, SPEED: { good: 0, bad: 1 } })
@@ -192,22 +193,25 @@ describe('statistics', () => {
       { closed: 8, given: null },
       { closed: 1, given: null },
     ])
-    expect((await numbers(clerk)).all.given).toBeNull()
+    expect((await getPublishedStatistics(clerk)).all.given).toBeNull()
     const beyond = { params: { organisationId: clerk.organisationId }, query: { at: agencyId(county) } }
     expect(await clerk.person.refusal(countRatings, beyond)).toMatchObject({ code: 'NOT_FOUND' })
   })
 
   test('exclude a rating after a successful appeal and show the number excluded', async () => {
-    const { rate, read } = await served()
+    const { rate, read } = await serveApplicant()
     await rate({ level: 'VERY_BAD', reasons: ['PAPERS'] })
     const { id } = await orderAt(colleague)
     await colleague.take(id, 'verify', { found: '不符合条件' })
     await colleague.take(id, 'appeal', { ground: 'MALICIOUS', facts: '要求违规办理' })
-    expect((await numbers(centre)).all).toMatchObject({ excluded: 0, given: { rated: 7, satisfied: 4 } })
+    expect((await getPublishedStatistics(centre)).all).toMatchObject({ excluded: 0, given: { rated: 7, satisfied: 4 } })
     await colleague.refused(id, 'uphold', { answer: '自己说了算' })
     expect(await centre.waiting()).toContain('差评整改：单位已申诉，待复核')
     await centre.take(id, 'uphold', { answer: '所提要求不合规定' })
-    expect((await numbers(centre)).all).toMatchObject({ excluded: 1, given: { rated: 6, satisfied: 4, reasons: { PAPERS: { bad: 0 } } } })
+    expect((await getPublishedStatistics(centre)).all).toMatchObject({
+      excluded: 1,
+      given: { rated: 6, satisfied: 4, reasons: { PAPERS: { bad: 0 } } },
+    })
     expect((await read()).order).toMatchObject({ office: '金平县政务服务管理局', answer: '所提要求不合规定' })
   })
 })
@@ -235,7 +239,7 @@ describe('savings', () => {
   }
 
   test("equal the sum over completed cases, and a county's override does not change earlier days", async () => {
-    await clerk.take((await atCounter(clerk, somebody('', 2000))).id, 'refuse', { reason: '未满60岁' })
+    await clerk.take((await applyAtCounter(clerk, makeApplicant('', 2000))).id, 'refuse', { reason: '未满60岁' })
     const before = await estimate(today.slice(0, 7))
     expect(before.costs).toMatchObject([{ cost: { fare: 3000, time: 4000, source: null }, cases: 10, trips: 10, fen: 70_000 }])
 
@@ -248,15 +252,15 @@ describe('savings', () => {
       source: '县交通局调查',
       article: null,
     }
-    const laying = { params: { organisationId: testApp.node('甲县委').id, provisionId: randomUUID() }, body }
-    await withApproval(superior, () => proposer.call(putProvision, laying))
+    const override = { params: { organisationId: testApp.node('甲县委').id, provisionId: randomUUID() }, body }
+    await withApproval(superior, () => proposer.call(putProvision, override))
     await expect.poll(() => rule('SAVING-TRIP', { on: from, at: '532530' }).source).toBe(body.source)
     setClock(new Date(`${from}T10:00+08:00`))
     const resident = await testApp.signIn('MEMBER', '甲村党支部', { name: '盘阿婆' })
     const own = { caseId: randomUUID() }
     await resident.call(openMyCase, {
       params: own,
-      body: { procedure: 'senior-card', version: 1, areaCode: town, answers: { person: somebody('') } },
+      body: { procedure: 'senior-card', version: 1, areaCode: town, answers: { person: makeApplicant('') } },
     })
     const line = { before: 1, now: 0, cost: { source: body.source }, fen: 11_000 }
     expect((await resident.call(listMySavings, { params: own })).items).toMatchObject([line])
@@ -273,7 +277,7 @@ test('a life event is rated once and its savings come from its parts; a rated bu
   const officer = await deskAt(testApp, '段卫健', county, 'HEALTH')
   const head = await deskAt(testApp, '孙局长', county, 'HEALTH', 'AGENCY_HEAD')
   const resident = await testApp.signIn('MEMBER', '甲村党支部', { name: '白阿妹' })
-  const [applicant, params] = [somebody(), { caseId: randomUUID() }]
+  const [applicant, params] = [makeApplicant(), { caseId: randomUUID() }]
   const child = { childName: '白小禾', childBorn: today, childSex: 'FEMALE' }
   const answers = { applicant, parts: ['birth-certificate'], ...child, delivery: 'ELECTRONIC' }
   await resident.call(openMyCase, { params, body: { procedure: 'life.birth', version: 1, areaCode: town, answers } })
@@ -287,13 +291,13 @@ test('a life event is rated once and its savings come from its parts; a rated bu
   expect(await messagesTo(applicant.phone)).toEqual([expect.stringContaining(params.caseId)])
   expect(await resident.call(getMyRating, { params: { caseId: partId } })).toMatchObject({ state: 'NONE' })
   expect((await resident.call(listMySavings, { params })).items).toMatchObject([{ id: partId, before: 1, now: 0 }])
-  const foreign = await resident.refusal(putMyRating, { params, body: { level: 'BAD', officeId: lone.organisationId } })
+  const foreign = await resident.refusal(putMyRating, { params, body: { level: 'BAD', officeId: onlyClerk.organisationId } })
   expect(foreign.fields).toMatchObject([{ path: 'body.officeId' }])
   const { order } = await resident.call(putMyRating, { params, body: { level: 'BAD', officeId: officer.organisationId } })
   expect(order?.office).toBe('金平县人民政府')
   expect([...(await officer.waiting()), ...(await head.waiting())]).toEqual([])
 
-  await (await served(centre)).rate({ level: 'BAD', officeId: centre.organisationId })
+  await (await serveApplicant(centre)).rate({ level: 'BAD', officeId: centre.organisationId })
   const raised = (await government.person.call(listCases, { params: { organisationId: government.organisationId } })).items
   const shown = await Promise.all(
     raised.map(({ id }) => government.person.call(getCase, { params: { organisationId: agencyId(county), caseId: id } })),
@@ -305,7 +309,7 @@ test('a life event is rated once and its savings come from its parts; a rated bu
 })
 
 test('an expired link is rejected and purged, unless it tracks a bad review', async () => {
-  const [silent, angry] = [await served(), await served()]
+  const [silent, angry] = [await serveApplicant(), await serveApplicant()]
   await angry.rate({ level: 'BAD' })
   setClock(new Date(`${addDays(today, 32)}T10:00+08:00`))
   expect(await device().refusal(putRating, { ...silent.link, body: { level: 'GOOD' } })).toMatchObject({ code: 'WRONG_STATE' })

@@ -6,24 +6,24 @@ import { placesWithin } from '#modules/directory/agencies'
 import { isCountedFor, isDepartment } from '#modules/core/cases'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type { countSavings, listSavings } from '#contract/public-services/savings'
-import { type Context, type Counted, isDay, isId, type Node, type RawBuilder, sql, validationError, invalidCursor } from '#platform'
+import { type Context, type MeasureSource, isDay, isId, type Node, type RawBuilder, sql, validationError, invalidCursor } from '#platform'
 import { findProcedure } from '#procedures/definitions'
-import { addMonths, spansOf, versionOf, wordingOf } from '#rules'
-import { type Asked, endedAt, numbersOf, type Place, placeAsked, placesBelow } from './places.ts'
+import { addMonths, ruleVersionTable, versionOf, findRuleVersion } from '#rules'
+import { type StatisticsQuery, casesClosedSince, loadCounters, type AgencyNode, resolveAgency, listChildAgencies } from './agencies.ts'
 
-type Numbers = ReturnsOf<typeof countSavings>
+type SavingsTotals = ReturnsOf<typeof countSavings>
 type Saving = ReturnsOf<typeof listSavings>['items'][number]
 
 const ruleId = 'SAVING-TRIP'
 
 /** Defines the counters `savings.cases.<version>` and `savings.trips.<version>`. */
-export const ofSavings: Counted = {
+export const savingsCounters: MeasureSource = {
   span: 'month',
   rows: (among, since) => sql`
     select g.county, g.id as organisation_id, to_char(g.closed_on, 'YYYY-MM') as period, 'savings.' || m.name || '.' || s.version as measure, m.value from (
       select p.county, p.id, k.county as at, k.closed_on, count(*) as cases, sum(greatest(0, k.trips_before - k.trips_now)) as trips
-      from ${endedAt(among, since)} where k.trips_before is not null group by 1, 2, 3, 4) g
-    cross join (select ${JSON.stringify(spansOf(ruleId))}::jsonb) r(spans)
+      from ${casesClosedSince(among, since)} where k.trips_before is not null group by 1, 2, 3, 4) g
+    cross join (select ${JSON.stringify(ruleVersionTable(ruleId))}::jsonb) r(spans)
     cross join lateral (
       select version from jsonb_to_recordset(coalesce(spans -> g.at, spans -> left(g.at, 4), spans -> left(g.at, 2), spans -> '')) as s("from" date, version text)
       where s."from" <= g.closed_on order by s."from" desc limit 1) s
@@ -34,37 +34,37 @@ export const ofSavings: Counted = {
  * Returns the trip cost of a rule version in 分. @throws Error for an unknown version, which is a bug because versions are never deleted
  */
 function costOf(version: string): Saving['cost'] {
-  const wording = wordingOf(ruleId, version)
+  const wording = findRuleVersion(ruleId, version)
   if (wording === undefined) throw new Error(`${ruleId} has no version ${version}`)
   const fen = (name: string) => Math.round((wording.params[name] as { yuan: number }).yuan * 100)
   return { version, fare: fen('tripFare'), time: fen('tripTime'), source: wording.source === 'product' ? null : wording.source }
 }
 
-const costsIn = (numbers: Readonly<Record<string, number>>): Numbers['costs'] =>
-  Object.entries(numbers).flatMap(([measure, cases]) => {
+const costsIn = (counters: Readonly<Record<string, number>>): SavingsTotals['costs'] =>
+  Object.entries(counters).flatMap(([measure, cases]) => {
     const [, version] = measure.split('savings.cases.')
     if (version === undefined || cases === 0) return []
-    const [cost, trips] = [costOf(version), numbers[`savings.trips.${version}`] ?? 0]
+    const [cost, trips] = [costOf(version), counters[`savings.trips.${version}`] ?? 0]
     return [{ cost, cases, trips, fen: trips * (cost.fare + cost.time) }]
   })
 
 /** Checks whether an agency's cases can be listed. A month of a county is small enough; a month of a prefecture is not. */
-const opens = ({ kind, county }: Place): boolean => kind !== 'GOVERNMENT' || !county.endsWith('00')
+const canListCases = ({ kind, county }: AgencyNode): boolean => kind !== 'GOVERNMENT' || !county.endsWith('00')
 
-export async function countSaved(ctx: Context, node: Node, asked: Asked): Promise<Numbers> {
-  const { place, trail, month } = await placeAsked(ctx, node, asked)
-  const below = await placesBelow(ctx, [place])
-  const numbers = await numbersOf(ctx, [place, ...below], month)
-  const figures = (each: Place): Numbers['all'] => {
-    const costs = costsIn(numbers(each))
+export async function getSavingsTotals(ctx: Context, node: Node, query: StatisticsQuery): Promise<SavingsTotals> {
+  const { place, trail, month } = await resolveAgency(ctx, node, query)
+  const below = await listChildAgencies(ctx, [place])
+  const counters = await loadCounters(ctx, [place, ...below], month)
+  const figures = (each: AgencyNode): SavingsTotals['all'] => {
+    const costs = costsIn(counters(each))
     const sum = (name: 'cases' | 'trips' | 'fen') => costs.reduce((total, part) => total + part[name], 0)
-    return { id: each.id, name: each.name, cases: sum('cases'), trips: sum('trips'), fen: sum('fen'), opens: opens(each) }
+    return { id: each.id, name: each.name, cases: sum('cases'), trips: sum('trips'), fen: sum('fen'), opens: canListCases(each) }
   }
-  return { month, trail, all: figures(place), costs: costsIn(numbers(place)), below: below.map(figures).filter(({ cases }) => cases > 0) }
+  return { month, trail, all: figures(place), costs: costsIn(counters(place)), below: below.map(figures).filter(({ cases }) => cases > 0) }
 }
 
 /** Lists the savings of the cases `k` that match `which`, newest first. They are calculated from the case rows, not from the counters. */
-export async function savingsOf(ctx: Context, which: RawBuilder<unknown>, limit: number): Promise<Saving[]> {
+export async function calculateCaseSavings(ctx: Context, which: RawBuilder<unknown>, limit: number): Promise<Saving[]> {
   const rows = await ctx.query(sql<Omit<Saving, 'words' | 'cost' | 'fen'> & { county: string; procedure: string; version: number }>`
     select id, number, county, procedure, version, closed_on, trips_before as before, trips_now as now from cases.case k
     where ${which} and trips_before is not null order by closed_on desc, id desc limit ${limit}`)
@@ -79,18 +79,18 @@ export async function savingsOf(ctx: Context, which: RawBuilder<unknown>, limit:
  * Lists one month's savings per case. A department sees its government's totals, but only the cases that it handled.
  * @throws DomainError INVALID above county level, NOT_FOUND
  */
-export async function listSaved(
+export async function listMonthlySavings(
   ctx: Context,
   node: Node,
-  { cursor, limit, ...asked }: QueryOf<typeof listSavings>,
+  { cursor, limit, ...query }: QueryOf<typeof listSavings>,
 ): Promise<ReturnsOf<typeof listSavings>> {
-  const { place, month } = await placeAsked(ctx, node, asked)
-  if (!opens(place)) throw validationError('INVALID', 'query.at', '请先选一个县（市、区）。', 'Choose a county first.')
+  const { place, month } = await resolveAgency(ctx, node, query)
+  if (!canListCases(place)) throw validationError('INVALID', 'query.at', '请先选一个县（市、区）。', 'Choose a county first.')
   const [day, id] = cursor?.split('~') ?? []
   if (cursor !== undefined && !(isDay(day) && isId(id))) throw invalidCursor()
   const which = sql`k.received_by in (${placesWithin(place)}) and k.closed_on >= ${`${month}-01`}::date and k.closed_on < ${addMonths(`${month}-01`, 1)}::date
     and ${isDepartment(node) ? isCountedFor(node) : sql`true`} and ${cursor === undefined ? sql`true` : sql`(k.closed_on, k.id) < (${day}::date, ${id}::uuid)`}`
-  const lines = await savingsOf(ctx, which, limit + 1)
+  const lines = await calculateCaseSavings(ctx, which, limit + 1)
   const last = lines.length > limit ? lines[limit - 1] : undefined
   return { items: lines.slice(0, limit), next: last === undefined ? null : `${last.closedOn}~${last.id}` }
 }

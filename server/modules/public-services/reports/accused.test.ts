@@ -12,10 +12,10 @@ import * as contract from '#contract/public-services/reports'
 import { type TestApp, createTestApp } from '#test-app'
 import { sql } from '#platform'
 import { addDays, dayOf } from '#rules'
-import { chosen, type Desk, deskAt, deskOf, fillOffices } from '../../../test/offices.ts'
-import { city, community, report, township } from '../../../test/reporting.ts'
+import { nodeAnswer, type Desk, deskAt, deskOf, seedOffices } from '../../../test/offices.ts'
+import { city, community, submitTestReport, township } from '../../../test/reporting.ts'
 
-const nowhere = 'http://127.0.0.1:9'
+const unreachableOrigin = 'http://127.0.0.1:9'
 
 let testApp: TestApp
 let centre: Desk, head: Desk, urban: Desk, water: Desk, discipline: Desk, committee: Desk, secretary: Desk, estate: Desk, superior: Desk
@@ -28,9 +28,9 @@ beforeAll(async () => {
       { name: '社区党支部', kind: 'BRANCH', above: '镇党委', county: '532301', areaCode: community },
       { name: '物业党支部', kind: 'BRANCH', above: '市委', county: '532301' },
     ],
-    { webhookOrigins: [nowhere] },
+    { webhookOrigins: [unreachableOrigin] },
   )
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   centre = await deskAt(testApp, '起晓燕', city, 'ANY')
   head = await deskAt(testApp, '王伟', city, 'ANY', 'AGENCY_HEAD')
   urban = await deskAt(testApp, '罗有才', city, 'URBAN')
@@ -47,30 +47,33 @@ afterAll(() => testApp.close())
 
 const rubbish = { category: 'E0102', ownership: 'PUBLIC', to: 'URBAN' }
 const note = { note: '看过了' }
-const at = ({ organisationId }: Desk, caseId: string) => ({ params: { organisationId, caseId } })
-const send = (what: string, more: Parameters<typeof report>[1] = {}) => report(testApp.stranger, { what, ...more })
+const caseParams = ({ organisationId }: Desk, caseId: string) => ({ params: { organisationId, caseId } })
+const send = (what: string, more: Parameters<typeof submitTestReport>[1] = {}) => submitTestReport(testApp.stranger, { what, ...more })
 
 /** Returns whether the user sees the report in the report API, the case API and the list. @param where the office named in the request */
-async function reads({ person }: Desk, caseId: string, where: Desk): Promise<boolean[]> {
+async function getVisibility({ person }: Desk, caseId: string, where: Desk): Promise<boolean[]> {
   const { items } = await person.call(office.listReports, { params: { organisationId: where.organisationId }, query: { view: 'all' } })
-  const answers = [await person.ask(office.getReport, at(where, caseId)), await person.ask(cases.getCase, at(where, caseId))]
+  const answers = [
+    await person.ask(office.getReport, caseParams(where, caseId)),
+    await person.ask(cases.getCase, caseParams(where, caseId)),
+  ]
   return [...answers.map(({ status }) => status === 200), items.some(({ id }) => id === caseId)]
 }
-const opens = async (desk: Desk, caseId: string) => (await desk.person.ask(office.getReport, at(desk, caseId))).status === 200
+const canOpen = async (desk: Desk, caseId: string) => (await desk.person.ask(office.getReport, caseParams(desk, caseId))).status === 200
 
-async function assigned(what: string, to = 'URBAN') {
+async function createAssignedReport(what: string, to = 'URBAN') {
   const sent = await send(what)
   await centre.take(sent.id, 'dispatch', { ...rubbish, to })
   return sent
 }
 
-const blow = async (number: string, unit: Desk) =>
-  secretary.open('whistle', { what: '清了又堆', kind: 'HARD', unit: await chosen(testApp, unit.organisationId), report: number })
+const openWhistle = async (number: string, unit: Desk) =>
+  secretary.open('whistle', { what: '清了又堆', kind: 'HARD', unit: await nodeAnswer(testApp, unit.organisationId), report: number })
 
 test('a superior party organisation cannot read the reports of its subordinates', async () => {
-  const { id } = await assigned('垃圾没人收', 'VILLAGE')
-  expect(await reads(secretary, id, secretary)).toEqual([true, true, true])
-  expect(await reads(superior, id, secretary)).toEqual([false, false, false])
+  const { id } = await createAssignedReport('垃圾没人收', 'VILLAGE')
+  expect(await getVisibility(secretary, id, secretary)).toEqual([true, true, true])
+  expect(await getVisibility(superior, id, secretary)).toEqual([false, false, false])
 })
 
 test.each([
@@ -80,26 +83,27 @@ test.each([
 ])('an officer named in a report %s can read it only after a colleague confirms that it is no accusation', async (_how, what) => {
   const { id } = await send(what)
   const isPublic = async () => (await testApp.stranger.call(contract.listPublicReports, { query: { area: city } })).items[0]?.id === id
-  expect([...(await reads(head, id, head)), await isPublic()]).toEqual([false, false, false, false])
+  expect([...(await getVisibility(head, id, head)), await isPublic()]).toEqual([false, false, false, false])
   await centre.take(id, 'vouch')
-  expect([...(await reads(head, id, head)), await isPublic()]).toEqual([true, true, true, true])
+  expect([...(await getVisibility(head, id, head)), await isPublic()]).toEqual([true, true, true, true])
 })
 
 test('a whistle does not give access to an accused officer of a co-building unit', async () => {
   const until = addDays(dayOf(new Date()), 20)
-  const served = await chosen(testApp, secretary.organisationId)
+  const served = await nodeAnswer(testApp, secretary.organisationId)
   await secretary.take(await estate.open('co-building', { contact: '物业', community: served, terms: '出水电工', until }), 'agree')
-  const [about, other] = [await assigned('鲁永康私吞维修款，垃圾也不清'), await assigned('楼道的灯不亮')]
-  for (const { number } of [about, other]) await blow(number, estate)
-  expect([await opens(estate, about.id), await opens(estate, other.id)]).toEqual([false, true])
+  const [about, other] = [await createAssignedReport('鲁永康私吞维修款，垃圾也不清'), await createAssignedReport('楼道的灯不亮')]
+  for (const { number } of [about, other]) await openWhistle(number, estate)
+  expect([await canOpen(estate, about.id), await canOpen(estate, other.id)]).toEqual([false, true])
 })
 
 test('a follow-up with an accusation is rejected, and one that may name an officer is hidden from that officer', async () => {
-  const mine = await assigned('水沟堵了', 'WATER')
-  await water.take(mine.id, 'fix', note)
-  await expect(mine.say({ step: 'reopen', note: '城管队长收了他家红包' })).rejects.toThrow('只有纪委监委看得到')
-  await mine.say({ step: 'reopen', note: '高山来了就走' })
-  const knows = async (desk: Desk) => JSON.stringify(await desk.person.call(office.getReport, at(desk, mine.id))).includes('来了就走')
+  const submitted = await createAssignedReport('水沟堵了', 'WATER')
+  await water.take(submitted.id, 'fix', note)
+  await expect(submitted.say({ step: 'reopen', note: '城管队长收了他家红包' })).rejects.toThrow('只有纪委监委看得到')
+  await submitted.say({ step: 'reopen', note: '高山来了就走' })
+  const knows = async (desk: Desk) =>
+    JSON.stringify(await desk.person.call(office.getReport, caseParams(desk, submitted.id))).includes('来了就走')
   expect([await knows(water), await knows(centre)]).toEqual([false, true])
 })
 
@@ -111,42 +115,42 @@ test("the reporter's name does not mask an officer's name and is no accusation; 
 })
 
 test('a complaint can be passed to the centre only once, and its sender cannot be revealed there', async () => {
-  const mine = await send('起晓燕和王伟受贿，所以井盖一直不换', { reporter: { name: '金丝雀' } })
-  await discipline.take(mine.id, 'toCentre', { thing: '井盖坏了' })
-  const { id } = await mine.follow()
-  expect((await centre.person.refusal(office.unsealReporter, { ...at(centre, id), purpose: '核实' })).code).toBe('WRONG_STATE')
+  const submitted = await send('起晓燕和王伟受贿，所以井盖一直不换', { reporter: { name: '金丝雀' } })
+  await discipline.take(submitted.id, 'toCentre', { thing: '井盖坏了' })
+  const { id } = await submitted.follow()
+  expect((await centre.person.refusal(office.unsealReporter, { ...caseParams(centre, id), purpose: '核实' })).code).toBe('WRONG_STATE')
   await centre.take(id, 'divert')
-  expect(await discipline.refused((await mine.follow()).id, 'toCentre', { thing: '井盖坏了' })).toContain('不能再转')
+  expect(await discipline.refused((await submitted.follow()).id, 'toCentre', { thing: '井盖坏了' })).toContain('不能再转')
 })
 
 test('read access ends when the whistle ends or the report is relocated, and a ruling gives no access to a fixed report', async () => {
-  const recalled = await assigned('楼下乱倒')
-  const whistle = await blow(recalled.number, water)
+  const recalled = await createAssignedReport('楼下乱倒')
+  const whistle = await openWhistle(recalled.number, water)
   await centre.take(recalled.id, 'recall', note)
   await secretary.take(whistle, 'withdraw', { reason: '不用了' })
-  expect(await opens(water, recalled.id)).toBe(false)
+  expect(await canOpen(water, recalled.id)).toBe(false)
 
-  const moved = await assigned('桥头乱倒')
-  expect(await opens(secretary, moved.id)).toBe(true)
+  const moved = await createAssignedReport('桥头乱倒')
+  expect(await canOpen(secretary, moved.id)).toBe(true)
   await centre.take(moved.id, 'recall', note)
-  await centre.take(moved.id, 'relocate', { station: await chosen(testApp, agencyId('532301101000')) })
-  expect(await opens(secretary, moved.id)).toBe(false)
+  await centre.take(moved.id, 'relocate', { station: await nodeAnswer(testApp, agencyId('532301101000')) })
+  expect(await canOpen(secretary, moved.id)).toBe(false)
 
-  const [done, housing] = [await assigned('路边乱倒'), await deskAt(testApp, '张立新', city, 'HOUSING')]
-  const refused = await blow(done.number, water)
+  const [done, housing] = [await createAssignedReport('路边乱倒'), await deskAt(testApp, '张立新', city, 'HOUSING')]
+  const refused = await openWhistle(done.number, water)
   await water.take(refused, 'refuse', { reason: '不归我们' })
   await urban.take(done.id, 'fix', note)
-  await committee.take(refused, 'rule', { ruling: '住建去', unit: await chosen(testApp, housing.organisationId) })
-  expect(await opens(housing, done.id)).toBe(false)
+  await committee.take(refused, 'rule', { ruling: '住建去', unit: await nodeAnswer(testApp, housing.organisationId) })
+  expect(await canOpen(housing, done.id)).toBe(false)
 })
 
 test('a whistle does not send a second assignment webhook to the unit', async () => {
   const { person, organisationId } = await deskAt(testApp, '李春华', city, 'URBAN', 'AGENCY_HEAD')
-  const body = { name: '城管系统', kind: 'DEPARTMENT', webhook: nowhere } as const
+  const body = { name: '城管系统', kind: 'DEPARTMENT', webhook: unreachableOrigin } as const
   await person.call(putPartner, { params: { agencyId: organisationId, partnerId: randomUUID() }, body })
-  const { number } = await assigned('门口乱倒')
+  const { number } = await createAssignedReport('门口乱倒')
   await testApp.catchUp()
-  await blow(number, water)
+  await openWhistle(number, water)
   await testApp.catchUp()
   const sent = await testApp.inside((ctx) => ctx.query(sql`select type from partners.delivery where subject = ${number} order by type`))
   expect(sent).toEqual([{ type: 'yigongli.report.assigned' }, { type: 'yigongli.report.moved' }])

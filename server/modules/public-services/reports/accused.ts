@@ -1,12 +1,12 @@
 /** Detects the people that a report mentions, so that officials cannot read accusations against themselves. Source: 信访工作条例 30. */
 import { agencyId, isStaffed, type Office, officesFor } from '#modules/directory/agencies'
-import { leadsPlace, namesAnybody } from '#modules/core/cases'
+import { leadsLocalArea, answersMentionName } from '#modules/core/cases'
 import { type Context, sql, validationError } from '#platform'
 import type { Answers } from '#procedures'
-import { blames, isAboutPerson, mayBeAboutPerson } from '#procedures/reports'
-import { asChosen, isHeld, townshipOf } from './places.ts'
+import { mentionsMisconduct, allegesCorruption, mayBeAboutPerson } from '#procedures/reports'
+import { asChosen, isCurrentPost, townshipOf } from './places.ts'
 
-interface Judged {
+interface ScreeningResult {
   /** The text is clearly an accusation, or names a person who can read all reports. Only the discipline office may receive it. */
   isComplaint: boolean
   /** The text names a person at an office that could be assigned the report. */
@@ -18,28 +18,28 @@ interface Judged {
 /**
  * Screens a text for accusations and officials' names.
  * @param area the code of a village, community or township
- * @param signed the reporter's own name, which is ignored
+ * @param reporterName the reporter's own name, which is ignored
  */
-export async function judge(ctx: Context, area: string, words: string, signed = ''): Promise<Judged> {
+export async function screenForAccusation(ctx: Context, area: string, words: string, reporterName = ''): Promise<ScreeningResult> {
   const [centre] = await officesFor(ctx, area, [{ matter: 'ANY', level: 'COUNTY' }])
-  const places = [area, townshipOf(area), ...[6, 4, 2].map((digits) => area.slice(0, digits).padEnd(12, '0'))]
+  const areaCodes = [area, townshipOf(area), ...[6, 4, 2].map((digits) => area.slice(0, digits).padEnd(12, '0'))]
   const people = await ctx.query(sql<{ name: string; readsAll: boolean }>`
     select a.name, n.reads_all from (
-      select id, starts_with(${centre?.path ?? ''}, path) as reads_all from agencies.agency where area_code = any(${places}::text[])
-      union all select id, false from organisations.organisation o where area_code = any(${places.slice(0, 2)}::text[]) and ${leadsPlace}
-    ) n join platform.post p on p.node_id = n.id and p.role <> 'MEMBER' and ${isHeld} join platform.account a on a.id = p.account_id`)
-  const mentioned = people.filter(({ name }) => name !== signed && namesAnybody({ words }, name))
+      select id, starts_with(${centre?.path ?? ''}, path) as reads_all from agencies.agency where area_code = any(${areaCodes}::text[])
+      union all select id, false from organisations.organisation o where area_code = any(${areaCodes.slice(0, 2)}::text[]) and ${leadsLocalArea}
+    ) n join platform.post p on p.node_id = n.id and p.role <> 'MEMBER' and ${isCurrentPost} join platform.account a on a.id = p.account_id`)
+  const mentioned = people.filter(({ name }) => name !== reporterName && answersMentionName({ words }, name))
   // Names of two characters are often ordinary words.
-  const named = mentioned.filter(({ name }) => name.length > 2 || blames(words))
+  const named = mentioned.filter(({ name }) => name.length > 2 || mentionsMisconduct(words))
   return {
-    isComplaint: isAboutPerson(words) || named.some(({ readsAll }) => readsAll),
+    isComplaint: allegesCorruption(words) || named.some(({ readsAll }) => readsAll),
     names: named.length > 0,
     mentions: mentioned.length > 0 || mayBeAboutPerson(words),
   }
 }
 
 /** Joins the free-text answers of a report. */
-export const typedIn = ({ what, address, called }: Answers): string =>
+export const freeTextOf = ({ what, address, called }: Answers): string =>
   [what, address, called].filter((part) => typeof part === 'string').join(' ')
 
 /**
@@ -47,14 +47,14 @@ export const typedIn = ({ what, address, called }: Answers): string =>
  * preferred. Local rules cannot override the choice.
  * @throws DomainError NO_OFFICE when the complaint is about every discipline office of an installation below the province
  */
-export async function disciplineFor(ctx: Context, area: string, answers: Answers): Promise<Answers> {
+export async function chooseDisciplineOffices(ctx: Context, area: string, answers: Answers): Promise<Answers> {
   const ids = [6, 4, 2].map((digits) => agencyId(area.slice(0, digits).padEnd(12, '0'), 'DISCIPLINE'))
   const offices = await ctx.query(sql<Office & { people: string[]; staffed: boolean }>`
     select g.id, g.name, ${isStaffed(sql`g.id`)} as staffed, array(select a.name from platform.post p join platform.account a on a.id = p.account_id
-      where p.node_id = g.id and ${isHeld}) as people
+      where p.node_id = g.id and ${isCurrentPost}) as people
     from agencies.agency g where g.id = any(${ids}::uuid[]) order by length(g.path) desc`)
   const isAboutThem = ({ people }: (typeof offices)[number], level: number) =>
-    [...people, ...(level === 0 ? ['纪委', '监委', '纪检', '监察'] : [])].some((name) => namesAnybody(answers, name))
+    [...people, ...(level === 0 ? ['纪委', '监委', '纪检', '监察'] : [])].some((name) => answersMentionName(answers, name))
   const impartial = offices.filter((each, level) => !isAboutThem(each, level))
   if (impartial.length === 0 && !offices.some(({ id }) => id === ids.at(-1)))
     throw validationError(

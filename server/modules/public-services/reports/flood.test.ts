@@ -9,26 +9,26 @@ import { listNotifications } from '#contract/portal/notifications'
 import { getSurroundings, putReport } from '#contract/public-services/reports'
 import { type TestApp, createTestApp } from '#test-app'
 import { openPool, sql, transact } from '#platform'
-import { fillOffices } from '../../../test/offices.ts'
-import { asReport, community, meToo, report } from '../../../test/reporting.ts'
+import { seedOffices } from '../../../test/offices.ts'
+import { reportRequest, community, joinTestReport, submitTestReport } from '../../../test/reporting.ts'
 
 let testApp: TestApp
 
 beforeAll(async () => {
   testApp = await createTestApp()
-  await fillOffices(testApp)
+  await seedOffices(testApp)
 })
 afterAll(() => testApp.close())
 
 /**
  * Locks a table. @returns `open` to unlock it, `waiting` to count blocked queries, and `pausing` to count requests that yield voluntarily
  */
-async function lock(table: string, mode = 'access exclusive') {
+async function lockTable(table: string, mode = 'access exclusive') {
   const pool = openPool(testApp.url, 'owner', 2)
-  const held = await pool.connect()
-  await held.query(`begin; lock ${table} in ${mode} mode`)
+  const connection = await pool.connect()
+  await connection.query(`begin; lock ${table} in ${mode} mode`)
   let opened: Promise<void> | undefined
-  const open = () => (opened ??= held.query('rollback').then(() => (held.release(), pool.end())))
+  const open = () => (opened ??= connection.query('rollback').then(() => (connection.release(), pool.end())))
   onTestFinished(open)
   const waiters = sql`select from pg_locks where relation = ${table}::regclass and not granted
     and database = (select oid from pg_database where datname = current_database())`
@@ -39,7 +39,7 @@ async function lock(table: string, mode = 'access exclusive') {
 }
 
 /** Sends a malformed report. It gets 400 only if the server parses the body. */
-const unreadable = (remoteAddress: string, headers: Record<string, string> = {}) =>
+const sendMalformedReport = (remoteAddress: string, headers: Record<string, string> = {}) =>
   testApp.app.http.inject({
     method: 'PUT',
     url: `/api/report-tokens/${randomUUID()}`,
@@ -49,20 +49,20 @@ const unreadable = (remoteAddress: string, headers: Record<string, string> = {})
   })
 
 test('a full queue returns 503 without parsing the body, and all queued requests succeed', async () => {
-  const tokens = await lock('reports.token')
+  const tokens = await lockTable('reports.token')
   const send = (count: number, more = {}) =>
-    Array.from({ length: count }, () => testApp.stranger.ask(putReport, { ...asReport(), ...more }))
-  const statusOf = async (from: string, headers = {}) => (await unreadable(from, headers)).statusCode
+    Array.from({ length: count }, () => testApp.stranger.ask(putReport, { ...reportRequest(), ...more }))
+  const statusOf = async (from: string, headers = {}) => (await sendMalformedReport(from, headers)).statusCode
   const [one, other] = ['198.51.100.1', '198.51.100.2']
 
   const sent = send(26, { from: one })
   await expect.poll(() => statusOf(one)).toBe(503)
-  expect((await unreadable(one)).json()).toMatchObject({ code: 'BUSY', title: expect.stringContaining('您前面的几项') })
+  expect((await sendMalformedReport(one)).json()).toMatchObject({ code: 'BUSY', title: expect.stringContaining('您前面的几项') })
   expect(await statusOf(other), 'one network fills a quarter').toBe(400)
 
   sent.push(...send(75))
   await expect.poll(() => statusOf(other)).toBe(503)
-  const [zh, en] = [await unreadable(other), await unreadable(other, { 'accept-language': 'en' })]
+  const [zh, en] = [await sendMalformedReport(other), await sendMalformedReport(other, { 'accept-language': 'en' })]
   expect([zh, en].map(({ body }) => /\p{Script=Han}/u.test(body))).toEqual([true, false])
   expect(en.headers).toMatchObject({
     'retry-after': '5',
@@ -70,7 +70,7 @@ test('a full queue returns 503 without parsing the body, and all queued requests
     'x-content-type-options': 'nosniff',
     'cache-control': 'no-store',
   })
-  const endless = await unreadable(other, { 'content-length': '9000000000' })
+  const endless = await sendMalformedReport(other, { 'content-length': '9000000000' })
   expect([en, endless].map(({ statusCode, headers }) => [statusCode, headers.connection])).toEqual([
     [503, 'keep-alive'],
     [503, 'close'],
@@ -83,37 +83,37 @@ test('a full queue returns 503 without parsing the body, and all queued requests
 })
 
 /** Starts an anonymous request, and unblocks it once a member's request is running and blocked. */
-async function besideMember<T>(ask: () => Promise<T>, mode?: string) {
+async function runDuringMemberRequest<T>(sendRequest: () => Promise<T>, mode?: string) {
   const member = await testApp.signIn('MEMBER', '甲村党支部')
-  const [reports, notifications] = [await lock('reports.report', mode), await lock('platform.notification')]
+  const [reports, notifications] = [await lockTable('reports.report', mode), await lockTable('platform.notification')]
   // Fake timers prevent timeouts.
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   onTestFinished(() => void vi.useRealTimers())
-  const stranger = ask()
-  await until(reports.waiting)
+  const stranger = sendRequest()
+  await waitForNonZero(reports.waiting)
   const read = member.ask(listNotifications)
-  await until(notifications.waiting)
+  await waitForNonZero(notifications.waiting)
   await reports.open()
   return { stranger, pausing: notifications.pausing, answerMember: () => notifications.open().then(() => read) }
 }
 
-async function until(count: () => Promise<number>): Promise<void> {
+async function waitForNonZero(count: () => Promise<number>): Promise<void> {
   while ((await count()) === 0) await sleep(20)
 }
 
 test.each([
-  ['a report', () => testApp.stranger.ask(putReport, asReport())],
+  ['a report', () => testApp.stranger.ask(putReport, reportRequest())],
   ['a query for nearby reports', () => testApp.stranger.ask(getSurroundings, { body: { areaCode: community } })],
-])("%s pauses while a member's request is running, and resumes afterwards", async (_what, ask) => {
-  const { stranger, pausing, answerMember } = await besideMember(ask)
-  await until(pausing)
+])("%s pauses while a member's request is running, and resumes afterwards", async (_what, sendRequest) => {
+  const { stranger, pausing, answerMember } = await runDuringMemberRequest(sendRequest)
+  await waitForNonZero(pausing)
   expect([(await answerMember()).status, (await stranger).status]).toEqual([200, 200])
 })
 
 // If it paused with the row locked, the request would wait for an officer who waits for the lock.
 test('a “me too” request does not pause after it has locked the report', async () => {
-  const { id, number } = await report(testApp.stranger)
-  const { stranger, answerMember } = await besideMember(() => meToo(testApp.stranger, id), 'share')
+  const { id, number } = await submitTestReport(testApp.stranger)
+  const { stranger, answerMember } = await runDuringMemberRequest(() => joinTestReport(testApp.stranger, id), 'share')
   expect((await stranger).number).toBe(number)
   await answerMember()
 })

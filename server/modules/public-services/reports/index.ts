@@ -4,40 +4,41 @@
  */
 import { caseStepsHook } from '#modules/core/cases'
 import type { Module } from '#platform'
-import { forgetOld, forgetUnused, tellHolders } from './jobs.ts'
+import { purgeReporterDataJob, purgeUnusedFilesJob, notifyReportersJob } from './jobs.ts'
 import { measures } from './measures.ts'
-import { followClosings } from './row.ts'
+import { agencyClosureProjection } from './row.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
-import { ofComplaints, ofReports } from './steps.ts'
+import { complaintHooks, reportHooks } from './steps.ts'
 import { tables } from './tables.ts'
-import { toUnseal } from './unseal.ts'
-import { ofWhistles } from './whistle.ts'
+import { listRevealTasks } from './revealReporter.ts'
+import { whistleHooks } from './whistle.ts'
 
-export { bookOf } from './routingRules.ts'
-export { attach, fileReport, type Sent } from './submit.ts'
-export { answer, follow } from './track.ts'
+export { getRoutingRules } from './routingRules.ts'
+export { claimReportFiles, fileReport, type ReportSubmission } from './submit.ts'
+export { respondToReport, trackReport } from './track.ts'
 export { sendLink } from './jobs.ts'
-export { countedAt as reportsCountedAt, countSeen, figuresOf as reportFiguresOf } from './measures.ts'
+export { countedAt as reportsCountedAt, countVisibleReports, figuresOf as reportFiguresOf } from './measures.ts'
 export { isOfMonth } from './statistics.ts'
 export { findArea, isCentre } from './places.ts'
 export { isShownIn, type PublicReport, readPublic } from './public.ts'
-export { dueAt, rowOf, stateWords } from './row.ts'
-export { storyOf } from './timeline.ts'
-export { hashOfSecret, type Keys, type Reporter, seeing, type Token, unsigned } from './tokens.ts'
+export { dueAt, getReportRow, reportStateLabel } from './row.ts'
+export { buildReportTimeline } from './timeline.ts'
+export { hashOfSecret, type Keys, type Reporter, withRecordAccess, type Token, maskReporter } from './tokens.ts'
 
 export const reports: Module = {
   name: 'reports',
   tables,
   handlers: routes,
-  projections: [followClosings],
-  tasks: toUnseal,
+  projections: [agencyClosureProjection],
+  tasks: listRevealTasks,
   measures,
   hooks: [
-    caseStepsHook.implement('report', ofReports),
-    caseStepsHook.implement('whistle', ofWhistles),
-    caseStepsHook.implement('complaint', ofComplaints),
+    caseStepsHook.implement('report', reportHooks),
+    caseStepsHook.implement('whistle', whistleHooks),
+    caseStepsHook.implement('complaint', complaintHooks),
   ],
-  jobs: (services) => [tellHolders(services), forgetOld, forgetUnused],
+  jobs: (services) => [notifyReportersJob(services), purgeReporterDataJob, purgeUnusedFilesJob],
   seed,
 }
+export * from './deprecated.ts'

@@ -3,50 +3,50 @@
  * or its township's service centre.
  */
 import { type ReportMeasure, reportMeasureNames } from '#contract/portal/measures'
-import { type Context, type Counted, type Event, type Node, type RawBuilder, sql } from '#platform'
-import { countedAs, isOfMonth } from './statistics.ts'
-import { seenFrom } from './places.ts'
-import { liesIn } from './row.ts'
+import { type Context, type MeasureSource, type Event, type Node, type RawBuilder, sql } from '#platform'
+import { countConditions, isOfMonth } from './statistics.ts'
+import { isVisibleTo } from './places.ts'
+import { isInArea } from './row.ts'
 
 /** These two conditions do not depend on the current time. */
-const { received, repeated } = countedAs(new Date(0))
+const { received, repeated } = countConditions(new Date(0))
 
 /** SQL condition: the case of `r` is flagged as late. Counters change only on events, so they cannot use the clock. */
-const isMarked = sql`(select k.late from cases.case k where k.county = r.county and k.id = r.id)`
+const isFlaggedLate = sql`(select k.late from cases.case k where k.county = r.county and k.id = r.id)`
 
 /** The SQL condition on report `r` for each measure. */
-const conditions = (isPast: RawBuilder<unknown>): Record<ReportMeasure, RawBuilder<unknown>> => ({
+const conditions = (isOverdue: RawBuilder<unknown>): Record<ReportMeasure, RawBuilder<unknown>> => ({
   received,
   repeated,
   open: sql`r.is_open`,
-  late: sql`r.is_open and r.holder_id is not null and ${isPast}`,
+  late: sql`r.is_open and r.holder_id is not null and ${isOverdue}`,
 })
 
-const ofNow = ['open', 'late'] as const
-const ofMonth = ['received', 'repeated'] as const
+const currentMeasures = ['open', 'late'] as const
+const monthlyMeasures = ['received', 'repeated'] as const
 
 /** Builds an SQL join with one row `m` for each of these measures that counts `r`. */
-const each = (names: readonly ReportMeasure[], isPast = isMarked) => sql`
-  join lateral (values ${sql.join(names.map((name) => sql`(${sql.lit(`reports.${name}`)}, ${conditions(isPast)[name]})`))}) m(measure, holds) on m.holds`
+const joinMeasures = (names: readonly ReportMeasure[], isOverdue = isFlaggedLate) => sql`
+  join lateral (values ${sql.join(names.map((name) => sql`(${sql.lit(`reports.${name}`)}, ${conditions(isOverdue)[name]})`))}) m(measure, holds) on m.holds`
 
 const isStation = sql`g.kind in ('STATION', 'SERVICE_CENTRE')`
 
-const placed = (among: RawBuilder<unknown> | undefined) => sql`
+const reportsByStation = (among: RawBuilder<unknown> | undefined) => sql`
   agencies.agency g join reports.report r on r.area_code = g.area_code and ${isStation}
     and ${among === undefined ? sql`true` : sql`(g.county, g.id) in (${among})`}`
 
-export const measures: readonly Counted[] = [
+export const measures: readonly MeasureSource[] = [
   {
     span: 'now',
     rows: (among) => sql`
       select g.county, g.id as organisation_id, 'now' as period, m.measure, count(*) as value
-      from ${placed(among)} ${each(ofNow)} where r.is_open group by 1, 2, 4`,
+      from ${reportsByStation(among)} ${joinMeasures(currentMeasures)} where r.is_open group by 1, 2, 4`,
   },
   {
     span: 'month',
     rows: (among, since) => sql`
       select g.county, g.id as organisation_id, to_char(r.made_at at time zone 'Asia/Shanghai', 'YYYY-MM') as period, m.measure, count(*) as value
-      from ${placed(among)} ${each(ofMonth)} where r.made_at >= ${`${since}T00:00+08`}::timestamptz group by 1, 2, 3, 4`,
+      from ${reportsByStation(among)} ${joinMeasures(monthlyMeasures)} where r.made_at >= ${`${since}T00:00+08`}::timestamptz group by 1, 2, 3, 4`,
   },
 ]
 
@@ -68,15 +68,15 @@ export function countedAt(ctx: Context, events: readonly Pick<Event, 'subjectId'
  * Counts the reports in the list of a unit, township or community, which differs from any area total. Reads only open reports and this
  * month's.
  */
-export async function countSeen(ctx: Context, node: Node): Promise<Record<string, number>> {
-  const seen = sql`r.county = ${node.county} and ${await seenFrom(ctx, node)}`
+export async function countVisibleReports(ctx: Context, node: Node): Promise<Record<string, number>> {
+  const visible = sql`r.county = ${node.county} and ${await isVisibleTo(ctx, node)}`
   const part = (names: readonly ReportMeasure[], among: RawBuilder<unknown>) =>
-    sql`select m.measure, count(*)::int as value from reports.report r ${each(names, sql`r.due_at < ${ctx.now}`)} where ${seen} and ${among} group by 1`
+    sql`select m.measure, count(*)::int as value from reports.report r ${joinMeasures(names, sql`r.due_at < ${ctx.now}`)} where ${visible} and ${among} group by 1`
   const rows = await ctx.query(
     sql<{
       measure: string
       value: number
-    }>`${part(ofNow, sql`r.is_open and ${liesIn(sql`r.area_code`, `${node.county}000000`)}`)} union all ${part(ofMonth, isOfMonth(ctx))}`,
+    }>`${part(currentMeasures, sql`r.is_open and ${isInArea(sql`r.area_code`, `${node.county}000000`)}`)} union all ${part(monthlyMeasures, isOfMonth(ctx))}`,
   )
   return Object.fromEntries(rows.map(({ measure, value }) => [measure, value]))
 }

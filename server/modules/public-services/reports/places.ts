@@ -9,13 +9,13 @@ import {
   type Office,
   officesFor,
 } from '#modules/directory/agencies'
-import { leadsPlace } from '#modules/core/cases'
+import { leadsLocalArea } from '#modules/core/cases'
 import { isAgency } from '#contract/roles'
 import { type Context, type Node, type RawBuilder, sql, validationError } from '#platform'
 import type { Chosen, Spot } from '#procedures'
-import type { Unit } from '#procedures/reports'
+import type { HandlingUnit } from '#procedures/reports'
 import { findGrid } from '#modules/directory/registers'
-import { liesIn } from './row.ts'
+import { isInArea } from './row.ts'
 
 export interface Area {
   code: string
@@ -27,7 +27,7 @@ export const townshipOf = (area: string): string => `${area.slice(0, 9)}000`
 /** The last three digits of a community's code are 001 to 199, of a village's 200 to 399. Source: 统计用区划代码编制规则. */
 export const isCommunity = (area: string): boolean => /^\d{9}(?!000)[01]/.test(area)
 
-const spotOutside = (served: string) =>
+const outsideAreaError = (served: string) =>
   validationError(
     'INVALID',
     'body.spot',
@@ -42,7 +42,7 @@ async function assertServedPlace(ctx: Context, areaCode: string | undefined, spo
   if (areaCode !== undefined) assertServed(served, areaCode, 'INVALID')
   if (spot === undefined) return
   const [[longitude, latitude], { west, east, south, north }] = [spot, await getBounds(ctx, served.code)]
-  if (!(longitude > west && longitude < east && latitude > south && latitude < north)) throw spotOutside(served.name)
+  if (!(longitude > west && longitude < east && latitude > south && latitude < north)) throw outsideAreaError(served.name)
 }
 
 /**
@@ -64,7 +64,7 @@ export async function findArea(
 }
 
 /** With fewer reports a village is not named in public. */
-export const fewest = 5
+export const minReportsToNameVillage = 5
 /** Public coordinates are rounded to about 200 metres. */
 const cellsInDegree = 500
 
@@ -72,7 +72,7 @@ const cellsInDegree = 500
  * Returns the location to publish. In a village, coordinates would identify a house, so they are omitted. For a village with few reports
  * only the township is shown, because its name could identify the reporter.
  */
-export async function shownPlace(
+export async function getPublicLocation(
   ctx: Context,
   area: string,
   spot: Spot | null,
@@ -83,17 +83,17 @@ export async function shownPlace(
     return { shownArea: area, shownSpot: inside ? spot.map((n) => Math.round(n * cellsInDegree) / cellsInDegree) : null }
   }
   const before = await ctx.query(sql`
-    select from reports.report where county = ${area.slice(0, 6)} and area_code = ${area} and unit_id is not null limit ${fewest}`)
-  return { shownArea: before.length < fewest ? townshipOf(area) : area, shownSpot: null }
+    select from reports.report where county = ${area.slice(0, 6)} and area_code = ${area} and unit_id is not null limit ${minReportsToNameVillage}`)
+  return { shownArea: before.length < minReportsToNameVillage ? townshipOf(area) : area, shownSpot: null }
 }
 
 const isStaffed = async (ctx: Context, id: string): Promise<boolean> =>
-  (await ctx.find(sql`select from platform.post p where p.node_id = ${id} and ${isHeld} limit 1`)) !== undefined
+  (await ctx.find(sql`select from platform.post p where p.node_id = ${id} and ${isCurrentPost} limit 1`)) !== undefined
 
 /** SQL condition: post `p` has not ended. */
-export const isHeld = sql`(p.until_day is null or p.until_day >= platform.today())`
+export const isCurrentPost = sql`(p.until_day is null or p.until_day >= platform.today())`
 
-export const usualOwnership = (area: string): string => (isCommunity(area) ? 'PUBLIC' : 'COLLECTIVE')
+export const defaultOwnership = (area: string): string => (isCommunity(area) ? 'PUBLIC' : 'COLLECTIVE')
 
 export const asChosen = ({ id, name }: Pick<Office, 'id' | 'name'>): Chosen => ({ entryId: id, name, organisationId: id })
 
@@ -102,7 +102,7 @@ export const asChosen = ({ id, name }: Pick<Office, 'id' | 'name'>): Chosen => (
  * there is none, or for a department, the next staffed office is used.
  * @throws DomainError NO_OFFICE
  */
-export async function officeOf(ctx: Context, area: string, unit: Unit): Promise<Pick<Office, 'id' | 'name'>> {
+export async function getHandlingOffice(ctx: Context, area: string, unit: HandlingUnit): Promise<Pick<Office, 'id' | 'name'>> {
   const isPlace = unit === 'TOWNSHIP' || unit === 'VILLAGE'
   const [office] = await officesFor(ctx, area, [isPlace ? { matter: 'ANY', level: unit } : { matter: unit, level: 'COUNTY' }])
   if (office !== undefined) {
@@ -130,29 +130,29 @@ export async function isCentre(ctx: Context, { id, county, kind }: Pick<Node, 'i
  * township or community sees accepted reports in its area. Other offices see only their assignments; this includes villages, where the text
  * alone would identify the reporter.
  */
-export async function seenFrom(ctx: Context, node: Pick<Node, 'id' | 'county' | 'kind'>): Promise<RawBuilder<unknown>> {
+export async function isVisibleTo(ctx: Context, node: Pick<Node, 'id' | 'county' | 'kind'>): Promise<RawBuilder<unknown>> {
   if (await isCentre(ctx, node)) return sql`true`
   const { area = '' } =
     (await ctx.find(
-      sql<{ area: string }>`select area_code as area from organisations.organisation o where o.id = ${node.id} and ${leadsPlace}`,
+      sql<{ area: string }>`select area_code as area from organisations.organisation o where o.id = ${node.id} and ${leadsLocalArea}`,
     )) ?? {}
   if (!area.endsWith('000') && !isCommunity(area)) return sql`r.unit_id = ${node.id}`
-  return sql`${liesIn(sql`r.area_code`, area)} and (r.unit_id is not null or r.state = 'JOINT')`
+  return sql`${isInArea(sql`r.area_code`, area)} and (r.unit_id is not null or r.state = 'JOINT')`
 }
 
 /**
  * Checks whether the caller may read an organisation's reports. A superior party organisation sees only the statistics of its subordinates.
  */
-export const readsAt = ({ post }: Context, { id }: Pick<Node, 'id'>): boolean => post.node.id === id || isAgency(post.node)
+export const canReadReportsAt = ({ post }: Context, { id }: Pick<Node, 'id'>): boolean => post.node.id === id || isAgency(post.node)
 
 /** Finds the party organisation that leads a township, village or community. */
 export const findCommittee = (ctx: Context, area: string): Promise<Pick<Office, 'id' | 'name'> | undefined> =>
   ctx.find(sql<Pick<Office, 'id' | 'name'>>`
     select id, short_name as name from organisations.organisation o
-    where area_code = ${area} and ${leadsPlace} order by below desc, path limit 1`)
+    where area_code = ${area} and ${leadsLocalArea} order by below desc, path limit 1`)
 
 /** Finds the leader of a joint assignment: the township's party committee, or else the county government. */
-export async function leaderOf(ctx: Context, area: string): Promise<Chosen | undefined> {
+export async function findJointLeader(ctx: Context, area: string): Promise<Chosen | undefined> {
   const leader = (await findCommittee(ctx, townshipOf(area))) ?? (await findPlaces(ctx, [agencyId(`${area.slice(0, 6)}000000`)]))[0]
   return leader && asChosen(leader)
 }

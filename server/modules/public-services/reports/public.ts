@@ -6,9 +6,9 @@ import type * as contract from '#contract/public-services/reports'
 import { type Context, isId, pageBy, type RawBuilder, sql, invalidCursor } from '#platform'
 import { metresBetween } from '#procedures'
 import { findGrid } from '#modules/directory/registers'
-import { bookOf } from './routingRules.ts'
+import { getRoutingRules } from './routingRules.ts'
 import { findArea, isCommunity, townshipOf } from './places.ts'
-import { areaName, liesIn, setAside, stateWords, unfixed, unitName } from './row.ts'
+import { areaName, isInArea, excludedStates, reportStateLabel, unfixedStates, unitName } from './row.ts'
 
 export type PublicReport = z.output<typeof contract.PublicReport>
 
@@ -16,7 +16,7 @@ export type PublicReport = z.output<typeof contract.PublicReport>
  * SQL condition: report `r` is public. A possible accusation is not. Outside urban communities a report is public only after assignment,
  * because the moment it appears could identify the reporter.
  */
-export const isPublic = sql`(r.shown_area is not null and not r.mentions and r.state <> all(${setAside}::text[])
+export const isPublic = sql`(r.shown_area is not null and not r.mentions and r.state <> all(${excludedStates}::text[])
   and (r.answer_by is not null or r.state <> 'NEW' or substr(r.shown_area, 10) between '001' and '199'))`
 
 /** The unit's name is omitted if it would reveal a hidden village. */
@@ -28,7 +28,7 @@ const publicColumns = sql`r.id, r.number, r.category, r.state, r.is_open, ${area
 /** SQL condition: `r` is listed in this county, township or village. A report published at township level is listed in all its villages. */
 export function isShownIn(area: string): RawBuilder<unknown> {
   const within = area.endsWith('000')
-    ? liesIn(sql`r.shown_area`, area)
+    ? isInArea(sql`r.shown_area`, area)
     : isCommunity(area)
       ? sql`r.shown_area = ${area}`
       : sql`r.shown_area in (${area}, ${townshipOf(area)})`
@@ -36,12 +36,12 @@ export function isShownIn(area: string): RawBuilder<unknown> {
 }
 
 /** Lists the public reports that match `which`, newest first. */
-export async function readPublic(ctx: Context, which: RawBuilder<unknown>, limit: number, skipped = 0): Promise<PublicReport[]> {
+export async function readPublic(ctx: Context, which: RawBuilder<unknown>, limit: number, offset = 0): Promise<PublicReport[]> {
   // A generic query plan would read and sort all reports of the county (ADR 0017).
   await ctx.query(sql`set local plan_cache_mode = force_custom_plan`)
   const rows = await ctx.query(sql<PublicReport>`
-    select ${publicColumns} from reports.report r where ${isPublic} and ${which} order by r.made_at desc, r.id desc limit ${limit} offset ${skipped}`)
-  return rows.map((row) => ({ ...row, stateWords: stateWords(row.state) }))
+    select ${publicColumns} from reports.report r where ${isPublic} and ${which} order by r.made_at desc, r.id desc limit ${limit} offset ${offset}`)
+  return rows.map((row) => ({ ...row, stateWords: reportStateLabel(row.state) }))
 }
 
 export async function listPublic(
@@ -65,26 +65,26 @@ export async function listPublic(
   return { ...pageBy(await readPublic(ctx, sql.join(which, sql` and `), limit + 1), limit, ({ id }) => id), stationId }
 }
 
-export async function surroundings(
+export async function getNearbyReports(
   ctx: Context,
-  asked: BodyOf<typeof contract.getSurroundings>,
+  input: BodyOf<typeof contract.getSurroundings>,
 ): Promise<ReturnsOf<typeof contract.getSurroundings>> {
-  const area = await findArea(ctx, asked)
+  const area = await findArea(ctx, input)
   if (area === undefined) return { area: null, grid: null, near: [], before: {}, ended: [] }
-  const { spot } = asked
-  const [lately, { terms }, grid] = await Promise.all([
+  const { spot } = input
+  const [recent, { terms }, grid] = await Promise.all([
     readPublic(ctx, isShownIn(area.code), 200),
-    bookOf(ctx, area.code.slice(0, 6)),
+    getRoutingRules(ctx, area.code.slice(0, 6)),
     spot && findGrid(ctx, spot, area.code),
   ])
   // Measure from the rounded public coordinates, or three queries could triangulate the house.
-  const far = (one: PublicReport) => (spot === undefined || one.spot === null ? 0 : metresBetween(spot, one.spot))
-  const around = lately.filter((one) => far(one) < 400).toSorted((a, b) => far(a) - far(b))
+  const distanceTo = (one: PublicReport) => (spot === undefined || one.spot === null ? 0 : metresBetween(spot, one.spot))
+  const nearby = recent.filter((one) => distanceTo(one) < 400).toSorted((a, b) => distanceTo(a) - distanceTo(b))
   return {
     area,
     grid: grid?.name ?? null,
-    near: around.filter(({ state }) => unfixed.includes(state)).slice(0, 20),
-    before: Object.fromEntries([...Map.groupBy(around, ({ category }) => category)].map(([category, { length }]) => [category, length])),
+    near: nearby.filter(({ state }) => unfixedStates.includes(state)).slice(0, 20),
+    before: Object.fromEntries([...Map.groupBy(nearby, ({ category }) => category)].map(([category, { length }]) => [category, length])),
     ended: terms.flatMap(({ code, ended }) => (ended ? [code] : [])),
   }
 }

@@ -3,94 +3,104 @@
  */
 import { eraseCase, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { domainError, type Context, sql, type Services } from '#platform'
-import { filesIn } from '#procedures'
-import { propose, withoutNumbers } from '#procedures/reports'
-import { openAnew } from './submit.ts'
+import { getAttachedFiles } from '#procedures'
+import { suggestCategory, redactPersonalNumbers } from '#procedures/reports'
+import { continueAsNewCase } from './submit.ts'
 import { type Area, findArea } from './places.ts'
-import { rowOf } from './row.ts'
-import { toldIn } from './timeline.ts'
-import { type Keys, seeing, type Token } from './tokens.ts'
+import { getReportRow } from './row.ts'
+import { collectReporterContent } from './timeline.ts'
+import { type Keys, withRecordAccess, type Token } from './tokens.ts'
 
 const areaAt = async (ctx: Context, areaCode: string): Promise<Area> => (await findArea(ctx, { areaCode })) ?? { code: areaCode, name: '' }
 
 /** Erases a case whose text was copied to a new case. Its files are kept for the new case. */
-const eraseMoved = (ctx: Context, keys: Keys, { county, id }: CaseDetail) =>
+const eraseForwardedCase = (ctx: Context, keys: Keys, { county, id }: CaseDetail) =>
   eraseCase(ctx, keys, { county, id, procedure: 'report', rows: [] })
 
 /**
  * Removes a reporter's follow-ups from the report that theirs was merged into. @returns those entries, ready for the reporter's own case
  */
-export async function takeBack(
+export async function extractFollowUps(
   ctx: Context,
   { county, id, rows }: CaseDetail,
   { ownCaseId }: Pick<Token, 'ownCaseId'>,
 ): Promise<CaseDetail['rows']> {
-  const said = rows.filter(({ answers }) => ownCaseId && answers['other'] === ownCaseId)
-  if (said.length === 0) return []
-  const fileIds = said.flatMap(({ answers }) => filesIn(answers).map(({ fileId }) => fileId))
+  const entries = rows.filter(({ answers }) => ownCaseId && answers['other'] === ownCaseId)
+  if (entries.length === 0) return []
+  const fileIds = entries.flatMap(({ answers }) => getAttachedFiles(answers).map(({ fileId }) => fileId))
   await ctx.query(
-    sql`update cases.entry set answers = null where county = ${county} and case_id = ${id} and id = any(${said.map((one) => one.id)}::uuid[])`,
+    sql`update cases.entry set answers = null where county = ${county} and case_id = ${id} and id = any(${entries.map((one) => one.id)}::uuid[])`,
   )
   await ctx.query(sql`
     update reports.report set photo_ids = array(select one from unnest(photo_ids) one where one <> all(${fileIds}::uuid[])) where county = ${county} and id = ${id}`)
-  return said.map((row) => ({ ...row, answers: { ...row.answers, other: undefined } }))
+  return entries.map((row) => ({ ...row, answers: { ...row.answers, other: undefined } }))
 }
 
 /** Passes the right to confirm to the next token holder after the main reporter has left. @returns whether there was one */
-export const findHeir = async (ctx: Context, caseId: string): Promise<boolean> =>
+export const promoteNextReporter = async (ctx: Context, caseId: string): Promise<boolean> =>
   (await ctx.find(sql`
     update reports.token set part = 'INHERITED'
     where id = (select id from reports.token where case_id = ${caseId} order by own_case_id is null, made_at, id limit 1) returning id`)) !==
   undefined
 
 /** Splits a merged report off into a new case, with its reporter's later follow-ups. */
-export async function setApart(ctx: Context, keys: Services, joined: CaseDetail, token: Token): Promise<void> {
+export async function splitMergedReport(ctx: Context, keys: Services, joined: CaseDetail, token: Token): Promise<void> {
   const { id, ownCaseId } = token
   if (!ownCaseId) return
-  const since = await takeBack(ctx, joined, token)
+  const followUps = await extractFollowUps(ctx, joined, token)
   await ctx.query(sql`update reports.report set others = greatest(0, others - 1) where id = ${joined.id}`)
   await ctx.query(sql`update reports.token set part = 'REPORTED', own_case_id = null where id = ${id}`)
-  await seeing(ctx, ownCaseId, async (part) => {
-    const own = await readCaseDetail(part, keys, sql`k.id = ${ownCaseId}`)
-    const { areaCode, spot, source, category } = await rowOf(part, own)
-    const told = toldIn({ rows: [...own.rows, ...since] })
-    await openAnew(part, keys, await areaAt(part, areaCode), { ...told, category }, sql`id = ${id}`, { spot, source })
-    await eraseMoved(part, keys, own)
+  await withRecordAccess(ctx, ownCaseId, async (caseCtx) => {
+    const own = await readCaseDetail(caseCtx, keys, sql`k.id = ${ownCaseId}`)
+    const { areaCode, spot, source, category } = await getReportRow(caseCtx, own)
+    const content = collectReporterContent({ rows: [...own.rows, ...followUps] })
+    await continueAsNewCase(caseCtx, keys, await areaAt(caseCtx, areaCode), { ...content, category }, sql`id = ${id}`, { spot, source })
+    await eraseForwardedCase(caseCtx, keys, own)
   })
-  if (token.part === 'INHERITED') await findHeir(ctx, joined.id)
+  if (token.part === 'INHERITED') await promoteNextReporter(ctx, joined.id)
 }
 
 /**
  * Forwards a report as a new case. Reports that were merged into it are split off and keep their own location.
  * @param area the area in another county; if omitted, the report becomes a complaint in the same area
  */
-export async function sendOn(ctx: Context, keys: Services, whole: CaseDetail, area?: Area): Promise<void> {
-  const { county, id } = whole
+export async function forwardReport(ctx: Context, keys: Services, detail: CaseDetail, area?: Area): Promise<void> {
+  const { county, id } = detail
   // Split off the current main reporter last, so that the role passes to a token holder who stays.
   const joined = sql<Token>`select * from reports.token where case_id = ${id} and own_case_id is not null order by part = 'INHERITED'`
-  for (const token of await ctx.query(joined)) await setApart(ctx, keys, whole, token)
-  const { areaCode, source, forwarded, others, shownArea, withdrawn } = await rowOf(ctx, whole)
-  const beside = { spot: null, source, others, forwarded: forwarded + 1, ...(shownArea === null && { shownArea, withdrawn }) }
-  await openAnew(ctx, keys, area ?? (await areaAt(ctx, areaCode)), toldIn(whole), sql`case_id = ${id}`, area ? beside : null)
+  for (const token of await ctx.query(joined)) await splitMergedReport(ctx, keys, detail, token)
+  const { areaCode, source, forwarded, others, shownArea, withdrawn } = await getReportRow(ctx, detail)
+  const metadata = { spot: null, source, others, forwarded: forwarded + 1, ...(shownArea === null && { shownArea, withdrawn }) }
+  await continueAsNewCase(
+    ctx,
+    keys,
+    area ?? (await areaAt(ctx, areaCode)),
+    collectReporterContent(detail),
+    sql`case_id = ${id}`,
+    area ? metadata : null,
+  )
   // Remove the access of earlier units, so that they do not learn where the report went.
   await ctx.query(
-    sql`delete from cases.turn where county = ${county} and case_id = ${id} and side in ('unit', 'committee', '') and node_id <> ${whole.receivedBy}`,
+    sql`delete from cases.turn where county = ${county} and case_id = ${id} and side in ('unit', 'committee', '') and node_id <> ${detail.receivedBy}`,
   )
-  await eraseMoved(ctx, keys, whole)
+  await eraseForwardedCase(ctx, keys, detail)
 }
 
 /**
  * Turns a complaint into an ordinary report, using the discipline office's own description. @throws DomainError WRONG_STATE the second time
  */
-export async function sendBack(ctx: Context, keys: Services, whole: CaseDetail): Promise<void> {
-  if (await ctx.find(sql`select from reports.token where case_id = ${whole.id} and was_complaint`))
+export async function returnToCentre(ctx: Context, keys: Services, detail: CaseDetail): Promise<void> {
+  if (await ctx.find(sql`select from reports.token where case_id = ${detail.id} and was_complaint`))
     throw domainError(
       'WRONG_STATE',
       '这件已经转回过受理中心一次，不能再转。请受理，或告知反映人该找谁。',
       'It has been passed to the centre before. Accept it, or tell them where to go.',
     )
-  await ctx.query(sql`update reports.token set was_complaint = true where case_id = ${whole.id}`)
-  const what = withoutNumbers(String(whole.life.answers['thing']))
-  const told = { what, category: propose(what).category }
-  await openAnew(ctx, keys, await areaAt(ctx, whole.areaCode), told, sql`case_id = ${whole.id}`, { spot: null, source: 'PHONE' })
+  await ctx.query(sql`update reports.token set was_complaint = true where case_id = ${detail.id}`)
+  const what = redactPersonalNumbers(String(detail.life.answers['thing']))
+  const content = { what, category: suggestCategory(what).category }
+  await continueAsNewCase(ctx, keys, await areaAt(ctx, detail.areaCode), content, sql`case_id = ${detail.id}`, {
+    spot: null,
+    source: 'PHONE',
+  })
 }

@@ -1,30 +1,30 @@
 /** Links repeated reports of the same issue at the same location. The third one opens a community discussion topic about the cause. */
 import { randomUUID } from 'node:crypto'
 import { findPlaces } from '#modules/directory/agencies'
-import { openWithPast } from '#modules/core/cases'
+import { createCaseWithHistory } from '#modules/core/cases'
 import { type Context, type RawBuilder, sql, update, type Services } from '#platform'
-import { degreeMetres } from '#procedures'
+import { metresPerDegree } from '#procedures'
 import { categoryOf } from '#procedures/reports'
 import { findGrid } from '#modules/directory/registers'
 import { dayOf, rule } from '#rules'
-import { fewest, findArea, findCommittee, isCommunity } from './places.ts'
-import { fixed, type Stored } from './row.ts'
-import { seeing } from './tokens.ts'
+import { minReportsToNameVillage, findArea, findCommittee, isCommunity } from './places.ts'
+import { fixedStates, type StoredReport } from './row.ts'
+import { withRecordAccess } from './tokens.ts'
 
-const ruleOf = (on: string, at: string) =>
+const getRepeatRule = (on: string, at: string) =>
   rule('REPORT-TIMES', { on, at }).params as Record<'repeatDays' | 'repeatMetres' | 'topicFrom', number>
 
 /** SQL condition: `r` is another open or recent report of the same category in the same village. */
-export const isAlike = ({ county, id, areaCode, category }: Stored, on: string): RawBuilder<unknown> => sql`
+export const isSimilarReport = ({ county, id, areaCode, category }: StoredReport, on: string): RawBuilder<unknown> => sql`
   r.county = ${county} and r.id <> ${id} and r.area_code = ${areaCode} and r.category = ${category}
-  and (r.is_open or r.moved_at > ${on}::date - ${Math.round(ruleOf(on, county).repeatDays)}::int)`
+  and (r.is_open or r.moved_at > ${on}::date - ${Math.round(getRepeatRule(on, county).repeatDays)}::int)`
 
 /** SQL condition: `r` has the same address or is within `repeatMetres`. */
-export function isAtSamePlace({ county, address, spot }: Stored, on: string): RawBuilder<unknown> {
+export function isAtSamePlace({ county, address, spot }: StoredReport, on: string): RawBuilder<unknown> {
   const byAddress = sql`(r.address <> '' and r.address = ${address})`
   if (spot === null) return byAddress
   const [east, north] = spot
-  const degrees = ruleOf(on, county).repeatMetres / degreeMetres
+  const degrees = getRepeatRule(on, county).repeatMetres / metresPerDegree
   return sql`(${byAddress} or coalesce(((r.spot[1] - ${east}) * cosd(${north})) ^ 2 + (r.spot[2] - ${north}) ^ 2 < ${degrees ** 2}, false))`
 }
 
@@ -32,14 +32,14 @@ export function isAtSamePlace({ county, address, spot }: Stored, on: string): Ra
  * Counts earlier occurrences and opens a topic if needed. Runs on assignment, when staff have confirmed the category.
  * @param on the day the report was submitted
  */
-export async function linkRepeat(ctx: Context, keys: Services, on: string, row: Stored): Promise<void> {
+export async function linkRepeat(ctx: Context, keys: Services, on: string, row: StoredReport): Promise<void> {
   const { county, id, areaCode, category } = row
-  const { topicFrom: usually, repeatDays } = ruleOf(on, county)
+  const { topicFrom: defaultThreshold, repeatDays } = getRepeatRule(on, county)
   // A topic is public and names its village, so a village needs enough reports to be named.
-  const topicFrom = isCommunity(areaCode) ? usually : Math.max(usually, fewest)
+  const topicFrom = isCommunity(areaCode) ? defaultThreshold : Math.max(defaultThreshold, minReportsToNameVillage)
   const { repeats, most } = await ctx.get(sql<{ repeats: number; most: number }>`
-    select (count(*) filter (where r.state = any(${fixed}::text[])))::int as repeats, coalesce(max(r.repeats), 0) as most
-    from reports.report r where ${isAlike(row, on)} and ${isAtSamePlace(row, on)}`)
+    select (count(*) filter (where r.state = any(${fixedStates}::text[])))::int as repeats, coalesce(max(r.repeats), 0) as most
+    from reports.report r where ${isSimilarReport(row, on)} and ${isAtSamePlace(row, on)}`)
   await ctx.query(update('reports.report', { county, id }, { repeats }))
   // Open only one topic per issue, however often it repeats.
   if (repeats + 1 < topicFrom || Math.max(most, row.repeats) + 1 >= topicFrom) return
@@ -63,5 +63,7 @@ export async function linkRepeat(ctx: Context, keys: Services, on: string, row: 
     answers,
   }
   const topic = randomUUID()
-  await seeing(ctx, topic, (part) => openWithPast(part, keys, { id: topic, organisation, procedure: 'topic', rows: [opening] }))
+  await withRecordAccess(ctx, topic, (topicCtx) =>
+    createCaseWithHistory(topicCtx, keys, { id: topic, organisation, procedure: 'topic', rows: [opening] }),
+  )
 }

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto'
 import * as office from '#contract/public-services/dispatch'
 import type { Operation, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/public-services/reports'
-import { locate } from '#modules/directory/organisations'
+import { withGeographicCounty } from '#modules/directory/organisations'
 import {
   rateLimit,
   type Call,
@@ -18,45 +18,45 @@ import {
   anonymousOwner,
   validationError,
 } from '#platform'
-import { getBook, putBook } from './routingRules.ts'
-import { fileReport, join, sentBefore } from './submit.ts'
-import { answer, follow, withdraw } from './track.ts'
+import { listRoutingRuleVersions, putRoutingRules } from './routingRules.ts'
+import { fileReport, joinExistingReport, findSubmittedNumber } from './submit.ts'
+import { respondToReport, trackReport, withdraw } from './track.ts'
 import { sendLink } from './jobs.ts'
-import { count } from './statistics.ts'
-import { isPublic, listPublic, surroundings } from './public.ts'
-import { stored } from './row.ts'
-import { findToken, keptOfSecret, type NewToken, type Token } from './tokens.ts'
-import { unseal } from './unseal.ts'
-import { get, list, publish } from './worklist.ts'
+import { getReportStatistics } from './statistics.ts'
+import { isPublic, listPublic, getNearbyReports } from './public.ts'
+import { selectReports } from './row.ts'
+import { findToken, storedSecretHash, type NewToken, type Token } from './tokens.ts'
+import { revealReporter } from './revealReporter.ts'
+import { getOfficeReport, listOfficeReports, publishSummary } from './worklist.ts'
 
 /** Rate limits per network per ten minutes. A village may share one network; a throttled phone keeps its report and retries later. */
-const mostOfNetwork = { report: 60, 'report file': 180 }
+const networkLimits = { report: 60, 'report file': 180 }
 /** Daily limits per network. Voice notes have a lower limit because they are stored at full size. */
-const mostADay = { files: 1500, voices: 100 }
+const dailyLimits = { files: 1500, voices: 100 }
 /**
  * Reports run at low priority, so that members can sign in during a flood of reports (ADR 0044). Each of three groups gets a tenth of the
  * time: reports with their follow-up work, file uploads, and nearby queries.
  */
-const behindOthers = { atOnce: 1, mostWaiting: 100, givesWay: { restPerWork: 18 } }
-const filesBehindOthers = { atOnce: 1, mostWaiting: 20, givesWay: { restPerWork: 9 } }
-const nearBehindOthers = { atOnce: 1, mostWaiting: 50, givesWay: { restPerWork: 9 } }
+const reportQueue = { atOnce: 1, mostWaiting: 100, givesWay: { restPerWork: 18 } }
+const uploadQueue = { atOnce: 1, mostWaiting: 20, givesWay: { restPerWork: 9 } }
+const nearbyQueue = { atOnce: 1, mostWaiting: 50, givesWay: { restPerWork: 9 } }
 
 export function routes(services: Services): RouteHandler[] {
   const { files, secrets } = services
 
-  const throttle = (ctx: Context, kind: keyof typeof mostOfNetwork, network: string) =>
-    rateLimit(ctx, kind, secrets.passing(kind, network), mostOfNetwork[kind], 600)
+  const throttle = (ctx: Context, kind: keyof typeof networkLimits, network: string) =>
+    rateLimit(ctx, kind, secrets.passing(kind, network), networkLimits[kind], 600)
 
   /** Runs `work` once per token, and texts the tracking link if the reporter gave a phone number. */
-  async function once(
+  async function submitOnce(
     ctx: Context,
     operation: Operation,
     { network, origin }: Pick<Call<Operation>, 'network' | 'origin'>,
     token: NewToken,
     work: () => Promise<string>,
   ) {
-    const before = await sentBefore(ctx, token)
-    if (before !== undefined) return { number: before }
+    const existing = await findSubmittedNumber(ctx, token)
+    if (existing !== undefined) return { number: existing }
     await throttle(ctx, 'report', network)
     const number = await work()
     await sendLink(ctx, services, operation.id, origin, token, number)
@@ -88,72 +88,80 @@ export function routes(services: Services): RouteHandler[] {
         const bytes: unknown = body
         if (!Buffer.isBuffer(bytes) || bytes.length === 0)
           throw validationError('INVALID', 'body', '这个文件是空的，请重拍。', 'This file is empty; take another.')
-        const before = await within(async (ctx) => {
+        const existing = await within(async (ctx) => {
           await throttle(ctx, 'report file', network)
-          await rateLimit(ctx, 'report files', secrets.passing('report files', network), mostADay.files, 86_400)
+          await rateLimit(ctx, 'report files', secrets.passing('report files', network), dailyLimits.files, 86_400)
           return files.find(ctx, fileId, { source: hash('sha256', bytes, 'buffer'), bytes: bytes.length }, anonymousOwner)
         })
-        if (before !== undefined) return before
+        if (existing !== undefined) return existing
         const prepared = await files.prepare(bytes, anonymousOwner)
         // Drop the original file name, because it could identify the phone's owner.
         const name = prepared.mediaType.startsWith('image/') ? '照片' : '录音'
         return within(async (ctx) => {
-          if (name === '录音') await rateLimit(ctx, 'report voices', secrets.passing('report voices', network), mostADay.voices, 86_400)
+          if (name === '录音') await rateLimit(ctx, 'report voices', secrets.passing('report voices', network), dailyLimits.voices, 86_400)
           return files.put(ctx, fileId, name, prepared, anonymousOwner)
         })
       },
-      filesBehindOthers,
+      uploadQueue,
     ),
     handle(
       contract.putReport,
       (ctx, call) => {
-        const { secret, reporter, helped, ...sent } = call.body
+        const { secret, reporter, helped, ...input } = call.body
         const token = { id: call.params.tokenId, secret, reporter }
-        return once(ctx, contract.putReport, call, token, () =>
-          fileReport(ctx, services, token, { ...sent, source: helped ? 'HELPED' : 'PHONE' }),
+        return submitOnce(ctx, contract.putReport, call, token, () =>
+          fileReport(ctx, services, token, { ...input, source: helped ? 'HELPED' : 'PHONE' }),
         )
       },
-      behindOthers,
+      reportQueue,
     ),
     handle(
       contract.joinReport,
       (ctx, call) => {
         const token = { id: call.params.tokenId, ...call.body }
-        return once(ctx, contract.joinReport, call, token, async () =>
-          join(ctx, services, token, await ctx.get(stored(sql`r.id = ${call.params.caseId} and ${isPublic}`))),
+        return submitOnce(ctx, contract.joinReport, call, token, async () =>
+          joinExistingReport(ctx, services, token, await ctx.get(selectReports(sql`r.id = ${call.params.caseId} and ${isPublic}`))),
         )
       },
-      behindOthers,
+      reportQueue,
     ),
-    byToken(contract.followReport, (ctx, token) => follow(ctx, services, token)),
+    byToken(contract.followReport, (ctx, token) => trackReport(ctx, services, token)),
     byToken(contract.getFollowedFile, async (ctx, token, call) => {
-      const { before, after, line } = await follow(ctx, services, token)
+      const { before, after, line } = await trackReport(ctx, services, token)
       const { fileId } = call.params
       if (![...before, ...after, ...line.flatMap((entry) => entry.files)].some((file) => file.fileId === fileId))
         throw new DomainError('NOT_FOUND')
       call.answer.kept(await files.openHeld(ctx, fileId))
     }),
-    byToken(contract.answerReport, (ctx, token, { params, body }) => done(answer(ctx, services, token, params.entryId, body))),
+    byToken(contract.answerReport, (ctx, token, { params, body }) => done(respondToReport(ctx, services, token, params.entryId, body))),
     byToken(contract.replaceReportSecret, (ctx, { county, id }, { body }) =>
-      done(ctx.query(sql`update reports.token set secret_hash = ${keptOfSecret(body.secret)} where county = ${county} and id = ${id}`)),
+      done(ctx.query(sql`update reports.token set secret_hash = ${storedSecretHash(body.secret)} where county = ${county} and id = ${id}`)),
     ),
     byToken(contract.withdrawReport, async (ctx, token) => ({ erased: await withdraw(ctx, services, token) })),
-    handle(contract.getSurroundings, (ctx, { body }) => surroundings(ctx, body), nearBehindOthers),
+    handle(contract.getSurroundings, (ctx, { body }) => getNearbyReports(ctx, body), nearbyQueue),
     handle(contract.listPublicReports, (ctx, { query }) => listPublic(ctx, query)),
     handle(contract.getPublicPhoto, async (ctx, call) => {
       const { caseId, fileId } = call.params
-      await ctx.get(stored(sql`r.id = ${caseId} and ${isPublic} and ${fileId} = any(r.photo_ids)`))
+      await ctx.get(selectReports(sql`r.id = ${caseId} and ${isPublic} and ${fileId} = any(r.photo_ids)`))
       call.answer.kept(await files.openHeld(ctx, fileId))
     }),
-    handle(office.listReports, async (ctx, { node, query }) => list(ctx, services, await locate(ctx, node), query)),
-    handle(office.getReport, async (ctx, { node, params }) => get(ctx, services, await locate(ctx, node), params.caseId)),
-    handle(office.publishReport, (ctx, { node, params, body }) => done(publish(ctx, services, node, params.caseId, body))),
-    handle(office.unsealReporter, (ctx, { node, params }) => unseal(ctx, services, node, params.caseId)),
-    handle(office.countReports, async (ctx, { node, query }) => count(ctx, await locate(ctx, node), query.month), {
-      atOnce: 2,
-      mostWaiting: 100,
-    }),
-    handle(office.getBook, (ctx, { node }) => getBook(ctx, node)),
-    handle(office.putBook, (ctx, { node, body }) => putBook(ctx, node, body)),
+    handle(office.listReports, async (ctx, { node, query }) =>
+      listOfficeReports(ctx, services, await withGeographicCounty(ctx, node), query),
+    ),
+    handle(office.getReport, async (ctx, { node, params }) =>
+      getOfficeReport(ctx, services, await withGeographicCounty(ctx, node), params.caseId),
+    ),
+    handle(office.publishReport, (ctx, { node, params, body }) => done(publishSummary(ctx, services, node, params.caseId, body))),
+    handle(office.unsealReporter, (ctx, { node, params }) => revealReporter(ctx, services, node, params.caseId)),
+    handle(
+      office.countReports,
+      async (ctx, { node, query }) => getReportStatistics(ctx, await withGeographicCounty(ctx, node), query.month),
+      {
+        atOnce: 2,
+        mostWaiting: 100,
+      },
+    ),
+    handle(office.getBook, (ctx, { node }) => listRoutingRuleVersions(ctx, node)),
+    handle(office.putBook, (ctx, { node, body }) => putRoutingRules(ctx, node, body)),
   ]
 }

@@ -2,10 +2,10 @@
 import { placeName } from '#modules/directory/agencies'
 import type { CaseDetail } from '#modules/core/cases'
 import { type Context, type RawBuilder, type LocalizedText, type Projection, sql } from '#platform'
-import { dueHere, momentHere, type Spot, stateOf, waitsFor } from '#procedures'
+import { getEarliestDueDate, getEarliestDueTime, type Spot, getCaseState, getAwaitedSides } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 
-export interface Stored {
+export interface StoredReport {
   county: string
   id: string
   number: string
@@ -26,42 +26,42 @@ export interface Stored {
   photoIds: string[]
 }
 
-export const stored = (which: RawBuilder<unknown>) => sql<Stored>`select * from reports.report r where ${which}`
+export const selectReports = (which: RawBuilder<unknown>) => sql<StoredReport>`select * from reports.report r where ${which}`
 
 /** Loads the report row of a case. @throws DomainError NOT_FOUND */
-export const rowOf = (ctx: Context, { county, id }: Pick<CaseDetail, 'county' | 'id'>): Promise<Stored> =>
-  ctx.get(stored(sql`county = ${county} and id = ${id}`))
+export const getReportRow = (ctx: Context, { county, id }: Pick<CaseDetail, 'county' | 'id'>): Promise<StoredReport> =>
+  ctx.get(selectReports(sql`county = ${county} and id = ${id}`))
 
 /** SQL condition: `r` has this number, ignoring spaces and other separators. */
 export const hasNumber = (county: string, typed: string): RawBuilder<unknown> =>
   sql`r.county = ${county} and r.id = (select k.id from cases.case k where k.county = ${county} and k.number = ${typed.replaceAll(/\D/g, '')})`
 
 /** States before the issue is marked as fixed. Other residents can join a report in these states. */
-export const unfixed = ['NEW', 'ASSIGNED', 'JOINT', 'POSTPONED']
-export const fixed = ['FIXED', 'CHECK', 'CONFIRMED', 'UNCONFIRMED']
+export const unfixedStates = ['NEW', 'ASSIGNED', 'JOINT', 'POSTPONED']
+export const fixedStates = ['FIXED', 'CHECK', 'CONFIRMED', 'UNCONFIRMED']
 /** States that are excluded from public lists and from rates. */
-export const setAside = ['REJECTED', 'REFERRED', 'INVALID', 'ELSEWHERE', 'DUPLICATE', 'WITHDRAWN']
+export const excludedStates = ['REJECTED', 'REFERRED', 'INVALID', 'ELSEWHERE', 'DUPLICATE', 'WITHDRAWN']
 
-export const stateWords = (state: string): LocalizedText => findProcedure('report')?.states[state]?.words ?? { zh: state, en: state }
+export const reportStateLabel = (state: string): LocalizedText => findProcedure('report')?.states[state]?.words ?? { zh: state, en: state }
 
 /** Builds SQL for the short name of an area. */
 export const areaName = (code: RawBuilder<unknown>) => sql`(select a.short_name from areas.area a where a.code = ${code} collate "default")`
 export const unitName = placeName(sql`r.unit_id`)
 
 /** SQL condition: the area code in `column` is within `area`. */
-export function liesIn(column: RawBuilder<unknown>, area: string): RawBuilder<unknown> {
+export function isInArea(column: RawBuilder<unknown>, area: string): RawBuilder<unknown> {
   const stem = area.replace(/(0{10}|0{8}|0{6}|000)$/, '')
   return sql`${column} between ${stem.padEnd(12, '0')} and ${stem.padEnd(12, '9')}`
 }
 
 /** Returns the deadline of the current state. A deadline in days ends at midnight in Asia/Shanghai. */
 export function dueAt({ defined, life }: Pick<CaseDetail, 'defined' | 'life'>): Date | null {
-  const day = dueHere(defined, life)?.day
-  return momentHere(defined, life) ?? (day === undefined ? null : new Date(`${day}T23:59:59+08:00`))
+  const day = getEarliestDueDate(defined, life)?.day
+  return getEarliestDueTime(defined, life) ?? (day === undefined ? null : new Date(`${day}T23:59:59+08:00`))
 }
 
 /** Moves the open reports of a closed agency to its successor. */
-export const followClosings: Projection = {
+export const agencyClosureProjection: Projection = {
   name: 'reports.followClosings',
   listens: ['agencies.agency.closed'],
   async apply(ctx, events) {
@@ -74,13 +74,13 @@ export const followClosings: Projection = {
 }
 
 /** Derives the status columns of the row from the case's entries. */
-export function standing(whole: CaseDetail) {
-  const { defined, life, rows, offices, closedOn } = whole
-  const taken = (...steps: string[]) => rows.filter(({ step }) => steps.includes(step))
-  const [side = ''] = waitsFor(defined, life).keys()
-  const lastWord = taken('confirm', 'reopen', 'dispute', 'rework').at(-1)
-  const state = stateOf(life)
-  const isGiven = !['NEW', 'JOINT', ...setAside].includes(state)
+export function deriveStatusColumns(detail: CaseDetail) {
+  const { defined, life, rows, offices, closedOn } = detail
+  const entriesOf = (...steps: string[]) => rows.filter(({ step }) => steps.includes(step))
+  const [side = ''] = getAwaitedSides(defined, life).keys()
+  const lastFeedback = entriesOf('confirm', 'reopen', 'dispute', 'rework').at(-1)
+  const state = getCaseState(life)
+  const isAssigned = !['NEW', 'JOINT', ...excludedStates].includes(state)
   return {
     state,
     isOpen: closedOn === null,
@@ -90,13 +90,13 @@ export function standing(whole: CaseDetail) {
     category: life.answers['category'],
     ownership: life.answers['ownership'],
     holderId: offices.get(side)?.id ?? null,
-    dueAt: dueAt(whole),
-    unit: isGiven ? life.answers['to'] : null,
-    unitId: isGiven ? offices.get('unit')?.id : null,
-    answeredAt: taken('tell', 'postpone', 'fix').find((row) => row.side === 'unit')?.at,
-    handovers: taken('notOurs', 'doubt', 'recall').length,
-    reopened: taken('reopen', 'dispute').length > 0,
-    solved: lastWord && lastWord.step === 'confirm',
+    dueAt: dueAt(detail),
+    unit: isAssigned ? life.answers['to'] : null,
+    unitId: isAssigned ? offices.get('unit')?.id : null,
+    answeredAt: entriesOf('tell', 'postpone', 'fix').find((row) => row.side === 'unit')?.at,
+    handovers: entriesOf('notOurs', 'doubt', 'recall').length,
+    reopened: entriesOf('reopen', 'dispute').length > 0,
+    solved: lastFeedback && lastFeedback.step === 'confirm',
     verdict: life.answers['verdict'] ?? null,
   }
 }

@@ -5,25 +5,25 @@ import type { ReturnsOf } from '#contract/operation'
 import { type Context, type Node, type RawBuilder, sql } from '#platform'
 import { categoryOf } from '#procedures/reports'
 import { addMonths, dayOf } from '#rules'
-import { isCentre, readsAt, seenFrom } from './places.ts'
-import { areaName, setAside } from './row.ts'
+import { isCentre, canReadReportsAt, isVisibleTo } from './places.ts'
+import { areaName, excludedStates } from './row.ts'
 
 /** SQL condition: `r` counts in the rates. An office cannot remove a report from them once it is marked “not solved”. */
-const counts = sql`(r.solved is false or (r.state <> all(${setAside}::text[]) and not r.withdrawn))`
+const isInRates = sql`(r.solved is false or (r.state <> all(${excludedStates}::text[]) and not r.withdrawn))`
 
 /** Returns the SQL condition on report `r` for each count. */
-export const countedAs = (now: Date): Record<(typeof reportCounts)[number], RawBuilder<unknown>> => ({
+export const countConditions = (now: Date): Record<(typeof reportCounts)[number], RawBuilder<unknown>> => ({
   received: sql`true`,
-  excluded: sql`not ${counts}`,
-  running: sql`${counts} and r.is_open`,
+  excluded: sql`not ${isInRates}`,
+  running: sql`${isInRates} and r.is_open`,
   // `owed` counts reports whose response was due. A missed deadline still counts if the report is later rejected or referred.
-  owed: sql`((${counts} and (r.answered_at is not null or r.answer_by < ${now})) or r.answer_by < coalesce(r.answered_at, r.moved_at))`,
-  responded: sql`${counts} and r.answered_at <= r.answer_by`,
-  judged: sql`${counts} and r.solved is not null`,
-  solved: sql`${counts} and r.solved`,
+  owed: sql`((${isInRates} and (r.answered_at is not null or r.answer_by < ${now})) or r.answer_by < coalesce(r.answered_at, r.moved_at))`,
+  responded: sql`${isInRates} and r.answered_at <= r.answer_by`,
+  judged: sql`${isInRates} and r.solved is not null`,
+  solved: sql`${isInRates} and r.solved`,
   silent: sql`r.state = 'UNCONFIRMED' and r.solved is null`,
-  rated: sql`${counts} and (r.verdict is not null or not r.solved)`,
-  satisfied: sql`${counts} and r.solved and r.verdict in ('GOOD', 'FAIR')`,
+  rated: sql`${isInRates} and (r.verdict is not null or not r.solved)`,
+  satisfied: sql`${isInRates} and r.solved and r.verdict in ('GOOD', 'FAIR')`,
   reopened: sql`r.reopened`,
   handedOver: sql`r.handovers > 0`,
   repeated: sql`r.repeats > 0`,
@@ -33,21 +33,21 @@ export const countedAs = (now: Date): Record<(typeof reportCounts)[number], RawB
 export const isOfMonth = ({ now }: Context, month = dayOf(now).slice(0, 7)): RawBuilder<unknown> =>
   sql`r.made_at >= ${`${month}-01T00:00+08`}::timestamptz and r.made_at < ${`${addMonths(`${month}-01`, 1)}T00:00+08`}::timestamptz`
 
-type Numbers = ReturnsOf<typeof countReports>
+type ReportStatistics = ReturnsOf<typeof countReports>
 
 /**
  * Calculates a month's statistics. A centre or local party committee gets its county, prefecture or province, grouped by the next lower
  * areas. Other offices get the reports that they can see.
  */
-export async function count(ctx: Context, node: Node, month: string | undefined): Promise<Numbers> {
+export async function getReportStatistics(ctx: Context, node: Node, month: string | undefined): Promise<ReportStatistics> {
   const stem = node.county.replace(/(00)+$/, '')
   const among =
     node.kind === 'LOCAL_COMMITTEE' || (await isCentre(ctx, node))
       ? sql`r.county = any(array(select left(code, 6) from areas.area where ${actsAsCounty('area')} and starts_with(code, ${stem})))`
-      : sql`r.county = ${node.county} and ${await seenFrom(ctx, node)}`
-  const counted = countedAs(ctx.now)
+      : sql`r.county = ${node.county} and ${await isVisibleTo(ctx, node)}`
+  const counted = countConditions(ctx.now)
   const each = reportCounts.map((name) => sql`${sql.lit(name)}, count(*) filter (where ${counted[name]})`)
-  const rows = await ctx.query(sql<Omit<Numbers['all'], 'name'> & { by: number; name: string | null }>`
+  const rows = await ctx.query(sql<Omit<ReportStatistics['all'], 'name'> & { by: number; name: string | null }>`
     select g.*, ${areaName(sql`g.key`)} as name from (
       select grouping(r.below, r.category) as by, coalesce(r.below, r.category, '') as key, json_build_object(${sql.join(each)}) as counts,
         percentile_cont(0.5) within group (order by date_part('epoch', r.answered_at - r.made_at) / 60) as minutes
@@ -59,9 +59,9 @@ export async function count(ctx: Context, node: Node, month: string | undefined)
       by === set ? [{ ...row, name: by === 2 ? categoryOf(row.key).words : { zh: name ?? '', en: name ?? '' } }] : [],
     ),
   )
-  const opens = stem.length === 6 && node.kind !== 'LOCAL_COMMITTEE' && readsAt(ctx, node)
-  const again = sql<Numbers['repeats'][number]>`
+  const opens = stem.length === 6 && node.kind !== 'LOCAL_COMMITTEE' && canReadReportsAt(ctx, node)
+  const repeatsQuery = sql<ReportStatistics['repeats'][number]>`
     select r.area_code, ${areaName(sql`r.area_code`)} as area_name, r.category, count(*)::int, max(r.repeats) + 1 as most
     from reports.report r where ${among} and ${isOfMonth(ctx, month)} and ${counted.repeated} group by 1, 3 order by 1, 3`
-  return { all: all as Numbers['all'], areas, categories, repeats: opens ? await ctx.query(again) : [], opens }
+  return { all: all as ReportStatistics['all'], areas, categories, repeats: opens ? await ctx.query(repeatsQuery) : [], opens }
 }

@@ -4,54 +4,66 @@ import type { CaseDetail } from '#modules/core/cases'
 import type { Case } from '#contract/core/cases'
 import type { ReportStory } from '#contract/public-services/reports'
 import type { LocalizedText } from '#platform'
-import { type Answers, type Chosen, filesIn, momentHere, sinceHere, stateOf, type Time, timeInWords } from '#procedures'
+import {
+  type Answers,
+  type Chosen,
+  getAttachedFiles,
+  getEarliestDueTime,
+  entriesInCurrentState,
+  getCaseState,
+  type TimeLimit,
+  formatTimeLimit,
+} from '#procedures'
 import { formatDay, dayOf } from '#rules'
 import { dueAt } from './row.ts'
 
-const same = (words: string): LocalizedText => ({ zh: words, en: words })
+const untranslated = (words: string): LocalizedText => ({ zh: words, en: words })
 const textOf = (answer: unknown): string => (typeof answer === 'string' ? answer : '')
-const timeIn = ({ time, timeIn: unit }: Answers): LocalizedText => timeInWords({ n: time, unit } as Time)
+const describeTimeLimit = ({ time, timeIn: unit }: Answers): LocalizedText => formatTimeLimit({ n: time, unit } as TimeLimit)
 
 /** Formats a moment in Asia/Shanghai, for example 12月25日 14:05. */
-function momentInWords(moment: Date): LocalizedText {
+function formatMoment(moment: Date): LocalizedText {
   const { zh, en } = formatDay(dayOf(moment))
   const time = new Date(moment.getTime() + 8 * 3_600_000).toISOString().slice(11, 16)
   return { zh: `${zh} ${time}`, en: `${en}, ${time}` }
 }
 
-function noteOf({ defined, life }: CaseDetail, answers: Answers): LocalizedText {
+function formatEntryNote({ defined, life }: CaseDetail, answers: Answers): LocalizedText {
   const { unit, committee } = answers as Partial<Record<string, Chosen>>
   const { note, owner, until, village, verdict } = answers as Partial<Record<string, string>>
   const day = until && formatDay(until, life.entries[0]?.on)
   const parts = [
     verdict && defined.forms['verdict']?.['verdict']?.options?.[verdict],
-    note && same(note),
-    village && same(village),
+    note && untranslated(note),
+    village && untranslated(village),
     owner && { zh: `请找：${owner}`, en: `Please ask: ${owner}` },
     day && { zh: `${day.zh}前办好`, en: `To be done by ${day.en}` },
-    unit && { zh: `交给${unit.name}，限${timeIn(answers).zh}`, en: `Given to ${unit.name}, within ${timeIn(answers).en}` },
+    unit && {
+      zh: `交给${unit.name}，限${describeTimeLimit(answers).zh}`,
+      en: `Given to ${unit.name}, within ${describeTimeLimit(answers).en}`,
+    },
     committee && { zh: `由${committee.name}召集各单位商定`, en: `${committee.name} calls the units together` },
   ].filter((part) => typeof part === 'object')
   return { zh: parts.map(({ zh }) => zh).join('\n'), en: parts.map(({ en }) => en).join('\n') }
 }
 
 /** Describes who must act and by when. @param inDays shows only the date, not the time */
-export function nowOf(whole: CaseDetail, { waitsFor: [who] }: z.output<typeof Case>, inDays = false): LocalizedText | null {
-  const { defined, life } = whole
-  const due = dueAt(whole)
+export function formatCurrentStatus(detail: CaseDetail, { waitsFor: [who] }: z.output<typeof Case>, inDays = false): LocalizedText | null {
+  const { defined, life } = detail
+  const due = dueAt(detail)
   if (due === null) return null
-  const by = inDays || momentHere(defined, life) === undefined ? formatDay(dayOf(due)) : momentInWords(due)
+  const by = inDays || getEarliestDueTime(defined, life) === undefined ? formatDay(dayOf(due)) : formatMoment(due)
   if (who === undefined) return { zh: `${by.zh}后结案。`, en: `It is closed after ${by.en}.` }
-  if (stateOf(life) === 'FIXED')
+  if (getCaseState(life) === 'FIXED')
     return { zh: `请${who.name.zh}在${by.zh}前看看是不是真解决了。`, en: `Until ${by.en}, ${who.name.en} can say whether it is solved.` }
   const has = { zh: `${who.name.zh}应在${by.zh}前办理`, en: `${who.name.en} is to act by ${by.en}` }
-  if (inDays || stateOf(life) !== 'ASSIGNED') return { zh: `${has.zh}。`, en: `${has.en}.` }
-  const [since, time] = [momentInWords(new Date(sinceHere(life)[0]?.at ?? 0)), timeIn(life.answers)]
+  if (inDays || getCaseState(life) !== 'ASSIGNED') return { zh: `${has.zh}。`, en: `${has.en}.` }
+  const [since, time] = [formatMoment(new Date(entriesInCurrentState(life)[0]?.at ?? 0)), describeTimeLimit(life.answers)]
   return { zh: `${has.zh}：自${since.zh}起${time.zh}。`, en: `${has.en}: ${time.en} from ${since.en}.` }
 }
 
 /** Merges the reporter's original text, follow-ups and photos into the answers for a new case. */
-export function toldIn({ rows }: Pick<CaseDetail, 'rows'>): Answers {
+export function collectReporterContent({ rows }: Pick<CaseDetail, 'rows'>): Answers {
   const own = rows.filter(({ side, answers }) => side === 'reporter' && answers['other'] === undefined).map(({ answers }) => answers)
   return {
     ...own[0],
@@ -59,37 +71,37 @@ export function toldIn({ rows }: Pick<CaseDetail, 'rows'>): Answers {
       .map(({ what, note }) => textOf(what ?? note))
       .join('\n')
       .trim(),
-    photos: own.flatMap(filesIn),
+    photos: own.flatMap(getAttachedFiles),
   }
 }
 
-/** Builds the timeline of a report. @param shown the case as this reader sees it */
-export function storyOf(whole: CaseDetail, shown: z.output<typeof Case>, now: Date): z.output<typeof ReportStory> {
-  const told = whole.rows[0]?.answers ?? {}
+/** Builds the timeline of a report. @param view the case as this reader sees it */
+export function buildReportTimeline(detail: CaseDetail, view: z.output<typeof Case>, now: Date): z.output<typeof ReportStory> {
+  const opening = detail.rows[0]?.answers ?? {}
   // The photos of a failed fix appear in the timeline, and no longer as the “after” photos.
-  const done = shown.entries.findLast(({ step }) => ['fix', 'reopen', 'rework'].includes(step))
+  const done = view.entries.findLast(({ step }) => ['fix', 'reopen', 'rework'].includes(step))
   const fix = done?.step === 'fix' ? done : undefined
-  const line = shown.entries
+  const line = view.entries
     .filter(({ step }) => step !== 'close' && step !== 'vouch')
     .map(({ id, step, at = '', words, by, answers }) => ({
       id,
       at,
-      words: step === 'divert' ? shown.stateWords : words,
+      words: step === 'divert' ? view.stateWords : words,
       by,
-      note: noteOf(whole, answers),
-      files: step === 'open' || id === fix?.id ? [] : filesIn(answers),
+      note: formatEntryNote(detail, answers),
+      files: step === 'open' || id === fix?.id ? [] : getAttachedFiles(answers),
     }))
   // A unit's reason for returning the report stops being the latest note once the next unit is assigned.
-  const latest = shown.entries.findLast(({ answers }) => 'note' in answers || 'unit' in answers)
+  const latest = view.entries.findLast(({ answers }) => 'note' in answers || 'unit' in answers)
   const last = latest?.answers['note'] === undefined ? undefined : latest
   return {
-    what: textOf(told['what']),
-    address: textOf(told['address']),
-    called: textOf(told['called']),
-    before: filesIn(told),
-    after: filesIn(fix?.answers ?? {}),
-    now: nowOf(whole, shown),
-    late: (dueAt(whole) ?? now) < now && shown.state !== 'FIXED' && shown.waitsFor.length > 0,
+    what: textOf(opening['what']),
+    address: textOf(opening['address']),
+    called: textOf(opening['called']),
+    before: getAttachedFiles(opening),
+    after: getAttachedFiles(fix?.answers ?? {}),
+    now: formatCurrentStatus(detail, view),
+    late: (dueAt(detail) ?? now) < now && view.state !== 'FIXED' && view.waitsFor.length > 0,
     line,
     said: line.find(({ id }) => id === last?.id) ?? null,
   }

@@ -1,6 +1,15 @@
 /** Operations of a token holder: track, respond to and withdraw a report. `ctx` is anonymous and can access only that case. */
 import { randomUUID } from 'node:crypto'
-import { asApplicant, eraseCase, move, present, readCaseDetail, refuse, refuseAmiss, type CaseDetail } from '#modules/core/cases'
+import {
+  applicantReader,
+  eraseCase,
+  applyStep,
+  serializeCase,
+  readCaseDetail,
+  assertStepAllowed,
+  assertValidAnswers,
+  type CaseDetail,
+} from '#modules/core/cases'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/reports'
 import {
@@ -14,28 +23,32 @@ import {
   validationError,
   type Services,
 } from '#platform'
-import { type Answers, filesIn, list, stateOf, waitsFor } from '#procedures'
-import { aboutPerson, accuses, forPublic, withoutNumbers } from '#procedures/reports'
+import { type Answers, getAttachedFiles, list, getCaseState, getAwaitedSides } from '#procedures'
+import { personComplaintCode, accusesOfficial, redactForPublic, redactPersonalNumbers } from '#procedures/reports'
 import { dayOf } from '#rules'
-import { judge } from './accused.ts'
-import { findHeir, setApart, takeBack } from './reopen.ts'
-import { attach } from './submit.ts'
-import { areaName, rowOf, type Stored, stored } from './row.ts'
-import { nowOf, storyOf } from './timeline.ts'
-import { findSealed, type Keys, openReporter, seeing, type Token, unsigned } from './tokens.ts'
+import { screenForAccusation } from './accused.ts'
+import { promoteNextReporter, splitMergedReport, extractFollowUps } from './reopen.ts'
+import { claimReportFiles } from './submit.ts'
+import { areaName, getReportRow, type StoredReport, selectReports } from './row.ts'
+import { formatCurrentStatus, buildReportTimeline } from './timeline.ts'
+import { findEncryptedReporter, type Keys, decryptReporter, withRecordAccess, type Token, maskReporter } from './tokens.ts'
 
 /** Loads the case for a token holder. Other reporters' follow-ups are blanked, because only offices may read them. */
-async function read(ctx: Context, keys: Keys, token: Token): Promise<CaseDetail> {
-  const whole = await readCaseDetail(ctx, keys, sql`k.id = ${token.caseId}`)
-  const isTheirs = ({ side, answers }: CaseDetail['rows'][number], n: number) => n > 0 && side === 'reporter' && !isOwn(token, answers)
-  return { ...whole, rows: whole.rows.map((row, n) => (isTheirs(row, n) ? { ...row, at: `${row.on}T00:00:00+08:00`, answers: {} } : row)) }
+async function loadCaseForToken(ctx: Context, keys: Keys, token: Token): Promise<CaseDetail> {
+  const detail = await readCaseDetail(ctx, keys, sql`k.id = ${token.caseId}`)
+  const isFromOtherReporter = ({ side, answers }: CaseDetail['rows'][number], n: number) =>
+    n > 0 && side === 'reporter' && !isOwn(token, answers)
+  return {
+    ...detail,
+    rows: detail.rows.map((row, n) => (isFromOtherReporter(row, n) ? { ...row, at: `${row.on}T00:00:00+08:00`, answers: {} } : row)),
+  }
 }
 
 const isOwn = ({ part, ownCaseId }: Token, answers: Answers): boolean =>
   answers['other'] === undefined ? part === 'REPORTED' : answers['other'] === ownCaseId
 
 /** Locks and loads the token's case. @throws DomainError STALE_VERSION if the centre has just moved the token to another case */
-async function hold(ctx: Context, keys: Keys, { id, caseId }: Token): Promise<CaseDetail> {
+async function lockCase(ctx: Context, keys: Keys, { id, caseId }: Token): Promise<CaseDetail> {
   await ctx.query(sql`select from cases.case where id = ${caseId} for update`)
   const { now } = await ctx.get(sql<{ now: string }>`select case_id as now from reports.token where id = ${id} and case_id is not null`)
   if (now !== caseId)
@@ -43,11 +56,11 @@ async function hold(ctx: Context, keys: Keys, { id, caseId }: Token): Promise<Ca
   return readCaseDetail(ctx, keys, sql`k.id = ${caseId}`)
 }
 
-type Followed = ReturnsOf<typeof contract.followReport>
-type Row = Stored & { own: string; shown: string | null }
+type TrackedReport = ReturnsOf<typeof contract.followReport>
+type Row = StoredReport & { own: string; shown: string | null }
 
 /** A resident who only joined can take no step. One whose own report was merged may object, but not confirm. */
-const maySay = ({ part, ownCaseId }: Token, step: string): boolean => part !== 'JOINED' || (Boolean(ownCaseId) && step !== 'confirm')
+const canTakeStep = ({ part, ownCaseId }: Token, step: string): boolean => part !== 'JOINED' || (Boolean(ownCaseId) && step !== 'confirm')
 
 /**
  * Complaints show a generic office name and the national hotline 12388. The real office would reveal where the accused works, and its
@@ -56,70 +69,72 @@ const maySay = ({ part, ownCaseId }: Token, step: string): boolean => part !== '
 const discipline = { name: { zh: '纪委监委', en: 'The discipline office' }, phone: '12388' }
 
 /** Returns the token holder's view of a report. */
-export async function follow(ctx: Context, keys: Keys, token: Token): Promise<Followed> {
-  const whole = await read(ctx, keys, token)
-  const { county, id, number, defined, life, offices } = whole
+export async function trackReport(ctx: Context, keys: Keys, token: Token): Promise<TrackedReport> {
+  const detail = await loadCaseForToken(ctx, keys, token)
+  const { county, id, number, defined, life, offices } = detail
   const joined = token.part !== 'REPORTED'
-  const [side = ''] = waitsFor(defined, life).keys()
+  const [side = ''] = getAwaitedSides(defined, life).keys()
   const [row, office] = await Promise.all([
     ctx.find(sql<Row>`
       select *, ${areaName(sql`r.area_code`)} as own, ${areaName(sql`r.shown_area`)} as shown from reports.report r where county = ${county} and id = ${id}`),
     ctx.find(
-      sql<{ phone: string }>`select phone from agencies.agency where id = ${(!joined && offices.get(side)?.id) || whole.receivedBy}`,
+      sql<{ phone: string }>`select phone from agencies.agency where id = ${(!joined && offices.get(side)?.id) || detail.receivedBy}`,
     ),
   ])
-  const shown = await present(ctx, whole, { ...asApplicant(whole), own: !joined && !row?.others })
+  const view = await serializeCase(ctx, detail, { ...applicantReader(detail), own: !joined && !row?.others })
   if (row === undefined) {
-    for (const entry of shown.entries.slice(1)) entry.by = discipline.name
-    for (const who of shown.waitsFor) who.name = discipline.name
+    for (const entry of view.entries.slice(1)) entry.by = discipline.name
+    for (const who of view.waitsFor) who.name = discipline.name
   }
-  const steps = shown.steps.map(({ step }) => step).filter((step) => step !== 'withdraw' && maySay(token, step))
+  const steps = view.steps.map(({ step }) => step).filter((step) => step !== 'withdraw' && canTakeStep(token, step))
   const all = {
-    ...storyOf(whole, shown, ctx.now),
+    ...buildReportTimeline(detail, view, ctx.now),
     id,
     number,
-    category: row?.category ?? aboutPerson,
+    category: row?.category ?? personComplaintCode,
     areaName: row?.own ?? (life.answers['village'] as string | undefined) ?? '',
-    stateWords: shown.stateWords,
-    isOpen: shown.end === null,
+    stateWords: view.stateWords,
+    isOpen: view.end === null,
     joined,
     others: row?.others ?? 0,
     steps: [...steps.filter((step) => step !== 'dispute' || !steps.includes('reopen')), ...(token.ownCaseId ? ['apart'] : [])],
     phone: row === undefined ? discipline.phone : (office?.phone ?? ''),
-    unsealed: (await findSealed(ctx, token))?.unsealed ?? [],
+    unsealed: (await findEncryptedReporter(ctx, token))?.unsealed ?? [],
   }
   if (!joined || row === undefined) return all
-  const own = await withOwn(ctx, keys, token, async (_part, { rows: [first] }) => first?.answers)
+  const own = await withOwnReport(ctx, keys, token, async (_part, { rows: [first] }) => first?.answers)
   return {
-    ...forOthers({ ...all, now: nowOf(whole, shown, true) }, whole, row),
-    ...(own && { what: (own['what'] as string | undefined) ?? '', before: filesIn(own), after: all.after }),
+    ...redactForJoiner({ ...all, now: formatCurrentStatus(detail, view, true) }, detail, row),
+    ...(own && { what: (own['what'] as string | undefined) ?? '', before: getAttachedFiles(own), after: all.after }),
   }
 }
 
 /** Runs `work` on the holder's own report, if the centre merged it into another. */
-const withOwn = async <T>(
+const withOwnReport = async <T>(
   ctx: Context,
   keys: Keys,
   { ownCaseId }: Token,
-  work: (part: Context, whole: CaseDetail) => Promise<T>,
+  work: (part: Context, detail: CaseDetail) => Promise<T>,
 ): Promise<T | undefined> =>
-  ownCaseId ? seeing(ctx, ownCaseId, async (part) => work(part, await readCaseDetail(part, keys, sql`k.id = ${ownCaseId}`))) : undefined
+  ownCaseId
+    ? withRecordAccess(ctx, ownCaseId, async (part) => work(part, await readCaseDetail(part, keys, sql`k.id = ${ownCaseId}`)))
+    : undefined
 
 /**
  * Redacts a report for a resident who joined it. Any person can join, so they see the offices' answers, but only the public form of the
  * first reporter's content, the time and the location.
  */
-function forOthers(all: Followed, { rows }: CaseDetail, row: Row): Followed {
+function redactForJoiner(all: TrackedReport, { rows }: CaseDetail, row: Row): TrackedReport {
   const hidden = new Set(rows.flatMap(({ id, side, step }) => (side === 'reporter' || step === 'relocate' ? [id] : [])))
-  const plain = (words: string) => forPublic(row.shownArea === row.areaCode ? words : words.replaceAll(row.own, '***'))
-  const open = ({ zh, en }: LocalizedText) => ({ zh: plain(zh), en: plain(en) })
+  const redact = (words: string) => redactForPublic(row.shownArea === row.areaCode ? words : words.replaceAll(row.own, '***'))
+  const redactLocalized = ({ zh, en }: LocalizedText) => ({ zh: redact(zh), en: redact(en) })
   const isPublic = ({ fileId }: { fileId: string }) => row.photoIds.includes(fileId)
   const line = all.line.map((entry) => ({
     ...entry,
     at: dayOf(new Date(entry.at)),
-    by: open(entry.by),
+    by: redactLocalized(entry.by),
     files: [],
-    note: hidden.has(entry.id) ? { zh: '', en: '' } : open(entry.note),
+    note: hidden.has(entry.id) ? { zh: '', en: '' } : redactLocalized(entry.note),
   }))
   return {
     ...all,
@@ -129,7 +144,7 @@ function forOthers(all: Followed, { rows }: CaseDetail, row: Row): Followed {
     called: '',
     before: all.before.filter(isPublic),
     after: all.after.filter(isPublic),
-    now: all.now === null || row.state === 'NEW' ? null : open(all.now),
+    now: all.now === null || row.state === 'NEW' ? null : redactLocalized(all.now),
     line,
     said: line.find(({ id }) => id === all.said?.id) ?? null,
   }
@@ -138,7 +153,7 @@ function forOthers(all: Followed, { rows }: CaseDetail, row: Row): Followed {
 /**
  * Takes a reporter's step, such as confirming, reopening or splitting off. @throws DomainError WRONG_STATE, INVALID, FILE_MISSING, ID_TAKEN
  */
-export async function answer(
+export async function respondToReport(
   ctx: Context,
   keys: Services,
   token: Token,
@@ -146,38 +161,40 @@ export async function answer(
   { step, verdict, note, fileIds }: BodyOf<typeof contract.answerReport>,
 ): Promise<void> {
   if (step === 'apart') {
-    const joined = await hold(ctx, keys, token)
-    const still = await ctx.get(sql<Token>`select id, part, own_case_id from reports.token where id = ${token.id}`)
-    return setApart(ctx, keys, joined, still)
+    const joined = await lockCase(ctx, keys, token)
+    const current = await ctx.get(sql<Token>`select id, part, own_case_id from reports.token where id = ${token.id}`)
+    return splitMergedReport(ctx, keys, joined, current)
   }
-  if (!maySay(token, step))
+  if (!canTakeStep(token, step))
     throw domainError(
       'WRONG_STATE',
       '这件事由最先反映的人确认。问题还在，请重新反映。',
       'Whoever reported it first confirms it. If it is still there, report it anew.',
     )
-  const whole = await hold(ctx, keys, token)
-  const before = whole.rows.find(({ id }) => id === entryId)
+  const detail = await lockCase(ctx, keys, token)
+  const before = detail.rows.find(({ id }) => id === entryId)
   if (before?.step === step) return
   if (before !== undefined) throw new DomainError('ID_TAKEN')
-  const { defined } = whole
+  const { defined } = detail
   const side = 'reporter'
-  await refuse(ctx, whole, { step, side })
-  const { isComplaint, names } = await judge(ctx, (await rowOf(ctx, whole)).areaCode, note)
-  if (isComplaint || names || accuses(note))
+  await assertStepAllowed(ctx, detail, { step, side })
+  const { isComplaint, names } = await screenForAccusation(ctx, (await getReportRow(ctx, detail)).areaCode, note)
+  if (isComplaint || names || accusesOfficial(note))
     throw validationError(
       'INVALID',
       'body.note',
       '这段话办理单位看得到，请只说事，不写人名。反映人的问题，请另拍一件，选“反映某个干部”，只有纪委监委看得到。',
       'The unit reads this: leave out names. Send what is about a person as a report of its own, which only the discipline office reads.',
     )
-  const kept = await findSealed(ctx, token)
+  const encrypted = await findEncryptedReporter(ctx, token)
   const answers = {
-    note: withoutNumbers(unsigned(note, kept && openReporter(keys, kept.sealed))),
-    ...(step === 'confirm' ? { verdict } : { after: await attach(ctx, fileIds), ...(token.ownCaseId && { other: token.ownCaseId }) }),
+    note: redactPersonalNumbers(maskReporter(note, encrypted && decryptReporter(keys, encrypted.sealed))),
+    ...(step === 'confirm'
+      ? { verdict }
+      : { after: await claimReportFiles(ctx, fileIds), ...(token.ownCaseId && { other: token.ownCaseId }) }),
   }
-  refuseAmiss(defined, side, defined.forms[defined.steps[step]?.form ?? ''] ?? {}, answers)
-  await move(ctx, keys, whole, { entryId, step, side, nodeId: null, answers })
+  assertValidAnswers(defined, side, defined.forms[defined.steps[step]?.form ?? ''] ?? {}, answers)
+  await applyStep(ctx, keys, detail, { entryId, step, side, nodeId: null, answers })
 }
 
 /**
@@ -185,24 +202,29 @@ export async function answer(
  * @returns whether the text and photos were erased
  */
 export async function withdraw(ctx: Context, keys: Services, token: Token): Promise<boolean> {
-  const whole = await hold(ctx, keys, token)
-  const { county, id, defined, life } = whole
-  const row = await ctx.find(stored(sql`county = ${county} and id = ${id} for update`))
-  const isIt = sql`county = ${token.county} and id = ${token.id}`
-  const { part } = await ctx.get(sql<Token>`update reports.token set case_id = null where ${isIt} and case_id = ${id} returning part`)
-  await seeing(ctx, token.id, (own) => own.query(sql`delete from reports.reporter where ${isIt}`))
+  const detail = await lockCase(ctx, keys, token)
+  const { county, id, defined, life } = detail
+  const row = await ctx.find(selectReports(sql`county = ${county} and id = ${id} for update`))
+  const isThisToken = sql`county = ${token.county} and id = ${token.id}`
+  const { part } = await ctx.get(
+    sql<Token>`update reports.token set case_id = null where ${isThisToken} and case_id = ${id} returning part`,
+  )
+  await withRecordAccess(ctx, token.id, (own) => own.query(sql`delete from reports.reporter where ${isThisToken}`))
   if (row === undefined) return false
   const unpublished = { shownArea: null, shownSpot: null, summary: '', photoIds: [], withdrawn: row.isOpen }
   await ctx.query(
     update('reports.report', { county, id }, { others: Math.max(0, row.others - 1), ...(part === 'REPORTED' && unpublished) }),
   )
-  const erasedOwn = (await withOwn(ctx, keys, token, (own, first) => eraseCase(own, keys, first))) !== undefined
-  const said = await takeBack(ctx, whole, token)
-  await deleteFiles(ctx, sql`id = any(${said.flatMap(({ answers }) => filesIn(answers).map(({ fileId }) => fileId))}::uuid[])`)
+  const erasedOwn = (await withOwnReport(ctx, keys, token, (own, first) => eraseCase(own, keys, first))) !== undefined
+  const followUps = await extractFollowUps(ctx, detail, token)
+  await deleteFiles(
+    ctx,
+    sql`id = any(${followUps.flatMap(({ answers }) => getAttachedFiles(answers).map(({ fileId }) => fileId))}::uuid[])`,
+  )
   if (part === 'JOINED') return erasedOwn
-  if (!row.isOpen) return eraseCase(ctx, keys, whole).then(() => true)
-  if ((await findHeir(ctx, id)) || !list(defined.steps['withdraw']?.from ?? []).includes(stateOf(life))) return erasedOwn
+  if (!row.isOpen) return eraseCase(ctx, keys, detail).then(() => true)
+  if ((await promoteNextReporter(ctx, id)) || !list(defined.steps['withdraw']?.from ?? []).includes(getCaseState(life))) return erasedOwn
   // Closing the case erases it (steps.ts).
-  await move(ctx, keys, whole, { entryId: randomUUID(), step: 'withdraw', side: 'reporter', nodeId: null, answers: {} })
+  await applyStep(ctx, keys, detail, { entryId: randomUUID(), step: 'withdraw', side: 'reporter', nodeId: null, answers: {} })
   return true
 }

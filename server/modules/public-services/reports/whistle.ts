@@ -3,18 +3,20 @@
  * progress.
  */
 import { randomUUID } from 'node:crypto'
-import { type StepHooks, letLook, move, readCaseDetail, stopLooking, type CaseDetail } from '#modules/core/cases'
+import { type StepHooks, grantReadAccess, applyStep, readCaseDetail, revokeReadAccess, type CaseDetail } from '#modules/core/cases'
 import { sql, validationError } from '#platform'
-import { chosenIn, isThere, refusalOf } from '#procedures'
+import { getChosenRecords, isSideActive, validateStep } from '#procedures'
 import { dayOf } from '#rules'
-import { seenFrom } from './places.ts'
-import { hasNumber, type Stored } from './row.ts'
-import { seeing } from './tokens.ts'
+import { isVisibleTo } from './places.ts'
+import { hasNumber, type StoredReport } from './row.ts'
+import { withRecordAccess } from './tokens.ts'
 
 /** Builds the note for the reporter. It never includes free text, which was written for offices. */
-function newsOf({ defined, life, offices, closedOn }: CaseDetail, step: string): string | undefined {
+function formatWhistleUpdate({ defined, life, offices, closedOn }: CaseDetail, step: string): string | undefined {
   const units = [
-    ...new Set(chosenIn(life.answers).flatMap(([side, { name }]) => (offices.has(side) && isThere(defined, side, life) ? name : []))),
+    ...new Set(
+      getChosenRecords(life.answers).flatMap(([side, { name }]) => (offices.has(side) && isSideActive(defined, side, life) ? name : [])),
+    ),
   ].join('、')
   const caller = offices.get('caller')?.name
   if (step === 'open') return `${caller}已吹哨，请${units}一起来办。`
@@ -24,14 +26,14 @@ function newsOf({ defined, life, offices, closedOn }: CaseDetail, step: string):
   return closedOn === null ? undefined : '吹哨已结束，仍由原单位办理。'
 }
 
-export const ofWhistles: Partial<StepHooks> = {
+export const whistleHooks: Partial<StepHooks> = {
   async moved(ctx, keys, whistle, [first]) {
     const [{ report: number }, caller] = [whistle.life.answers, whistle.offices.get('caller')]
-    const note = newsOf(whistle, first?.step ?? 'open')
+    const note = formatWhistleUpdate(whistle, first?.step ?? 'open')
     if (typeof number !== 'string' || number === '' || caller === undefined) return
-    const seen = await seenFrom(ctx, { id: caller.id, county: whistle.county, kind: '' })
-    const row = await ctx.find(sql<Stored & { isHere: boolean }>`
-      select *, ${seen} and state in ('ASSIGNED', 'POSTPONED') as is_here from reports.report r where ${hasNumber(whistle.county, number)}`)
+    const visible = await isVisibleTo(ctx, { id: caller.id, county: whistle.county, kind: '' })
+    const row = await ctx.find(sql<StoredReport & { isHere: boolean }>`
+      select *, ${visible} and state in ('ASSIGNED', 'POSTPONED') as is_here from reports.report r where ${hasNumber(whistle.county, number)}`)
     // Grant access only to a report that is being handled, so that the reporter is informed of it.
     if (first === undefined && row?.isHere !== true)
       throw validationError(
@@ -41,16 +43,16 @@ export const ofWhistles: Partial<StepHooks> = {
         'No report in your list that a unit is seeing to has this number. Check it, or leave it out.',
       )
     if (row === undefined) return
-    await seeing(ctx, row.id, async (part) => {
-      const report = await readCaseDetail(part, keys, sql`k.county = ${row.county} and k.id = ${row.id}`, true)
-      if (row.isHere || whistle.closedOn !== null) await stopLooking(part, row)
+    await withRecordAccess(ctx, row.id, async (caseCtx) => {
+      const report = await readCaseDetail(caseCtx, keys, sql`k.county = ${row.county} and k.id = ${row.id}`, true)
+      if (row.isHere || whistle.closedOn !== null) await revokeReadAccess(caseCtx, row)
       if (!row.isHere) return
       if (whistle.closedOn === null)
         for (const [side, office] of whistle.offices)
-          if (side !== 'arbiter' && isThere(whistle.defined, side, whistle.life)) await letLook(part, row, office)
+          if (side !== 'arbiter' && isSideActive(whistle.defined, side, whistle.life)) await grantReadAccess(caseCtx, row, office)
       const act = { step: 'relay', side: 'machine' }
-      if (note !== undefined && refusalOf(report.defined, report.life, { ...act, who: '', on: dayOf(ctx.now) }) === undefined)
-        await move(part, keys, report, { ...act, entryId: randomUUID(), nodeId: null, answers: { note } })
+      if (note !== undefined && validateStep(report.defined, report.life, { ...act, who: '', on: dayOf(ctx.now) }) === undefined)
+        await applyStep(caseCtx, keys, report, { ...act, entryId: randomUUID(), nodeId: null, answers: { note } })
     })
   },
 }

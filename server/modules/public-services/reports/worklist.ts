@@ -1,7 +1,7 @@
 /** Reports for offices: lists, search, the detail view, and publishing by the centre. */
 import type { z } from 'zod'
-import { prefixOf } from '#modules/directory/areas'
-import { isAccused, letLook, present, readAt, readCaseDetail } from '#modules/core/cases'
+import { areaCodePrefix } from '#modules/directory/areas'
+import { isAccused, grantReadAccess, serializeCase, readOfficeCase, readCaseDetail } from '#modules/core/cases'
 import * as contract from '#contract/public-services/dispatch'
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import {
@@ -9,36 +9,46 @@ import {
   afterCursor,
   type Context,
   DomainError,
-  keyOfMoment,
+  timestampKey,
   type Node,
   pageOf,
   type RawBuilder,
   sql,
   update,
 } from '#platform'
-import { filesIn } from '#procedures'
-import { forPublic, route, termOf } from '#procedures/reports'
+import { getAttachedFiles } from '#procedures'
+import { redactForPublic, suggestHandlingUnit, getCategorySettings } from '#procedures/reports'
 import { findGrid } from '#modules/directory/registers'
 import { dayOf } from '#rules'
-import { bookOf } from './routingRules.ts'
-import { mayBeCut } from './submit.ts'
-import { countedAs, isOfMonth } from './statistics.ts'
-import { readsAt, seenFrom } from './places.ts'
-import { isAlike, isAtSamePlace } from './repeats.ts'
-import { areaName, fixed, hasNumber, liesIn, rowOf, stateWords, stored, unfixed, unitName } from './row.ts'
-import { storyOf } from './timeline.ts'
+import { getRoutingRules } from './routingRules.ts'
+import { mayBeTruncated } from './submit.ts'
+import { countConditions, isOfMonth } from './statistics.ts'
+import { canReadReportsAt, isVisibleTo } from './places.ts'
+import { isSimilarReport, isAtSamePlace } from './repeats.ts'
+import {
+  areaName,
+  fixedStates,
+  hasNumber,
+  isInArea,
+  getReportRow,
+  reportStateLabel,
+  selectReports,
+  unfixedStates,
+  unitName,
+} from './row.ts'
+import { buildReportTimeline } from './timeline.ts'
 import type { Keys } from './tokens.ts'
 
 type Row = z.output<typeof contract.ReportRow>
 
-const newest = { at: sql`r.made_at`, order: sql`r.made_at desc, r.id desc` }
-const soonest = { at: sql`r.due_at`, order: sql`r.due_at, r.id` }
+const newestFirst = { at: sql`r.made_at`, order: sql`r.made_at desc, r.id desc` }
+const soonestDueFirst = { at: sql`r.due_at`, order: sql`r.due_at, r.id` }
 
 /**
  * SQL condition: `r` does not name the caller, or the centre has cleared it. This hides reports that the caller cannot open. `offset 0`
  * stops PostgreSQL from scanning all entries.
  */
-function isNotAbout({ account }: Context): RawBuilder<unknown> {
+function isNotAboutCaller({ account }: Context): RawBuilder<unknown> {
   const letters = account.name.match(/\p{L}/gu) ?? []
   if (letters.length < 2) return sql`true`
   return sql`(r.words || ' ' || r.address !~* ${letters.join('[^a-z\u3400-\u9fff]*')}
@@ -46,49 +56,50 @@ function isNotAbout({ account }: Context): RawBuilder<unknown> {
 }
 
 /** Removes reports that accuse the caller. A row has only an excerpt, so the case is read when a flagged text may be truncated. */
-async function withoutAccusing<One extends Row>(ctx: Context, keys: Keys, rows: readonly One[]): Promise<One[]> {
-  const kept: One[] = []
+async function filterOutAccusations<One extends Row>(ctx: Context, keys: Keys, rows: readonly One[]): Promise<One[]> {
+  const visible: One[] = []
   for (const row of rows) {
-    const whole =
-      row.mentions && [row.words, row.address].some(mayBeCut)
-        ? await ctx.as({ ...ctx.caller, record: row.id }, (part) =>
-            readCaseDetail(part, keys, sql`k.county = ${row.areaCode.slice(0, 6)} and k.id = ${row.id}`),
+    const detail =
+      row.mentions && [row.words, row.address].some(mayBeTruncated)
+        ? await ctx.as({ ...ctx.caller, record: row.id }, (caseCtx) =>
+            readCaseDetail(caseCtx, keys, sql`k.county = ${row.areaCode.slice(0, 6)} and k.id = ${row.id}`),
           )
         : undefined
-    if (whole === undefined || !isAccused(whole, ctx.account.name)) kept.push(row)
+    if (detail === undefined || !isAccused(detail, ctx.account.name)) visible.push(row)
   }
-  return kept
+  return visible
 }
 
 /**
  * SQL condition: a county is within an office's area. An office above county level has reports when it substitutes for an unstaffed one.
  */
-const isIn = (column: RawBuilder<unknown>, county: string): RawBuilder<unknown> =>
-  county.endsWith('00') ? sql`starts_with(${column}, ${prefixOf(`${county}000000`)})` : sql`${column} = ${county}`
+const isCountyWithin = (column: RawBuilder<unknown>, county: string): RawBuilder<unknown> =>
+  county.endsWith('00') ? sql`starts_with(${column}, ${areaCodePrefix(`${county}000000`)})` : sql`${column} = ${county}`
 
 /** Reads one page of reports. It selects the ids first, so that a search can use an index-only scan. */
-async function readRows(ctx: Context, keys: Keys, county: string, which: RawBuilder<unknown>, limit: number, { at, order } = newest) {
-  const inCounty = isIn(sql`r.county`, county)
-  const [book, rows] = await Promise.all([
-    bookOf(ctx, county),
+async function readRows(ctx: Context, keys: Keys, county: string, which: RawBuilder<unknown>, limit: number, { at, order } = newestFirst) {
+  const inCounty = isCountyWithin(sql`r.county`, county)
+  const [rules, rows] = await Promise.all([
+    getRoutingRules(ctx, county),
     ctx.query(sql<Row & { key: string }>`
       select r.id, r.number, r.category, r.ownership, r.words, r.address, r.area_code, coalesce(${areaName(sql`r.area_code`)}, '') as area_name, r.spot, r.source, r.state,
         r.is_open, ${unitName} as unit_name, r.made_at, r.due_at, r.holder_id is not null and r.due_at < ${ctx.now} as late, r.entries, r.others, r.repeats, r.reopened, r.mentions,
-        ${keyOfMoment(at)} as key
+        ${timestampKey(at)} as key
       from reports.report r where ${inCounty} and r.id = any(array(
-        select r.id from reports.report r where ${inCounty} and ${which} and ${isNotAbout(ctx)} order by ${order} limit ${limit + 1})) order by ${order}`),
+        select r.id from reports.report r where ${inCounty} and ${which} and ${isNotAboutCaller(ctx)} order by ${order} limit ${limit + 1})) order by ${order}`),
   ])
-  const proposedFor = (row: Row) => (row.state === 'NEW' && !row.mentions ? route(book, { ...row, area: row.areaCode }) : null)
+  const proposedFor = (row: Row) =>
+    row.state === 'NEW' && !row.mentions ? suggestHandlingUnit(rules, { ...row, area: row.areaCode }) : null
   const { items, next } = pageOf(
-    rows.map((row) => ({ ...row, stateWords: stateWords(row.state), proposed: proposedFor(row) })),
+    rows.map((row) => ({ ...row, stateWords: reportStateLabel(row.state), proposed: proposedFor(row) })),
     limit,
   )
-  return { items: await withoutAccusing(ctx, keys, items), next }
+  return { items: await filterOutAccusations(ctx, keys, items), next }
 }
 
-const mostOfRare = 2000
+const maxRareMatches = 2000
 
-const hasAll = (words: string[]) =>
+const containsAllTerms = (words: string[]) =>
   sql.join(
     words.map((word) =>
       /[a-z]/.test(word)
@@ -102,25 +113,25 @@ const hasAll = (words: string[]) =>
  * Finds candidate reports for rare search terms through the n-gram index.
  * @returns undefined for common terms, which a scan of the newest reports finds quickly
  */
-async function findRare(ctx: Context, county: string, words: string[]): Promise<string[] | undefined> {
+async function findRareMatches(ctx: Context, county: string, words: string[]): Promise<string[] | undefined> {
   const pieces = words.map((word) => sql`reports.pieces(${county}, ${word}, ${/../u.test(word) ? 2 : 1})`)
   const tenAmongNewest = sql`
-    select from (select words, address from reports.report where county = ${county} order by made_at desc limit 1000) r where ${hasAll(words)} offset 9 limit 1`
+    select from (select words, address from reports.report where county = ${county} order by made_at desc limit 1000) r where ${containsAllTerms(words)} offset 9 limit 1`
   if ((await ctx.find(tenAmongNewest)) !== undefined) return undefined
   // With less memory the bitmap scan becomes lossy, and PostgreSQL recomputes the n-grams of every row on a page.
   await ctx.query(sql`set local work_mem = '32MB'`)
   const rows = await ctx.query(sql<{ id: string }>`
-    select id from reports.report where reports.pieces(county, lower(words || ' ' || address), 1) @> (${sql.join(pieces, sql` || `)}) limit ${mostOfRare}`)
-  return rows.length < mostOfRare ? rows.map(({ id }) => id) : undefined
+    select id from reports.report where reports.pieces(county, lower(words || ' ' || address), 1) @> (${sql.join(pieces, sql` || `)}) limit ${maxRareMatches}`)
+  return rows.length < maxRareMatches ? rows.map(({ id }) => id) : undefined
 }
 
-const isNumber = (typed = '') => /^\d{17}$/.test(typed.replaceAll(/[\s-]/g, ''))
+const isReportNumber = (typed = '') => /^\d{17}$/.test(typed.replaceAll(/[\s-]/g, ''))
 
-async function matching(ctx: Context, county: string, typed: string): Promise<RawBuilder<unknown>> {
-  if (isNumber(typed)) return hasNumber(county, typed)
+async function buildSearchCondition(ctx: Context, county: string, typed: string): Promise<RawBuilder<unknown>> {
+  if (isReportNumber(typed)) return hasNumber(county, typed)
   const words = typed.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase()).split(/\s+/)
-  const rare = await findRare(ctx, county, words)
-  const byWords = rare === undefined ? hasAll(words) : sql`r.id = any(${rare}::uuid[]) and ${hasAll(words)}`
+  const rare = await findRareMatches(ctx, county, words)
+  const byWords = rare === undefined ? containsAllTerms(words) : sql`r.id = any(${rare}::uuid[]) and ${containsAllTerms(words)}`
   if (!/^\d{4}$/.test(typed)) return byWords
   // A resident who calls knows the last four digits of the number from the SMS.
   const ending = await ctx.query(
@@ -129,34 +140,34 @@ async function matching(ctx: Context, county: string, typed: string): Promise<Ra
   return sql`(${byWords} or r.id = any(${ending.map(({ id }) => id)}::uuid[]))`
 }
 
-export async function list(
+export async function listOfficeReports(
   ctx: Context,
   keys: Keys,
   node: Node,
   { view, month, area, category, q, cursor, limit }: QueryOf<typeof contract.listReports>,
 ): Promise<ReturnsOf<typeof contract.listReports>> {
-  if (!readsAt(ctx, node)) return { items: [], next: null }
+  if (!canReadReportsAt(ctx, node)) return { items: [], next: null }
   const dueBy = (moment: Date | string) => sql`r.is_open and r.holder_id is not null and r.due_at < ${moment}::timestamptz`
   const toDo: Partial<Record<string, RawBuilder<unknown>>> = {
     // Includes reports that were escalated to this office for being late.
-    waiting: sql`r.is_open and r.id in (select t.case_id from cases.turn t where ${isIn(sql`t.county`, node.county)} and t.node_id = ${node.id} and t.done_on is null)`,
+    waiting: sql`r.is_open and r.id in (select t.case_id from cases.turn t where ${isCountyWithin(sql`t.county`, node.county)} and t.node_id = ${node.id} and t.done_on is null)`,
     today: dueBy(`${dayOf(ctx.now)}T24:00+08`),
     late: dueBy(ctx.now),
     open: sql`r.is_open`,
   }
-  const counted: typeof toDo = countedAs(ctx.now)
-  const sorted = view in toDo ? soonest : newest
+  const counted: typeof toDo = countConditions(ctx.now)
+  const sorted = view in toDo ? soonestDueFirst : newestFirst
   // A search by number also finds reports that the office was only called to by a whistle.
-  const hadTurn = isNumber(q)
+  const wasInvolved = isReportNumber(q)
     ? sql`exists (select from cases.turn t where t.county = r.county and t.case_id = r.id and t.node_id = ${node.id})`
     : sql`false`
   const which = [
     toDo[view] ?? (view === 'all' ? sql`true` : sql`${counted[view]} and ${isOfMonth(ctx, month)}`),
-    ...(view === 'waiting' ? [] : [sql`r.county = ${node.county} and (${await seenFrom(ctx, node)} or ${hadTurn})`]),
-    ...(area === undefined ? [] : [liesIn(sql`r.area_code`, area)]),
+    ...(view === 'waiting' ? [] : [sql`r.county = ${node.county} and (${await isVisibleTo(ctx, node)} or ${wasInvolved})`]),
+    ...(area === undefined ? [] : [isInArea(sql`r.area_code`, area)]),
     ...(category === undefined ? [] : [sql`r.category = ${category}`]),
-    ...(q === undefined ? [] : [await matching(ctx, node.county, q)]),
-    afterCursor(cursor, { at: sorted.at, id: sql`r.id`, rising: sorted === soonest }),
+    ...(q === undefined ? [] : [await buildSearchCondition(ctx, node.county, q)]),
+    afterCursor(cursor, { at: sorted.at, id: sql`r.id`, rising: sorted === soonestDueFirst }),
   ]
   const found = await readRows(ctx, keys, node.county, sql.join(which, sql` and `), limit, sorted)
   if (found.items.length > 0)
@@ -165,51 +176,51 @@ export async function list(
 }
 
 /** Returns an office's detail view of a report. @throws DomainError NOT_FOUND */
-export async function get(ctx: Context, keys: Keys, node: Node, caseId: string): Promise<ReturnsOf<typeof contract.getReport>> {
+export async function getOfficeReport(ctx: Context, keys: Keys, node: Node, caseId: string): Promise<ReturnsOf<typeof contract.getReport>> {
   // Grant read access if the report is in the office's list.
-  const listed = await ctx.find(stored(sql`r.county = ${node.county} and r.id = ${caseId} and ${await seenFrom(ctx, node)}`))
-  if (listed !== undefined) await letLook(ctx, listed, node)
-  const { whole, reader } = await readAt(ctx, keys, node, caseId)
+  const listed = await ctx.find(selectReports(sql`r.county = ${node.county} and r.id = ${caseId} and ${await isVisibleTo(ctx, node)}`))
+  if (listed !== undefined) await grantReadAccess(ctx, listed, node)
+  const { whole, reader } = await readOfficeCase(ctx, keys, node, caseId)
   const { county, openedOn } = whole
-  const kept = await rowOf(ctx, whole)
+  const report = await getReportRow(ctx, whole)
   const [row] = (await readRows(ctx, keys, county, sql`r.id = ${caseId}`, 1)).items
   if (row === undefined) throw new DomainError('NOT_FOUND')
-  const shown = await present(ctx, whole, reader)
-  const { opens, closes } = termOf(await bookOf(ctx, county), row.category)
+  const view = await serializeCase(ctx, whole, reader)
+  const { opens, closes } = getCategorySettings(await getRoutingRules(ctx, county), row.category)
   const grid = row.spot && (await findGrid(ctx, row.spot, row.areaCode))
-  const alike = sql`${isAlike(kept, openedOn)} and (r.state = any(${unfixed}::text[]) or (r.state = any(${fixed}::text[]) and ${isAtSamePlace(kept, openedOn)}))`
+  const alike = sql`${isSimilarReport(report, openedOn)} and (r.state = any(${unfixedStates}::text[]) or (r.state = any(${fixedStates}::text[]) and ${isAtSamePlace(report, openedOn)}))`
   ctx.audit({ operation: contract.getReport.id, county, subjectId: caseId, rows: 1 })
   return {
     row,
-    story: storyOf(whole, shown, ctx.now),
-    whole: { ...shown, steps: shown.steps.filter(({ step }) => !row.mentions || step !== 'dispatch') },
+    story: buildReportTimeline(whole, view, ctx.now),
+    whole: { ...view, steps: view.steps.filter(({ step }) => !row.mentions || step !== 'dispatch') },
     opens,
     closes,
     grid: grid ? [grid.name, grid.worker, grid.phone].join(' ') : null,
     centre: reader.sides.includes('centre')
-      ? { alike: (await readRows(ctx, keys, county, alike, 6)).items, summary: kept.summary, photoIds: kept.photoIds }
+      ? { alike: (await readRows(ctx, keys, county, alike, 6)).items, summary: report.summary, photoIds: report.photoIds }
       : null,
   }
 }
 
 /** Publishes a summary and reviewed photos of a report. Voice notes are never published. @throws DomainError NOT_FOUND, WRONG_STATE */
-export async function publish(
+export async function publishSummary(
   ctx: Context,
   keys: Keys,
   node: Node,
   caseId: string,
   { summary, photoIds }: BodyOf<typeof contract.publishReport>,
 ): Promise<void> {
-  const { whole, reader } = await readAt(ctx, keys, node, caseId, true)
-  const { county, id, shownArea } = await rowOf(ctx, whole)
+  const { whole, reader } = await readOfficeCase(ctx, keys, node, caseId, true)
+  const { county, id, shownArea } = await getReportRow(ctx, whole)
   if (!reader.sides.includes('centre'))
     throw domainError('WRONG_STATE', '公开什么由受理中心决定。', 'The centre decides what is published.')
   if (shownArea === null) throw domainError('WRONG_STATE', '反映人已经撤回，不能公开。', 'It was withdrawn, and is not published.')
-  const own = whole.rows.flatMap(({ answers }) => filesIn(answers)).map(({ fileId }) => fileId)
+  const own = whole.rows.flatMap(({ answers }) => getAttachedFiles(answers)).map(({ fileId }) => fileId)
   const photos = await ctx.query(sql<{ fileId: string }>`
     select id as file_id from platform.file where id = any(${photoIds.filter((one) => own.includes(one))}::uuid[]) and media_type like 'image/%' order by created_at`)
   await ctx.query(
-    update('reports.report', { county, id }, { summary: forPublic(summary.trim()), photoIds: photos.map(({ fileId }) => fileId) }),
+    update('reports.report', { county, id }, { summary: redactForPublic(summary.trim()), photoIds: photos.map(({ fileId }) => fileId) }),
   )
   ctx.happened('reports.report.published', node, id)
 }

@@ -8,10 +8,10 @@ import { getCatalogueBook, getItemRecord, putAmendment, readAmendmentFile, tryAm
 import { getItem, listItems } from '#contract/public-services/services'
 import { type TestApp, createTestApp } from '#test-app'
 import { setClock } from '#platform'
-import { versionsOf } from '#procedures/definitions'
-import { faultInWords, type ItemRow } from '#procedures/services'
+import { getItemVersions } from '#procedures/definitions'
+import { formatWorkbookError, type ItemRow } from '#procedures/services'
 import { withApproval } from '../../../test/approvals.ts'
-import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
 
 const [province, county, town, village] = ['530000000000', '532530000000', '532530102000', '532530102201']
 const allowance = 'service.old-age-allowance'
@@ -22,7 +22,7 @@ let deputy: Desk
 beforeAll(async () => {
   setClock('2026-03-02T10:00:00+08:00')
   testApp = await createTestApp()
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   await signInHeads()
 })
 afterAll(() => testApp.close())
@@ -34,10 +34,10 @@ async function signInHeads() {
 }
 
 /** Exports the workbook, edits cells and parses it again. Each edit is [sheet, row, column heading, new text]. */
-async function exported(q: string, ...typed: [string, number, string, string | null][]): Promise<ItemRow[]> {
+async function exportAndEdit(q: string, ...edits: [string, number, string, string | null][]): Promise<ItemRow[]> {
   const { body } = await head.person.ask(getCatalogueBook, { params: { agencyId: head.organisationId }, query: { q } })
   const book = await new exceljs.Workbook().xlsx.load(body as ArrayBuffer)
-  for (const [name, line, column, text] of typed) {
+  for (const [name, line, column, text] of edits) {
     const sheet = book.getWorksheet(name)
     const heads = sheet?.getRow(1).values as string[]
     if (sheet !== undefined) sheet.getCell(line, heads.indexOf(column)).value = text
@@ -50,30 +50,31 @@ async function exported(q: string, ...typed: [string, number, string, string | n
   return rows
 }
 
-const tried = async (rows: ItemRow[]) =>
+const dryRun = async (rows: ItemRow[]) =>
   (await head.person.call(tryAmendment, { params: { agencyId: head.organisationId }, body: { rows } })).verdicts
-const faultsOf = async (rows: ItemRow[]) => (await tried(rows)).flatMap(({ faults }) => faults.map((fault) => faultInWords(fault).zh))
+const faultsOf = async (rows: ItemRow[]) =>
+  (await dryRun(rows)).flatMap(({ faults }) => faults.map((fault) => formatWorkbookError(fault).zh))
 const amendment = (rows: ItemRow[], from: string, agencyId = head.organisationId) => ({
   params: { agencyId, amendmentId: randomUUID() },
   body: { rows, from, source: '云政务发〔2026〕3号' },
 })
 
 async function amend(rows: ItemRow[], from: string) {
-  const asked = amendment(rows, from)
-  const { items } = await withApproval(deputy.person, () => head.person.call(putAmendment, asked))
-  for (const { code, version } of items) await expect.poll(() => versionsOf(code).at(-1)?.version).toBe(version)
+  const request = amendment(rows, from)
+  const { items } = await withApproval(deputy.person, () => head.person.call(putAmendment, request))
+  for (const { code, version } of items) await expect.poll(() => getItemVersions(code).at(-1)?.version).toBe(version)
   return items
 }
 
 test('an exported workbook reimports without changes', async () => {
-  const rows = await exported('登记')
-  const verdicts = await tried(rows)
+  const rows = await exportAndEdit('登记')
+  const verdicts = await dryRun(rows)
   expect(verdicts.length).toBeGreaterThan(20)
   expect(new Set(verdicts.map(({ verdict }) => verdict))).toEqual(new Set(['same']))
 })
 
 test('unlawful entries are rejected with their sheet, row and column, and nothing is saved', async () => {
-  const rows = await exported(
+  const rows = await exportAndEdit(
     '出生登记（上户口）',
     ['事项', 2, '承诺时限', '90个工作日'],
     ['受理条件', 2, '依据', '本局内部规定'],
@@ -93,7 +94,7 @@ test('unlawful entries are rejected with their sheet, row and column, and nothin
 })
 
 test('only the head of the provincial bureau can amend the catalogue, effective from tomorrow at the earliest', async () => {
-  const rows = await exported('高龄津贴', ['事项', 2, '状态', '暂停'])
+  const rows = await exportAndEdit('高龄津贴', ['事项', 2, '状态', '暂停'])
   const officer = await deskAt(testApp, '小李', province, 'ANY')
   expect((await officer.person.refusal(putAmendment, amendment(rows, '2026-03-03'))).status).toBe(403)
   for (const [area, matter] of [[county, 'ANY'], [province, 'LABOUR'], [province]] as const) {
@@ -106,7 +107,7 @@ test('only the head of the provincial bureau can amend the catalogue, effective 
 })
 
 test('a new item is listed for officials before its start date and offered from that date', async () => {
-  const copy = await exported('高龄津贴', ['事项', 2, '事项名称', '百岁慰问金'])
+  const copy = await exportAndEdit('高龄津贴', ['事项', 2, '事项名称', '百岁慰问金'])
   const coded = copy.map((row) => ({ ...row, cells: { ...row.cells, code: 'centenarian' } }))
   expect(await faultsOf(coded)).toEqual([expect.stringContaining('目录里没有这个代码')])
   const rows = coded.map((row) => ({ ...row, cells: { ...row.cells, version: '' } }))
@@ -130,22 +131,22 @@ test('a running case keeps its version when the item is changed and then cancell
   const answers = { applicant, account: '6230000000001234', delivery: 'ELECTRONIC' }
   const caseId = await counter.open(allowance, answers, village)
   const only = (rows: ItemRow[]) => rows.filter(({ cells }) => cells['code'] === 'old-age-allowance')
-  const changed = async (column: string, text: string) => only(await exported('高龄津贴', ['事项', 2, column, text]))
+  const changed = async (column: string, text: string) => only(await exportAndEdit('高龄津贴', ['事项', 2, column, text]))
   const promised = async () => (await testApp.stranger.call(getItem, { params: { code: allowance } })).promised?.zh
   const was = await promised()
 
   const [mistaken, stale] = [await changed('承诺时限', '1个工作日'), await changed('状态', '暂停')]
-  const asked = amendment(mistaken, '2026-03-05')
-  expect((await head.person.refusal(putAmendment, asked)).code).toBe('AGREEMENT_NEEDED')
+  const request = amendment(mistaken, '2026-03-05')
+  expect((await head.person.refusal(putAmendment, request)).code).toBe('AGREEMENT_NEEDED')
   expect((await deputy.person.call(listAgreements)).others[0]?.about.zh).toMatch(
     /^自2026-03-05起.*承诺时限由“\d+个工作日”改为“1个工作日”。依据：云政务发/,
   )
-  await withApproval(deputy.person, () => head.person.call(putAmendment, asked))
-  await expect.poll(() => versionsOf('old-age-allowance').length).toBe(2)
+  await withApproval(deputy.person, () => head.person.call(putAmendment, request))
+  await expect.poll(() => getItemVersions('old-age-allowance').length).toBe(2)
   expect(await faultsOf(stale), 'a workbook that has lain about').toEqual([expect.stringContaining('现在是第2版，表里是第1版')])
-  const mended = await changed('承诺时限', '3个工作日')
-  expect(await head.person.refusal(putAmendment, amendment(mended, '2026-03-04'))).toMatchObject({ fields: [{ path: 'body.from' }] })
-  await amend(mended, '2026-03-05')
+  const corrected = await changed('承诺时限', '3个工作日')
+  expect(await head.person.refusal(putAmendment, amendment(corrected, '2026-03-04'))).toMatchObject({ fields: [{ path: 'body.from' }] })
+  await amend(corrected, '2026-03-05')
   await amend(await changed('承诺时限', '4个工作日'), '2026-09-01')
   await amend(await changed('状态', '取消'), '2026-03-06')
   expect(await promised()).toBe(was)

@@ -1,5 +1,5 @@
 /** Catalogue amendments. Workbook rows are validated item by item, and become new versions after a second person approves. */
-import { findCatalogueKeeper } from '#modules/directory/agencies'
+import { findCatalogueOffice } from '#modules/directory/agencies'
 import * as contract from '#contract/public-services/catalogue'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import {
@@ -13,8 +13,18 @@ import {
   sql,
   validationError,
 } from '#platform'
-import { heldAmong, itemsOn, lintItem, lintTogether, versionsOf } from '#procedures/definitions'
-import { additionOf, byItem, differenceOf, type Fault, faultInWords, type Item, itemIn, type ItemRow, placeOf } from '#procedures/services'
+import { findDepartmentDocuments, itemsOn, lintItem, lintSharedQuestions, getItemVersions } from '#procedures/definitions'
+import {
+  describeNewItem,
+  groupRowsByItem,
+  describeItemChanges,
+  type WorkbookError,
+  formatWorkbookError,
+  type Item,
+  parseItemRows,
+  type ItemRow,
+  locateItemField,
+} from '#procedures/services'
 import { addDays, dayOf, type LocalizedText } from '#rules'
 import { lockCatalogue } from './editItems.ts'
 
@@ -22,17 +32,17 @@ type Input = BodyOf<typeof contract.putAmendment>
 type Verdict = ReturnsOf<typeof contract.tryAmendment>['verdicts'][number]
 
 /** `next` is the version to write, and `latest` is the version before it. */
-type Judged = Verdict & { next?: Item; latest?: Item | undefined }
+type ValidatedItem = Verdict & { next?: Item; latest?: Item | undefined }
 
 /** A later start date is treated as a typo, because it would delay all further versions of the item. */
-const mostDaysAhead = 366
+const maxDaysAhead = 366
 
 /**
  * Checks that the caller's office manages the catalogue. There is one catalogue per installation (GB/T 39554.2-2020).
  * @throws DomainError KIND_NOT_APPLICABLE
  */
-async function mustKeep(ctx: Context, node: Node): Promise<void> {
-  const keeper = await findCatalogueKeeper(ctx)
+async function assertManagesCatalogue(ctx: Context, node: Node): Promise<void> {
+  const keeper = await findCatalogueOffice(ctx)
   if (keeper?.id === node.id && ctx.post.node.id === node.id) return
   throw domainError(
     'KIND_NOT_APPLICABLE',
@@ -42,33 +52,34 @@ async function mustKeep(ctx: Context, node: Node): Promise<void> {
 }
 
 /** Validates the items against the table rather than the cache, because another process may just have written a version. */
-async function judge(ctx: Context, rows: readonly ItemRow[], from: string): Promise<Judged[]> {
-  const items = byItem(rows)
+async function validateItems(ctx: Context, rows: readonly ItemRow[], from: string): Promise<ValidatedItem[]> {
+  const items = groupRowsByItem(rows)
   if (items.length > contract.mostItems) {
     throw validationError('INVALID', 'body.rows', `一次最多${contract.mostItems}个事项。`, `At most ${contract.mostItems} items at a time.`)
   }
   const codes = items.map(([row]) => row?.cells['code'] ?? '')
   const stored = await ctx.query(sql<{ item: Item }>`
     select distinct on (code) item from services.version where code = any(${codes}::text[]) order by code, version desc`)
-  const reads = items.map(itemIn)
+  const reads = items.map(parseItemRows)
   const catalogue = itemsOn(from)
-  const held = heldAmong(catalogue)
-  const sent = reads.flatMap((read) => ('content' in read ? { ...read.content, version: 0, from } : []))
-  const willRead = [...sent, ...catalogue.filter(({ code }) => !codes.includes(code))]
-  return items.map((own, n): Judged => {
+  const documentsOnFile = findDepartmentDocuments(catalogue)
+  const submitted = reads.flatMap((read) => ('content' in read ? { ...read.content, version: 0, from } : []))
+  const nextCatalogue = [...submitted, ...catalogue.filter(({ code }) => !codes.includes(code))]
+  return items.map((itemRows, n): ValidatedItem => {
     const code = codes[n] ?? ''
-    const first = own.find(({ part }) => part === 'item') ?? own[0]
+    const first = itemRows.find(({ part }) => part === 'item') ?? itemRows[0]
     const about = { code, name: first?.cells['name'] ?? '', line: first?.line ?? 0, difference: [], faults: [] }
-    const refused = (faults: Fault[]): Judged => ({ ...about, verdict: 'wrong', faults })
+    const refused = (faults: WorkbookError[]): ValidatedItem => ({ ...about, verdict: 'wrong', faults })
     const read = reads[n] ?? { faults: [] }
     if ('faults' in read) return refused(read.faults)
-    const latest = stored.find(({ item }) => item.code === code)?.item ?? versionsOf(code).find(({ version }) => version === 1)
+    const latest = stored.find(({ item }) => item.code === code)?.item ?? getItemVersions(code).find(({ version }) => version === 1)
     const next: Item = { ...read.content, version: (latest?.version ?? 0) + 1, from }
-    const difference = latest === undefined ? additionOf(next) : differenceOf(latest, next)
+    const difference = latest === undefined ? describeNewItem(next) : describeItemChanges(latest, next)
     if (latest !== undefined && difference.length === 0) return { ...about, verdict: 'same' }
-    if (latest?.version !== read.version) return refused([{ ...placeOf(own, 'version'), says: notOfLatest(latest, read.version) }])
-    const faults = [...lintItem(next, held), ...lintTogether(next, willRead)].map(({ field, at, says }) => ({
-      ...placeOf(own, at === undefined ? field : `${field}.${at}`),
+    if (latest?.version !== read.version)
+      return refused([{ ...locateItemField(itemRows, 'version'), says: describeVersionMismatch(latest, read.version) }])
+    const faults = [...lintItem(next, documentsOnFile), ...lintSharedQuestions(next, nextCatalogue)].map(({ field, at, says }) => ({
+      ...locateItemField(itemRows, at === undefined ? field : `${field}.${at}`),
       says,
     }))
     return faults.length > 0 ? refused(faults) : { ...about, verdict: latest ? 'changed' : 'added', difference, next, latest }
@@ -79,26 +90,26 @@ async function judge(ctx: Context, rows: readonly ItemRow[], from: string): Prom
  * Explains a version mismatch. The check stops an old workbook from reverting changes, and a mistyped code from creating or overwriting an
  * item.
  */
-function notOfLatest(latest: Item | undefined, written: number | undefined): LocalizedText {
+function describeVersionMismatch(latest: Item | undefined, sheetVersion: number | undefined): LocalizedText {
   if (latest === undefined) {
     return { zh: '目录里没有这个代码。新增的事项请把版本空着。', en: 'No item has this code. For a new one leave the version empty.' }
   }
-  if (written === undefined) {
+  if (sheetVersion === undefined) {
     return {
       zh: `这个代码已经是“${latest.name.zh}”的，新事项请换一个。`,
       en: `This is the code of “${latest.name.en}”; a new item needs another.`,
     }
   }
   return {
-    zh: `这个事项现在是第${latest.version}版，表里是第${written}版。请重新导出后再改。`,
-    en: `The item is at version ${latest.version}, the sheet at ${written}. Export it again and change that.`,
+    zh: `这个事项现在是第${latest.version}版，表里是第${sheetVersion}版。请重新导出后再改。`,
+    en: `The item is at version ${latest.version}, the sheet at ${sheetVersion}. Export it again and change that.`,
   }
 }
 
 /** Validates an amendment without saving it. @throws DomainError KIND_NOT_APPLICABLE, INVALID */
 export async function tryAmendment(ctx: Context, node: Node, rows: readonly ItemRow[]): Promise<Verdict[]> {
-  await mustKeep(ctx, node)
-  return (await judge(ctx, rows, addDays(dayOf(ctx.now), 1))).map(({ next: _next, latest: _latest, ...verdict }) => verdict)
+  await assertManagesCatalogue(ctx, node)
+  return (await validateItems(ctx, rows, addDays(dayOf(ctx.now), 1))).map(({ next: _next, latest: _latest, ...verdict }) => verdict)
 }
 
 /** Saves an amendment after approval. Idempotent. @throws DomainError KIND_NOT_APPLICABLE, INVALID, ID_TAKEN, AGREEMENT_NEEDED */
@@ -109,26 +120,26 @@ export async function putAmendment(
   id: string,
   input: Input,
 ): Promise<ReturnsOf<typeof contract.putAmendment>> {
-  await mustKeep(ctx, node)
+  await assertManagesCatalogue(ctx, node)
   await lockCatalogue(ctx)
   const hash = hashOf(input)
   const before = await ctx.query(sql<{ code: string; version: number; hash: Buffer }>`
     select code, version, content_hash as hash from services.version where amendment_id = ${id} order by code`)
   if (checkIdempotency(before[0], {}, { hash }) !== undefined) return { items: before.map(({ code, version }) => ({ code, version })) }
   const { from, source, rows } = input
-  const judged = await judge(ctx, rows, from)
-  const fault = judged.flatMap(({ faults }) => faults.map(faultInWords))[0]
+  const validated = await validateItems(ctx, rows, from)
+  const fault = validated.flatMap(({ faults }) => faults.map(formatWorkbookError))[0]
   if (fault !== undefined) throw validationError('INVALID', 'body.rows', fault.zh, fault.en)
-  const changed = judged.flatMap(({ next, ...rest }) => (next === undefined ? [] : { ...rest, next }))
+  const changed = validated.flatMap(({ next, ...rest }) => (next === undefined ? [] : { ...rest, next }))
   if (changed.length === 0)
     throw validationError('INVALID', 'body.rows', '这些事项和目录里的一样，没有要改的。', 'These items say what the catalogue says.')
-  mustLieAhead(from, dayOf(ctx.now), changed)
+  assertValidStartDate(from, dayOf(ctx.now), changed)
   const items = changed.map(({ next }) => next).toSorted((a, b) => (a.code < b.code ? -1 : 1))
   await requireApproval(ctx, services, {
     operation: contract.putAmendment,
     needs: 'change:agency',
     node,
-    about: inWords(input, changed),
+    about: describeAmendment(input, changed),
     asked: { params: { agencyId: node.id, amendmentId: id }, body: input },
     matter: items.map(({ code }) => code),
   })
@@ -144,8 +155,8 @@ export async function putAmendment(
  * Validates the start date. A version may start on the same day as a pending one and replaces it, so mistakes can be fixed before they take
  * effect. Only a suspension or cancellation may start before a pending version.
  */
-function mustLieAhead(from: string, today: string, changed: readonly Judged[]): void {
-  if (from <= today || from > addDays(today, mostDaysAhead)) {
+function assertValidStartDate(from: string, today: string, changed: readonly ValidatedItem[]): void {
+  if (from <= today || from > addDays(today, maxDaysAhead)) {
     throw validationError(
       'INVALID',
       'body.from',
@@ -164,7 +175,7 @@ function mustLieAhead(from: string, today: string, changed: readonly Judged[]): 
 }
 
 /** Describes every change for the approver. */
-function inWords({ from, source }: Input, changed: readonly (Judged & { next: Item })[]): LocalizedText {
+function describeAmendment({ from, source }: Input, changed: readonly (ValidatedItem & { next: Item })[]): LocalizedText {
   const zh = changed.map(
     ({ next, latest, difference }) =>
       `${latest ? '' : '新增'}“${(latest ?? next).name.zh}”：${difference.map((one) => one.zh).join('；')}。`,

@@ -2,13 +2,13 @@
  * Service complaints (办事投诉). While a complaint is open, the answering office may read the case it names, which must be the
  * complainant's own. Staff who handled that case cannot read the complaint.
  */
-import { type StepHooks, holdsPhone, letLook, numberMeant, readShown } from '#modules/core/cases'
+import { type StepHooks, accountHasPhone, grantReadAccess, resolveCaseNumber, readCaseUnrestricted } from '#modules/core/cases'
 import { numberInParts } from '#contract/core/cases'
 import { domainError, sql, validationError } from '#platform'
-import { belongsTo, isChosen, peopleIn } from '#procedures'
+import { belongsTo, isChosen, getPersonAnswers } from '#procedures'
 
 /** The same error is used for another person's case and for a case that does not exist. */
-const notTheirs = () =>
+const unknownCaseError = () =>
   validationError(
     'INVALID',
     'body.answers.number',
@@ -16,18 +16,18 @@ const notTheirs = () =>
     'No case of yours has this number. Check it, or sign in with the telephone you gave; or leave it out and say which it was.',
   )
 
-export const ofComplaints: Partial<StepHooks> = {
+export const serviceComplaintHooks: Partial<StepHooks> = {
   async opens(ctx, keys, { areaCode = '', atOffice }, { number: typed }) {
     if (typeof typed !== 'string') return {}
-    const number = (await numberMeant(ctx, typed)).replaceAll(/[\s-]/g, '')
+    const number = (await resolveCaseNumber(ctx, typed)).replaceAll(/[\s-]/g, '')
     const found = await ctx.find(sql<{ county: string; id: string; seen: boolean }>`
       select county, id, cases.sees(county, id) as seen from cases.case where county = ${number.slice(0, 6)} and number = ${number}`)
-    if (found === undefined) throw notTheirs()
-    const { defined, life, rows, id, county, receivedBy, applicantId } = await readShown(ctx, keys, found)
-    const phones = peopleIn(life.answers).map(([, { phone }]) => holdsPhone(ctx, keys, ctx.account.id, phone))
-    const isTheirs = (await Promise.all(phones)).includes(true) || (atOffice ? found.seen : applicantId === ctx.account.personId)
+    if (found === undefined) throw unknownCaseError()
+    const { defined, life, rows, id, county, receivedBy, applicantId } = await readCaseUnrestricted(ctx, keys, found)
+    const phones = getPersonAnswers(life.answers).map(([, { phone }]) => accountHasPhone(ctx, keys, ctx.account.id, phone))
+    const isOwnCase = (await Promise.all(phones)).includes(true) || (atOffice ? found.seen : applicantId === ctx.account.personId)
     const isService = belongsTo(defined) === 'place' && defined.sides[String(defined.opens.by)] === 'applicant'
-    if (!isTheirs || !isService || (defined.sealed ?? defined.voluntary) === true) throw notTheirs()
+    if (!isOwnCase || !isService || (defined.sealed ?? defined.voluntary) === true) throw unknownCaseError()
     if (county !== areaCode.slice(0, 6))
       throw validationError('INVALID', 'body.areaCode', '请选那件事所在的县。', 'Choose the county in which that case runs.')
     const handlers = [...new Set(rows.flatMap(({ nodeId, accountId }) => (nodeId === null ? [] : (accountId ?? []))))]
@@ -50,8 +50,8 @@ export const ofComplaints: Partial<StepHooks> = {
           and not exists (select from cases.case where about_id = ${about.entryId} and procedure = 'service-complaint' and closed_on is null)`)
       return
     }
-    const asked = await ctx.query(sql<{ id: string; path: string }>`
+    const assignedOffices = await ctx.query(sql<{ id: string; path: string }>`
       select node_id as id, path from cases.turn where county = ${county} and case_id = ${id} and done_on is null and node_id is not null`)
-    for (const office of asked) await letLook(ctx, { county, id: about.entryId }, office)
+    for (const office of assignedOffices) await grantReadAccess(ctx, { county, id: about.entryId }, office)
   },
 }

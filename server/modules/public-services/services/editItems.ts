@@ -4,11 +4,19 @@
 import { hash } from 'node:crypto'
 import type * as contract from '#contract/directory/directory'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { type Context, DomainError, hashOf, idOf, advisoryLock, type Node, type Services, sql, validationError } from '#platform'
-import { heldAmong, isPartOfLife, lintItem, versionsOf, itemsOn } from '#procedures/definitions'
-import { applyChanges, differenceOf, type Item, type ItemChanges, itemLevels, itemStatuses, itemTypes } from '#procedures/services'
+import { type Context, DomainError, hashOf, uuidFromHash, advisoryLock, type Node, type Services, sql, validationError } from '#platform'
+import { findDepartmentDocuments, isPartOfLifeEvent, lintItem, getItemVersions, itemsOn } from '#procedures/definitions'
+import {
+  applyItemChanges,
+  describeItemChanges,
+  type Item,
+  type ItemChanges,
+  itemLevels,
+  itemStatuses,
+  itemTypes,
+} from '#procedures/services'
 import { addDays, dayOf, type LocalizedText } from '#rules'
-import { holdWritten } from './versions.ts'
+import { cacheItemsOnCommit } from './versions.ts'
 
 /** Serialises amendments until the transaction ends. */
 export const lockCatalogue = (ctx: Context) => advisoryLock(ctx, 'amending the catalogue')
@@ -23,12 +31,12 @@ export async function listLatestItems(ctx: Context): Promise<Map<string, Item>> 
 /** Finds a stored or built-in version of an item. */
 export async function findItemVersion(ctx: Context, code: string, version: number): Promise<Item | undefined> {
   const stored = await ctx.find(sql<{ item: Item }>`select item from services.version where code = ${code} and version = ${version}`)
-  return stored?.item ?? versionsOf(code).find((item) => item.version === version)
+  return stored?.item ?? getItemVersions(code).find((item) => item.version === version)
 }
 
 /** Builds the version after `latest`. A part of a life event (一件事) changes tomorrow, because life event versions are numbered by day. */
 export function nextVersion(content: Item, latest: Item | undefined, today: string): Item {
-  const earliest = isPartOfLife(content.code) ? addDays(today, 1) : today
+  const earliest = isPartOfLifeEvent(content.code) ? addDays(today, 1) : today
   const from = content.status === 'IN_USE' && latest !== undefined && latest.from > earliest ? latest.from : earliest
   return { ...content, version: (latest?.version ?? 0) + 1, from }
 }
@@ -44,18 +52,18 @@ export interface ItemPlan {
 /** Returns a function that previews changes to an item without saving them. @param catalogue from `listLatestItems` */
 export function itemPlanner(catalogue: ReadonlyMap<string, Item>, today: string): (code: string, changes: ItemChanges) => ItemPlan {
   const items = [...catalogue.values()]
-  const held = heldAmong(items)
+  const documentsOnFile = findDepartmentDocuments(items)
   const papers = new Map(items.flatMap((item) => item.papers).map((paper) => [paper.name.zh, paper]))
   const paperFor = (name: string) => {
     const { key = `p-${hash('sha256', name).slice(0, 12)}`, heldBy } = papers.get(name) ?? {}
-    return { key, ...(heldBy !== undefined && held.has(name) && { heldBy }) }
+    return { key, ...(heldBy !== undefined && documentsOnFile.has(name) && { heldBy }) }
   }
   return (code, changes) => {
     const latest = catalogue.get(code)
-    const content = applyChanges(code, latest, changes, paperFor)
-    if (latest !== undefined && differenceOf(latest, content).length === 0) return { item: latest, isChanged: false, faults: [] }
+    const content = applyItemChanges(code, latest, changes, paperFor)
+    if (latest !== undefined && describeItemChanges(latest, content).length === 0) return { item: latest, isChanged: false, faults: [] }
     const item = nextVersion(content, latest, today)
-    return { item, isChanged: true, faults: item.status === 'IN_USE' || latest === undefined ? lintItem(item, held) : [] }
+    return { item, isChanged: true, faults: item.status === 'IN_USE' || latest === undefined ? lintItem(item, documentsOnFile) : [] }
   }
 }
 
@@ -63,13 +71,13 @@ export function itemPlanner(catalogue: ReadonlyMap<string, Item>, today: string)
 export async function writeItems(ctx: Context, services: Services, top: Node, items: readonly Item[], source: string): Promise<void> {
   if (items.length === 0) return
   const contentHash = hashOf(items)
-  const id = idOf(contentHash)
+  const id = uuidFromHash(contentHash)
   await ctx.query(sql`
     insert into services.version (code, version, from_day, item, amendment_id, source, by_name, content_hash)
     select item ->> 'code', (item ->> 'version')::int, (item ->> 'from')::date, item, ${id}, ${source}, ${ctx.account.name}, ${contentHash}
     from json_array_elements(${JSON.stringify(items)}::json) as item`)
   ctx.happened('services.catalogue.amended', top, id, { rows: items.length, data: { since: dayOf(ctx.now) } })
-  holdWritten(ctx, services, items)
+  cacheItemsOnCommit(ctx, services, items)
 }
 
 /** Creates or changes one item. @throws DomainError INVALID, NOT_FOUND, ID_TAKEN, STALE_VERSION */
@@ -90,7 +98,7 @@ export async function putItem(
     if (value !== undefined && !(options as readonly string[]).includes(value))
       throw validationError('INVALID', `body.${field}`, `请从这些值中选择：${options.join('、')}。`, `Choose one of ${options.join(', ')}.`)
   }
-  if (versionsOf(code)[0]?.example === true)
+  if (getItemVersions(code)[0]?.example === true)
     throw validationError('INVALID', 'params.code', '示例事项不能修改，请新增事项。', 'An example cannot be changed. Add a new item.')
   await lockCatalogue(ctx)
   const catalogue = await listLatestItems(ctx)

@@ -1,19 +1,27 @@
 /** The guide (办事指南) of an item or life event: required documents, fees, time limits and offices. */
-import { listAgencyRecords, listAnswering, receiverOf } from '#modules/directory/agencies'
+import { listAgencyRecords, listResponsibleAgencies, receiverOf } from '#modules/directory/agencies'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type { getItem } from '#contract/public-services/services'
 import { type Context, DomainError, type LocalizedText, sql } from '#platform'
-import { timeInWords } from '#procedures'
-import { findItem, findLife } from '#procedures/definitions'
-import { daysOf, deliveries, holderOf, type Item, papersOf, procedureCodeOf, specialLinks } from '#procedures/services'
-import { rowOf } from './find.ts'
+import { formatTimeLimit } from '#procedures'
+import { findItem, findLifeEvent } from '#procedures/definitions'
+import {
+  calculateLifeEventDays,
+  deliveries,
+  getDocumentHolderName,
+  type Item,
+  mergeRequiredDocuments,
+  procedureCodeOf,
+  specialLinks,
+} from '#procedures/services'
+import { toCatalogueRow } from './find.ts'
 
 type Guide = ReturnsOf<typeof getItem>
 
-function sparedBy({ heldBy, issuedBy }: ReturnType<typeof papersOf>[number]): LocalizedText | null {
+function getExemptionReason({ heldBy, issuedBy }: ReturnType<typeof mergeRequiredDocuments>[number]): LocalizedText | null {
   if (issuedBy !== undefined) return { zh: `一起办的“${issuedBy.zh}”会出具，不用交。`, en: `“${issuedBy.en}”, done with it, issues this.` }
   if (heldBy === undefined) return null
-  const { zh, en } = holderOf(heldBy)
+  const { zh, en } = getDocumentHolderName(heldBy)
   return { zh: `${zh}已有，不用交。`, en: `${en} holds it; you need not bring it.` }
 }
 
@@ -26,11 +34,11 @@ const withStandIns = (ctx: Context, offices: readonly Omit<Guide['offices'][numb
     }),
   )
 
-async function officesIn(ctx: Context, area: string, items: readonly Item[]): Promise<Guide['offices']> {
-  const nearby = (await listAnswering(ctx, area, 'ANY')).filter(({ level }) => level === 'VILLAGE' || level === 'TOWNSHIP')
+async function listGuideOffices(ctx: Context, area: string, items: readonly Item[]): Promise<Guide['offices']> {
+  const nearby = (await listResponsibleAgencies(ctx, area, 'ANY')).filter(({ level }) => level === 'VILLAGE' || level === 'TOWNSHIP')
   const counters = await withStandIns(ctx, nearby)
   const found = await Promise.all(
-    items.map(async (item) => (await listAnswering(ctx, area, item.matter)).find(({ level }) => level === item.level)),
+    items.map(async (item) => (await listResponsibleAgencies(ctx, area, item.matter)).find(({ level }) => level === item.level)),
   )
   const deciding = await withStandIns(
     ctx,
@@ -49,40 +57,40 @@ async function officesIn(ctx: Context, area: string, items: readonly Item[]): Pr
 }
 
 /** Builds the guide. @param code `service.…` or `life.…` @throws DomainError NOT_FOUND */
-export async function guideOf(
+export async function getGuide(
   ctx: Context,
   code: string,
   { area, version }: QueryOf<typeof getItem>,
   withExamples: boolean,
 ): Promise<Guide> {
-  const found = findItem(code, version) ?? findLife(code, version)
+  const found = findItem(code, version) ?? findLifeEvent(code, version)
   if (found === undefined || ('example' in found && !withExamples)) throw new DomainError('NOT_FOUND')
   const isLife = 'parts' in found
   const items = isLife ? found.parts.map(({ item }) => item) : [found]
-  const inWords = (limit: 'promised' | 'statutory') => {
-    const time = isLife ? { n: daysOf(found.parts, limit), unit: 'workingDays' as const } : found[limit]
-    return time && timeInWords(time)
+  const formatLimit = (limit: 'promised' | 'statutory') => {
+    const time = isLife ? { n: calculateLifeEventDays(found.parts, limit), unit: 'workingDays' as const } : found[limit]
+    return time && formatTimeLimit(time)
   }
   const each = <One>(of: (item: Item) => readonly One[]) => [...new Set(items.flatMap(of))]
   return {
-    ...rowOf(found),
+    ...toCatalogueRow(found),
     from: found.from,
     basis: each(({ basis }) => basis),
     conditions: each(({ conditions }) => conditions),
     situations: Object.fromEntries(items.flatMap(({ situations = {} }) => Object.entries(situations))),
-    papers: papersOf(items).map((paper) => {
+    papers: mergeRequiredDocuments(items).map((paper) => {
       const { key, name, basis, when = null, later = false, original = false } = paper
-      return { key, name, basis, when, spared: sparedBy(paper), later: later && !isLife, original }
+      return { key, name, basis, when, spared: getExemptionReason(paper), later: later && !isLife, original }
     }),
     fees: items.flatMap(({ name, fee }) => (fee === undefined ? [] : [{ name, ...fee }])),
-    statutory: inWords('statutory') ?? { zh: '', en: '' },
-    promised: inWords('promised') ?? null,
+    statutory: formatLimit('statutory') ?? { zh: '', en: '' },
+    promised: formatLimit('promised') ?? null,
     links: each(({ links = [] }) => links).map((link) => specialLinks.words[link]),
     deliveries: each((item) => item.deliveries).map((way) => deliveries.words[way]),
     results: items.flatMap(({ result }) => result?.name ?? []),
     // Parts that still need a visit to the county town share the same trips.
     trips: { before: items.reduce((sum, { trips }) => sum + trips.before, 0), now: Math.max(0, ...items.map(({ trips }) => trips.now)) },
     parts: isLife ? items.map(({ code: part, name }) => ({ code: procedureCodeOf(part), name })) : [],
-    offices: area === undefined ? [] : await officesIn(ctx, area, items),
+    offices: area === undefined ? [] : await listGuideOffices(ctx, area, items),
   }
 }

@@ -3,17 +3,17 @@
  */
 import { caseStepsHook } from '#modules/core/cases'
 import type { Module } from '#platform'
-import { ofApplications, ofMandates } from './application.ts'
-import { ofComplaints } from './complaints.ts'
-import { refuseErasing } from './earlier.ts'
-import { advanceLives, tellLives } from './lifeEvents.ts'
-import { ofHomeVisits, roundToGo } from './homeVisits.ts'
+import { applicationHooks, mandateHooks } from './application.ts'
+import { serviceComplaintHooks } from './complaints.ts'
+import { assertErasable } from './conflicts.ts'
+import { advanceLifeEventsJob, lifeEventProjection } from './lifeEvents.ts'
+import { homeVisitHooks, listHomeVisitTasks } from './homeVisits.ts'
 import { routes } from './routes.ts'
-import { keepHeld } from './versions.ts'
+import { startItemCache } from './versions.ts'
 
 export { getServiceReadiness } from './directory.ts'
 export { findItemVersion, itemPlanner, listLatestItems, lockCatalogue, nextVersion, writeItems } from './editItems.ts'
-export { common as commonItems, latestOf } from './find.ts'
+export { common as commonItems, searchLatestItems } from './find.ts'
 export { putPastCases, undoPastSheet } from './pastCases.ts'
 
 export const services: Module = {
@@ -23,16 +23,17 @@ export const services: Module = {
     { table: 'services.catalogue_confirmation', placement: 'reference', open: 'no persons but who confirmed it, in office' },
     { table: 'services.past_sheet', placement: 'reference', open: 'no persons but who brought it in, in office' },
   ],
-  whileOpen: keepHeld,
+  whileOpen: startItemCache,
   handlers: routes,
-  projections: [tellLives],
-  tasks: roundToGo,
-  jobs: (lent) => [advanceLives(lent)],
+  projections: [lifeEventProjection],
+  tasks: listHomeVisitTasks,
+  jobs: (appServices) => [advanceLifeEventsJob(appServices)],
   hooks: [
-    ...['service', 'life'].map((kind) => caseStepsHook.implement(kind, ofApplications)),
-    caseStepsHook.implement('past', { erased: refuseErasing }),
-    caseStepsHook.implement('mandate', ofMandates),
-    caseStepsHook.implement('home-visit', ofHomeVisits),
-    caseStepsHook.implement('service-complaint', ofComplaints),
+    ...['service', 'life'].map((kind) => caseStepsHook.implement(kind, applicationHooks)),
+    caseStepsHook.implement('past', { erased: assertErasable }),
+    caseStepsHook.implement('mandate', mandateHooks),
+    caseStepsHook.implement('home-visit', homeVisitHooks),
+    caseStepsHook.implement('service-complaint', serviceComplaintHooks),
   ],
 }
+export * from './deprecated.ts'

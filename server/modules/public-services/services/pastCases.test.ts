@@ -11,22 +11,22 @@ import { countCases } from '#contract/portal/overview'
 import { listPastSheets, mostPastRows, putPastCases, undoPastSheet } from '#contract/public-services/pastCases'
 import { type TestApp, createTestApp } from '#test-app'
 import { sql } from '#platform'
-import { answersIn, type Cell, headOf, inParts, type SheetRow } from '#procedures'
-import { pastColumns } from '#procedures/services'
+import { parseSheetAnswers, type Cell, getColumnHeader, splitRowsIntoBatches, type SheetRow } from '#procedures'
+import { pastCaseColumns } from '#procedures/services'
 import { addDays, checkCharacter, dayOf } from '#rules'
-import { type Desk, deskAt, fillOffices } from '../../../test/offices.ts'
+import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
 
 const size = Number(process.env['PAST_ROWS'] ?? 600)
 const timeout = 30_000 + size * 10
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
 const today = dayOf(new Date())
 let testApp: TestApp
-let at: Record<'head' | 'officer' | 'chief' | 'government', Desk>
+let desks: Record<'head' | 'officer' | 'chief' | 'government', Desk>
 
 beforeAll(async () => {
   testApp = await createTestApp()
-  await fillOffices(testApp)
-  at = {
+  await seedOffices(testApp)
+  desks = {
     head: await deskAt(testApp, '马局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD'),
     officer: await deskAt(testApp, '杨民政', county, 'CIVIL_AFFAIRS'),
     chief: await deskAt(testApp, '镇主任', town, undefined, 'AGENCY_HEAD'),
@@ -41,10 +41,10 @@ function identityOf(n: number): string {
   return `${digits}${checkCharacter(digits)}`
 }
 
-type Cells = Record<keyof typeof pastColumns, Cell>
+type Cells = Record<keyof typeof pastCaseColumns, Cell>
 
 /** Builds a valid row. Row 0 was closed today, and the others within the last ten years. */
-const good = (n: number): Cells => ({
+const validRow = (n: number): Cells => ({
   former: `民〔2019〕${n}号`,
   item: '高龄津贴',
   name: n === 0 ? '阿依·木呷' : `李${n}`,
@@ -69,80 +69,93 @@ const mistakes: [Partial<Cells>, column: string, says: string][] = [
   [{ result: '在办' }, '办理结果', '请写办结'],
   [{ place: '彝人古镇社区' }, '所在村或乡镇', '辖区里没有'],
 ]
-const bad = Math.max(mistakes.length, size * 0.006)
-const badAt = new Map(Array.from({ length: bad }, (_, n) => [5 + n * Math.floor(size / bad), mistakes[n % mistakes.length]]))
+const badRowCount = Math.max(mistakes.length, size * 0.006)
+const mistakeByRow = new Map(
+  Array.from({ length: badRowCount }, (_, n) => [5 + n * Math.floor(size / badRowCount), mistakes[n % mistakes.length]]),
+)
 
 const rowsOf = (all: readonly Cells[]) =>
-  answersIn(pastColumns, [['历年办件'], Object.values(pastColumns).map(headOf), ...all.map((one) => Object.values(one))]).rows
-const sheet = rowsOf(Array.from({ length: size }, (_, n) => ({ ...good(n), ...badAt.get(n)?.[0] })))
+  parseSheetAnswers(pastCaseColumns, [
+    ['历年办件'],
+    Object.values(pastCaseColumns).map(getColumnHeader),
+    ...all.map((one) => Object.values(one)),
+  ]).rows
+const sheet = rowsOf(Array.from({ length: size }, (_, n) => ({ ...validRow(n), ...mistakeByRow.get(n)?.[0] })))
 
-async function send({ person, organisationId }: Desk, rows: readonly SheetRow[], { trial = false, batchId = randomUUID() } = {}) {
+async function importRows({ person, organisationId }: Desk, rows: readonly SheetRow[], { trial = false, batchId = randomUUID() } = {}) {
   const verdicts = []
-  for (const part of inParts(rows, mostPastRows)) {
+  for (const part of splitRowsIntoBatches(rows, mostPastRows)) {
     const body = { trial, name: '历年办件.xlsx', rows: part.map(({ line, answers }) => ({ line, answers })) }
     verdicts.push(...(await person.call(putPastCases, { params: { organisationId, batchId }, body })).verdicts)
   }
   return verdicts
 }
-const tally = (verdicts: readonly { verdict: string }[]) =>
+const countVerdicts = (verdicts: readonly { verdict: string }[]) =>
   Object.fromEntries([...Map.groupBy(verdicts, ({ verdict }) => verdict)].map(([verdict, those]) => [verdict, those.length]))
-const counted = async (table: string) =>
+const countRows = async (table: string) =>
   (await testApp.inside((ctx) => ctx.get(sql<{ n: number }>`select count(*)::int as n from ${sql.raw(table)}`))).n
 const find = async ({ person, organisationId }: Desk, query: { q?: string; area?: string }) =>
   (await person.call(cases.listCases, { params: { organisationId }, query: { view: 'all', ...query } })).items
-const first = randomUUID()
+const firstBatchId = randomUUID()
 
 test('a dry run reports each bad row with its column and a remedy, and saves nothing', { timeout }, async () => {
-  const verdicts = await send(at.head, sheet, { trial: true })
-  expect(tally(verdicts)).toEqual({ added: size - bad, wrong: bad })
-  for (const [n, [, column, says = ''] = []] of badAt)
+  const verdicts = await importRows(desks.head, sheet, { trial: true })
+  expect(countVerdicts(verdicts)).toEqual({ added: size - badRowCount, wrong: badRowCount })
+  for (const [n, [, column, says = ''] = []] of mistakeByRow)
     expect(verdicts[n]?.faults).toMatchObject([{ column, says: { zh: expect.stringContaining(says) } }])
-  const twice = await send(at.head, rowsOf([good(1), { ...good(2), former: '民〔２０１９〕 1号' }]), { trial: true })
+  const twice = await importRows(desks.head, rowsOf([validRow(1), { ...validRow(2), former: '民〔２０１９〕 1号' }]), { trial: true })
   expect(twice[1]?.faults[0]?.says.zh).toContain('与第3行相同')
-  expect(await counted('cases.case')).toBe(0)
+  expect(await countRows('cases.case')).toBe(0)
 })
 
 test('interrupted, concurrent and corrected imports create each case exactly once', { timeout }, async () => {
-  const events = await counted('platform.event')
+  const events = await countRows('platform.event')
   const begun = sheet.slice(0, 100)
-  const both = await Promise.all([1, 2].map(() => send(at.head, begun, { batchId: first })))
-  const { added = 0, same } = tally(both.flat())
+  const both = await Promise.all([1, 2].map(() => importRows(desks.head, begun, { batchId: firstBatchId })))
+  const { added = 0, same } = countVerdicts(both.flat())
   expect(same).toBe(added)
-  expect(tally(await send(at.head, sheet, { batchId: first }))).toEqual({ added: size - bad - added, same: added, wrong: bad })
-  expect(tally(await send(at.head, rowsOf([good(0), ...[...badAt.keys()].map(good)])))).toEqual({ added: bad, same: 1 })
-  const other = await send(at.head, rowsOf([{ ...good(0), name: '别人' }]))
+  expect(countVerdicts(await importRows(desks.head, sheet, { batchId: firstBatchId }))).toEqual({
+    added: size - badRowCount - added,
+    same: added,
+    wrong: badRowCount,
+  })
+  expect(countVerdicts(await importRows(desks.head, rowsOf([validRow(0), ...[...mistakeByRow.keys()].map(validRow)])))).toEqual({
+    added: badRowCount,
+    same: 1,
+  })
+  const other = await importRows(desks.head, rowsOf([{ ...validRow(0), name: '别人' }]))
   expect(other[0]?.faults[0]?.says.zh).toContain('内容不同')
-  expect([await counted('cases.case'), await counted('cases.packed'), await counted('cases.entry')]).toEqual([size, size, 0])
+  expect([await countRows('cases.case'), await countRows('cases.packed'), await countRows('cases.entry')]).toEqual([size, size, 0])
   // No new events means no messages, rating links or counter updates.
-  expect(await counted('platform.event')).toBe(events)
+  expect(await countRows('platform.event')).toBe(events)
 })
 
 test('an imported case is found by former number, name, identity number and area, and shows its source', async () => {
   for (const query of [{ q: '民〔2019〕0号' }, { q: '阿依.木' }, { q: identityOf(0) }, { area: village }])
-    expect(await find(at.officer, query)).toMatchObject([{ name: '阿依·木呷', words: { zh: '高龄津贴' }, due: null, late: false }])
-  const caseId = (await find(at.government, { q: '民〔2019〕0号' }))[0]?.id ?? ''
-  expect(await find(at.chief, { q: '民〔2019〕0号' })).toEqual([])
-  const params = { organisationId: at.officer.organisationId, caseId }
-  const whole = await at.officer.person.call(cases.getCase, { params })
-  expect(whole).toMatchObject({ stateWords: { zh: '历史办件：办结' }, certified: false, steps: [], clocks: [], waitsFor: [] })
-  expect(whole.entries.at(-1)).toMatchObject({
+    expect(await find(desks.officer, query)).toMatchObject([{ name: '阿依·木呷', words: { zh: '高龄津贴' }, due: null, late: false }])
+  const caseId = (await find(desks.government, { q: '民〔2019〕0号' }))[0]?.id ?? ''
+  expect(await find(desks.chief, { q: '民〔2019〕0号' })).toEqual([])
+  const params = { organisationId: desks.officer.organisationId, caseId }
+  const detail = await desks.officer.person.call(cases.getCase, { params })
+  expect(detail).toMatchObject({ stateWords: { zh: '历史办件：办结' }, certified: false, steps: [], clocks: [], waitsFor: [] })
+  expect(detail.entries.at(-1)).toMatchObject({
     words: { zh: expect.stringContaining('从表格导入') },
     by: { zh: expect.stringMatching(/民政局 马局长$/) },
     on: today,
     answers: { sheet: { name: '历年办件.xlsx' } },
   })
-  expect(JSON.stringify(whole)).not.toContain(identityOf(0))
-  const receipt = await at.officer.person.refusal(getCasePaper, { params: { ...params, entryId: whole.entries[0]?.id ?? '' } })
+  expect(JSON.stringify(detail)).not.toContain(identityOf(0))
+  const receipt = await desks.officer.person.refusal(getCasePaper, { params: { ...params, entryId: detail.entries[0]?.id ?? '' } })
   expect(receipt.code).toBe('NOT_FOUND')
 })
 
 test('an imported case is in no statistics or task list, even if closed today, and cannot be opened manually', async () => {
-  const { person, organisationId } = at.head
+  const { person, organisationId } = desks.head
   const { systems } = await person.call(countCases, { params: { organisationId } })
   expect(systems.flatMap(({ figures }) => Object.values(figures)).filter((n) => n !== 0)).toEqual([])
   for (const measure of ofCases.measures ?? [])
     expect(await testApp.inside((ctx) => ctx.query(measure.rows(undefined, '2000-01-01')))).toEqual([])
-  expect(await at.officer.waiting()).toEqual([])
+  expect(await desks.officer.waiting()).toEqual([])
   const answers = { former: '1', applicant: { name: '甲', identityNumber: identityOf(1), phone: '' }, place: '乙' }
   const body = { procedure: 'past.old-age-allowance', version: 1, answers }
   const refused = await person.refusal(cases.openCase, { params: { organisationId, caseId: randomUUID() }, body })
@@ -151,51 +164,53 @@ test('an imported case is in no statistics or task list, even if closed today, a
 
 test('a township can import any item, but only for its own villages', async () => {
   const rows = rowsOf([
-    { ...good(1), item: '城乡居民医保参保登记' },
-    { ...good(2), place: '金河镇' },
+    { ...validRow(1), item: '城乡居民医保参保登记' },
+    { ...validRow(2), place: '金河镇' },
   ])
-  expect((await send(at.chief, rows)).map(({ verdict }) => verdict)).toEqual(['added', 'wrong'])
+  expect((await importRows(desks.chief, rows)).map(({ verdict }) => verdict)).toEqual(['added', 'wrong'])
 })
 
 test('only the importing office can undo an import, including erased cases; import and undo are audited', { timeout }, async () => {
-  const { person, organisationId } = at.head
-  const caseId = (await find(at.head, { q: '民〔2019〕2号' }))[0]?.id ?? ''
+  const { person, organisationId } = desks.head
+  const caseId = (await find(desks.head, { q: '民〔2019〕2号' }))[0]?.id ?? ''
   await person.call(cases.eraseCase, { params: { organisationId, caseId }, purpose: '本人要求删除' })
-  expect(tally(await send(at.head, sheet.slice(2, 3)))).toEqual({ same: 1 })
-  await at.chief.person.call(undoPastSheet, { params: { organisationId: at.chief.organisationId, batchId: first } })
-  expect(await counted('cases.case')).toBe(size + 1)
-  while ((await person.call(undoPastSheet, { params: { organisationId, batchId: first } })).left > 0);
-  for (const table of ['case', 'concerned', 'packed', 'turn']) expect(await counted(`cases.${table}`)).toBe(bad + 1)
+  expect(countVerdicts(await importRows(desks.head, sheet.slice(2, 3)))).toEqual({ same: 1 })
+  await desks.chief.person.call(undoPastSheet, { params: { organisationId: desks.chief.organisationId, batchId: firstBatchId } })
+  expect(await countRows('cases.case')).toBe(size + 1)
+  while ((await person.call(undoPastSheet, { params: { organisationId, batchId: firstBatchId } })).left > 0);
+  for (const table of ['case', 'concerned', 'packed', 'turn']) expect(await countRows(`cases.${table}`)).toBe(badRowCount + 1)
   expect((await person.call(listPastSheets, { params: { organisationId } })).items).toMatchObject([
-    { cases: bad, byName: '马局长', on: today },
+    { cases: badRowCount, byName: '马局长', on: today },
   ])
   await testApp.catchUp()
   const audited = await testApp.inside((ctx) =>
-    ctx.query(sql`select operation, sum(row_count)::int as rows from platform.audit where subject_id = ${first} group by 1 order by 1`),
+    ctx.query(
+      sql`select operation, sum(row_count)::int as rows from platform.audit where subject_id = ${firstBatchId} group by 1 order by 1`,
+    ),
   )
-  expect(audited).toEqual(['services.putPastCases', 'services.undoPastSheet'].map((operation) => ({ operation, rows: size - bad })))
+  expect(audited).toEqual(['services.putPastCases', 'services.undoPastSheet'].map((operation) => ({ operation, rows: size - badRowCount })))
 })
 
 test('an imported payment within the last year blocks a second grant and erasure; older and rejected cases do not block a grant', async () => {
   const recent = { receivedOn: addDays(today, -40), closedOn: addDays(today, -30), result: '办结' }
   const long = { receivedOn: addDays(today, -400), closedOn: addDays(today, -366) }
-  const said = [recent, { ...recent, ...long }, { ...recent, result: '不予批准' }]
-  const cells = said.map((one, n) => ({ ...good(0), ...one, former: `近${n}`, identityNumber: identityOf(800_000 + n) }))
-  await send(at.head, rowsOf(cells))
+  const variants = [recent, { ...recent, ...long }, { ...recent, result: '不予批准' }]
+  const cells = variants.map((one, n) => ({ ...validRow(0), ...one, former: `近${n}`, identityNumber: identityOf(800_000 + n) }))
+  await importRows(desks.head, rowsOf(cells))
   const ids = []
   for (const { identityNumber } of cells) {
     const answers = { applicant: { name: '李老根', identityNumber, phone: '' }, account: '6230000000001234', delivery: 'ELECTRONIC' }
-    const id = await at.chief.open('service.old-age-allowance', answers, village)
-    await at.chief.take(id, 'accept')
-    await at.officer.take(id, 'examine', { fits: true })
+    const id = await desks.chief.open('service.old-age-allowance', answers, village)
+    await desks.chief.take(id, 'accept')
+    await desks.officer.take(id, 'examine', { fits: true })
     ids.push(id)
   }
   const [again = '', ...others] = ids
-  for (const id of others) await at.head.take(id, 'grant', { amount: 5000 })
-  const { id: caseId = '', number = '' } = (await find(at.head, { q: '近0' }))[0] ?? {}
-  expect(await at.head.refused(again, 'grant', { amount: 5000 })).toContain(`已经批准过（${cases.numberInParts(number)}）`)
-  const erasing = { params: { organisationId: at.head.organisationId, caseId }, purpose: '本人要求删除' }
-  expect((await at.head.person.refusal(cases.eraseCase, erasing)).detail).toContain('核对期')
-  await at.head.take(again, 'distinguish', { difference: '满90岁，提高标准' })
-  await at.head.take(again, 'grant', { amount: 10_000 })
+  for (const id of others) await desks.head.take(id, 'grant', { amount: 5000 })
+  const { id: caseId = '', number = '' } = (await find(desks.head, { q: '近0' }))[0] ?? {}
+  expect(await desks.head.refused(again, 'grant', { amount: 5000 })).toContain(`已经批准过（${cases.numberInParts(number)}）`)
+  const erasing = { params: { organisationId: desks.head.organisationId, caseId }, purpose: '本人要求删除' }
+  expect((await desks.head.person.refusal(cases.eraseCase, erasing)).detail).toContain('核对期')
+  await desks.head.take(again, 'distinguish', { difference: '满90岁，提高标准' })
+  await desks.head.take(again, 'grant', { amount: 10_000 })
 })

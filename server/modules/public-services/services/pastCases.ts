@@ -3,77 +3,81 @@
  * become closed cases.
  */
 import { randomUUID } from 'node:crypto'
-import { alreadyIn, bringIn, type Closed, takeAway } from '#modules/core/cases'
+import { compareWithImported, importClosedCases, type ImportedCase, deleteImportedCases } from '#modules/core/cases'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/pastCases'
 import { type Context, DomainError, advisoryLock, type Node, type Services, sql } from '#platform'
-import { itemsOn, versionsOf } from '#procedures/definitions'
+import { itemsOn, getItemVersions } from '#procedures/definitions'
 import {
-  faultAt,
+  pastCaseError,
   type Item,
-  pastCodeOf,
-  type PastFault,
-  pastIn,
-  type PastRow,
-  plainFormer as plain,
-  repeatedIn,
+  pastProcedureCodeOf,
+  type PastCaseError,
+  parsePastCaseRow,
+  type PastCaseRow,
+  normalizeFormerNumber as plain,
+  findDuplicateFormerNumbers,
 } from '#procedures/services'
 import { dayOf } from '#rules'
 
 type Verdicts = ReturnsOf<typeof contract.putPastCases>['verdicts']
 
-interface Place {
+interface NamedArea {
   code: string
   /** A village's name is prefixed with its township. */
   name: string
 }
 
 /** Indexes values by each of their normalized names and returns a look-up function. */
-function byNames<Thing>(things: readonly Thing[], namesOf: (thing: Thing) => string[]): (typed: string) => Thing[] {
+function indexByNames<Thing>(things: readonly Thing[], namesOf: (thing: Thing) => string[]): (typed: string) => Thing[] {
   const named = new Map<string, Thing[]>()
   for (const thing of things) for (const name of new Set(namesOf(thing).map(plain))) named.set(name, [...(named.get(name) ?? []), thing])
   return (typed) => named.get(plain(typed)) ?? []
 }
 
 /** Builds a look-up for the counties, townships and villages in the office's area: by code, by name, or by parent name plus name. */
-async function placesOf(ctx: Context, office: Node): Promise<(typed: string) => Place[]> {
-  const areas = await ctx.query(sql<Place & { own: string[]; above: string[] }>`
+async function createAreaLookup(ctx: Context, office: Node): Promise<(typed: string) => NamedArea[]> {
+  const areas = await ctx.query(sql<NamedArea & { own: string[]; above: string[] }>`
     select a.code, case when a.level = 'VILLAGE' then p.short_name else '' end || a.short_name as name,
       array[a.name, a.short_name] as own, array[p.name, p.short_name] as above
     from agencies.agency g join areas.area a on g.area_code = any(a.above || a.code) join areas.area p on p.code = a.parent_code
     where g.id = ${office.id} and a.level in ('COUNTY', 'TOWNSHIP', 'VILLAGE')`)
-  return byNames(areas, ({ code, own, above }) => [code, ...['', ...above].flatMap((before) => own.map((name) => before + name))])
+  return indexByNames(areas, ({ code, own, above }) => [code, ...['', ...above].flatMap((before) => own.map((name) => before + name))])
 }
 
 /** Builds a look-up for items by code or by any current or former name, including items that are no longer offered. */
-const itemsNamed = (today: string, withExamples: boolean): ((typed: string) => Item[]) =>
-  byNames(
+const createItemLookup = (today: string, withExamples: boolean): ((typed: string) => Item[]) =>
+  indexByNames(
     itemsOn(today).filter(({ example }) => withExamples || example !== true),
-    ({ code, basicCode = code }) => [code, basicCode, ...versionsOf(code).map(({ name }) => name.zh)],
+    ({ code, basicCode = code }) => [code, basicCode, ...getItemVersions(code).map(({ name }) => name.zh)],
   )
 
 /**
  * Returns a function that resolves a row's item and area, and checks that this office may import them. An office for all matters may import
  * every item.
  */
-async function judgeAt(ctx: Context, office: Node, withExamples: boolean) {
-  const itemsCalled = itemsNamed(dayOf(ctx.now), withExamples)
-  const placesCalled = await placesOf(ctx, office)
+async function createRowResolver(ctx: Context, office: Node, withExamples: boolean) {
+  const itemsCalled = createItemLookup(dayOf(ctx.now), withExamples)
+  const placesCalled = await createAreaLookup(ctx, office)
   const { matters } = await ctx.get(sql<{ matters: string[] }>`
     select array(select matter from agencies.charge where agency_id = ${office.id}) as matters`)
-  return (row: PastRow): { item: Item | undefined; place: Place | undefined; faults: PastFault[] } => {
+  return (row: PastCaseRow): { item: Item | undefined; place: NamedArea | undefined; faults: PastCaseError[] } => {
     const [[item, ...alike], [place, ...namesakes]] = [itemsCalled(row.item), placesCalled(row.place)]
     const faults = [
       item === undefined &&
-        faultAt('item', '事项目录里没有，请照目录写名称或事项代码', 'The catalogue has no such item; give its name or code as there'),
-      alike.length > 0 && faultAt('item', '有几个事项同名，请写事项代码', 'Several items have this name; give the code'),
+        pastCaseError('item', '事项目录里没有，请照目录写名称或事项代码', 'The catalogue has no such item; give its name or code as there'),
+      alike.length > 0 && pastCaseError('item', '有几个事项同名，请写事项代码', 'Several items have this name; give the code'),
       item !== undefined &&
         !matters.some((matter) => matter === 'ANY' || matter === item.matter) &&
-        faultAt('item', '不是本单位办的事项，请交给主管部门导入', 'This office does not do this item; its department brings it in'),
+        pastCaseError('item', '不是本单位办的事项，请交给主管部门导入', 'This office does not do this item; its department brings it in'),
       place === undefined &&
-        faultAt('place', '本单位的辖区里没有，请写现在的名称或12位区划代码', 'Not in the area of this office; give today’s name or code'),
+        pastCaseError(
+          'place',
+          '本单位的辖区里没有，请写现在的名称或12位区划代码',
+          'Not in the area of this office; give today’s name or code',
+        ),
       namesakes.length > 0 &&
-        faultAt(
+        pastCaseError(
           'place',
           `有几处同名，请写成“${place?.name}”，或写区划代码`,
           'Several have this name; put the township before it, or give the code',
@@ -83,7 +87,7 @@ async function judgeAt(ctx: Context, office: Node, withExamples: boolean) {
   }
 }
 
-const differs = faultAt(
+const contentDiffersFault = pastCaseError(
   'former',
   '这个编号导入过，内容不同。上次的错了就先撤销那次导入',
   'This number was brought in with other contents. If those were wrong, take that sheet back first',
@@ -98,47 +102,54 @@ export async function putPastCases(
   { trial, name, rows }: BodyOf<typeof contract.putPastCases>,
 ): Promise<Verdicts> {
   const today = dayOf(ctx.now)
-  const judge = await judgeAt(ctx, office, services.demo)
-  const repeated = repeatedIn(rows)
-  const judged = rows.map(({ answers }, n) => {
-    const { row, faults: own } = pastIn(answers, today)
-    const { item, place, faults: held } = judge(row)
-    const faults = [...own, ...(repeated[n] ?? []), ...held.filter(({ column }) => !own.some((fault) => fault.column === column))]
+  const resolveRow = await createRowResolver(ctx, office, services.demo)
+  const repeated = findDuplicateFormerNumbers(rows)
+  const results = rows.map(({ answers }, n) => {
+    const { row, faults: parseFaults } = parsePastCaseRow(answers, today)
+    const { item, place, faults: lookupFaults } = resolveRow(row)
+    const faults = [
+      ...parseFaults,
+      ...(repeated[n] ?? []),
+      ...lookupFaults.filter(({ column }) => !parseFaults.some((fault) => fault.column === column)),
+    ]
     const isGood = faults.length === 0 && item !== undefined && place !== undefined
-    return { faults, closed: isGood ? closedOf(ctx, row, item, place, { entryId: sheetId, name, organisationId: office.id }) : undefined }
+    return {
+      faults,
+      closed: isGood ? buildClosedCase(ctx, row, item, place, { entryId: sheetId, name, organisationId: office.id }) : undefined,
+    }
   })
-  const good = judged.flatMap(({ closed }) => closed ?? [])
+  const good = results.flatMap(({ closed }) => closed ?? [])
   // Serialize concurrent imports, so that the second sees the rows of the first.
   if (!trial) await advisoryLock(ctx, `past cases ${office.id}`)
-  const before = await alreadyIn(ctx, services, office, good)
+  const before = await compareWithImported(ctx, services, office, good)
   const known = new Map(good.map((closed, n) => [closed, before[n]]))
   const added = good.filter((closed) => known.get(closed) === undefined)
   if (!trial && added.length > 0) {
-    const kept = await ctx.query(sql`
+    const saved = await ctx.query(sql`
       insert into services.past_sheet as s (id, node_id, name, by_name, cases) values (${sheetId}, ${office.id}, ${name}, ${ctx.account.name}, ${added.length})
       on conflict (id) do update set cases = s.cases + excluded.cases where s.node_id = excluded.node_id returning id`)
-    if (kept.length === 0) throw new DomainError('ID_TAKEN')
-    await bringIn(ctx, services, office, sheetId, added)
+    if (saved.length === 0) throw new DomainError('ID_TAKEN')
+    await importClosedCases(ctx, services, office, sheetId, added)
     ctx.audit({ operation: 'services.putPastCases', county: office.county, subjectId: sheetId, rows: added.length })
   }
-  return judged.map(({ faults, closed }) => {
+  return results.map(({ faults, closed }) => {
     if (closed === undefined) return { verdict: 'wrong', faults }
-    if (known.get(closed) === 'other') return { verdict: 'wrong', faults: [differs] }
+    if (known.get(closed) === 'other') return { verdict: 'wrong', faults: [contentDiffersFault] }
     return { verdict: known.get(closed) === 'same' ? 'same' : 'added', faults }
   })
 }
 
 /** Builds the case for a valid row, with three entries: received, closed, and imported today. */
-function closedOf(
+function buildClosedCase(
   ctx: Context,
-  row: PastRow,
+  row: PastCaseRow,
   item: Item,
-  place: Place,
+  place: NamedArea,
   sheet: Record<'entryId' | 'name' | 'organisationId', string>,
-): Closed {
+): ImportedCase {
   const { former, name, identityNumber, receivedOn, closedOn, result } = row
   const applicant = { name, identityNumber, phone: '' }
-  const entry = (step: string, on: string, state: string, answers: Closed['rows'][number]['answers']) => {
+  const entry = (step: string, on: string, state: string, answers: ImportedCase['rows'][number]['answers']) => {
     const at = `${on}T00:00:00+08:00`
     return { id: randomUUID(), step, side: 'office', nodeId: sheet.organisationId, accountId: null, byName: null, on, at, state, answers }
   }
@@ -148,7 +159,7 @@ function closedOf(
     entry('close', closedOn, 'CLOSED', { result }),
     { ...entry('bringIn', dayOf(ctx.now), result, { sheet }), ...by },
   ]
-  const procedure = pastCodeOf(item.code)
+  const procedure = pastProcedureCodeOf(item.code)
   return { former, procedure, version: item.version, areaCode: place.code, openedOn: receivedOn, closedOn, state: result, applicant, rows }
 }
 
@@ -157,15 +168,17 @@ export const listPastSheets = (ctx: Context, office: Node) =>
     select id, name, (made_at at time zone 'Asia/Shanghai')::date as "on", by_name, cases from services.past_sheet
     where node_id = ${office.id} order by made_at desc limit 200`)
 
-const undoneAtOnce = 2000
+const undoBatchSize = 2000
 
-/** Deletes up to `most` cases of an import, and the sheet's row after the last one. @returns the number of cases left */
-export async function undoPastSheet(ctx: Context, office: Node, sheetId: string, most = undoneAtOnce): Promise<number> {
+/** Deletes up to `limit` cases of an import, and the sheet's row after the last one. @returns the number of cases left */
+export async function undoPastSheet(ctx: Context, office: Node, sheetId: string, limit = undoBatchSize): Promise<number> {
   await advisoryLock(ctx, `past cases ${office.id}`)
-  const gone = await takeAway(ctx, office, sheetId, most)
-  if (gone > 0) ctx.audit({ operation: 'services.undoPastSheet', county: office.county, subjectId: sheetId, rows: gone })
-  const isIt = sql`id = ${sheetId} and node_id = ${office.id}`
-  const sheet = await ctx.find(sql<{ cases: number }>`update services.past_sheet set cases = cases - ${gone} where ${isIt} returning cases`)
-  await ctx.query(sql`delete from services.past_sheet where ${isIt} and cases = 0`)
+  const deleted = await deleteImportedCases(ctx, office, sheetId, limit)
+  if (deleted > 0) ctx.audit({ operation: 'services.undoPastSheet', county: office.county, subjectId: sheetId, rows: deleted })
+  const isThisSheet = sql`id = ${sheetId} and node_id = ${office.id}`
+  const sheet = await ctx.find(
+    sql<{ cases: number }>`update services.past_sheet set cases = cases - ${deleted} where ${isThisSheet} returning cases`,
+  )
+  await ctx.query(sql`delete from services.past_sheet where ${isThisSheet} and cases = 0`)
   return sheet?.cases ?? 0
 }

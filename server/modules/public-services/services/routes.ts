@@ -1,37 +1,40 @@
-import { guide } from '#modules/core/cases'
+import { getProcedureGuide } from '#modules/core/cases'
 import * as catalogue from '#contract/public-services/catalogue'
 import * as directory from '#contract/directory/directory'
 import * as past from '#contract/public-services/pastCases'
 import * as contract from '#contract/public-services/services'
 import { assertTopOrganisation } from '#modules/directory/organisations'
-import { done, handle, type RouteHandler, handleReading, type Services } from '#platform'
+import { done, handle, type RouteHandler, handleAuditedRead, type Services } from '#platform'
 import { dayOf } from '#rules'
 import { putAmendment, tryAmendment } from './amend.ts'
 import { getServiceReadiness, listDirectory } from './directory.ts'
 import { confirmCatalogue, putItem } from './editItems.ts'
-import { pageIn, rowsAhead, rowsOn, search } from './find.ts'
-import { guideOf } from './guide.ts'
+import { paginateRows, listUpcomingRows, listCatalogueRows, searchCatalogue } from './find.ts'
+import { getGuide } from './guide.ts'
 import { listPastSheets, putPastCases, undoPastSheet } from './pastCases.ts'
-import { recordOf } from './record.ts'
-import { listRound } from './homeVisits.ts'
-import { holdAgain } from './versions.ts'
+import { loadItemRecord } from './record.ts'
+import { listHomeVisits } from './homeVisits.ts'
+import { refreshCacheOnCommit } from './versions.ts'
 
 export const routes = (services: Services): RouteHandler[] => [
   handle(contract.listItems, (ctx, { query }) => {
     const today = dayOf(ctx.now)
-    const found = search([...(query.view === 'all' ? rowsAhead(today) : []), ...rowsOn(today, services.demo)], query)
-    return Promise.resolve({ ...pageIn(found, query), total: found.length })
+    const found = searchCatalogue(
+      [...(query.view === 'all' ? listUpcomingRows(today) : []), ...listCatalogueRows(today, services.demo)],
+      query,
+    )
+    return Promise.resolve({ ...paginateRows(found, query), total: found.length })
   }),
-  handle(contract.getItem, (ctx, { params, query }) => guideOf(ctx, params.code, query, services.demo)),
+  handle(contract.getItem, (ctx, { params, query }) => getGuide(ctx, params.code, query, services.demo)),
   handle(contract.listItemForms, (ctx, { query }) => {
-    const { items, next } = pageIn(search(rowsOn(dayOf(ctx.now), false), { view: 'offered' }), query)
-    return Promise.resolve({ items: items.map(({ code, version, spelt }) => ({ ...guide(code, version), spelt })), next })
+    const { items, next } = paginateRows(searchCatalogue(listCatalogueRows(dayOf(ctx.now), false), { view: 'offered' }), query)
+    return Promise.resolve({ items: items.map(({ code, version, spelt }) => ({ ...getProcedureGuide(code, version), spelt })), next })
   }),
-  handleReading(contract.listRound, services, async (ctx, { node }) => ({ items: await listRound(ctx, services, node) })),
-  handle(catalogue.getItemRecord, (ctx, { params }) => recordOf(ctx, params.code, services.demo)),
+  handleAuditedRead(contract.listRound, services, async (ctx, { node }) => ({ items: await listHomeVisits(ctx, services, node) })),
+  handle(catalogue.getItemRecord, (ctx, { params }) => loadItemRecord(ctx, params.code, services.demo)),
   handle(catalogue.tryAmendment, async (ctx, { node, body }) => ({ verdicts: await tryAmendment(ctx, node, body.rows) })),
   handle(catalogue.putAmendment, (ctx, { node, params, body }) => {
-    holdAgain(ctx, services)
+    refreshCacheOnCommit(ctx, services)
     return putAmendment(ctx, services, node, params.amendmentId, body)
   }),
   handle(directory.listDirectory, (ctx, { node, query }) => {

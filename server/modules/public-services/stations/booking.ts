@@ -1,5 +1,5 @@
 /** Validates half-day appointments at a station (procedures/stations/appointment.ts). */
-import { type StepHooks, listHeld, refuseTooMany } from '#modules/core/cases'
+import { type StepHooks, listOpenCasesOfCaller, assertBelowCaseLimit } from '#modules/core/cases'
 import { type Context, advisoryLock, sql, validationError } from '#platform'
 import type { Chosen } from '#procedures'
 import { formatDay } from '#rules'
@@ -9,20 +9,20 @@ import { getStation } from './station.ts'
  * Limits bookings per account, so that one user cannot take all of a village's slots. Companions need no booking.
  * @throws DomainError INVALID
  */
-async function refuseHoarding(ctx: Context, stationId: string, day: string): Promise<void> {
-  const held = await listHeld(ctx, 'appointment')
-  if (held.some(({ aboutId, dueOn, state }) => aboutId === stationId && dueOn === day && state !== 'PASSED')) {
+async function assertWithinBookingLimit(ctx: Context, stationId: string, day: string): Promise<void> {
+  const bookings = await listOpenCasesOfCaller(ctx, 'appointment')
+  if (bookings.some(({ aboutId, dueOn, state }) => aboutId === stationId && dueOn === day && state !== 'PASSED')) {
     const en = 'You have booked here for this day. Those who come with you need no booking; to change it, cancel first.'
     throw validationError('INVALID', 'body.answers.day', '这天您已经约过这里了。同去的家人不用另约；要改时间，请先取消。', en)
   }
-  refuseTooMany(held, (most) => ({
-    zh: `同时最多约${most}次，请先取消一次。`,
-    en: `At most ${most} bookings at a time; cancel one first.`,
+  assertBelowCaseLimit(bookings, (limit) => ({
+    zh: `同时最多约${limit}次，请先取消一次。`,
+    en: `At most ${limit} bookings at a time; cancel one first.`,
   }))
 }
 
 /** Rejects a day on which the station is closed. @param next the first open day on or after `day` @throws DomainError INVALID */
-function refuseClosed(day: string, next: string | undefined): void {
+function assertOpenOn(day: string, next: string | undefined): void {
   if (next === day) return
   if (next === undefined)
     throw validationError('INVALID', 'body.answers.day', '这里近期不开门，请打电话问一问。', 'It is closed for long; ring and ask.')
@@ -35,13 +35,13 @@ function refuseClosed(day: string, next: string | undefined): void {
   )
 }
 
-export const ofAppointments: Partial<StepHooks> = {
+export const appointmentHooks: Partial<StepHooks> = {
   /**
    * Elderly and disabled people (`first`) can book even a full half day. The lock serializes requests for the last slot.
    * @throws DomainError INVALID
    */
-  async opens(ctx, _services, { atOffice }, said) {
-    const { station, day, half, first } = said as { station: Chosen; day: string; half: string; first: boolean }
+  async opens(ctx, _services, { atOffice }, answers) {
+    const { station, day, half, first } = answers as { station: Chosen; day: string; half: string; first: boolean }
     const { books, places, openFrom } = await getStation(ctx, station.entryId)
     if (!books)
       throw validationError(
@@ -50,11 +50,11 @@ export const ofAppointments: Partial<StepHooks> = {
         '这里不接受网上预约，请打电话问一问。',
         'No time can be booked here; ring and ask.',
       )
-    refuseClosed(day, openFrom(day))
+    assertOpenOn(day, openFrom(day))
     // Only mornings are checked, because a station's closing time is free text.
     if (half === 'MORNING' && ctx.now >= new Date(`${day}T12:00:00+08:00`))
       throw validationError('INVALID', 'body.answers.half', '这个半天已经过去了，请换个时间。', 'This half day is over; choose another.')
-    if (!atOffice) await refuseHoarding(ctx, station.entryId, day)
+    if (!atOffice) await assertWithinBookingLimit(ctx, station.entryId, day)
     if (first || places === null) return {}
     await advisoryLock(ctx, `appointment ${station.entryId} ${day}`)
     const { booked } = await ctx.get(sql<{ booked: number }>`

@@ -3,20 +3,20 @@
  * opening days and capacity.
  */
 import { randomUUID } from 'node:crypto'
-import { move, readCaseDetail } from '#modules/core/cases'
+import { applyStep, readCaseDetail } from '#modules/core/cases'
 import { addJob, type Job, type Projection, type Services, sql } from '#platform'
-import { stateOf } from '#procedures'
+import { getCaseState } from '#procedures'
 
-const booked = ['MORNING', 'AFTERNOON']
+const bookedStates = ['MORNING', 'AFTERNOON']
 
-export const followClosings: Projection = {
+export const stationClosureProjection: Projection = {
   name: 'stations.followClosings',
   listens: ['agencies.agency.closed'],
   async apply(ctx, events) {
     const bookings = await ctx.query(sql<{ county: string; id: string; closed: string; next: string }>`
       select k.county, k.id, g.name as closed, s.name as next
       from agencies.agency g join agencies.agency s on s.id = g.successor_id join cases.case k on k.about_id = g.id
-      where g.id = any(${events.map(({ nodeId }) => nodeId)}::uuid[]) and k.procedure = 'appointment' and k.state = any(${booked}::text[])`)
+      where g.id = any(${events.map(({ nodeId }) => nodeId)}::uuid[]) and k.procedure = 'appointment' and k.state = any(${bookedStates}::text[])`)
     for (const { county, id, closed, next } of bookings)
       await addJob(ctx, 'stations.callOff', { county, id, reason: `${closed}已经撤销，请到${next}办理，可以重新预约。` })
   },
@@ -24,13 +24,13 @@ export const followClosings: Projection = {
   async reset() {},
 }
 
-export const callOff = (services: Services): Job => ({
+export const cancelBookingJob = (services: Services): Job => ({
   name: 'stations.callOff',
   async work(ctx, payload) {
     const { county, id, reason } = payload as { county: string; id: string; reason: string }
-    const whole = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
-    if (!booked.includes(stateOf(whole.life))) return
-    const nodeId = whole.offices.get('station')?.id ?? null
-    await move(ctx, services, whole, { entryId: randomUUID(), step: 'callOff', side: 'station', nodeId, answers: { reason } })
+    const detail = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
+    if (!bookedStates.includes(getCaseState(detail.life))) return
+    const nodeId = detail.offices.get('station')?.id ?? null
+    await applyStep(ctx, services, detail, { entryId: randomUUID(), step: 'callOff', side: 'station', nodeId, answers: { reason } })
   },
 })

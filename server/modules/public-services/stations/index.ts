@@ -2,12 +2,12 @@
 import { caseStepsHook } from '#modules/core/cases'
 import * as contract from '#contract/public-services/stations'
 import { handle, type Module } from '#platform'
-import { ofAppointments } from './booking.ts'
-import { callOff, followClosings } from './closed.ts'
-import { ofInspections } from './inspecting.ts'
+import { appointmentHooks } from './booking.ts'
+import { cancelBookingJob, stationClosureProjection } from './closed.ts'
+import { inspectionHooks } from './inspecting.ts'
 import { callTicket, getCalls, getQueue, putQueue, putTicket } from './queue.ts'
 import { getStation } from './station.ts'
-import { shortStock } from './stock.ts'
+import { listLowStockTasks } from './stock.ts'
 
 export const stations: Module = {
   name: 'stations',
@@ -32,8 +32,8 @@ export const stations: Module = {
     handle(contract.callTicket, (ctx, { node, body }) => callTicket(ctx, node, body)),
     handle(contract.putQueue, (ctx, { node, body }) => putQueue(ctx, node, body)),
   ],
-  projections: [followClosings],
-  jobs: (services) => [callOff(services)],
-  tasks: shortStock,
-  hooks: [caseStepsHook.implement('appointment', ofAppointments), caseStepsHook.implement('inspection', ofInspections)],
+  projections: [stationClosureProjection],
+  jobs: (services) => [cancelBookingJob(services)],
+  tasks: listLowStockTasks,
+  hooks: [caseStepsHook.implement('appointment', appointmentHooks), caseStepsHook.implement('inspection', inspectionHooks)],
 }

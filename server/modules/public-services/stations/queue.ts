@@ -11,14 +11,16 @@ import { dayOf, rule } from '#rules'
 type Station = Pick<Node, 'id' | 'county'>
 type Ticket = QueueDay['tickets'][number]
 
-const at = ({ county, id }: Station) => sql`county = ${county} and station_id = ${id}`
+const isAtStation = ({ county, id }: Station) => sql`county = ${county} and station_id = ${id}`
 
 export async function getQueue(ctx: Context, station: Station): Promise<Queue> {
   const day = dayOf(ctx.now)
   const [tickets, days] = await Promise.all([
     ctx.query(sql<Ticket>`
-      select id, number, lane, state, desk, calls from stations.ticket where ${at(station)} and day = ${day} order by number`),
-    ctx.query(sql<Omit<QueueDay, 'tickets'>>`select day, taken, ahead from stations.day where ${at(station)} order by day desc limit 7`),
+      select id, number, lane, state, desk, calls from stations.ticket where ${isAtStation(station)} and day = ${day} order by number`),
+    ctx.query(
+      sql<Omit<QueueDay, 'tickets'>>`select day, taken, ahead from stations.day where ${isAtStation(station)} order by day desc limit 7`,
+    ),
   ])
   return shown({
     today: { day, taken: 0, ahead: 0, ...days.find((one) => one.day === day), tickets },
@@ -34,18 +36,18 @@ export async function getCalls(ctx: Context, id: string): Promise<ReturnsOf<type
 }
 
 /** Locks and loads the queue, so that no number is issued or called twice. */
-async function getInTurn(ctx: Context, station: Station): Promise<Queue> {
+async function lockQueue(ctx: Context, station: Station): Promise<Queue> {
   await advisoryLock(ctx, `queue ${station.id}`)
   return getQueue(ctx, station)
 }
 
 /** Saves today's queue and deletes the tickets of earlier days. */
-async function keep(ctx: Context, station: Station, queue: Queue): Promise<Queue> {
+async function saveQueue(ctx: Context, station: Station, queue: Queue): Promise<Queue> {
   const { day, taken, ahead, tickets } = queue.today
   if (taken === 0) return queue
   const { county, id: stationId } = station
   await ctx.query(sql`
-    with gone as (delete from stations.ticket where ${at(station)})
+    with gone as (delete from stations.ticket where ${isAtStation(station)})
     insert into stations.day (county, station_id, day, taken, ahead) values (${county}, ${stationId}, ${day}, ${taken}, ${ahead})
     on conflict (county, station_id, day) do update set taken = excluded.taken, ahead = excluded.ahead`)
   const rows = tickets.map((one) => ({ county, stationId, day, ...one }))
@@ -60,28 +62,28 @@ export async function putTicket(
   id: string,
   lane: Ticket['lane'],
 ): Promise<ReturnsOf<typeof contract.putTicket>> {
-  const taken = withTicket(await getInTurn(ctx, station), id, lane)
+  const taken = withTicket(await lockQueue(ctx, station), id, lane)
   if (taken === undefined) throw new DomainError('WRONG_STATE', { sentence: allTaken })
-  await keep(ctx, station, taken[0])
+  await saveQueue(ctx, station, taken[0])
   return taken[1]
 }
 
 export const callTicket = async (ctx: Context, station: Station, call: BodyOf<typeof contract.callTicket>): Promise<Queue> =>
-  keep(ctx, station, withCall(await getInTurn(ctx, station), call))
+  saveQueue(ctx, station, withCall(await lockQueue(ctx, station), call))
 
 /**
  * Merges a queue that was kept offline. It is audited if it adds or removes more than one ticket, or drops a ticket that was not called. A
  * station node sends a copy after each action, and those single changes are not audited.
  */
-export async function putQueue(ctx: Context, station: Station, brought: QueueDay): Promise<Queue> {
-  const before = await getInTurn(ctx, station)
-  const queue = withBrought(before, brought)
-  const gone = before.today.tickets.filter(({ id, state }) => {
+export async function putQueue(ctx: Context, station: Station, uploaded: QueueDay): Promise<Queue> {
+  const before = await lockQueue(ctx, station)
+  const queue = withBrought(before, uploaded)
+  const removed = before.today.tickets.filter(({ id, state }) => {
     const now = queue.today.tickets.find((one) => one.id === id)
     return now === undefined || (state === 'WAITING' && now.state === 'MISSED')
   })
-  const come = queue.today.taken - before.today.taken
-  if (Math.max(come, gone.length) > 1 || gone.some(({ state }) => state !== 'CALLED'))
-    ctx.audit({ operation: 'stations.putQueue', county: station.county, subjectId: station.id, rows: come + gone.length })
-  return keep(ctx, station, queue)
+  const addedCount = queue.today.taken - before.today.taken
+  if (Math.max(addedCount, removed.length) > 1 || removed.some(({ state }) => state !== 'CALLED'))
+    ctx.audit({ operation: 'stations.putQueue', county: station.county, subjectId: station.id, rows: addedCount + removed.length })
+  return saveQueue(ctx, station, queue)
 }

@@ -9,21 +9,21 @@ import { addDays, calendarOf, dayOf } from '#rules'
 type Station = ReturnsOf<typeof operation>
 type Row = Pick<Station, 'id' | 'name' | 'address' | 'phone' | 'hours' | 'areaCode'> & { kind: string; answers: Answers }
 
-const chosenIn = (answers: Answers, key: string) =>
+const getOptionLabels = (answers: Answers, key: string) =>
   [answers[key]].flat().flatMap((one) => findRegister('stations')?.fields[key]?.options?.[String(one)] ?? [])
 
 /** Returns the first and last day of an announced temporary closure. */
-const closingIn = ({ closedFrom: from, closedUntil: until }: Answers): Station['closed'] =>
+const getClosure = ({ closedFrom: from, closedUntil: until }: Answers): Station['closed'] =>
   typeof from === 'string' ? { from, until: typeof until === 'string' ? until : from } : null
 
 /** How many days ahead to search for the next open day. */
-const daysLooked = 60
+const searchDays = 60
 
 /** Finds the first open day on or after `first`, from the station's weekdays or else the county's official calendar. */
-function openFrom(first: string, county: string, answers: Answers): string | undefined {
-  const [named, closed] = [(answers['days'] as string[] | undefined) ?? [], closingIn(answers)]
+function findNextOpenDay(first: string, county: string, answers: Answers): string | undefined {
+  const [named, closed] = [(answers['days'] as string[] | undefined) ?? [], getClosure(answers)]
   const weekdays = named.filter((one) => one !== 'HOLIDAYS')
-  return calendarOf(first, addDays(first, daysLooked), { county, market: null }).find(({ day, weekday, work, holidays }) => {
+  return calendarOf(first, addDays(first, searchDays), { county, market: null }).find(({ day, weekday, work, holidays }) => {
     if (closed !== null && closed.from <= day && day <= closed.until) return false
     if (work === 'HOLIDAY' || holidays.some(({ reach }) => reach === 'LOCAL'))
       return named.includes('HOLIDAYS') && (weekdays.length === 0 || weekdays.includes(String(weekday)))
@@ -50,15 +50,15 @@ export async function getStation(ctx: Context, id: string): Promise<Station & Bo
       group by role order by role`),
   ])
   const { way, places } = answers
-  const closed = closingIn(answers)
+  const closed = getClosure(answers)
   return {
     ...station,
     way: typeof way === 'string' ? way : '',
-    wheelchair: chosenIn(answers, 'wheelchair')[0] ?? null,
-    offers: chosenIn(answers, 'offers'),
-    days: chosenIn(answers, 'days'),
+    wheelchair: getOptionLabels(answers, 'wheelchair')[0] ?? null,
+    offers: getOptionLabels(answers, 'offers'),
+    days: getOptionLabels(answers, 'days'),
     closed: closed !== null && closed.until >= dayOf(ctx.now) ? closed : null,
-    openFrom: (day) => openFrom(day, station.areaCode.slice(0, 6), answers),
+    openFrom: (day) => findNextOpenDay(day, station.areaCode.slice(0, 6), answers),
     posts,
     books: (kind === 'STATION' || kind === 'SERVICE_CENTRE') && posts.length > 0 && places !== 0,
     places: typeof places === 'number' ? places : null,

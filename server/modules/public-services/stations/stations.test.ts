@@ -12,30 +12,38 @@ import * as contract from '#contract/public-services/stations'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { setClock, sql } from '#platform'
 import { addDays } from '#rules'
-import { chosen, type Desk, deskAt, fillOffices, lastPaper, paperOf } from '../../../test/offices.ts'
+import { nodeAnswer, type Desk, deskAt, seedOffices, readLastStepDocument, readLatestDocument } from '../../../test/offices.ts'
 
 const [village, township] = ['532530102201', '532530102000']
 const stationId = agencyId(village)
 /** A Friday; 清明 is from 4 to 6 April. */
 const today = '2026-03-13'
-const opens = { days: ['1', '5', '7'], closedFrom: '2026-03-20', closedUntil: '2026-03-22' }
+const openingDays = { days: ['1', '5', '7'], closedFrom: '2026-03-20', closedUntil: '2026-03-22' }
 let testApp: TestApp
 let clerk: Desk
 let head: Desk
 let centre: Desk
 let resident: Person
-let station: Awaited<ReturnType<typeof chosen>>
+let station: Awaited<ReturnType<typeof nodeAnswer>>
 
 beforeAll(async () => {
   setClock(`${today}T10:00:00+08:00`)
   testApp = await createTestApp()
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   clerk = await deskAt(testApp, '盘小梅', village)
   head = await deskAt(testApp, '李国强', village, undefined, 'AGENCY_HEAD')
   centre = await deskAt(testApp, '罗小琴', township)
   resident = await testApp.signIn('GROUP_LEADER', '丙村党支部', { name: '李阿香' })
-  station = await chosen(testApp, stationId)
-  const answers = { name: station.name, hours: '街天照常', way: '过桥左手边', wheelchair: 'HELP', offers: ['HOME'], places: 2, ...opens }
+  station = await nodeAnswer(testApp, stationId)
+  const answers = {
+    name: station.name,
+    hours: '街天照常',
+    way: '过桥左手边',
+    wheelchair: 'HELP',
+    offers: ['HOME'],
+    places: 2,
+    ...openingDays,
+  }
   const params = { organisationId: stationId, register: 'stations', entryId: stationId }
   await head.person.call(putEntry, { params, body: { answers, version: 0 } })
 })
@@ -91,37 +99,38 @@ test('a half day has limited slots, also on a Sunday, and elderly or disabled pe
   expect((await resident.refusal(openMyCase, booking({ day }))).fields).toMatchObject([{ path: 'body.answers.half' }])
   const { caseId = '' } = booked[0] ?? {}
   expect(await winner.call(getMyCase, { params: { caseId } })).toMatchObject({ state: 'MORNING', agreed: true })
-  expect(await paperOf(testApp, winner, caseId)).toMatch(/办事预约单.*已约好\d+年.*上午到.*便民服务站办事/s)
+  expect(await readLatestDocument(testApp, winner, caseId)).toMatch(/办事预约单.*已约好\d+年.*上午到.*便民服务站办事/s)
   await winner.call(moveMyCase, { params: { caseId, entryId: randomUUID() }, body: { step: 'withdraw', seen: 99, answers: {} } })
   await winner.call(openMyCase, booking({ day }))
   await resident.call(openMyCase, booking({ day, first: true }))
 })
 
-const refusedOn = async (who: Person, more: object) => (await who.refusal(openMyCase, booking(more))).fields[0]?.message
+const getBookingError = async (who: Person, more: object) => (await who.refusal(openMyCase, booking(more))).fields[0]?.message
 
 test('one account can have one booking per day at a station, and four in total', async () => {
   const [eager, day] = [await testApp.signIn('MEMBER', '甲村党支部'), '2026-03-16']
   await eager.call(openMyCase, booking({ day }))
-  for (const more of [{}, { first: true }, { half: 'AFTERNOON' }]) expect(await refusedOn(eager, { day, ...more })).toContain('已经约过')
+  for (const more of [{}, { first: true }, { half: 'AFTERNOON' }])
+    expect(await getBookingError(eager, { day, ...more })).toContain('已经约过')
   for (const date of [23, 27, 29]) await eager.call(openMyCase, booking({ day: `2026-03-${date}` }))
-  expect(await refusedOn(eager, { day: '2026-03-30' })).toContain('同时最多')
+  expect(await getBookingError(eager, { day: '2026-03-30' })).toContain('同时最多')
 })
 
 test('booking a closed day is rejected with the next open day', async () => {
-  const [usual, old] = [await chosen(testApp, centre.organisationId), { first: true }]
-  expect(await refusedOn(resident, { day: '2026-03-17', ...old }), 'a Tuesday, and then its own closing').toContain('3月23日')
-  expect(await refusedOn(resident, { day: '2026-04-05' }), 'a Sunday that is a holiday').toContain('4月10日')
-  expect(await refusedOn(resident, { day: '2026-04-04', station: usual }), 'working days, where it has not said').toContain('4月7日')
+  const [usual, old] = [await nodeAnswer(testApp, centre.organisationId), { first: true }]
+  expect(await getBookingError(resident, { day: '2026-03-17', ...old }), 'a Tuesday, and then its own closing').toContain('3月23日')
+  expect(await getBookingError(resident, { day: '2026-04-05' }), 'a Sunday that is a holiday').toContain('4月10日')
+  expect(await getBookingError(resident, { day: '2026-04-04', station: usual }), 'working days, where it has not said').toContain('4月7日')
 })
 
 test('booking is rejected at an unstaffed station or too far ahead', async () => {
-  const empty = await chosen(testApp, agencyId('532530102202'))
+  const empty = await nodeAnswer(testApp, agencyId('532530102202'))
   expect((await resident.refusal(openMyCase, booking({ station: empty }))).fields).toMatchObject([{ path: 'body.answers.station' }])
   expect((await resident.refusal(openMyCase, booking({ day: addDays(today, 40) }))).fields).toMatchObject([{ path: 'body.answers.day' }])
 })
 
 test("a station can book the centre for a resident without a phone, and the booking appears in the centre's list", async () => {
-  const { answers } = booking({ station: await chosen(testApp, centre.organisationId), who: '盘阿婆', first: true }).body
+  const { answers } = booking({ station: await nodeAnswer(testApp, centre.organisationId), who: '盘阿婆', first: true }).body
   const caseId = await clerk.open('appointment', answers)
   const query = { view: 'waiting', procedure: 'appointment' } as const
   const { items } = await centre.person.call(listCases, { params: { organisationId: centre.organisationId }, query })
@@ -131,11 +140,11 @@ test("a station can book the centre for a resident without a phone, and the book
 })
 
 const params = { organisationId: stationId }
-const take = (lane: Waiting['lane'], ticketId = randomUUID()) =>
+const takeTicket = (lane: Waiting['lane'], ticketId = randomUUID()) =>
   clerk.person.call(contract.putTicket, { params: { ...params, ticketId }, body: { lane } })
 const call = (act: BodyIn<typeof contract.callTicket>['act'], number: number | null, desk = 1) =>
   clerk.person.call(contract.callTicket, { params, body: { act, desk, number } })
-const shown = () => testApp.stranger.call(contract.getCalls, { params: { stationId } })
+const getDisplay = () => testApp.stranger.call(contract.getCalls, { params: { stationId } })
 
 test('at most two priority tickets go ahead in a row, a repeated call skips no ticket, and only the daily count is kept', async () => {
   const yesterday = addDays(today, -1)
@@ -145,19 +154,21 @@ test('at most two priority tickets go ahead in a row, a repeated call skips no t
     ),
   )
   const id = randomUUID()
-  expect([await take('USUAL', id), await take('USUAL', id)]).toEqual([
+  expect([await takeTicket('USUAL', id), await takeTicket('USUAL', id)]).toEqual([
     { number: 1, ahead: 0 },
     { number: 1, ahead: 0 },
   ])
-  await take('BOOKED')
-  expect(await take('FIRST')).toEqual({ number: 3, ahead: 0 })
-  expect((await Promise.all([take('FIRST'), take('FIRST')])).map(({ number }) => number).toSorted((a, b) => a - b)).toEqual([4, 5])
-  expect(await shown()).toEqual({ called: [], waiting: [3, 4, 1, 5, 2], missed: [] })
+  await takeTicket('BOOKED')
+  expect(await takeTicket('FIRST')).toEqual({ number: 3, ahead: 0 })
+  expect((await Promise.all([takeTicket('FIRST'), takeTicket('FIRST')])).map(({ number }) => number).toSorted((a, b) => a - b)).toEqual([
+    4, 5,
+  ])
+  expect(await getDisplay()).toEqual({ called: [], waiting: [3, 4, 1, 5, 2], missed: [] })
 
   await Promise.all([call('NEXT', null), call('NEXT', null)])
   expect((await call('NEXT', null, 2)).waiting[0]).toEqual({ number: 1, lane: 'USUAL', due: true })
   await call('AGAIN', 3)
-  expect((await shown()).called).toEqual([
+  expect((await getDisplay()).called).toEqual([
     { number: 3, desk: 1, calls: 2 },
     { number: 4, desk: 2, calls: 1 },
   ])
@@ -180,7 +191,7 @@ test("an uploaded queue cannot use up the day's numbers, and is audited if it ma
   expect((await call('AGAIN', 6)).called).toMatchObject([{ number: 6 }])
   const crowd = Array.from({ length: 999 }, (_, n) => ticket(n + 1))
   expect([await put(contract.mostTaken), await put(999, crowd), await put(999)]).toEqual([6, 6, 999])
-  expect(await take('USUAL')).toEqual({ number: 1000, ahead: 0 })
+  expect(await takeTicket('USUAL')).toEqual({ number: 1000, ahead: 0 })
   const audited = await testApp.inside((ctx) => ctx.query(sql`select operation from platform.audit where operation like 'stations.%'`))
   expect(audited).toHaveLength(1)
 })
@@ -190,12 +201,12 @@ test('a waiting ticket is called within a bounded number of calls, whatever tick
   fc.assert(
     fc.property(fc.array(lane, { maxLength: 6 }), fc.infiniteStream(fc.array(lane, { minLength: 1, maxLength: 2 })), (before, later) => {
       let waiting: Waiting[] = [...before, 'USUAL' as const].map((each, n) => ({ lane: each, number: n + 1 }))
-      const mine = waiting.length
-      let [ahead, taken] = [0, mine]
-      for (let calls = 0; calls < mine * 3; calls += 1) {
+      const ownNumber = waiting.length
+      let [ahead, taken] = [0, ownNumber]
+      for (let calls = 0; calls < ownNumber * 3; calls += 1) {
         for (const each of later.next().value as Waiting['lane'][]) waiting.push({ lane: each, number: (taken += 1) })
         const [next, ...rest] = inOrder(waiting, ahead, 2)
-        if (next?.number === mine) return true
+        if (next?.number === ownNumber) return true
         ;[waiting, ahead] = [rest, next?.ahead ?? 0]
       }
       return false
@@ -213,7 +224,7 @@ test('the township inspects, the station fixes, the township confirms; a station
   await clerk.take(caseId, 'fix', { done: '已清走' })
   expect(await centre.waiting()).toEqual(['站点检查：待确认'])
   await centre.take(caseId, 'confirm')
-  expect(await lastPaper(centre, caseId)).toMatch(/站点检查记录.*坡道被杂物堵住.*已清走/s)
+  expect(await readLastStepDocument(centre, caseId)).toMatch(/站点检查记录.*坡道被杂物堵住.*已清走/s)
   await centre.open('inspection', { station, seenOn: today, amiss: false })
   expect(await clerk.waiting()).not.toContain('站点检查：待整改')
   const others = [clerk, await deskAt(testApp, '邻镇', '532530101000')]
@@ -232,7 +243,7 @@ test("an unfixed finding is escalated to the inspector's superior, who settles i
   await centre.take(caseId, 'report', { left: '还是不开门' })
   expect(await government.waiting()).toEqual(['站点检查：没有改好，待上级处理'])
   await government.take(caseId, 'settle', { measure: '由镇中心派人轮值' })
-  expect(await lastPaper(government, caseId)).toMatch(/站点检查记录.*还是不开门.*由镇中心派人轮值/s)
+  expect(await readLastStepDocument(government, caseId)).toMatch(/站点检查记录.*还是不开门.*由镇中心派人轮值/s)
 })
 
 test('a post is offered only the procedures that it can open', async () => {

@@ -3,16 +3,16 @@
  * stored.
  */
 import { type StepHooks, readCaseDetail, type CaseDetail } from '#modules/core/cases'
-import { findCertificate, stateNow } from '#modules/core/certificates'
+import { findCertificate, currentCertificateState } from '#modules/core/certificates'
 import type { ReturnsOf } from '#contract/operation'
 import type { getMyTalentCard } from '#contract/public-services/talents'
 import { type Context, advisoryLock, type Services, sql, validationError } from '#platform'
-import { ageOn, dueHere, isPerson, stateOf, timeInWords, timeOf } from '#procedures'
+import { ageOn, getEarliestDueDate, isPerson, getCaseState, formatTimeLimit, resolveTimeLimit } from '#procedures'
 import { matchPolicy, policies, tracks } from '#procedures/definitions'
 import { dayOf } from '#rules'
 
 /** Lists the caller's open cases of a procedure, newest first. */
-async function running(ctx: Context, services: Services, procedure: string): Promise<CaseDetail[]> {
+async function listOwnOpenCases(ctx: Context, services: Services, procedure: string): Promise<CaseDetail[]> {
   const found = await ctx.query(sql<{ county: string; id: string }>`
     select county, id from cases.case where applicant_id = ${ctx.account.personId} and procedure = ${procedure} and closed_on is null
     order by opened_on desc, id`)
@@ -21,21 +21,22 @@ async function running(ctx: Context, services: Services, procedure: string): Pro
 
 /** Finds the caller's card that is valid today. */
 async function findCard(ctx: Context, services: Services) {
-  for (const whole of await running(ctx, services, 'talent')) {
+  for (const whole of await listOwnOpenCases(ctx, services, 'talent')) {
     const certificate = await findCertificate(ctx, whole)
     const { person, programme } = whole.life.answers
     const track = tracks[String(programme)]
-    if (certificate === undefined || stateNow(ctx, certificate) !== 'VALID' || !isPerson(person) || track === undefined) continue
+    if (certificate === undefined || currentCertificateState(ctx, certificate) !== 'VALID' || !isPerson(person) || track === undefined)
+      continue
     const holder = { track, age: ageOn(person.identityNumber, dayOf(ctx.now)), since: certificate.validFrom }
     return { whole, person, holder, validUntil: certificate.validUntil }
   }
   return undefined
 }
 
-function claimedIn({ id, defined, life }: CaseDetail) {
+function serializeClaim({ id, defined, life }: CaseDetail) {
   const { contact = '', telephone = '' } = life.answers as { contact?: string; telephone?: string }
-  const stands = defined.states[stateOf(life)]?.words ?? defined.words
-  return { caseId: id, stands, dueOn: dueHere(defined, life)?.day ?? null, contact, telephone }
+  const stands = defined.states[getCaseState(life)]?.words ?? defined.words
+  return { caseId: id, stands, dueOn: getEarliestDueDate(defined, life)?.day ?? null, contact, telephone }
 }
 
 export async function getMyCard(ctx: Context, services: Services): Promise<ReturnsOf<typeof getMyTalentCard>> {
@@ -43,34 +44,42 @@ export async function getMyCard(ctx: Context, services: Services): Promise<Retur
   if (card === undefined) return { card: null }
   const { whole, person, holder, validUntil } = card
   const on = dayOf(ctx.now)
-  const claims = await running(ctx, services, 'talent-service')
+  const claims = await listOwnOpenCases(ctx, services, 'talent-service')
   const matched = Object.entries(policies).map(([code, policy]) => {
     const { words, gives, source, within } = policy
     const claim = claims.find(({ life }) => life.answers['service'] === code)
-    const takes = timeInWords(timeOf(within, { on, at: whole.county }))
-    return { code, words, gives, source, takes, ...matchPolicy(policy, holder, on), claimed: claim === undefined ? null : claimedIn(claim) }
+    const takes = formatTimeLimit(resolveTimeLimit(within, { on, at: whole.county }))
+    return {
+      code,
+      words,
+      gives,
+      source,
+      takes,
+      ...matchPolicy(policy, holder, on),
+      claimed: claim === undefined ? null : serializeClaim(claim),
+    }
   })
   return { card: { caseId: whole.id, holder: person.name, track: holder.track.words, validUntil, policies: matched } }
 }
 
-const refused = (zh: string, en: string) => validationError('INVALID', 'body.answers.service', zh, en)
+const serviceError = (zh: string, en: string) => validationError('INVALID', 'body.answers.service', zh, en)
 
 /** A card holder who meets the conditions can claim a service, with one open claim per service. Their identity comes from the card. */
-export const ofServices: Partial<StepHooks> = {
+export const talentServiceHooks: Partial<StepHooks> = {
   async opens(ctx, services, { atOffice, on }, { service }) {
-    if (atOffice) throw refused('这项服务由持卡人在自己的手机上申请。', 'The holder of the card claims this on their own phone.')
+    if (atOffice) throw serviceError('这项服务由持卡人在自己的手机上申请。', 'The holder of the card claims this on their own phone.')
     const [card, policy] = [await findCard(ctx, services), policies[String(service)]]
     if (card === undefined || policy === undefined)
-      throw refused(
+      throw serviceError(
         '您没有有效的人才服务卡。入选并签订协议后才能申请。',
         'You hold no valid talent card. It comes with the agreement after an award.',
       )
     const { holds, why } = matchPolicy(policy, card.holder, on)
-    if (!holds) throw refused(`${why.zh}请选别的服务。`, `${why.en} Choose another service.`)
+    if (!holds) throw serviceError(`${why.zh}请选别的服务。`, `${why.en} Choose another service.`)
     await advisoryLock(ctx, `talent service ${card.whole.id}`)
-    const same = (await running(ctx, services, 'talent-service')).find(({ life }) => life.answers['service'] === service)
+    const same = (await listOwnOpenCases(ctx, services, 'talent-service')).find(({ life }) => life.answers['service'] === service)
     const end = same?.number.slice(-4)
-    if (end !== undefined) throw refused(`这项服务已经在办（尾号${end}），不用再申请。`, `This is being done already (…${end}).`)
+    if (end !== undefined) throw serviceError(`这项服务已经在办（尾号${end}），不用再申请。`, `This is being done already (…${end}).`)
     const { words } = card.holder.track
     return { person: card.person, because: { zh: `${words.zh}。${why.zh}`, en: `${words.en}. ${why.en}` } }
   },

@@ -3,10 +3,10 @@ import { caseStepsHook } from '#modules/core/cases'
 import { getMyTalentCard } from '#contract/public-services/talents'
 import { streamsHook } from '#modules/core/exchange'
 import { handle, type Module } from '#platform'
-import { getMyCard, ofServices } from './card.ts'
-import { inOwnProvince } from './province.ts'
-import { cross, forget, leaving, results } from './streams.ts'
-import { ofApplications } from './tranches.ts'
+import { getMyCard, talentServiceHooks } from './card.ts'
+import { provinceHooks } from './province.ts'
+import { syncToIntranet, eraseOnIntranet, outboundApplications, results } from './streams.ts'
+import { trancheHooks } from './tranches.ts'
 
 export { type Application, applications, results } from './streams.ts'
 
@@ -16,9 +16,9 @@ export const talents: Module = {
   handlers: (services) => [handle(getMyTalentCard, (ctx) => getMyCard(ctx, services))],
   hooks: [
     // The intranet replaces the application stream with its own, which can receive.
-    streamsHook.implementDefault(leaving.name, leaving),
+    streamsHook.implementDefault(outboundApplications.name, outboundApplications),
     streamsHook.implement(results.name, results),
-    caseStepsHook.implement('talent', { ...ofApplications, ...inOwnProvince, moved: cross, erased: forget }),
-    caseStepsHook.implement('talent-service', ofServices),
+    caseStepsHook.implement('talent', { ...trancheHooks, ...provinceHooks, moved: syncToIntranet, erased: eraseOnIntranet }),
+    caseStepsHook.implement('talent-service', talentServiceHooks),
   ],
 }

@@ -6,7 +6,7 @@ import { getProvince } from '#modules/directory/provisions'
 
 const isOffered = async (ctx: Context): Promise<boolean> => (await getProvince(ctx)).code === findProcedure('talent')?.province
 
-export const inOwnProvince: Partial<StepHooks> = {
+export const provinceHooks: Partial<StepHooks> = {
   isOffered,
   /** @throws DomainError INVALID in another province */
   async opens(ctx) {

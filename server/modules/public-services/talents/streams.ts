@@ -2,27 +2,27 @@
  * Exchange streams: an application goes to the intranet after its form check, and the result comes back. Attachments stay on the extranet.
  */
 import { z } from 'zod'
-import { type StepHooks, moveByItself, readCaseDetail, type CaseDetail } from '#modules/core/cases'
+import { type StepHooks, applyAutomaticStep, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { Day } from '#contract/schemas'
-import { isPaired, send, type Stream } from '#modules/core/exchange'
+import { isPaired, sendToOtherZone, type Stream } from '#modules/core/exchange'
 import { type Context, type Services, sql } from '#platform'
-import { dueHere, isChosen, isPerson, stateOf } from '#procedures'
+import { getEarliestDueDate, isChosen, isPerson, getCaseState } from '#procedures'
 import { tracks } from '#procedures/definitions'
 
 const CaseNumber = z.string().regex(/^\d{17}$/)
-const Said = z.string().max(2000)
+const FreeText = z.string().max(2000)
 
 /** It has no identity number or phone number, because the intranet does not need them. */
 const Application = z.strictObject({
   number: CaseNumber,
   track: z.string().refine((code) => Object.hasOwn(tracks, code)),
   dueOn: Day.nullable(),
-  name: Said,
-  unit: Said,
-  line: Said,
-  signers: Said,
-  work: Said,
-  recommendation: Said,
+  name: FreeText,
+  unit: FreeText,
+  line: FreeText,
+  signers: FreeText,
+  work: FreeText,
+  recommendation: FreeText,
 })
 export type Application = z.output<typeof Application>
 
@@ -36,7 +36,7 @@ export const applications: Omit<Stream<Application>, 'receive'> = {
 }
 
 /** The extranet's version of the stream, which only sends. */
-export const leaving: Stream<Application> = {
+export const outboundApplications: Stream<Application> = {
   ...applications,
   receive: () => Promise.reject(new Error('only the intranet can receive talent applications')),
 }
@@ -50,28 +50,38 @@ export const results: Stream<{ number: string; chosen: boolean }> = {
   /** A result has no effect if the application was withdrawn in the meantime. */
   async receive(ctx, services, id, result) {
     if (result === null) return
-    const whole = await readCaseDetail(ctx, services, sql`k.id = ${id} and k.number = ${result.number} and k.procedure = 'talent'`, true)
-    await moveByItself(ctx, services, whole, result.chosen ? 'chosenInside' : 'notChosenInside')
+    const detail = await readCaseDetail(ctx, services, sql`k.id = ${id} and k.number = ${result.number} and k.procedure = 'talent'`, true)
+    await applyAutomaticStep(ctx, services, detail, result.chosen ? 'chosenInside' : 'notChosenInside')
   },
 }
 
-function applicationIn({ number, defined, life }: CaseDetail): Application {
+function serializeApplication({ number, defined, life }: CaseDetail): Application {
   const { person, employer } = life.answers
   const { programme = '', line = '', signers = '', work = '', recommendation = '' } = life.answers as Partial<Record<string, string>>
   const [name, unit] = [isPerson(person) ? person.name : '', isChosen(employer) ? employer.name : '']
-  return { number, track: programme, dueOn: dueHere(defined, life)?.day ?? null, name, unit, line, signers, work, recommendation }
+  return {
+    number,
+    track: programme,
+    dueOn: getEarliestDueDate(defined, life)?.day ?? null,
+    name,
+    unit,
+    line,
+    signers,
+    work,
+    recommendation,
+  }
 }
 
 /** Sends or recalls an application after a step. Without a paired intranet, the province enters the result manually. */
-export async function cross(ctx: Context, services: Services, whole: CaseDetail): Promise<void> {
-  const [before, last] = [whole.rows.at(-2), whole.rows.at(-1)]
-  if (last?.step === 'goInside') return send(ctx, services, leaving, whole.id, applicationIn(whole))
-  if (before?.state === 'INSIDE' && last?.side !== 'machine') return send(ctx, services, leaving, whole.id, null)
-  if (stateOf(whole.life) === 'JUDGED' && (await isPaired(ctx))) await moveByItself(ctx, services, whole, 'goInside')
+export async function syncToIntranet(ctx: Context, services: Services, detail: CaseDetail): Promise<void> {
+  const [before, last] = [detail.rows.at(-2), detail.rows.at(-1)]
+  if (last?.step === 'goInside') return sendToOtherZone(ctx, services, outboundApplications, detail.id, serializeApplication(detail))
+  if (before?.state === 'INSIDE' && last?.side !== 'machine') return sendToOtherZone(ctx, services, outboundApplications, detail.id, null)
+  if (getCaseState(detail.life) === 'JUDGED' && (await isPaired(ctx))) await applyAutomaticStep(ctx, services, detail, 'goInside')
 }
 
 /** Passes an erasure on to the intranet with the next package. */
-export const forget: StepHooks['erased'] = async (ctx, { county, id }, { secrets }) => {
+export const eraseOnIntranet: StepHooks['erased'] = async (ctx, { county, id }, { secrets }) => {
   if (await ctx.find(sql`select from cases.entry where county = ${county} and case_id = ${id} and step = 'goInside'`))
-    await send(ctx, { zone: leaving.from, secrets }, leaving, id, null)
+    await sendToOtherZone(ctx, { zone: outboundApplications.from, secrets }, outboundApplications, id, null)
 }

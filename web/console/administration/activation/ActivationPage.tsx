@@ -4,13 +4,13 @@ import { type ReactNode, useState } from 'react'
 import { activationStates, issueActivationCodes, listActivationPeople, listActivationPlaces } from '#contract/administration/activation'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { roleNames } from '#contract/roles'
-import { showMoment } from '../../../shared/dates.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { type Language, type translate, type TranslationKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import { pageTitle } from '../../ui/navigation.ts'
 import { ResetForm } from './ResetForm.tsx'
 import { type Issued, Slips } from './Slips.tsx'
@@ -63,7 +63,9 @@ const columnsOf = (t: typeof translate, { language, chosen, setChosen, action, i
         {person.needsApproval && canGetCode(person) && <span className="tag">{t('activation.needsApproval')}</span>}
         {!person.inReach && person.state !== 'IN_USE' && <div className="quiet">{t('activation.outOfReach')}</div>}
         {person.state === 'ISSUED' && person.expiresAt !== null && (
-          <div className="quiet">{t('activation.issuedBy', { name: person.issuedByName, at: showMoment(person.expiresAt, language) })}</div>
+          <div className="quiet">
+            {t('activation.issuedBy', { name: person.issuedByName, at: formatDateTime(person.expiresAt, language) })}
+          </div>
         )}
       </>
     ),
@@ -181,7 +183,7 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
           items.length === 0 ? (
             <Empty text={t('activation.empty')} />
           ) : (
-            <Rows
+            <DataTable
               label={t(pageTitle('activation'))}
               columns={columns}
               rows={items}

@@ -3,8 +3,8 @@ import { Alert, Button, Flex } from 'antd'
 import { useMemo } from 'react'
 import type { issueActivationCodes } from '#contract/administration/activation'
 import type { ReturnsOf } from '#contract/operation'
-import { CodePicture } from '../../../shared/CodePicture.tsx'
-import { showMoment } from '../../../shared/dates.ts'
+import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { platformOrigin } from '../../../shared/origin.ts'
 
@@ -12,9 +12,9 @@ export type Issued = ReturnsOf<typeof issueActivationCodes>
 
 export function Slips({ issued: { slips, expiresAt, hasMore }, onClose }: { issued: Issued; onClose: () => void }) {
   const t = useT()
-  const at = showMoment(expiresAt, useLanguage())
+  const at = formatDateTime(expiresAt, useLanguage())
   const site = platformOrigin()
-  const picture = useMemo(() => <CodePicture text={`${site}/?activate`} label={site} level="L" />, [site])
+  const picture = useMemo(() => <QrCodeImage text={`${site}/?activate`} label={site} level="L" />, [site])
   return (
     <div className="page">
       <div className="activation-notice">

@@ -10,11 +10,11 @@ import {
   type ImportSummary,
   listImports,
 } from '#contract/administration/imports'
-import { showMoment } from '../../../shared/dates.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { Failed } from '../../../shared/states.tsx'
-import { Choice } from '../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { SearchField } from '../../ui/field/SearchField.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
 import { useCountsText } from './parts.tsx'
@@ -32,7 +32,7 @@ export function History() {
     <div className="import-history">
       <div className="buttons">
         <SearchField label={t('imports.history.search')} value={q} onSearch={setQ} />
-        <Choice<ImportKind>
+        <NativeSelect<ImportKind>
           aria-label={t('imports.history.filter')}
           value={kind ?? ''}
           none={t('imports.history.allKinds')}
@@ -62,7 +62,7 @@ export function History() {
             },
             { title: t('imports.kind'), render: (_, row) => t(importKinds.words[row.kind]) },
             { title: t('imports.target'), dataIndex: 'organisationName' },
-            { title: t('imports.history.uploadedAt'), render: (_, { uploadedAt }) => showMoment(uploadedAt, language) },
+            { title: t('imports.history.uploadedAt'), render: (_, { uploadedAt }) => formatDateTime(uploadedAt, language) },
             {
               title: t('imports.state'),
               render: (_, { state }) => <StatusBadge tone={tones[state] ?? 'wait'}>{t(importStates.words[state])}</StatusBadge>,

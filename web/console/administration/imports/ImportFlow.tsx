@@ -6,7 +6,7 @@ import { getImport, type ImportDetail, type ImportState, importStates, runningIm
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import type { ImportTarget } from './ImportButton.tsx'
 import { MappingStep } from './MappingStep.tsx'
 import { PreviewStep } from './PreviewStep.tsx'
@@ -26,7 +26,7 @@ interface ImportFlowProps extends ImportTarget {
 
 export function ImportFlow({ kind, organisationId, variant, onDone }: ImportFlowProps) {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const importId = address.get('import')
   const asked = useImport(importId, onDone)
   // A page that embeds several flows has one address for all of them.

@@ -8,10 +8,10 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { Choice } from '../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { Field } from '../../ui/field/Field.tsx'
 import { OrganisationField } from '../../ui/field/OrganisationField.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { History } from './History.tsx'
@@ -20,7 +20,7 @@ import { ImportFlow } from './ImportFlow.tsx'
 
 export function ImportsPage() {
   const t = useT()
-  const importId = useAddress().get('import')
+  const importId = useUrlState().get('import')
   return (
     <div className="page imports-page">
       {importId === undefined ? <NewImport /> : <OpenImport importId={importId} />}
@@ -33,7 +33,7 @@ export function ImportsPage() {
 
 function OpenImport({ importId }: { importId: string }) {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const request = useOperation(getImport, { params: { importId } })
   const { data } = request
   const title = data === undefined ? t('imports.details') : t('imports.button', { kind: t(importKinds.words[data.kind]) })
@@ -49,7 +49,7 @@ function OpenImport({ importId }: { importId: string }) {
 
 function NewImport() {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const { post } = useSession()
   const may = usePermission()
   const mayImport = useMayImport()
@@ -69,7 +69,7 @@ function NewImport() {
     <Card title={<h2>{t('imports.new')}</h2>}>
       <div className="import-choices">
         <Field label={t('imports.kind')}>
-          <Choice<ImportKind>
+          <NativeSelect<ImportKind>
             value={kind}
             options={kinds}
             nameOf={(each) => t(importKinds.words[each])}
@@ -78,7 +78,7 @@ function NewImport() {
         </Field>
         {kind === 'registers' && (
           <Field label={t('imports.register')}>
-            <Choice
+            <NativeSelect
               value={register?.code ?? ''}
               none={t('imports.choose')}
               options={registers.map(({ code }) => code)}

@@ -4,7 +4,7 @@ import { useState } from 'react'
 import { getImportMapping, type ImportDetail, type ImportSheet, putImportMapping } from '#contract/administration/imports'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { Choice } from '../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { Field, FormError } from '../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { DiscardButton } from './parts.tsx'
@@ -132,7 +132,7 @@ function SheetMapping({ sheet, fields, onChange }: SheetMappingProps) {
               title: t('imports.mapping.field'),
               width: '22%',
               render: (_, column) => (
-                <Choice
+                <NativeSelect
                   aria-label={t('imports.mapping.fieldOf', { column: nameOf(column) })}
                   value={column.field ?? ''}
                   none={t('imports.mapping.none')}

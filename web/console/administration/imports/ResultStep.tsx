@@ -3,11 +3,11 @@ import { Alert, Button, Result } from 'antd'
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { cancelImport, commitImport, dismissImport, type ImportDetail, importStates, undoImport } from '#contract/administration/imports'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { call } from '../../../shared/client.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
-import { Ask } from '../../ui/field/Ask.tsx'
+import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
 import { FailedRowsButton, Notices, StepProgress, useCountsText } from './parts.tsx'
 import { RowsTable } from './RowsTable.tsx'
@@ -64,7 +64,7 @@ export function ResultStep({ detail, onRestart }: { detail: ImportDetail; onRest
     <>
       <Result status={status} title={t(importStates.words[state])} subTitle={countsText(detail)} extra={buttons} />
       {isAskingUndo && (
-        <Ask
+        <ConfirmPanel
           label={t('imports.undo.button')}
           act={t('imports.undo.confirm')}
           keep={t('imports.back')}
@@ -73,7 +73,7 @@ export function ResultStep({ detail, onRestart }: { detail: ImportDetail; onRest
           onKeep={() => setAskingUndo(false)}
         >
           {t('imports.undo.effect')}
-        </Ask>
+        </ConfirmPanel>
       )}
       <FormError problem={working.problem} />
       {nextStep && (
@@ -86,7 +86,9 @@ export function ResultStep({ detail, onRestart }: { detail: ImportDetail; onRest
       )}
       {hasRows && <Notices importId={detail.id} />}
       {hasRows && <RowsTable key={state} detail={detail} />}
-      <p className="quiet">{hasRows ? t('imports.result.expires', { day: showDay(expiresOn, language) }) : t('imports.result.deleted')}</p>
+      <p className="quiet">
+        {hasRows ? t('imports.result.expires', { day: formatDate(expiresOn, language) }) : t('imports.result.deleted')}
+      </p>
     </>
   )
 }

@@ -5,7 +5,7 @@ import { call, callForFile, Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useAsyncAction } from '../../../shared/query.ts'
-import { useFile } from '../../../shared/download.ts'
+import { useFileDownload } from '../../../shared/download.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import type { ImportTarget } from './ImportButton.tsx'
 
@@ -15,7 +15,7 @@ const megabytes = maxImportBytes / 2 ** 20
 export function UploadStep({ kind, organisationId, variant, onUploaded }: ImportTarget & { onUploaded: (importId: string) => void }) {
   const t = useT()
   const query = { kind, ...(variant === undefined ? {} : { variant }) }
-  const template = useFile<true>(() => callForFile(getImportTemplate, { query }))
+  const template = useFileDownload<true>(() => callForFile(getImportTemplate, { query }))
   const uploading = useAsyncAction(async (file: File) => {
     if (file.size > maxImportBytes) throw new Problem('TOO_LARGE', 413, t('imports.upload.tooLarge', { megabytes }))
     const params = { organisationId, importId: newId() }

@@ -13,8 +13,8 @@ import {
 import { call, callForFile } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation, useAsyncAction } from '../../../shared/query.ts'
-import { useFile } from '../../../shared/download.ts'
-import { Ask } from '../../ui/field/Ask.tsx'
+import { useFileDownload } from '../../../shared/download.ts'
+import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
 
 /** Every sheet, column and row of the file that is not imported. A long list is folded. */
@@ -57,7 +57,7 @@ export function StepProgress({ summary: { state, progress } }: { summary: Import
 
 export function FailedRowsButton({ summary: { id, counts } }: { summary: ImportSummary }) {
   const t = useT()
-  const file = useFile<true>(() => callForFile(getFailedImportRows, { params: { importId: id } }))
+  const file = useFileDownload<true>(() => callForFile(getFailedImportRows, { params: { importId: id } }))
   if (counts.failed === 0) return null
   return (
     <>
@@ -81,7 +81,7 @@ export function DiscardButton({ importId, onDiscarded }: { importId: string; onD
     <>
       <Button onClick={() => setAsking(true)}>{t('imports.discard.button')}</Button>
       {isAsking && (
-        <Ask
+        <ConfirmPanel
           label={t('imports.discard.button')}
           act={t('imports.discard.confirm')}
           keep={t('imports.back')}
@@ -91,7 +91,7 @@ export function DiscardButton({ importId, onDiscarded }: { importId: string; onD
         >
           {t('imports.discard.effect')}
           <FormError problem={discarding.problem} />
-        </Ask>
+        </ConfirmPanel>
       )}
     </>
   )

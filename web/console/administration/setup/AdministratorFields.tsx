@@ -1,7 +1,7 @@
 /** The third step: two required administrators and an optional auditor. */
 import { Button, Form, Input } from 'antd'
 import { roles } from '#contract/roles'
-import { phoneIn } from '../../../shared/digits.ts'
+import { parsePhoneNumber } from '../../../shared/digits.ts'
 import { useT } from '../../../shared/i18n.ts'
 
 export const offeredRoles = ['ORG_DEPARTMENT', 'SECURITY_ADMIN', 'AUDITOR'] as const
@@ -32,7 +32,7 @@ export function AdministratorFields() {
                   <Form.Item
                     name={[index, 'phone']}
                     label={t('setup.person.phone')}
-                    normalize={phoneIn}
+                    normalize={parsePhoneNumber}
                     rules={[{ required: true, pattern: /^1\d{10}$/, message: t('setup.person.phoneRule') }]}
                   >
                     <Input type="tel" autoComplete="off" />

@@ -7,7 +7,7 @@ import { getSetupOptions, initialise, putLogo } from '#contract/administration/s
 import { Logo } from '../../../shared/branding.tsx'
 import { call } from '../../../shared/client.ts'
 import { deviceId, saveLocal } from '../../../shared/device.ts'
-import { setLanguage, useLanguage, useT, wordsOf } from '../../../shared/i18n.ts'
+import { setLanguage, useLanguage, useT, localizedTextOf } from '../../../shared/i18n.ts'
 import { useOperation, useAsyncAction } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { useToday } from '../../ui/field/today.ts'
@@ -66,7 +66,7 @@ function FirstSteps({ token, areas }: { token: string; areas: readonly Area[] })
   function suggestNames({ name, shortName }: Area): void {
     const suggestions = { nameFull: name, shortName, displayName: shortName }
     for (const field of ['nameFull', 'shortName', 'displayName'] as const) {
-      const value = wordsOf(`setup.suggestedNames.${field}`).zh.replace('{{area}}', suggestions[field])
+      const value = localizedTextOf(`setup.suggestedNames.${field}`).zh.replace('{{area}}', suggestions[field])
       if (!form.isFieldTouched(field)) form.setFields([{ name: field, value, errors: [], touched: false }])
     }
   }

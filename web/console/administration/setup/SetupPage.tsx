@@ -7,7 +7,7 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { type PageId, pageTitle, pathOf } from '../../ui/navigation.ts'
 import { usePermittedPages } from '../../ui/permissions.ts'
 import { useMayImport } from '../imports/ImportButton.tsx'
@@ -62,7 +62,7 @@ export function SetupPage() {
   const [, navigate] = useLocation()
   const organisationId = useSession().post?.organisationId ?? ''
   const pages = usePermittedPages()()
-  const named = useAddress().get('step')
+  const named = useUrlState().get('step')
   const step = steps.find((each) => each === named) ?? 'checklist'
   const [previous, next] = [steps[steps.indexOf(step) - 1], steps[steps.indexOf(step) + 1]]
   const open = (to: Step) => navigate(`/setup?step=${to}`)

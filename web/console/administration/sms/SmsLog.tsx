@@ -4,15 +4,15 @@ import { useState } from 'react'
 import type { BodyIn, ReturnsOf } from '#contract/operation'
 import { checkSmsDelivery, searchSmsLog, smsDeliveries, smsOutcomes } from '#contract/administration/sms'
 import { smsTemplates } from '#contract/administration/smsTemplates'
-import { showExactly } from '../../../shared/dates.ts'
-import { phoneIn } from '../../../shared/digits.ts'
+import { formatTimestamp } from '../../../shared/dates.ts'
+import { parsePhoneNumber } from '../../../shared/digits.ts'
 import { useT, type translate } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 
 type Entry = ReturnsOf<typeof checkSmsDelivery>
 type Filter = BodyIn<typeof searchSmsLog>
@@ -20,7 +20,7 @@ type Filter = BodyIn<typeof searchSmsLog>
 const tones: Record<Entry['outcome'], Tone> = { ACCEPTED: 'ok', RETRY: 'wait', UNKNOWN: 'wait', REFUSED: 'late', BROKEN: 'bad' }
 
 const columnsOf = (t: typeof translate, check: (messageId: string) => void, isChecking: boolean): Column<Entry>[] => [
-  { key: 'at', title: t('sms.log.at'), cell: ({ at }) => showExactly(at) },
+  { key: 'at', title: t('sms.log.at'), cell: ({ at }) => formatTimestamp(at) },
   {
     key: 'phone',
     title: t('sms.log.phone'),
@@ -84,7 +84,7 @@ export function SmsLog() {
           style={{ width: 260 }}
           aria-label={t('sms.log.search')}
           placeholder={t('sms.log.search')}
-          onSearch={(text) => setFilter({ ...filter, phone: text.trim() === '' ? undefined : phoneIn(text) })}
+          onSearch={(text) => setFilter({ ...filter, phone: text.trim() === '' ? undefined : parsePhoneNumber(text) })}
         />
         {choice('outcome', smsOutcomes)}
         {choice('template', smsTemplates)}
@@ -96,7 +96,7 @@ export function SmsLog() {
           items.length === 0 ? (
             <Empty text={t('sms.log.empty')} />
           ) : (
-            <Rows
+            <DataTable
               label={t('sms.tabs.log')}
               columns={columns}
               rows={items}

@@ -3,8 +3,8 @@ import { Alert, Button, Card, Flex, Input } from 'antd'
 import { useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { getSmsSettings, sendTestSms, smsOutcomes } from '#contract/administration/sms'
-import { showMoment } from '../../../shared/dates.ts'
-import { phoneIn } from '../../../shared/digits.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
+import { parsePhoneNumber } from '../../../shared/digits.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -47,7 +47,7 @@ function TestMessage({ params, lastTest }: { params: { organisationId: string };
             aria-label={t('sms.test.phone')}
             placeholder={t('sms.test.phone')}
             value={phone}
-            onChange={(event) => setPhone(phoneIn(event.target.value))}
+            onChange={(event) => setPhone(parsePhoneNumber(event.target.value))}
             onPressEnter={send}
           />
           <Button loading={busy} onClick={send}>
@@ -60,7 +60,7 @@ function TestMessage({ params, lastTest }: { params: { organisationId: string };
           <Alert
             showIcon
             type={lastTest.outcome === 'ACCEPTED' ? 'success' : 'warning'}
-            title={t('sms.test.last', { at: showMoment(lastTest.at, language), outcome: t(smsOutcomes.words[lastTest.outcome]) })}
+            title={t('sms.test.last', { at: formatDateTime(lastTest.at, language), outcome: t(smsOutcomes.words[lastTest.outcome]) })}
             description={`${t(lastTest.explanation)} ${lastTest.providerCode && t('sms.test.code', { code: lastTest.providerCode })}`}
           />
         )}

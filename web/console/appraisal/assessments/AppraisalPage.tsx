@@ -12,48 +12,48 @@ import {
   putComment,
 } from '#contract/appraisal/appraisals'
 import { bands } from '#contract/appraisal/assessments'
-import { FromRecords, VotesShown } from '../../../shared/appraisal/assessments/appraisal/parts.tsx'
-import { showDay } from '../../../shared/dates.ts'
+import { ReportFacts, AppraisalVotes } from '../../../shared/appraisal/assessments/appraisal/parts.tsx'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { Ask } from '../../ui/field/Ask.tsx'
-import { Choice } from '../../ui/field/Choice.tsx'
+import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
+import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { DayField } from '../../ui/field/DayField.tsx'
 import { Field, FormError } from '../../ui/field/Field.tsx'
 import { LongText } from '../../ui/field/LongText.tsx'
 import { NumberField } from '../../ui/field/NumberField.tsx'
 import { type Person, PersonField } from '../../ui/field/PersonField.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { SplitView } from '../../ui/list/SplitView.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
-import { type Chosen, WithAssessment } from './Chosen.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
+import { type SelectedAssessment, WithAssessment } from './WithAssessment.tsx'
 
-type Held = z.output<typeof Appraisal>
-type Report = Held['reports'][number]
+type AppraisalData = z.output<typeof Appraisal>
+type Report = AppraisalData['reports'][number]
 type Band = (typeof bands)[number]
-type Paper = Record<string, z.output<typeof BandVotes>>
+type PaperVotes = Record<string, z.output<typeof BandVotes>>
 interface Props {
-  params: Chosen['params']
-  held: Held
+  params: SelectedAssessment['params']
+  held: AppraisalData
 }
 
-const followMilliseconds = 5000
+const pollMilliseconds = 5000
 const noVotes = { GOOD: 0, FAIRLY_GOOD: 0, AVERAGE: 0, POOR: 0 }
 
-export const AppraisalPage = () => <WithAssessment>{({ params }) => <Whole params={params} />}</WithAssessment>
+export const AppraisalPage = () => <WithAssessment>{({ params }) => <AppraisalLoader params={params} />}</WithAssessment>
 
-function Whole({ params }: Pick<Props, 'params'>) {
-  const request = useOperation(getAppraisal, { params }, { refetchInterval: followMilliseconds })
+function AppraisalLoader({ params }: Pick<Props, 'params'>) {
+  const request = useOperation(getAppraisal, { params }, { refetchInterval: pollMilliseconds })
   return (
     <QueryBoundary asked={request}>
-      {({ appraisal }) => (appraisal ? <Running params={params} held={appraisal} /> : <Plan params={params} />)}
+      {({ appraisal }) => (appraisal ? <AppraisalProgress params={params} held={appraisal} /> : <PlanForm params={params} />)}
     </QueryBoundary>
   )
 }
 
-function Plan({ params, held, onDone }: Pick<Props, 'params'> & { held?: Held; onDone?: () => void }) {
+function PlanForm({ params, held, onDone }: Pick<Props, 'params'> & { held?: AppraisalData; onDone?: () => void }) {
   const t = useT()
   const [focus, setFocus] = useState(held?.focus ?? '')
   const [meetsOn, setMeetsOn] = useState(held?.meetsOn ?? null)
@@ -100,16 +100,16 @@ function Plan({ params, held, onDone }: Pick<Props, 'params'> & { held?: Held; o
   )
 }
 
-function Running({ params, held }: Props) {
+function AppraisalProgress({ params, held }: Props) {
   const t = useT()
   const language = useLanguage()
-  const address = useAddress()
+  const address = useUrlState()
   const [planning, setPlanning] = useState(false)
-  const [paper, setPaper] = useState<Paper>()
+  const [paper, setPaper] = useState<PaperVotes>()
   const { state, reports, voters, tokens, ballots, without } = held
-  if (planning) return <Plan params={params} held={held} onDone={() => setPlanning(false)} />
+  if (planning) return <PlanForm params={params} held={held} onDone={() => setPlanning(false)} />
   const open = reports.find(({ memberId }) => memberId === address.get('secretary'))
-  const isWritten = (text: string) => (
+  const writtenBadge = (text: string) => (
     <StatusBadge tone={text === '' ? 'calm' : 'ok'}>{t(text === '' ? 'appraisal.unwritten' : 'appraisal.written')}</StatusBadge>
   )
   const tally = (band: Band, { memberId, name, votes }: Report) =>
@@ -136,8 +136,8 @@ function Running({ params, held }: Props) {
     { key: 'unit', title: t('appraisal.unit'), cell: ({ unitName }) => unitName },
     { key: 'name', title: t('appraisal.secretary'), cell: ({ name }) => name },
     state === 'BEFORE'
-      ? { key: 'words', title: t('appraisal.words'), cell: ({ words }) => isWritten(words) }
-      : { key: 'comment', title: t('appraisal.comment'), cell: ({ comment }) => isWritten(comment) },
+      ? { key: 'words', title: t('appraisal.words'), cell: ({ words }) => writtenBadge(words) }
+      : { key: 'comment', title: t('appraisal.comment'), cell: ({ comment }) => writtenBadge(comment) },
     ...(state === 'BEFORE' || (state === 'DURING' && paper === undefined) ? [] : tallies),
     ...(state === 'AFTER' || state === 'TOLD'
       ? [{ key: 'band', title: t('appraisal.band'), cell: ({ band }: Report) => (band === null ? '—' : t(bands.words[band])) }]
@@ -156,18 +156,18 @@ function Running({ params, held }: Props) {
             ))}
           </ol>
           <p>
-            {t('appraisal.plan', { day: showDay(held.meetsOn, language), reports: reports.length, voters: voters.length })}
+            {t('appraisal.plan', { day: formatDate(held.meetsOn, language), reports: reports.length, voters: voters.length })}
             {state === 'DURING' && t('appraisal.inBoxNow', { tokens, ballots: ballots ?? '?' })}
           </p>
           {without.length > 0 && <p className="note">{t('appraisal.without', { names: without.join(', ') })}</p>}
           {onPaper.length > 0 && ['BEFORE', 'DURING'].includes(state) && (
             <p className="note">{t('appraisal.onPaper', { names: onPaper.join(', ') })}</p>
           )}
-          <Step params={params} held={held} paper={paper ?? {}}>
+          <NextStageButton params={params} held={held} paper={paper ?? {}}>
             {state === 'BEFORE' && <Button onClick={() => setPlanning(true)}>{t('appraisal.change')}</Button>}
             {state === 'DURING' && paper === undefined && <Button onClick={() => setPaper({})}>{t('appraisal.enterPaper')}</Button>}
-          </Step>
-          <Rows
+          </NextStageButton>
+          <DataTable
             label={t('appraisal.title')}
             columns={columns}
             rows={reports}
@@ -182,7 +182,7 @@ function Running({ params, held }: Props) {
           ? {
               key: `${open.memberId} ${state}`,
               title: `${open.name} · ${open.unitName}`,
-              body: <One params={params} held={held} report={open} />,
+              body: <ReportDetail params={params} held={held} report={open} />,
             }
           : null
       }
@@ -191,46 +191,46 @@ function Running({ params, held }: Props) {
   )
 }
 
-function Step({ params, held: { state }, paper, children }: Props & { paper: Paper; children: ReactNode }) {
+function NextStageButton({ params, held: { state }, paper, children }: Props & { paper: PaperVotes; children: ReactNode }) {
   const t = useT()
-  const [asking, ask] = useState<'step' | 'withoutPhones'>()
+  const [confirming, setConfirming] = useState<'step' | 'withoutPhones'>()
   const { run, busy, problem } = useAction(moveAppraisal)
   if (state === 'TOLD') return null
   const to = ({ BEFORE: 'DURING', DURING: 'AFTER', AFTER: 'TOLD' } as const)[state]
-  const what = asking === 'withoutPhones' ? asking : to
+  const actionKey = confirming === 'withoutPhones' ? confirming : to
   const body = {
     to,
     paper: Object.entries(paper).map(([memberId, votes]) => ({ memberId, votes })),
-    withoutPhones: asking === 'withoutPhones',
+    withoutPhones: confirming === 'withoutPhones',
   }
 
-  function act() {
-    ask(undefined)
+  function submit() {
+    setConfirming(undefined)
     run({ params, body }).catch(() => {})
   }
 
-  if (asking !== undefined)
+  if (confirming !== undefined)
     return (
-      <Ask
-        label={t(`appraisal.to.${what}`)}
-        act={t(`appraisal.to.${what}`)}
+      <ConfirmPanel
+        label={t(`appraisal.to.${actionKey}`)}
+        act={t(`appraisal.to.${actionKey}`)}
         keep={t('appraisal.back')}
         busy={busy}
-        onAct={act}
-        onKeep={() => ask(undefined)}
+        onAct={submit}
+        onKeep={() => setConfirming(undefined)}
       >
-        <p>{t(`appraisal.follows.${what}`)}</p>
-      </Ask>
+        <p>{t(`appraisal.follows.${actionKey}`)}</p>
+      </ConfirmPanel>
     )
   return (
     <>
       <FormError problem={problem} />
       <div className="buttons">
-        <Button type="primary" loading={busy} onClick={() => ask('step')}>
+        <Button type="primary" loading={busy} onClick={() => setConfirming('step')}>
           {t(`appraisal.to.${to}`)}
         </Button>
         {['TOO_FEW_BALLOTS', 'BALLOTS_FORGED'].includes(problem?.code ?? '') && (
-          <Button onClick={() => ask('withoutPhones')}>{t('appraisal.to.withoutPhones')}</Button>
+          <Button onClick={() => setConfirming('withoutPhones')}>{t('appraisal.to.withoutPhones')}</Button>
         )}
         {children}
       </div>
@@ -238,7 +238,7 @@ function Step({ params, held: { state }, paper, children }: Props & { paper: Pap
   )
 }
 
-function One({ params, held: { state }, report }: Props & { report: Report }) {
+function ReportDetail({ params, held: { state }, report }: Props & { report: Report }) {
   const t = useT()
   const [changed, setChanged] = useState<Partial<Pick<Report, 'remark' | 'comment' | 'band' | 'version'>>>()
   const { run, busy, problem } = useAction(putComment)
@@ -249,8 +249,8 @@ function One({ params, held: { state }, report }: Props & { report: Report }) {
   return (
     <div className="stack">
       <p className="appraisal-words">{report.words || t(state === 'BEFORE' ? 'appraisal.unwritten' : 'appraisal.spoken')}</p>
-      <FromRecords facts={report.facts} open />
-      {(state === 'AFTER' || state === 'TOLD') && <VotesShown votes={report.votes} />}
+      <ReportFacts facts={report.facts} open />
+      {(state === 'AFTER' || state === 'TOLD') && <AppraisalVotes votes={report.votes} />}
       {state === 'TOLD' ? (
         <p className="appraisal-words">{comment}</p>
       ) : (
@@ -260,7 +260,7 @@ function One({ params, held: { state }, report }: Props & { report: Report }) {
           </Field>
           {state === 'AFTER' && (
             <Field label={t('appraisal.band')}>
-              <Choice
+              <NativeSelect
                 value={band ?? ''}
                 none="—"
                 options={bands}

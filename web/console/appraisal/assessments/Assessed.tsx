@@ -1,11 +1,11 @@
 import { Link } from 'wouter'
 import { AssessedPage } from '../../../shared/appraisal/assessments/assessed/AssessedPage.tsx'
 import { useSession } from '../../../shared/session.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 
 /** Shows the assessed unit's view of an assessment in the console. */
 export function Assessed() {
-  const address = useAddress()
+  const address = useUrlState()
   const organisationId = useSession().post?.organisationId ?? ''
   return (
     <div className="page reading">
@@ -13,7 +13,7 @@ export function Assessed() {
         organisationId={organisationId}
         sessionId={address.get('session')}
         onChoose={(session) => address.set({ session })}
-        renderCase={(caseId, words) => <Link href={`/cases?case=${caseId}`}>{words}</Link>}
+        renderCase={(caseId, label) => <Link href={`/cases?case=${caseId}`}>{label}</Link>}
       />
     </div>
   )

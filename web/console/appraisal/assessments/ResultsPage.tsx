@@ -9,24 +9,24 @@ import type { ReturnsOf } from '#contract/operation'
 import { closeAssessment, getAssessmentArchive, listResults, resultStates, tellResults } from '#contract/appraisal/results'
 import '../../../shared/appraisal/assessments/assessed/results.ts'
 import { callForFile } from '../../../shared/client.ts'
-import { showDayOfMonth } from '../../../shared/dates.ts'
+import { formatMonthDay } from '../../../shared/dates.ts'
 import { useLanguage, useT, translate } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { useFile } from '../../../shared/download.ts'
-import { Ask } from '../../ui/field/Ask.tsx'
+import { useFileDownload } from '../../../shared/download.ts'
+import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { SplitView } from '../../ui/list/SplitView.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
-import { type Chosen, WithAssessment } from './Chosen.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
+import { type SelectedAssessment, WithAssessment } from './WithAssessment.tsx'
 import { UnitResult } from './UnitResult.tsx'
 
-type Listed = ReturnsOf<typeof listResults>
-type Unit = Listed['items'][number]
+type ResultList = ReturnsOf<typeof listResults>
+type Unit = ResultList['items'][number]
 
-const mostAtOnce = 200
+const maxBatchSize = 200
 const tones = {
   UNSETTLED: 'calm',
   READY: 'wait',
@@ -37,23 +37,23 @@ const tones = {
   FINAL: 'ok',
 } as const
 
-const markOf = ({ state }: Unit) => <StatusBadge tone={tones[state]}>{translate(resultStates.words[state])}</StatusBadge>
+const stateBadge = ({ state }: Unit) => <StatusBadge tone={tones[state]}>{translate(resultStates.words[state])}</StatusBadge>
 
-export const ResultsPage = () => <WithAssessment>{(chosen) => <Units {...chosen} />}</WithAssessment>
+export const ResultsPage = () => <WithAssessment>{(chosen) => <UnitResults {...chosen} />}</WithAssessment>
 
-function Units(chosen: Chosen) {
-  const [t, language, address] = [useT(), useLanguage(), useAddress()]
+function UnitResults(chosen: SelectedAssessment) {
+  const [t, language, address] = [useT(), useLanguage(), useUrlState()]
   const request = useOperation(listResults, { params: chosen.params })
   const open = request.data?.items.find(({ sessionId }) => sessionId === address.get('unit'))
   const columns: Column<Unit>[] = [
     { key: 'unit', title: t('results.unit'), cell: ({ unitName }) => unitName },
     { key: 'band', title: t('results.band'), cell: ({ band }) => (band === null ? '—' : t(bands.words[band])) },
-    { key: 'state', title: t('results.state'), cell: markOf },
+    { key: 'state', title: t('results.state'), cell: stateBadge },
     {
       key: 'until',
       title: t('results.until'),
       spare: true,
-      cell: ({ appealUntil }) => appealUntil && showDayOfMonth(appealUntil, language),
+      cell: ({ appealUntil }) => appealUntil && formatMonthDay(appealUntil, language),
     },
   ]
   return (
@@ -62,8 +62,8 @@ function Units(chosen: Chosen) {
         <SplitView
           list={
             <section className="stack">
-              <Acts {...chosen} listed={listed} />
-              <Rows
+              <ResultActions {...chosen} listed={listed} />
+              <DataTable
                 label={t('results.title')}
                 columns={columns}
                 rows={listed.items}
@@ -87,13 +87,13 @@ function Units(chosen: Chosen) {
 }
 
 /** Renders the next action. Sending results and closing cannot be undone, so both ask for confirmation. */
-function Acts({ assessment, params, listed: { items, obstacle } }: Chosen & { listed: Listed }) {
+function ResultActions({ assessment, params, listed: { items, obstacle } }: SelectedAssessment & { listed: ResultList }) {
   const t = useT()
-  const [telling, closing] = [useAction(tellResults), useAction(closeAssessment)]
-  const archive = useFile<true>(() => callForFile(getAssessmentArchive, { params }))
-  const [isAsking, setAsking] = useState(false)
+  const [sendAction, closeAction] = [useAction(tellResults), useAction(closeAssessment)]
+  const archive = useFileDownload<true>(() => callForFile(getAssessmentArchive, { params }))
+  const [isConfirming, setConfirming] = useState(false)
   const units = items.flatMap(({ sessionId, seen, state }) => (state === 'READY' || state === 'CHANGED' ? [{ sessionId, seen }] : []))
-  const count = Math.min(units.length, mostAtOnce)
+  const count = Math.min(units.length, maxBatchSize)
   if (assessment.state === 'CLOSED')
     return (
       <div className="buttons">
@@ -105,26 +105,33 @@ function Acts({ assessment, params, listed: { items, obstacle } }: Chosen & { li
       </div>
     )
   if (count === 0 && obstacle !== null) return <p className="quiet">{t(obstacle)}</p>
-  const [act, means, { busy, problem }, run] =
+  const [actionLabel, explanation, { busy, problem }, run] =
     count > 0
       ? [
           t('results.tellAll', { count }),
           t('results.tellAllMeans'),
-          telling,
-          () => telling.run({ params, body: { units: units.slice(0, count) } }),
+          sendAction,
+          () => sendAction.run({ params, body: { units: units.slice(0, count) } }),
         ]
-      : [t('results.close'), t('results.closeMeans'), closing, () => closing.run({ params, body: {} })]
-  const stop = () => setAsking(false)
+      : [t('results.close'), t('results.closeMeans'), closeAction, () => closeAction.run({ params, body: {} })]
+  const stop = () => setConfirming(false)
   return (
     <>
-      {isAsking ? (
-        <Ask label={act} act={act} keep={t('results.notNow')} busy={busy} onAct={() => void run().then(stop, stop)} onKeep={stop}>
-          <p>{means}</p>
-        </Ask>
+      {isConfirming ? (
+        <ConfirmPanel
+          label={actionLabel}
+          act={actionLabel}
+          keep={t('results.notNow')}
+          busy={busy}
+          onAct={() => void run().then(stop, stop)}
+          onKeep={stop}
+        >
+          <p>{explanation}</p>
+        </ConfirmPanel>
       ) : (
         <div className="buttons">
-          <Button type="primary" onClick={() => setAsking(true)}>
-            {act}
+          <Button type="primary" onClick={() => setConfirming(true)}>
+            {actionLabel}
           </Button>
         </div>
       )}

@@ -5,39 +5,40 @@ import { Suspense, useState } from 'react'
 import { sessionStates } from '#contract/appraisal/assessments'
 import type { ReturnsOf } from '#contract/operation'
 import { goOnWithout, listProgress } from '#contract/appraisal/sessions'
-import { showMoment } from '../../../shared/dates.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { RoomRecord } from '../../../shared/core/rooms/late.ts'
-import { Marks } from '../../../shared/appraisal/assessments/sessions/Calibration.tsx'
-import { Panel, Refused, Steps } from '../../../shared/appraisal/assessments/sessions/parts.tsx'
+import { RoomRecord } from '../../../shared/core/rooms/lazy.ts'
+import { PanelMarks } from '../../../shared/appraisal/assessments/sessions/Calibration.tsx'
+import { PanelProgress, SessionErrorMessage, SessionStepLog } from '../../../shared/appraisal/assessments/sessions/parts.tsx'
 import { followMilliseconds, isLive, tones } from '../../../shared/appraisal/assessments/sessions/translations.ts'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { SplitView } from '../../ui/list/SplitView.tsx'
-import { Listing } from '../../ui/list/Listing.tsx'
+import { QueryTable } from '../../ui/list/QueryTable.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { type Chosen, WithAssessment } from './Chosen.tsx'
+import { type SelectedAssessment, WithAssessment } from './WithAssessment.tsx'
 
 type Row = ReturnsOf<typeof listProgress>['items'][number]
 type Expert = Row['panel'][number]
 
-export const ScoresPage = () => <WithAssessment>{(chosen) => <Progress {...chosen} />}</WithAssessment>
+export const ScoresPage = () => <WithAssessment>{(chosen) => <SessionProgress {...chosen} />}</WithAssessment>
 
 const hasEnded = (row: Row) => row.state !== 'WAITING' && !isLive(row)
-const counts = ({ standing }: Expert) => standing === 'GIVEN' || standing === 'AWAITED'
+const isCounted = ({ standing }: Expert) => standing === 'GIVEN' || standing === 'AWAITED'
 
-function Progress(chosen: Chosen) {
+function SessionProgress(chosen: SelectedAssessment) {
   const [t, language] = [useT(), useLanguage()]
-  const address = useAddress()
+  const address = useUrlState()
   const request = useOperation(listProgress, { params: chosen.params }, { refetchInterval: 2 * followMilliseconds })
   const open = request.data?.items.find(({ id }) => id === address.get('session'))
-  const given = ({ panel }: Row) => `${panel.filter(({ standing }) => standing === 'GIVEN').length} / ${panel.filter(counts).length}`
+  const formatSubmitted = ({ panel }: Row) =>
+    `${panel.filter(({ standing }) => standing === 'GIVEN').length} / ${panel.filter(isCounted).length}`
   const stateOf = ({ state }: Row) => <StatusBadge tone={tones[state]}>{t(sessionStates.words[state])}</StatusBadge>
-  const awaited = (row: Row) => (hasEnded(row) ? row.panel.filter(({ owes }) => owes).map(({ name }) => name) : [])
+  const pendingNames = (row: Row) => (hasEnded(row) ? row.panel.filter(({ owes }) => owes).map(({ name }) => name) : [])
   return (
     <SplitView
       list={
-        <Listing
+        <QueryTable
           asked={request}
           empty={t('sessions.office.none')}
           label={t('sessions.office.title')}
@@ -50,25 +51,25 @@ function Progress(chosen: Chosen) {
               key: 'time',
               spare: true,
               title: t('sessions.office.time'),
-              cell: ({ startsAt }) => startsAt && showMoment(startsAt, language),
+              cell: ({ startsAt }) => startsAt && formatDateTime(startsAt, language),
             },
             {
               key: 'state',
               title: t('sessions.office.state'),
               cell: stateOf,
             },
-            { key: 'given', title: t('sessions.office.given'), cell: given },
-            { key: 'awaited', spare: true, title: t('sessions.office.awaited'), cell: (row) => awaited(row).join(t('sessions.and')) },
+            { key: 'given', title: t('sessions.office.given'), cell: formatSubmitted },
+            { key: 'awaited', spare: true, title: t('sessions.office.awaited'), cell: (row) => pendingNames(row).join(t('sessions.and')) },
           ]}
         />
       }
-      record={open ? { key: open.id, title: open.unitName, wide: true, body: <One {...chosen} row={open} /> } : null}
+      record={open ? { key: open.id, title: open.unitName, wide: true, body: <SessionDetail {...chosen} row={open} /> } : null}
       onClose={() => address.set({ session: undefined })}
     />
   )
 }
 
-function One({ assessment, params, row }: Chosen & { row: Row }) {
+function SessionDetail({ assessment, params, row }: SelectedAssessment & { row: Row }) {
   const t = useT()
   const { id: sessionId, state, panel, steps, calibration, heldSeconds, minutes } = row
   const isAwaited = ({ owes, chairs, standing, missed }: Expert) =>
@@ -76,19 +77,28 @@ function One({ assessment, params, row }: Chosen & { row: Row }) {
   return (
     <div className="session">
       {hasEnded(row) && <p className="quiet">{t('sessions.clock.held', { held: Math.floor(heldSeconds / 60), minutes })}</p>}
-      <Panel panel={panel} renderAct={(expert) => isAwaited(expert) && <GoOn params={{ ...params, sessionId }} expert={expert} />} />
+      <PanelProgress
+        panel={panel}
+        renderAct={(expert) => isAwaited(expert) && <SkipExpertForm params={{ ...params, sessionId }} expert={expert} />}
+      />
       {calibration === null ? (
         <p className="quiet">{t('sessions.office.blind')}</p>
       ) : (
-        <Marks calibration={calibration} indicators={assessment.scheme.indicators} panel={panel} />
+        <PanelMarks calibration={calibration} indicators={assessment.scheme.indicators} panel={panel} />
       )}
-      <Steps steps={steps} />
+      <SessionStepLog steps={steps} />
       <Suspense>{hasEnded(row) && <RoomRecord roomId={sessionId} />}</Suspense>
     </div>
   )
 }
 
-function GoOn({ params, expert: { accountId, name, standing } }: { params: Chosen['params'] & { sessionId: string }; expert: Expert }) {
+function SkipExpertForm({
+  params,
+  expert: { accountId, name, standing },
+}: {
+  params: SelectedAssessment['params'] & { sessionId: string }
+  expert: Expert
+}) {
   const t = useT()
   const [reason, setReason] = useState<string>()
   const { run, busy, problem } = useAction(goOnWithout)
@@ -112,7 +122,7 @@ function GoOn({ params, expert: { accountId, name, standing } }: { params: Chose
         <input required maxLength={200} value={reason} onChange={({ target }) => setReason(target.value)} />
       </label>
       <p className="quiet">{t(standing === 'GIVEN' ? 'sessions.office.stillCounts' : 'sessions.office.lateNot')}</p>
-      <Refused problem={problem} />
+      <SessionErrorMessage problem={problem} />
       <button type="submit" className="button" disabled={busy}>
         {t('sessions.office.goOnSure')}
       </button>

@@ -4,21 +4,21 @@
  */
 import { Link } from 'wouter'
 import { useT } from '../../../shared/i18n.ts'
-import { useKeeping } from '../../../shared/offline/useSync.ts'
+import { useOfflineSync } from '../../../shared/offline/useSync.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { SessionList } from '../../../shared/appraisal/assessments/sessions/SessionList.tsx'
 import { SessionRoom } from '../../../shared/appraisal/assessments/sessions/SessionRoom.tsx'
-import { becomeCounter } from '../../core/cases/counter/keeping.ts'
-import { useAddress } from '../../ui/address.ts'
+import { enableOfflineMode } from '../../core/cases/counter/offlineMode.ts'
+import { useUrlState } from '../../ui/urls.ts'
 
-becomeCounter()
+enableOfflineMode()
 
 export function SessionsPage() {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const sessionId = address.get('session')
   const organisationId = useSession().post?.organisationId ?? ''
-  useKeeping()
+  useOfflineSync()
   return (
     <div className="page stack">
       {sessionId === undefined ? (

@@ -5,49 +5,65 @@ import type { z } from 'zod'
 import type { Indicator } from '#contract/appraisal/assessments'
 import type { ReturnsOf } from '#contract/operation'
 import { getResult, getResultPaper, listResultRows, putFinding, tellResult } from '#contract/appraisal/results'
-import { formatPoints, proposedWords } from '#rules'
-import { Appeals, Lines, Outcome, type Told, ToMend, Words } from '../../../shared/appraisal/assessments/assessed/Feedback.tsx'
+import { formatPoints, draftFeedbackText } from '#rules'
+import {
+  Appeals,
+  ResultLines,
+  ResultSummary,
+  type ResultVersion,
+  RectificationList,
+  WrittenFeedback,
+} from '../../../shared/appraisal/assessments/assessed/Feedback.tsx'
 import { callForFile } from '../../../shared/client.ts'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { useFile } from '../../../shared/download.ts'
+import { useFileDownload } from '../../../shared/download.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { NumberField } from '../../ui/field/NumberField.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import type { Chosen } from './Chosen.tsx'
+import type { SelectedAssessment } from './WithAssessment.tsx'
 
 interface Params {
   organisationId: string
   sessionId: string
 }
-type Whole = ReturnsOf<typeof getResult>
-type Declared = z.output<typeof Indicator>
+type ResultDetail = ReturnsOf<typeof getResult>
+type IndicatorDefinition = z.output<typeof Indicator>
 
-export function UnitResult({ assessment: { scheme, state, organisationId }, sessionId }: Chosen & { sessionId: string }) {
+export function UnitResult({ assessment: { scheme, state, organisationId }, sessionId }: SelectedAssessment & { sessionId: string }) {
   const t = useT()
   const params = { organisationId, sessionId }
   const request = useOperation(getResult, { params })
-  const toFind = scheme.indicators.filter(({ kind, formula }) => ['DEDUCTION', 'BONUS', 'VETO'].includes(kind) && formula === undefined)
+  const manualIndicators = scheme.indicators.filter(
+    ({ kind, formula }) => ['DEDUCTION', 'BONUS', 'VETO'].includes(kind) && formula === undefined,
+  )
   return (
     <QueryBoundary asked={request}>
       {(result) => {
         const { draft, seen, versions, measured } = result
-        const shown = draft ?? versions[0]
+        const feedback = draft ?? versions[0]
         return (
           <>
-            {shown === undefined ? <p className="quiet">{t('results.unsettled')}</p> : <Outcome feedback={shown} scheme={scheme} />}
-            {state === 'BEGUN' && toFind.map((each) => <Finding key={each.code} params={params} indicator={each} result={result} />)}
-            {draft !== null && <Telling key={seen} params={params} feedback={draft} seen={seen} />}
-            {draft === null && shown !== undefined && <Words feedback={shown} />}
+            {feedback === undefined ? (
+              <p className="quiet">{t('results.unsettled')}</p>
+            ) : (
+              <ResultSummary feedback={feedback} scheme={scheme} />
+            )}
+            {state === 'BEGUN' &&
+              manualIndicators.map((each) => <FindingForm key={each.code} params={params} indicator={each} result={result} />)}
+            {draft !== null && <FeedbackForm key={seen} params={params} feedback={draft} seen={seen} />}
+            {draft === null && feedback !== undefined && <WrittenFeedback feedback={feedback} />}
             <Appeals result={result} />
-            {shown && <Lines feedback={shown} scheme={scheme} measured={measured} rows={{ operation: listResultRows, params }} />}
-            <ToMend items={result.mending} />
-            <ToMend items={result.lastYear} ofLastYear />
-            <Letters params={params} result={result} />
+            {feedback && (
+              <ResultLines feedback={feedback} scheme={scheme} measured={measured} rows={{ operation: listResultRows, params }} />
+            )}
+            <RectificationList items={result.mending} />
+            <RectificationList items={result.lastYear} ofLastYear />
+            <FeedbackLetters params={params} result={result} />
           </>
         )
       }}
@@ -55,7 +71,7 @@ export function UnitResult({ assessment: { scheme, state, organisationId }, sess
   )
 }
 
-function Finding({ params, indicator, result }: { params: Params; indicator: Declared; result: Whole }) {
+function FindingForm({ params, indicator, result }: { params: Params; indicator: IndicatorDefinition; result: ResultDetail }) {
   const t = useT()
   const { code, name, kind, weight } = indicator
   const last = result.findings.findLast((each) => each.code === code)
@@ -105,13 +121,13 @@ function Finding({ params, indicator, result }: { params: Params; indicator: Dec
   )
 }
 
-function Telling({ params, feedback: { lines, strengths, help }, seen }: { params: Params; feedback: Told; seen: number }) {
+function FeedbackForm({ params, feedback: { lines, strengths, help }, seen }: { params: Params; feedback: ResultVersion; seen: number }) {
   const t = useT()
   const proposed = lines.filter((line) => line.toMend).map(({ code }) => code)
   const draft = useDraft(`telling.${params.sessionId}.${seen}`, { strengths, help, toMend: proposed })
   const action = useAction(tellResult)
   const short = lines.filter(({ isShort, kind }) => isShort && kind !== 'BONUS')
-  const helpFor = (codes: string[]) => proposedWords(lines.map((line) => ({ ...line, toMend: codes.includes(line.code) }))).help
+  const helpFor = (codes: string[]) => draftFeedbackText(lines.map((line) => ({ ...line, toMend: codes.includes(line.code) }))).help
   /** Updates the suggested help text to match the selection, unless the user has edited it. */
   const choose = (toMend: string[]) =>
     draft.change((now) => ({ toMend, help: now.help === helpFor(now.toMend) ? helpFor(toMend) : now.help }))
@@ -143,14 +159,14 @@ function Telling({ params, feedback: { lines, strengths, help }, seen }: { param
   )
 }
 
-function Letters({ params, result: { versions } }: { params: Params; result: Whole }) {
+function FeedbackLetters({ params, result: { versions } }: { params: Params; result: ResultDetail }) {
   const [t, language] = [useT(), useLanguage()]
-  const { take, taking, problem } = useFile((number: number) => callForFile(getResultPaper, { params, query: { number } }))
+  const { take, taking, problem } = useFileDownload((number: number) => callForFile(getResultPaper, { params, query: { number } }))
   return (
     <>
       {versions.map(({ number, toldOn, byName }) => (
         <div key={number} className="apart">
-          <span className="quiet">{t('results.toldOn', { number, day: showDay(toldOn, language), name: byName })}</span>
+          <span className="quiet">{t('results.toldOn', { number, day: formatDate(toldOn, language), name: byName })}</span>
           <Button size="small" loading={taking === number} onClick={() => take(number)}>
             {t('results.letter')}
           </Button>

@@ -1,12 +1,12 @@
 /** Renders a procedure's form in the console: all questions on one page, with each error next to its field. */
 import { Button } from 'antd'
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
-import { amissIn, type Answers, asked, type CompiledCondition, type Form, given } from '#procedures'
+import { validateAnswer, type Answers, getVisibleFields, type CompiledCondition, type Form, pickVisibleAnswers } from '#procedures'
 import type { Problem } from '../../../shared/client.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/Field.tsx'
-import { useSaveKey } from '../../ui/field/first.ts'
+import { useSaveKey } from '../../ui/field/keyboard.ts'
 import { ProcedureField } from './ProcedureField.tsx'
 
 interface CaseFormProps {
@@ -47,27 +47,27 @@ export function CaseForm({
   const localize = useLocalize()
   const draft = useDraft<Answers>(`case.${name ?? 'new'}`, before, name === null ? Object.keys(form) : [])
   const { value: answers } = draft
-  const [tried, setTried] = useState(false)
-  const own = useRef<HTMLFormElement>(null)
+  const [submitted, setSubmitted] = useState(false)
+  const formRef = useRef<HTMLFormElement>(null)
   // Focus the first field so that the user can start typing.
-  useEffect(() => own.current?.querySelector<HTMLElement>('input, textarea')?.focus(), [])
-  useSaveKey(own, () => busy || own.current?.requestSubmit())
-  const questions = asked(form, answers)
-  const faults = new Map(questions.map(([key, field]) => [key, amissIn(key, field, answers)]))
+  useEffect(() => formRef.current?.querySelector<HTMLElement>('input, textarea')?.focus(), [])
+  useSaveKey(formRef, () => busy || formRef.current?.requestSubmit())
+  const questions = getVisibleFields(form, answers)
+  const faults = new Map(questions.map(([key, field]) => [key, validateAnswer(key, field, answers)]))
   function submit(event: FormEvent) {
     event.preventDefault()
-    setTried(true)
+    setSubmitted(true)
     // Stop if a typed name matches no person.
-    if (own.current?.querySelector<HTMLInputElement>('[role=combobox]:invalid')?.reportValidity() === false) return
+    if (formRef.current?.querySelector<HTMLInputElement>('[role=combobox]:invalid')?.reportValidity() === false) return
     if ([...faults.values()].every((fault) => fault === undefined)) {
-      onSend(given(form, answers), draft.clear)
+      onSend(pickVisibleAnswers(form, answers), draft.clear)
     }
   }
   return (
-    <form ref={own} className="member-form" noValidate onSubmit={submit} aria-label={act}>
+    <form ref={formRef} className="member-form" noValidate onSubmit={submit} aria-label={act}>
       {children}
       {questions.map(([key, field]) => {
-        const fault = tried ? faults.get(key) : undefined
+        const fault = submitted ? faults.get(key) : undefined
         return (
           <ProcedureField
             key={key}

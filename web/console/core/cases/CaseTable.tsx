@@ -4,14 +4,14 @@ import { listCases } from '#contract/core/cases'
 import { getProcedure } from '#contract/core/procedures'
 import type { ReturnsOf } from '#contract/operation'
 import { isEmpty } from '#procedures'
-import { answerInWords, formOf, type Guide } from '../../../shared/core/cases/said.ts'
+import { formatCaseAnswer, formOf, type Guide } from '../../../shared/core/cases/caseAnswers.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { useAddress } from '../../ui/address.ts'
-import { useMayBegin } from '../../ui/permissions.ts'
+import { useUrlState } from '../../ui/urls.ts'
+import { useCanOpenCase } from '../../ui/permissions.ts'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import './translations.ts'
 
 type Row = ReturnsOf<typeof listCases>['items'][number]
@@ -28,8 +28,8 @@ interface CaseTableProps {
 export function CaseTable({ organisationId, procedure, filed, plain = false }: CaseTableProps) {
   const t = useT()
   const localize = useLocalize()
-  const mayBegin = useMayBegin()
-  const address = useAddress()
+  const mayBegin = useCanOpenCase()
+  const address = useUrlState()
   const guide = useOperation(getProcedure, { params: { code: procedure }, query: {} }).data
   const query = { view: 'all' as const, procedure, limit: 50, ...(filed === undefined ? {} : { filed }) }
   const request = usePagedOperation(listCases, { params: { organisationId }, query })
@@ -50,7 +50,7 @@ export function CaseTable({ organisationId, procedure, filed, plain = false }: C
           rows.length === 0 ? (
             <p className="quiet">{t('console.cases.noneYet')}</p>
           ) : (
-            <Rows
+            <DataTable
               label={localize(guide.words)}
               columns={columns}
               rows={rows}
@@ -70,14 +70,16 @@ export function CaseTable({ organisationId, procedure, filed, plain = false }: C
  * Returns the `listed` questions of the opening form. Ignores their conditions, because a list row lacks the answers needed to evaluate
  * them.
  */
-export const listedIn = (guide: Guide | undefined) =>
+export const listedQuestionsOf = (guide: Guide | undefined) =>
   Object.entries(guide === undefined ? {} : formOf(guide, guide.opens)).filter(([, { listed }]) => listed === true)
 
 /** Summarises a case for a mixed list: the procedure name and the `listed` answers. */
-export function CaseInWords({ row: { procedure, words, said } }: { row: Row }) {
+export function CaseSummaryText({ row: { procedure, words, said } }: { row: Row }) {
   const localize = useLocalize()
   const guide = useOperation(getProcedure, { params: { code: procedure }, query: {} }).data
-  const answers = listedIn(guide).flatMap(([key, field]) => (isEmpty(said[key]) ? [] : [answerInWords(field, said[key], localize)]))
+  const answers = listedQuestionsOf(guide).flatMap(([key, field]) =>
+    isEmpty(said[key]) ? [] : [formatCaseAnswer(field, said[key], localize)],
+  )
   return [localize(words), ...answers].join(' · ')
 }
 
@@ -85,11 +87,11 @@ export function useCaseColumns(guide: Guide | undefined): Column<Row>[] {
   const t = useT()
   const localize = useLocalize()
   return [
-    ...listedIn(guide).map(([key, field]): Column<Row> => {
+    ...listedQuestionsOf(guide).map(([key, field]): Column<Row> => {
       return {
         key,
         title: localize(field.short ?? field.words),
-        cell: ({ said }) => (isEmpty(said[key]) ? '—' : answerInWords(field, said[key], localize)),
+        cell: ({ said }) => (isEmpty(said[key]) ? '—' : formatCaseAnswer(field, said[key], localize)),
       }
     }),
     {

@@ -9,24 +9,24 @@ import { listCases, takeSteps, numberInParts } from '#contract/core/cases'
 import { caseMeasureNames, caseMeasures } from '#contract/portal/measures'
 import type { ReturnsOf } from '#contract/operation'
 import { countCases } from '#contract/portal/overview'
-import { showUntil } from '../../../shared/dates.ts'
+import { formatDeadline } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
-import { useFewNames } from '../../../shared/fewNames.ts'
+import { useNameSummary } from '../../../shared/useNameSummary.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
 import { AreaField } from '../../party-life/floating/AreaField.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { usePermission } from '../../ui/permissions.ts'
-import { useUndo } from '../../ui/undo.tsx'
+import { useToast } from '../../ui/toast.tsx'
 import { SplitView } from '../../ui/list/SplitView.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
-import { CaseRecord } from './CaseRecord.tsx'
-import { CaseInWords } from './CaseTable.tsx'
-import { Counter } from './Counter.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
+import { CaseDetailPane } from './CaseDetailPane.tsx'
+import { CaseSummaryText } from './CaseTable.tsx'
+import { NewCasePane } from './NewCasePane.tsx'
 
 type Row = ReturnsOf<typeof listCases>['items'][number]
 const lists = ['waiting', 'all'] as const
@@ -35,7 +35,7 @@ const views = [...lists, ...caseMeasureNames]
 
 export function CasesPage() {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const { me, post } = useSession()
   const organisationId = post?.organisationId ?? ''
   const view = views.find((each) => each === address.get('view')) ?? 'waiting'
@@ -48,8 +48,8 @@ export function CasesPage() {
   const open = address.get('case')
   const opening = address.get('new') !== undefined
   // An agency takes applications from residents. A party organisation opens its own cases.
-  const serves = !usePermission()('read:organisation')
-  const opens = serves ? 'console.cases.open' : 'console.cases.add'
+  const isAgency = !usePermission()('read:organisation')
+  const addLabelKey = isAgency ? 'console.cases.open' : 'console.cases.add'
   const columns = useColumns(view === 'waiting' && q === undefined)
   return (
     <SplitView
@@ -63,7 +63,7 @@ export function CasesPage() {
                 </Link>
               ))}
               {me.zone === 'extranet' && (
-                <Numbers organisationId={organisationId} system={system} chosen={q === undefined ? view : undefined} />
+                <CountLinks organisationId={organisationId} system={system} chosen={q === undefined ? view : undefined} />
               )}
             </nav>
             <Input.Search
@@ -74,7 +74,7 @@ export function CasesPage() {
               maxLength={60}
               onSearch={(typed) => address.set({ q: typed.trim(), case: undefined })}
             />
-            {serves && (
+            {isAgency && (
               <AreaField
                 onlyHere
                 aria-label={t('console.cases.area')}
@@ -84,10 +84,10 @@ export function CasesPage() {
               />
             )}
             <Button type="primary" onClick={() => address.set({ new: 'yes', case: undefined })}>
-              {t(opens)}
+              {t(addLabelKey)}
             </Button>
           </div>
-          {view === 'waiting' && <Together organisationId={organisationId} rows={rows} />}
+          {view === 'waiting' && <BulkSteps organisationId={organisationId} rows={rows} />}
           <QueryBoundary asked={{ ...request, data: request.data }}>
             {() =>
               rows.length === 0 ? (
@@ -101,7 +101,7 @@ export function CasesPage() {
                   )}
                 </p>
               ) : (
-                <Rows
+                <DataTable
                   label={t('console.cases.title')}
                   columns={columns}
                   rows={rows}
@@ -119,15 +119,15 @@ export function CasesPage() {
         opening
           ? {
               key: 'new',
-              title: t(opens),
-              body: <Counter organisationId={organisationId} onOpened={(id) => address.set({ case: id, new: undefined })} />,
+              title: t(addLabelKey),
+              body: <NewCasePane organisationId={organisationId} onOpened={(id) => address.set({ case: id, new: undefined })} />,
             }
           : open === undefined
             ? null
             : {
                 key: open,
                 title: t('console.cases.one'),
-                body: <CaseRecord organisationId={address.get('at') ?? organisationId} caseId={open} />,
+                body: <CaseDetailPane organisationId={address.get('at') ?? organisationId} caseId={open} />,
               }
       }
       onClose={() => address.set({ case: undefined, at: undefined, new: undefined })}
@@ -135,14 +135,14 @@ export function CasesPage() {
   )
 }
 
-interface NumbersProps {
+interface CountLinksProps {
   organisationId: string
   /** The system whose count the user clicked on the Today page (今天). Undefined sums all systems. */
   system: string | undefined
   chosen: (typeof views)[number] | undefined
 }
 
-function Numbers({ organisationId, system, chosen }: NumbersProps) {
+function CountLinks({ organisationId, system, chosen }: CountLinksProps) {
   const localize = useLocalize()
   const all = useOperation(countCases, { params: { organisationId } }).data?.systems ?? []
   const systems = all.filter(({ code }) => system === undefined || code === system)
@@ -170,7 +170,7 @@ function useColumns(waiting: boolean): Column<Row>[] {
     {
       key: 'what',
       title: t('console.cases.what'),
-      cell: (row) => <CaseInWords row={row} />,
+      cell: (row) => <CaseSummaryText row={row} />,
     },
     { key: 'state', title: t('console.cases.state'), cell: ({ stateWords }) => localize(stateWords) },
     {
@@ -180,16 +180,16 @@ function useColumns(waiting: boolean): Column<Row>[] {
         due === null ? (
           '—'
         ) : late ? (
-          <StatusBadge tone="late">{showUntil(due, time, language)}</StatusBadge>
+          <StatusBadge tone="late">{formatDeadline(due, time, language)}</StatusBadge>
         ) : (
-          showUntil(due, time, language)
+          formatDeadline(due, time, language)
         ),
     },
     { key: 'number', title: t('console.cases.number'), cell: ({ number }) => numberInParts(number), spare: true },
   ]
 }
 
-interface Group {
+interface BulkGroup {
   step: string
   stepWords: string
   what: string
@@ -197,58 +197,58 @@ interface Group {
 }
 
 /** Offers a bulk action when several cases wait for the same step. Lists the applicants' names for confirmation first. */
-function Together({ organisationId, rows }: { organisationId: string; rows: readonly Row[] }) {
+function BulkSteps({ organisationId, rows }: { organisationId: string; rows: readonly Row[] }) {
   const t = useT()
   const localize = useLocalize()
-  const few = useFewNames(5)
-  const tell = useUndo()
+  const formatNames = useNameSummary(5)
+  const toast = useToast()
   const taking = useAction(takeSteps)
-  const [asked, ask] = useState<Group>()
+  const [pendingGroup, setPendingGroup] = useState<BulkGroup>()
   const [batch, setBatch] = useState(newId)
-  const [refused, setRefused] = useState<readonly { name: string; why: string }[]>([])
+  const [failures, setFailures] = useState<readonly { name: string; why: string }[]>([])
   const groups = Map.groupBy(rows, ({ procedure, state, bulk }) => `${procedure} ${state} ${bulk?.step}`)
-  const many = [...groups.values()].flatMap((group): Group[] => {
+  const bulkGroups = [...groups.values()].flatMap((group): BulkGroup[] => {
     const [first] = group
     if (first === undefined || first.bulk === null || group.length < 2) return []
     return [{ step: first.bulk.step, stepWords: localize(first.bulk.words), what: localize(first.words), rows: group }]
   })
-  async function take({ step, stepWords, rows: chosen }: Group) {
+  async function take({ step, stepWords, rows: chosen }: BulkGroup) {
     try {
       const { items } = await taking.run({
         params: { organisationId, batchId: batch },
         body: { step, answers: {}, cases: chosen.map(({ id, entries }) => ({ caseId: id, seen: entries })) },
       })
       const names = new Map(chosen.map(({ id, name }) => [id, name]))
-      setRefused(items.flatMap(({ caseId, why }) => (why === null ? [] : [{ name: names.get(caseId) ?? '', why: localize(why) }])))
-      tell(t('console.cases.doneMany', { step: stepWords, count: items.filter(({ done }) => done).length }))
+      setFailures(items.flatMap(({ caseId, why }) => (why === null ? [] : [{ name: names.get(caseId) ?? '', why: localize(why) }])))
+      toast(t('console.cases.doneMany', { step: stepWords, count: items.filter(({ done }) => done).length }))
       setBatch(newId())
-      ask(undefined)
+      setPendingGroup(undefined)
     } catch {
       // The error is rendered below.
     }
   }
-  if (many.length === 0 && refused.length === 0) return null
+  if (bulkGroups.length === 0 && failures.length === 0) return null
   return (
     <div className="toolbar">
-      {asked === undefined ? (
-        many.map((group) => (
-          <Button key={`${group.what} ${group.step}`} onClick={() => ask(group)}>
+      {pendingGroup === undefined ? (
+        bulkGroups.map((group) => (
+          <Button key={`${group.what} ${group.step}`} onClick={() => setPendingGroup(group)}>
             {t('console.cases.together', { what: group.what, step: group.stepWords, count: group.rows.length })}
           </Button>
         ))
       ) : (
         <>
-          <span className="quiet">{few(asked.rows.map(({ name }) => name))}</span>
-          <Button type="primary" loading={taking.busy} onClick={() => void take(asked)}>
-            {t('console.cases.sure', { step: asked.stepWords, count: asked.rows.length })}
+          <span className="quiet">{formatNames(pendingGroup.rows.map(({ name }) => name))}</span>
+          <Button type="primary" loading={taking.busy} onClick={() => void take(pendingGroup)}>
+            {t('console.cases.sure', { step: pendingGroup.stepWords, count: pendingGroup.rows.length })}
           </Button>
-          <Button onClick={() => ask(undefined)}>{t('console.cancel')}</Button>
+          <Button onClick={() => setPendingGroup(undefined)}>{t('console.cancel')}</Button>
         </>
       )}
       <FormError problem={taking.problem} />
-      {refused.length > 0 && (
+      {failures.length > 0 && (
         <ul className="note" role="alert">
-          {refused.map(({ name, why }) => (
+          {failures.map(({ name, why }) => (
             <li key={`${name} ${why}`}>
               {name}：{why}
             </li>

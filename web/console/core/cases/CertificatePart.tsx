@@ -3,27 +3,27 @@ import { Button, Input, type InputRef } from 'antd'
 import { useState } from 'react'
 import { getCasePaper } from '#contract/core/caseDocuments'
 import { certificateStates, getCertificate, reissueCertificate, takeBackCertificate } from '#contract/core/certificates'
-import type { CaseShown } from '../../../shared/core/cases/said.ts'
+import type { CaseDetail } from '../../../shared/core/cases/caseAnswers.ts'
 import { factsOf } from '../../../shared/core/certificates/translations.ts'
 import { callForFile } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { useFile } from '../../../shared/download.ts'
+import { useFileDownload } from '../../../shared/download.ts'
 import { Field, FormError } from '../../ui/field/Field.tsx'
-import { useFirst } from '../../ui/field/first.ts'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { useAutoFocus } from '../../ui/field/keyboard.ts'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 
-const acts = { reissue: reissueCertificate, takeBack: takeBackCertificate }
-type Act = keyof typeof acts
+const operations = { reissue: reissueCertificate, takeBack: takeBackCertificate }
+type CertificateAction = keyof typeof operations
 
-export function CertificatePart({ organisationId, whole }: { organisationId: string; whole: CaseShown }) {
+export function CertificatePart({ organisationId, whole }: { organisationId: string; whole: CaseDetail }) {
   const t = useT()
   const language = useLanguage()
   const params = { organisationId, caseId: whole.id }
   const request = useOperation(getCertificate, { params }, { staleTime: 0 })
-  const [act, setAct] = useState<Act>()
-  const paper = useFile(
+  const [act, setAct] = useState<CertificateAction>()
+  const paper = useFileDownload(
     (entryId: string) => callForFile(getCasePaper, { params: { ...params, entryId } }),
     (file) => window.open(URL.createObjectURL(file), '_blank'),
   )
@@ -36,7 +36,7 @@ export function CertificatePart({ organisationId, whole }: { organisationId: str
         {title.zh === whole.words.zh ? t('certificates.name') : t(title)} ·{' '}
         <span className={state === 'VALID' ? undefined : 'late'}>{t(certificateStates.words[state])}</span>
       </h3>
-      <Facts facts={factsOf(certificate, language)} />
+      <DescriptionList facts={factsOf(certificate, language)} />
       {act === undefined ? (
         <div className="buttons">
           {whole.personal !== 'erased' && (
@@ -52,24 +52,32 @@ export function CertificatePart({ organisationId, whole }: { organisationId: str
           )}
         </div>
       ) : (
-        <Why act={act} params={params} onClose={() => setAct(undefined)} />
+        <ReasonForm act={act} params={params} onClose={() => setAct(undefined)} />
       )}
       <FormError problem={paper.problem} />
     </section>
   )
 }
 
-const words = {
+const messageKeys = {
   reissue: { why: 'certificates.reissueWhy', means: 'certificates.reissueMeans', sure: 'certificates.reissueSure' },
   takeBack: { why: 'certificates.takeBackWhy', means: 'certificates.takeBackMeans', sure: 'certificates.takeBackSure' },
 } as const
 
-function Why({ act, params, onClose }: { act: Act; params: { organisationId: string; caseId: string }; onClose: () => void }) {
+function ReasonForm({
+  act,
+  params,
+  onClose,
+}: {
+  act: CertificateAction
+  params: { organisationId: string; caseId: string }
+  onClose: () => void
+}) {
   const t = useT()
-  const acting = useAction(acts[act])
+  const acting = useAction(operations[act])
   const [actId] = useState(newId)
   const [reason, setReason] = useState('')
-  const first = useFirst<InputRef>()
+  const first = useAutoFocus<InputRef>()
   return (
     <form
       className="stack"
@@ -78,14 +86,14 @@ function Why({ act, params, onClose }: { act: Act; params: { organisationId: str
         acting.run({ params: { ...params, actId }, body: { reason } }).then(onClose, () => {})
       }}
     >
-      <p className="quiet">{t(words[act].means)}</p>
-      <Field label={t(words[act].why)} wide>
+      <p className="quiet">{t(messageKeys[act].means)}</p>
+      <Field label={t(messageKeys[act].why)} wide>
         <Input value={reason} ref={first} required maxLength={200} onChange={(event) => setReason(event.target.value)} />
       </Field>
       <FormError problem={acting.problem} />
       <div className="buttons">
         <Button type="primary" danger={act === 'takeBack'} htmlType="submit" loading={acting.busy}>
-          {t(words[act].sure)}
+          {t(messageKeys[act].sure)}
         </Button>
         <Button onClick={onClose}>{t('console.cancel')}</Button>
       </div>

@@ -5,18 +5,18 @@ import { getProcedure } from '#contract/core/procedures'
 import { getShown, getShownFile, listShown } from '#contract/core/publicCases'
 import type { ReturnsOf } from '#contract/operation'
 import { Attachments } from '../../../shared/core/cases/Attachments.tsx'
-import { answersInWords, formOf } from '../../../shared/core/cases/said.ts'
+import { formatCaseAnswers, formOf } from '../../../shared/core/cases/caseAnswers.ts'
 import { callForFile } from '../../../shared/client.ts'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { workPages } from '../../ui/casePages.ts'
 import { pageTitle, pathOf } from '../../ui/navigation.ts'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
 
 type Row = ReturnsOf<typeof listShown>['items'][number]
 
@@ -32,7 +32,7 @@ export function News() {
       empty={t('console.cases.noNews')}
       columns={columns}
       idOf={({ id }) => id}
-      beside={{ shown: (id) => ({ title: t(pageTitle('news')), body: <Reading id={id} /> }) }}
+      beside={{ shown: (id) => ({ title: t(pageTitle('news')), body: <NewsDetail id={id} /> }) }}
     />
   )
 }
@@ -45,15 +45,15 @@ function useColumns(): Column<Row>[] {
     { key: 'name', title: t('console.cases.about'), cell: ({ name }) => <b>{name}</b> },
     { key: 'what', title: t('console.cases.what'), cell: ({ words }) => localize(words) },
     { key: 'from', title: t('console.registers.whose'), cell: ({ organisationName }) => organisationName },
-    { key: 'on', title: t('console.cases.since'), cell: ({ on }) => showDay(on, language) },
+    { key: 'on', title: t('console.cases.since'), cell: ({ on }) => formatDate(on, language) },
   ]
 }
 
-function Reading({ id }: { id: string }) {
+function NewsDetail({ id }: { id: string }) {
   const localize = useLocalize()
   const language = useLanguage()
   const t = useT()
-  const [, go] = useLocation()
+  const [, navigate] = useLocation()
   const request = useOperation(getShown, { params: { caseId: id } })
   const { procedure: code = '', version = 1 } = request.data ?? {}
   const guide = useOperation(
@@ -69,9 +69,9 @@ function Reading({ id }: { id: string }) {
           <p className="quiet">
             {[
               organisationName,
-              showDay(on, language),
+              formatDate(on, language),
               localize(state),
-              until === null ? '' : t('console.cases.until', { day: showDay(until, language) }),
+              until === null ? '' : t('console.cases.until', { day: formatDate(until, language) }),
             ]
               .filter(Boolean)
               .join(' · ')}
@@ -79,7 +79,7 @@ function Reading({ id }: { id: string }) {
           {text !== undefined && <p className="prose">{text}</p>}
           {Object.entries(forms).map(([form, answers]) => (
             <div key={form}>
-              <Facts facts={guide === undefined ? [] : answersInWords(formOf(guide, form), answers, localize)} />
+              <DescriptionList facts={guide === undefined ? [] : formatCaseAnswers(formOf(guide, form), answers, localize)} />
               <Attachments answers={answers} fetch={(fileId) => callForFile(getShownFile, { params: { caseId: id, fileId } })} />
             </div>
           ))}
@@ -87,7 +87,7 @@ function Reading({ id }: { id: string }) {
             {leads
               .filter(({ begins, own }) => begins || own)
               .map(({ procedure, words, area }) => (
-                <Button key={procedure} onClick={() => go(`${pathOf(workPages[area], '')}?kind=${procedure}&new=yes&about=${id}`)}>
+                <Button key={procedure} onClick={() => navigate(`${pathOf(workPages[area], '')}?kind=${procedure}&new=yes&about=${id}`)}>
                   {localize(words)}
                 </Button>
               ))}

@@ -3,7 +3,7 @@ import { vocabulary } from '#contract/vocabulary'
 import type { Attached, Chosen, Member } from '#procedures'
 import { type ProcedureFieldProps, toFieldDefinition } from '../../../shared/form/procedureField.ts'
 import { EntryField } from '../../ui/field/EntryField.tsx'
-import { Files } from '../../ui/field/Files.tsx'
+import { AttachmentsField } from '../../ui/field/AttachmentsField.tsx'
 import { PersonField } from '../../ui/field/PersonField.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { FormField } from '../../ui/form/FormField.tsx'
@@ -42,7 +42,7 @@ export function CaseControl({
   ...aria
 }: Omit<Props, 'error'>): ReactElement {
   if (type === 'entry') return <EntryField {...aria} code={code} name={name} value={value as Chosen | undefined} onEntry={onChange} />
-  if (type === 'files') return <Files files={(value ?? []) as Attached[]} onFiles={onChange} />
+  if (type === 'files') return <AttachmentsField files={(value ?? []) as Attached[]} onFiles={onChange} />
   if (type === 'person')
     return (
       <div className="stack">

@@ -1,4 +1,4 @@
-import { workPath } from '../../ui/address.ts'
+import { workPath } from '../../ui/urls.ts'
 import { areas } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
@@ -13,7 +13,7 @@ export const cases = defineFeature({
       path: '/moving',
       needs: ['write:member'],
       unless: 'change:organisation',
-      load: async () => (await import('./Work.tsx')).Moving,
+      load: async () => (await import('./WorkAreaPage.tsx')).TransferCasesPage,
     },
     elections: {
       title: { zh: '换届选举', en: 'Elections' },
@@ -22,7 +22,7 @@ export const cases = defineFeature({
       order: 50,
       path: '/elections',
       needs: ['read:member'],
-      load: async () => (await import('./Work.tsx')).Elections,
+      load: async () => (await import('./WorkAreaPage.tsx')).ElectionCasesPage,
     },
     standing: {
       title: { zh: '党籍变动', en: 'Standing' },
@@ -31,7 +31,7 @@ export const cases = defineFeature({
       order: 60,
       path: '/standing',
       needs: ['read:member'],
-      load: async () => (await import('./Work.tsx')).Standing,
+      load: async () => (await import('./WorkAreaPage.tsx')).MembershipCasesPage,
     },
     making: {
       title: { zh: '制作和培训', en: 'Making and training' },
@@ -40,7 +40,7 @@ export const cases = defineFeature({
       order: 20,
       path: '/making',
       needs: ['publish:study', 'write:gathering'],
-      load: async () => (await import('./Work.tsx')).Making,
+      load: async () => (await import('./WorkAreaPage.tsx')).EducationCasesPage,
     },
     news: {
       title: { zh: '资讯和公开', en: 'News and open affairs' },
@@ -77,7 +77,7 @@ export const cases = defineFeature({
       order: 10,
       path: '/governing',
       needs: ['handle:case', 'take:case'],
-      load: async () => (await import('./Work.tsx')).Governing,
+      load: async () => (await import('./WorkAreaPage.tsx')).GovernanceCasesPage,
     },
     talent: {
       title: { zh: '人才', en: 'Talent' },
@@ -86,7 +86,7 @@ export const cases = defineFeature({
       order: 10,
       path: '/talent',
       needs: ['handle:case'],
-      load: async () => (await import('./Work.tsx')).Talent,
+      load: async () => (await import('./WorkAreaPage.tsx')).TalentCasesPage,
     },
     figures: {
       title: { zh: '数据和减负', en: 'Figures and burden' },
@@ -95,7 +95,7 @@ export const cases = defineFeature({
       order: 10,
       path: '/figures',
       needs: ['handle:case', 'take:case'],
-      load: async () => (await import('./Work.tsx')).Figures,
+      load: async () => (await import('./WorkAreaPage.tsx')).DataCasesPage,
     },
   },
   links: [

@@ -4,82 +4,84 @@ import { useState } from 'react'
 import * as exchange from '#contract/core/exchange'
 import type { ReturnsOf } from '#contract/operation'
 import { call, callForFile } from '../../../shared/client.ts'
-import { showMoment } from '../../../shared/dates.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { addTranslations, useLanguage, useT } from '../../../shared/i18n.ts'
 import en from '../../../shared/core/exchange/i18n/exchange.en.json'
 import zh from '../../../shared/core/exchange/i18n/exchange.zh.json'
 import { useAction, useOperation, useAsyncAction } from '../../../shared/query.ts'
-import { keepFile } from '../../../shared/download.ts'
+import { saveToDownloads } from '../../../shared/download.ts'
 import { newId } from '../../../shared/device.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { SplitView } from '../../ui/list/SplitView.tsx'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { Choose, Typed } from './parts.tsx'
-import { Summary } from './Summary.tsx'
+import { ChooseFilesButton, CodeForm } from './inputs.tsx'
+import { PackageSummary } from './PackageSummary.tsx'
 import './exchange.css'
 
 addTranslations({ exchange: zh }, { exchange: en })
 
-interface Shown {
+interface SectionProps {
   now: ReturnsOf<typeof exchange.getExchange>
 }
 
 const tones = { MADE: 'wait', APPROVED: 'accent', LEFT: 'calm', ASKED: 'late', CONFIRMED: 'ok' } as const
-const otherOf = ({ zone }: Shown['now']) => exchange.zones.words[zone === 'extranet' ? 'intranet' : 'extranet']
+const otherZoneName = ({ zone }: SectionProps['now']) => exchange.zones.words[zone === 'extranet' ? 'intranet' : 'extranet']
 const toneOf = (code: (typeof exchange.findings)[number]) =>
   code === 'TAKEN' || code === 'RECEIPT' ? 'ok' : code === 'TWICE' || code === 'LATE' ? 'calm' : 'bad'
 
 /** Returns the package that the user can approve next. Packages are approved in order, and never by their creator. */
-function toApprove({ packages }: Shown['now']) {
+function findNextToApprove({ packages }: SectionProps['now']) {
   const first = packages.filter(({ state }) => state === 'MADE').pop()
   return first?.isMine === false ? first : undefined
 }
 
-const quietly = (work: Promise<unknown>) => void work.catch(() => {})
+const ignoreRejection = (work: Promise<unknown>) => void work.catch(() => {})
 
 export function ExchangePage() {
   const t = useT()
   const request = useOperation(exchange.getExchange, {}, { refetchInterval: 5000 })
   const [openId, open] = useState<string | null>()
   const close = () => open(null)
-  const next = request.data && toApprove(request.data)
+  const next = request.data && findNextToApprove(request.data)
   // By default, open the oldest package that the user can approve, and then the next one.
   const one = openId === undefined ? next : request.data?.packages.find(({ id }) => id === openId)
   const list = (
     <QueryBoundary asked={request}>
       {(now) => (
         <div className="stack cards reading">
-          {now.pairedWith !== null && <Leaving now={now} onOpen={open} />}
-          {now.pairedWith !== null && <Arriving now={now} />}
-          <Pairing now={now} />
+          {now.pairedWith !== null && <OutboundSection now={now} onOpen={open} />}
+          {now.pairedWith !== null && <InboundSection now={now} />}
+          <PairingSection now={now} />
         </div>
       )}
     </QueryBoundary>
   )
-  const body = one && <Summary one={one} isNext={one === next} onDone={() => open(undefined)} />
+  const body = one && <PackageSummary one={one} isNext={one === next} onDone={() => open(undefined)} />
   const record = one && { key: one.id, title: t('exchange.package', one), wide: true, body }
   return <SplitView list={list} record={record ?? null} onClose={close} />
 }
 
-function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
+function OutboundSection({ now, onOpen }: SectionProps & { onOpen: (id: string) => void }) {
   const t = useT()
   const make = useAsyncAction(async () => {
     while ((await call(exchange.makePackage, { params: { packageId: newId() }, body: {} })).more);
   })
-  const file = useAsyncAction(async (packageId: string) => keepFile(await callForFile(exchange.getPackageFile, { params: { packageId } })))
+  const file = useAsyncAction(async (packageId: string) =>
+    saveToDownloads(await callForFile(exchange.getPackageFile, { params: { packageId } })),
+  )
   const code = useAction(exchange.typeCode)
   const putBack = useAction(exchange.putBack)
-  const next = toApprove(now)
+  const next = findNextToApprove(now)
   const waiting = now.waiting.map(({ words, count }) => t('exchange.count', { words: t(words), count })).join(' · ')
   return (
     <section>
-      <h2>{t('exchange.leaving', { zone: t(otherOf(now)) })}</h2>
+      <h2>{t('exchange.leaving', { zone: t(otherZoneName(now)) })}</h2>
       <div className="exchange-row">
         <span className="quiet">{waiting || t('exchange.nothing')}</span>
         {waiting && (
-          <Button type="primary" loading={make.busy} onClick={() => quietly(make.run(undefined))}>
+          <Button type="primary" loading={make.busy} onClick={() => ignoreRejection(make.run(undefined))}>
             {t('exchange.make')}
           </Button>
         )}
@@ -96,7 +98,10 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
             {t(one === next ? 'exchange.toApprove' : 'exchange.read')}
           </Button>
           {one.state !== 'MADE' && (
-            <Button type={one.state === 'APPROVED' || one.state === 'ASKED' ? 'primary' : 'text'} onClick={() => quietly(file.run(one.id))}>
+            <Button
+              type={one.state === 'APPROVED' || one.state === 'ASKED' ? 'primary' : 'text'}
+              onClick={() => ignoreRejection(file.run(one.id))}
+            >
               {t('exchange.download')}
             </Button>
           )}
@@ -109,41 +114,41 @@ function Leaving({ now, onOpen }: Shown & { onOpen: (id: string) => void }) {
             <b>{t(words)}</b> {line ?? t('exchange.gone', { key })}
           </p>
           <p className="quiet">{t('exchange.settle')}</p>
-          <Button onClick={() => quietly(putBack.run({ body: { stream, key } }))}>{t('exchange.putBack')}</Button>
+          <Button onClick={() => ignoreRejection(putBack.run({ body: { stream, key } }))}>{t('exchange.putBack')}</Button>
         </div>
       ))}
       {now.refusedThere > 0 && <StatusBadge tone="bad">{t('exchange.refusedThere', { count: now.refusedThere })}</StatusBadge>}
       {now.packages.some(({ state }) => state === 'LEFT') && (
-        <Typed label={t('exchange.typed')} onTyped={(text) => code.run({ body: { code: text } })} />
+        <CodeForm label={t('exchange.typed')} onTyped={(text) => code.run({ body: { code: text } })} />
       )}
       <FormError problem={make.problem ?? file.problem ?? code.problem ?? putBack.problem} />
     </section>
   )
 }
 
-function Arriving({ now }: Shown) {
+function InboundSection({ now }: SectionProps) {
   const t = useT()
   const language = useLanguage()
   // Track unreadable files here, because the journal does not store file names.
   const [unread, setUnread] = useState<string[]>([])
-  const bring = useAsyncAction(async (files: File[]) => {
+  const importFiles = useAsyncAction(async (files: File[]) => {
     setUnread([])
     for (const body of files) {
       const { findings } = await call(exchange.importFile, { body })
       if (findings.every(({ code }) => toneOf(code) === 'bad')) setUnread((names) => [...names, body.name])
     }
   })
-  const receipt = useAsyncAction(async () => keepFile(await callForFile(exchange.getReceiptFile, {})))
+  const receipt = useAsyncAction(async () => saveToDownloads(await callForFile(exchange.getReceiptFile, {})))
   const retry = useAction(exchange.retryRefused)
   return (
     <section>
-      <h2>{t('exchange.arriving', { zone: t(otherOf(now)) })}</h2>
+      <h2>{t('exchange.arriving', { zone: t(otherZoneName(now)) })}</h2>
       <div className="exchange-row">
-        <Choose label={t('exchange.import')} busy={bring.busy} onChosen={bring.run} />
-        <Button onClick={() => quietly(receipt.run(undefined))}>{t('exchange.receipt')}</Button>
+        <ChooseFilesButton label={t('exchange.import')} busy={importFiles.busy} onChosen={importFiles.run} />
+        <Button onClick={() => ignoreRejection(receipt.run(undefined))}>{t('exchange.receipt')}</Button>
         {now.missing.length > 0 && <StatusBadge tone="late">{t('exchange.missing', { numbers: now.missing.join(', ') })}</StatusBadge>}
       </div>
-      <FormError problem={bring.problem ?? receipt.problem ?? retry.problem} />
+      <FormError problem={importFiles.problem ?? receipt.problem ?? retry.problem} />
       {unread.length > 0 && <p role="alert">{t('exchange.unread', { names: unread.join(', ') })}</p>}
       {now.code && (
         <p>
@@ -159,13 +164,13 @@ function Arriving({ now }: Shown) {
               <b>{t(words)}</b> {line || key} · {t(why)}
             </p>
           ))}
-          <Button onClick={() => quietly(retry.run({ body: {} }))}>{t('exchange.retry')}</Button>
+          <Button onClick={() => ignoreRejection(retry.run({ body: {} }))}>{t('exchange.retry')}</Button>
         </div>
       )}
       <div role="log" className="exchange-log">
         {now.journal.map(({ id, at, code, sentence }) => (
           <p key={id}>
-            <span className="quiet">{showMoment(at, language)}</span>
+            <span className="quiet">{formatDateTime(at, language)}</span>
             <StatusBadge tone={toneOf(code)}>{t(exchange.findings.words[code])}</StatusBadge>
             <span>{t(sentence)}</span>
           </p>
@@ -175,7 +180,7 @@ function Arriving({ now }: Shown) {
   )
 }
 
-function Pairing({ now }: Shown) {
+function PairingSection({ now }: SectionProps) {
   const t = useT()
   const offer = useAsyncAction(
     async ([file]: File[]) => file && call(exchange.offerCard, { body: { card: await file.slice(0, 20_000).text() } }),
@@ -184,19 +189,19 @@ function Pairing({ now }: Shown) {
   return (
     <section>
       <h2>{t('exchange.pairing')}</h2>
-      <Facts
+      <DescriptionList
         facts={[
           [t('exchange.ours'), <code key="ours">{now.fingerprint}</code>],
           [t('exchange.theirs'), now.pairedWith === null ? t('exchange.unpaired') : <code key="theirs">{now.pairedWith}</code>],
         ]}
       />
       <div className="exchange-row">
-        <Button onClick={() => keepFile(new File([now.card], `${now.zone}.card`))}>{t('exchange.card')}</Button>
-        <Choose label={t('exchange.offer')} busy={offer.busy} onChosen={offer.run} />
+        <Button onClick={() => saveToDownloads(new File([now.card], `${now.zone}.card`))}>{t('exchange.card')}</Button>
+        <ChooseFilesButton label={t('exchange.offer')} busy={offer.busy} onChosen={offer.run} />
       </div>
       {now.offered && <p className="quiet">{t('exchange.offered', now.offered)}</p>}
       {now.offered?.isMine === false && (
-        <Typed label={t('exchange.fingerprint')} onTyped={(fingerprint) => confirm.run({ body: { fingerprint } })} />
+        <CodeForm label={t('exchange.fingerprint')} onTyped={(fingerprint) => confirm.run({ body: { fingerprint } })} />
       )}
       <FormError problem={offer.problem ?? confirm.problem} />
     </section>

@@ -1,16 +1,16 @@
 import { useLocation } from 'wouter'
-import { Ringing } from '../../../shared/core/rooms/Ringing.tsx'
+import { IncomingCallListener } from '../../../shared/core/rooms/IncomingCallListener.tsx'
 import { useSession } from '../../../shared/session.tsx'
 import { consolePath } from '../../ui/navigation.ts'
 
 /** Shows incoming video calls in the console. */
 export function Calls() {
-  const [, go] = useLocation()
+  const [, navigate] = useLocation()
   const { post } = useSession()
   function open(href: string) {
     const path = consolePath(href, post?.organisationId ?? '')
     if (path === null) location.assign(href)
-    else go(path)
+    else navigate(path)
   }
-  return <Ringing open={open} />
+  return <IncomingCallListener open={open} />
 }

@@ -7,14 +7,14 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { SplitView } from '../../ui/list/SplitView.tsx'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import { type Agency, AgencyRecord } from './AgencyRecord.tsx'
 
 export function AgencyPage() {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const { post } = useSession()
   const columns = useColumns()
   const request = useOperation(getAgency, { params: { agencyId: post?.organisationId ?? '' } }, { enabled: post !== null })
@@ -30,7 +30,7 @@ export function AgencyPage() {
                 <div className="toolbar">
                   <span className="quiet">{t('console.agencies.note')}</span>
                 </div>
-                <Rows
+                <DataTable
                   label={t('console.agencies.title')}
                   columns={columns}
                   rows={all}

@@ -3,10 +3,10 @@ import type { ReturnsOf } from '#contract/operation'
 import { listRegisters } from '#contract/directory/registers'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { Choice } from '../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { Field, FormError } from '../../ui/field/Field.tsx'
 import { EntryRecord } from '../registers/EntryRecord.tsx'
-import { Closing } from './Closing.tsx'
+import { CloseAgencyForm } from './CloseAgencyForm.tsx'
 
 export type Agency = ReturnsOf<typeof getAgency>['departments'][number]
 
@@ -21,10 +21,10 @@ interface AgencyRecordProps {
 /** Shows an agency's details and the matters that it is responsible for. */
 export function AgencyRecord({ agency, government, all }: AgencyRecordProps) {
   const t = useT()
-  const charging = useAction(putCharge)
+  const assignMatter = useAction(putCharge)
   const registers = useOperation(listRegisters, {})
   const register = registers.data?.items.find(({ isPlace }) => isPlace)
-  const left = matters.filter((matter) => !agency.matters.includes(matter))
+  const otherMatters = matters.filter((matter) => !agency.matters.includes(matter))
   return (
     <>
       {register && <EntryRecord organisationId={agency.id} register={register} entryId={agency.id} />}
@@ -33,21 +33,21 @@ export function AgencyRecord({ agency, government, all }: AgencyRecordProps) {
           <h3>{t('console.agencies.matters')}</h3>
           <p>{agency.matters.map((each) => t(matters.words[each])).join('、') || t('console.agencies.noMatter')}</p>
           <Field label={t('console.agencies.alsoHere')} hint={t('console.agencies.alsoHint')}>
-            <Choice
+            <NativeSelect
               value=""
               none={t('console.agencies.choose')}
-              options={left}
+              options={otherMatters}
               nameOf={(matter) => t(matters.words[matter])}
               onChoose={(matter) => {
                 if (matter === undefined) return
-                charging.run({ params: { agencyId: government.id, matter }, body: { answeredBy: agency.id } }).catch(() => {})
+                assignMatter.run({ params: { agencyId: government.id, matter }, body: { answeredBy: agency.id } }).catch(() => {})
               }}
             />
           </Field>
-          <FormError problem={charging.problem} />
+          <FormError problem={assignMatter.problem} />
         </section>
       )}
-      {agency.id !== government.id && <Closing agency={agency} others={all.filter(({ id }) => id !== agency.id)} />}
+      {agency.id !== government.id && <CloseAgencyForm agency={agency} others={all.filter(({ id }) => id !== agency.id)} />}
     </>
   )
 }

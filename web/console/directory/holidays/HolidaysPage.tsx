@@ -2,19 +2,19 @@
 import { Alert, Button, Descriptions, Segmented } from 'antd'
 import { useState } from 'react'
 import { findHolidaySchedule, type HolidaySchedule } from '#rules'
-import { showDay, showDayOfMonth } from '../../../shared/dates.ts'
+import { formatDate, formatMonthDay } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useHolidaySchedules } from '../../../shared/installation.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useToday } from '../../ui/field/today.ts'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { ScheduleForm } from './ScheduleForm.tsx'
 import './holidays.css'
 import { YearCalendar } from './YearCalendar.tsx'
 
 export function HolidaysPage() {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const thisYear = Number(useToday().slice(0, 4))
   const years = [thisYear, thisYear + 1]
   const year = years.find((each) => String(each) === address.get('year')) ?? thisYear
@@ -68,8 +68,8 @@ export function HolidaysPage() {
 function Summary({ schedule, updatedAt }: { schedule: HolidaySchedule; updatedAt: string | undefined }) {
   const t = useT()
   const language = useLanguage()
-  const show = (day: string) => showDayOfMonth(day, language)
-  const origin = updatedAt === undefined ? t('holidays.builtIn') : t('holidays.enteredOn', { day: showDay(updatedAt, language) })
+  const show = (day: string) => formatMonthDay(day, language)
+  const origin = updatedAt === undefined ? t('holidays.builtIn') : t('holidays.enteredOn', { day: formatDate(updatedAt, language) })
   return (
     <section className="card">
       <h2>{t('holidays.title', { year: schedule.year })}</h2>

@@ -15,22 +15,22 @@ import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { usePermission } from '../../ui/permissions.ts'
 import { SplitView } from '../../ui/list/SplitView.tsx'
 import { EntryForm } from '../registers/EntryRecord.tsx'
-import { BaseForm } from './BaseForm.tsx'
+import { BaseMapForm } from './BaseMapForm.tsx'
 import './map.css'
 
 export function MapPage() {
   const { post } = useSession()
   const request = useOperation(getAgency, { params: { agencyId: post?.organisationId ?? '' } }, { enabled: post !== null })
-  return <QueryBoundary asked={request}>{(agency) => <OfAgency agency={agency} />}</QueryBoundary>
+  return <QueryBoundary asked={request}>{(agency) => <AgencyMap agency={agency} />}</QueryBoundary>
 }
 
-function OfAgency({ agency }: { agency: Agency }) {
+function AgencyMap({ agency }: { agency: Agency }) {
   const t = useT()
   const top = { code: agency.areaCode, name: agency.areaName }
   const [area, setArea] = useState(top)
   const [record, setRecord] = useState<Parameters<typeof SplitView>[0]['record']>(null)
   const close = () => setRecord(null)
-  const loads = usePermission()('change:agency') && agency.kind === 'GOVERNMENT'
+  const canUploadBaseMap = usePermission()('change:agency') && agency.kind === 'GOVERNMENT'
   const station = useOperation(listAnswering, { query: { area: area.code } }).data?.items.find(({ kind }) => kind === 'STATION')
   const grids = useOperation(listRegisters, {}).data?.items.find(({ code }) => code === 'grids')
   function addGrid() {
@@ -40,7 +40,7 @@ function OfAgency({ agency }: { agency: Agency }) {
     setRecord({ key, title: `${t('console.map.addGrid')} · ${station.areaName}`, wide: true, body })
   }
   const openBase = (kind: (typeof baseKinds)[number]) =>
-    setRecord({ key: kind, title: t(baseKinds.words[kind]), body: <BaseForm agency={agency} kind={kind} onDone={close} /> })
+    setRecord({ key: kind, title: t(baseKinds.words[kind]), body: <BaseMapForm agency={agency} kind={kind} onDone={close} /> })
   const list = (
     <div className="stack map-page">
       {agency.kind !== 'DEPARTMENT' && (
@@ -48,7 +48,7 @@ function OfAgency({ agency }: { agency: Agency }) {
           <Button type="primary" disabled={station === undefined} onClick={addGrid}>
             {t('console.map.addGrid')}
           </Button>
-          {loads &&
+          {canUploadBaseMap &&
             baseKinds.map((kind) => (
               <Button key={kind} onClick={() => openBase(kind)}>
                 {t(baseKinds.words[kind])}

@@ -1,44 +1,44 @@
 /** Pane for creating, editing and dissolving the party groups (党小组) of a branch. */
 import { Button } from 'antd'
 import { type FormEvent, useState } from 'react'
-import { type Branch, type Group, useGroupForm, useGroups, useGroupWords } from '../../../shared/directory/members/groups.ts'
+import { type Branch, type Group, useGroupForm, useGroups, useGroupSummary } from '../../../shared/directory/members/groups.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { Ask } from '../../ui/field/Ask.tsx'
+import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
 import { Fields } from '../../ui/form/Fields.tsx'
-import { SomeOf } from '../../ui/field/SomeOf.tsx'
+import { CheckboxChips } from '../../ui/field/CheckboxChips.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 
 export function GroupsPane({ branchId }: { branchId: string }) {
   const t = useT()
-  const asked = useGroups(branchId)
+  const request = useGroups(branchId)
   /** The group being edited, or null for a new group. */
   const [open, setOpen] = useState<Group | null>()
   const close = () => setOpen(undefined)
   return (
-    <QueryBoundary asked={asked}>
+    <QueryBoundary asked={request}>
       {(branch) =>
         open === undefined ? (
           <>
             {branch.items.length === 0 && <p className="quiet">{t('shared.groups.empty')}</p>}
             {branch.items.map((group) => (
-              <Shown key={group.id} branch={branch} group={group} onChange={() => setOpen(group)} />
+              <GroupSummary key={group.id} branch={branch} group={group} onChange={() => setOpen(group)} />
             ))}
             <Button type="primary" onClick={() => setOpen(null)}>
               {t('shared.groups.add')}
             </Button>
           </>
         ) : (
-          <Form branchId={branchId} branch={branch} group={open ?? undefined} onClose={close} />
+          <GroupEditor branchId={branchId} branch={branch} group={open ?? undefined} onClose={close} />
         )
       }
     </QueryBoundary>
   )
 }
 
-function Shown({ branch, group, onChange }: { branch: Branch; group: Group; onChange: () => void }) {
+function GroupSummary({ branch, group, onChange }: { branch: Branch; group: Group; onChange: () => void }) {
   const t = useT()
-  const { led, members } = useGroupWords(branch, group)
+  const { led, members } = useGroupSummary(branch, group)
   return (
     <section aria-label={group.name}>
       <h3>{group.name}</h3>
@@ -51,14 +51,14 @@ function Shown({ branch, group, onChange }: { branch: Branch; group: Group; onCh
   )
 }
 
-interface FormProps {
+interface GroupEditorProps {
   branchId: string
   branch: Branch
   group: Group | undefined
   onClose: () => void
 }
 
-function Form({ branchId, branch, group, onClose }: FormProps) {
+function GroupEditor({ branchId, branch, group, onClose }: GroupEditorProps) {
   const t = useT()
   const form = useGroupForm(branchId, branch, group, onClose)
   const { value, change, wrong, busy, problem } = form
@@ -72,11 +72,11 @@ function Form({ branchId, branch, group, onClose }: FormProps) {
   return (
     <form className="member-form" onSubmit={submit} noValidate>
       <Fields value={value} change={change} wrong={wrong} asks={form.about} />
-      <SomeOf label={t('shared.groups.members')} chosen={form.memberIds} options={form.people} onChange={form.setMemberIds} />
+      <CheckboxChips label={t('shared.groups.members')} chosen={form.memberIds} options={form.people} onChange={form.setMemberIds} />
       <Fields value={value} change={change} wrong={wrong} asks={form.led} />
       <FormError problem={problem} except={['body.name', 'body.leaderId']} />
       {ending ? (
-        <Ask
+        <ConfirmPanel
           label={t('shared.groups.end')}
           act={t('shared.groups.end')}
           keep={t('console.cancel')}
@@ -85,7 +85,7 @@ function Form({ branchId, branch, group, onClose }: FormProps) {
           onKeep={() => setEnding(false)}
         >
           <p>{t('shared.groups.ending', { name: group?.name })}</p>
-        </Ask>
+        </ConfirmPanel>
       ) : (
         <div className="buttons">
           <Button htmlType="submit" type="primary" loading={busy}>

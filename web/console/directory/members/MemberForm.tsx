@@ -6,15 +6,15 @@ import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
-import { useUndo } from '../../ui/undo.tsx'
-import { filled, type Input } from './input.ts'
+import { useToast } from '../../ui/toast.tsx'
+import { toMemberFormValues, type MemberFormValues } from './input.ts'
 import type { Member } from './member.ts'
 import { useMemberQuestions } from './questions.ts'
 
 interface MemberFormProps {
   branchId: string
   memberId: string
-  saved: Input
+  saved: MemberFormValues
   /** The stored record, or null for a new member. */
   latest: Member | null
   onDone: () => void
@@ -22,8 +22,8 @@ interface MemberFormProps {
 
 export function MemberForm({ branchId, memberId, saved, latest, onDone }: MemberFormProps) {
   const t = useT()
-  const toast = useUndo()
-  const draft = useDraft<Input>(`member.${memberId}`, saved, ['identityNumber', 'phone'])
+  const toast = useToast()
+  const draft = useDraft<MemberFormValues>(`member.${memberId}`, saved, ['identityNumber', 'phone'])
   const saving = useAction(putMember)
   const params = { organisationId: branchId, memberId }
 
@@ -36,7 +36,7 @@ export function MemberForm({ branchId, memberId, saved, latest, onDone }: Member
       readAgain={async () => {
         // The server returns masked numbers, so keep the typed ones.
         const { identityNumber, phone } = draft.value
-        return filled(await call(getMember, { params }), { identityNumber, phone })
+        return toMemberFormValues(await call(getMember, { params }), { identityNumber, phone })
       }}
       onDone={(_saved, { name }) => {
         toast(t('console.member.saved', { name }))

@@ -4,7 +4,7 @@ import { useOperation } from '../../../shared/query.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { MemberForm } from './MemberForm.tsx'
 import { MemberRecord } from './MemberRecord.tsx'
-import { blank, filled, type Input } from './input.ts'
+import { newMemberDefaults, toMemberFormValues, type MemberFormValues } from './input.ts'
 
 interface MemberPaneProps {
   branchId: string
@@ -17,18 +17,19 @@ interface MemberPaneProps {
 
 /** Shows or edits one member. */
 export function MemberPane({ branchId, memberId, newId, onDone }: MemberPaneProps) {
-  if (memberId === null) return <MemberForm branchId={branchId} memberId={newId} saved={blank} latest={null} onDone={() => onDone(newId)} />
-  return <Known branchId={branchId} memberId={memberId} />
+  if (memberId === null)
+    return <MemberForm branchId={branchId} memberId={newId} saved={newMemberDefaults} latest={null} onDone={() => onDone(newId)} />
+  return <ExistingMember branchId={branchId} memberId={memberId} />
 }
 
-function Known({ branchId, memberId }: { branchId: string; memberId: string }) {
+function ExistingMember({ branchId, memberId }: { branchId: string; memberId: string }) {
   const request = useOperation(getMember, { params: { organisationId: branchId, memberId } })
-  const [editing, setEditing] = useState<Input | null>(null)
+  const [editing, setEditing] = useState<MemberFormValues | null>(null)
   return (
     <QueryBoundary asked={request}>
       {(member) =>
         editing === null ? (
-          <MemberRecord member={member} onEdit={(numbers) => setEditing(filled(member, numbers))} />
+          <MemberRecord member={member} onEdit={(numbers) => setEditing(toMemberFormValues(member, numbers))} />
         ) : (
           <MemberForm branchId={branchId} memberId={memberId} saved={editing} latest={member} onDone={() => setEditing(null)} />
         )

@@ -1,27 +1,27 @@
 import { genders, type MemberDate, signIns } from '#contract/directory/members'
-import { showMonthOnly } from '../../../shared/dates.ts'
+import { formatMonthOnly } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { usePermission } from '../../ui/permissions.ts'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 import { stageTones } from './columns.tsx'
-import { History } from './History.tsx'
-import type { Numbers } from './input.ts'
+import { MemberHistory } from './MemberHistory.tsx'
+import type { RevealedNumbers } from './input.ts'
 import type { Member } from './member.ts'
-import { Reveal } from './Reveal.tsx'
-import { Transfer } from './Transfer.tsx'
+import { RevealIdentity } from './RevealIdentity.tsx'
+import { TransferMemberForm } from './TransferMemberForm.tsx'
 import { useCodeWords } from './translations.ts'
 
 /** Shows a member's full record. Identity and phone numbers stay masked until the user states a purpose. */
-export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numbers: Numbers) => void }) {
+export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numbers: RevealedNumbers) => void }) {
   const t = useT()
   const may = usePermission()
   // Contact details are not copied to the intranet.
-  const isWhole = useSession().me.zone !== 'intranet'
-  const words = useCodeWords()
+  const hasContactDetails = useSession().me.zone !== 'intranet'
+  const labels = useCodeWords()
   const language = useLanguage()
-  const date = (field: MemberDate) => showMonthOnly(member, field, language) ?? member[field]
+  const date = (field: MemberDate) => formatMonthOnly(member, field, language) ?? member[field]
   return (
     <div className="stack">
       <p className="member-name">
@@ -50,27 +50,27 @@ export function MemberRecord({ member, onEdit }: { member: Member; onEdit: (numb
         )}
         <p>{t(member.counts ? 'console.member.countsSentence' : 'console.member.countsNotSentence')}</p>
       </section>
-      <History key={member.id} member={member} />
-      <Facts
+      <MemberHistory key={member.id} member={member} />
+      <DescriptionList
         facts={[
           [t('console.member.gender'), t(genders.words[member.gender])],
-          [t('console.member.ethnicity'), words.ethnicity(member.ethnicity)],
+          [t('console.member.ethnicity'), labels.ethnicity(member.ethnicity)],
           [t('console.member.bornOn'), date('bornOn')],
-          [t('console.member.education'), words.education(member.education)],
+          [t('console.member.education'), labels.education(member.education)],
           [t('console.member.joinedOn'), date('joinedOn')],
           [t('console.member.fullMemberOn'), date('fullMemberOn')],
           [t('console.member.branchSince'), date('branchSince')],
-          isWhole && [t('console.member.work'), member.work],
+          hasContactDetails && [t('console.member.work'), member.work],
           [t('console.member.identity'), member.identityMasked],
-          isWhole && [t('console.member.phone'), member.phoneMasked],
-          isWhole && member.signIn !== null && [t('console.member.signIn'), t(signIns.words[member.signIn])],
-          isWhole && [t('console.member.landline'), member.landline],
-          isWhole && [t('console.member.address'), member.address],
+          hasContactDetails && [t('console.member.phone'), member.phoneMasked],
+          hasContactDetails && member.signIn !== null && [t('console.member.signIn'), t(signIns.words[member.signIn])],
+          hasContactDetails && [t('console.member.landline'), member.landline],
+          hasContactDetails && [t('console.member.address'), member.address],
           member.rightsSuspendedUntil !== null && [t('console.member.rightsSuspendedUntil'), member.rightsSuspendedUntil],
         ]}
       />
-      {may('change:organisation') && member.branchSince !== null && <Transfer member={member} />}
-      {may('reveal:member') && <Reveal member={member} onEdit={may('write:member') ? onEdit : undefined} />}
+      {may('change:organisation') && member.branchSince !== null && <TransferMemberForm member={member} />}
+      {may('reveal:member') && <RevealIdentity member={member} onEdit={may('write:member') ? onEdit : undefined} />}
     </div>
   )
 }

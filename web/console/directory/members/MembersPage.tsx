@@ -12,7 +12,7 @@ import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { useMemberColumns } from './columns.tsx'
-import { ExactFind } from './ExactFind.tsx'
+import { MemberLookup } from './MemberLookup.tsx'
 import { GroupsPane } from './GroupsPane.tsx'
 import { MemberPane } from './MemberPane.tsx'
 
@@ -21,10 +21,10 @@ export function MembersPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const may = usePermission()
   if (!may('read:member')) return <Empty text={t('console.members.notForPost')} />
-  return <Members organisation={organisation} />
+  return <MemberList organisation={organisation} />
 }
 
-function Members({ organisation }: { organisation: Organisation }) {
+function MemberList({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const may = usePermission()
   const { me } = useSession()
@@ -53,7 +53,7 @@ function Members({ organisation }: { organisation: Organisation }) {
   })
   const request = usePagedOperation(listMembers, { params: { organisationId: organisation.id }, query: { ...filters.chosen, limit: 100 } })
   const first = request.data?.pages[0]
-  const writes = may('write:member') && isBranch(organisation) && organisation.dissolvedOn === null
+  const canEdit = may('write:member') && isBranch(organisation) && organisation.dissolvedOn === null
   return (
     <ListPage
       label={t(pageTitle('members'))}
@@ -65,12 +65,12 @@ function Members({ organisation }: { organisation: Organisation }) {
       totals={first && t(first.more ? 'console.members.many' : 'console.members.counts', { ...first })}
       renderActs={(open) => (
         <>
-          {me.zone !== 'intranet' && <ExactFind onFound={(member) => open('member', `${member.organisationId}~${member.id}`)} />}
+          {me.zone !== 'intranet' && <MemberLookup onFound={(member) => open('member', `${member.organisationId}~${member.id}`)} />}
           {organisation.dissolvedOn === null && <ImportButton kind="roster" organisationId={organisation.id} />}
-          {writes && <Button onClick={() => open('groups', '1')}>{t('shared.groups.title')}</Button>}
+          {canEdit && <Button onClick={() => open('groups', '1')}>{t('shared.groups.title')}</Button>}
         </>
       )}
-      adds={writes && { words: t('console.members.register'), newId: () => newIdFor(`member.${organisation.id}`) }}
+      adds={canEdit && { words: t('console.members.register'), newId: () => newIdFor(`member.${organisation.id}`) }}
       beside={{
         member(id) {
           const [branchId = '', memberId = ''] = id.split('~')

@@ -5,5 +5,5 @@ export const ethnicities = standards.ethnicities.toSorted()
 export const educations = standards.educations.toSorted()
 
 /** Adds the stored code to the options if it is missing, so that editing does not lose it. */
-export const withOwn = (codes: readonly string[], own: string): string[] =>
-  own === '' || codes.includes(own) ? [...codes] : [...codes, own]
+export const withCurrentCode = (codes: readonly string[], current: string): string[] =>
+  current === '' || codes.includes(current) ? [...codes] : [...codes, current]

@@ -1,14 +1,14 @@
 import type { z } from 'zod'
 import { contacts, genders, type MemberRow, memberships, mobilities, stages } from '#contract/directory/members'
-import { showMonthOnly } from '../../../shared/dates.ts'
+import { formatMonthOnly } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
 
-export type Row = z.output<typeof MemberRow>
+export type MemberListRow = z.output<typeof MemberRow>
 
-export const stageTones: Record<Row['stage'], Tone> = {
+export const stageTones: Record<MemberListRow['stage'], Tone> = {
   APPLICANT: 'calm',
   ACTIVIST: 'calm',
   DEVELOPMENT_TARGET: 'calm',
@@ -18,11 +18,11 @@ export const stageTones: Record<Row['stage'], Tone> = {
 }
 
 /** Returns the columns of the member list. The branch column appears only if the organisation has children. */
-export function useMemberColumns({ children }: { children: number }): Column<Row>[] {
+export function useMemberColumns({ children }: { children: number }): Column<MemberListRow>[] {
   const t = useT()
   const language = useLanguage()
   const { me } = useSession()
-  const columns: (Column<Row> | false)[] = [
+  const columns: (Column<MemberListRow> | false)[] = [
     {
       key: 'name',
       title: t('console.member.name'),
@@ -83,7 +83,7 @@ export function useMemberColumns({ children }: { children: number }): Column<Row
     {
       key: 'joinedOn',
       title: t('console.member.joinedOn'),
-      cell: (row) => showMonthOnly(row, 'joinedOn', language) ?? row.joinedOn ?? '—',
+      cell: (row) => formatMonthOnly(row, 'joinedOn', language) ?? row.joinedOn ?? '—',
     },
     me.zone !== 'intranet' && { key: 'phone', title: t('console.member.phone'), cell: (row) => row.phoneMasked || '—', spare: true },
     children > 0 && { key: 'branch', title: t('console.member.branch'), cell: (row) => row.organisationName, spare: true },

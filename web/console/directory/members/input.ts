@@ -2,16 +2,16 @@ import type { z } from 'zod'
 import type { MemberInput } from '#contract/directory/members'
 import type { Member } from './member.ts'
 
-export type Input = z.output<typeof MemberInput>
+export type MemberFormValues = z.output<typeof MemberInput>
 
 /** A member's unmasked identity and phone numbers. */
-export interface Numbers {
+export interface RevealedNumbers {
   identityNumber: string
   phone: string | null
 }
 
 /** Defaults for a new member. Most are full members who are in contact and live locally. */
-export const blank: Input = {
+export const newMemberDefaults: MemberFormValues = {
   name: '',
   gender: '1',
   identityNumber: '',
@@ -36,7 +36,7 @@ export const blank: Input = {
 }
 
 /** Converts a stored member to form values. */
-export function filled(member: Member, numbers: Numbers): Input {
+export function toMemberFormValues(member: Member, numbers: RevealedNumbers): MemberFormValues {
   const { name, gender, ethnicity, bornOn, education, stage, joinedOn, fullMemberOn, branchSince, work, landline, address } = member
   const { membership, contact, lostContactSince, mobility, flowDestination, groupId, version } = member
   return {

@@ -1,38 +1,38 @@
 import { contacts, genders, type MemberDate, memberships, mobilities, stages, standingItems } from '#contract/directory/members'
 import { listChildOrganisations } from '#contract/directory/organisations'
-import { showMonthOnly } from '../../../shared/dates.ts'
+import { formatMonthOnly } from '../../../shared/dates.ts'
 import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
-import type { Named, Question, Questions } from '../../../shared/questions.ts'
+import type { LabelledOptions, Question, Questions } from '../../../shared/questions.ts'
 import { useOperation } from '../../../shared/query.ts'
 import type { Draft } from '../../ui/field/draft.ts'
-import { educations, ethnicities, withOwn } from './codes.ts'
-import { bornOnOf, type Input } from './input.ts'
+import { educations, ethnicities, withCurrentCode } from './codes.ts'
+import { bornOnOf, type MemberFormValues } from './input.ts'
 import type { Member } from './member.ts'
 import { useCodeWords } from './translations.ts'
 
 /** Returns the fields of the member form: personal details, and four independent statuses (stage, membership, contact, mobility). */
 export function useMemberQuestions(
   branchId: string,
-  { value: input }: Draft<Input>,
-  onRecord: Member | null,
-): { title: string; asks: Questions<Input> }[] {
+  { value: input }: Draft<MemberFormValues>,
+  stored: Member | null,
+): { title: string; asks: Questions<MemberFormValues> }[] {
   const t = useT()
-  const words = useCodeWords()
-  const below = useOperation(listChildOrganisations, { params: { organisationId: branchId }, query: {} }).data?.items ?? []
-  const groups = below.filter(({ kind }) => kind === 'GROUP')
-  const isCorrection = onRecord !== null && standingItems.some((item) => input[item] !== onRecord[item])
-  const text = (name: keyof Input, longest: number, wide = false): Question<Input> => ({
+  const labels = useCodeWords()
+  const children = useOperation(listChildOrganisations, { params: { organisationId: branchId }, query: {} }).data?.items ?? []
+  const groups = children.filter(({ kind }) => kind === 'GROUP')
+  const isCorrection = stored !== null && standingItems.some((item) => input[item] !== stored[item])
+  const text = (name: keyof MemberFormValues, longest: number, wide = false): Question<MemberFormValues> => ({
     type: 'text',
     label: t(dynamicKey(`console.member.${name}`)),
     longest,
     wide,
   })
   const language = useLanguage()
-  function day(name: MemberDate): Question<Input> {
-    const month = onRecord !== null && input[name] === onRecord[name] ? showMonthOnly(onRecord, name, language) : undefined
+  function day(name: MemberDate): Question<MemberFormValues> {
+    const month = stored !== null && input[name] === stored[name] ? formatMonthOnly(stored, name, language) : undefined
     return { type: 'day', label: t(`console.member.${name}`), ...(month !== undefined && { hint: t('memberDates.monthOnly', { month }) }) }
   }
-  const choice = (name: keyof Input, named: Named): Question<Input> => ({
+  const choice = (name: keyof MemberFormValues, named: LabelledOptions): Question<MemberFormValues> => ({
     type: 'one of',
     label: t(dynamicKey(`console.member.${name}`)),
     ...named,
@@ -53,8 +53,8 @@ export function useMemberQuestions(
           also: (number) => (input.bornOn === '' ? { bornOn: bornOnOf(number ?? '') ?? '' } : {}),
         },
         bornOn: { ...day('bornOn'), also: (bornOn) => ({ bornOn: bornOn ?? '' }) },
-        ethnicity: choice('ethnicity', { options: withOwn(ethnicities, input.ethnicity), nameOf: words.ethnicity }),
-        education: choice('education', { options: withOwn(educations, input.education), nameOf: words.education }),
+        ethnicity: choice('ethnicity', { options: withCurrentCode(ethnicities, input.ethnicity), nameOf: labels.ethnicity }),
+        education: choice('education', { options: withCurrentCode(educations, input.education), nameOf: labels.education }),
         work: text('work', 80),
         phone: { type: 'digits', label: t('console.member.phone'), longest: 11, also: (phone) => ({ phone: phone || null }) },
         landline: text('landline', 20),

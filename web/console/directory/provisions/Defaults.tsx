@@ -2,7 +2,7 @@
 import { Alert, Button, Popconfirm } from 'antd'
 import type { ReturnsOf } from '#contract/operation'
 import { confirmDefaults, type listRules } from '#contract/directory/provisions'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { addTranslations, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import en from '../../../shared/directory/provisions/i18n/ruleDefaults.en.json'
 import zh from '../../../shared/directory/provisions/i18n/ruleDefaults.zh.json'
@@ -25,7 +25,7 @@ export function DefaultNotice({ organisation, rule }: { organisation: Organisati
   const { id, defaultReason, confirmation, configurable } = rule
   if (defaultReason === null) return null
   if (confirmation !== null) {
-    const description = t('ruleDefaults.confirmedBy', { name: confirmation.byName, day: showDay(confirmation.confirmedAt, language) })
+    const description = t('ruleDefaults.confirmedBy', { name: confirmation.byName, day: formatDate(confirmation.confirmedAt, language) })
     return (
       <Alert
         type="success"

@@ -2,24 +2,24 @@ import { Button } from 'antd'
 import { useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { type listRules, putProvision } from '#contract/directory/provisions'
-import { kindFor, type Parameter, parametersOf, paramsInWords, valueInWords, withParameter } from '#rules'
+import { gatheringKindForRule, type Parameter, parametersOf, formatRuleParameters, formatParameterValue, withParameter } from '#rules'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
-import { Choice } from '../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { newIdFor, useDraft } from '../../ui/field/draft.ts'
 import { Field } from '../../ui/field/Field.tsx'
 import { usePermission } from '../../ui/permissions.ts'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { NumberField } from '../../ui/field/NumberField.tsx'
 import type { Organisation } from '../organisations/organisation/organisation.ts'
 import { DefaultNotice } from './Defaults.tsx'
 
-export type RuleHere = ReturnsOf<typeof listRules>['items'][number]
+export type EffectiveRule = ReturnsOf<typeof listRules>['items'][number]
 
 interface RuleRecordProps {
   organisation: Organisation
-  rule: RuleHere
+  rule: EffectiveRule
 }
 
 /** Shows one rule: its local and default values, its history of local overrides, and a form for a new override. */
@@ -27,18 +27,18 @@ export function RuleRecord({ organisation, rule }: RuleRecordProps) {
   const t = useT()
   const localize = useLocalize()
   const may = usePermission()
-  const [laying, setLaying] = useState(false)
+  const [isEditing, setEditing] = useState(false)
   const { name, citation, configurable, params, general, provisions, id, version } = rule
   const leadsArea = organisation.kind === 'LOCAL_COMMITTEE' || organisation.parentId === null
-  const mayLay = configurable && leadsArea && may('set:rule') && parametersOf(general).length > 0
+  const canOverride = configurable && leadsArea && may('set:rule') && parametersOf(general).length > 0
   return (
     <>
       <DefaultNotice organisation={organisation} rule={rule} />
-      <Facts
+      <DescriptionList
         facts={[
           [t('console.rule.name'), name],
-          [t('console.rules.says'), localize(paramsInWords(params))],
-          [t('console.rules.general'), localize(paramsInWords(general))],
+          [t('console.rules.says'), localize(formatRuleParameters(params))],
+          [t('console.rules.general'), localize(formatRuleParameters(general))],
           [t('console.rule.citation'), citation],
           [t('console.rule.version'), `${id} · ${version}`],
         ]}
@@ -50,7 +50,7 @@ export function RuleRecord({ organisation, rule }: RuleRecordProps) {
             {provisions.map((each) => (
               <li key={each.id}>
                 <b>{t('console.rules.from', { area: each.areaName, day: each.from })}</b>{' '}
-                {each.params === null ? t('console.rules.givenBackLong') : localize(paramsInWords(each.params))}
+                {each.params === null ? t('console.rules.givenBackLong') : localize(formatRuleParameters(each.params))}
                 <br />
                 <span className="quiet">{t('console.rules.by', { source: each.source, name: each.byName })}</span>
               </li>
@@ -58,11 +58,11 @@ export function RuleRecord({ organisation, rule }: RuleRecordProps) {
           </ul>
         </section>
       )}
-      {mayLay &&
-        (laying ? (
-          <Lay organisation={organisation} rule={rule} onDone={() => setLaying(false)} />
+      {canOverride &&
+        (isEditing ? (
+          <OverrideForm organisation={organisation} rule={rule} onDone={() => setEditing(false)} />
         ) : (
-          <Button type="primary" onClick={() => setLaying(true)}>
+          <Button type="primary" onClick={() => setEditing(true)}>
             {t('console.rules.lay')}
           </Button>
         ))}
@@ -71,21 +71,21 @@ export function RuleRecord({ organisation, rule }: RuleRecordProps) {
 }
 
 /** Edits a local override, starting from the rule's current values. */
-function Lay({ organisation, rule, onDone }: RuleRecordProps & { onDone: () => void }) {
+function OverrideForm({ organisation, rule, onDone }: RuleRecordProps & { onDone: () => void }) {
   const t = useT()
   const localize = useLocalize()
-  const laying = useAction(putProvision)
+  const action = useAction(putProvision)
   const [id] = useState(() => newIdFor(`provision.${organisation.id}.${rule.id}`))
   const saved = { params: rule.params as typeof rule.params | null, from: null as string | null, source: '', article: '' }
   const draft = useDraft(`provision.${id}`, saved)
   const { from, source } = draft.value
   const params = draft.value.params ?? rule.params
-  const isOwn = rule.provisions.some((each) => each.at === organisation.county && each.params !== null)
+  const hasOwnOverride = rule.provisions.some((each) => each.at === organisation.county && each.params !== null)
   const ready = from !== null && source.trim() !== ''
 
-  function put(laid: typeof saved) {
-    const body = { ...laid, ruleId: rule.id, from: laid.from ?? '', article: laid.article.trim() || null }
-    return laying.run({ params: { organisationId: organisation.id, provisionId: id }, body })
+  function put(values: typeof saved) {
+    const body = { ...values, ruleId: rule.id, from: values.from ?? '', article: values.article.trim() || null }
+    return action.run({ params: { organisationId: organisation.id, provisionId: id }, body })
   }
 
   return (
@@ -98,25 +98,28 @@ function Lay({ organisation, rule, onDone }: RuleRecordProps & { onDone: () => v
         article: { type: 'digits', label: t('console.rules.article'), longest: 20 },
       }}
       ready={ready}
-      action={laying}
+      action={action}
       onSend={put}
       onDone={onDone}
       act={t('console.rules.handIn')}
       onLeave={onDone}
       toldBelow={{ params: t('console.rules.lay') }}
       renderMore={(send) =>
-        isOwn && (
-          <Button disabled={laying.busy || !ready} onClick={() => send({ params: null })}>
+        hasOwnOverride && (
+          <Button disabled={action.busy || !ready} onClick={() => send({ params: null })}>
             {t('console.rules.giveBack')}
           </Button>
         )
       }
     >
       {parametersOf(params)
-        .filter(({ path }) => path !== 'per' || kindFor(rule.id) !== null)
+        .filter(({ path }) => path !== 'per' || gatheringKindForRule(rule.id) !== null)
         .map((parameter) => (
-          <Field key={parameter.path} label={localize(parameter.name)} wrong={laying.problem?.of(`body.params.${parameter.path}`)}>
-            <Value parameter={parameter} onChange={(value) => draft.change({ params: withParameter(params, parameter.path, value) })} />
+          <Field key={parameter.path} label={localize(parameter.name)} wrong={action.problem?.of(`body.params.${parameter.path}`)}>
+            <ParameterInput
+              parameter={parameter}
+              onChange={(value) => draft.change({ params: withParameter(params, parameter.path, value) })}
+            />
           </Field>
         ))}
       <p className="quiet">{t('console.rules.two')}</p>
@@ -124,23 +127,23 @@ function Lay({ organisation, rule, onDone }: RuleRecordProps & { onDone: () => v
   )
 }
 
-interface ValueProps {
+interface ParameterInputProps {
   parameter: Parameter
   onChange: (value: number | string) => void
   id?: string
 }
 
 /** Edits one parameter: a number, or one of the rule's allowed options. */
-function Value({ parameter: { value, choices }, onChange, ...rest }: ValueProps) {
+function ParameterInput({ parameter: { value, choices }, onChange, ...rest }: ParameterInputProps) {
   const localize = useLocalize()
   return choices === undefined ? (
     <NumberField {...rest} min={0} max={100_000} value={Number(value)} onChange={(next) => next !== null && onChange(next)} />
   ) : (
-    <Choice
+    <NativeSelect
       {...rest}
       value={String(value)}
       options={choices}
-      nameOf={(each) => localize(valueInWords(each))}
+      nameOf={(each) => localize(formatParameterValue(each))}
       onChoose={(each) => each !== undefined && onChange(each)}
     />
   )

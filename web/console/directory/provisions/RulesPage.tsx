@@ -1,16 +1,16 @@
 /** Rules (规则): the values in effect here today, and the overrides of this province, prefecture or county. */
 import { listRules } from '#contract/directory/provisions'
-import { paramsInWords } from '#rules'
+import { formatRuleParameters } from '#rules'
 import { dynamicKey, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { type Column } from '../../ui/list/Rows.tsx'
+import { type Column } from '../../ui/list/DataTable.tsx'
 import { pageTitle } from '../../ui/navigation.ts'
 import type { Organisation } from '../organisations/organisation/organisation.ts'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ConfirmListed, isUnconfirmed } from './Defaults.tsx'
-import { RuleRecord, type RuleHere } from './RuleRecord.tsx'
+import { RuleRecord, type EffectiveRule } from './RuleRecord.tsx'
 
 export function RulesPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
@@ -53,12 +53,12 @@ export function RulesPage({ organisation }: { organisation: Organisation }) {
   )
 }
 
-function useRuleColumns(): Column<RuleHere>[] {
+function useRuleColumns(): Column<EffectiveRule>[] {
   const t = useT()
   const localize = useLocalize()
   return [
     { key: 'name', title: t('console.rule.name'), cell: ({ name }) => <b>{name}</b> },
-    { key: 'says', title: t('console.rules.says'), cell: ({ params }) => localize(paramsInWords(params)) || '—' },
+    { key: 'says', title: t('console.rules.says'), cell: ({ params }) => localize(formatRuleParameters(params)) || '—' },
     { key: 'source', title: t('console.rule.citation'), cell: ({ citation }) => citation, spare: true },
     {
       key: 'own',

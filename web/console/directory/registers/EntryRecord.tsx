@@ -3,20 +3,20 @@ import { Button } from 'antd'
 import { Suspense, useState } from 'react'
 import { getEntry, putEntry } from '#contract/directory/registers'
 import type { Answers } from '#procedures'
-import { answersInWords } from '../../../shared/core/cases/said.ts'
-import { showDay } from '../../../shared/dates.ts'
+import { formatCaseAnswers } from '../../../shared/core/cases/caseAnswers.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
-import { CodePicture } from '../../../shared/CodePicture.tsx'
+import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { platformOrigin } from '../../../shared/origin.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { CallButton } from '../../../shared/core/rooms/late.ts'
+import { CallButton } from '../../../shared/core/rooms/lazy.ts'
 import { CaseForm } from '../../core/cases/CaseForm.tsx'
 import { DayField } from '../../ui/field/DayField.tsx'
 import { Field } from '../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { usePermission } from '../../ui/permissions.ts'
-import { useUndo } from '../../ui/undo.tsx'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { useToast } from '../../ui/toast.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { type Entry, fieldsOf, type Register } from './register.ts'
 import './translations.ts'
 
@@ -31,37 +31,37 @@ export function EntryRecord({ organisationId, register, entryId }: EntryProps) {
   const localize = useLocalize()
   const language = useLanguage()
   const may = usePermission()
-  const [writing, setWriting] = useState(false)
+  const [isEditing, setEditing] = useState(false)
   const request = useOperation(getEntry, { params: { organisationId, register: register.code, entryId } })
-  const wordsOf = (answers: Answers) => answersInWords(fieldsOf(register), answers, localize)
+  const toRows = (answers: Answers) => formatCaseAnswers(fieldsOf(register), answers, localize)
   return (
     <QueryBoundary asked={request}>
       {({ changes, ...entry }) =>
-        writing ? (
+        isEditing ? (
           <EntryForm
             organisationId={entry.organisationId}
             register={register}
             entryId={entryId}
             before={entry}
-            onDone={() => setWriting(false)}
+            onDone={() => setEditing(false)}
           />
         ) : (
           <div className="stack">
-            <Facts
+            <DescriptionList
               facts={[
-                ...wordsOf(entry.answers),
+                ...toRows(entry.answers),
                 !register.isPlace && [t('console.registers.whose'), entry.organisationName],
-                entry.until !== null && [t('console.registers.until'), showDay(entry.until, language)],
+                entry.until !== null && [t('console.registers.until'), formatDate(entry.until, language)],
               ]}
             />
             <Suspense>
               {register.isPlace && <CallButton key={entryId} organisationId={entryId} />}
               {register.code === 'shifts' && <CallButton key={entryId} organisationId={entry.organisationId} shiftId={entryId} />}
             </Suspense>
-            {register.code === 'exhibits' && entry.until === null && <Scan entryId={entryId} />}
+            {register.code === 'exhibits' && entry.until === null && <ExhibitQrCode entryId={entryId} />}
             {may(register.isPlace ? 'change:agency' : 'keep:register', entry.organisationId) && (
               <div className="buttons">
-                <Button type="primary" onClick={() => setWriting(true)}>
+                <Button type="primary" onClick={() => setEditing(true)}>
                   {t('console.registers.correct')}
                 </Button>
               </div>
@@ -69,19 +69,19 @@ export function EntryRecord({ organisationId, register, entryId }: EntryProps) {
             <h3>{t('console.registers.changes')}</h3>
             <ol className="time-line follows">
               {changes.map(({ version, on, byName, answers, until }, n) => {
-                const before = new Set(wordsOf(changes[n + 1]?.answers ?? {}).map(String))
-                const said = wordsOf(answers).filter((row) => !before.has(String(row)))
+                const before = new Set(toRows(changes[n + 1]?.answers ?? {}).map(String))
+                const changedRows = toRows(answers).filter((row) => !before.has(String(row)))
                 return (
                   <li key={version}>
                     <b>{t(version === 0 ? 'console.registers.written' : 'console.registers.corrected')}</b>{' '}
-                    <span className="quiet">{[showDay(on, language), byName].join(' · ')}</span>
+                    <span className="quiet">{[formatDate(on, language), byName].join(' · ')}</span>
                     {version > 0 && (
-                      <Facts
+                      <DescriptionList
                         facts={[
-                          ...said,
+                          ...changedRows,
                           until !== (changes[n + 1]?.until ?? null) && [
                             t('console.registers.until'),
-                            until === null ? t('console.registers.noEnd') : showDay(until, language),
+                            until === null ? t('console.registers.noEnd') : formatDate(until, language),
                           ],
                         ]}
                       />
@@ -98,13 +98,13 @@ export function EntryRecord({ organisationId, register, entryId }: EntryProps) {
 }
 
 /** Shows the QR code to print and display next to an exhibit. */
-function Scan({ entryId }: { entryId: string }) {
+function ExhibitQrCode({ entryId }: { entryId: string }) {
   const t = useT()
   const address = `${platformOrigin()}/exhibits/${entryId}`
   const label = t('console.registers.scan', { address })
   return (
     <figure>
-      <CodePicture text={address} label={label} />
+      <QrCodeImage text={address} label={label} />
       <figcaption className="quiet">{label}</figcaption>
     </figure>
   )
@@ -112,13 +112,13 @@ function Scan({ entryId }: { entryId: string }) {
 
 export function EntryForm({ organisationId, register, entryId, before, onDone }: EntryProps & { before?: Entry; onDone: () => void }) {
   const t = useT()
-  const tell = useUndo()
+  const toast = useToast()
   const saving = useAction(putEntry)
   // Keep the version from when the form opened, so that saving cannot overwrite another user's edit.
-  const [seen] = useState(before)
+  const [original] = useState(before)
   const [until, setUntil] = useState(before?.until ?? null)
   async function save(answers: Answers, clear: () => void) {
-    const body = { answers, until, ...(seen === undefined ? {} : { version: seen.version }) }
+    const body = { answers, until, ...(original === undefined ? {} : { version: original.version }) }
     try {
       await saving.run({ params: { organisationId, register: register.code, entryId }, body })
     } catch {
@@ -126,22 +126,22 @@ export function EntryForm({ organisationId, register, entryId, before, onDone }:
       return
     }
     clear()
-    tell(t('console.registers.saved'))
+    toast(t('console.registers.saved'))
     onDone()
   }
   return (
     <CaseForm
       form={fieldsOf(register)}
       organisationId={organisationId}
-      name={`entry.${register.code}.${entryId}.${seen?.version ?? 'new'}`}
-      before={seen?.answers ?? {}}
+      name={`entry.${register.code}.${entryId}.${original?.version ?? 'new'}`}
+      before={original?.answers ?? {}}
       act={t('console.save')}
       busy={saving.busy}
       problem={saving.problem}
       onSend={(answers, clear) => void save(answers, clear)}
-      {...(seen === undefined ? {} : { onClose: onDone })}
+      {...(original === undefined ? {} : { onClose: onDone })}
       last={
-        seen !== undefined && (
+        original !== undefined && (
           <Field label={t('console.registers.until')} hint={t('console.registers.untilHint')} wide>
             <DayField value={until} onDay={setUntil} />
           </Field>

@@ -3,20 +3,20 @@ import { Button } from 'antd'
 import { isAgency } from '#contract/roles'
 import { getRegisterBook } from '#contract/portal/papers'
 import { listEntries, listRegisters } from '#contract/directory/registers'
-import { answerInWords } from '../../../shared/core/cases/said.ts'
+import { formatCaseAnswer } from '../../../shared/core/cases/caseAnswers.ts'
 import { callForFile } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { useFile } from '../../../shared/download.ts'
+import { useFileDownload } from '../../../shared/download.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { pageTitle } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
 import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 import type { Organisation } from '../organisations/organisation/organisation.ts'
 import { EntryForm, EntryRecord } from './EntryRecord.tsx'
@@ -42,15 +42,15 @@ export function OwnRegisters() {
 }
 
 /** Shows the duty roster (值班表) as its own page, next to the pages for handovers and swaps. */
-export const Roster = () => <Alone register="shifts" />
+export const DutyRosterPage = () => <SingleRegister register="shifts" />
 
 /** Shows co-building resources (共建资源) as their own page, next to the pages for agreements and projects. */
-export const Offers = () => <Alone register="resources" />
+export const SharedResourcesPage = () => <SingleRegister register="resources" />
 
-function Alone({ register }: { register: string }) {
+function SingleRegister({ register }: { register: string }) {
   const { post } = useSession()
   const registers = useOperation(listRegisters, {}).data?.items.filter(({ code }) => code === register)
-  return post && registers && <One organisationId={post.organisationId} registers={registers} />
+  return post && registers && <RegisterEntries organisationId={post.organisationId} registers={registers} />
 }
 
 function Registers({ organisationId, ofAgency, leadsArea = false }: RegistersProps) {
@@ -58,7 +58,7 @@ function Registers({ organisationId, ofAgency, leadsArea = false }: RegistersPro
   return (
     <QueryBoundary asked={request}>
       {({ items }) => (
-        <One
+        <RegisterEntries
           organisationId={organisationId}
           registers={items.filter(
             ({ keptBy, isPlace }) => keptBy === null || (keptBy === 'agencies') === ofAgency || (isPlace && leadsArea),
@@ -69,7 +69,7 @@ function Registers({ organisationId, ofAgency, leadsArea = false }: RegistersPro
   )
 }
 
-function One({ organisationId, registers }: { organisationId: string; registers: Register[] }) {
+function RegisterEntries({ organisationId, registers }: { organisationId: string; registers: Register[] }) {
   const t = useT()
   const localize = useLocalize()
   const may = usePermission()
@@ -92,11 +92,11 @@ function One({ organisationId, registers }: { organisationId: string; registers:
   const params = { organisationId, register: code }
   const request = usePagedOperation(listEntries, { params, query: { ...query, limit: 100 } })
   const columns = useColumns(register)
-  const book = useFile(() => callForFile(getRegisterBook, { params }))
+  const workbook = useFileDownload(() => callForFile(getRegisterBook, { params }))
   if (register === undefined) return null
-  const keeps = may(register.isPlace ? 'change:agency' : 'keep:register', organisationId)
+  const canManage = may(register.isPlace ? 'change:agency' : 'keep:register', organisationId)
   // Agencies above a station draw its grids on the map page (地图) instead.
-  const adds = keeps && !register.isPlace && (code !== 'grids' || post?.organisationKind === 'STATION')
+  const canAdd = canManage && !register.isPlace && (code !== 'grids' || post?.organisationKind === 'STATION')
   return (
     <ListPage
       label={localize(register.words)}
@@ -108,13 +108,13 @@ function One({ organisationId, registers }: { organisationId: string; registers:
       idOf={({ id }) => id}
       renderActs={() => (
         <>
-          {keeps && <ImportButton kind="registers" organisationId={organisationId} variant={register.code} />}
-          <Button loading={book.taking !== undefined} onClick={() => book.take('book')}>
+          {canManage && <ImportButton kind="registers" organisationId={organisationId} variant={register.code} />}
+          <Button loading={workbook.taking !== undefined} onClick={() => workbook.take('book')}>
             {t('console.registers.sheetOut')}
           </Button>
         </>
       )}
-      adds={adds && { words: t('console.registers.add'), newId }}
+      adds={canAdd && { words: t('console.registers.add'), newId }}
       beside={{
         entry: (entryId) => ({
           title: localize(register.words),
@@ -135,7 +135,7 @@ function One({ organisationId, registers }: { organisationId: string; registers:
       }}
     >
       <p className="toolbar quiet">{localize(register.about)}</p>
-      <FormError problem={book.problem} />
+      <FormError problem={workbook.problem} />
     </ListPage>
   )
 }
@@ -146,7 +146,7 @@ function useColumns(register: Register | undefined): Column<Entry>[] {
   const listed = Object.entries(register === undefined ? {} : fieldsOf(register)).filter(([, field]) => field.listed === true)
   return [
     ...listed.map(([key, field], n): Column<Entry> => {
-      const cell = ({ answers }: Entry) => (answers[key] === undefined ? '—' : answerInWords(field, answers[key], localize))
+      const cell = ({ answers }: Entry) => (answers[key] === undefined ? '—' : formatCaseAnswer(field, answers[key], localize))
       return {
         key,
         title: localize(field.short ?? field.words),

@@ -29,7 +29,7 @@ export const registers = defineFeature({
       order: 20,
       path: '/roster',
       needs: ['handle:case'],
-      load: async () => (await import('./Registers.tsx')).Roster,
+      load: async () => (await import('./Registers.tsx')).DutyRosterPage,
     },
     offers: {
       title: { zh: '共建资源', en: 'Resources' },
@@ -38,7 +38,7 @@ export const registers = defineFeature({
       order: 30,
       path: '/offers',
       needs: ['keep:register'],
-      load: async () => (await import('./Registers.tsx')).Offers,
+      load: async () => (await import('./Registers.tsx')).SharedResourcesPage,
     },
   },
 })

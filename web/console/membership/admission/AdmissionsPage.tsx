@@ -3,25 +3,25 @@
  */
 import { Button } from 'antd'
 import { getAdmission, listAdmissions } from '#contract/membership/admission'
-import { Application, HandedDown, Joining } from '../../../shared/membership/admission/Beginning.tsx'
-import { Way } from '../../../shared/membership/admission/Way.tsx'
+import { AdmissionApplicationForm, QuotaAndBooks, StartFromRoster } from '../../../shared/membership/admission/StartAdmission.tsx'
+import { AdmissionProgress } from '../../../shared/membership/admission/AdmissionProgress.tsx'
 import { daysOf, type Face, lacking, nameAmong, type Row, stepInWords } from '../../../shared/membership/admission/translations.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { CaseForm } from '../../core/cases/CaseForm.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { PlaceLink } from '../../ui/PlaceLink.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
-const face: Face = { Form: CaseForm, Link: PlaceLink }
+const consoleComponents: Face = { Form: CaseForm, Link: PlaceLink }
 
 export function AdmissionsPage({ organisation: { id: organisationId } }: { organisation: Organisation }) {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const ended = address.get('ended') !== undefined
   const request = useOperation(listAdmissions, { params: { organisationId }, query: ended ? { ended: 'yes' } : {} })
   const { items = [], more = false, begins = false, toJoin = [], quota = null, books = null } = request.data ?? {}
@@ -46,12 +46,15 @@ export function AdmissionsPage({ organisation: { id: organisationId } }: { organ
           title: items.find((row) => row.id === id)?.name ?? t('admission.title'),
           body: <AdmissionRecord organisationId={organisationId} admissionId={id} />,
         }),
-        new: () => ({ title: t('admission.apply'), body: <Application organisationId={organisationId} face={face} onBegun={show} /> }),
+        new: () => ({
+          title: t('admission.apply'),
+          body: <AdmissionApplicationForm organisationId={organisationId} face={consoleComponents} onBegun={show} />,
+        }),
       }}
     >
       <div className="admission admission-above">
-        <HandedDown organisationId={organisationId} face={face} quota={quota} books={books} />
-        <Joining organisationId={organisationId} face={face} toJoin={toJoin} onBegun={show} />
+        <QuotaAndBooks organisationId={organisationId} face={consoleComponents} quota={quota} books={books} />
+        <StartFromRoster organisationId={organisationId} face={consoleComponents} toJoin={toJoin} onBegun={show} />
       </div>
     </ListPage>
   )
@@ -59,10 +62,10 @@ export function AdmissionsPage({ organisation: { id: organisationId } }: { organ
 
 function useColumns(items: readonly Row[], organisationId: string, ended: boolean): Column<Row>[] {
   const t = useT()
-  const isAbove = items.some((row) => row.organisationId !== organisationId)
+  const showsBranch = items.some((row) => row.organisationId !== organisationId)
   return [
     { key: 'name', title: t('admission.name'), cell: (row) => <b>{nameAmong(row, items)}</b> },
-    ...(isAbove ? [{ key: 'branch', title: t('admission.branch'), spare: true, cell: (row: Row) => row.organisationName }] : []),
+    ...(showsBranch ? [{ key: 'branch', title: t('admission.branch'), spare: true, cell: (row: Row) => row.organisationName }] : []),
     { key: 'stands', title: t('admission.stands'), spare: !ended, cell: ({ stateWords }) => t(stateWords) },
     { key: 'next', title: t('admission.next'), cell: ({ next }) => (next === null ? '—' : stepInWords(next)) },
     { key: 'by', title: t('admission.by'), spare: true, cell: ({ next }) => next?.by ?? '—' },
@@ -81,5 +84,7 @@ function useColumns(items: readonly Row[], organisationId: string, ended: boolea
 
 export function AdmissionRecord({ organisationId, admissionId }: { organisationId: string; admissionId: string }) {
   const request = useOperation(getAdmission, { params: { organisationId, admissionId } }, { staleTime: 0 })
-  return <QueryBoundary asked={request}>{(admission) => <Way admission={admission} face={face} />}</QueryBoundary>
+  return (
+    <QueryBoundary asked={request}>{(admission) => <AdmissionProgress admission={admission} face={consoleComponents} />}</QueryBoundary>
+  )
 }

@@ -1,9 +1,9 @@
 import { Link } from 'wouter'
-import { BookPage } from '../../../shared/membership/dues/BookPage.tsx'
+import { DuesLedgerPage } from '../../../shared/membership/dues/DuesLedgerPage.tsx'
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { pathTo } from '../../ui/address.ts'
+import { pathTo } from '../../ui/urls.ts'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
 /** Shows the dues (党费) ledger. An organisation can read only its own ledger, not those of its subordinates. */
@@ -18,7 +18,7 @@ export function DuesPage({ organisation }: { organisation: Organisation }) {
     )
   return (
     <div className="page">
-      <BookPage organisationId={organisation.id} />
+      <DuesLedgerPage organisationId={organisation.id} />
     </div>
   )
 }

@@ -13,18 +13,18 @@ import {
 } from '#contract/membership/national'
 import type { ReturnsOf } from '#contract/operation'
 import { call } from '../../../shared/client.ts'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation, useAsyncAction } from '../../../shared/query.ts'
 import { FormError } from '../../ui/field/Field.tsx'
-import { SheetChoice } from '../../ui/field/SheetChoice.tsx'
+import { SpreadsheetInput } from '../../ui/field/SpreadsheetInput.tsx'
 import { pageTitle } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
-import { useUndo } from '../../ui/undo.tsx'
+import { useToast } from '../../ui/toast.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
 import { MemberPane } from '../../directory/members/MemberPane.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { RosterFiles } from './RosterFiles.tsx'
@@ -50,7 +50,7 @@ export function NationalPage({ organisation: { id: organisationId } }: { organis
       asked={request}
       empty={t(first?.uploaded ? 'statistics.national.alike' : 'statistics.national.none')}
       totals={first?.uploaded ? t('statistics.national.totals', { same: first.same, ...first.counts }) : undefined}
-      above={first && <Upload organisationId={organisationId} uploaded={first.uploaded} />}
+      above={first && <RosterUpload organisationId={organisationId} uploaded={first.uploaded} />}
       renderActs={(open) => <Button onClick={() => open('files', 'yes')}>{t('statistics.national.files')}</Button>}
       idOf={(row) => (row.memberId === null ? row.key : `${row.organisationId}~${row.memberId}`)}
       columns={columns}
@@ -80,14 +80,18 @@ function useColumns(organisationId: string): Column<Difference>[] {
       title: t('statistics.national.kind'),
       cell: ({ kind }) => <StatusBadge tone={tones[kind]}>{t(differenceKinds.words[kind])}</StatusBadge>,
     },
-    { key: 'what', title: t('statistics.national.what'), cell: (row) => <Fields organisationId={organisationId} difference={row} /> },
+    {
+      key: 'what',
+      title: t('statistics.national.what'),
+      cell: (row) => <FieldDifferences organisationId={organisationId} difference={row} />,
+    },
   ]
 }
 
-function Upload({ organisationId, uploaded }: { organisationId: string; uploaded: Differences['uploaded'] }) {
+function RosterUpload({ organisationId, uploaded }: { organisationId: string; uploaded: Differences['uploaded'] }) {
   const t = useT()
   const language = useLanguage()
-  const writes = usePermission()('write:member')
+  const canEdit = usePermission()('write:member')
   const dropping = useAction(dropNationalRoster)
   const [notices, setNotices] = useState<ReturnsOf<typeof readNationalRoster>['notices']>([])
   const params = { organisationId }
@@ -102,17 +106,17 @@ function Upload({ organisationId, uploaded }: { organisationId: string; uploaded
     <section className="stack">
       <p>
         {uploaded
-          ? t('statistics.national.uploaded', { name: uploaded.byName, day: showDay(uploaded.on, language) })
+          ? t('statistics.national.uploaded', { name: uploaded.byName, day: formatDate(uploaded.on, language) })
           : t('statistics.national.how')}
       </p>
-      {writes && (
-        <SheetChoice isNext={!uploaded} disabled={putting.busy} onFile={(file) => void putting.run(file).catch(() => {})}>
+      {canEdit && (
+        <SpreadsheetInput isNext={!uploaded} disabled={putting.busy} onFile={(file) => void putting.run(file).catch(() => {})}>
           {uploaded && (
             <Button type="link" onClick={() => void dropping.run({ params }).catch(() => {})}>
               {t('statistics.national.drop')}
             </Button>
           )}
-        </SheetChoice>
+        </SpreadsheetInput>
       )}
       {uploaded && notices.length > 0 && (
         <details>
@@ -127,17 +131,23 @@ function Upload({ organisationId, uploaded }: { organisationId: string; uploaded
   )
 }
 
-function Fields({ organisationId, difference: { memberId, name, fields, note } }: { organisationId: string; difference: Difference }) {
+function FieldDifferences({
+  organisationId,
+  difference: { memberId, name, fields, note },
+}: {
+  organisationId: string
+  difference: Difference
+}) {
   const t = useT()
-  const tell = useUndo()
-  const writes = usePermission()('write:member')
+  const toast = useToast()
+  const canEdit = usePermission()('write:member')
   const taking = useAction(takeItem)
 
-  function take({ item, there }: Difference['fields'][number]) {
+  function acceptNationalValue({ item, there }: Difference['fields'][number]) {
     taking
       .run({ params: { organisationId, memberId: memberId ?? '' }, body: { item: item as (typeof plainItems)[number], there: there.zh } })
       .then(
-        () => tell(t('statistics.national.taken', { name, item: t(nationalItems.words[item]), value: t(there) })),
+        () => toast(t('statistics.national.taken', { name, item: t(nationalItems.words[item]), value: t(there) })),
         () => {},
       )
   }
@@ -149,13 +159,13 @@ function Fields({ organisationId, difference: { memberId, name, fields, note } }
         return (
           <p key={field.item}>
             <b>{item}</b> {t('statistics.national.both', { here: t(field.here) || '—', there: t(field.there) || '—' })}{' '}
-            {field.canTake && writes && (
+            {field.canTake && canEdit && (
               <button
                 type="button"
                 className="link"
                 aria-label={t('statistics.national.takeNamed', { name, item })}
                 disabled={taking.busy}
-                onClick={() => take(field)}
+                onClick={() => acceptNationalValue(field)}
               >
                 {t('statistics.national.take')}
               </button>

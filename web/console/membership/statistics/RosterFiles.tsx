@@ -3,7 +3,7 @@ import { Button, Input } from 'antd'
 import { getFullRosterBook, getRosterBook } from '#contract/membership/national'
 import { callForFile } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { useFile } from '../../../shared/download.ts'
+import { useFileDownload } from '../../../shared/download.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import { usePermission } from '../../ui/permissions.ts'
@@ -12,7 +12,7 @@ import { ImportButton } from '../../administration/imports/ImportButton.tsx'
 export function RosterFiles({ organisationId }: { organisationId: string }) {
   return (
     <div className="stack">
-      <Out organisationId={organisationId} />
+      <RosterExport organisationId={organisationId} />
       <div className="buttons">
         <ImportButton kind="roster" organisationId={organisationId} />
       </div>
@@ -20,13 +20,13 @@ export function RosterFiles({ organisationId }: { organisationId: string }) {
   )
 }
 
-function Out(params: { organisationId: string }) {
+function RosterExport(params: { organisationId: string }) {
   const t = useT()
   const may = usePermission()
   // Keep the purpose as a draft, because the user repeats the request after the second approver agrees.
   const draft = useDraft(`roster.${params.organisationId}`, { purpose: '' })
   const { purpose } = draft.value
-  const { take, taking, problem } = useFile((isFull: boolean) =>
+  const { take, taking, problem } = useFileDownload((isFull: boolean) =>
     isFull ? callForFile(getFullRosterBook, { params, purpose: purpose.trim() }) : callForFile(getRosterBook, { params }),
   )
   return (

@@ -7,10 +7,10 @@ import { usePermission } from '../../ui/permissions.ts'
 
 type Figures = NonNullable<z.output<typeof Statistics>['figures']>
 
-const signed = (count: number) => (count > 0 ? `+${count}` : count < 0 ? `−${-count}` : '0')
+const formatSigned = (count: number) => (count > 0 ? `+${count}` : count < 0 ? `−${-count}` : '0')
 
 /** Finds the label of a cell of this year or last year. */
-export const wordsOf = ({ changes, unexplained, tables }: Figures, wanted: string): Words | undefined =>
+export const findCellLabel = ({ changes, unexplained, tables }: Figures, wanted: string): Words | undefined =>
   [...changes, ...unexplained, ...tables.flatMap(({ rows }) => rows)].find(({ cell }) => wanted === cell || wanted === `before.${cell}`)
     ?.words
 
@@ -23,10 +23,10 @@ interface TablesProps {
 
 export function Tables({ figures: { beginning, changes, unexplained, end, tables }, open, onOpen }: TablesProps) {
   const t = useT()
-  const opens = usePermission()('read:member')
+  const canOpenNames = usePermission()('read:member')
   const figure = (cell: string, what: string, count: string | number) => (
     <td>
-      {count === 0 || !opens ? (
+      {count === 0 || !canOpenNames ? (
         count
       ) : (
         <button
@@ -43,7 +43,7 @@ export function Tables({ figures: { beginning, changes, unexplained, end, tables
   )
   const balance = [
     { cell: 'before.members', what: t('statistics.beginning'), count: beginning },
-    ...[...changes, ...unexplained].map(({ cell, words, count }) => ({ cell, what: t(words), count: signed(count) })),
+    ...[...changes, ...unexplained].map(({ cell, words, count }) => ({ cell, what: t(words), count: formatSigned(count) })),
     { cell: 'members', what: t('statistics.end'), count: end },
   ]
   return (
@@ -51,7 +51,7 @@ export function Tables({ figures: { beginning, changes, unexplained, end, tables
       <div className="figures">
         <div className={unexplained.length > 0 ? 'card wait-edge' : 'card'}>
           <table className="plain">
-            <Head words={[t('statistics.balance'), t('statistics.people')]} />
+            <TableHead words={[t('statistics.balance'), t('statistics.people')]} />
             <tbody>
               {balance.map(({ cell, what, count }) => (
                 <tr key={cell}>
@@ -66,14 +66,14 @@ export function Tables({ figures: { beginning, changes, unexplained, end, tables
         {tables.map(({ words, rows }) => (
           <div className="card" key={words.en}>
             <table className="plain">
-              <Head words={[t(words), t('statistics.now'), t('statistics.before'), t('statistics.difference')]} />
+              <TableHead words={[t(words), t('statistics.now'), t('statistics.before'), t('statistics.difference')]} />
               <tbody>
                 {rows.map((row) => (
                   <tr key={row.cell}>
                     <th scope="row">{t(row.words)}</th>
                     {figure(row.cell, t(row.words), row.count)}
                     {figure(`before.${row.cell}`, `${t('statistics.before')} ${t(row.words)}`, row.before)}
-                    <td>{signed(row.count - row.before)}</td>
+                    <td>{formatSigned(row.count - row.before)}</td>
                   </tr>
                 ))}
               </tbody>
@@ -86,7 +86,7 @@ export function Tables({ figures: { beginning, changes, unexplained, end, tables
   )
 }
 
-const Head = ({ words }: { words: readonly string[] }) => (
+const TableHead = ({ words }: { words: readonly string[] }) => (
   <thead>
     <tr>
       {words.map((word) => (

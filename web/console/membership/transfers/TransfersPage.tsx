@@ -3,37 +3,37 @@ import { Button } from 'antd'
 import { useId, useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { getTransferFile, importTransferFile, listTransfers, transferFiles } from '#contract/membership/transfers'
-import { useBegins } from '../../../shared/core/cases/useBegins.ts'
+import { useCanOpenCase } from '../../../shared/core/cases/useCanOpenCase.ts'
 import { callForFile } from '../../../shared/client.ts'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { useFile } from '../../../shared/download.ts'
+import { useFileDownload } from '../../../shared/download.ts'
 import '../../../shared/membership/transfers/translations.ts'
-import { Beginning } from '../../core/cases/Beginning.tsx'
-import { CaseRecord } from '../../core/cases/CaseRecord.tsx'
+import { NewCaseForm } from '../../core/cases/NewCaseForm.tsx'
+import { CaseDetailPane } from '../../core/cases/CaseDetailPane.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
 type Row = ReturnsOf<typeof listTransfers>['items'][number]
 
-const ofCommittee = ['transfer-in', 'transfer-whole'] as const
+const committeeProcedures = ['transfer-in', 'transfer-whole'] as const
 
 export function TransfersPage({ organisation: { id: organisationId, kind } }: { organisation: Organisation }) {
   const t = useT()
-  const begins = useBegins()
+  const canOpen = useCanOpenCase()
   const isOwn = useSession().post?.organisationId === organisationId
   const request = useOperation(listTransfers, { params: { organisationId } })
   const columns = useColumns()
   // Remember each case's organisation, so that the detail pane stays open after the case ends and leaves the list.
-  const [places] = useState(() => new Map<string, string>())
-  for (const { caseId, at } of request.data?.items ?? []) places.set(caseId, at)
+  const [organisationByCase] = useState(() => new Map<string, string>())
+  for (const { caseId, at } of request.data?.items ?? []) organisationByCase.set(caseId, at)
   // A member's transfer always starts at their branch, even when a committee enters it.
-  const kinds = isOwn ? ofCommittee.filter((code) => begins({ code })) : kind.endsWith('BRANCH') ? (['transfer'] as const) : []
+  const kinds = isOwn ? committeeProcedures.filter((code) => canOpen({ code })) : kind.endsWith('BRANCH') ? (['transfer'] as const) : []
   return (
     <ListPage
       label={t('transfers.title')}
@@ -54,14 +54,14 @@ export function TransfersPage({ organisation: { id: organisationId, kind } }: { 
       )}
       beside={{
         case(caseId) {
-          const at = places.get(caseId) ?? organisationId
+          const at = organisationByCase.get(caseId) ?? organisationId
           const file = request.data?.items.find((row) => row.caseId === caseId)?.file
           return {
             title: t('transfers.one'),
             body: (
               <>
                 {file && <SignedFile organisationId={at} caseId={caseId} file={file} />}
-                <CaseRecord organisationId={at} caseId={caseId} />
+                <CaseDetailPane organisationId={at} caseId={caseId} />
               </>
             ),
           }
@@ -72,13 +72,13 @@ export function TransfersPage({ organisation: { id: organisationId, kind } }: { 
           return (
             procedure && {
               title: t(`transfers.kind.${procedure}`),
-              body: <Beginning organisationId={organisationId} procedure={procedure} onOpened={onOpened} />,
+              body: <NewCaseForm organisationId={organisationId} procedure={procedure} onOpened={onOpened} />,
             }
           )
         },
         file: (_id, open) => ({
           title: t('transfers.import'),
-          body: <Import organisationId={organisationId} onTaken={(caseId) => open('case', caseId)} />,
+          body: <TransferFileImport organisationId={organisationId} onTaken={(caseId) => open('case', caseId)} />,
         }),
       }}
     />
@@ -89,7 +89,7 @@ function useColumns(): Column<Row>[] {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const day = (value: string | null) => (value === null ? '—' : showDay(value, language))
+  const day = (value: string | null) => (value === null ? '—' : formatDate(value, language))
   return [
     { key: 'name', title: t('transfers.name'), cell: ({ name }) => <b>{name}</b> },
     { key: 'way', title: t('transfers.way'), cell: ({ from, to }) => `${from} → ${to}` },
@@ -114,7 +114,7 @@ function useColumns(): Column<Row>[] {
 
 function SignedFile({ file, ...params }: { organisationId: string; caseId: string; file: NonNullable<Row['file']> }) {
   const t = useT()
-  const { take, taking, problem } = useFile(() => callForFile(getTransferFile, { params }))
+  const { take, taking, problem } = useFileDownload(() => callForFile(getTransferFile, { params }))
   return (
     <div className="stack">
       <div className="buttons">
@@ -128,7 +128,7 @@ function SignedFile({ file, ...params }: { organisationId: string; caseId: strin
   )
 }
 
-function Import({ organisationId, onTaken }: { organisationId: string; onTaken: (caseId: string) => void }) {
+function TransferFileImport({ organisationId, onTaken }: { organisationId: string; onTaken: (caseId: string) => void }) {
   const t = useT()
   const id = useId()
   const { run, busy, problem } = useAction(importTransferFile)

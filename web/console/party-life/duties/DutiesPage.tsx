@@ -2,11 +2,11 @@ import { Button } from 'antd'
 import type { ReactNode } from 'react'
 import { dutyStates, listDuties, summariseDuties } from '#contract/party-life/duties'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
-import { periodInYear } from '../../../shared/period.ts'
+import { periodNameWithYear } from '../../../shared/period.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useRuleName } from '../../../shared/party-life/duties/ruleName.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { SplitView } from '../../ui/list/SplitView.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -14,35 +14,35 @@ import type { Organisation } from '../../directory/organisations/organisation/or
 import { pageTitle } from '../../ui/navigation.ts'
 import { useDutyColumns } from './columns.tsx'
 import { DutyPane } from './DutyPane.tsx'
-import { Summary } from './Summary.tsx'
-import { ToHelp } from './ToHelp.tsx'
+import { DutySummary } from './DutySummary.tsx'
+import { NeedsHelpList } from './NeedsHelpList.tsx'
 
-const nothingChosen = { state: undefined, rule: undefined, period: undefined, from: undefined, until: undefined, duty: undefined }
+const clearedFilters = { state: undefined, rule: undefined, period: undefined, from: undefined, until: undefined, duty: undefined }
 
 /** Lists the duties (应办事项) that the rules give this organisation and its subtree, each with its reason. */
 export function DutiesPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   // A superior first sees the organisations that need help, unless the URL filters for specific duties.
-  const helping =
+  const isHelpView =
     organisation.children > 0 && ['view', 'state', 'rule', 'duty', 'from', 'until'].every((name) => address.get(name) === undefined)
-  const other = organisation.children > 0 && (
-    <Button aria-pressed={helping} onClick={() => address.set({ ...nothingChosen, view: helping ? 'all' : undefined })}>
-      {t(helping ? 'console.duties.toAll' : 'console.duties.toHelp')}
+  const viewToggle = organisation.children > 0 && (
+    <Button aria-pressed={isHelpView} onClick={() => address.set({ ...clearedFilters, view: isHelpView ? 'all' : undefined })}>
+      {t(isHelpView ? 'console.duties.toAll' : 'console.duties.toHelp')}
     </Button>
   )
-  if (!helping) return <Duties organisation={organisation} other={other} />
-  return <SplitView list={<ToHelp organisationId={organisation.id} other={other} />} record={null} onClose={() => {}} />
+  if (!isHelpView) return <DutyList organisation={organisation} other={viewToggle} />
+  return <SplitView list={<NeedsHelpList organisationId={organisation.id} other={viewToggle} />} record={null} onClose={() => {}} />
 }
 
-function Duties({ organisation, other }: { organisation: Organisation; other: ReactNode }) {
+function DutyList({ organisation, other }: { organisation: Organisation; other: ReactNode }) {
   const t = useT()
   const nameOfRule = useRuleName()
   const params = { organisationId: organisation.id }
   const summary = useOperation(summariseDuties, { params })
   const rules = summary.data?.items ?? []
   // A link may name a rule that has no duty at present.
-  const linked = useAddress().get('rule')
+  const linked = useUrlState().get('rule')
   const filters = useFilters({
     reach: {
       type: 'one of',
@@ -69,7 +69,7 @@ function Duties({ organisation, other }: { organisation: Organisation; other: Re
       label: t('console.duties.period'),
       none: t('console.duties.anyPeriod'),
       options: [...new Set(rules.map(({ period }) => period))],
-      nameOf: (period) => (period === '-' ? t('console.duties.standing') : periodInYear(period, t)),
+      nameOf: (period) => (period === '-' ? t('console.duties.standing') : periodNameWithYear(period, t)),
     },
     from: { type: 'day', label: t('console.from') },
     until: { type: 'day', label: t('console.until') },
@@ -84,10 +84,10 @@ function Duties({ organisation, other }: { organisation: Organisation; other: Re
       above={
         <QueryBoundary asked={summary}>
           {({ items }) => (
-            <Summary
+            <DutySummary
               items={items}
               chosen={{ ruleId, ...chosen }}
-              onChoose={(next) => filters.address.set({ ...nothingChosen, view: 'all', reach: undefined, ...next })}
+              onChoose={(next) => filters.address.set({ ...clearedFilters, view: 'all', reach: undefined, ...next })}
             />
           )}
         </QueryBoundary>

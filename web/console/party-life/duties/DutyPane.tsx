@@ -1,14 +1,14 @@
 import { Link } from 'wouter'
 import { dutyStates } from '#contract/party-life/duties'
 import { getGathering } from '#contract/party-life/meetings'
-import { showDay, showMoment } from '../../../shared/dates.ts'
+import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
-import { pathTo, pathToGathering } from '../../ui/address.ts'
+import { pathTo, pathToGathering } from '../../ui/urls.ts'
 import { usePermission } from '../../ui/permissions.ts'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { Rule } from '../../ui/list/Why.tsx'
+import { RuleCitation } from '../../ui/list/RuleExplanation.tsx'
 import { type Duty, dutyTones } from './columns.tsx'
 
 /** Shows one duty: its explanation, the gatherings that count towards it, and its rule and article. */
@@ -24,7 +24,7 @@ export function DutyPane({ duty, selectedId }: { duty: Duty; selectedId: string 
         <StatusBadge tone={dutyTones[duty.state]}>{t(dutyStates.words[duty.state])}</StatusBadge>
       </p>
       <p>{localize(duty.why)}</p>
-      <Facts
+      <DescriptionList
         facts={[
           [
             t('console.duties.organisation'),
@@ -36,7 +36,7 @@ export function DutyPane({ duty, selectedId }: { duty: Duty; selectedId: string 
             t('console.duties.period'),
             duty.period === '-'
               ? t('console.duties.standing')
-              : `${showDay(duty.periodStart, language)} – ${showDay(duty.periodEnd, language)}`,
+              : `${formatDate(duty.periodStart, language)} – ${formatDate(duty.periodEnd, language)}`,
           ],
           [t('console.duties.done'), `${duty.done} / ${duty.required}`],
         ]}
@@ -52,24 +52,24 @@ export function DutyPane({ duty, selectedId }: { duty: Duty; selectedId: string 
       ) : (
         <ul>
           {duty.gatheringIds.map((id) => (
-            <Counted key={id} selectedId={selectedId} organisationId={duty.organisationId} id={id} />
+            <CountedGathering key={id} selectedId={selectedId} organisationId={duty.organisationId} id={id} />
           ))}
         </ul>
       )}
       <h3>{t('console.why')}</h3>
-      <Rule ruleId={duty.ruleId} version={duty.ruleVersion} />
+      <RuleCitation ruleId={duty.ruleId} version={duty.ruleVersion} />
     </>
   )
 }
 
-function Counted({ selectedId, organisationId, id }: { selectedId: string; organisationId: string; id: string }) {
+function CountedGathering({ selectedId, organisationId, id }: { selectedId: string; organisationId: string; id: string }) {
   const t = useT()
   const language = useLanguage()
   const gathering = useOperation(getGathering, { params: { organisationId, gatheringId: id } }).data
   return (
     <li>
       <Link href={pathToGathering(selectedId, { organisationId, id })}>{gathering?.title ?? t('console.duties.gathering')}</Link>
-      {gathering && <small>{showMoment(gathering.plannedStart, language)}</small>}
+      {gathering && <small>{formatDateTime(gathering.plannedStart, language)}</small>}
     </li>
   )
 }

@@ -2,12 +2,12 @@ import { Link } from 'wouter'
 import type { z } from 'zod'
 import { type Duty as Shape, dutyStates } from '#contract/party-life/duties'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
-import { periodInYear } from '../../../shared/period.ts'
+import { periodNameWithYear } from '../../../shared/period.ts'
 import { dutyName, useRuleName } from '../../../shared/party-life/duties/ruleName.ts'
-import { pathTo } from '../../ui/address.ts'
+import { pathTo } from '../../ui/urls.ts'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
-import { type Helped, Ring } from './Ring.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
+import { type OrganisationToHelp, SecretaryPhone } from './SecretaryPhone.tsx'
 
 export type Duty = z.output<typeof Shape>
 
@@ -21,17 +21,17 @@ export const dutyTones: Record<Duty['state'], Tone> = {
   EXEMPT: 'calm',
 }
 
-export function useDutyColumns(named: boolean): Column<Duty>[] {
+export function useDutyColumns(showsOrganisation: boolean): Column<Duty>[] {
   const t = useT()
   const localize = useLocalize()
   const nameOf = useRuleName()
   const columns: (Column<Duty> | false)[] = [
-    named && { key: 'organisation', title: t('console.duties.organisation'), cell: (row) => <b>{row.organisationName}</b> },
+    showsOrganisation && { key: 'organisation', title: t('console.duties.organisation'), cell: (row) => <b>{row.organisationName}</b> },
     { key: 'rule', title: t('console.duties.rule'), cell: nameOf },
     {
       key: 'period',
       title: t('console.duties.period'),
-      cell: (row) => (row.period === '-' ? t('console.duties.standing') : periodInYear(row.period, t)),
+      cell: (row) => (row.period === '-' ? t('console.duties.standing') : periodNameWithYear(row.period, t)),
     },
     {
       key: 'state',
@@ -39,14 +39,14 @@ export function useDutyColumns(named: boolean): Column<Duty>[] {
       cell: (row) => <StatusBadge tone={dutyTones[row.state]}>{t(dutyStates.words[row.state])}</StatusBadge>,
     },
     // In a list of several branches a count would invite comparison, so it appears only in the detail pane.
-    !named && { key: 'done', title: t('console.duties.done'), cell: (row) => `${row.done} / ${row.required}`, number: true },
+    !showsOrganisation && { key: 'done', title: t('console.duties.done'), cell: (row) => `${row.done} / ${row.required}`, number: true },
     { key: 'why', title: t('console.duties.sentence'), cell: (row) => <span className="quiet">{localize(row.why)}</span>, spare: true },
   ]
   return columns.filter((column) => column !== false)
 }
 
-export type HelpRow = Helped['items'][number] & {
-  organisation: Helped
+export type HelpRow = OrganisationToHelp['items'][number] & {
+  organisation: OrganisationToHelp
   /** True for an organisation's first row, the only one that shows its name. */
   first: boolean
 }
@@ -80,13 +80,13 @@ export function useHelpColumns(): Column<HelpRow>[] {
     {
       key: 'period',
       title: t('console.duties.period'),
-      cell: ({ period }) => (period === '-' ? t('console.duties.standing') : periodInYear(period, t)),
+      cell: ({ period }) => (period === '-' ? t('console.duties.standing') : periodNameWithYear(period, t)),
     },
     { key: 'help', title: t('console.duties.help'), cell: ({ help }) => localize(help) },
     {
       key: 'ring',
       title: t('console.duties.ring'),
-      cell: ({ organisation: { secretary }, first }) => first && secretary && <Ring secretary={secretary} />,
+      cell: ({ organisation: { secretary }, first }) => first && secretary && <SecretaryPhone secretary={secretary} />,
     },
     {
       key: 'together',

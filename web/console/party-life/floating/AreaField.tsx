@@ -35,18 +35,26 @@ interface AreaFieldProps {
 export function AreaField({ code, name, onArea, placeholder, onlyHere = false, ...rest }: AreaFieldProps) {
   const t = useT()
   const [q, setQ] = useState('')
-  const words = q.trim()
+  const searchText = q.trim()
   const language = useLanguage()
   const region = useRegion()
   const served = onlyHere && region?.served?.code.endsWith('0000000000') === false ? region.served : undefined
-  const found = useOperation(searchAreas, { query: { q: words, within: served?.code, limit: 20 } }, { keep: true, enabled: words !== '' })
+  const found = useOperation(
+    searchAreas,
+    { query: { q: searchText, within: served?.code, limit: 20 } },
+    { keep: true, enabled: searchText !== '' },
+  )
   const below = useOperation(listChildAreas, { params: { code: served?.code ?? '' } }, { enabled: served !== undefined })
-  const known = useOperation(getArea, { params: { code: (code ?? '').padEnd(12, '0') } }, { enabled: isInProvince(code ?? '') && !name })
+  const selectedArea = useOperation(
+    getArea,
+    { params: { code: (code ?? '').padEnd(12, '0') } },
+    { enabled: isInProvince(code ?? '') && !name },
+  )
   const outside = (onlyHere ? [] : otherProvinces())
     .map((value) => ({ value, label: t(dynamicKey(`console.floating.province.${value.slice(0, 2)}`)), above: '' }))
-    .filter(({ label }) => label.toLowerCase().includes(words.toLowerCase()))
+    .filter(({ label }) => label.toLowerCase().includes(searchText.toLowerCase()))
   const first = served === undefined ? region?.divisions.map((area) => ({ ...area, trail: [] })) : below.data?.items
-  const areas: { code: string; name: string; trail: { name: string }[] }[] = (words === '' ? first : found.data?.items) ?? []
+  const areas: { code: string; name: string; trail: { name: string }[] }[] = (searchText === '' ? first : found.data?.items) ?? []
   const province = region && (language === 'zh' ? region.province.name : t(dynamicKey(`console.floating.province.${region.province.code}`)))
   const inside = areas.map((area) => ({
     value: area.code,
@@ -56,7 +64,7 @@ export function AreaField({ code, name, onArea, placeholder, onlyHere = false, .
       .slice(1)
       .join(' › '),
   }))
-  const named = name || known.data?.name || outside.find(({ value }) => value === code)?.label || code
+  const selectedLabel = name || selectedArea.data?.name || outside.find(({ value }) => value === code)?.label || code
   return (
     <Select
       {...rest}
@@ -66,14 +74,14 @@ export function AreaField({ code, name, onArea, placeholder, onlyHere = false, .
       suffixIcon={<CaretDownOutlined aria-hidden />}
       // Pass the label with the value, because the current search results may not include the selected area.
       labelInValue
-      value={code === null ? null : { value: code, label: named }}
+      value={code === null ? null : { value: code, label: selectedLabel }}
       placeholder={placeholder ?? t('console.floating.areaPlaceholder')}
       notFoundContent={found.error?.message ?? t('console.floating.areaNone')}
       options={[
         { label: served?.shortName ?? province, options: inside },
         { label: t('console.floating.outside'), options: outside },
       ].filter((option) => !('options' in option) || option.options.length > 0)}
-      optionRender={showOption}
+      optionRender={renderOption}
       onChange={(next: { value: string; label: ReactNode } | undefined) => {
         const option = [...inside, ...outside].find(({ value }) => value === next?.value)
         onArea(option === undefined ? null : { code: option.value, name: option.label })
@@ -83,7 +91,7 @@ export function AreaField({ code, name, onArea, placeholder, onlyHere = false, .
 }
 
 /** Renders an area's name with its parent areas. */
-const showOption = (option: { label?: ReactNode; data: object }) => (
+const renderOption = (option: { label?: ReactNode; data: object }) => (
   <span className="organisation-option">
     {option.label}
     <small>{(option.data as { above?: string }).above}</small>

@@ -6,29 +6,29 @@ import { PrinterOutlined } from '@ant-design/icons'
 import { Button, Input, type InputRef } from 'antd'
 import { type FormEvent, useState } from 'react'
 import { takeIn } from '#contract/party-life/floating'
-import { CodePicture } from '../../../shared/CodePicture.tsx'
+import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { platformOrigin } from '../../../shared/origin.ts'
 import { useAction } from '../../../shared/query.ts'
 import { DayField } from '../../ui/field/DayField.tsx'
 import { Field, FormError } from '../../ui/field/Field.tsx'
-import { useFirst } from '../../ui/field/first.ts'
+import { useAutoFocus } from '../../ui/field/keyboard.ts'
 import { useToday } from '../../ui/field/today.ts'
-import { useAddress } from '../../ui/address.ts'
-import { useUndo } from '../../ui/undo.tsx'
+import { useUrlState } from '../../ui/urls.ts'
+import { useToast } from '../../ui/toast.tsx'
 import { SplitView } from '../../ui/list/SplitView.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { RegistrationPane } from './RegistrationPane.tsx'
-import type { Registration } from './words.ts'
+import type { Registration } from './labels.ts'
 
 export function Arrivals({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const openId = address.get('id')
   const list = (
     <div className="columns">
-      <TakeIn organisation={organisation} onTaken={(id) => address.set({ id: id })} />
+      <ArrivalForm organisation={organisation} onTaken={(id) => address.set({ id: id })} />
       <Poster organisation={organisation} />
     </div>
   )
@@ -45,13 +45,13 @@ export function Arrivals({ organisation }: { organisation: Organisation }) {
 }
 
 /** Normalises scanner input, which arrives as full-width characters when an input method is on. */
-const plain = (typed: string): string => typed.normalize('NFKC').trim()
+const normalizeScan = (typed: string): string => typed.normalize('NFKC').trim()
 
-function TakeIn({ organisation, onTaken }: { organisation: Organisation; onTaken: (registrationId: string) => void }) {
+function ArrivalForm({ organisation, onTaken }: { organisation: Organisation; onTaken: (registrationId: string) => void }) {
   const t = useT()
-  const tell = useUndo()
+  const toast = useToast()
   const today = useToday()
-  const field = useFirst<InputRef>()
+  const field = useAutoFocus<InputRef>()
   const [presented, setPresented] = useState('')
   const [on, setOn] = useState<string | null>(today)
   const [stepId, setStep] = useState(newId)
@@ -59,16 +59,16 @@ function TakeIn({ organisation, onTaken }: { organisation: Organisation; onTaken
 
   function submit(event: FormEvent) {
     event.preventDefault()
-    if (plain(presented) === '' || on === null || busy) return
+    if (normalizeScan(presented) === '' || on === null || busy) return
     const finish = (registration: Registration) => {
-      tell(t('console.floating.arrive.done', { name: registration.name }))
+      toast(t('console.floating.arrive.done', { name: registration.name }))
       setPresented('')
       setStep(newId())
       onTaken(registration.id)
       field.current?.focus()
     }
     // On error, select the text so that the next scan replaces it.
-    run({ params: { organisationId: organisation.id, stepId }, body: { presented: plain(presented), on } }).then(finish, () =>
+    run({ params: { organisationId: organisation.id, stepId }, body: { presented: normalizeScan(presented), on } }).then(finish, () =>
       field.current?.select(),
     )
   }
@@ -102,7 +102,7 @@ function TakeIn({ organisation, onTaken }: { organisation: Organisation; onTaken
         </Field>
         <FormError problem={problem} except={['body.']} />
         <div className="buttons">
-          <Button type="primary" htmlType="submit" loading={busy} disabled={plain(presented) === '' || on === null}>
+          <Button type="primary" htmlType="submit" loading={busy} disabled={normalizeScan(presented) === '' || on === null}>
             {t('console.floating.arrive.do')}
           </Button>
         </div>
@@ -128,7 +128,7 @@ function Poster({ organisation }: { organisation: Organisation }) {
       <div className="card poster">
         <b>{t('console.floating.arrive.posterTitle')}</b>
         <span>{organisation.name}</span>
-        <CodePicture text={link} label={t('console.floating.arrive.posterCode', { name: organisation.shortName })} />
+        <QrCodeImage text={link} label={t('console.floating.arrive.posterCode', { name: organisation.shortName })} />
         <span>{t('console.floating.arrive.posterHow')}</span>
         <small>{link}</small>
       </div>

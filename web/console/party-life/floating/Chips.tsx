@@ -9,14 +9,14 @@ interface ChipsProps<Key extends string> {
 }
 
 export function Chips<Key extends string>({ label, chosen, chips, onChoose }: ChipsProps<Key>) {
-  const shown = chips.filter(({ key, count }) => count > 0 || key === chosen)
-  if (shown.length === 0) return null
+  const visible = chips.filter(({ key, count }) => count > 0 || key === chosen)
+  if (visible.length === 0) return null
   return (
     <div className="chips" role="group" aria-label={label}>
       <span className="quiet" aria-hidden="true">
         {label}
       </span>
-      {shown.map(({ key, name, count, tone }) => (
+      {visible.map(({ key, name, count, tone }) => (
         <button
           key={key}
           type="button"

@@ -4,21 +4,21 @@
 import { Button } from 'antd'
 import type { z } from 'zod'
 import { type DoorCheck as Shape, listDoorChecks } from '#contract/party-life/passes'
-import { showMoment } from '../../../shared/dates.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
-import { useAddress } from '../../ui/address.ts'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { useUrlState } from '../../ui/urls.ts'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
 type DoorCheck = z.output<typeof Shape>
 
 export function DoorChecks({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const gatheringId = address.get('gathering')
   const query = { ...(gatheringId ? { gatheringId } : {}), limit: 100 }
   const request = usePagedOperation(listDoorChecks, { params: { organisationId: organisation.id }, query })
@@ -46,7 +46,7 @@ export function DoorChecks({ organisation }: { organisation: Organisation }) {
   )
 }
 
-function Admitted({ admitted }: { admitted: boolean }) {
+function AdmittedBadge({ admitted }: { admitted: boolean }) {
   const t = useT()
   return (
     <StatusBadge tone={admitted ? 'ok' : 'wait'}>
@@ -60,7 +60,7 @@ function useDoorColumns(): Column<DoorCheck>[] {
   const localize = useLocalize()
   const language = useLanguage()
   return [
-    { key: 'at', title: t('console.floating.door.at'), cell: (row) => showMoment(row.at, language) },
+    { key: 'at', title: t('console.floating.door.at'), cell: (row) => formatDateTime(row.at, language) },
     {
       key: 'name',
       title: t('console.floating.name'),
@@ -71,7 +71,7 @@ function useDoorColumns(): Column<DoorCheck>[] {
         </>
       ),
     },
-    { key: 'admitted', title: t('console.floating.door.decision'), cell: (row) => <Admitted admitted={row.admitted} /> },
+    { key: 'admitted', title: t('console.floating.door.decision'), cell: (row) => <AdmittedBadge admitted={row.admitted} /> },
     { key: 'outcome', title: t('console.floating.door.outcome'), cell: (row) => localize(row.sentence) },
     { key: 'branch', title: t('console.floating.homeBranch'), cell: (row) => row.branch || '—', spare: true },
     { key: 'note', title: t('console.floating.note'), cell: (row) => row.note || '—', spare: true },
@@ -86,7 +86,7 @@ function DoorPane({ check }: { check: DoorCheck }) {
   return (
     <>
       <p className="member-name">
-        <b>{check.name || '—'}</b> <Admitted admitted={check.admitted} />
+        <b>{check.name || '—'}</b> <AdmittedBadge admitted={check.admitted} />
       </p>
       <p>{localize(check.sentence)}</p>
       {check.elsewhere && (
@@ -97,11 +97,11 @@ function DoorPane({ check }: { check: DoorCheck }) {
           <p>{t('console.floating.door.elsewhere')}</p>
         </section>
       )}
-      <Facts
+      <DescriptionList
         facts={[
           [t('console.floating.homeBranch'), check.branch],
-          [t('console.floating.door.at'), showMoment(check.at, language)],
-          [t('console.floating.door.receivedAt'), showMoment(check.receivedAt, language)],
+          [t('console.floating.door.at'), formatDateTime(check.at, language)],
+          [t('console.floating.door.receivedAt'), formatDateTime(check.receivedAt, language)],
           [t('console.floating.door.by'), check.byName],
           [t('console.floating.note'), check.note],
         ]}

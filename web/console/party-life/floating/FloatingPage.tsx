@@ -3,25 +3,25 @@ import { lazy, Suspense } from 'react'
 import { useRoute } from 'wouter'
 import { useT } from '../../../shared/i18n.ts'
 import { Empty, Loading } from '../../../shared/states.tsx'
-import { pathTo } from '../../ui/address.ts'
-import { Links } from '../../ui/Links.tsx'
+import { pathTo } from '../../ui/urls.ts'
+import { TabLinks } from '../../ui/TabLinks.tsx'
 import { pageTitle } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
-import { Missing } from '../../ui/Missing.tsx'
+import { NotFoundPage } from '../../ui/NotFoundPage.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
-import { needs, pathToSection, type Section, sections } from './sections.ts'
+import { sectionPermissions, pathToSection, type Section, sections } from './sections.ts'
 import './floating.css'
 
-type Body = React.ComponentType<{ organisation: Organisation }>
+type SectionComponent = React.ComponentType<{ organisation: Organisation }>
 
-const bodies: Record<Section, Body> = {
+const sectionComponents: Record<Section, SectionComponent> = {
   list: lazy(async () => ({ default: (await import('./Registrations.tsx')).Registrations })),
   arrive: lazy(async () => ({ default: (await import('./Arrivals.tsx')).Arrivals })),
   participations: lazy(async () => ({ default: (await import('./Participations.tsx')).Participations })),
   door: lazy(async () => ({ default: (await import('./DoorChecks.tsx')).DoorChecks })),
   flows: lazy(async () => ({ default: (await import('./Flows.tsx')).Flows })),
   home: lazy(async () => ({ default: (await import('./Homecoming.tsx')).Homecoming })),
-  where: lazy(async () => ({ default: (await import('./Welcome.tsx')).Welcome })),
+  where: lazy(async () => ({ default: (await import('./HostPlacePage.tsx')).HostPlacePage })),
   keys: lazy(async () => ({ default: (await import('./IssuerKeys.tsx')).IssuerKeys })),
 }
 const Ledger = lazy(async () => ({ default: (await import('./Ledger.tsx')).Ledger }))
@@ -32,17 +32,17 @@ export function FloatingPage({ organisation }: { organisation: Organisation }) {
   const [, inside] = useRoute('/o/:id/floating/*?')
   const [inLedger, ofLedger] = useRoute('/o/:id/floating/ledger/:registrationId')
   if (!may('read:floating')) return <Empty text={t('console.floating.notForPost')} />
-  const asked = inside?.['*'] || 'list'
-  const open = sections.filter((each) => needs[each]?.some((permission) => may(permission)) ?? true)
-  const section = open.find((each) => each === asked)
-  const Shown = section === undefined ? undefined : bodies[section]
+  const requested = inside?.['*'] || 'list'
+  const permitted = sections.filter((each) => sectionPermissions[each]?.some((permission) => may(permission)) ?? true)
+  const section = permitted.find((each) => each === requested)
+  const CurrentSection = section === undefined ? undefined : sectionComponents[section]
   return (
     <div className="floating">
       <h2 className="unseen">{t(pageTitle('floating'))}</h2>
-      <Links
+      <TabLinks
         className="views"
         label={t('console.floating.parts')}
-        links={open.map((each) => ({
+        links={permitted.map((each) => ({
           key: each,
           href: pathToSection(organisation.id, each),
           name: t(`console.floating.section.${each}`),
@@ -52,10 +52,10 @@ export function FloatingPage({ organisation }: { organisation: Organisation }) {
       <Suspense fallback={<Loading />}>
         {inLedger ? (
           <Ledger key={ofLedger.registrationId} organisation={organisation} registrationId={ofLedger.registrationId} />
-        ) : Shown === undefined ? (
-          <Missing home={pathTo(organisation.id, 'floating')} />
+        ) : CurrentSection === undefined ? (
+          <NotFoundPage home={pathTo(organisation.id, 'floating')} />
         ) : (
-          <Shown organisation={organisation} />
+          <CurrentSection organisation={organisation} />
         )}
       </Suspense>
     </div>

@@ -1,11 +1,11 @@
 /** Draws member flows as arcs on a tile map. The table next to it has the same data as text. */
 import { useId } from 'react'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
-import { type Amount, type Arc, isSome, pairOf, pictureWidth, type Tile } from './flowMap.ts'
-import { useDivisionName } from './words.ts'
+import { type Amount, type Arc, hasFlow, pairKey, pictureWidth, type Tile } from './flowMap.ts'
+import { useDivisionName } from './labels.ts'
 
 /** Truncates a name to the five Chinese characters that fit on a tile. */
-const shortened = (name: string) => name.replace(/^(\p{Script=Han}{4})\p{Script=Han}.+$/u, '$1…')
+const truncateName = (name: string) => name.replace(/^(\p{Script=Han}{4})\p{Script=Han}.+$/u, '$1…')
 
 interface FlowMapProps {
   tiles: readonly Tile[]
@@ -25,14 +25,14 @@ export function FlowMap({ tiles, arcs, height, label, marked }: FlowMapProps) {
       ? t('console.floating.flows.rest')
       : spot.length === 2
         ? t(dynamicKey(`console.floating.province.${spot}`))
-        : shortened(divisionName(spot))
+        : truncateName(divisionName(spot))
   const number = ({ shown, hidden }: Amount) => (shown === 0 ? t('console.floating.flows.few') : hidden ? `${shown}+` : String(shown))
   const isShown = (tile: Tile) => [tile.out, tile.in, tile.within].some(({ shown }) => shown > 0)
   const lines = (tile: Tile) =>
     [
-      isSome(tile.out) && t('console.floating.flows.out', { number: number(tile.out) }),
-      isSome(tile.in) && t('console.floating.flows.in', { number: number(tile.in) }),
-      isSome(tile.within) && t('console.floating.flows.within', { number: number(tile.within) }),
+      hasFlow(tile.out) && t('console.floating.flows.out', { number: number(tile.out) }),
+      hasFlow(tile.in) && t('console.floating.flows.in', { number: number(tile.in) }),
+      hasFlow(tile.within) && t('console.floating.flows.within', { number: number(tile.within) }),
     ].filter((line) => line !== false)
   return (
     <svg
@@ -61,18 +61,18 @@ export function FlowMap({ tiles, arcs, height, label, marked }: FlowMapProps) {
       ))}
       {arcs.map((arc) => (
         <path
-          key={pairOf(arc.from, arc.to)}
+          key={pairKey(arc.from, arc.to)}
           className="flow-arc"
           d={arc.path}
           strokeWidth={arc.width}
           markerEnd={`url(#${id})`}
           data-few={arc.amount.shown === 0 ? '' : undefined}
-          data-marked={pairOf(arc.from, arc.to) === marked ? '' : undefined}
+          data-marked={pairKey(arc.from, arc.to) === marked ? '' : undefined}
         />
       ))}
       {tiles.map((tile) => {
         const beside = tile.spot.length === 2 || tile.spot === 'rest'
-        const said = lines(tile)
+        const labels = lines(tile)
         return (
           <g key={tile.spot} className="flow-words" data-some={isShown(tile) ? '' : undefined}>
             <text x={tile.x + 8} y={beside ? tile.y + tile.height / 2 + 5 : tile.y + 19}>
@@ -80,10 +80,10 @@ export function FlowMap({ tiles, arcs, height, label, marked }: FlowMapProps) {
             </text>
             {beside ? (
               <text className="flow-number" x={tile.x + tile.width - 8} y={tile.y + tile.height / 2 + 5} textAnchor="end">
-                {said.join(' ')}
+                {labels.join(' ')}
               </text>
             ) : (
-              said.map((line, n) => (
+              labels.map((line, n) => (
                 <text key={line} className="flow-number" x={tile.x + 8} y={tile.y + 37 + n * 15}>
                   {line}
                 </text>

@@ -4,26 +4,26 @@ import { Button, Segmented } from 'antd'
 import { useMemo } from 'react'
 import { Link } from 'wouter'
 import { listFlows } from '#contract/party-life/floating'
-import { showMoment } from '../../../shared/dates.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { isInProvince, type Region, useRegion } from '../../../shared/installation.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Empty, Loading } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { pathTo, useAddress } from '../../ui/address.ts'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { pathTo, useUrlState } from '../../ui/urls.ts'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { FlowMap } from './FlowMap.tsx'
-import { drawFlows, type Flow, type Line, linesOf, pairOf } from './flowMap.ts'
-import { firstSide, type Side, sides } from './sections.ts'
-import { useAreaWord } from './words.ts'
+import { drawFlows, type Flow, type FlowTableRow, toFlowTableRows, pairKey } from './flowMap.ts'
+import { defaultSideOf, type Side, sides } from './sections.ts'
+import { useAreaLabel } from './labels.ts'
 
 export function Flows({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const region = useRegion()
-  const first = firstSide(organisation)
-  const side = sides.find((each) => each === address.get('side')) ?? first
+  const defaultSide = defaultSideOf(organisation)
+  const side = sides.find((each) => each === address.get('side')) ?? defaultSide
   const request = useOperation(listFlows, { params: { organisationId: organisation.id }, query: { side } })
   return (
     <div className="page stack">
@@ -32,7 +32,7 @@ export function Flows({ organisation }: { organisation: Organisation }) {
           aria-label={t('console.floating.side')}
           value={side}
           options={sides.map((each) => ({ value: each, label: t(`console.floating.sides.${each}`) }))}
-          onChange={(each) => address.set({ side: each === first ? undefined : each, flow: undefined })}
+          onChange={(each) => address.set({ side: each === defaultSide ? undefined : each, flow: undefined })}
         />
         <p className="quiet">{t('console.floating.flows.note')}</p>
         <span className="toolbar-end">
@@ -46,7 +46,7 @@ export function Flows({ organisation }: { organisation: Organisation }) {
           ) : region === undefined ? (
             <Loading />
           ) : (
-            <Picture region={region} organisation={organisation} side={side} flows={items} total={total} asOf={asOf} />
+            <FlowView region={region} organisation={organisation} side={side} flows={items} total={total} asOf={asOf} />
           )
         }
       </QueryBoundary>
@@ -54,7 +54,7 @@ export function Flows({ organisation }: { organisation: Organisation }) {
   )
 }
 
-interface PictureProps {
+interface FlowViewProps {
   region: Region
   organisation: Organisation
   side: Side
@@ -63,16 +63,16 @@ interface PictureProps {
   asOf: string
 }
 
-function Picture({ region, organisation, side, flows, total, asOf }: PictureProps) {
+function FlowView({ region, organisation, side, flows, total, asOf }: FlowViewProps) {
   const t = useT()
   const language = useLanguage()
-  const address = useAddress()
-  const area = useAreaWord()
+  const address = useUrlState()
+  const area = useAreaLabel()
   const columns = useFlowColumns()
-  const rows = useMemo(() => linesOf(flows, region), [flows, region])
+  const rows = useMemo(() => toFlowTableRows(flows, region), [flows, region])
   const { tiles, arcs, height, spotOn } = useMemo(() => drawFlows(flows, region), [flows, region])
   const chosen = rows.find(({ key }) => key === address.get('flow'))
-  const marked = chosen && pairOf(spotOn(chosen.key), spotOn(chosen.toCode))
+  const marked = chosen && pairKey(spotOn(chosen.key), spotOn(chosen.toCode))
   const label = t('console.floating.flows.picture', { side: t(`console.floating.sides.${side}`), name: organisation.shortName })
   return (
     <div className="columns uneven">
@@ -81,7 +81,7 @@ function Picture({ region, organisation, side, flows, total, asOf }: PictureProp
         <figcaption>
           <p>
             {total === null ? t('console.floating.flows.totalHidden') : t(`console.floating.flows.total.${side}`, { count: total })}{' '}
-            <span className="quiet">{t('console.floating.flows.asOf', { time: showMoment(asOf, language) })}</span>
+            <span className="quiet">{t('console.floating.flows.asOf', { time: formatDateTime(asOf, language) })}</span>
           </p>
           <ul className="flow-legend">
             <li>
@@ -101,7 +101,7 @@ function Picture({ region, organisation, side, flows, total, asOf }: PictureProp
       </figure>
       <section aria-labelledby="flow-table">
         <h3 id="flow-table">{t('console.floating.flows.table')}</h3>
-        <Rows
+        <DataTable
           label={t('console.floating.flows.table')}
           columns={columns}
           rows={rows}
@@ -123,9 +123,9 @@ function Picture({ region, organisation, side, flows, total, asOf }: PictureProp
   )
 }
 
-function useFlowColumns(): Column<Line>[] {
+function useFlowColumns(): Column<FlowTableRow>[] {
   const t = useT()
-  const area = useAreaWord()
+  const area = useAreaLabel()
   return [
     { key: 'from', title: t('console.floating.flows.from'), cell: (flow) => <b>{flow.fromName}</b> },
     {

@@ -3,18 +3,18 @@ import { Link, useLocation } from 'wouter'
 import type { z } from 'zod'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { getHomecoming } from '#contract/party-life/participations'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { isInProvince } from '../../../shared/installation.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { pathTo } from '../../ui/address.ts'
+import { pathTo } from '../../ui/urls.ts'
 import { usePermission } from '../../ui/permissions.ts'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import { isBranch, type Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { pathToRegistration } from './sections.ts'
-import { useAreaWord } from './words.ts'
+import { useAreaLabel } from './labels.ts'
 
 type Season = z.output<typeof getHomecoming.returns>
 type Person = Season['people'][number]
@@ -24,8 +24,8 @@ export function Homecoming({ organisation }: { organisation: Organisation }) {
   const localize = useLocalize()
   const language = useLanguage()
   const may = usePermission()
-  const [, go] = useLocation()
-  const plans = may('write:gathering') && isBranch(organisation)
+  const [, navigate] = useLocation()
+  const canPlan = may('write:gathering') && isBranch(organisation)
   const request = useOperation(getHomecoming, { params: { organisationId: organisation.id } })
   const columns = usePeopleColumns()
   return (
@@ -35,7 +35,7 @@ export function Homecoming({ organisation }: { organisation: Organisation }) {
           <div className="columns">
             <section className="card" aria-labelledby="season">
               <h3 id="season">
-                {t('console.floating.home.title', { from: showDay(season.from, language), until: showDay(season.until, language) })}
+                {t('console.floating.home.title', { from: formatDate(season.from, language), until: formatDate(season.until, language) })}
               </h3>
               <p>{localize(season.sentence)}</p>
               <h4>{t('console.floating.home.proposals')}</h4>
@@ -46,23 +46,23 @@ export function Homecoming({ organisation }: { organisation: Organisation }) {
                     key={`${proposal.kind}${proposal.day}${proposal.title.zh}`}
                     organisation={organisation}
                     proposal={proposal}
-                    plans={plans}
+                    plans={canPlan}
                   />
                 ))}
               </ul>
-              {!plans && season.proposals.length > 0 && <p className="quiet">{t('console.floating.home.byBranches')}</p>}
+              {!canPlan && season.proposals.length > 0 && <p className="quiet">{t('console.floating.home.byBranches')}</p>}
             </section>
             <section aria-labelledby="coming">
               <h3 id="coming">{t('console.floating.home.people', { count: season.people.length })}</h3>
               {season.people.length === 0 ? (
                 <Empty text={t('console.floating.home.nobody')} />
               ) : (
-                <Rows
+                <DataTable
                   label={t('console.floating.home.list')}
                   columns={columns}
                   rows={season.people}
                   idOf={(row) => row.registrationId}
-                  onOpen={(row) => go(pathToRegistration(organisation.id, 'OUT', row.registrationId))}
+                  onOpen={(row) => navigate(pathToRegistration(organisation.id, 'OUT', row.registrationId))}
                 />
               )}
             </section>
@@ -85,19 +85,19 @@ function Proposal({ organisation, proposal, plans }: ProposalProps) {
   const localize = useLocalize()
   const language = useLanguage()
   const { kind, title, day } = proposal
-  const filled = new URLSearchParams({ day, kind, title: localize(title) }).toString()
+  const prefillQuery = new URLSearchParams({ day, kind, title: localize(title) }).toString()
   return (
     <li>
       <p>
         <b>{localize(title)}</b>
       </p>
       <p className="quiet">
-        {t(segmentKinds.words[kind])} · {showDay(day, language)}
+        {t(segmentKinds.words[kind])} · {formatDate(day, language)}
       </p>
       {plans && (
         <Link
           className="button outline"
-          href={`${pathTo(organisation.id, 'gatherings')}/${organisation.id}/new?${filled}`}
+          href={`${pathTo(organisation.id, 'gatherings')}/${organisation.id}/new?${prefillQuery}`}
           aria-label={t('console.floating.home.planNamed', { title: localize(title) })}
         >
           {t('console.floating.home.plan')}
@@ -110,7 +110,7 @@ function Proposal({ organisation, proposal, plans }: ProposalProps) {
 function usePeopleColumns(): Column<Person>[] {
   const t = useT()
   const language = useLanguage()
-  const area = useAreaWord()
+  const area = useAreaLabel()
   return [
     { key: 'name', title: t('console.floating.name'), cell: (row) => <b>{row.name}</b> },
     {
@@ -122,7 +122,7 @@ function usePeopleColumns(): Column<Person>[] {
     {
       key: 'back',
       title: t('console.floating.expectedBackOn'),
-      cell: (row) => (row.expectedBackOn === null ? '—' : showDay(row.expectedBackOn, language)),
+      cell: (row) => (row.expectedBackOn === null ? '—' : formatDate(row.expectedBackOn, language)),
     },
     { key: 'open', title: t('console.floating.home.open'), cell: (row) => row.open, number: true },
   ]

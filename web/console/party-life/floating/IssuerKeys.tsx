@@ -6,7 +6,7 @@ import { Button } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'
 import { listTrustedKeys, rotateIssuerKey, type TrustedKey as Shape, withdrawKey } from '#contract/party-life/passes'
-import { showDay, showMoment } from '../../../shared/dates.ts'
+import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { newIdFor, useDraft } from '../../ui/field/draft.ts'
@@ -14,11 +14,11 @@ import { Form } from '../../ui/field/Form.tsx'
 import { MomentField } from '../../ui/field/MomentField.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { usePermission } from '../../ui/permissions.ts'
-import { useUndo } from '../../ui/undo.tsx'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { useToast } from '../../ui/toast.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { isIssuer } from './sections.ts'
 
@@ -30,14 +30,14 @@ export function IssuerKeys({ organisation }: { organisation: Organisation }) {
   const request = useOperation(listTrustedKeys, { params: { organisationId: organisation.id } })
   const columns = useKeyColumns(organisation.children > 0)
   const keys = request.data?.items
-  const certifies = may('certify:issuer')
+  const canCertify = may('certify:issuer')
   const issuer = isIssuer(organisation)
   return (
     <ListPage
       label={t('console.floating.section.keys')}
       note={t('console.floating.keys.note')}
       asked={request}
-      empty={t(certifies ? 'console.floating.keys.none' : 'console.floating.keys.noneHere')}
+      empty={t(canCertify ? 'console.floating.keys.none' : 'console.floating.keys.noneHere')}
       columns={columns}
       idOf={(row) => row.kid}
       beside={{
@@ -46,15 +46,15 @@ export function IssuerKeys({ organisation }: { organisation: Organisation }) {
           return (
             open && {
               title: t('console.floating.keys.record'),
-              body: <KeyPane issuerKey={open} seenFrom={organisation.id} withdraws={certifies && open.withdrawnAt === null} />,
+              body: <KeyPane issuerKey={open} seenFrom={organisation.id} withdraws={canCertify && open.withdrawnAt === null} />,
             }
           )
         },
       }}
     >
-      {certifies && !issuer && <p className="quiet">{t('console.floating.keys.choose')}</p>}
-      {certifies && issuer && keys !== undefined && (
-        <Rotate
+      {canCertify && !issuer && <p className="quiet">{t('console.floating.keys.choose')}</p>}
+      {canCertify && issuer && keys !== undefined && (
+        <RotateKeyForm
           organisation={organisation}
           current={keys.find((key) => key.organisationId === organisation.id && key.withdrawnAt === null)}
         />
@@ -63,18 +63,18 @@ export function IssuerKeys({ organisation }: { organisation: Organisation }) {
   )
 }
 
-function useKeyColumns(named: boolean): Column<TrustedKey>[] {
+function useKeyColumns(showsOwner: boolean): Column<TrustedKey>[] {
   const t = useT()
   const language = useLanguage()
   const columns: (Column<TrustedKey> | false)[] = [
     { key: 'kid', title: t('console.floating.keys.kid'), cell: (row) => <code>{row.kid}</code> },
     { key: 'state', title: t('console.floating.state'), cell: (row) => <KeyState issuerKey={row} /> },
-    named && { key: 'organisation', title: t('console.floating.keys.whose'), cell: (row) => <Whose issuerKey={row} /> },
-    { key: 'from', title: t('console.floating.keys.validFrom'), cell: (row) => showDay(row.validFrom, language) },
+    showsOwner && { key: 'organisation', title: t('console.floating.keys.whose'), cell: (row) => <KeyOwner issuerKey={row} /> },
+    { key: 'from', title: t('console.floating.keys.validFrom'), cell: (row) => formatDate(row.validFrom, language) },
     {
       key: 'until',
       title: t('console.floating.keys.validUntil'),
-      cell: (row) => (row.validUntil === null ? '' : showDay(row.validUntil, language)),
+      cell: (row) => (row.validUntil === null ? '' : formatDate(row.validUntil, language)),
       spare: true,
     },
     { key: 'passes', title: t('console.floating.keys.passes'), cell: (row) => row.passes, number: true },
@@ -91,9 +91,15 @@ function KeyState({ issuerKey: { withdrawnAt, validUntil } }: { issuerKey: Trust
 }
 
 /** Creates a new signing key. Passes signed with the previous key stay valid until they expire. */
-function Rotate({ organisation: { id, shortName: name }, current }: { organisation: Organisation; current: TrustedKey | undefined }) {
+function RotateKeyForm({
+  organisation: { id, shortName: name },
+  current,
+}: {
+  organisation: Organisation
+  current: TrustedKey | undefined
+}) {
   const t = useT()
-  const tell = useUndo()
+  const toast = useToast()
   const [open, setOpen] = useState(false)
   const keyId = newIdFor(`key.${id}`)
   const draft = useDraft(`key.${keyId}`, {})
@@ -116,7 +122,7 @@ function Rotate({ organisation: { id, shortName: name }, current }: { organisati
       action={rotating}
       onSend={() => rotating.run({ params: { organisationId: id, keyId } })}
       onDone={() => {
-        tell(t('console.floating.keys.rotated', { name }))
+        toast(t('console.floating.keys.rotated', { name }))
         setOpen(false)
       }}
       act={t('console.floating.step.confirm', { step, name })}
@@ -130,7 +136,7 @@ function Rotate({ organisation: { id, shortName: name }, current }: { organisati
 }
 
 /** Shows the key's owner, and its purpose if it is not an issuer key. */
-function Whose({ issuerKey: { name, purpose } }: { issuerKey: TrustedKey }) {
+function KeyOwner({ issuerKey: { name, purpose } }: { issuerKey: TrustedKey }) {
   const t = useT()
   return purpose === 'ISSUER' ? (
     name
@@ -157,13 +163,13 @@ function KeyPane({ issuerKey, seenFrom, withdraws }: KeyPaneProps) {
       <p className="member-name">
         <code>{issuerKey.kid}</code> <KeyState issuerKey={issuerKey} />
       </p>
-      <Facts
+      <DescriptionList
         facts={[
-          [t('console.floating.keys.whose'), <Whose key="whose" issuerKey={issuerKey} />],
-          [t('console.floating.keys.validFrom'), showDay(issuerKey.validFrom, language)],
-          issuerKey.validUntil !== null && [t('console.floating.keys.validUntil'), showDay(issuerKey.validUntil, language)],
+          [t('console.floating.keys.whose'), <KeyOwner key="whose" issuerKey={issuerKey} />],
+          [t('console.floating.keys.validFrom'), formatDate(issuerKey.validFrom, language)],
+          issuerKey.validUntil !== null && [t('console.floating.keys.validUntil'), formatDate(issuerKey.validUntil, language)],
           [t('console.floating.keys.passes'), issuerKey.passes],
-          issuerKey.withdrawnAt !== null && [t('console.floating.keys.withdrawnAt'), showMoment(issuerKey.withdrawnAt, language)],
+          issuerKey.withdrawnAt !== null && [t('console.floating.keys.withdrawnAt'), formatDateTime(issuerKey.withdrawnAt, language)],
           issuerKey.reason !== '' && [t('console.floating.pass.reason'), issuerKey.reason],
           issuerKey.withdrawnByName !== '' && [t('console.floating.keys.withdrawnBy'), issuerKey.withdrawnByName],
         ]}
@@ -175,22 +181,22 @@ function KeyPane({ issuerKey, seenFrom, withdraws }: KeyPaneProps) {
           </Button>
         </div>
       )}
-      {withdraws && withdrawing && <Withdraw issuerKey={issuerKey} seenFrom={seenFrom} onDone={() => setWithdrawing(false)} />}
+      {withdraws && withdrawing && <WithdrawKeyForm issuerKey={issuerKey} seenFrom={seenFrom} onDone={() => setWithdrawing(false)} />}
     </>
   )
 }
 
 /** Withdraws a key. The form first explains which signatures become invalid and which stay valid. */
-function Withdraw({ issuerKey, seenFrom, onDone }: Omit<KeyPaneProps, 'withdraws'> & { onDone: () => void }) {
+function WithdrawKeyForm({ issuerKey, seenFrom, onDone }: Omit<KeyPaneProps, 'withdraws'> & { onDone: () => void }) {
   const t = useT()
-  const tell = useUndo()
+  const toast = useToast()
   const language = useLanguage()
   const { organisationId, kid, purpose, name, passes } = issuerKey
   const [now] = useState(() => new Date().toISOString())
   const draft = useDraft(`withdraw.${kid}`, { since: now, reason: '' })
   const withdrawing = useAction(withdrawKey)
   const { since, reason } = draft.value
-  const when = showMoment(since, language)
+  const when = formatDateTime(since, language)
   const step = t('console.floating.keys.withdraw')
   return (
     <Form
@@ -209,7 +215,7 @@ function Withdraw({ issuerKey, seenFrom, onDone }: Omit<KeyPaneProps, 'withdraws
       action={withdrawing}
       onSend={(typed) => withdrawing.run({ params: { organisationId: organisationId ?? seenFrom }, body: { purpose, kid, ...typed } })}
       onDone={() => {
-        tell(t('console.floating.keys.withdrew', { kid }))
+        toast(t('console.floating.keys.withdrew', { kid }))
         onDone()
       }}
       act={t('console.floating.step.confirm', { step, name: kid })}

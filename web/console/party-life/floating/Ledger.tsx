@@ -8,25 +8,25 @@ import { Link } from 'wouter'
 import type { z } from 'zod'
 import { getRegistration } from '#contract/party-life/floating'
 import { type Credit as CreditShape, getLedger, putOpinion, type YearLedger } from '#contract/party-life/participations'
-import { showDay, showMoment } from '../../../shared/dates.ts'
+import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
-import { periodInYear } from '../../../shared/period.ts'
+import { periodNameWithYear } from '../../../shared/period.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { Choice } from '../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { useAddress } from '../../ui/address.ts'
-import { useUndo } from '../../ui/undo.tsx'
+import { useUrlState } from '../../ui/urls.ts'
+import { useToast } from '../../ui/toast.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
-import { Why } from '../../ui/list/Why.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
+import { RuleExplanation } from '../../ui/list/RuleExplanation.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { useParticipationColumns } from './Participations.tsx'
-import { firstSide, pathToRegistration, sides } from './sections.ts'
+import { defaultSideOf, pathToRegistration, sides } from './sections.ts'
 
-type Year = z.output<typeof YearLedger>
+type LedgerData = z.output<typeof YearLedger>
 type Credit = z.output<typeof CreditShape>
 
 const creditTones: Record<Credit['credit'], Tone> = {
@@ -39,8 +39,8 @@ const creditTones: Record<Credit['credit'], Tone> = {
 
 export function Ledger({ organisation, registrationId }: { organisation: Organisation; registrationId: string }) {
   const t = useT()
-  const address = useAddress()
-  const side = sides.find((each) => each === address.get('side')) ?? firstSide(organisation)
+  const address = useUrlState()
+  const side = sides.find((each) => each === address.get('side')) ?? defaultSideOf(organisation)
   const thisYear = useToday().slice(0, 4)
   const params = { organisationId: organisation.id, registrationId }
   const registration = useOperation(getRegistration, { params })
@@ -54,7 +54,7 @@ export function Ledger({ organisation, registrationId }: { organisation: Organis
         <LeftOutlined aria-hidden /> {t('console.floating.backToList')}
       </Link>
       <div className="toolbar">
-        <Choice
+        <NativeSelect
           aria-label={t('console.floating.took.year')}
           value={year}
           options={years}
@@ -69,7 +69,7 @@ export function Ledger({ organisation, registrationId }: { organisation: Organis
       </div>
       <QueryBoundary asked={request}>
         {(ledger) => (
-          <Whole
+          <LedgerContent
             key={ledger.year}
             organisationId={organisation.id}
             registrationId={registrationId}
@@ -82,19 +82,19 @@ export function Ledger({ organisation, registrationId }: { organisation: Organis
   )
 }
 
-interface WholeProps {
+interface LedgerContentProps {
   organisationId: string
   registrationId: string
-  ledger: Year
+  ledger: LedgerData
   isHost: boolean
 }
 
-function Whole({ organisationId, registrationId, ledger, isHost }: WholeProps) {
+function LedgerContent({ organisationId, registrationId, ledger, isHost }: LedgerContentProps) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const ofCredits = useCreditColumns()
-  const ofParts = useParticipationColumns()
+  const creditColumns = useCreditColumns()
+  const participationColumns = useParticipationColumns()
   return (
     <article className="sheet card">
       <h3>{t('console.floating.ledger.title', { name: ledger.name, year: ledger.year })}</h3>
@@ -108,8 +108,8 @@ function Whole({ organisationId, registrationId, ledger, isHost }: WholeProps) {
           [...Map.groupBy(ledger.credits, ({ ruleId }) => ruleId)].map(([ruleId, credits]) => (
             <section key={ruleId} aria-label={credits[0]?.ruleName ?? ruleId}>
               <h5>{credits[0]?.ruleName}</h5>
-              <Rows label={credits[0]?.ruleName ?? ruleId} columns={ofCredits} rows={credits} idOf={({ period }) => period} />
-              <Why ruleId={ruleId} />
+              <DataTable label={credits[0]?.ruleName ?? ruleId} columns={creditColumns} rows={credits} idOf={({ period }) => period} />
+              <RuleExplanation ruleId={ruleId} />
             </section>
           ))
         )}
@@ -119,9 +119,9 @@ function Whole({ organisationId, registrationId, ledger, isHost }: WholeProps) {
         {ledger.participations.length === 0 ? (
           <p className="quiet">{t('console.floating.ledger.tookNothing')}</p>
         ) : (
-          <Rows
+          <DataTable
             label={t('console.floating.section.participations')}
-            columns={ofParts.filter(({ key }) => key !== 'name' && key !== 'home')}
+            columns={participationColumns.filter(({ key }) => key !== 'name' && key !== 'home')}
             rows={ledger.participations}
             idOf={({ id }) => id}
           />
@@ -132,7 +132,7 @@ function Whole({ organisationId, registrationId, ledger, isHost }: WholeProps) {
         {ledger.reports.length === 0 && <p className="quiet">{t('console.floating.ledger.noReports')}</p>}
         {ledger.reports.map((report) => (
           <div key={`${report.on}${report.text}`}>
-            <p className="quiet">{showDay(report.on, language)}</p>
+            <p className="quiet">{formatDate(report.on, language)}</p>
             <p className="prose">{report.text}</p>
           </div>
         ))}
@@ -143,7 +143,7 @@ function Whole({ organisationId, registrationId, ledger, isHost }: WholeProps) {
           <>
             <p className="prose">{ledger.opinion.text}</p>
             <p className="quiet">
-              {ledger.opinion.hostName} · {ledger.opinion.byName} · {showMoment(ledger.opinion.at, language)}
+              {ledger.opinion.hostName} · {ledger.opinion.byName} · {formatDateTime(ledger.opinion.at, language)}
             </p>
           </>
         ) : (
@@ -162,7 +162,7 @@ function useCreditColumns(): Column<Credit>[] {
     {
       key: 'period',
       title: t('console.floating.ledger.period'),
-      cell: ({ period }) => (period === '-' ? t('console.duties.standing') : periodInYear(period, t)),
+      cell: ({ period }) => (period === '-' ? t('console.duties.standing') : periodNameWithYear(period, t)),
     },
     {
       key: 'state',
@@ -174,9 +174,9 @@ function useCreditColumns(): Column<Credit>[] {
 }
 
 /** Edits the host's yearly opinion for the review at the home branch. The host can correct it until the review. */
-function OpinionForm({ organisationId, registrationId, ledger }: Omit<WholeProps, 'isHost'>) {
+function OpinionForm({ organisationId, registrationId, ledger }: Omit<LedgerContentProps, 'isHost'>) {
   const t = useT()
-  const tell = useUndo()
+  const toast = useToast()
   const { year, name, homeName, opinion } = ledger
   const writing = useAction(putOpinion)
   const draft = useDraft(`float.opinion.${registrationId}.${year}`, { text: opinion?.text ?? '' })
@@ -196,7 +196,7 @@ function OpinionForm({ organisationId, registrationId, ledger }: Omit<WholeProps
       ready={draft.value.text.trim() !== '' && draft.changed}
       action={writing}
       onSend={(body) => writing.run({ params: { organisationId, registrationId, year: String(year) }, body })}
-      onDone={() => tell(t('console.floating.ledger.opinionSaved', { name }))}
+      onDone={() => toast(t('console.floating.ledger.opinionSaved', { name }))}
       act={t('console.floating.ledger.sendOpinion', { home: homeName })}
     />
   )

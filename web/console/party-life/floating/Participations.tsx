@@ -11,19 +11,19 @@ import {
   type Participation as Shape,
   participationStates,
 } from '#contract/party-life/participations'
-import { showDay, showMoment } from '../../../shared/dates.ts'
+import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { usePermission } from '../../ui/permissions.ts'
-import { useUndo } from '../../ui/undo.tsx'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { useToast } from '../../ui/toast.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
 type Participation = z.output<typeof Shape>
@@ -79,20 +79,20 @@ export function Participations({ organisation }: { organisation: Organisation })
 }
 
 /** Shows whether a record is disputed, and the outcome. */
-function DisputeMark({ dispute }: Pick<Participation, 'dispute'>) {
+function DisputeBadge({ dispute }: Pick<Participation, 'dispute'>) {
   const t = useT()
   if (dispute === null) return '—'
   if (dispute.answer === null) return <StatusBadge tone="late">{t('console.floating.took.open')}</StatusBadge>
   return <StatusBadge tone="ok">{t(`console.floating.took.outcome.${dispute.answer.outcome}`)}</StatusBadge>
 }
 
-function AttendanceMark({ attendance }: Pick<Participation, 'attendance'>) {
+function AttendanceBadge({ attendance }: Pick<Participation, 'attendance'>) {
   const t = useT()
   return <StatusBadge tone={attendanceTones[attendance]}>{t(participationStates.words[attendance])}</StatusBadge>
 }
 
 /** Shows the title, and the gathering kinds if the title does not already name them. */
-function What({ participation: { title, kinds } }: { participation: Participation }) {
+function ParticipationTitle({ participation: { title, kinds } }: { participation: Participation }) {
   const t = useT()
   const names = kinds.map((kind) => t(segmentKinds.words[kind]))
   return (
@@ -106,11 +106,11 @@ export function useParticipationColumns(): Column<Participation>[] {
   const t = useT()
   const language = useLanguage()
   return [
-    { key: 'on', title: t('console.floating.took.on'), cell: (row) => showDay(row.on, language) },
+    { key: 'on', title: t('console.floating.took.on'), cell: (row) => formatDate(row.on, language) },
     { key: 'name', title: t('console.floating.name'), cell: (row) => <b>{row.name}</b> },
-    { key: 'title', title: t('console.floating.took.what'), cell: (row) => <What participation={row} /> },
-    { key: 'attendance', title: t('console.floating.took.how'), cell: (row) => <AttendanceMark attendance={row.attendance} /> },
-    { key: 'dispute', title: t('console.floating.took.dispute'), cell: (row) => <DisputeMark dispute={row.dispute} /> },
+    { key: 'title', title: t('console.floating.took.what'), cell: (row) => <ParticipationTitle participation={row} /> },
+    { key: 'attendance', title: t('console.floating.took.how'), cell: (row) => <AttendanceBadge attendance={row.attendance} /> },
+    { key: 'dispute', title: t('console.floating.took.dispute'), cell: (row) => <DisputeBadge dispute={row.dispute} /> },
     { key: 'host', title: t('console.floating.host'), cell: (row) => row.hostName, spare: true },
     { key: 'home', title: t('console.floating.homeBranch'), cell: (row) => row.homeName, spare: true },
   ]
@@ -121,17 +121,17 @@ function ParticipationPane({ organisation, participation }: { organisation: Orga
   const language = useLanguage()
   const may = usePermission()
   const { dispute, hostId, homeId } = participation
-  const answers = may('write:floating') && hostId !== null && (hostId === organisation.id || homeId !== organisation.id)
+  const canAnswer = may('write:floating') && hostId !== null && (hostId === organisation.id || homeId !== organisation.id)
   return (
     <>
       <p>
         <b>{participation.name}</b> {participation.title}
       </p>
-      <Facts
+      <DescriptionList
         facts={[
-          [t('console.floating.took.on'), showDay(participation.on, language)],
+          [t('console.floating.took.on'), formatDate(participation.on, language)],
           [t('console.floating.took.kinds'), participation.kinds.map((kind) => t(segmentKinds.words[kind])).join(' · ')],
-          [t('console.floating.took.how'), <AttendanceMark key="how" attendance={participation.attendance} />],
+          [t('console.floating.took.how'), <AttendanceBadge key="how" attendance={participation.attendance} />],
           [t('console.floating.host'), participation.hostName],
           [t('console.floating.homeBranch'), participation.homeName],
           [t('console.floating.took.recordedBy'), participation.recordedByName],
@@ -141,16 +141,16 @@ function ParticipationPane({ organisation, participation }: { organisation: Orga
         <section className="card late-edge" aria-label={t('console.floating.took.dispute')}>
           <h3>{t('console.floating.took.saysMember')}</h3>
           <p className="prose">{dispute.text}</p>
-          <p className="quiet">{showMoment(dispute.at, language)}</p>
+          <p className="quiet">{formatDateTime(dispute.at, language)}</p>
           {dispute.answer !== null && (
             <>
               <h3>{t('console.floating.took.answered')}</h3>
               <p>
-                <DisputeMark dispute={dispute} />
+                <DisputeBadge dispute={dispute} />
               </p>
               <p className="prose">{dispute.answer.text}</p>
               <p className="quiet">
-                {dispute.answer.byName} · {showMoment(dispute.answer.at, language)}
+                {dispute.answer.byName} · {formatDateTime(dispute.answer.at, language)}
               </p>
             </>
           )}
@@ -158,8 +158,8 @@ function ParticipationPane({ organisation, participation }: { organisation: Orga
       )}
       {dispute !== null &&
         dispute.answer === null &&
-        (answers ? (
-          <AnswerForm organisationId={organisation.id} participation={participation} />
+        (canAnswer ? (
+          <DisputeAnswerForm organisationId={organisation.id} participation={participation} />
         ) : (
           <p className="quiet">{t('console.floating.took.hostAnswers', { host: participation.hostName })}</p>
         ))}
@@ -167,18 +167,18 @@ function ParticipationPane({ organisation, participation }: { organisation: Orga
   )
 }
 
-interface Typed {
+interface DisputeAnswerValues {
   outcome: (typeof disputeOutcomes)[number] | ''
   attendance: Attendance | ''
   text: string
 }
 
-const blank: Typed = { outcome: '', attendance: '', text: '' }
+const blank: DisputeAnswerValues = { outcome: '', attendance: '', text: '' }
 
-function AnswerForm({ organisationId, participation }: { organisationId: string; participation: Participation }) {
+function DisputeAnswerForm({ organisationId, participation }: { organisationId: string; participation: Participation }) {
   const t = useT()
-  const tell = useUndo()
-  const draft = useDraft<Typed>(`float.answer.${participation.id}`, blank)
+  const toast = useToast()
+  const draft = useDraft<DisputeAnswerValues>(`float.answer.${participation.id}`, blank)
   const answering = useAction(answerDispute)
   const { outcome, attendance, text } = draft.value
   return (
@@ -217,7 +217,7 @@ function AnswerForm({ organisationId, participation }: { organisationId: string;
           body: { outcome: outcome || 'STANDS', text, attendance: outcome === 'CORRECTED' ? attendance || null : null },
         })
       }
-      onDone={() => tell(t('console.floating.took.answerSent', { name: participation.name }))}
+      onDone={() => toast(t('console.floating.took.answerSent', { name: participation.name }))}
       act={t('console.floating.took.send', { name: participation.name })}
     />
   )

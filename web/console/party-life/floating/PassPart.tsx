@@ -1,10 +1,10 @@
 /** Read-only status of the activity pass (活动证). The home committee changes it through the registration's steps. */
 import { passStates } from '#contract/party-life/floating'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { passTones, type Registration } from './words.ts'
+import { passTones, type Registration } from './labels.ts'
 
 export function PassPart({ registration: { pass, ownHand } }: { registration: Registration }) {
   const t = useT()
@@ -16,7 +16,7 @@ export function PassPart({ registration: { pass, ownHand } }: { registration: Re
       {pass === null ? (
         <p className="quiet">{t('console.floating.pass.none')}</p>
       ) : (
-        <Facts
+        <DescriptionList
           facts={[
             [
               t('console.floating.pass.state'),
@@ -27,13 +27,13 @@ export function PassPart({ registration: { pass, ownHand } }: { registration: Re
             pass.reason !== '' && [t('console.floating.pass.reason'), pass.reason],
             [t('console.floating.pass.number'), <code key="number">{pass.number}</code>],
             [t('console.floating.pass.issuer'), pass.issuerName],
-            [t('console.floating.pass.issuedOn'), showDay(pass.issuedOn, language)],
-            [t('console.floating.pass.validUntil'), showDay(pass.validUntil, language)],
+            [t('console.floating.pass.issuedOn'), formatDate(pass.issuedOn, language)],
+            [t('console.floating.pass.validUntil'), formatDate(pass.validUntil, language)],
             [
               t('console.floating.pass.coSigned'),
               pass.coSignedOn === null
                 ? t('console.floating.pass.notCoSigned')
-                : t('console.floating.pass.coSignedBy', { name: pass.coSignedByName, day: showDay(pass.coSignedOn, language) }),
+                : t('console.floating.pass.coSignedBy', { name: pass.coSignedByName, day: formatDate(pass.coSignedOn, language) }),
             ],
           ]}
         />

@@ -4,21 +4,21 @@ import { useState } from 'react'
 import { Link } from 'wouter'
 import { floatReasons, floatSides, getRegistration } from '#contract/party-life/floating'
 import { isAway } from '#rules'
-import { showDay, showMoment } from '../../../shared/dates.ts'
+import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { usePermission } from '../../ui/permissions.ts'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { Why } from '../../ui/list/Why.tsx'
+import { RuleExplanation } from '../../ui/list/RuleExplanation.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
-import { Departure } from './Departure.tsx'
-import { Papers } from './Papers.tsx'
+import { DepartureForm } from './DepartureForm.tsx'
+import { RegistrationDocuments } from './RegistrationDocuments.tsx'
 import { PassPart } from './PassPart.tsx'
 import { pathToLedger, type Side } from './sections.ts'
-import { Steps } from './Steps.tsx'
-import { type Registration, stateTones, useAreaWord, useFloatWords } from './words.ts'
+import { RegistrationSteps } from './RegistrationSteps.tsx'
+import { type Registration, stateTones, useAreaLabel, useFloatingLabels } from './labels.ts'
 
 interface RegistrationPaneProps {
   organisation: Organisation
@@ -36,21 +36,27 @@ export function RegistrationPane({ organisation, registrationId, side, onGone }:
     <QueryBoundary asked={request}>
       {(registration) =>
         changing ? (
-          <Departure
+          <DepartureForm
             organisationId={organisation.id}
             registrationId={registration.id}
             before={registration}
             onDone={() => setChanging(false)}
           />
         ) : (
-          <Whole organisation={organisation} registration={registration} side={side} onChange={() => setChanging(true)} onGone={onGone} />
+          <RegistrationDetails
+            organisation={organisation}
+            registration={registration}
+            side={side}
+            onChange={() => setChanging(true)}
+            onGone={onGone}
+          />
         )
       }
     </QueryBoundary>
   )
 }
 
-interface WholeProps {
+interface RegistrationDetailsProps {
   organisation: Organisation
   registration: Registration
   side: Side
@@ -58,22 +64,22 @@ interface WholeProps {
   onGone: () => void
 }
 
-function Whole({ organisation, registration, side, onChange, onGone }: WholeProps) {
+function RegistrationDetails({ organisation, registration, side, onChange, onGone }: RegistrationDetailsProps) {
   const t = useT()
   const localize = useLocalize()
   const may = usePermission()
   const language = useLanguage()
-  const words = useFloatWords()
-  const area = useAreaWord()
+  const labels = useFloatingLabels()
+  const area = useAreaLabel()
   const organisationId = organisation.id
   const { destination } = registration
   const away = isAway(registration.state)
-  const writes = side === 'OUT' && away && may('write:floating')
-  const day = (value: string | null) => (value === null ? null : showDay(value, language))
+  const canEdit = side === 'OUT' && away && may('write:floating')
+  const day = (value: string | null) => (value === null ? null : formatDate(value, language))
   return (
     <div className="stack">
       <p className="member-name">
-        <b>{registration.name}</b> <StatusBadge tone={stateTones[registration.state]}>{words.state(registration.state)}</StatusBadge>
+        <b>{registration.name}</b> <StatusBadge tone={stateTones[registration.state]}>{labels.state(registration.state)}</StatusBadge>
       </p>
       {registration.toTry.length > 0 && (
         <section className="card late-edge" aria-label={t('console.floating.toTry')}>
@@ -85,15 +91,19 @@ function Whole({ organisation, registration, side, onChange, onGone }: WholeProp
           </ul>
         </section>
       )}
-      {writes && registration.contactId === null && (
+      {canEdit && registration.contactId === null && (
         <div className="buttons">
           <Button type={registration.may.includes('ISSUE') ? 'default' : 'primary'} onClick={onChange}>
             {t('console.floating.nameContact')}
           </Button>
         </div>
       )}
-      <Steps organisation={organisation} registration={registration} onTaken={(action) => side === 'IN' && action === 'MOVE' && onGone()} />
-      <Facts
+      <RegistrationSteps
+        organisation={organisation}
+        registration={registration}
+        onTaken={(action) => side === 'IN' && action === 'MOVE' && onGone()}
+      />
+      <DescriptionList
         facts={[
           [t('console.floating.homeBranch'), registration.homeName],
           [t('console.floating.contact'), registration.contactName],
@@ -110,19 +120,19 @@ function Whole({ organisation, registration, side, onChange, onGone }: WholeProp
           registration.note !== '' && [t('console.floating.note'), registration.note],
         ]}
       />
-      {writes && (
+      {canEdit && (
         <div className="buttons">
           <Button onClick={onChange}>{t('console.floating.change')}</Button>
         </div>
       )}
-      <Clocks registration={registration} />
+      <Deadlines registration={registration} />
       {registration.advice.length > 0 && (
         <section aria-labelledby="float-advice">
           <h3 id="float-advice">{t('console.floating.advice')}</h3>
           {registration.advice.map(({ ruleId, sentence }) => (
             <div key={ruleId}>
               <p>{localize(sentence)}</p>
-              <Why ruleId={ruleId} />
+              <RuleExplanation ruleId={ruleId} />
             </div>
           ))}
         </section>
@@ -134,7 +144,7 @@ function Whole({ organisation, registration, side, onChange, onGone }: WholeProp
           <li>
             <Link href={pathToLedger(organisationId, side, registration.id)}>{t('console.floating.toLedger')}</Link>
           </li>
-          {side === 'OUT' && may('write:floating') && <Papers organisationId={organisationId} registration={registration} />}
+          {side === 'OUT' && may('write:floating') && <RegistrationDocuments organisationId={organisationId} registration={registration} />}
         </ul>
       </section>
       <section aria-labelledby="float-history">
@@ -143,16 +153,16 @@ function Whole({ organisation, registration, side, onChange, onGone }: WholeProp
         <ol className="dated">
           {registration.entries.map((entry) => (
             <li key={entry.id}>
-              <time>{showDay(entry.on, language)}</time>
+              <time>{formatDate(entry.on, language)}</time>
               <div>
-                <b>{words.step(entry.action)}</b>
-                {entry.how !== '' && <span> {words.how(entry.how)}</span>}
+                <b>{labels.step(entry.action)}</b>
+                {entry.how !== '' && <span> {labels.how(entry.how)}</span>}
                 {entry.note !== '' && <p className="prose">{entry.note}</p>}
                 <p className="quiet">
                   {t('console.floating.entryBy', {
                     side: t(floatSides.words[entry.side]),
                     name: entry.byName,
-                    time: showMoment(entry.at, language),
+                    time: formatDateTime(entry.at, language),
                   })}
                 </p>
               </div>
@@ -165,24 +175,24 @@ function Whole({ organisation, registration, side, onChange, onGone }: WholeProp
 }
 
 /** Lists the deadlines, each with its article. */
-function Clocks({ registration: { clocks } }: { registration: Registration }) {
+function Deadlines({ registration: { clocks } }: { registration: Registration }) {
   const t = useT()
   const localize = useLocalize()
-  const words = useFloatWords()
+  const labels = useFloatingLabels()
   if (clocks.length === 0) return null
   return (
     <section aria-labelledby="float-clocks">
       <h3 id="float-clocks">{t('console.floating.clocks')}</h3>
       <ul className="lined">
         {clocks.map((clock) => {
-          const { text, tone } = words.when(clock)
+          const { text, tone } = labels.when(clock)
           return (
             <li key={clock.ruleId}>
               <p>
-                <b>{words.clock(clock.ruleId)}</b> <StatusBadge tone={tone}>{text}</StatusBadge>
+                <b>{labels.clock(clock.ruleId)}</b> <StatusBadge tone={tone}>{text}</StatusBadge>
               </p>
               <p className="quiet">{localize(clock.sentence)}</p>
-              <Why ruleId={clock.ruleId} />
+              <RuleExplanation ruleId={clock.ruleId} />
             </li>
           )
         })}

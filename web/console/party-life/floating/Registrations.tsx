@@ -7,7 +7,7 @@ import { floatClockRules, floatStates } from '#rules'
 import { callForFile } from '../../../shared/client.ts'
 import { dynamicKey, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
-import { useFile } from '../../../shared/download.ts'
+import { useFileDownload } from '../../../shared/download.ts'
 import { newIdFor } from '../../ui/field/draft.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import { usePermission } from '../../ui/permissions.ts'
@@ -17,16 +17,16 @@ import { isBranch, type Organisation } from '../../directory/organisations/organ
 import { AreaField } from './AreaField.tsx'
 import { Chips } from './Chips.tsx'
 import { useRegistrationColumns } from './columns.tsx'
-import { Departure } from './Departure.tsx'
-import { Exchange } from './Exchange.tsx'
+import { DepartureForm } from './DepartureForm.tsx'
+import { CrossProvinceImport } from './CrossProvinceImport.tsx'
 import { RegistrationPane } from './RegistrationPane.tsx'
-import { firstSide, type Side, sides } from './sections.ts'
-import { stateTones, useFloatWords } from './words.ts'
+import { defaultSideOf, type Side, sides } from './sections.ts'
+import { stateTones, useFloatingLabels } from './labels.ts'
 
 export function Registrations({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const may = usePermission()
-  const words = useFloatWords()
+  const labels = useFloatingLabels()
   const organisationId = organisation.id
   const filters = useFilters({
     side: {
@@ -34,7 +34,7 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
       label: t('console.floating.side'),
       options: sides,
       nameOf: (each) => t(dynamicKey(`console.floating.sides.${each}`)),
-      usual: firstSide(organisation),
+      usual: defaultSideOf(organisation),
       spread: true,
       clears: ['state', 'clock', 'id'],
     },
@@ -57,12 +57,12 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
   }
   const request = usePagedOperation(listFloating, { params: { organisationId }, query })
   const { counts, late } = request.data?.pages[0] ?? {}
-  const excel = useFile((of: Side) => callForFile(getFloatingList, { params: { organisationId }, query: { side: of } }))
+  const excel = useFileDownload((of: Side) => callForFile(getFloatingList, { params: { organisationId }, query: { side: of } }))
   const columns = useRegistrationColumns(side, organisation.children > 0)
   const filtered = q !== '' || state !== undefined || clock !== undefined || areaCode !== undefined
-  const writes = may('write:floating')
-  const registers = side === 'OUT' && writes && isBranch(organisation)
-  const empty = filtered ? 'noneFound' : side === 'IN' ? 'emptyIn' : registers ? 'emptyBranch' : 'emptyOut'
+  const canEdit = may('write:floating')
+  const canRegister = side === 'OUT' && canEdit && isBranch(organisation)
+  const empty = filtered ? 'noneFound' : side === 'IN' ? 'emptyIn' : canRegister ? 'emptyBranch' : 'emptyOut'
   return (
     <ListPage
       label={t(`console.floating.listOf.${side}`)}
@@ -71,7 +71,7 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
       empty={t(`console.floating.${empty}`)}
       columns={columns}
       idOf={(row) => row.id}
-      adds={registers && { words: t('console.floating.register'), newId: () => newIdFor('float') }}
+      adds={canRegister && { words: t('console.floating.register'), newId: () => newIdFor('float') }}
       renderActs={(open) => (
         <>
           <AreaField
@@ -80,7 +80,7 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
             code={areaCode ?? null}
             onArea={(area) => address.set({ area: area?.code })}
           />
-          {writes && <Button onClick={() => open('exchange', 'yes')}>{t('console.floating.exchange.open')}</Button>}
+          {canEdit && <Button onClick={() => open('exchange', 'yes')}>{t('console.floating.exchange.open')}</Button>}
           <Button
             icon={<FileExcelOutlined aria-hidden />}
             aria-label={t('console.floating.excel')}
@@ -98,23 +98,28 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
         new: (id, open) => ({
           title: t('console.floating.registerTitle', { name: organisation.shortName }),
           body: (
-            <Departure key={id} organisationId={organisationId} registrationId={id} onDone={(saved) => (saved ? open('id', id) : open())} />
+            <DepartureForm
+              key={id}
+              organisationId={organisationId}
+              registrationId={id}
+              onDone={(saved) => (saved ? open('id', id) : open())}
+            />
           ),
         }),
-        exchange: () => ({ title: t('console.floating.exchange.title'), body: <Exchange organisationId={organisationId} /> }),
+        exchange: () => ({ title: t('console.floating.exchange.title'), body: <CrossProvinceImport organisationId={organisationId} /> }),
       }}
     >
       <FormError problem={excel.problem} />
       <Chips
         label={t('console.floating.byState')}
         chosen={state}
-        chips={floatStates.map((each) => ({ key: each, name: words.state(each), count: counts?.[each] ?? 0, tone: stateTones[each] }))}
+        chips={floatStates.map((each) => ({ key: each, name: labels.state(each), count: counts?.[each] ?? 0, tone: stateTones[each] }))}
         onChoose={(each) => address.set({ state: each, id: undefined })}
       />
       <Chips
         label={t('console.floating.byClock')}
         chosen={clock}
-        chips={floatClockRules.map((each) => ({ key: each, name: words.clock(each), count: late?.[each] ?? 0, tone: 'late' }))}
+        chips={floatClockRules.map((each) => ({ key: each, name: labels.clock(each), count: late?.[each] ?? 0, tone: 'late' }))}
         onChoose={(each) => address.set({ clock: each, id: undefined })}
       />
       {clock !== undefined && <p className="quiet">{t('console.floating.clockNote')}</p>}

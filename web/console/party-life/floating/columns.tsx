@@ -2,28 +2,28 @@
 import { passStates } from '#contract/party-life/floating'
 import { useT } from '../../../shared/i18n.ts'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
 import type { Side } from './sections.ts'
-import { type Clock, passTones, type Row, stateTones, useAreaWord, useFloatWords } from './words.ts'
+import { type Clock, passTones, type RegistrationListRow, stateTones, useAreaLabel, useFloatingLabels } from './labels.ts'
 
-export function useRegistrationColumns(side: Side, named: boolean): Column<Row>[] {
+export function useRegistrationColumns(side: Side, showsHomeBranch: boolean): Column<RegistrationListRow>[] {
   const t = useT()
-  const words = useFloatWords()
-  const area = useAreaWord()
-  const placeOf = ({ destinationName, destination: { areaCode, unit } }: Row) =>
+  const labels = useFloatingLabels()
+  const area = useAreaLabel()
+  const placeOf = ({ destinationName, destination: { areaCode, unit } }: RegistrationListRow) =>
     [area(areaCode, destinationName), unit].filter(Boolean).join(' · ')
-  const home: Column<Row> = { key: 'home', title: t('console.floating.homeBranch'), cell: (row) => row.homeName }
-  const columns: (Column<Row> | false)[] = [
+  const home: Column<RegistrationListRow> = { key: 'home', title: t('console.floating.homeBranch'), cell: (row) => row.homeName }
+  const columns: (Column<RegistrationListRow> | false)[] = [
     { key: 'name', title: t('console.floating.name'), cell: (row) => <b>{row.name}</b> },
     {
       key: 'state',
       title: t('console.floating.state'),
-      cell: (row) => <StatusBadge tone={stateTones[row.state]}>{words.state(row.state)}</StatusBadge>,
+      cell: (row) => <StatusBadge tone={stateTones[row.state]}>{labels.state(row.state)}</StatusBadge>,
     },
     {
       key: 'clock',
       title: t('console.floating.nearest'),
-      cell: (row) => (row.clock === null ? '—' : <NearestClock clock={row.clock} />),
+      cell: (row) => (row.clock === null ? '—' : <NearestDeadline clock={row.clock} />),
     },
     side === 'IN' && home,
     side === 'OUT' && { key: 'place', title: t('console.floating.destination'), cell: placeOf },
@@ -46,19 +46,19 @@ export function useRegistrationColumns(side: Side, named: boolean): Column<Row>[
         row.passState === null ? '—' : <StatusBadge tone={passTones[row.passState]}>{t(passStates.words[row.passState])}</StatusBadge>,
       spare: true,
     },
-    side === 'OUT' && named && { ...home, spare: true },
+    side === 'OUT' && showsHomeBranch && { ...home, spare: true },
     side === 'IN' && { key: 'place', title: t('console.floating.workPlace'), cell: placeOf, spare: true },
   ]
   return columns.filter((column) => column !== false)
 }
 
 /** Shows the nearest deadline, with text as well as colour. */
-function NearestClock({ clock }: { clock: Clock }) {
-  const words = useFloatWords()
-  const { text, tone } = words.when(clock)
+function NearestDeadline({ clock }: { clock: Clock }) {
+  const labels = useFloatingLabels()
+  const { text, tone } = labels.when(clock)
   return (
     <StatusBadge tone={tone}>
-      {words.clock(clock.ruleId)} · {text}
+      {labels.clock(clock.ruleId)} · {text}
     </StatusBadge>
   )
 }

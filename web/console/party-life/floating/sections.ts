@@ -1,12 +1,12 @@
 /** Sections of the floating members page (流动党员) and their URLs. */
 import type { Permission } from '#contract/roles'
-import { pathTo } from '../../ui/address.ts'
+import { pathTo } from '../../ui/urls.ts'
 
 export const sections = ['list', 'arrive', 'participations', 'door', 'flows', 'home', 'where', 'keys'] as const
 export type Section = (typeof sections)[number]
 
 /** Permissions that a section needs in addition to read access. Any one of them is enough. */
-export const needs: Partial<Record<Section, readonly Permission[]>> = {
+export const sectionPermissions: Partial<Record<Section, readonly Permission[]>> = {
   arrive: ['write:floating'],
   where: ['write:floating'],
   keys: ['issue:pass', 'certify:issuer'],
@@ -29,13 +29,13 @@ export const sides = ['OUT', 'IN'] as const
 export type Side = (typeof sides)[number]
 
 /** Returns the default side: `IN` for organisations that only host guests. */
-export const firstSide = ({ kind }: { kind: string }): Side => (kind === 'FLOATING_ORG' || kind === 'WORK_COMMITTEE' ? 'IN' : 'OUT')
+export const defaultSideOf = ({ kind }: { kind: string }): Side => (kind === 'FLOATING_ORG' || kind === 'WORK_COMMITTEE' ? 'IN' : 'OUT')
 
-const issuing = ['GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE']
+const issuerKinds = ['GRASSROOTS_COMMITTEE', 'WORK_COMMITTEE']
 
 /** Finds the committee that issues passes for an organisation's members: itself or its nearest issuing ancestor. */
 export const issuerOf = ({ id, kind, trail }: { id: string; kind: string; trail: readonly { id: string; kind: string }[] }): string =>
-  issuing.includes(kind) ? id : (trail.findLast((above) => issuing.includes(above.kind))?.id ?? id)
+  issuerKinds.includes(kind) ? id : (trail.findLast((above) => issuerKinds.includes(above.kind))?.id ?? id)
 
 /** Checks whether this kind of organisation has its own signing key. */
-export const isIssuer = ({ kind }: { kind: string }): boolean => issuing.includes(kind)
+export const isIssuer = ({ kind }: { kind: string }): boolean => issuerKinds.includes(kind)

@@ -1,4 +1,4 @@
-import { pathToGathering } from '../../ui/address.ts'
+import { pathToGathering } from '../../ui/urls.ts'
 import { areas } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { GatheringsPage } from './gatherings/GatheringsPage.tsx'

@@ -3,21 +3,21 @@ import { Button } from 'antd'
 import { useMemo } from 'react'
 import { Link } from 'wouter'
 import { gatheringStates, segmentKinds } from '#contract/party-life/meetings'
-import { seriesDayInWords } from '#rules'
-import { showTime } from '../../../shared/dates.ts'
+import { formatSeriesDay } from '#rules'
+import { formatTime } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import {
   arrangeQuarter,
   dayOfRow,
   fixedDays,
-  judgeRow,
-  monthIn,
+  checkPlannedGathering,
+  summarizeMonth,
   monthsOf,
   useYear,
-  type YearOf,
+  type YearPlanData,
 } from '../../../shared/party-life/plans/basis.ts'
-import { pathToGathering, useAddress } from '../../ui/address.ts'
+import { pathToGathering, useUrlState } from '../../ui/urls.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { weeksOf } from '../../ui/field/days.ts'
@@ -29,28 +29,28 @@ const weekdays = [1, 2, 3, 4, 5, 6, 7] as const
 /** Shows a branch's twelve months: held, planned and missing gatherings, and holidays. */
 export function BranchYear({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const thisYear = useToday().slice(0, 4)
-  const asked = address.get('year') ?? ''
-  const year = /^\d{4}$/.test(asked) ? asked : thisYear
-  const read = useYear(organisationId, year)
-  const show = (by: number) => address.set({ year: String(Number(year) + by) })
+  const yearInUrl = address.get('year') ?? ''
+  const year = /^\d{4}$/.test(yearInUrl) ? yearInUrl : thisYear
+  const request = useYear(organisationId, year)
+  const shiftYear = (by: number) => address.set({ year: String(Number(year) + by) })
   return (
     <div className="page">
       <div className="toolbar">
-        <Button icon={<LeftOutlined aria-hidden />} aria-label={t('console.year.before')} onClick={() => show(-1)} />
+        <Button icon={<LeftOutlined aria-hidden />} aria-label={t('console.year.before')} onClick={() => shiftYear(-1)} />
         <h2 className="title" aria-live="polite">
           {t('console.year.of', { year })}
         </h2>
-        <Button icon={<RightOutlined aria-hidden />} aria-label={t('console.year.after')} onClick={() => show(1)} />
+        <Button icon={<RightOutlined aria-hidden />} aria-label={t('console.year.after')} onClick={() => shiftYear(1)} />
         <span className="toolbar-end">
           <Button icon={<PrinterOutlined aria-hidden />} aria-label={t('console.print')} onClick={() => print()} />
         </span>
       </div>
-      {read.data !== undefined ? (
-        <Calendar of={read.data} />
-      ) : read.error ? (
-        <Failed problem={read.error} retry={read.refetch} />
+      {request.data !== undefined ? (
+        <Calendar of={request.data} />
+      ) : request.error ? (
+        <Failed problem={request.error} retry={request.refetch} />
       ) : (
         <Loading />
       )}
@@ -58,7 +58,7 @@ export function BranchYear({ organisationId }: { organisationId: string }) {
   )
 }
 
-function Calendar({ of }: { of: YearOf }) {
+function Calendar({ of }: { of: YearPlanData }) {
   const t = useT()
   const localize = useLocalize()
   const may = usePermission()
@@ -69,7 +69,7 @@ function Calendar({ of }: { of: YearOf }) {
       <p className="calendar-head">
         {of.basis.series.map((series) => (
           <span key={series.id}>
-            <b>{series.title}</b> {localize(seriesDayInWords(series.on))} {series.start}
+            <b>{series.title}</b> {localize(formatSeriesDay(series.on))} {series.start}
           </span>
         ))}
         {of.basis.series.length === 0 && <span className="quiet">{t('console.year.noSeries')}</span>}
@@ -93,12 +93,12 @@ function Calendar({ of }: { of: YearOf }) {
   )
 }
 
-function Month({ of, month }: { of: YearOf; month: string }) {
+function Month({ of, month }: { of: YearPlanData; month: string }) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const { rows, missing, kits, holidays } = monthIn(of, month)
-  const about = new Map(of.calendar.filter(({ day }) => day.startsWith(month)).map((each) => [each.day, each]))
+  const { rows, missing, kits, holidays } = summarizeMonth(of, month)
+  const dayInfo = new Map(of.calendar.filter(({ day }) => day.startsWith(month)).map((each) => [each.day, each]))
   const busy = new Set(rows.map(dayOfRow))
   const fixed = new Set(fixedDays(of))
   return (
@@ -118,7 +118,7 @@ function Month({ of, month }: { of: YearOf; month: string }) {
         {weeksOf(month)
           .flat()
           .map((day) => {
-            const each = about.get(day)
+            const each = dayInfo.get(day)
             if (each === undefined) return <span key={day} />
             const rest = each.holidays.length > 0 ? 'holiday' : each.work === 'WEEKEND' ? 'weekend' : undefined
             return (
@@ -137,10 +137,10 @@ function Month({ of, month }: { of: YearOf; month: string }) {
       </div>
       <ul>
         {rows.map((row) => {
-          const [clash] = judgeRow(of, row).clashes
+          const [clash] = checkPlannedGathering(of, row).clashes
           return (
             <li key={row.id}>
-              <time>{t('console.year.day', { day: Number(dayOfRow(row).slice(8)), time: showTime(row.plannedStart, language) })}</time>
+              <time>{t('console.year.day', { day: Number(dayOfRow(row).slice(8)), time: formatTime(row.plannedStart, language) })}</time>
               <span>
                 <Link href={pathToGathering(of.organisationId, row)}>{row.title}</Link>
                 {clash !== undefined && <small className="late">{localize(clash.sentence)}</small>}

@@ -10,7 +10,7 @@ import type { Kit } from '../../../shared/party-life/plans/basis.ts'
 import { useDraft } from '../../ui/field/draft.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { Form } from '../../ui/field/Form.tsx'
-import { Files } from '../../ui/field/Files.tsx'
+import { AttachmentsField } from '../../ui/field/AttachmentsField.tsx'
 
 interface KitFormProps {
   organisationId: string
@@ -23,16 +23,16 @@ interface KitFormProps {
 }
 
 /** Finds the first month without a kit, starting at `month`. */
-const firstFree = (month: string, taken: readonly string[]): string =>
-  taken.includes(month) ? firstFree(addMonths(`${month}-01`, 1).slice(0, 7), taken) : month
+const firstFreeMonth = (month: string, taken: readonly string[]): string =>
+  taken.includes(month) ? firstFreeMonth(addMonths(`${month}-01`, 1).slice(0, 7), taken) : month
 
 /** Edits a theme-day kit. The agenda is typed as one item per line. */
 export function KitForm({ organisationId, kitId, kit, taken, onDone }: KitFormProps) {
   const t = useT()
   const thisMonth = useToday().slice(0, 7)
   const [itemIds] = useState(() => kit?.agenda.map(({ id }) => id) ?? [])
-  const typedOf = (from: Kit | undefined) => ({
-    month: from?.month ?? firstFree(thisMonth, taken),
+  const toFormValues = (from: Kit | undefined) => ({
+    month: from?.month ?? firstFreeMonth(thisMonth, taken),
     title: from?.title ?? '',
     agenda: from?.agenda.map(({ title }) => title).join('\n') ?? '',
     reading: from?.reading ?? '',
@@ -40,7 +40,7 @@ export function KitForm({ organisationId, kitId, kit, taken, onDone }: KitFormPr
     files: from?.files ?? [],
     version: from?.version,
   })
-  const saved = typedOf(kit)
+  const saved = toFormValues(kit)
   const draft = useDraft(`kit.${kitId}`, saved, [])
   const saving = useAction(putKit)
 
@@ -56,7 +56,7 @@ export function KitForm({ organisationId, kitId, kit, taken, onDone }: KitFormPr
 
   async function readAgain() {
     const { items } = await call(listKits, { params: { organisationId }, query: { limit: 200 } })
-    return typedOf(items.find(({ id }) => id === kitId))
+    return toFormValues(items.find(({ id }) => id === kitId))
   }
 
   return (
@@ -96,7 +96,7 @@ export function KitForm({ organisationId, kitId, kit, taken, onDone }: KitFormPr
       act={t(kit === undefined ? 'console.kits.publish' : 'console.save')}
       onLeave={onDone}
     >
-      <Files
+      <AttachmentsField
         title={t('console.files.title')}
         files={draft.value.files}
         onFiles={(files) => draft.change({ files: files.map((file) => ({ bytes: 0, ...file })) })}

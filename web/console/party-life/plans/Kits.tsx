@@ -1,15 +1,15 @@
 import { Button } from 'antd'
 import { listKits, withdrawKit } from '#contract/party-life/plans'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import type { Kit } from '../../../shared/party-life/plans/basis.ts'
 import { FormError } from '../../ui/field/Field.tsx'
 import { usePermission } from '../../ui/permissions.ts'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { newIdFor } from '../../ui/field/draft.ts'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { KitForm } from './KitForm.tsx'
 
@@ -32,7 +32,7 @@ export function Kits({ organisationId }: { organisationId: string }) {
       beside={{
         kit(id, open) {
           const kit = kits.find((each) => each.id === id)
-          return kit && { title: kit.title, body: <Shown organisationId={organisationId} kit={kit} onEdit={() => open('new', id)} /> }
+          return kit && { title: kit.title, body: <KitDetail organisationId={organisationId} kit={kit} onEdit={() => open('new', id)} /> }
         },
         new(kitId, open) {
           const kit = kits.find(({ id }) => id === kitId)
@@ -67,19 +67,19 @@ function useColumns(): Column<Kit>[] {
   ]
 }
 
-function Shown({ organisationId, kit, onEdit }: { organisationId: string; kit: Kit; onEdit: () => void }) {
+function KitDetail({ organisationId, kit, onEdit }: { organisationId: string; kit: Kit; onEdit: () => void }) {
   const t = useT()
   const language = useLanguage()
   const may = usePermission()
-  const leaving = useAction(withdrawKit)
+  const withdrawal = useAction(withdrawKit)
   const params = { organisationId, kitId: kit.id }
   return (
     <div className="stack">
-      <Facts
+      <DescriptionList
         facts={[
           [t('console.kits.month'), kit.month],
-          [t('console.kits.since'), showDay(kit.publishedAt, language)],
-          kit.withdrawnAt !== null && [t('console.kits.until'), showDay(kit.withdrawnAt, language)],
+          [t('console.kits.since'), formatDate(kit.publishedAt, language)],
+          kit.withdrawnAt !== null && [t('console.kits.until'), formatDate(kit.withdrawnAt, language)],
           [t('console.files.title'), kit.files.map(({ name }) => name).join('、')],
         ]}
       />
@@ -93,11 +93,11 @@ function Shown({ organisationId, kit, onEdit }: { organisationId: string; kit: K
       <p className="prose">{kit.reading === '' ? '—' : kit.reading}</p>
       <h3>{t('console.kits.task')}</h3>
       <p className="prose">{kit.task === '' ? '—' : kit.task}</p>
-      <FormError problem={leaving.problem} />
+      <FormError problem={withdrawal.problem} />
       {may('publish:kit') && kit.withdrawnAt === null && (
         <div className="buttons">
           <Button onClick={onEdit}>{t('console.kits.edit')}</Button>
-          <Button loading={leaving.busy} onClick={() => void leaving.run({ params, body: { version: kit.version } }).catch(() => {})}>
+          <Button loading={withdrawal.busy} onClick={() => void withdrawal.run({ params, body: { version: kit.version } }).catch(() => {})}>
             {t('console.kits.withdraw')}
           </Button>
         </div>

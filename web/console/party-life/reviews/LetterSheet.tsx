@@ -3,7 +3,7 @@ import { Button } from 'antd'
 import { useCallback, useEffect, useState } from 'react'
 import type { ReturnsOf } from '#contract/operation'
 import { amendedFields, grades, openPapers } from '#contract/party-life/reviews'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
@@ -19,8 +19,8 @@ export function LetterSheet({ organisationId, year, memberId, onBack }: LetterSh
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const { open, problem, letter } = useOpened(organisationId, year, memberId)
-  const word = (text: string) => {
+  const { open, problem, letter } = useLetter(organisationId, year, memberId)
+  const formatValue = (text: string) => {
     const grade = grades.find((one) => one === text)
     return grade === undefined ? text : t(grades.words[grade])
   }
@@ -57,8 +57,8 @@ export function LetterSheet({ organisationId, year, memberId, onBack }: LetterSh
             <p key={amendment.id}>
               {t('console.reviews.letterAmended', {
                 field: t(amendedFields.words[amendment.field]),
-                old: word(amendment.old),
-                new: word(amendment.new),
+                old: formatValue(amendment.old),
+                new: formatValue(amendment.new),
                 reason: amendment.reason,
               })}
             </p>
@@ -67,7 +67,7 @@ export function LetterSheet({ organisationId, year, memberId, onBack }: LetterSh
           <p className="letter-end">
             {letter.organisationName}
             <br />
-            {showDay(letter.closedOn, language)}
+            {formatDate(letter.closedOn, language)}
           </p>
           <p>{t('console.reviews.letterSigned')}</p>
         </article>
@@ -77,7 +77,7 @@ export function LetterSheet({ organisationId, year, memberId, onBack }: LetterSh
 }
 
 /** Loads the letter once on mount, and again only when the user retries. */
-function useOpened(organisationId: string, year: string, memberId: string) {
+function useLetter(organisationId: string, year: string, memberId: string) {
   const t = useT()
   const purpose = t('console.reviews.purposeLetter')
   const { run, problem } = useAction(openPapers)

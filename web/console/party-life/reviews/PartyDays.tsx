@@ -1,8 +1,8 @@
 /** This month's membership anniversaries (政治生日), and the gatherings at which members renewed the oath. */
 import { listGatherings } from '#contract/party-life/meetings'
 import { getPartyDays, putOath } from '#contract/party-life/anniversaries'
-import { isSettled } from '#rules'
-import { showDay } from '../../../shared/dates.ts'
+import { isGatheringConfirmed } from '#rules'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useDraft } from '../../ui/field/draft.ts'
@@ -27,7 +27,7 @@ export function PartyDays({ organisationId }: { organisationId: string }) {
             <ul>
               {birthdays.map((one) => (
                 <li key={one.memberId}>
-                  {t('console.reviews.birthday', { name: one.name, day: showDay(one.day, language), years: one.years })}
+                  {t('console.reviews.birthday', { name: one.name, day: formatDate(one.day, language), years: one.years })}
                 </li>
               ))}
             </ul>
@@ -41,7 +41,7 @@ export function PartyDays({ organisationId }: { organisationId: string }) {
               ))}
             </ul>
             {may('write:review') && (
-              <Oath organisationId={organisationId} month={month} noted={oaths.map(({ gatheringId }) => gatheringId)} />
+              <OathForm organisationId={organisationId} month={month} noted={oaths.map(({ gatheringId }) => gatheringId)} />
             )}
           </>
         )}
@@ -51,12 +51,12 @@ export function PartyDays({ organisationId }: { organisationId: string }) {
 }
 
 /** Records an oath renewal at one of this month's confirmed gatherings. */
-function Oath({ organisationId, month, noted }: { organisationId: string; month: string; noted: readonly string[] }) {
+function OathForm({ organisationId, month, noted }: { organisationId: string; month: string; noted: readonly string[] }) {
   const t = useT()
-  const noting = useAction(putOath)
+  const action = useAction(putOath)
   const draft = useDraft(`oath.${organisationId}`, { gatheringId: '' })
-  const held = useOperation(listGatherings, { params: { organisationId }, query: { reach: 'own', from: `${month}-01`, limit: 40 } })
-  const options = (held.data?.items ?? []).filter((one) => isSettled(one.state) && !noted.includes(one.id))
+  const gatherings = useOperation(listGatherings, { params: { organisationId }, query: { reach: 'own', from: `${month}-01`, limit: 40 } })
+  const options = (gatherings.data?.items ?? []).filter((one) => isGatheringConfirmed(one.state) && !noted.includes(one.id))
   if (options.length === 0) return null
   return (
     <Form
@@ -71,8 +71,8 @@ function Oath({ organisationId, month, noted }: { organisationId: string; month:
         },
       }}
       ready={draft.value.gatheringId !== ''}
-      action={noting}
-      onSend={({ gatheringId }) => noting.run({ params: { organisationId, gatheringId }, body: {} })}
+      action={action}
+      onSend={({ gatheringId }) => action.run({ params: { organisationId, gatheringId }, body: {} })}
       act={t('console.reviews.addOath')}
     />
   )

@@ -11,26 +11,26 @@ import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Form } from '../../ui/field/Form.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { usePermission } from '../../ui/permissions.ts'
-import { useUndo } from '../../ui/undo.tsx'
-import { Facts } from '../../ui/list/Facts.tsx'
-import { inOrder, type Review, type Reviewed } from './review.ts'
+import { useToast } from '../../ui/toast.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
+import { formatVotes, type Review, type ReviewedMember } from './review.ts'
 
-type Papers = ReturnsOf<typeof openPapers>
+type ReviewTexts = ReturnsOf<typeof openPapers>
 
-export function PersonPane({ review, person }: { review: Review; person: Reviewed }) {
+export function PersonPane({ review, person }: { review: Review; person: ReviewedMember }) {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const may = usePermission()
-  const own = useSession().me.member?.memberId === person.memberId
-  const [papers, setPapers] = useState<Papers | null>(null)
+  const isSelf = useSession().me.member?.memberId === person.memberId
+  const [papers, setPapers] = useState<ReviewTexts | null>(null)
   return (
     <>
-      <Facts
+      <DescriptionList
         facts={[
-          [t('console.reviews.peers'), inOrder(person.peers)],
-          [t('console.reviews.masses'), inOrder(person.masses)],
+          [t('console.reviews.peers'), formatVotes(person.peers)],
+          [t('console.reviews.masses'), formatVotes(person.masses)],
           [t('console.reviews.grade'), person.grade === null ? null : t(grades.words[person.grade])],
           papers !== null && [
             t('console.reviews.assessment'),
@@ -40,26 +40,28 @@ export function PersonPane({ review, person }: { review: Review; person: Reviewe
           papers !== null && review.state === 'CLOSED' && [t('console.reviews.opinion'), papers.opinion],
         ]}
       />
-      {papers === null && may('decide:review') && <Open review={review} person={person} onOpened={setPapers} />}
-      {own && <p className="note">{t('shared.notOwnAssessment')}</p>}
-      {review.may.includes('opine') && !own && <Opinion key={String(papers === null)} review={review} person={person} papers={papers} />}
+      {papers === null && may('decide:review') && <RevealTextsForm review={review} person={person} onOpened={setPapers} />}
+      {isSelf && <p className="note">{t('shared.notOwnAssessment')}</p>}
+      {review.may.includes('opine') && !isSelf && (
+        <OpinionForm key={String(papers === null)} review={review} person={person} papers={papers} />
+      )}
       {review.state === 'CLOSED' && may('decide:review') && (
         <div className="buttons">
           <Button onClick={() => address.set({ letter: person.memberId })}>{t('console.reviews.printLetter')}</Button>
         </div>
       )}
-      {review.may.includes('amend') && !own && <Amend review={review} person={person} />}
+      {review.may.includes('amend') && !isSelf && <AmendmentForm review={review} person={person} />}
     </>
   )
 }
 
-interface OpenProps {
+interface RevealTextsFormProps {
   review: Review
-  person: Reviewed
-  onOpened: (papers: Papers) => void
+  person: ReviewedMember
+  onOpened: (papers: ReviewTexts) => void
 }
 
-function Open({ review: { organisationId, year, state }, person: { memberId }, onOpened }: OpenProps) {
+function RevealTextsForm({ review: { organisationId, year, state }, person: { memberId }, onOpened }: RevealTextsFormProps) {
   const t = useT()
   const opening = useAction(openPapers)
   const draft = useDraft(`papers.${year}.${memberId}`, { purpose: state === 'OPINION' ? t('console.reviews.purposeWrite') : '' })
@@ -76,9 +78,17 @@ function Open({ review: { organisationId, year, state }, person: { memberId }, o
   )
 }
 
-function Opinion({ review: { organisationId, year }, person, papers }: { review: Review; person: Reviewed; papers: Papers | null }) {
+function OpinionForm({
+  review: { organisationId, year },
+  person,
+  papers,
+}: {
+  review: Review
+  person: ReviewedMember
+  papers: ReviewTexts | null
+}) {
   const t = useT()
-  const toast = useUndo()
+  const toast = useToast()
   const writing = useAction(putOpinion)
   const { memberId, version, probationary, hasOpinion } = person
   const isSealed = papers === null && hasOpinion
@@ -103,14 +113,14 @@ function Opinion({ review: { organisationId, year }, person, papers }: { review:
   )
 }
 
-function Amend({ review: { organisationId, year }, person: { memberId } }: { review: Review; person: Reviewed }) {
+function AmendmentForm({ review: { organisationId, year }, person: { memberId } }: { review: Review; person: ReviewedMember }) {
   const t = useT()
-  const toast = useUndo()
+  const toast = useToast()
   const amending = useAction(amendReview)
   const [open, setOpen] = useState(false)
   const [amendmentId] = useState(newId)
-  const nothing = { field: 'opinion' as (typeof amendedFields)[number], new: '', reason: '' }
-  const draft = useDraft(`amendment.${year}.${memberId}`, nothing, ['new', 'reason'])
+  const initial = { field: 'opinion' as (typeof amendedFields)[number], new: '', reason: '' }
+  const draft = useDraft(`amendment.${year}.${memberId}`, initial, ['new', 'reason'])
   const label = t('console.reviews.amendNew')
   if (!open) {
     return (
@@ -132,7 +142,7 @@ function Amend({ review: { organisationId, year }, person: { memberId } }: { rev
       }}
       ready={draft.value.new.trim() !== '' && draft.value.reason.trim() !== ''}
       action={amending}
-      onSend={(said) => amending.run({ params: { organisationId, year, amendmentId }, body: { memberId, ...said } })}
+      onSend={(values) => amending.run({ params: { organisationId, year, amendmentId }, body: { memberId, ...values } })}
       onDone={() => toast(t('console.reviews.saved'))}
       act={t('console.reviews.amend')}
       onLeave={() => setOpen(false)}

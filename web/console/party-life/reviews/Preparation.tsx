@@ -2,14 +2,14 @@
 import { Link } from 'wouter'
 import { listGatherings } from '#contract/party-life/meetings'
 import { preparations, putPreparation, putReview } from '#contract/party-life/reviews'
-import { isSettled } from '#rules'
-import { showDay } from '../../../shared/dates.ts'
+import { isGatheringConfirmed } from '#rules'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { Choice } from '../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
 import { useToday } from '../../ui/field/today.ts'
-import { pathToGathering } from '../../ui/address.ts'
+import { pathToGathering } from '../../ui/urls.ts'
 import type { Review } from './review.ts'
 
 export function Preparation({ review }: { review: Review }) {
@@ -18,7 +18,7 @@ export function Preparation({ review }: { review: Review }) {
   const today = useToday()
   const { run, busy, problem } = useAction(putPreparation)
   const { organisationId, year } = review
-  const writes = review.may.includes('prepare')
+  const canEdit = review.may.includes('prepare')
   return (
     <section aria-label={t('console.reviews.preparation')}>
       <h3>{t('console.reviews.preparation')}</h3>
@@ -29,7 +29,7 @@ export function Preparation({ review }: { review: Review }) {
               <input
                 type="checkbox"
                 checked={doneOn !== null}
-                disabled={!writes || busy}
+                disabled={!canEdit || busy}
                 onChange={(event) =>
                   void run({ params: { organisationId, year }, body: { step, doneOn: event.target.checked ? today : null, note } }).catch(
                     () => {},
@@ -41,7 +41,7 @@ export function Preparation({ review }: { review: Review }) {
             <small>
               {doneOn === null
                 ? t(review.state === 'CLOSED' ? 'shared.review.neverDone' : 'console.reviews.notDone')
-                : t('console.reviews.doneOn', { day: showDay(doneOn, language) })}{' '}
+                : t('console.reviews.doneOn', { day: formatDate(doneOn, language) })}{' '}
               {note}
             </small>
           </li>
@@ -49,15 +49,15 @@ export function Preparation({ review }: { review: Review }) {
         <li>
           <b>{t('console.reviews.meeting')}</b>
           {review.gathering === null ? (
-            writes ? (
-              <Meeting review={review} />
+            canEdit ? (
+              <MeetingSelect review={review} />
             ) : (
               <small>—</small>
             )
           ) : (
             <small>
               <Link href={pathToGathering(organisationId, { organisationId, id: review.gathering.id })}>{review.gathering.title}</Link>{' '}
-              {review.gathering.heldOn !== null && showDay(review.gathering.heldOn, language)}
+              {review.gathering.heldOn !== null && formatDate(review.gathering.heldOn, language)}
             </small>
           )}
         </li>
@@ -68,18 +68,18 @@ export function Preparation({ review }: { review: Review }) {
 }
 
 /** Links the review to a confirmed meeting held in or after its year. */
-function Meeting({ review: { organisationId, year } }: { review: Review }) {
+function MeetingSelect({ review: { organisationId, year } }: { review: Review }) {
   const t = useT()
   const { run, problem } = useAction(putReview)
-  const held = useOperation(listGatherings, {
+  const gatherings = useOperation(listGatherings, {
     params: { organisationId },
     query: { reach: 'own', from: `${year}-01-01`, kind: 'ORG_LIFE_MEETING', limit: 20 },
   })
-  const options = (held.data?.items ?? []).filter(({ state }) => isSettled(state))
+  const options = (gatherings.data?.items ?? []).filter(({ state }) => isGatheringConfirmed(state))
   if (options.length === 0) return <small>{t('console.reviews.noMeeting')}</small>
   return (
     <>
-      <Choice
+      <NativeSelect
         aria-label={t('console.reviews.chooseMeeting')}
         none={t('console.reviews.chooseMeeting')}
         value=""

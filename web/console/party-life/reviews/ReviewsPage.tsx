@@ -4,42 +4,42 @@ import { getReview, listReviews, putReview } from '#contract/party-life/reviews'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
-import { Beginning } from '../../core/cases/Beginning.tsx'
-import { CaseRecord } from '../../core/cases/CaseRecord.tsx'
+import { NewCaseForm } from '../../core/cases/NewCaseForm.tsx'
+import { CaseDetailPane } from '../../core/cases/CaseDetailPane.tsx'
 import { CaseTable } from '../../core/cases/CaseTable.tsx'
-import { Choice } from '../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { pageTitle } from '../../ui/navigation.ts'
 import { usePermission } from '../../ui/permissions.ts'
 import { SplitView } from '../../ui/list/SplitView.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { LetterSheet } from './LetterSheet.tsx'
 import { PartyDays } from './PartyDays.tsx'
-import { People } from './People.tsx'
+import { ReviewedMembers } from './ReviewedMembers.tsx'
 import { PersonPane } from './PersonPane.tsx'
 import { Preparation } from './Preparation.tsx'
-import { Running } from './Running.tsx'
+import { ReviewStatus } from './ReviewStatus.tsx'
 import { Talks } from './Talks.tsx'
 import './reviews.css'
 
-const reviewing = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
+const kindsWithReviews = ['BRANCH', 'JOINT_BRANCH', 'FLOATING_ORG']
 
 export function ReviewsPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const may = usePermission()
-  const address = useAddress()
+  const address = useUrlState()
   const params = { organisationId: organisation.id }
-  const here = reviewing.includes(organisation.kind) && may('read:review')
-  const request = useOperation(listReviews, { params }, { enabled: here })
+  const isAvailable = kindsWithReviews.includes(organisation.kind) && may('read:review')
+  const request = useOperation(listReviews, { params }, { enabled: isAvailable })
   const thisYear = useToday().slice(0, 4)
   const begun = request.data?.items.map((one) => one.year) ?? []
   const years = [...new Set([thisYear, ...begun])]
   const year = years.find((one) => one === address.get('year')) ?? thisYear
   const letterOf = address.get('letter')
-  if (!here) return <Empty text={t(may('read:review') ? 'console.reviews.notHere' : 'console.noDomain')} />
+  if (!isAvailable) return <Empty text={t(may('read:review') ? 'console.reviews.notHere' : 'console.noDomain')} />
   if (letterOf !== undefined) {
     return (
       <LetterSheet organisationId={organisation.id} year={year} memberId={letterOf} onBack={() => address.set({ letter: undefined })} />
@@ -65,13 +65,13 @@ export function ReviewsPage({ organisation }: { organisation: Organisation }) {
   return (
     <QueryBoundary asked={request}>
       {() => (
-        <Year
+        <ReviewYear
           key={year}
           organisation={organisation}
           year={year}
           begun={begun.includes(year)}
           choice={
-            <Choice
+            <NativeSelect
               aria-label={t('console.reviews.whichYear')}
               value={year}
               options={years}
@@ -85,16 +85,16 @@ export function ReviewsPage({ organisation }: { organisation: Organisation }) {
   )
 }
 
-interface YearProps {
+interface ReviewYearProps {
   organisation: Organisation
   year: string
   begun: boolean
   choice: React.ReactNode
 }
 
-function Year({ organisation, year, begun, choice }: YearProps) {
+function ReviewYear({ organisation, year, begun, choice }: ReviewYearProps) {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const request = useOperation(getReview, { params: { organisationId: organisation.id, year } }, { enabled: begun })
   const person = request.data?.people.find(({ memberId }) => memberId === address.get('person'))
   const parts = (
@@ -111,10 +111,10 @@ function Year({ organisation, year, begun, choice }: YearProps) {
         <>
           <div className="toolbar">
             {choice}
-            <Running review={review} />
+            <ReviewStatus review={review} />
           </div>
           <Preparation review={review} />
-          <People
+          <ReviewedMembers
             review={review}
             openId={person?.memberId}
             onOpen={(memberId) => address.set({ person: memberId, case: undefined, new: undefined })}
@@ -126,22 +126,22 @@ function Year({ organisation, year, begun, choice }: YearProps) {
   ) : (
     <>
       <div className="toolbar">{choice}</div>
-      <Begin organisationId={organisation.id} year={year} />
+      <StartReview organisationId={organisation.id} year={year} />
       {parts}
     </>
   )
-  const [caseId, beginning] = [address.get('case'), address.get('new')]
+  const [caseId, newProcedure] = [address.get('case'), address.get('new')]
   const record =
     caseId !== undefined
-      ? { key: caseId, title: t('console.cases.one'), body: <CaseRecord organisationId={organisation.id} caseId={caseId} /> }
-      : beginning !== undefined
+      ? { key: caseId, title: t('console.cases.one'), body: <CaseDetailPane organisationId={organisation.id} caseId={caseId} /> }
+      : newProcedure !== undefined
         ? {
             key: 'new',
             title: t('console.cases.add'),
             body: (
-              <Beginning
+              <NewCaseForm
                 organisationId={organisation.id}
-                procedure={beginning}
+                procedure={newProcedure}
                 onOpened={(id) => address.set({ case: id, new: undefined })}
               />
             ),
@@ -161,7 +161,7 @@ function Year({ organisation, year, begun, choice }: YearProps) {
   )
 }
 
-function Begin({ organisationId, year }: { organisationId: string; year: string }) {
+function StartReview({ organisationId, year }: { organisationId: string; year: string }) {
   const t = useT()
   const may = usePermission()
   const { run, busy, problem } = useAction(putReview)

@@ -5,7 +5,7 @@
 import { Button } from 'antd'
 import { useState } from 'react'
 import { listTalks, putTalk, removeTalk } from '#contract/party-life/talks'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { newIdFor, useDraft } from '../../ui/field/draft.ts'
@@ -25,14 +25,14 @@ export function Talks({ organisationId, year }: { organisationId: string; year: 
   const [adding, setAdding] = useState(false)
   const request = useOperation(listTalks, { params: { organisationId }, query: { year } })
   const { run, busy, problem } = useAction(removeTalk)
-  const writes = may('write:review')
+  const canEdit = may('write:review')
   return (
     <section aria-label={t('console.reviews.talks')}>
       <header>
         <h3>{t('console.reviews.talks')}</h3>
-        {writes && <Button onClick={() => setAdding(!adding)}>{t('console.reviews.addTalk')}</Button>}
+        {canEdit && <Button onClick={() => setAdding(!adding)}>{t('console.reviews.addTalk')}</Button>}
       </header>
-      {adding && writes && <Add organisationId={organisationId} onClose={() => setAdding(false)} />}
+      {adding && canEdit && <AddTalkForm organisationId={organisationId} onClose={() => setAdding(false)} />}
       <p className="quiet">{t('console.reviews.talksKept')}</p>
       <QueryBoundary asked={request}>
         {({ items, asked: rules }) => (
@@ -50,8 +50,8 @@ export function Talks({ organisationId, year }: { organisationId: string; year: 
               <ul>
                 {items.map((talk) => (
                   <li key={talk.id}>
-                    {t('console.reviews.pair', { name: talk.name, other: talk.otherName, day: showDay(talk.day, language) })}
-                    {writes && (
+                    {t('console.reviews.pair', { name: talk.name, other: talk.otherName, day: formatDate(talk.day, language) })}
+                    {canEdit && (
                       <button
                         type="button"
                         className="link"
@@ -75,12 +75,12 @@ export function Talks({ organisationId, year }: { organisationId: string; year: 
   )
 }
 
-function Add({ organisationId, onClose }: { organisationId: string; onClose: () => void }) {
+function AddTalkForm({ organisationId, onClose }: { organisationId: string; onClose: () => void }) {
   const t = useT()
-  const noting = useAction(putTalk)
+  const action = useAction(putTalk)
   const [talkId] = useState(() => newIdFor(`talk.${organisationId}`))
-  const nobody = { memberId: null as Person | null, otherMemberId: null as Person | null, day: useToday() }
-  const draft = useDraft(`talk.${talkId}`, nobody)
+  const initial = { memberId: null as Person | null, otherMemberId: null as Person | null, day: useToday() }
+  const draft = useDraft(`talk.${talkId}`, initial)
   const { memberId: one, otherMemberId: other, day } = draft.value
   return (
     <Form
@@ -101,9 +101,9 @@ function Add({ organisationId, onClose }: { organisationId: string; onClose: () 
         day: { type: 'day', label: t('console.reviews.day') },
       }}
       ready={one !== null && other !== null && day !== ''}
-      action={noting}
+      action={action}
       onSend={() =>
-        noting.run({ params: { organisationId, talkId }, body: { day, memberId: one?.id ?? '', otherMemberId: other?.id ?? '' } })
+        action.run({ params: { organisationId, talkId }, body: { day, memberId: one?.id ?? '', otherMemberId: other?.id ?? '' } })
       }
       onDone={onClose}
       act={t('console.reviews.addTalk')}

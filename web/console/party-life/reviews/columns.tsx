@@ -1,10 +1,10 @@
 /** Columns for reviewed members. Only users who run the review see the votes. */
 import { grades } from '#contract/party-life/reviews'
 import { useT } from '../../../shared/i18n.ts'
-import type { Column } from '../../ui/list/Rows.tsx'
-import { inOrder, type Review, type Reviewed } from './review.ts'
+import type { Column } from '../../ui/list/DataTable.tsx'
+import { formatVotes, type Review, type ReviewedMember } from './review.ts'
 
-export function useColumns(state: Review['state'], votes: boolean): Column<Reviewed>[] {
+export function useReviewedColumns(state: Review['state'], showsVotes: boolean): Column<ReviewedMember>[] {
   const t = useT()
   return [
     {
@@ -18,15 +18,15 @@ export function useColumns(state: Review['state'], votes: boolean): Column<Revie
       ),
     },
     { key: 'assessed', title: t('console.reviews.assessed'), cell: (row) => (row.assessed ? t('console.reviews.wrote') : '—') },
-    ...(votes
+    ...(showsVotes
       ? [
           {
             key: 'peers',
             title: t(state === 'RATING' ? 'console.reviews.paper' : 'console.reviews.peers'),
-            cell: (row: Reviewed) => inOrder(row.peers ?? row.paper),
+            cell: (row: ReviewedMember) => formatVotes(row.peers ?? row.paper),
             spare: true,
           },
-          { key: 'masses', title: t('console.reviews.masses'), cell: (row: Reviewed) => inOrder(row.masses), spare: true },
+          { key: 'masses', title: t('console.reviews.masses'), cell: (row: ReviewedMember) => formatVotes(row.masses), spare: true },
         ]
       : []),
     { key: 'grade', title: t('console.reviews.grade'), cell: (row) => (row.grade === null ? '—' : t(grades.words[row.grade])) },

@@ -10,30 +10,30 @@ import { useToday } from '../../ui/field/today.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
-import { Choice } from '../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { SplitView } from '../../ui/list/SplitView.tsx'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
-import { Why } from '../../ui/list/Why.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
+import { RuleExplanation } from '../../ui/list/RuleExplanation.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 
 type Row = ReturnsOf<typeof listLedgers>['items'][number]
 
-const hours = (tenths: number) => (tenths / 10).toFixed(1)
+const formatHours = (tenths: number) => (tenths / 10).toFixed(1)
 
 export function BranchLedger({ organisation }: { organisation: Organisation }) {
   const t = useT()
-  const address = useAddress()
-  const now = useToday().slice(0, 4)
-  const years = [now, String(Number(now) - 1)]
-  const year = years.find((each) => each === address.get('year')) ?? now
+  const address = useUrlState()
+  const thisYear = useToday().slice(0, 4)
+  const years = [thisYear, String(Number(thisYear) - 1)]
+  const year = years.find((each) => each === address.get('year')) ?? thisYear
   const request = useOperation(listLedgers, { params: { organisationId: organisation.id }, query: { year } })
   const columns = useColumns()
   const list = (
     <div className="study-ledger">
       <div className="toolbar">
-        <Choice
+        <NativeSelect
           aria-label={t('console.study.year')}
           value={year}
           options={years}
@@ -53,10 +53,10 @@ export function BranchLedger({ organisation }: { organisation: Organisation }) {
             <Empty text={t('console.study.ledgerEmpty')} />
           ) : (
             <>
-              <Rows label={t('console.study.ledger')} columns={columns} rows={items} idOf={(row) => row.memberId} />
+              <DataTable label={t('console.study.ledger')} columns={columns} rows={items} idOf={(row) => row.memberId} />
               <div className="stack inset">
                 {[...new Set(items.map(({ learning }) => learning.ruleId))].map((ruleId) => (
-                  <Why key={ruleId} ruleId={ruleId} />
+                  <RuleExplanation key={ruleId} ruleId={ruleId} />
                 ))}
               </div>
             </>
@@ -78,7 +78,7 @@ function useColumns(): Column<Row>[] {
       key: 'hours',
       title: t('console.study.hours'),
       number: true,
-      cell: ({ learning }) => `${hours(learning.tenths)} / ${hours(learning.requiredTenths)}`,
+      cell: ({ learning }) => `${formatHours(learning.tenths)} / ${formatHours(learning.requiredTenths)}`,
     },
     { key: 'missing', title: t('console.study.missing'), cell: ({ learning }) => localize(learning.sentence) },
   ]

@@ -10,7 +10,7 @@ import { useAction } from '../../../shared/query.ts'
 import { Form } from '../../ui/field/Form.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
 import { newIdFor } from '../../ui/field/draft.ts'
-import { type PartTyped, PartFields } from './PartFields.tsx'
+import { type PartFormValues, PartFields } from './PartFields.tsx'
 
 type Pack = z.output<typeof PackShape>
 
@@ -21,12 +21,12 @@ interface PackFormProps {
   onDone: (packId: string) => void
 }
 
-const typedOf = (pack: Pack | undefined) => ({
+const toFormValues = (pack: Pack | undefined) => ({
   title: pack?.title ?? '',
   summary: pack?.summary ?? '',
   minutes: String(pack?.minutes ?? 60),
   expiresOn: pack?.expiresOn ?? null,
-  parts: pack?.parts.map(({ id, kind, title, text, fileId }): PartTyped => ({ id, kind, title, text, fileId })) ?? [],
+  parts: pack?.parts.map(({ id, kind, title, text, fileId }): PartFormValues => ({ id, kind, title, text, fileId })) ?? [],
   version: pack?.version,
 })
 
@@ -34,9 +34,9 @@ export function PackForm({ organisationId, pack, onDone }: PackFormProps) {
   const t = useT()
   const publishing = useAction(putPack)
   const [packId] = useState(() => pack?.id ?? newIdFor(`pack.${organisationId}`))
-  const draft = useDraft(`pack.${packId}`, typedOf(pack))
+  const draft = useDraft(`pack.${packId}`, toFormValues(pack))
   const { parts } = draft.value
-  const setParts = (next: (now: PartTyped[]) => PartTyped[]) => draft.change((now) => ({ parts: next(now.parts) }))
+  const setParts = (next: (current: PartFormValues[]) => PartFormValues[]) => draft.change((current) => ({ parts: next(current.parts) }))
   const { problem } = publishing
   return (
     <Form
@@ -58,24 +58,24 @@ export function PackForm({ organisationId, pack, onDone }: PackFormProps) {
       onSend={({ minutes, ...typed }) =>
         publishing.run({ params: { organisationId, packId }, body: { ...typed, minutes: Number(minutes) } })
       }
-      readAgain={async () => typedOf(await call(getPack, { params: { packId } }))}
+      readAgain={async () => toFormValues(await call(getPack, { params: { packId } }))}
       onDone={() => onDone(packId)}
       act={t(pack === undefined ? 'console.study.publish' : 'console.study.saveChange')}
       toldBelow={{ parts: t('console.study.parts') }}
       onLeave={pack && (() => onDone(packId))}
     >
-      {parts.map((part, place) => (
+      {parts.map((part, index) => (
         <PartFields
           key={part.id}
           part={part}
-          wrong={(name) => problem?.of(`body.parts.${place}.${name}`)}
-          onChange={(change) => setParts((now) => now.map((each) => (each.id === part.id ? { ...each, ...change } : each)))}
-          onRemove={() => setParts((now) => now.filter(({ id }) => id !== part.id))}
+          wrong={(name) => problem?.of(`body.parts.${index}.${name}`)}
+          onChange={(change) => setParts((current) => current.map((each) => (each.id === part.id ? { ...each, ...change } : each)))}
+          onRemove={() => setParts((current) => current.filter(({ id }) => id !== part.id))}
         />
       ))}
       <div className="buttons">
         {partKinds.map((kind) => (
-          <Button key={kind} onClick={() => setParts((now) => [...now, { id: newId(), kind, title: '', text: '', fileId: null }])}>
+          <Button key={kind} onClick={() => setParts((current) => [...current, { id: newId(), kind, title: '', text: '', fileId: null }])}>
             {t(`console.study.addPart.${kind}`)}
           </Button>
         ))}

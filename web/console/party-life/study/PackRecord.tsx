@@ -3,12 +3,12 @@ import { Button } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'
 import { getPack, type Pack as PackShape, partKinds, withdrawPack } from '#contract/party-life/study'
-import { showDay, showMoment } from '../../../shared/dates.ts'
+import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { showSize } from '../../../shared/formatBytes.ts'
+import { formatBytes } from '../../../shared/formatBytes.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 import { Form } from '../../ui/field/Form.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
 import { PackForm } from './PackForm.tsx'
@@ -24,36 +24,36 @@ export function PackRecord({ packId }: { packId: string }) {
         editing ? (
           <PackForm organisationId={pack.organisationId} pack={pack} onDone={() => setEditing(false)} />
         ) : (
-          <Shown pack={pack} onEdit={() => setEditing(true)} />
+          <PackDetails pack={pack} onEdit={() => setEditing(true)} />
         )
       }
     </QueryBoundary>
   )
 }
 
-function Shown({ pack, onEdit }: { pack: Pack; onEdit: () => void }) {
+function PackDetails({ pack, onEdit }: { pack: Pack; onEdit: () => void }) {
   const t = useT()
   const language = useLanguage()
   return (
     <div className="stack">
       <h3 className="title">{pack.title}</h3>
       <p>{pack.summary}</p>
-      <Facts
+      <DescriptionList
         facts={[
-          [t('console.study.published'), showMoment(pack.publishedAt, language)],
-          [t('console.study.expires'), pack.expiresOn === null ? t('console.study.noEnd') : showDay(pack.expiresOn, language)],
+          [t('console.study.published'), formatDateTime(pack.publishedAt, language)],
+          [t('console.study.expires'), pack.expiresOn === null ? t('console.study.noEnd') : formatDate(pack.expiresOn, language)],
           [t('console.study.minutesField'), t('console.study.minutes', { minutes: pack.minutes })],
-          [t('console.study.size'), showSize(pack.bytes)],
-          pack.withdrawnAt !== null && [t('console.study.withdrawn'), showMoment(pack.withdrawnAt, language)],
+          [t('console.study.size'), formatBytes(pack.bytes)],
+          pack.withdrawnAt !== null && [t('console.study.withdrawn'), formatDateTime(pack.withdrawnAt, language)],
           pack.withdrawnAt !== null && [t('console.study.withdrawReasonShown'), pack.withdrawReason],
         ]}
       />
       {pack.parts.map((part) => (
         <section key={part.id} className="card">
           <h4>
-            {t(partKinds.words[part.kind])} · {part.title} <small>{showSize(part.bytes)}</small>
+            {t(partKinds.words[part.kind])} · {part.title} <small>{formatBytes(part.bytes)}</small>
           </h4>
-          {part.kind === 'ARTICLE' && <Text text={part.text} />}
+          {part.kind === 'ARTICLE' && <ArticleText text={part.text} />}
         </section>
       ))}
       {pack.withdrawnAt === null && (
@@ -61,7 +61,7 @@ function Shown({ pack, onEdit }: { pack: Pack; onEdit: () => void }) {
           <div className="buttons">
             <Button onClick={onEdit}>{t('console.study.edit')}</Button>
           </div>
-          <Withdraw pack={pack} />
+          <WithdrawPackForm pack={pack} />
         </>
       )}
     </div>
@@ -69,7 +69,7 @@ function Shown({ pack, onEdit }: { pack: Pack; onEdit: () => void }) {
 }
 
 /** Renders an article as the mobile app does. */
-function Text({ text }: { text: string }) {
+function ArticleText({ text }: { text: string }) {
   const lines = text.split('\n').filter((line) => line.trim() !== '')
   return (
     <div className="long stack">
@@ -82,7 +82,7 @@ function Text({ text }: { text: string }) {
   )
 }
 
-function Withdraw({ pack }: { pack: Pack }) {
+function WithdrawPackForm({ pack }: { pack: Pack }) {
   const t = useT()
   const withdrawing = useAction(withdrawPack)
   const draft = useDraft(`withdraw.${pack.id}`, { reason: '' })

@@ -1,12 +1,12 @@
 /** Lists the study packs that this organisation has published, with the size of their audience. */
 import type { z } from 'zod'
 import { listPublished, type PackRow as PackRowShape, partKinds } from '#contract/party-life/study'
-import { dayOf, showDay, showMoment } from '../../../shared/dates.ts'
+import { dayOf, formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
-import { showSize } from '../../../shared/formatBytes.ts'
+import { formatBytes } from '../../../shared/formatBytes.ts'
 import { StatusBadge, type Tone } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
 import type { Organisation } from '../../directory/organisations/organisation/organisation.ts'
 import { PackForm } from './PackForm.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
@@ -17,12 +17,12 @@ type PackRow = z.output<typeof PackRowShape>
 export function Packs({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const request = usePagedOperation(listPublished, { params: { organisationId: organisation.id }, query: { limit: 100 } })
-  const reach = request.data?.pages[0]?.reach
+  const audience = request.data?.pages[0]?.reach
   const columns = useColumns()
   return (
     <ListPage
       label={t('console.study.listName')}
-      note={reach && t('console.study.reach', { ...reach })}
+      note={audience && t('console.study.reach', { ...audience })}
       asked={request}
       empty={t('console.study.empty')}
       columns={columns}
@@ -57,18 +57,18 @@ function useColumns(): Column<PackRow>[] {
   return [
     { key: 'title', title: t('console.study.name'), cell: (row) => <b>{row.title}</b> },
     { key: 'parts', title: t('console.study.parts'), cell: (row) => row.kinds.map((kind) => t(partKinds.words[kind])).join(' · ') },
-    { key: 'size', title: t('console.study.size'), number: true, cell: (row) => showSize(row.bytes) },
+    { key: 'size', title: t('console.study.size'), number: true, cell: (row) => formatBytes(row.bytes) },
     {
       key: 'state',
       title: t('console.study.state'),
       cell: (row) => <StatusBadge tone={stateOf(row).tone}>{t(`console.study.${stateOf(row).name}`)}</StatusBadge>,
     },
-    { key: 'published', title: t('console.study.published'), spare: true, cell: (row) => showMoment(row.publishedAt, language) },
+    { key: 'published', title: t('console.study.published'), spare: true, cell: (row) => formatDateTime(row.publishedAt, language) },
     {
       key: 'expires',
       title: t('console.study.expires'),
       spare: true,
-      cell: (row) => (row.expiresOn === null ? t('console.study.noEnd') : showDay(row.expiresOn, language)),
+      cell: (row) => (row.expiresOn === null ? t('console.study.noEnd') : formatDate(row.expiresOn, language)),
     },
   ]
 }

@@ -10,16 +10,16 @@ import { useT } from '../../../shared/i18n.ts'
 import { Field, FormError } from '../../ui/field/Field.tsx'
 import { LongText } from '../../ui/field/LongText.tsx'
 
-export type PartTyped = z.output<typeof PartInput>
+export type PartFormValues = z.output<typeof PartInput>
 
 interface PartFieldsProps {
-  part: PartTyped
+  part: PartFormValues
   wrong: (name: 'title' | 'text' | 'fileId') => string | undefined
-  onChange: (change: Partial<PartTyped>) => void
+  onChange: (change: Partial<PartFormValues>) => void
   onRemove: () => void
 }
 
-const accepted = {
+const acceptedTypes = {
   AUDIO: 'audio/*,.mp3,.m4a,.wav',
   VIDEO: 'video/mp4,video/webm',
   BOOKLET: 'application/pdf,image/png,image/jpeg,image/webp',
@@ -49,7 +49,7 @@ export function PartFields({ part, wrong, onChange, onRemove }: PartFieldsProps)
 }
 
 interface FileFieldProps {
-  kind: keyof typeof accepted
+  kind: keyof typeof acceptedTypes
   fileId: string | null
   wrong: string | undefined
   onFile: (fileId: string) => void
@@ -59,18 +59,18 @@ function FileField({ kind, fileId, wrong, onFile }: FileFieldProps) {
   const t = useT()
   const [name, setName] = useState('')
   const [sending, setSending] = useState(false)
-  const [refused, setRefused] = useState<Problem | null>(null)
+  const [uploadError, setUploadError] = useState<Problem | null>(null)
 
   async function send(file: File | undefined) {
     if (file === undefined) return
     setSending(true)
-    setRefused(null)
+    setUploadError(null)
     try {
       const sent = await call(putFile, { params: { fileId: newId() }, query: { name: file.name.slice(-120) }, body: file })
       setName(sent.name)
       onFile(sent.id)
     } catch (error) {
-      setRefused(error as Problem)
+      setUploadError(error as Problem)
     }
     setSending(false)
   }
@@ -78,12 +78,12 @@ function FileField({ kind, fileId, wrong, onFile }: FileFieldProps) {
   return (
     <>
       <Field label={t('console.study.file')} hint={t(`console.study.fileHint.${kind}`)} wrong={wrong} wide>
-        <input type="file" accept={accepted[kind]} disabled={sending} onChange={(event) => void send(event.target.files?.[0])} />
+        <input type="file" accept={acceptedTypes[kind]} disabled={sending} onChange={(event) => void send(event.target.files?.[0])} />
       </Field>
       <p role="status" className="ok">
         {sending ? t('console.study.sending') : fileId === null ? '' : t('console.study.fileKept', { name })}
       </p>
-      <FormError problem={refused} />
+      <FormError problem={uploadError} />
     </>
   )
 }

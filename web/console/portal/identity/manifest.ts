@@ -11,7 +11,7 @@ export const identity = defineFeature({
       order: 10,
       path: '/posts',
       needs: ['grant:post'],
-      load: async () => (await import('./posts/AtPlace.tsx')).AtPlace,
+      load: async () => (await import('./posts/OrganisationPostsPage.tsx')).OrganisationPostsPage,
     },
     people: {
       title: { zh: '按手机号找人', en: 'By phone number' },
@@ -20,7 +20,7 @@ export const identity = defineFeature({
       order: 20,
       path: '/posts/people',
       needs: ['grant:post'],
-      load: async () => (await import('./posts/OfPerson.tsx')).OfPerson,
+      load: async () => (await import('./posts/PersonPostsPage.tsx')).PersonPostsPage,
     },
     entries: {
       title: { zh: '审计记录', en: 'Entries' },
@@ -29,7 +29,7 @@ export const identity = defineFeature({
       order: 40,
       path: '/audit',
       needs: ['read:audit'],
-      load: async () => (await import('./audit/Entries.tsx')).Entries,
+      load: async () => (await import('./audit/AuditLogPage.tsx')).AuditLogPage,
     },
     witness: {
       title: { zh: '审计见证', en: 'Witness' },
@@ -63,7 +63,7 @@ export const identity = defineFeature({
       area: areas.me,
       order: 20,
       path: '/me/agreements',
-      load: async () => (await import('./account/Agreements.tsx')).Agreements,
+      load: async () => (await import('./account/ApprovalsPage.tsx')).ApprovalsPage,
     },
     looked: {
       title: { zh: '谁看过我的资料', en: 'Who looked at my data' },
@@ -71,7 +71,7 @@ export const identity = defineFeature({
       area: areas.me,
       order: 40,
       path: '/me/looked',
-      load: async () => (await import('./account/Looked.tsx')).Looked,
+      load: async () => (await import('./account/AccessLogPage.tsx')).AccessLogPage,
     },
     devices: {
       title: { zh: '登录的设备', en: 'Devices' },

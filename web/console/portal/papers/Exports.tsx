@@ -15,20 +15,20 @@ import {
   type Yearbook,
 } from '#contract/portal/papers'
 import { callForFile } from '../../../shared/client.ts'
-import { showMoment } from '../../../shared/dates.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { useFile } from '../../../shared/download.ts'
-import { Choice } from '../../ui/field/Choice.tsx'
+import { useFileDownload } from '../../../shared/download.ts'
+import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
 import { useToday } from '../../ui/field/today.ts'
 import { usePermission } from '../../ui/permissions.ts'
 
-type Bound = z.output<typeof Yearbook>
+type YearbookJob = z.output<typeof Yearbook>
 
 /** Polling interval while a yearbook is being built. */
-const followMilliseconds = 1500
+const pollMilliseconds = 1500
 /** Number of selectable years. Older years are available through the API. */
 const yearsShown = 6
 
@@ -38,7 +38,7 @@ export function Exports({ organisationId, below }: { organisationId: string; bel
   const may = usePermission()
   const thisYear = Number(useToday().slice(0, 4))
   const [year, setYear] = useState(thisYear)
-  const { take, taking, problem } = useFile((fetch: () => Promise<File>) => fetch())
+  const { take, taking, problem } = useFileDownload((fetch: () => Promise<File>) => fetch())
   const busy = taking !== undefined
   const params = { organisationId }
 
@@ -46,7 +46,7 @@ export function Exports({ organisationId, below }: { organisationId: string; bel
     <section className="exports" aria-labelledby="exports">
       <h2 id="exports">{t('console.papers.title')}</h2>
       <div className="buttons">
-        <Choice
+        <NativeSelect
           aria-label={t('console.papers.year')}
           value={String(year)}
           options={Array.from({ length: yearsShown }, (_, n) => String(thisYear - n))}
@@ -77,43 +77,43 @@ interface YearbooksProps {
   onTake: (fetch: () => Promise<File>) => void
 }
 
-const isGoing = ({ state }: Bound) => state === 'WAITING' || state === 'WORKING'
+const isInProgress = ({ state }: YearbookJob) => state === 'WAITING' || state === 'WORKING'
 
 function Yearbooks({ organisationId, year, onTake }: YearbooksProps) {
   const t = useT()
   const params = { organisationId }
-  const [following, setFollowing] = useState(false)
-  const request = useOperation(listYearbooks, { params }, following ? { refetchInterval: followMilliseconds } : {})
-  const asking = useAction(putYearbook)
+  const [isPolling, setPolling] = useState(false)
+  const request = useOperation(listYearbooks, { params }, isPolling ? { refetchInterval: pollMilliseconds } : {})
+  const creating = useAction(putYearbook)
   const dropping = useAction(dropYearbook)
   const items = request.data?.items ?? []
-  const going = items.some(isGoing)
-  if (going !== following) setFollowing(going)
-  const [form, setForm] = useState<Bound['form']>()
-  function bind(chosen: Bound['form']) {
+  const inProgress = items.some(isInProgress)
+  if (inProgress !== isPolling) setPolling(inProgress)
+  const [form, setForm] = useState<YearbookJob['form']>()
+  function buildYearbook(chosen: YearbookJob['form']) {
     setForm(chosen)
-    void asking.run({ params: { ...params, yearbookId: newId() }, body: { year, form: chosen } }).catch(() => {})
+    void creating.run({ params: { ...params, yearbookId: newId() }, body: { year, form: chosen } }).catch(() => {})
   }
   return (
     <>
       <div className="buttons">
-        <Button loading={asking.busy && form === 'PDF'} onClick={() => bind('PDF')}>
+        <Button loading={creating.busy && form === 'PDF'} onClick={() => buildYearbook('PDF')}>
           {t('console.papers.bindPdf')}
         </Button>
-        <Button loading={asking.busy && form === 'ZIP'} onClick={() => bind('ZIP')}>
+        <Button loading={creating.busy && form === 'ZIP'} onClick={() => buildYearbook('ZIP')}>
           {t('console.papers.bindZip')}
         </Button>
       </div>
       <p className="quiet">{t('console.papers.bindNote')}</p>
-      <FormError problem={asking.problem ?? dropping.problem} />
+      <FormError problem={creating.problem ?? dropping.problem} />
       {items.length > 0 && (
         <ul className="yearbooks lined">
-          {items.map((bound) => (
-            <li key={bound.id}>
-              <One
-                bound={bound}
-                onTake={() => onTake(() => callForFile(getYearbookFile, { params: { ...params, yearbookId: bound.id } }))}
-                onDrop={() => void dropping.run({ params: { ...params, yearbookId: bound.id } }).catch(() => {})}
+          {items.map((yearbook) => (
+            <li key={yearbook.id}>
+              <YearbookItem
+                bound={yearbook}
+                onTake={() => onTake(() => callForFile(getYearbookFile, { params: { ...params, yearbookId: yearbook.id } }))}
+                onDrop={() => void dropping.run({ params: { ...params, yearbookId: yearbook.id } }).catch(() => {})}
               />
             </li>
           ))}
@@ -123,10 +123,10 @@ function Yearbooks({ organisationId, year, onTake }: YearbooksProps) {
   )
 }
 
-const megabytes = (bytes: number) =>
+const formatSize = (bytes: number) =>
   bytes < 1_048_576 ? `${Math.max(1, Math.round(bytes / 1024))} KB` : `${(bytes / 1_048_576).toFixed(1)} MB`
 
-function One({ bound, onTake, onDrop }: { bound: Bound; onTake: () => void; onDrop: () => void }) {
+function YearbookItem({ bound, onTake, onDrop }: { bound: YearbookJob; onTake: () => void; onDrop: () => void }) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
@@ -144,13 +144,13 @@ function One({ bound, onTake, onDrop }: { bound: Bound; onTake: () => void; onDr
         <button
           type="button"
           className="link quiet"
-          aria-label={t(isGoing(bound) ? 'console.papers.stopNamed' : 'console.removeNamed', { name })}
+          aria-label={t(isInProgress(bound) ? 'console.papers.stopNamed' : 'console.removeNamed', { name })}
           onClick={onDrop}
         >
-          {t(isGoing(bound) ? 'console.papers.stop' : 'console.papers.remove')}
+          {t(isInProgress(bound) ? 'console.papers.stop' : 'console.papers.remove')}
         </button>
       </p>
-      {isGoing(bound) && (
+      {isInProgress(bound) && (
         <p role="status">
           <progress value={bound.done} max={Math.max(1, bound.total)} aria-label={name} />{' '}
           {t(bound.state === 'WAITING' ? 'console.papers.waiting' : 'console.papers.progress', { done: bound.done, total: bound.total })}
@@ -158,7 +158,11 @@ function One({ bound, onTake, onDrop }: { bound: Bound; onTake: () => void; onDr
       )}
       {bound.state === 'READY' && bound.bytes !== null && bound.finishedAt !== null && (
         <p className="quiet">
-          {t('console.papers.ready', { count: bound.total, size: megabytes(bound.bytes), time: showMoment(bound.finishedAt, language) })}
+          {t('console.papers.ready', {
+            count: bound.total,
+            size: formatSize(bound.bytes),
+            time: formatDateTime(bound.finishedAt, language),
+          })}
           <br />
           SHA-256 <code>{bound.sha256}</code>
         </p>

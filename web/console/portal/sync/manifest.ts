@@ -10,7 +10,7 @@ export const sync = defineFeature({
       area: areas.me,
       order: 60,
       path: '/me/carry',
-      load: async () => (await import('./CarryPage.tsx')).CarryPage,
+      load: async () => (await import('./OfflinePackagesPage.tsx')).OfflinePackagesPage,
     },
   },
 })

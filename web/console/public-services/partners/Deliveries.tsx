@@ -3,22 +3,22 @@ import { Button, Checkbox } from 'antd'
 import { type ReactNode, useState } from 'react'
 import type { ParamsOf, ReturnsOf } from '#contract/operation'
 import { deliveryFailures, deliveryStates, deliveryTypes, listDeliveries, replayDeliveries } from '#contract/public-services/partners'
-import { showMoment } from '../../../shared/dates.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { type Language, useLanguage, useT, type translate } from '../../../shared/i18n.ts'
 import { useAction, usePagedOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { useUndo } from '../../ui/undo.tsx'
+import { useToast } from '../../ui/toast.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 
 const tones = { WAITING: 'wait', DELIVERED: 'ok', DEAD: 'bad' } as const
 
 const columnsOf = (
   t: typeof translate,
   language: Language,
-  button: (words: string, id: string) => ReactNode,
+  button: (label: string, id: string) => ReactNode,
 ): Column<ReturnsOf<typeof listDeliveries>['items'][number]>[] => [
   {
     key: 'what',
@@ -26,7 +26,7 @@ const columnsOf = (
     cell: ({ type, subject, madeAt }) => (
       <>
         {t(deliveryTypes.words[type])} {subject}
-        <p className="quiet">{showMoment(madeAt, language)}</p>
+        <p className="quiet">{formatDateTime(madeAt, language)}</p>
       </>
     ),
   },
@@ -45,15 +45,15 @@ const columnsOf = (
 ]
 
 export function Deliveries({ params, listens }: { params: ParamsOf<typeof listDeliveries>; listens: boolean }) {
-  const [t, language, say] = [useT(), useLanguage(), useUndo()]
+  const [t, language, toast] = [useT(), useLanguage(), useToast()]
   const [dead, setDead] = useState(false)
   const request = usePagedOperation(listDeliveries, { params, query: dead ? { state: 'DEAD' } : {} }, { refetchInterval: 5000 })
   const replaying = useAction(replayDeliveries)
   const replay = async (deliveryId?: string) =>
-    say(t('console.partners.replayed', { n: (await replaying.run({ params, body: { deliveryId } })).count }))
-  const button = (words: string, id?: string) => (
+    toast(t('console.partners.replayed', { n: (await replaying.run({ params, body: { deliveryId } })).count }))
+  const button = (label: string, id?: string) => (
     <Button size="small" disabled={!listens} onClick={() => void replay(id).catch(() => {})}>
-      {words}
+      {label}
     </Button>
   )
   const columns = columnsOf(t, language, button)
@@ -72,7 +72,7 @@ export function Deliveries({ params, listens }: { params: ParamsOf<typeof listDe
           items.length === 0 ? (
             <Empty text={t('console.partners.noDeliveries')} />
           ) : (
-            <Rows label={t('console.partners.deliveries')} columns={columns} rows={items} idOf={({ id }) => id} more={more} />
+            <DataTable label={t('console.partners.deliveries')} columns={columns} rows={items} idOf={({ id }) => id} more={more} />
           )
         }
       </QueryBoundary>

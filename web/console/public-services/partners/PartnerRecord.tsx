@@ -5,7 +5,7 @@ import type { ParamsOf, ReturnsOf } from '#contract/operation'
 import { type listPartners, partnerKinds, putPartner, revokePartner } from '#contract/public-services/partners'
 import { useT } from '../../../shared/i18n.ts'
 import { useAction } from '../../../shared/query.ts'
-import { Ask } from '../../ui/field/Ask.tsx'
+import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
 import { useDraft } from '../../ui/field/draft.ts'
 import { Field, FormError } from '../../ui/field/Field.tsx'
 import { Form } from '../../ui/field/Form.tsx'
@@ -16,12 +16,12 @@ type Props = { params: ParamsOf<typeof putPartner>; partner: Partner | undefined
 
 export function PartnerRecord({ params, partner, onClose }: Props) {
   const t = useT()
-  const [doing, setDoing] = useState<'change' | 'revoke' | null>(partner ? null : 'change')
+  const [mode, setMode] = useState<'change' | 'revoke' | null>(partner ? null : 'change')
   const [keys, setKeys] = useState<ReturnsOf<typeof putPartner>['keys']>(null)
   const { name = '', kind = 'DEPARTMENT', webhook = '', version }: Partial<Partner> = partner ?? {}
   const draft = useDraft(`partner.${params.partnerId}`, { name, kind, webhook, renew: false })
   const [putting, revoking] = [useAction(putPartner), useAction(revokePartner)]
-  const back = () => setDoing(null)
+  const back = () => setMode(null)
   if (keys !== null)
     return (
       <div className="stack">
@@ -36,7 +36,7 @@ export function PartnerRecord({ params, partner, onClose }: Props) {
         <Button onClick={() => setKeys(null)}>{t('console.partners.copied')}</Button>
       </div>
     )
-  if (partner === undefined || doing === 'change')
+  if (partner === undefined || mode === 'change')
     return (
       <Form
         draft={draft}
@@ -64,8 +64,8 @@ export function PartnerRecord({ params, partner, onClose }: Props) {
   return (
     <div className="stack">
       <p>{t(partner.revoked ? 'console.partners.whenRevoked' : `console.partners.may.${kind}`)}</p>
-      {doing === 'revoke' ? (
-        <Ask
+      {mode === 'revoke' ? (
+        <ConfirmPanel
           label={revoke}
           act={revoke}
           keep={t('console.cancel')}
@@ -74,11 +74,11 @@ export function PartnerRecord({ params, partner, onClose }: Props) {
           onKeep={back}
         >
           <p>{t('console.partners.whenRevoked')}</p>
-        </Ask>
+        </ConfirmPanel>
       ) : (
         <div className="buttons">
-          <Button onClick={() => setDoing('change')}>{t('console.partners.change')}</Button>
-          <Button danger disabled={partner.revoked} onClick={() => setDoing('revoke')}>
+          <Button onClick={() => setMode('change')}>{t('console.partners.change')}</Button>
+          <Button danger disabled={partner.revoked} onClick={() => setMode('revoke')}>
             {revoke}
           </Button>
         </div>

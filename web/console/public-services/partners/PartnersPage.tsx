@@ -10,7 +10,7 @@ import { newIdFor } from '../../ui/field/draft.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { SplitView } from '../../ui/list/SplitView.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
 import { pageTitle } from '../../ui/navigation.ts'
 import { type Partner, PartnerRecord } from './PartnerRecord.tsx'
 
@@ -56,7 +56,7 @@ export function PartnersPage() {
           items.length === 0 ? (
             <Empty text={t('console.partners.none')} />
           ) : (
-            <Rows
+            <DataTable
               label={t(pageTitle('partners'))}
               columns={columns}
               rows={items}

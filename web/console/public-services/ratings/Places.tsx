@@ -1,6 +1,6 @@
 /** Navigation between places, shared by the ratings and savings views. */
 import { Link } from 'wouter'
-import type { Column } from '../../ui/list/Rows.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
 
 export interface ViewProps {
   input: { params: { organisationId: string }; query: { month: string | undefined; at: string | undefined } }
@@ -8,7 +8,7 @@ export interface ViewProps {
   hrefOf: (placeId: string) => string
 }
 
-export function Trail({ trail, hrefOf }: Pick<ViewProps, 'hrefOf'> & { trail: readonly { id: string; name: string }[] }) {
+export function PlaceBreadcrumbs({ trail, hrefOf }: Pick<ViewProps, 'hrefOf'> & { trail: readonly { id: string; name: string }[] }) {
   return (
     <p>
       {trail.slice(0, -1).map(({ id, name }) => (

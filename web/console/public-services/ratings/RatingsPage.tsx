@@ -7,7 +7,7 @@ import { useOperation } from '../../../shared/query.ts'
 import '../../../shared/public-services/ratings/translations.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { useToday } from '../../ui/field/today.ts'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { pageTitle } from '../../ui/navigation.ts'
 import { Satisfaction } from './Satisfaction.tsx'
 import { Savings } from './Savings.tsx'
@@ -16,7 +16,7 @@ const views = { ratings: Satisfaction, savings: Savings }
 
 export function RatingsPage() {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const today = useToday()
   const organisationId = useSession().post?.organisationId ?? ''
   const view = address.get('view') === 'savings' ? 'savings' : 'ratings'

@@ -1,20 +1,20 @@
 /** The satisfaction rate, always shown with the response rate and the number of excluded ratings. */
 import type { ReturnsOf } from '#contract/operation'
 import { countRatings, ratingLevels, ratingReasons } from '#contract/public-services/ratings'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useToday } from '../../ui/field/today.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
-import { placeColumn, Trail, type ViewProps } from './Places.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
+import { placeColumn, PlaceBreadcrumbs, type ViewProps } from './Places.tsx'
 
 type Figures = ReturnsOf<typeof countRatings>['all']
 
 /** Formats a percentage, rounded down so that 100% really means all. */
-const share = (part: number, of: number) => `${Math.floor((part * 1000) / of) / 10}%`
-const satisfaction = ({ given }: Figures) => (given === null ? '—' : share(given.satisfied, given.rated))
-const response = ({ given, excluded, closed }: Figures) => (given === null ? '—' : share(given.rated + excluded, closed))
+const formatPercent = (part: number, of: number) => `${Math.floor((part * 1000) / of) / 10}%`
+const formatSatisfaction = ({ given }: Figures) => (given === null ? '—' : formatPercent(given.satisfied, given.rated))
+const formatResponseRate = ({ given, excluded, closed }: Figures) => (given === null ? '—' : formatPercent(given.rated + excluded, closed))
 
 export function Satisfaction({ input, hrefOf }: ViewProps) {
   const t = useT()
@@ -22,30 +22,30 @@ export function Satisfaction({ input, hrefOf }: ViewProps) {
   const today = useToday()
   const request = useOperation(countRatings, input)
   const { publishedOn = today } = request.data ?? {}
-  const whyNot = publishedOn > today ? t('ratings.notYet', { day: showDay(publishedOn, language) }) : t('ratings.few')
+  const hiddenReason = publishedOn > today ? t('ratings.notYet', { day: formatDate(publishedOn, language) }) : t('ratings.few')
   const columns: Column<Figures>[] = [
     placeColumn(t('ratings.place'), hrefOf),
     { key: 'closed', title: t('ratings.closed'), number: true, cell: ({ closed }) => closed },
     { key: 'rated', title: t('ratings.rated'), number: true, cell: ({ given }) => given?.rated ?? t('ratings.hidden') },
-    { key: 'satisfaction', title: t('ratings.satisfaction'), number: true, cell: satisfaction },
-    { key: 'response', title: t('ratings.response'), number: true, cell: response },
+    { key: 'satisfaction', title: t('ratings.satisfaction'), number: true, cell: formatSatisfaction },
+    { key: 'response', title: t('ratings.response'), number: true, cell: formatResponseRate },
     { key: 'excluded', title: t('ratings.excluded'), number: true, cell: ({ excluded }) => excluded },
   ]
   return (
     <QueryBoundary asked={request}>
       {({ trail, all, below }) => (
         <div className="stack">
-          <Trail trail={trail} hrefOf={hrefOf} />
+          <PlaceBreadcrumbs trail={trail} hrefOf={hrefOf} />
           <ul className="rating-figures">
             <li className="card">
               {t('ratings.satisfaction')}
-              <b>{satisfaction(all)}</b>
-              <p>{all.given === null ? whyNot : t('ratings.satisfiedOf', { n: all.given.satisfied, of: all.given.rated })}</p>
+              <b>{formatSatisfaction(all)}</b>
+              <p>{all.given === null ? hiddenReason : t('ratings.satisfiedOf', { n: all.given.satisfied, of: all.given.rated })}</p>
               <small>{t('ratings.satisfactionMeans')}</small>
             </li>
             <li className="card">
               {t('ratings.response')}
-              <b>{response(all)}</b>
+              <b>{formatResponseRate(all)}</b>
               <p>{t('ratings.ratedOf', { n: all.given === null ? '—' : all.given.rated + all.excluded, of: all.closed })}</p>
               <small>{t('ratings.responseMeans')}</small>
             </li>
@@ -55,8 +55,8 @@ export function Satisfaction({ input, hrefOf }: ViewProps) {
               <small>{t('ratings.excludedMeans')}</small>
             </li>
           </ul>
-          {all.given !== null && <Given given={all.given} />}
-          {below.length > 0 && <Rows label={t('ratings.place')} columns={columns} rows={below} idOf={({ id }) => id} />}
+          {all.given !== null && <RatingBreakdown given={all.given} />}
+          {below.length > 0 && <DataTable label={t('ratings.place')} columns={columns} rows={below} idOf={({ id }) => id} />}
           <p className="quiet">{t('ratings.counted')}</p>
         </div>
       )}
@@ -64,11 +64,11 @@ export function Satisfaction({ input, hrefOf }: ViewProps) {
   )
 }
 
-function Given({ given: { levels, reasons } }: { given: NonNullable<Figures['given']> }) {
+function RatingBreakdown({ given: { levels, reasons } }: { given: NonNullable<Figures['given']> }) {
   const t = useT()
   return (
     <div className="stack rating-pair">
-      <Rows
+      <DataTable
         label={t('ratings.level')}
         rows={ratingLevels}
         idOf={String}
@@ -77,7 +77,7 @@ function Given({ given: { levels, reasons } }: { given: NonNullable<Figures['giv
           { key: 'count', title: t('ratings.rated'), number: true, cell: (level) => levels[level] },
         ]}
       />
-      <Rows
+      <DataTable
         label={t('ratings.reason')}
         rows={ratingReasons}
         idOf={String}

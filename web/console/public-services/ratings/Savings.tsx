@@ -5,8 +5,8 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { arithmeticOf, confidenceOf, inYuan } from '../../../shared/public-services/ratings/translations.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { type Column, Rows } from '../../ui/list/Rows.tsx'
-import { placeColumn, Trail, type ViewProps } from './Places.tsx'
+import { type Column, DataTable } from '../../ui/list/DataTable.tsx'
+import { placeColumn, PlaceBreadcrumbs, type ViewProps } from './Places.tsx'
 
 export function Savings({ input, hrefOf }: ViewProps) {
   const t = useT()
@@ -20,7 +20,7 @@ export function Savings({ input, hrefOf }: ViewProps) {
     <QueryBoundary asked={request}>
       {({ trail, all, costs, below }) => (
         <div className="stack">
-          <Trail trail={trail} hrefOf={hrefOf} />
+          <PlaceBreadcrumbs trail={trail} hrefOf={hrefOf} />
           <ul className="rating-figures">
             <li className="card">
               {t('ratings.saved.amount')}
@@ -30,7 +30,7 @@ export function Savings({ input, hrefOf }: ViewProps) {
             </li>
           </ul>
           {costs.length > 0 && (
-            <Rows
+            <DataTable
               label={t('ratings.saved.cost')}
               rows={costs}
               idOf={({ cost }) => cost.version}
@@ -44,27 +44,27 @@ export function Savings({ input, hrefOf }: ViewProps) {
             />
           )}
           {below.length > 0 && (
-            <Rows
+            <DataTable
               label={t('ratings.place')}
               rows={below}
               idOf={({ id }) => id}
               columns={[placeColumn(t('ratings.place'), hrefOf), ...sums]}
             />
           )}
-          {all.cases > 0 && (all.opens ? <Cases input={input} /> : <p className="quiet">{t('ratings.saved.further')}</p>)}
+          {all.cases > 0 && (all.opens ? <CaseSavings input={input} /> : <p className="quiet">{t('ratings.saved.further')}</p>)}
         </div>
       )}
     </QueryBoundary>
   )
 }
 
-function Cases({ input }: Pick<ViewProps, 'input'>) {
+function CaseSavings({ input }: Pick<ViewProps, 'input'>) {
   const t = useT()
   const request = usePagedOperation(listSavings, input)
   return (
     <QueryBoundary asked={request}>
       {({ items }) => (
-        <Rows
+        <DataTable
           label={t('ratings.saved.each')}
           rows={items}
           idOf={({ id }) => id}

@@ -7,24 +7,24 @@ import { numberInParts, takeStep } from '#contract/core/cases'
 import { getReport, publishReport } from '#contract/public-services/dispatch'
 import type { ReturnsOf } from '#contract/operation'
 import { sources } from '#contract/public-services/reports'
-import { forPublic, type Unit, units } from '#procedures/reports'
+import { redactForPublic, type HandlingUnit, handlingUnits } from '#procedures/reports'
 import { useGuide } from '../../../shared/core/cases/useGuide.ts'
 import { callForFile } from '../../../shared/client.ts'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { MapView } from '../../../shared/directory/maps/MapView.tsx'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { marksOf, nameOf } from '../../../shared/public-services/reports/marks.ts'
-import { BeforeAfter, LastSaid, Line } from '../../../shared/public-services/reports/Story.tsx'
+import { toReportMarks, reportCategoryName } from '../../../shared/public-services/reports/marks.ts'
+import { BeforeAfter, LatestNote, ReportTimeline } from '../../../shared/public-services/reports/ReportTimeline.tsx'
 import '../../../shared/public-services/reports/translations.ts'
-import { Steps } from '../../core/cases/Steps.tsx'
-import { Unsealing } from '../../core/cases/Unsealing.tsx'
+import { CaseSteps } from '../../core/cases/CaseSteps.tsx'
+import { RevealReporter } from '../../core/cases/RevealReporter.tsx'
 import { Field, FormError } from '../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { usePermission } from '../../ui/permissions.ts'
-import { useUndo } from '../../ui/undo.tsx'
-import { Facts } from '../../ui/list/Facts.tsx'
+import { useToast } from '../../ui/toast.tsx'
+import { DescriptionList } from '../../ui/list/DescriptionList.tsx'
 
 interface PartProps {
   params: { organisationId: string; caseId: string }
@@ -32,10 +32,14 @@ interface PartProps {
 }
 
 export function ReportRecord(params: PartProps['params']) {
-  return <QueryBoundary asked={useOperation(getReport, { params })}>{(report) => <Shown params={params} report={report} />}</QueryBoundary>
+  return (
+    <QueryBoundary asked={useOperation(getReport, { params })}>
+      {(report) => <ReportContent params={params} report={report} />}
+    </QueryBoundary>
+  )
 }
 
-function Shown({ params, report }: PartProps) {
+function ReportContent({ params, report }: PartProps) {
   const t = useT()
   const { row, story, whole, opens, closes, grid, centre } = report
   const guide = useGuide(whole)
@@ -45,18 +49,18 @@ function Shown({ params, report }: PartProps) {
     kind: 'whistle',
     new: 'yes',
     'say.report': row.number,
-    'say.what': `${row.areaName} ${nameOf(row.category)}`,
+    'say.what': `${row.areaName} ${reportCategoryName(row.category)}`,
   })
   return (
     <div className="stack">
       <p>
-        <b>{nameOf(row.category)}</b> · {t(row.stateWords)}
+        <b>{reportCategoryName(row.category)}</b> · {t(row.stateWords)}
       </p>
       {story.now !== null && <p className={story.late ? 'late' : 'quiet'}>{t(story.now)}</p>}
       {story.what !== '' && <p className="prose">{story.what}</p>}
       <BeforeAfter story={story} fetch={fetch} />
-      <LastSaid story={story} />
-      <Facts
+      <LatestNote story={story} />
+      <DescriptionList
         facts={[
           [t('reports.place'), `${row.areaName} ${story.address}`],
           grid !== null && [t('reports.grid'), grid],
@@ -72,12 +76,15 @@ function Shown({ params, report }: PartProps) {
               .join(' · '),
           ],
           row.proposed === null ? [t('reports.closes'), closes] : [t('reports.opens'), opens],
-          row.proposed !== null && [t('reports.book.title'), t('reports.proposed', { unit: t(units[row.proposed as Unit]) })],
+          row.proposed !== null && [
+            t('reports.book.title'),
+            t('reports.proposed', { unit: t(handlingUnits[row.proposed as HandlingUnit]) }),
+          ],
         ]}
       />
       {row.mentions && row.state === 'NEW' && <p className="inset">{t('reports.mentionsHow')}</p>}
       {guide !== undefined && (
-        <Steps
+        <CaseSteps
           organisationId={params.organisationId}
           whole={whole}
           guide={guide}
@@ -85,16 +92,16 @@ function Shown({ params, report }: PartProps) {
         />
       )}
       {mayWhistle && <Link href={`/governing?${whistle.toString()}`}>{t('reports.whistle')}</Link>}
-      {centre !== null && centre.alike.length > 0 && <Alike params={params} report={report} />}
+      {centre !== null && centre.alike.length > 0 && <SimilarReports params={params} report={report} />}
       {row.spot !== null && (
-        <MapView label={t('reports.place')} area={row.areaCode} picked={row.spot} marks={marksOf(centre?.alike ?? [])} />
+        <MapView label={t('reports.place')} area={row.areaCode} picked={row.spot} marks={toReportMarks(centre?.alike ?? [])} />
       )}
       <h3>{t('console.cases.happened')}</h3>
-      <Line story={story} fetch={fetch} />
+      <ReportTimeline story={story} fetch={fetch} />
       {centre !== null && whole.personal !== 'erased' && (
         <>
-          <Publishing params={params} report={report} />
-          <Unsealing {...params} />
+          <PublishForm params={params} report={report} />
+          <RevealReporter {...params} />
         </>
       )}
       <p className="quiet">{numberInParts(row.number)}</p>
@@ -102,13 +109,13 @@ function Shown({ params, report }: PartProps) {
   )
 }
 
-function Alike({ params, report: { row, centre } }: PartProps) {
+function SimilarReports({ params, report: { row, centre } }: PartProps) {
   const t = useT()
   const language = useLanguage()
-  const joining = useAction(takeStep)
-  const [sure, setSure] = useState<string>()
-  const join = (original: string) =>
-    joining.run({ params: { ...params, entryId: newId() }, body: { step: 'duplicate', answers: { original }, seen: row.entries } })
+  const merging = useAction(takeStep)
+  const [confirmingId, setConfirmingId] = useState<string>()
+  const merge = (original: string) =>
+    merging.run({ params: { ...params, entryId: newId() }, body: { step: 'duplicate', answers: { original }, seen: row.entries } })
   return (
     <>
       <h3>{t('reports.alike')}</h3>
@@ -116,36 +123,40 @@ function Alike({ params, report: { row, centre } }: PartProps) {
         <div key={id} className="inset">
           <Link href={`/reports?view=all&report=${id}`}>{words || numberInParts(number)}</Link>
           <div className="apart">
-            <small>{[address, showDay(madeAt, language), t(stateWords)].filter(Boolean).join(' · ')}</small>
+            <small>{[address, formatDate(madeAt, language), t(stateWords)].filter(Boolean).join(' · ')}</small>
             {isOpen && row.state === 'NEW' && (
-              <Button size="small" loading={joining.busy} onClick={() => (sure === id ? void join(number).catch(() => {}) : setSure(id))}>
-                {t(sure === id ? 'reports.mergeSure' : 'reports.merge')}
+              <Button
+                size="small"
+                loading={merging.busy}
+                onClick={() => (confirmingId === id ? void merge(number).catch(() => {}) : setConfirmingId(id))}
+              >
+                {t(confirmingId === id ? 'reports.mergeSure' : 'reports.merge')}
               </Button>
             )}
           </div>
         </div>
       ))}
-      <FormError problem={joining.problem} />
+      <FormError problem={merging.problem} />
     </>
   )
 }
 
-function Publishing({ params, report: { row, story, centre } }: PartProps) {
+function PublishForm({ params, report: { row, story, centre } }: PartProps) {
   const t = useT()
-  const tell = useUndo()
+  const toast = useToast()
   const publishing = useAction(publishReport)
-  const { summary: shown = '', photoIds: published = [] } = centre ?? {}
-  const [summary, setSummary] = useState(shown || forPublic(row.words))
+  const { summary: publishedSummary = '', photoIds: published = [] } = centre ?? {}
+  const [summary, setSummary] = useState(publishedSummary || redactForPublic(row.words))
   const [photos, setPhotos] = useState(published)
   const options = (['before', 'after'] as const).flatMap((side) =>
     story[side]
       .filter(({ mediaType }) => mediaType.startsWith('image/'))
       .map(({ fileId }, n) => ({ value: fileId, label: `${t(`reports.side.${side}`)} ${t('reports.photos.one', { n: n + 1 })}` })),
   )
-  const isPublic = shown !== '' || published.length > 0
+  const isPublic = publishedSummary !== '' || published.length > 0
   const publish = (body: { summary: string; photoIds: string[] }) =>
     void publishing.run({ params, body }).then(
-      () => tell(t('reports.public.saved')),
+      () => toast(t('reports.public.saved')),
       () => {},
     )
   return (

@@ -7,45 +7,45 @@ import { Link } from 'wouter'
 import type { z } from 'zod'
 import { takeStep } from '#contract/core/cases'
 import { listReports, reportCounts, type ReportRow, reportViews } from '#contract/public-services/dispatch'
-import { categories, type Unit, units } from '#procedures/reports'
+import { categories, type HandlingUnit, handlingUnits } from '#procedures/reports'
 import { call, type Problem } from '../../../shared/client.ts'
-import { showMoment } from '../../../shared/dates.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { MapView } from '../../../shared/directory/maps/MapView.tsx'
 import { usePagedOperation, useAsyncAction } from '../../../shared/query.ts'
-import { marksOf, nameOf, toneOf } from '../../../shared/public-services/reports/marks.ts'
+import { toReportMarks, reportCategoryName, reportTone } from '../../../shared/public-services/reports/marks.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { useAddress } from '../../ui/address.ts'
-import { useUndo } from '../../ui/undo.tsx'
+import { useUrlState } from '../../ui/urls.ts'
+import { useToast } from '../../ui/toast.tsx'
 import { useFilters } from '../../ui/list/filters.tsx'
 import { ListPage } from '../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../ui/list/Rows.tsx'
-import { BookPage } from './BookPage.tsx'
-import { Numbers } from './Numbers.tsx'
+import type { Column } from '../../ui/list/DataTable.tsx'
+import { RoutingRulesPage } from './RoutingRulesPage.tsx'
+import { ReportStatistics } from './ReportStatistics.tsx'
 import { ReportRecord } from './ReportRecord.tsx'
 
 type Row = z.output<typeof ReportRow>
-const parts = { numbers: Numbers, book: BookPage }
+const extraTabs = { numbers: ReportStatistics, book: RoutingRulesPage }
 
 export function ReportsPage() {
   const t = useT()
   const { organisationId = '', county = '' } = useSession().post ?? {}
   // Posts above county level have no queue, so they start with the statistics.
-  const asked = useAddress().get('view') ?? (county.endsWith('00') ? 'numbers' : 'waiting')
-  const Part = Object.entries(parts).find(([name]) => name === asked)?.[1]
-  const view = [...reportViews, ...reportCounts].find((each) => each === asked) ?? 'waiting'
+  const requestedView = useUrlState().get('view') ?? (county.endsWith('00') ? 'numbers' : 'waiting')
+  const Part = Object.entries(extraTabs).find(([name]) => name === requestedView)?.[1]
+  const view = [...reportViews, ...reportCounts].find((each) => each === requestedView) ?? 'waiting'
   const names = [
     ...Object.entries(reportViews.words),
-    ...Object.keys(parts).map((name) => [name, dynamicKey(`reports.${name}.title`)] as const),
+    ...Object.keys(extraTabs).map((name) => [name, dynamicKey(`reports.${name}.title`)] as const),
   ]
   const views = (
     <div className="toolbar">
       <nav className="views" aria-label={t('reports.title')}>
-        {[...names, ...Object.entries(reportCounts.words).filter(([name]) => name === view)].map(([name, words]) => (
-          <Link key={name} href={`/reports?view=${name}`} aria-current={name === asked ? 'page' : undefined}>
-            {t(words)}
+        {[...names, ...Object.entries(reportCounts.words).filter(([name]) => name === view)].map(([name, label]) => (
+          <Link key={name} href={`/reports?view=${name}`} aria-current={name === requestedView ? 'page' : undefined}>
+            {t(label)}
           </Link>
         ))}
       </nav>
@@ -71,7 +71,7 @@ interface QueueProps {
 
 function Queue({ organisationId, county, view, above }: QueueProps) {
   const t = useT()
-  const tell = useUndo()
+  const toast = useToast()
   const filters = useFilters({
     q: { type: 'text', label: t('reports.search') },
     category: {
@@ -79,7 +79,7 @@ function Queue({ organisationId, county, view, above }: QueueProps) {
       label: t('reports.category'),
       none: t('reports.anyCategory'),
       options: categories.map(({ code }) => code),
-      nameOf,
+      nameOf: reportCategoryName,
     },
     month: { type: 'given', label: t('reports.numbers.month') },
     area: { type: 'given', label: t('reports.place'), words: t('reports.oneArea') },
@@ -87,14 +87,14 @@ function Queue({ organisationId, county, view, above }: QueueProps) {
   })
   const { map, ...query } = filters.chosen
   // Search all reports, because the user may not know the report's state.
-  const shown = query.q !== undefined && view === 'waiting' ? 'all' : view
+  const effectiveView = query.q !== undefined && view === 'waiting' ? 'all' : view
   const request = usePagedOperation(listReports, {
     params: { organisationId },
-    query: { ...query, view: shown, limit: map === undefined ? 50 : 200 },
+    query: { ...query, view: effectiveView, limit: map === undefined ? 50 : 200 },
   })
   const rows = request.data?.items ?? []
   const [ticked, setTicked] = useState<readonly string[]>([])
-  const [refused, setRefused] = useState<readonly string[]>([])
+  const [failures, setFailures] = useState<readonly string[]>([])
   const chosen = rows.filter(({ id, proposed }) => proposed !== null && ticked.includes(id))
   // Assign each report to the unit proposed in its row. Each assignment succeeds or fails separately.
   const assigning = useAsyncAction(async () => {
@@ -105,10 +105,10 @@ function Queue({ organisationId, county, view, above }: QueueProps) {
         failed.push(`${number} ${message}`),
       )
     }
-    setRefused(failed)
-    tell(t('reports.assigned', { n: chosen.length - failed.length }))
+    setFailures(failed)
+    toast(t('reports.assigned', { n: chosen.length - failed.length }))
   })
-  const columns = useColumns(shown === 'waiting' ? ticked : undefined, setTicked)
+  const columns = useColumns(effectiveView === 'waiting' ? ticked : undefined, setTicked)
   return (
     <ListPage
       label={t('reports.title')}
@@ -134,9 +134,9 @@ function Queue({ organisationId, county, view, above }: QueueProps) {
         report: (caseId) => ({ title: t('reports.title'), body: <ReportRecord organisationId={organisationId} caseId={caseId} /> }),
       }}
     >
-      {refused.map((why) => (
-        <p key={why} className="refusal" role="alert">
-          {why}
+      {failures.map((failure) => (
+        <p key={failure} className="refusal" role="alert">
+          {failure}
         </p>
       ))}
       {map !== undefined && (
@@ -144,7 +144,7 @@ function Queue({ organisationId, county, view, above }: QueueProps) {
           <MapView
             label={t('reports.near.map')}
             area={query.area ?? `${county}000000`}
-            marks={marksOf(rows)}
+            marks={toReportMarks(rows)}
             onMark={(report) => filters.address.set({ report })}
           />
         </div>
@@ -158,7 +158,7 @@ function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: stri
   const t = useT()
   const language = useLanguage()
   return [
-    { key: 'category', title: t('reports.category'), cell: ({ category }) => <b>{nameOf(category)}</b> },
+    { key: 'category', title: t('reports.category'), cell: ({ category }) => <b>{reportCategoryName(category)}</b> },
     { key: 'words', title: t('reports.said'), cell: ({ words }) => <span className="report-words">{words || '—'}</span> },
     {
       key: 'place',
@@ -170,7 +170,7 @@ function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: stri
       key: 'state',
       title: t('console.cases.state'),
       spare: true,
-      cell: (row) => <StatusBadge tone={toneOf(row)}>{t(row.stateWords)}</StatusBadge>,
+      cell: (row) => <StatusBadge tone={reportTone(row)}>{t(row.stateWords)}</StatusBadge>,
     },
     {
       key: 'unit',
@@ -183,7 +183,7 @@ function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: stri
             checked={ticked.includes(id)}
             onChange={({ target }) => setTicked(target.checked ? [...ticked, id] : ticked.filter((one) => one !== id))}
           >
-            {t('reports.proposed', { unit: t(units[proposed as Unit]) })}
+            {t('reports.proposed', { unit: t(handlingUnits[proposed as HandlingUnit]) })}
           </Checkbox>
         ),
     },
@@ -191,7 +191,13 @@ function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: stri
       key: 'due',
       title: t('reports.due'),
       cell: ({ dueAt, late }) =>
-        dueAt === null ? '—' : late ? <StatusBadge tone="late">{showMoment(dueAt, language)}</StatusBadge> : showMoment(dueAt, language),
+        dueAt === null ? (
+          '—'
+        ) : late ? (
+          <StatusBadge tone="late">{formatDateTime(dueAt, language)}</StatusBadge>
+        ) : (
+          formatDateTime(dueAt, language)
+        ),
     },
     {
       key: 'more',

@@ -11,7 +11,7 @@ export const services = defineFeature({
       path: '/round',
       needs: ['handle:case'],
       kind: 'STATION',
-      load: async () => (await import('./round/RoundPage.tsx')).RoundPage,
+      load: async () => (await import('./round/HomeVisitsPage.tsx')).HomeVisitsPage,
     },
     catalogue: {
       title: { zh: '事项目录', en: 'Catalogue of items' },

@@ -2,23 +2,23 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 import { Link } from 'wouter'
 import { callActs, lanes, mostDesks } from '#contract/public-services/stations'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { currentLanguage, useLanguage, useT, translate } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import '../../../shared/public-services/stations/translations.ts'
-import { Choice } from '../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
 import { FormError } from '../../ui/field/Field.tsx'
-import { useAddress } from '../../ui/address.ts'
+import { useUrlState } from '../../ui/urls.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { Booked } from './Booked.tsx'
+import { TodayAppointments } from './TodayAppointments.tsx'
 import { useQueue } from './useQueue.ts'
 import './queue.css'
 
 type Lane = (typeof lanes)[number]
-type Act = (typeof callActs)[number]
+type CallAction = (typeof callActs)[number]
 
 const desks = Array.from({ length: mostDesks }, (_, n) => String(n + 1))
-const takingKeys: Record<Lane, string> = { USUAL: '1', FIRST: '2', BOOKED: '3' }
+const ticketKeys: Record<Lane, string> = { USUAL: '1', FIRST: '2', BOOKED: '3' }
 const callingKeys = [
   ['NEXT', 'N'],
   ['AGAIN', 'R'],
@@ -28,35 +28,35 @@ const callingKeys = [
 /** Speaks the called number for visitors who cannot read, if the browser supports speech synthesis. */
 function announce(called: { number: number; desk: number }): void {
   if (!('speechSynthesis' in window)) return
-  const said = new SpeechSynthesisUtterance(translate('stations.calling', called))
-  said.lang = currentLanguage() === 'zh' ? 'zh-CN' : 'en'
+  const utterance = new SpeechSynthesisUtterance(translate('stations.calling', called))
+  utterance.lang = currentLanguage() === 'zh' ? 'zh-CN' : 'en'
   speechSynthesis.cancel()
-  speechSynthesis.speak(said)
+  speechSynthesis.speak(utterance)
 }
 
 export function QueuePage() {
   const t = useT()
   const language = useLanguage()
-  const address = useAddress()
+  const address = useUrlState()
   const organisationId = useSession().post?.organisationId ?? ''
   const desk = Number(desks.find((each) => each === address.get('desk')) ?? 1)
   const { asked, isAlone, busy, problem, act, take, callAt } = useQueue(organisationId)
   const serving = asked.data?.called.find((one) => one.desk === desk)?.number ?? null
-  const [given, setGiven] = useState<{ number: number; ahead: number }>()
-  const give = async (lane: Lane) => setGiven(await take(lane))
-  const callFor = async (what: Act, number = serving) => {
-    const now = (await callAt({ act: what, desk, number })).called.find((one) => one.desk === desk)
-    if (now !== undefined && what !== 'BACK') announce(now)
+  const [issued, setIssued] = useState<{ number: number; ahead: number }>()
+  const issueTicket = async (lane: Lane) => setIssued(await take(lane))
+  const callFor = async (action: CallAction, number = serving) => {
+    const now = (await callAt({ act: action, desk, number })).called.find((one) => one.desk === desk)
+    if (now !== undefined && action !== 'BACK') announce(now)
   }
-  const taking = (['USUAL', 'FIRST', 'BOOKED'] as const).map((lane) => ({
-    key: takingKeys[lane],
+  const ticketButtons = (['USUAL', 'FIRST', 'BOOKED'] as const).map((lane) => ({
+    key: ticketKeys[lane],
     name: t(lanes.words[lane]),
-    work: () => give(lane),
+    work: () => issueTicket(lane),
   }))
-  const calling = callingKeys.map(([what, key]) => ({ key, name: t(callActs.words[what]), work: () => callFor(what) }))
+  const callButtons = callingKeys.map(([action, key]) => ({ key, name: t(callActs.words[action]), work: () => callFor(action) }))
   const onKey = useEffectEvent((event: KeyboardEvent) => {
     const isTyping = event.target instanceof Element && event.target.closest('input, textarea, select, dialog, [role=dialog]') !== null
-    const pressed = [...taking, ...calling].find(({ key }) => key === event.key.toUpperCase())
+    const pressed = [...ticketButtons, ...callButtons].find(({ key }) => key === event.key.toUpperCase())
     if (pressed !== undefined && !(isTyping || event.ctrlKey || event.altKey || event.metaKey || event.repeat)) act(pressed.work)
   })
   useEffect(() => {
@@ -64,7 +64,7 @@ export function QueuePage() {
     document.addEventListener('keydown', listener)
     return () => document.removeEventListener('keydown', listener)
   }, [])
-  const buttons = (all: typeof taking | typeof calling) => (
+  const buttons = (all: typeof ticketButtons | typeof callButtons) => (
     <div className="buttons">
       {all.map(({ key, name, work }) => (
         <button
@@ -92,7 +92,7 @@ export function QueuePage() {
           <section className="card" aria-labelledby="calling">
             <div className="apart">
               <h2 id="calling">{t('stations.queue.serving')}</h2>
-              <Choice
+              <NativeSelect
                 aria-label={t('stations.queue.desk')}
                 value={String(desk)}
                 options={desks}
@@ -103,15 +103,15 @@ export function QueuePage() {
             <p className="queue-number" role="status">
               {serving === null ? <small>{t('stations.queue.nobody')}</small> : t('stations.number', { n: serving })}
             </p>
-            {buttons(calling)}
+            {buttons(callButtons)}
           </section>
           <section className="card" aria-labelledby="taking">
             <h2 id="taking">{t('stations.queue.take')}</h2>
             <p className="queue-number" role="status">
-              {given && t('stations.number', { n: given.number })}{' '}
-              <small>{given ? t('stations.queue.ahead', { n: given.ahead }) : t('stations.queue.takeNote')}</small>
+              {issued && t('stations.number', { n: issued.number })}{' '}
+              <small>{issued ? t('stations.queue.ahead', { n: issued.ahead }) : t('stations.queue.takeNote')}</small>
             </p>
-            {buttons(taking)}
+            {buttons(ticketButtons)}
           </section>
           <FormError problem={problem} />
           <section className="card" aria-labelledby="waiting">
@@ -133,10 +133,10 @@ export function QueuePage() {
             </div>
             <p className="quiet">{t('stations.queue.order', { n: mostAhead })}</p>
           </section>
-          <Booked organisationId={organisationId} act={act} give={give} />
+          <TodayAppointments organisationId={organisationId} act={act} give={issueTicket} />
           <footer className="stack">
             <p className="buttons">
-              <Link href={`/governing?kind=handover&new=yes${leftToDo(waiting, missed)}`}>{t('stations.queue.handOver')}</Link>
+              <Link href={`/governing?kind=handover&new=yes${handoverPrefill(waiting, missed)}`}>{t('stations.queue.handOver')}</Link>
               <a href={`/screen/stations/${organisationId}`} target="_blank" rel="noreferrer">
                 {t('stations.screen.title')}
               </a>
@@ -150,7 +150,7 @@ export function QueuePage() {
             <p className="quiet">
               {[
                 t('stations.queue.kept'),
-                ...days.map(({ day, taken }) => t('stations.queue.day', { day: showDay(day, language), n: taken })),
+                ...days.map(({ day, taken }) => t('stations.queue.day', { day: formatDate(day, language), n: taken })),
               ].join(' · ')}
             </p>
           </footer>
@@ -161,7 +161,7 @@ export function QueuePage() {
 }
 
 /** Returns a URL parameter that prefills the handover form with the tickets left for the next shift. */
-function leftToDo(waiting: readonly { number: number }[], missed: readonly number[]): string {
+function handoverPrefill(waiting: readonly { number: number }[], missed: readonly number[]): string {
   const numbers = [...waiting.map(({ number }) => number), ...missed].join(translate('shared.confirmers.and'))
   return numbers === '' ? '' : `&say.left=${encodeURIComponent(translate('stations.queue.left', { numbers }))}`
 }

@@ -10,20 +10,20 @@ import { call, Problem } from '../../../shared/client.ts'
 import { dayOf } from '../../../shared/dates.ts'
 import { saveLocal, loadLocal, newId } from '../../../shared/device.ts'
 import { currentLanguage } from '../../../shared/i18n.ts'
-import { syncNow } from '../../../shared/offline/syncState.ts'
-import { inTime } from '../../../shared/offline/transport.ts'
+import { getSyncState } from '../../../shared/offline/syncState.ts'
+import { timeoutSignal } from '../../../shared/offline/transport.ts'
 
 /** The polling interval and the request timeout. */
-const [againMilliseconds, patienceMilliseconds] = [5000, 5000]
+const [pollMilliseconds, timeoutMilliseconds] = [5000, 5000]
 
-interface Seen {
+interface CachedQueue {
   officeId: string
   queue: Kept
   /** True if there are local changes that have not been uploaded. */
   isUnsent: boolean
 }
 
-const isAway = (error: unknown) => error instanceof Problem && (error.code === 'OFFLINE' || error.status >= 500)
+const isUnreachable = (error: unknown) => error instanceof Problem && (error.code === 'OFFLINE' || error.status >= 500)
 
 export function useQueue(officeId: string) {
   const params = { organisationId: officeId }
@@ -33,44 +33,44 @@ export function useQueue(officeId: string) {
   const [isAlone, setAlone] = useState(false)
   const [busy, setBusy] = useState(false)
   /** Incremented on each change, so that the response to an earlier poll cannot overwrite the change. */
-  const done = useRef(0)
+  const changeCount = useRef(0)
 
-  function seen() {
-    const last = JSON.parse(loadLocal('queue') ?? 'null') as Seen | null
-    const today = dayOf(new Date(Date.now() + (syncNow().offsetMs ?? 0)))
+  function loadCached() {
+    const last = JSON.parse(loadLocal('queue') ?? 'null') as CachedQueue | null
+    const today = dayOf(new Date(Date.now() + (getSyncState().offsetMs ?? 0)))
     return last?.officeId === officeId ? { queue: onDay(last.queue, today), isUnsent: last.isUnsent } : undefined
   }
 
-  function see(now: Queue, alone: boolean, isUnsent = alone): Queue {
-    saveLocal('queue', JSON.stringify({ officeId, queue: now, isUnsent } satisfies Seen))
-    setQueue(now)
-    setAlone(alone)
+  function storeQueue(latest: Queue, isOffline: boolean, isUnsent = isOffline): Queue {
+    saveLocal('queue', JSON.stringify({ officeId, queue: latest, isUnsent } satisfies CachedQueue))
+    setQueue(latest)
+    setAlone(isOffline)
     setError(null)
-    return now
+    return latest
   }
 
-  async function look(): Promise<void> {
-    const [before, last, signal] = [done.current, seen(), inTime(patienceMilliseconds)]
+  async function refresh(): Promise<void> {
+    const [before, last, signal] = [changeCount.current, loadCached(), timeoutSignal(timeoutMilliseconds)]
     try {
-      const now = await (last?.isUnsent === true
+      const latest = await (last?.isUnsent === true
         ? call(putQueue, { params, body: last.queue.today }, signal)
         : call(getQueue, { params }, signal))
-      if (before === done.current) see(now, false)
-    } catch (why) {
-      if (before !== done.current) return
-      if (isAway(why) && last !== undefined) see(last.queue, true, last.isUnsent)
-      else setError(why as Problem)
+      if (before === changeCount.current) storeQueue(latest, false)
+    } catch (cause) {
+      if (before !== changeCount.current) return
+      if (isUnreachable(cause) && last !== undefined) storeQueue(last.queue, true, last.isUnsent)
+      else setError(cause as Problem)
     }
   }
-  const lookAgain = useEffectEvent(look)
+  const onPoll = useEffectEvent(refresh)
   useEffect(() => {
-    const again = () => void lookAgain()
-    again()
-    const timer = setInterval(again, againMilliseconds)
-    window.addEventListener('online', again)
+    const poll = () => void onPoll()
+    poll()
+    const timer = setInterval(poll, pollMilliseconds)
+    window.addEventListener('online', poll)
     return () => {
       clearInterval(timer)
-      window.removeEventListener('online', again)
+      window.removeEventListener('online', poll)
     }
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- refresh immediately when the office changes
   }, [officeId])
@@ -79,21 +79,21 @@ export function useQueue(officeId: string) {
    * Runs an action remotely, or locally when offline. If only the response was lost, both sides get the same result and the later upload
    * merges them.
    */
-  async function thereOrHere<T>(there: (signal: AbortSignal) => Promise<T>, here: (last: Queue) => T): Promise<T> {
-    const last = seen()
-    done.current += 1
+  async function remoteOrLocal<T>(remote: (signal: AbortSignal) => Promise<T>, local: (last: Queue) => T): Promise<T> {
+    const last = loadCached()
+    changeCount.current += 1
     try {
-      return last !== undefined && (isAlone || last.isUnsent) ? here(last.queue) : await there(inTime(patienceMilliseconds))
-    } catch (why) {
-      if (!isAway(why) || last === undefined) throw why
-      return here(last.queue)
+      return last !== undefined && (isAlone || last.isUnsent) ? local(last.queue) : await remote(timeoutSignal(timeoutMilliseconds))
+    } catch (cause) {
+      if (!isUnreachable(cause) || last === undefined) throw cause
+      return local(last.queue)
     } finally {
-      done.current += 1
+      changeCount.current += 1
     }
   }
 
   return {
-    asked: { data: error === null ? queue : undefined, error, refetch: look, dataUpdatedAt: 0 },
+    asked: { data: error === null ? queue : undefined, error, refetch: refresh, dataUpdatedAt: 0 },
     isAlone,
     busy,
     problem,
@@ -111,25 +111,25 @@ export function useQueue(officeId: string) {
     },
     take(this: void, lane: BodyOf<typeof putTicket>['lane']) {
       const ticketId = newId()
-      return thereOrHere(
+      return remoteOrLocal(
         async (signal) => {
-          const given = await call(putTicket, { params: { ...params, ticketId }, body: { lane } }, signal)
+          const ticket = await call(putTicket, { params: { ...params, ticketId }, body: { lane } }, signal)
           // Cache the updated queue before showing the number, so that the offline fallback includes this ticket.
-          see(await call(getQueue, { params }, signal), false)
-          return given
+          storeQueue(await call(getQueue, { params }, signal), false)
+          return ticket
         },
         (last) => {
           const taken = withTicket(last, ticketId, lane)
           if (taken === undefined) throw new Problem('WRONG_STATE', 409, allTaken[currentLanguage()])
-          see(taken[0], true)
+          storeQueue(taken[0], true)
           return taken[1]
         },
       )
     },
     callAt: (body: BodyOf<typeof callTicket>) =>
-      thereOrHere(
-        async (signal) => see(await call(callTicket, { params, body }, signal), false),
-        (last) => see(withCall(last, body), true),
+      remoteOrLocal(
+        async (signal) => storeQueue(await call(callTicket, { params, body }, signal), false),
+        (last) => storeQueue(withCall(last, body), true),
       ),
   }
 }

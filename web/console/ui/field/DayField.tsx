@@ -3,7 +3,7 @@ import { CalendarOutlined } from '@ant-design/icons'
 import { Input, Popover } from 'antd'
 import { useState } from 'react'
 import { useT } from '../../../shared/i18n.ts'
-import { dayAfter, readDay } from './days.ts'
+import { dayAfter, parseTypedDay } from './days.ts'
 import { MonthPicker } from './MonthPicker.tsx'
 import { useToday } from './today.ts'
 
@@ -22,11 +22,11 @@ export function DayField({ value, onDay, placeholder, ...rest }: DayFieldProps) 
   const [typed, setTyped] = useState<string | null>(null)
   const [open, setOpen] = useState(false)
   const today = useToday()
-  const read = typed === null || typed.trim() === '' ? null : readDay(typed, today)
+  const parsed = typed === null || typed.trim() === '' ? null : parseTypedDay(typed, today)
 
-  function settle() {
-    if (typed === null || read === undefined) return
-    onDay(read)
+  function commit() {
+    if (typed === null || parsed === undefined) return
+    onDay(parsed)
     setTyped(null)
   }
 
@@ -35,18 +35,18 @@ export function DayField({ value, onDay, placeholder, ...rest }: DayFieldProps) 
       <Input
         {...rest}
         value={typed ?? value ?? ''}
-        status={read === undefined ? 'error' : ''}
+        status={parsed === undefined ? 'error' : ''}
         placeholder={placeholder ?? t('console.day.placeholder')}
         // A pattern that never matches makes `reportValidity` fail, so that the form does not silently drop an invalid date.
-        pattern={read === undefined ? 'a day' : undefined}
+        pattern={parsed === undefined ? 'a day' : undefined}
         title={t('console.day.like')}
         inputMode="numeric"
         autoComplete="off"
         maxLength={12}
         onChange={(event) => setTyped(event.target.value)}
-        onBlur={settle}
+        onBlur={commit}
         onKeyDown={(event) => {
-          if (event.key === 'Enter') settle()
+          if (event.key === 'Enter') commit()
           const step = event.key === 'ArrowUp' ? 1 : event.key === 'ArrowDown' ? -1 : 0
           if (step === 0) return
           event.preventDefault()

@@ -6,8 +6,8 @@ import { listChoices } from '#contract/core/publicCases'
 import type { Chosen } from '#procedures'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
-import { useAddress } from '../address.ts'
-import { showOption } from './OrganisationField.tsx'
+import { useUrlState } from '../urls.ts'
+import { renderOptionWithPath } from './OrganisationField.tsx'
 
 interface EntryFieldProps {
   /** The procedure code. `name` is the question key. */
@@ -23,7 +23,7 @@ interface EntryFieldProps {
 export function EntryField({ code, name, value, onEntry, ...rest }: EntryFieldProps) {
   const t = useT()
   const localize = useLocalize()
-  const caseId = useAddress().get('case')
+  const caseId = useUrlState().get('case')
   const [q, setQ] = useState('')
   const found = useOperation(
     listChoices,
@@ -51,7 +51,7 @@ export function EntryField({ code, name, value, onEntry, ...rest }: EntryFieldPr
       placeholder={t('console.cases.find')}
       notFoundContent={found.error?.message ?? t('console.cases.notFound')}
       options={[...chosen, ...options]}
-      optionRender={showOption}
+      optionRender={renderOptionWithPath}
       // Take the entry from the clicked option, because newer search results may have replaced the list.
       onChange={(_id, option) => onEntry((option as (typeof options)[number] | undefined)?.entry)}
     />

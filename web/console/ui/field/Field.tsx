@@ -47,15 +47,15 @@ export function Field({ label, wrong, hint, wide, group, children }: FieldProps)
 export function FormError({ problem, except = [] }: { problem: Problem | null | undefined; except?: readonly string[] }) {
   const t = useT()
   if (!problem) return null
-  const isElsewhere = ({ path }: { path: string }) => except.some((start) => path.startsWith(start))
-  const said = new Set([problem.message, ...problem.fields.filter((field) => !isElsewhere(field)).map((field) => field.message)])
-  for (const { message } of problem.fields.filter(isElsewhere)) said.delete(message)
-  if (said.size === 0) return null
+  const isShownAtField = ({ path }: { path: string }) => except.some((start) => path.startsWith(start))
+  const messages = new Set([problem.message, ...problem.fields.filter((field) => !isShownAtField(field)).map((field) => field.message)])
+  for (const { message } of problem.fields.filter(isShownAtField)) messages.delete(message)
+  if (messages.size === 0) return null
   // Waiting for a second approver is not an error.
   const isWaiting = problem.code === 'AGREEMENT_NEEDED'
   return (
     <div className={isWaiting ? 'handed-in' : 'refusal'} role={isWaiting ? 'status' : 'alert'}>
-      {[...said].map((sentence) => (
+      {[...messages].map((sentence) => (
         <p key={sentence}>{sentence}</p>
       ))}
       {isWaiting && <Link href="/me/agreements">{t('shared.agreements.see')}</Link>}

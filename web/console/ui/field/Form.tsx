@@ -7,18 +7,18 @@ import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'rea
 import { same } from '#contract/portal/merge'
 import type { Problem } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { nameIn, pathsOf, type Question, type Questions } from '../../../shared/questions.ts'
-import { useUndo } from '../undo.tsx'
+import { optionLabel, errorPathsOf, type Question, type Questions } from '../../../shared/questions.ts'
+import { useToast } from '../toast.tsx'
 import { Fields } from '../form/Fields.tsx'
-import { Differing } from '../list/Differing.tsx'
-import { Ask } from './Ask.tsx'
+import { ConflictTable } from '../list/ConflictTable.tsx'
+import { ConfirmPanel } from './ConfirmPanel.tsx'
 import type { Draft } from './draft.ts'
 import { FormError } from './Field.tsx'
-import { useSaveKey } from './first.ts'
+import { useSaveKey } from './keyboard.ts'
 
-type Below<Value> = { readonly [Name in keyof Value]?: string }
+type FieldLabels<Value> = { readonly [Name in keyof Value]?: string }
 
-interface FormProps<Value, Done> {
+interface FormProps<Value, Result> {
   /** Accessible name for screen readers. */
   label?: string
   draft: Draft<Value>
@@ -27,9 +27,9 @@ interface FormProps<Value, Done> {
   /** False disables submitting. */
   ready?: boolean
   action: { busy: boolean; problem: Problem | null }
-  onSend: (answers: Value) => Promise<Done>
+  onSend: (answers: Value) => Promise<Result>
   /** Called after a successful submit, once the draft is cleared. */
-  onDone?: (done: Done, answers: Value) => void
+  onDone?: (result: Result, answers: Value) => void
   /** Label of the submit button. */
   act: string
   /** Styles the button as an irreversible action. */
@@ -46,16 +46,16 @@ interface FormProps<Value, Done> {
    * Renders extra buttons.
    * @param send submits the current values with the given overrides
    */
-  renderMore?: (send: (over: Partial<Value>) => void) => ReactNode
+  renderMore?: (send: (overrides: Partial<Value>) => void) => ReactNode
   /** Shown while the request waits for a second approver. */
   afterAsking?: ReactNode
   /** Extra fields or text above the buttons. */
   children?: ReactNode
   /** Labels of the fields that `children` render. These fields show their own errors. */
-  toldBelow?: Below<Value>
+  toldBelow?: FieldLabels<Value>
 }
 
-export function Form<Value extends object, Done>(props: FormProps<Value, Done>) {
+export function Form<Value extends object, Result>(props: FormProps<Value, Result>) {
   const {
     label,
     draft,
@@ -76,9 +76,9 @@ export function Form<Value extends object, Done>(props: FormProps<Value, Done>) 
     toldBelow = {},
   } = props
   const t = useT()
-  const tell = useUndo()
-  const own = useRef<HTMLFormElement>(null)
-  const [asking, setAsking] = useState(false)
+  const toast = useToast()
+  const formRef = useRef<HTMLFormElement>(null)
+  const [isConfirming, setConfirming] = useState(false)
   const [newer, setNewer] = useState<Value | null>(null)
   const { busy } = action
   const isStale = action.problem?.code === 'STALE_VERSION' && readAgain !== undefined
@@ -89,35 +89,35 @@ export function Form<Value extends object, Done>(props: FormProps<Value, Done>) 
     : [{ title: '', asks: asks as Questions<Value> }]
   // If the user opened this form, focus its first field.
   useEffect(() => {
-    if (onLeave) own.current?.querySelector<HTMLElement>('input, textarea')?.focus()
+    if (onLeave) formRef.current?.querySelector<HTMLElement>('input, textarea')?.focus()
     // oxlint-disable-next-line react/exhaustive-deps -- only on mount
   }, [])
   useEffect(() => {
-    if (problem) own.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
+    if (problem) formRef.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
   }, [problem])
 
-  function send(over: Partial<Value> = {}) {
-    if (!ready || busy || newer !== null || own.current?.reportValidity() === false) return
-    if (sure === false) void run(over)
-    else setAsking(true)
+  function send(overrides: Partial<Value> = {}) {
+    if (!ready || busy || newer !== null || formRef.current?.reportValidity() === false) return
+    if (sure === false) void run(overrides)
+    else setConfirming(true)
   }
 
-  async function run(over: Partial<Value>) {
-    const answers = { ...draft.value, ...over }
+  async function run(overrides: Partial<Value>) {
+    const answers = { ...draft.value, ...overrides }
     try {
-      const done = await onSend(answers)
+      const result = await onSend(answers)
       // In a form that stays open, keep any edits made during the request.
       draft.clear(onLeave ? undefined : draft.value)
-      onDone?.(done, answers)
+      onDone?.(result, answers)
     } catch (error) {
       const { code } = error as Problem
       // The request is saved and waits for a second approver, so the draft is no longer needed.
       if (code === 'AGREEMENT_NEEDED') draft.clear()
       if (code === 'STALE_VERSION' && readAgain !== undefined) setNewer(await readAgain())
     }
-    setAsking(false)
+    setConfirming(false)
   }
-  useSaveKey(own, send)
+  useSaveKey(formRef, send)
 
   function submit(event: FormEvent) {
     event.preventDefault()
@@ -128,7 +128,7 @@ export function Form<Value extends object, Done>(props: FormProps<Value, Done>) 
     const typed = draft.value
     draft.clear()
     onLeave?.()
-    if (draft.changed) tell(t('console.draft.dropped'), () => draft.set(typed))
+    if (draft.changed) toast(t('console.draft.dropped'), () => draft.set(typed))
   }
 
   if (isWaiting) {
@@ -143,9 +143,9 @@ export function Form<Value extends object, Done>(props: FormProps<Value, Done>) 
     )
   }
   return (
-    <form ref={own} className="member-form" aria-label={label} onSubmit={submit} noValidate>
+    <form ref={formRef} className="member-form" aria-label={label} onSubmit={submit} noValidate>
       {newer !== null && (
-        <Newer
+        <FormConflict
           asks={Object.assign({}, ...groups.map((group) => group.asks)) as Questions<Value>}
           below={toldBelow}
           mine={draft.value}
@@ -171,19 +171,19 @@ export function Form<Value extends object, Done>(props: FormProps<Value, Done>) 
       )}
       <FormError
         problem={problem}
-        except={[...Object.keys(toldBelow).map((name) => `body.${name}`), ...groups.flatMap((group) => pathsOf(group.asks))]}
+        except={[...Object.keys(toldBelow).map((name) => `body.${name}`), ...groups.flatMap((group) => errorPathsOf(group.asks))]}
       />
-      {asking && ready && sure !== false ? (
-        <Ask
+      {isConfirming && ready && sure !== false ? (
+        <ConfirmPanel
           label={label ?? act}
           act={act}
           keep={t('console.change.lookAgain')}
           busy={busy}
           onAct={() => void run({})}
-          onKeep={() => setAsking(false)}
+          onKeep={() => setConfirming(false)}
         >
           <p>{sure}</p>
-        </Ask>
+        </ConfirmPanel>
       ) : (
         <div className="buttons sticky">
           <Button htmlType="submit" type="primary" danger={danger} loading={busy} disabled={!ready || newer !== null}>
@@ -198,34 +198,34 @@ export function Form<Value extends object, Done>(props: FormProps<Value, Done>) 
   )
 }
 
-interface NewerProps<Value> {
+interface FormConflictProps<Value> {
   asks: Questions<Value>
-  below: Below<Value>
+  below: FieldLabels<Value>
   mine: Value
   theirs: Value
   onChoose: (chosen: Value) => void
 }
 
 /** Compares the user's values with those that another user has saved. */
-function Newer<Value extends object>({ asks, below, mine, theirs, onChoose }: NewerProps<Value>) {
+function FormConflict<Value extends object>({ asks, below, mine, theirs, onChoose }: FormConflictProps<Value>) {
   const t = useT()
   /** Formats a value for display. An object from a custom field is shown by its name, title and text. */
-  function inWords(answer: unknown, question?: Question<Value>): string {
+  function formatValue(answer: unknown, question?: Question<Value>): string {
     if (typeof answer === 'boolean') return t(answer ? 'console.yes' : 'console.no')
-    if (Array.isArray(answer)) return answer.map((each) => inWords(each)).join('\n')
+    if (Array.isArray(answer)) return answer.map((each) => formatValue(each)).join('\n')
     if (typeof answer === 'object' && answer !== null) {
       const { name, title, text } = answer as { name?: string; title?: string; text?: string }
       return [name, title, text].filter(Boolean).join('\n')
     }
     if (typeof answer !== 'string' || answer === '') return ''
-    return question?.type === 'one of' ? nameIn(question, answer) : answer
+    return question?.type === 'one of' ? optionLabel(question, answer) : answer
   }
-  const fields = Object.entries<Question<Value> | string | false | undefined>({ ...asks, ...below }).flatMap(([key, asked]) => {
-    if (!asked) return []
-    const [name, question] = typeof asked === 'string' ? [asked] : [asked.label, asked]
-    const [own, other] = [mine, theirs].map((of) => inWords(of[key as keyof Value], question)) as [string, string]
-    const isSame = own === other && (question !== undefined || same(mine[key as keyof Value], theirs[key as keyof Value]))
-    return isSame ? [] : [{ key, name, mine: own, theirs: other }]
+  const fields = Object.entries<Question<Value> | string | false | undefined>({ ...asks, ...below }).flatMap(([key, definition]) => {
+    if (!definition) return []
+    const [name, question] = typeof definition === 'string' ? [definition] : [definition.label, definition]
+    const [localText, storedText] = [mine, theirs].map((of) => formatValue(of[key as keyof Value], question)) as [string, string]
+    const isSame = localText === storedText && (question !== undefined || same(mine[key as keyof Value], theirs[key as keyof Value]))
+    return isSame ? [] : [{ key, name, mine: localText, theirs: storedText }]
   })
-  return <Differing fields={fields} onKeepMine={() => onChoose(mine)} onTake={() => onChoose(theirs)} />
+  return <ConflictTable fields={fields} onKeepMine={() => onChoose(mine)} onTake={() => onChoose(theirs)} />
 }

@@ -4,7 +4,7 @@ import { InputNumber, type InputNumberProps } from 'antd'
  * Normalises the full-width digits and points of Chinese keyboards. A comma before exactly three digits is a thousands separator. Any other
  * comma is a decimal point.
  */
-const plain = (typed = ''): string =>
+const normalizeNumber = (typed = ''): string =>
   typed
     .normalize('NFKC')
     .replaceAll(/,(?=\d{3}(\D|$))/g, '')
@@ -13,5 +13,5 @@ const plain = (typed = ''): string =>
 
 /** Renders a number input. It needs its own parser, because Ant Design drops unknown characters and would read 1,5 as 15. */
 export const NumberField = (props: InputNumberProps<number>) => (
-  <InputNumber {...props} parser={plain as unknown as (typed?: string) => number} />
+  <InputNumber {...props} parser={normalizeNumber as unknown as (typed?: string) => number} />
 )

@@ -32,14 +32,14 @@ export function OrganisationField({ value, onOrganisation, except, ...rest }: Or
       options={(found.data?.items ?? [])
         .filter(({ id }) => id !== except)
         .map((row) => ({ value: row.id, label: row.shortName, trail: row.trail }))}
-      optionRender={showOption}
+      optionRender={renderOptionWithPath}
       onChange={(id: string | undefined) => onOrganisation(id ?? null)}
     />
   )
 }
 
 /** Renders an option's name with its path in the tree. */
-export const showOption = (option: { label?: ReactNode; data: object }) => (
+export const renderOptionWithPath = (option: { label?: ReactNode; data: object }) => (
   <span className="organisation-option">
     {option.label}
     <small>{(option.data as { trail?: string }).trail}</small>

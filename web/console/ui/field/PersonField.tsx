@@ -36,7 +36,8 @@ export function PersonField({ organisationId, value, none, onPerson, ...rest }: 
     value: person.id,
     label: [person.name, ...(person.organisationId === organisationId ? [] : [person.organisationName])].join(' · '),
   }))
-  const shown = value !== null && !people.some(({ id }) => id === value.id) ? [{ value: value.id, label: value.name }, ...options] : options
+  const allOptions =
+    value !== null && !people.some(({ id }) => id === value.id) ? [{ value: value.id, label: value.name }, ...options] : options
   // Make `reportValidity` fail, so that the form does not silently drop a name that was typed but not selected.
   useEffect(() => {
     const input = select.current?.nativeElement.querySelector('input')
@@ -62,7 +63,7 @@ export function PersonField({ organisationId, value, none, onPerson, ...rest }: 
       value={value?.id ?? null}
       placeholder={t('console.person.placeholder')}
       notFoundContent={found.error?.message ?? none ?? t('console.person.none')}
-      options={shown}
+      options={allOptions}
       onChange={(id: string | undefined) => {
         const name = people.find((person) => person.id === id)?.name
         onPerson(id === undefined || name === undefined ? null : { id, name })

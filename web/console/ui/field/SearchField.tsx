@@ -2,7 +2,7 @@ import { SearchOutlined } from '@ant-design/icons'
 import { Input } from 'antd'
 import { useEffect, useState } from 'react'
 
-const waitMilliseconds = 200
+const debounceMilliseconds = 200
 
 interface SearchFieldProps {
   label: string
@@ -15,15 +15,15 @@ interface SearchFieldProps {
 export function SearchField({ label, value, onSearch, maxLength = 40 }: SearchFieldProps) {
   const [typed, setTyped] = useState(value)
   const [isTyping, setTyping] = useState(false)
-  const [shown, setShown] = useState(value)
+  const [lastValue, setLastValue] = useState(value)
   // A link to the current page can change the search text from outside.
-  if (value !== shown) {
-    setShown(value)
+  if (value !== lastValue) {
+    setLastValue(value)
     if (!isTyping) setTyped(value)
   }
   useEffect(() => {
     if (typed === value) return undefined
-    const timer = setTimeout(() => onSearch(typed), waitMilliseconds)
+    const timer = setTimeout(() => onSearch(typed), debounceMilliseconds)
     return () => clearTimeout(timer)
     // Depend only on the typed text, because the URL can change for other reasons.
     // oxlint-disable-next-line react/exhaustive-deps

@@ -1,7 +1,7 @@
 import { Input } from 'antd'
 import { useState } from 'react'
 import { useT } from '../../../shared/i18n.ts'
-import { readTime, timeAfter } from './days.ts'
+import { parseTypedTime, timeAfter } from './days.ts'
 
 interface TimeFieldProps {
   value: string
@@ -19,10 +19,10 @@ export function TimeField({ value, onTime, ...rest }: TimeFieldProps) {
   const t = useT()
   const [typed, setTyped] = useState<string | null>(null)
 
-  function settle() {
-    const read = typed === null ? undefined : readTime(typed)
-    if (read === undefined) return
-    onTime(read)
+  function commit() {
+    const parsed = typed === null ? undefined : parseTypedTime(typed)
+    if (parsed === undefined) return
+    onTime(parsed)
     setTyped(null)
   }
 
@@ -30,18 +30,18 @@ export function TimeField({ value, onTime, ...rest }: TimeFieldProps) {
     <Input
       {...rest}
       value={typed ?? value}
-      status={typed !== null && readTime(typed) === undefined ? 'error' : ''}
+      status={typed !== null && parseTypedTime(typed) === undefined ? 'error' : ''}
       placeholder="19:30"
       // A pattern that never matches makes `reportValidity` fail, so that the form does not silently drop an invalid time.
-      pattern={typed !== null && readTime(typed) === undefined ? 'a time' : undefined}
+      pattern={typed !== null && parseTypedTime(typed) === undefined ? 'a time' : undefined}
       title={t('console.timeLike')}
       inputMode="numeric"
       autoComplete="off"
       maxLength={6}
       onChange={(event) => setTyped(event.target.value)}
-      onBlur={settle}
+      onBlur={commit}
       onKeyDown={(event) => {
-        if (event.key === 'Enter') settle()
+        if (event.key === 'Enter') commit()
         const step = event.key === 'ArrowUp' ? stepMinutes : event.key === 'ArrowDown' ? -stepMinutes : 0
         if (step === 0) return
         event.preventDefault()

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { isDay } from '#rules'
-import { dayAfter, monthAfter, readDay, readTime, timeAfter, weeksOf } from './days.ts'
+import { dayAfter, monthAfter, parseTypedDay, parseTypedTime, timeAfter, weeksOf } from './days.ts'
 
 test.for([
   ['2026-12-05', true],
   ['2026-13-05', false],
   ['2026', false],
   ['soon', false],
-] as const)('accepts a date from a URL only if it is a valid YYYY-MM-DD: %s', ([text, is]) => expect(isDay(text)).toBe(is))
+] as const)('accepts a date from a URL only if it is a valid YYYY-MM-DD: %s', ([text, expected]) => expect(isDay(text)).toBe(expected))
 
 describe('date and time input', () => {
   test.for([
@@ -23,7 +23,7 @@ describe('date and time input', () => {
     ['', undefined],
     ['明天', undefined],
   ] as const)('parses a typed date, or returns undefined if it is invalid: %s', ([typed, day]) => {
-    expect(readDay(typed, '2026-11-25')).toBe(day)
+    expect(parseTypedDay(typed, '2026-11-25')).toBe(day)
   })
 
   test.for([
@@ -36,7 +36,7 @@ describe('date and time input', () => {
     ['19:75', undefined],
     ['', undefined],
   ] as const)('parses a typed time, or returns undefined if it is invalid: %s', ([typed, time]) => {
-    expect(readTime(typed)).toBe(time)
+    expect(parseTypedTime(typed)).toBe(time)
   })
 
   test('time steps stop at the ends of the day, and date steps cross the year boundary', () => {

@@ -4,16 +4,16 @@ import { newId } from '../../../shared/device.ts'
 
 const prefix = 'yigongli.draft.'
 
-function read(name: string): unknown {
+function loadDraft(name: string): unknown {
   try {
-    const kept = sessionStorage.getItem(prefix + name)
-    return kept === null ? null : (JSON.parse(kept) as unknown)
+    const stored = sessionStorage.getItem(prefix + name)
+    return stored === null ? null : (JSON.parse(stored) as unknown)
   } catch {
     return null
   }
 }
 
-function write(name: string, value: unknown): void {
+function storeDraft(name: string, value: unknown): void {
   try {
     if (value === null) sessionStorage.removeItem(prefix + name)
     else sessionStorage.setItem(prefix + name, JSON.stringify(value))
@@ -24,33 +24,33 @@ function write(name: string, value: unknown): void {
 
 /**
  * Returns the id for a new record. It stays the same until the draft is saved or discarded, so that reopening the form restores the draft.
- * @param sort the record's kind and location, such as `member.<branch>`
+ * @param kind the record's kind and location, such as `member.<branch>`
  */
-export function newIdFor(sort: string): string {
-  const kept = read(`new.${sort}`)
-  if (typeof kept === 'string') return kept
+export function newIdFor(kind: string): string {
+  const stored = loadDraft(`new.${kind}`)
+  if (typeof stored === 'string') return stored
   const id = newId()
-  write(`new.${sort}`, id)
+  storeDraft(`new.${kind}`, id)
   return id
 }
 
 /** Releases the id of a saved or discarded draft, so that the next new record gets another id. */
-function forgetNew(name: string): void {
+function releaseNewId(name: string): void {
   for (const key of Object.keys(sessionStorage)) {
-    const sort = key.startsWith(`${prefix}new.`) ? key.slice(prefix.length) : undefined
-    const id = sort === undefined ? undefined : read(sort)
-    if (sort !== undefined && typeof id === 'string' && name.endsWith(id)) write(sort, null)
+    const kind = key.startsWith(`${prefix}new.`) ? key.slice(prefix.length) : undefined
+    const id = kind === undefined ? undefined : loadDraft(kind)
+    if (kind !== undefined && typeof id === 'string' && name.endsWith(id)) storeDraft(kind, null)
   }
 }
 
-const forgetting = new Set<() => void>()
+const clearListeners = new Set<() => void>()
 
 /** Calls `listener` when all drafts are cleared, for code that holds drafts in memory. */
-export const onForget = (listener: () => void): unknown => forgetting.add(listener)
+export const onDraftsCleared = (listener: () => void): unknown => clearListeners.add(listener)
 
 /** Clears all drafts of this tab, so that none remain after sign-out. */
-export function forgetDrafts(): void {
-  for (const listener of forgetting) listener()
+export function clearAllDrafts(): void {
+  for (const listener of clearListeners) listener()
   try {
     for (const name of Object.keys(sessionStorage)) if (name.startsWith(prefix)) sessionStorage.removeItem(name)
   } catch {
@@ -64,7 +64,7 @@ export interface Draft<Value> {
   changed: boolean
   set: (next: Value) => void
   /** @param part pass a function if the change depends on the latest values, for example after an upload */
-  change: (part: Partial<Value> | ((now: Value) => Partial<Value>)) => void
+  change: (part: Partial<Value> | ((current: Value) => Partial<Value>)) => void
   /**
    * Removes the draft after saving or discarding.
    * @param sent the saved value; the draft stays if it has changed since then
@@ -79,30 +79,30 @@ export interface Draft<Value> {
  */
 export function useDraft<Value extends object>(name: string, saved: Value, secret: readonly (keyof Value)[] = []): Draft<Value> {
   const [draft, setDraft] = useState<Value | null>(() => {
-    const kept = read(name) as Partial<Value> | null
-    return kept === null ? null : { ...saved, ...kept }
+    const stored = loadDraft(name) as Partial<Value> | null
+    return stored === null ? null : { ...saved, ...stored }
   })
   const latest = useRef(draft)
 
   /** Writes synchronously and not in an effect. Otherwise a page that closes on save would leave its draft behind. */
-  function hold(next: Value | null): void {
+  function update(next: Value | null): void {
     latest.current = next
-    const open = Object.entries(next ?? {}).filter(([field]) => !secret.includes(field as keyof Value))
-    write(name, next === null ? null : Object.fromEntries(open))
-    if (next === null) forgetNew(name)
+    const storable = Object.entries(next ?? {}).filter(([field]) => !secret.includes(field as keyof Value))
+    storeDraft(name, next === null ? null : Object.fromEntries(storable))
+    if (next === null) releaseNewId(name)
     setDraft(next)
   }
 
   return {
     value: draft ?? saved,
     changed: draft !== null,
-    set: hold,
+    set: update,
     change(part) {
-      const now = latest.current ?? saved
-      hold({ ...now, ...(typeof part === 'function' ? part(now) : part) })
+      const current = latest.current ?? saved
+      update({ ...current, ...(typeof part === 'function' ? part(current) : part) })
     },
     clear(sent) {
-      if (sent === undefined || sent === (latest.current ?? saved)) hold(null)
+      if (sent === undefined || sent === (latest.current ?? saved)) update(null)
     },
   }
 }

@@ -1,10 +1,10 @@
 import { useSyncExternalStore } from 'react'
 import { dayOf } from '../../../shared/dates.ts'
 
-const lookMilliseconds = 30_000
+const checkMilliseconds = 30_000
 
-function subscribe(look: () => void): () => void {
-  const timer = setInterval(look, lookMilliseconds)
+function subscribe(listener: () => void): () => void {
+  const timer = setInterval(listener, checkMilliseconds)
   return () => clearInterval(timer)
 }
 

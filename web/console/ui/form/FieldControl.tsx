@@ -1,9 +1,9 @@
 import { Checkbox, Input, Radio } from 'antd'
 import type { ChangeEvent, ReactElement } from 'react'
-import { shownAs, typed } from '../../../shared/core/cases/typed.ts'
+import { formatFieldInput, parseFieldInput } from '../../../shared/core/cases/fieldInput.ts'
 import type { BoundField } from '../../../shared/form/fields.ts'
-import { nameIn } from '../../../shared/questions.ts'
-import { Choice } from '../field/Choice.tsx'
+import { optionLabel } from '../../../shared/questions.ts'
+import { NativeSelect } from '../field/NativeSelect.tsx'
 import { DayField } from '../field/DayField.tsx'
 import { LongText } from '../field/LongText.tsx'
 import { NumberField } from '../field/NumberField.tsx'
@@ -12,7 +12,7 @@ import { TimeField } from '../field/TimeField.tsx'
 /** Maps a field type to the console's control. `Field` adds `aria`, the attributes that link it to its label and error. */
 export function FieldControl({ definition, value, onChange, ...aria }: Omit<BoundField, 'error'>): ReactElement | null {
   const { type } = definition
-  const text = shownAs('text', value)
+  const text = formatFieldInput('text', value)
   const onText = ({ target }: ChangeEvent<{ value: string }>): void => onChange(target.value)
   const input = { ...aria, value: text, onChange: onText }
   switch (type) {
@@ -40,7 +40,13 @@ export function FieldControl({ definition, value, onChange, ...aria }: Omit<Boun
     case 'money':
     case 'account':
       // Uncontrolled, so that parsing does not turn "1." into "1" while the user types.
-      return <Input {...aria} defaultValue={shownAs(type, value)} onChange={({ target }) => onChange(typed(type, target.value))} />
+      return (
+        <Input
+          {...aria}
+          defaultValue={formatFieldInput(type, value)}
+          onChange={({ target }) => onChange(parseFieldInput(type, target.value))}
+        />
+      )
     case 'day':
       return <DayField {...aria} value={text || null} onDay={(day) => (day === null && definition.needed) || onChange(day)} />
     case 'native date':
@@ -55,8 +61,10 @@ export function FieldControl({ definition, value, onChange, ...aria }: Omit<Boun
       )
     case 'one of': {
       const { options, none } = definition
-      const nameOf = (option: string): string => nameIn(definition, option)
-      return <Choice {...aria} none={none} options={options} nameOf={nameOf} value={text} onChoose={(option) => onChange(option ?? '')} />
+      const nameOf = (option: string): string => optionLabel(definition, option)
+      return (
+        <NativeSelect {...aria} none={none} options={options} nameOf={nameOf} value={text} onChoose={(option) => onChange(option ?? '')} />
+      )
     }
     case 'radios':
       return <Radio.Group {...aria} options={definition.options} value={value} onChange={({ target }) => onChange(target.value)} />

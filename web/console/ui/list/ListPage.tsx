@@ -2,14 +2,14 @@
 import { PlusOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
 import type { ReactNode } from 'react'
-import { showExactly } from '../../../shared/dates.ts'
+import { formatTimestamp } from '../../../shared/dates.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { useAddress } from '../address.ts'
+import { useUrlState } from '../urls.ts'
 import { SplitView } from './SplitView.tsx'
-import { FilterFields, type Filters, filtersInWords } from './filters.tsx'
-import { type AskedRows, Listing, type ListingProps } from './Listing.tsx'
-import { Print } from './Print.tsx'
+import { FilterFields, type Filters, describeFilters } from './filters.tsx'
+import { type RowsQuery, QueryTable, type QueryTableProps } from './QueryTable.tsx'
+import { PrintListButton } from './PrintListButton.tsx'
 
 interface Pane {
   title: string
@@ -18,10 +18,10 @@ interface Pane {
 }
 
 /** Opens a pane and closes the current one. Without a name, it only closes. */
-type Open<Name extends string> = (name?: Name, id?: string) => void
+type OpenPane<Name extends string> = (name?: Name, id?: string) => void
 
-interface ToolsProps {
-  asked: AskedRows<unknown>
+interface ListToolbarProps {
+  asked: RowsQuery<unknown>
   filters?: Filters
   /** A short description of the list. */
   note?: ReactNode
@@ -34,7 +34,7 @@ interface ToolsProps {
 }
 
 /** Renders the toolbar above a list: filters first, then actions. */
-export function Tools({ asked, filters, note, totals, acts, main }: ToolsProps) {
+export function ListToolbar({ asked, filters, note, totals, acts, main }: ListToolbarProps) {
   return (
     <div className="toolbar">
       {filters && <FilterFields {...filters} />}
@@ -46,7 +46,7 @@ export function Tools({ asked, filters, note, totals, acts, main }: ToolsProps) 
           </span>
         )}
         {acts}
-        <Print asked={asked} />
+        <PrintListButton asked={asked} />
         {main && (
           <Button type="primary" icon={<PlusOutlined aria-hidden />} disabled={main.disabled} onClick={main.onAct}>
             {main.words}
@@ -58,8 +58,8 @@ export function Tools({ asked, filters, note, totals, acts, main }: ToolsProps) 
 }
 
 interface ListPageProps<Row, Name extends string>
-  extends Omit<ListingProps<Row>, 'openId' | 'onOpen'>, Omit<ToolsProps, 'asked' | 'acts' | 'main'> {
-  renderActs?: (open: Open<Name>) => ReactNode
+  extends Omit<QueryTableProps<Row>, 'openId' | 'onOpen'>, Omit<ListToolbarProps, 'asked' | 'acts' | 'main'> {
+  renderActs?: (open: OpenPane<Name>) => ReactNode
   /** The add button: its label, and the id to pass to `beside.new`. */
   adds?: { words: string; newId?: () => string; disabled?: boolean } | false
   /** Rendered above the toolbar. */
@@ -67,18 +67,18 @@ interface ListPageProps<Row, Name extends string>
   /** Rendered between the toolbar and the rows. */
   children?: ReactNode
   /** Detail panes by URL parameter name. Clicking a row opens the first one. Return false or undefined to show no pane. */
-  beside: Record<Name, (id: string, open: Open<Name>) => Pane | false | undefined>
+  beside: Record<Name, (id: string, open: OpenPane<Name>) => Pane | false | undefined>
 }
 
 export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Name>) {
   const { filters, note, totals, renderActs, adds, above, children, beside, ...list } = props
-  const address = useAddress()
+  const address = useUrlState()
   const names = Object.keys(beside) as [Name, ...Name[]]
-  const open: Open<Name> = (name, id) => address.set(Object.fromEntries(names.map((each) => [each, each === name ? id : undefined])))
+  const open: OpenPane<Name> = (name, id) => address.set(Object.fromEntries(names.map((each) => [each, each === name ? id : undefined])))
   const name = names.find((each) => address.get(each) !== undefined)
   const id = name === undefined ? undefined : address.get(name)
   // A form closes its pane when saving ends. By then the user may have opened another pane, which must stay.
-  const openFromPane: Open<Name> = (next, nextId) => {
+  const openFromPane: OpenPane<Name> = (next, nextId) => {
     if (next !== undefined || new URLSearchParams(location.search).get(name ?? '') === id) open(next, nextId)
   }
   const pane = name !== undefined && id !== undefined && beside[name](id, openFromPane)
@@ -88,10 +88,12 @@ export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Nam
       list={
         <>
           {above}
-          <Tools asked={list.asked} filters={filters} note={note} totals={totals} acts={renderActs?.(open)} main={main} />
+          <ListToolbar asked={list.asked} filters={filters} note={note} totals={totals} acts={renderActs?.(open)} main={main} />
           {children}
-          {filters && list.asked.data && <Printed filters={filters} asOf={list.asked.dataUpdatedAt} count={list.asked.data.items.length} />}
-          <Listing {...list} openId={pane && name === names[0] ? id : undefined} onOpen={(row) => open(names[0], list.idOf(row))} />
+          {filters && list.asked.data && (
+            <PrintHeader filters={filters} asOf={list.asked.dataUpdatedAt} count={list.asked.data.items.length} />
+          )}
+          <QueryTable {...list} openId={pane && name === names[0] ? id : undefined} onOpen={(row) => open(names[0], list.idOf(row))} />
         </>
       }
       record={pane ? { ...pane, key: `${name}~${id}` } : null}
@@ -101,7 +103,7 @@ export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Nam
 }
 
 /** Renders a print-only header: the filters, the user's name and the time of the data. */
-function Printed({ filters, asOf, count }: { filters: Filters; asOf: number; count: number }) {
+function PrintHeader({ filters, asOf, count }: { filters: Filters; asOf: number; count: number }) {
   const t = useT()
   const { name } = useSession().me
   const { from, until } = filters.values
@@ -115,8 +117,8 @@ function Printed({ filters, asOf, count }: { filters: Filters; asOf: number; cou
           })}
         </p>
       )}
-      <p>{t('console.printed.filters', { filters: filtersInWords(filters).join(' · ') || t('console.printed.noFilters') })}</p>
-      <p>{t('console.printed.by', { name, time: showExactly(asOf), count })}</p>
+      <p>{t('console.printed.filters', { filters: describeFilters(filters).join(' · ') || t('console.printed.noFilters') })}</p>
+      <p>{t('console.printed.by', { name, time: formatTimestamp(asOf), count })}</p>
     </div>
   )
 }

@@ -3,16 +3,16 @@ import { CloseOutlined } from '@ant-design/icons'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useT } from '../../../shared/i18n.ts'
 
-interface BesideProps {
+interface SplitViewProps {
   list: ReactNode
   /** Null when the pane is closed. */
   record: { key: string; title: string; body: ReactNode; wide?: boolean } | null
   onClose: () => void
 }
 
-export function SplitView({ list, record, onClose }: BesideProps) {
+export function SplitView({ list, record, onClose }: SplitViewProps) {
   const t = useT()
-  const whole = useRef<HTMLDivElement>(null)
+  const rootRef = useRef<HTMLDivElement>(null)
   const open = record !== null
   const key = record?.key
 
@@ -20,12 +20,12 @@ export function SplitView({ list, record, onClose }: BesideProps) {
   // page.
   useEffect(() => {
     if (key !== undefined && document.activeElement === document.body)
-      whole.current?.querySelector<HTMLElement>('.beside-record h2')?.focus()
+      rootRef.current?.querySelector<HTMLElement>('.beside-record h2')?.focus()
   }, [key])
 
   function close() {
     onClose()
-    requestAnimationFrame(() => whole.current?.querySelector<HTMLElement>('tr[tabindex="0"]')?.focus())
+    requestAnimationFrame(() => rootRef.current?.querySelector<HTMLElement>('tr[tabindex="0"]')?.focus())
   }
 
   useEffect(() => {
@@ -38,7 +38,7 @@ export function SplitView({ list, record, onClose }: BesideProps) {
     return () => document.removeEventListener('keydown', onKey)
   })
   return (
-    <div className="beside" ref={whole} data-open={open ? '' : undefined} data-wide={record?.wide ? '' : undefined}>
+    <div className="beside" ref={rootRef} data-open={open ? '' : undefined} data-wide={record?.wide ? '' : undefined}>
       <div className="beside-list">{list}</div>
       {record && (
         <aside className="beside-record" aria-label={record.title} key={record.key}>

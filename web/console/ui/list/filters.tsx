@@ -1,11 +1,11 @@
 /** List filters declared as data. Their values are in the URL, so that a filtered list can be shared, printed and reopened. */
 import { Button, Checkbox, Segmented } from 'antd'
 import { isDay } from '#rules'
-import { Choice } from '../field/Choice.tsx'
+import { NativeSelect } from '../field/NativeSelect.tsx'
 import { DayField } from '../field/DayField.tsx'
-import { type Named, nameIn } from '../../../shared/questions.ts'
+import { type LabelledOptions, optionLabel } from '../../../shared/questions.ts'
 import { SearchField } from '../field/SearchField.tsx'
-import { type Address, useAddress } from '../address.ts'
+import { type UrlState, useUrlState } from '../urls.ts'
 
 export type Filter = {
   label: string
@@ -14,7 +14,7 @@ export type Filter = {
 } & (
   | { type: 'text' }
   | { type: 'day' }
-  | (Named & {
+  | (LabelledOptions & {
       type: 'one of'
       /** Label of the "any" option. */
       none?: string
@@ -29,11 +29,11 @@ export type Filter = {
   | { type: 'given'; words?: string }
 )
 
-type Value<Of> = Of extends { options: readonly (infer Option)[] } ? Option : Of extends { is: infer Is } ? Is : string
+type FilterValue<Of> = Of extends { options: readonly (infer Option)[] } ? Option : Of extends { is: infer Is } ? Is : string
 /** The filter values. A value is optional unless its filter has a `usual` default. */
-type Chosen<All> = {
-  [Name in keyof All as All[Name] extends { usual: string } ? never : Name]?: Value<All[Name]>
-} & { [Name in keyof All as All[Name] extends { usual: string } ? Name : never]: Value<All[Name]> }
+type FilterValues<All> = {
+  [Name in keyof All as All[Name] extends { usual: string } ? never : Name]?: FilterValue<All[Name]>
+} & { [Name in keyof All as All[Name] extends { usual: string } ? Name : never]: FilterValue<All[Name]> }
 
 export interface Filters {
   /** Filter definitions by URL parameter name. */
@@ -41,10 +41,10 @@ export interface Filters {
   values: Readonly<Record<string, string | undefined>>
   /** True if any filter without a default is set. */
   narrowed: boolean
-  address: Address
+  address: UrlState
 }
 
-function valueIn(address: Address, name: string, filter: Filter): string | undefined {
+function readFilterValue(address: UrlState, name: string, filter: Filter): string | undefined {
   const value = address.get(name)
   if (filter.type === 'one of') return value !== undefined && filter.options.includes(value) ? value : filter.usual
   if (filter.type === 'day' && !isDay(value ?? '')) return undefined
@@ -52,19 +52,19 @@ function valueIn(address: Address, name: string, filter: Filter): string | undef
 }
 
 /** Reads the filters from the URL and ignores invalid values. */
-export function useFilters<const All extends Readonly<Record<string, Filter>>>(all: All): Filters & { chosen: Chosen<All> } {
-  const address = useAddress()
-  const values = Object.fromEntries(Object.entries(all).map(([name, filter]) => [name, valueIn(address, name, filter)]))
+export function useFilters<const All extends Readonly<Record<string, Filter>>>(all: All): Filters & { chosen: FilterValues<All> } {
+  const address = useUrlState()
+  const values = Object.fromEntries(Object.entries(all).map(([name, filter]) => [name, readFilterValue(address, name, filter)]))
   const narrowed = Object.entries(all).some(([name, filter]) => !('usual' in filter) && values[name] !== undefined)
-  return { all, address, values, chosen: values as Chosen<All>, narrowed }
+  return { all, address, values, chosen: values as FilterValues<All>, narrowed }
 }
 
 /** Describes each active filter for printing. Omits dates, which are printed as a period, and filters with a default. */
-export const filtersInWords = ({ all, values }: Filters): string[] =>
+export const describeFilters = ({ all, values }: Filters): string[] =>
   Object.entries(all).flatMap(([name, filter]) => {
     const value = values[name]
     if (value === undefined || filter.type === 'day' || 'usual' in filter) return []
-    if (filter.type === 'one of') return [nameIn(filter, value)]
+    if (filter.type === 'one of') return [optionLabel(filter, value)]
     if (filter.type === 'text') return [`${filter.label} ${value}`]
     return [filter.type === 'given' ? (filter.words ?? value) : filter.label]
   })
@@ -109,16 +109,16 @@ function FilterField({ filter, value, onChoose }: FilterFieldProps) {
   const choose = (next: string | undefined) => onChoose(next === usual ? undefined : next)
   if (spread && options.length === 1) return null
   if (spread) {
-    const shown = options.map((each) => ({ value: each, label: nameIn(filter, each) }))
-    return <Segmented aria-label={label} value={value ?? ''} options={shown} onChange={choose} />
+    const segments = options.map((each) => ({ value: each, label: optionLabel(filter, each) }))
+    return <Segmented aria-label={label} value={value ?? ''} options={segments} onChange={choose} />
   }
   return (
-    <Choice
+    <NativeSelect
       aria-label={label}
       {...(none === undefined ? {} : { none })}
       value={value ?? ''}
       options={options}
-      nameOf={(each) => nameIn(filter, each)}
+      nameOf={(each) => optionLabel(filter, each)}
       onChoose={choose}
     />
   )

@@ -4,14 +4,14 @@
  */
 import { type FormEvent, useState } from 'react'
 import { openSmsLink } from '#contract/administration/sms'
-import { phoneIn } from '../../../shared/digits.ts'
+import { parsePhoneNumber } from '../../../shared/digits.ts'
 import { addTranslations, useT } from '../../../shared/i18n.ts'
 import en from '../../../shared/administration/sms/i18n/shortLink.en.json'
 import zh from '../../../shared/administration/sms/i18n/shortLink.zh.json'
 import { useAction } from '../../../shared/query.ts'
 import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 
 addTranslations({ shortLink: zh }, { shortLink: en })
 
@@ -22,7 +22,7 @@ export function ShortLink() {
 
   async function submit(event: FormEvent) {
     event.preventDefault()
-    location.replace((await run({ body: { phone: phoneIn(values.phone), key: values.key } })).link)
+    location.replace((await run({ body: { phone: parsePhoneNumber(values.phone), key: values.key } })).link)
   }
 
   return (

@@ -3,8 +3,8 @@ import { type Feature, page, permittedInOwnOrganisation } from '../../ui/feature
 
 export const assessments: Feature = {
   pages: [
-    page('/assessed/:sessionId?', async () => (await import('./assessed/Assessed.tsx')).Assessed),
-    page('/assessing', async () => (await import('./assessing/Assessing.tsx')).Assessing),
+    page('/assessed/:sessionId?', async () => (await import('./assessed/UnitAssessment.tsx')).UnitAssessment),
+    page('/assessing', async () => (await import('./assessing/AssessmentSchedulePage.tsx')).AssessmentSchedulePage),
     page('/sessions/:sessionId?', async () => (await import('./sessions/Sessions.tsx')).Sessions),
     page('/appraisal/:organisationId/:year', async () => (await import('./appraisal/Appraisal.tsx')).Appraisal),
   ],

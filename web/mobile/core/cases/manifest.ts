@@ -8,9 +8,9 @@ export const cases: Feature = {
   pages: [
     page('/news', async () => (await servicesChunk()).News, { public: true }),
     page('/news/:id', async () => (await servicesChunk()).NewsPage, { public: true }),
-    page('/desk', async () => (await meChunk()).Desk),
+    page('/desk', async () => (await meChunk()).CaseInbox),
     page('/roster', async () => (await meChunk()).Roster),
-    page('/below', async () => (await meChunk()).Below),
+    page('/below', async () => (await meChunk()).SubordinatesPage),
   ],
   menu: [{ section: 'branch', order: 120, href: '/roster', title: { zh: '值班表', en: 'Duty roster' }, visible: permitted('handle:case') }],
 }

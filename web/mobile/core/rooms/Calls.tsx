@@ -1,8 +1,8 @@
 import { useLocation } from 'wouter'
-import { Ringing } from '../../../shared/core/rooms/Ringing.tsx'
+import { IncomingCallListener } from '../../../shared/core/rooms/IncomingCallListener.tsx'
 
 /** Shows incoming video calls. */
 export function Calls() {
-  const [, go] = useLocation()
-  return <Ringing open={(href) => (href.startsWith('/console') ? location.assign(href) : go(href))} />
+  const [, navigate] = useLocation()
+  return <IncomingCallListener open={(href) => (href.startsWith('/console') ? location.assign(href) : navigate(href))} />
 }

@@ -4,15 +4,15 @@ import { Link } from 'wouter'
 import { enterAsGuest, getInvitation, getRoomRecord } from '#contract/core/rooms'
 import { newId } from '../../../shared/device.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { GatheringRoom } from '../../../shared/core/rooms/Hybrid.tsx'
-import { Room, Seated } from '../../../shared/core/rooms/Room.tsx'
+import { GatheringRoom } from '../../../shared/core/rooms/GatheringVideo.tsx'
+import { Room, JoinedRoom } from '../../../shared/core/rooms/Room.tsx'
 import { RoomRecord } from '../../../shared/core/rooms/RoomRecord.tsx'
 import type { Seat } from '../../../shared/core/rooms/seat.ts'
 import { useT } from '../../../shared/core/rooms/translations.ts'
 import { Empty, Failed, Loading } from '../../../shared/states.tsx'
-import { type GatheringPath, pathOf } from '../../party-life/meetings/meeting/gathering.ts'
+import { type GatheringPath, gatheringHref } from '../../party-life/meetings/meeting/gathering.ts'
 import { Page } from '../../ui/Page.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 
 export function RoomPage({ roomId }: { roomId: string }) {
   const t = useT()
@@ -35,7 +35,7 @@ export function RoomPage({ roomId }: { roomId: string }) {
 
 export function GatheringByVideo({ organisationId, gatheringId: id }: GatheringPath) {
   const t = useT()
-  const path = pathOf({ organisationId, id })
+  const path = gatheringHref({ organisationId, id })
   const after = (
     <Link href={path} className="button" replace>
       {t('rooms.meeting.back')}
@@ -55,7 +55,7 @@ function guestId(): string {
   return id
 }
 
-export function Invited({ invitationId }: { invitationId: string }) {
+export function GuestInvitationPage({ invitationId }: { invitationId: string }) {
   const t = useT()
   const [seat, setSeat] = useState<Seat>()
   const [name, setName] = useState('')
@@ -66,7 +66,7 @@ export function Invited({ invitationId }: { invitationId: string }) {
   return (
     <Page title={t('rooms.title')} back="/">
       {seat !== undefined ? (
-        <Seated seat={seat} again={() => setSeat(undefined)} />
+        <JoinedRoom seat={seat} again={() => setSeat(undefined)} />
       ) : error ? (
         error.code === 'OFFLINE' ? (
           <Failed problem={error} retry={() => void refetch()} />

@@ -5,7 +5,7 @@ const chunk = () => import('./RoomPages.tsx')
 export const rooms: Feature = {
   translations: () => import('../../../shared/core/rooms/translations.ts'),
   pages: [
-    page('/invited/:invitationId', async () => (await chunk()).Invited, { public: true }),
+    page('/invited/:invitationId', async () => (await chunk()).GuestInvitationPage, { public: true }),
     page('/rooms/:roomId', async () => (await chunk()).RoomPage),
     page('/meetings/:organisationId/:gatheringId/video', async () => (await chunk()).GatheringByVideo, { switchPost: true }),
   ],

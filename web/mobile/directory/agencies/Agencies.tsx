@@ -6,10 +6,10 @@ import type { ReturnsOf } from '#contract/operation'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Empty, Failed, Loading } from '../../../shared/states.tsx'
-import { AreaSearch, type Place } from '../../party-life/floating/AreaSearch.tsx'
+import { AreaSearch, type SelectedArea } from '../../party-life/floating/AreaSearch.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Field } from '../../ui/Field.tsx'
-import { OneOf } from '../../ui/OneOf.tsx'
+import { NativeSelect } from '../../ui/NativeSelect.tsx'
 import { Page } from '../../ui/Page.tsx'
 
 type Agency = ReturnsOf<typeof listAnswering>['items'][number]
@@ -17,8 +17,10 @@ type Agency = ReturnsOf<typeof listAnswering>['items'][number]
 export function Agencies() {
   const t = useT()
   // Links for members include their county code. `AreaSearch` looks up its name.
-  const near = new URLSearchParams(useSearch()).get('in') ?? ''
-  const [place, setPlace] = useState<Place | undefined>(/^\d{6}$/.test(near) ? { code: `${near}000000`, name: '' } : undefined)
+  const countyCode = new URLSearchParams(useSearch()).get('in') ?? ''
+  const [place, setPlace] = useState<SelectedArea | undefined>(
+    /^\d{6}$/.test(countyCode) ? { code: `${countyCode}000000`, name: '' } : undefined,
+  )
   const [matter, setMatter] = useState<(typeof matters)[number]>('ANY')
   const area = (place?.code ?? '').padEnd(12, '0')
   const request = useOperation(listAnswering, { query: { area, matter } }, { enabled: place !== undefined, keep: true })
@@ -28,7 +30,7 @@ export function Agencies() {
         <AreaSearch label={t('mobile.agencies.place')} hint={t('mobile.agencies.placeHint')} place={place} onChange={setPlace} />
         <Field label={t('mobile.agencies.matter')}>
           {(attributes) => (
-            <OneOf
+            <NativeSelect
               {...attributes}
               value={matter}
               options={matters.map((each) => ({ value: each, name: t(matters.words[each]) }))}
@@ -41,13 +43,13 @@ export function Agencies() {
         request.data === undefined &&
         (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
       {place !== undefined && request.data?.items.length === 0 && <Empty text={t('mobile.agencies.none')} />}
-      {place !== undefined && request.data?.items.map((agency) => <Card key={agency.id} agency={agency} />)}
+      {place !== undefined && request.data?.items.map((agency) => <AgencyCard key={agency.id} agency={agency} />)}
       {place !== undefined && <p className="note">{t('mobile.agencies.otherwise')}</p>}
     </Page>
   )
 }
 
-function Card({ agency: { id, kind, name, address, phone, hours } }: { agency: Agency }) {
+function AgencyCard({ agency: { id, kind, name, address, phone, hours } }: { agency: Agency }) {
   const t = useT()
   return (
     <section className="card" aria-label={name}>

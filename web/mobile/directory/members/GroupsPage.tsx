@@ -1,22 +1,22 @@
 /** Party groups page (党小组): the secretary edits each group's name, members and leader. */
 import { type FormEvent, useState } from 'react'
-import { type Branch, type Group, useGroupForm, useGroups, useGroupWords } from '../../../shared/directory/members/groups.ts'
+import { type Branch, type Group, useGroupForm, useGroups, useGroupSummary } from '../../../shared/directory/members/groups.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { may } from '../../party-life/meetings/meeting/gathering.ts'
+import { postHasPermission } from '../../party-life/meetings/meeting/gathering.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Chips } from '../../ui/Chips.tsx'
 import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { BottomSheet } from '../../ui/Sheet.tsx'
-import { Sure } from '../../ui/Sure.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
+import { BottomSheet } from '../../ui/BottomSheet.tsx'
+import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 
 export function GroupsPage() {
   const t = useT()
   const { post } = useSession()
-  if (!may(post, 'write:member'))
+  if (!postHasPermission(post, 'write:member'))
     return (
       <Page title={t('shared.groups.title')} back="/me">
         <Empty text={t('mobile.groups.notYours')} />
@@ -27,32 +27,37 @@ export function GroupsPage() {
 
 function Groups({ organisationId }: { organisationId: string }) {
   const t = useT()
-  const asked = useGroups(organisationId)
+  const request = useGroups(organisationId)
   /** The group being edited: null for a new group, undefined when the form is closed. */
-  const [open, setOpen] = useState<Group | null>()
+  const [editing, setEditing] = useState<Group | null>()
   return (
     <Page
       title={t('shared.groups.title')}
       back="/me"
       foot={
-        asked.data && (
+        request.data && (
           <div className="acts">
-            <button type="button" className="button" aria-haspopup="dialog" onClick={() => setOpen(null)}>
+            <button type="button" className="button" aria-haspopup="dialog" onClick={() => setEditing(null)}>
               {t('shared.groups.add')}
             </button>
           </div>
         )
       }
     >
-      <QueryBoundary asked={asked}>
+      <QueryBoundary asked={request}>
         {(branch) => (
           <>
             {branch.items.length === 0 && <Empty text={t('shared.groups.empty')} />}
             {branch.items.map((group) => (
-              <Card key={group.id} branch={branch} group={group} onChange={() => setOpen(group)} />
+              <GroupCard key={group.id} branch={branch} group={group} onChange={() => setEditing(group)} />
             ))}
-            {open !== undefined && (
-              <Form organisationId={organisationId} branch={branch} group={open ?? undefined} onClose={() => setOpen(undefined)} />
+            {editing !== undefined && (
+              <GroupForm
+                organisationId={organisationId}
+                branch={branch}
+                group={editing ?? undefined}
+                onClose={() => setEditing(undefined)}
+              />
             )}
           </>
         )}
@@ -61,9 +66,9 @@ function Groups({ organisationId }: { organisationId: string }) {
   )
 }
 
-function Card({ branch, group, onChange }: { branch: Branch; group: Group; onChange: () => void }) {
+function GroupCard({ branch, group, onChange }: { branch: Branch; group: Group; onChange: () => void }) {
   const t = useT()
-  const { led, members } = useGroupWords(branch, group)
+  const { led, members } = useGroupSummary(branch, group)
   return (
     <section className="card said" aria-label={group.name}>
       <p>
@@ -80,14 +85,14 @@ function Card({ branch, group, onChange }: { branch: Branch; group: Group; onCha
   )
 }
 
-interface FormProps {
+interface GroupFormProps {
   organisationId: string
   branch: Branch
   group: Group | undefined
   onClose: () => void
 }
 
-function Form({ organisationId, branch, group, onClose }: FormProps) {
+function GroupForm({ organisationId, branch, group, onClose }: GroupFormProps) {
   const t = useT()
   const form = useGroupForm(organisationId, branch, group, onClose)
   const { value, change, wrong, busy, problem } = form
@@ -100,7 +105,7 @@ function Form({ organisationId, branch, group, onClose }: FormProps) {
 
   if (ending)
     return (
-      <Sure
+      <ConfirmSheet
         title={t('shared.groups.end')}
         act={t('shared.groups.end')}
         back={t('mobile.close')}
@@ -110,7 +115,7 @@ function Form({ organisationId, branch, group, onClose }: FormProps) {
         onClose={() => setEnding(false)}
       >
         <p>{t('shared.groups.ending', { name: group?.name })}</p>
-      </Sure>
+      </ConfirmSheet>
     )
   return (
     <BottomSheet title={t(group === undefined ? 'shared.groups.add' : 'shared.groups.change')} onClose={onClose}>

@@ -3,32 +3,32 @@ import { Link } from 'wouter'
 import type { ReturnsOf } from '#contract/operation'
 import { getOpenEntry, listOpenEntries, listRegisters } from '#contract/directory/registers'
 import type { CompiledCondition, Form } from '#procedures'
-import { answersInWords } from '../../../shared/core/cases/said.ts'
+import { formatCaseAnswers } from '../../../shared/core/cases/caseAnswers.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Rows } from '../../ui/Rows.tsx'
+import { LinkList } from '../../ui/LinkList.tsx'
 import { Article } from '../../party-life/study/Article.tsx'
 
 type Entry = ReturnsOf<typeof getOpenEntry>
-type Kept = 'halls' | 'exhibits'
+type RegisterCode = 'halls' | 'exhibits'
 
-const said = ({ answers }: Entry, key: string): string => {
+const getText = ({ answers }: Entry, key: string): string => {
   const answer = answers[key]
   return typeof answer === 'string' ? answer : ''
 }
 
-const useEntry = (register: Kept, entryId: string) => useOperation(getOpenEntry, { params: { register, entryId } })
+const useEntry = (register: RegisterCode, entryId: string) => useOperation(getOpenEntry, { params: { register, entryId } })
 
 /** Returns a function that formats all fields of an entry except its name and description. */
-function useFacts(register: Kept) {
+function useFacts(register: RegisterCode) {
   const localize = useLocalize()
   const fields = useOperation(listRegisters, {}).data?.items.find(({ code }) => code === register)?.fields ?? {}
   return ({ answers: { name: _name, text: _text, ...answers } }: Entry) =>
-    answersInWords(fields as unknown as Form<CompiledCondition>, answers, localize)
+    formatCaseAnswers(fields as unknown as Form<CompiledCondition>, answers, localize)
 }
 
 export function Halls() {
@@ -41,11 +41,11 @@ export function Halls() {
           items.length === 0 ? (
             <Empty text={t('mobile.halls.none')} />
           ) : (
-            <Rows
+            <LinkList
               rows={items.map((hall) => ({
                 href: `/halls/${hall.id}`,
-                name: said(hall, 'name'),
-                note: [said(hall, 'address'), said(hall, 'hours')].join(' · '),
+                name: getText(hall, 'name'),
+                note: [getText(hall, 'address'), getText(hall, 'hours')].join(' · '),
               }))}
             />
           )
@@ -57,17 +57,17 @@ export function Halls() {
 
 export function Hall({ id }: { id: string }) {
   const t = useT()
-  const asked = useEntry('halls', id)
+  const request = useEntry('halls', id)
   const factsOf = useFacts('halls')
-  const of = asked.data?.organisationId
+  const of = request.data?.organisationId
   const exhibits = useOperation(
     listOpenEntries,
     { params: { register: 'exhibits' }, query: { limit: 200, ...(of === undefined ? {} : { of }) } },
     { enabled: of !== undefined },
   )
   return (
-    <Page title={asked.data === undefined ? t('mobile.halls.title') : said(asked.data, 'name')} back="/halls">
-      <QueryBoundary asked={asked}>
+    <Page title={request.data === undefined ? t('mobile.halls.title') : getText(request.data, 'name')} back="/halls">
+      <QueryBoundary asked={request}>
         {(hall) => (
           <>
             <Facts rows={factsOf(hall)} />
@@ -77,11 +77,11 @@ export function Hall({ id }: { id: string }) {
             {exhibits.data !== undefined && exhibits.data.items.length > 0 && (
               <section aria-labelledby="exhibits">
                 <h2 id="exhibits">{t('mobile.halls.exhibits')}</h2>
-                <Rows
+                <LinkList
                   rows={exhibits.data.items.map((exhibit) => ({
                     href: `/exhibits/${exhibit.id}`,
-                    name: said(exhibit, 'name'),
-                    note: [said(exhibit, 'place'), said(exhibit, 'from')].filter(Boolean).join(' · '),
+                    name: getText(exhibit, 'name'),
+                    note: [getText(exhibit, 'place'), getText(exhibit, 'from')].filter(Boolean).join(' · '),
                   }))}
                 />
               </section>
@@ -95,14 +95,14 @@ export function Hall({ id }: { id: string }) {
 
 export function Exhibit({ id }: { id: string }) {
   const t = useT()
-  const asked = useEntry('exhibits', id)
+  const request = useEntry('exhibits', id)
   const factsOf = useFacts('exhibits')
   return (
-    <Page title={asked.data === undefined ? t('mobile.halls.exhibits') : said(asked.data, 'name')} back="/halls">
-      <QueryBoundary asked={asked}>
+    <Page title={request.data === undefined ? t('mobile.halls.exhibits') : getText(request.data, 'name')} back="/halls">
+      <QueryBoundary asked={request}>
         {(exhibit) => (
           <>
-            <Article part={{ title: t('mobile.halls.told'), text: said(exhibit, 'text') }} />
+            <Article part={{ title: t('mobile.halls.told'), text: getText(exhibit, 'text') }} />
             <Facts rows={factsOf(exhibit)} />
           </>
         )}

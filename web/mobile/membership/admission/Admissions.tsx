@@ -2,21 +2,21 @@
 import { useState } from 'react'
 import { Link, Route, Switch, useLocation, useSearch } from 'wouter'
 import { getAdmission, getMyAdmission, listAdmissions } from '#contract/membership/admission'
-import { Application, HandedDown, Joining } from '../../../shared/membership/admission/Beginning.tsx'
+import { AdmissionApplicationForm, QuotaAndBooks, StartFromRoster } from '../../../shared/membership/admission/StartAdmission.tsx'
 import { NextStep, Stages } from '../../../shared/membership/admission/Stages.tsx'
-import { Way } from '../../../shared/membership/admission/Way.tsx'
+import { AdmissionProgress } from '../../../shared/membership/admission/AdmissionProgress.tsx'
 import { daysOf, type Face, lacking, nameAmong, stepInWords } from '../../../shared/membership/admission/translations.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
-import { InPostAt, useSession } from '../../../shared/session.tsx'
+import { OrganisationPostScope, useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Rows } from '../../ui/Rows.tsx'
+import { LinkList } from '../../ui/LinkList.tsx'
 import { ShortForm } from './ShortForm.tsx'
 
-const face: Face = { Form: ShortForm, Link }
+const mobileComponents: Face = { Form: ShortForm, Link }
 
 /** Polling interval in milliseconds. A meeting may be confirmed, or the committee may decide, while the page is open. */
 const refetchInterval = 5000
@@ -25,21 +25,21 @@ export function Admissions() {
   const of = new URLSearchParams(useSearch()).get('of')
   const pages = (
     <Switch>
-      <Route path="/me/admission" component={Mine} />
-      <Route path="/admissions/new" component={New} />
-      <Route path="/admissions/:id">{({ id }) => <One key={id} admissionId={id} />}</Route>
-      <Route component={All} />
+      <Route path="/me/admission" component={MyAdmissionPage} />
+      <Route path="/admissions/new" component={NewAdmissionPage} />
+      <Route path="/admissions/:id">{({ id }) => <AdmissionDetailPage key={id} admissionId={id} />}</Route>
+      <Route component={AdmissionListPage} />
     </Switch>
   )
-  return of === null ? pages : <InPostAt organisationId={of}>{pages}</InPostAt>
+  return of === null ? pages : <OrganisationPostScope organisationId={of}>{pages}</OrganisationPostScope>
 }
 
-const useOrganisation = () => useSession().post?.organisationId ?? ''
+const useOrganisationId = () => useSession().post?.organisationId ?? ''
 
-function All() {
+function AdmissionListPage() {
   const t = useT()
   const [, navigate] = useLocation()
-  const organisationId = useOrganisation()
+  const organisationId = useOrganisationId()
   const [ended, setEnded] = useState(false)
   const request = useOperation(listAdmissions, { params: { organisationId }, query: ended ? { ended: 'yes' } : {} })
   const begin = (
@@ -52,9 +52,9 @@ function All() {
       <QueryBoundary asked={request}>
         {({ items, more, toJoin, quota, books }) => (
           <div className="admission">
-            <HandedDown organisationId={organisationId} face={face} quota={quota} books={books} />
+            <QuotaAndBooks organisationId={organisationId} face={mobileComponents} quota={quota} books={books} />
             {items.length === 0 && <Empty text={t(ended ? 'admission.noneEnded' : 'admission.none')} />}
-            <Rows
+            <LinkList
               rows={items.map((row) => ({
                 href: `/admissions/${row.id}`,
                 name: `${nameAmong(row, items)} · ${t(row.stateWords)}`,
@@ -71,7 +71,12 @@ function All() {
               }))}
             />
             {more && <p className="quiet">{t('admission.more')}</p>}
-            <Joining organisationId={organisationId} face={face} toJoin={toJoin} onBegun={(id) => navigate(`/admissions/${id}`)} />
+            <StartFromRoster
+              organisationId={organisationId}
+              face={mobileComponents}
+              toJoin={toJoin}
+              onBegun={(id) => navigate(`/admissions/${id}`)}
+            />
             <button type="button" className="text" onClick={() => setEnded(!ended)}>
               {t(ended ? 'admission.showOpen' : 'admission.showEnded')}
             </button>
@@ -82,55 +87,62 @@ function All() {
   )
 }
 
-function New() {
+function NewAdmissionPage() {
   const t = useT()
   const [, navigate] = useLocation()
   return (
     <Page title={t('admission.apply')} back="/admissions">
       <div className="admission">
-        <Application organisationId={useOrganisation()} face={face} onBegun={(id) => navigate(`/admissions/${id}`, { replace: true })} />
+        <AdmissionApplicationForm
+          organisationId={useOrganisationId()}
+          face={mobileComponents}
+          onBegun={(id) => navigate(`/admissions/${id}`, { replace: true })}
+        />
       </div>
     </Page>
   )
 }
 
-function One({ admissionId }: { admissionId: string }) {
+function AdmissionDetailPage({ admissionId }: { admissionId: string }) {
   const t = useT()
-  const request = useOperation(getAdmission, { params: { organisationId: useOrganisation(), admissionId } }, { refetchInterval })
+  const request = useOperation(getAdmission, { params: { organisationId: useOrganisationId(), admissionId } }, { refetchInterval })
   return (
     <Page title={request.data?.name ?? t('admission.title')} back="/admissions">
-      <QueryBoundary asked={request}>{(admission) => <Way admission={admission} face={face} />}</QueryBoundary>
+      <QueryBoundary asked={request}>{(admission) => <AdmissionProgress admission={admission} face={mobileComponents} />}</QueryBoundary>
     </Page>
   )
 }
 
-function Mine() {
+function MyAdmissionPage() {
   const t = useT()
   const isMember = useSession().me.member !== null
   const request = useOperation(getMyAdmission, {})
   return (
     <Page title={t('mobile.admission.mine')} back="/me">
       <QueryBoundary asked={request}>
-        {(mine) =>
-          mine === null ? (
+        {(admission) =>
+          admission === null ? (
             <Empty text={t(isMember ? 'admission.mine.before' : 'admission.mine.none')} />
           ) : (
             <div className="admission">
               <p className="quiet">
-                {mine.organisationName} · {t(mine.stateWords)}
+                {admission.organisationName} · {t(admission.stateWords)}
               </p>
-              {mine.next !== null && (
+              {admission.next !== null && (
                 <section className="admission-part">
-                  <NextStep next={mine.next} />
+                  <NextStep next={admission.next} />
                 </section>
               )}
               <section className="admission-part">
                 <h2>{t('admission.mine.ask')}</h2>
                 <Facts
-                  rows={[...mine.ask.map(({ words, value }) => [t(words), value] as const), [t('admission.branch'), mine.organisationName]]}
+                  rows={[
+                    ...admission.ask.map(({ words, value }) => [t(words), value] as const),
+                    [t('admission.branch'), admission.organisationName],
+                  ]}
                 />
               </section>
-              <Stages stages={mine.stages} />
+              <Stages stages={admission.stages} />
             </div>
           )
         }

@@ -1,31 +1,35 @@
 /** A single-page form for a few fields. The draft is stored on the device until it is submitted. */
 import { useState } from 'react'
-import { amissIn, type Answers, asked, given } from '#procedures'
+import { validateAnswer, type Answers, getVisibleFields, pickVisibleAnswers } from '#procedures'
 import type { FormProps } from '../../../shared/membership/admission/translations.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { optionsInOrder } from '../../../shared/options.ts'
-import { draftOf, keepDraft } from '../../../shared/offline/drafts.ts'
-import { showWrong } from '../../../shared/focus.ts'
-import { among } from '../../../shared/questions.ts'
+import { loadDraft, saveDraft } from '../../../shared/offline/drafts.ts'
+import { scrollToError } from '../../../shared/focus.ts'
+import { optionsFrom } from '../../../shared/questions.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { today } from '../../ui/days.ts'
 import { FormField } from '../../ui/form/FormField.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { ProcedureField } from '../../public-services/services/ProcedureField.tsx'
 
 /** A field with more options than this uses a dropdown. */
-const mostSpread = 6
+const maxInlineOptions = 6
 
 export function ShortForm({ form, name, act, before, busy, problem, onSend, onClose }: FormProps) {
   const t = useT()
   const { accountId } = useSession().me
-  const draft = `case.${name}`
-  const [answers, setAnswers] = useState(() => (draftOf(accountId, draft) as Answers | null) ?? before)
-  const [tried, setTried] = useState(false)
-  const questions = asked(form, answers).map(([key, field]) => ({ key, field, fault: amissIn(key, field, answers, { today: today() }) }))
+  const draftKey = `case.${name}`
+  const [answers, setAnswers] = useState(() => (loadDraft(accountId, draftKey) as Answers | null) ?? before)
+  const [submitted, setSubmitted] = useState(false)
+  const questions = getVisibleFields(form, answers).map(([key, field]) => ({
+    key,
+    field,
+    fault: validateAnswer(key, field, answers, { today: today() }),
+  }))
   function change(key: string, value: unknown) {
     setAnswers({ ...answers, [key]: value })
-    keepDraft(accountId, draft, { ...answers, [key]: value })
+    saveDraft(accountId, draftKey, { ...answers, [key]: value })
   }
   return (
     <form
@@ -33,16 +37,16 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
       aria-label={act}
       onSubmit={(event) => {
         event.preventDefault()
-        setTried(true)
-        if (questions.some(({ fault }) => fault !== undefined)) showWrong()
-        else onSend(given(form, answers), () => keepDraft(accountId, draft, null))
+        setSubmitted(true)
+        if (questions.some(({ fault }) => fault !== undefined)) scrollToError()
+        else onSend(pickVisibleAnswers(form, answers), () => saveDraft(accountId, draftKey, null))
       }}
     >
       {questions.map(({ key, field, fault }) => {
-        const wrong = tried && fault !== undefined ? t(fault) : problem?.of(`body.answers.${key}`)
+        const error = submitted && fault !== undefined ? t(fault) : problem?.of(`body.answers.${key}`)
         const options = optionsInOrder(field.options ?? {}).map(([value, words]) => [value, t(words)] as const)
         const onChange = (value: unknown) => change(key, value)
-        if (field.type !== 'one of' || options.length <= mostSpread)
+        if (field.type !== 'one of' || options.length <= maxInlineOptions)
           return (
             <ProcedureField
               key={key}
@@ -50,16 +54,16 @@ export function ShortForm({ form, name, act, before, busy, problem, onSend, onCl
               name={key}
               field={field}
               value={answers[key]}
-              error={wrong}
+              error={error}
               onChange={onChange}
               offerSelf={false}
             />
           )
-        const sorted = among(options.toSorted(([a], [b]) => a.localeCompare(b)))
+        const sorted = optionsFrom(options.toSorted(([a], [b]) => a.localeCompare(b)))
         const dropdown = { ...sorted, type: 'one of', label: t(field.words), none: t('mobile.reviews.choose') } as const
         return (
           <section key={key} className="card question">
-            <FormField definition={dropdown} value={answers[key]} error={wrong} onChange={onChange} />
+            <FormField definition={dropdown} value={answers[key]} error={error} onChange={onChange} />
           </section>
         )
       })}

@@ -3,42 +3,48 @@ import { useState } from 'react'
 import { Route, Switch, useLocation, useSearch } from 'wouter'
 import { getMyDues, getMyReceipt, payForTest, putMyOrder } from '#contract/membership/dues'
 import type { ReturnsOf } from '#contract/operation'
-import { toPay } from '#rules'
+import { calculatePaymentDue } from '#rules'
 import { call } from '../../../shared/client.ts'
-import { type Account, Assessed, Entries, Months, Published } from '../../../shared/membership/dues/Account.tsx'
-import { BookPage } from '../../../shared/membership/dues/BookPage.tsx'
-import { Ask, Sending, Take } from '../../../shared/membership/dues/parts.tsx'
+import {
+  type Account,
+  DuesCalculation,
+  LedgerEntries,
+  MonthlyPayments,
+  PublishedStatement,
+} from '../../../shared/membership/dues/Account.tsx'
+import { DuesLedgerPage } from '../../../shared/membership/dues/DuesLedgerPage.tsx'
+import { DuesField, DuesForm, DuesDownloadButton } from '../../../shared/membership/dues/parts.tsx'
 import { months, paidWords, thisMonth, useWhen, yuan } from '../../../shared/membership/dues/translations.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { may } from '../../party-life/meetings/meeting/gathering.ts'
+import { postHasPermission } from '../../party-life/meetings/meeting/gathering.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { Missing } from '../../ui/Missing.tsx'
+import { NotFoundPage } from '../../ui/NotFoundPage.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Rows } from '../../ui/Rows.tsx'
+import { LinkList } from '../../ui/LinkList.tsx'
 
 export function Dues() {
   return (
     <Switch>
-      <Route path="/dues" component={Mine} />
-      <Route path="/dues/book" component={Book} />
+      <Route path="/dues" component={MyDuesPage} />
+      <Route path="/dues/book" component={DuesLedgerRoute} />
       <Route path="/dues/test-payment/:id">{({ id = '' }: { id?: string }) => <TestPayment orderId={id} />}</Route>
-      <Route component={Missing} />
+      <Route component={NotFoundPage} />
     </Switch>
   )
 }
 
-function Mine() {
+function MyDuesPage() {
   const t = useT()
   return (
     <Page title={t('mobile.dues.mine')} back="/me/life">
       <QueryBoundary asked={useOperation(getMyDues, {})}>
         {({ account, publications, ...branch }) => (
           <div className="dues stack">
-            {account === null ? <p className="nothing">{t('dues.noMember')}</p> : <Own account={account} {...branch} />}
+            {account === null ? <p className="nothing">{t('dues.noMember')}</p> : <MyAccount account={account} {...branch} />}
             {publications.map((year) => (
-              <Published key={`${year.organisationName} ${year.year}`} year={year} />
+              <PublishedStatement key={`${year.organisationName} ${year.year}`} year={year} />
             ))}
           </div>
         )}
@@ -47,43 +53,43 @@ function Mine() {
   )
 }
 
-type OwnProps = Omit<ReturnsOf<typeof getMyDues>, 'account' | 'publications'> & { account: Account }
+type MyAccountProps = Omit<ReturnsOf<typeof getMyDues>, 'account' | 'publications'> & { account: Account }
 
-function Own(props: OwnProps) {
+function MyAccount(props: MyAccountProps) {
   const t = useT()
   const { account, clerks } = props
   return (
     <>
-      {account.assessments.length > 0 && <Pay key={account.paidUntil} {...props} />}
-      <Assessed account={account} />
+      {account.assessments.length > 0 && <PaymentCard key={account.paidUntil} {...props} />}
+      <DuesCalculation account={account} />
       {account.entries.length > 0 && (
         <section className="card">
           <h2>{t('dues.receipts')}</h2>
-          <Entries
+          <LedgerEntries
             entries={account.entries}
             renderActs={({ id: entryId, number }) => (
-              <Take words={t('dues.receipt')} of={number} operation={getMyReceipt} input={{ params: { entryId } }} />
+              <DuesDownloadButton words={t('dues.receipt')} of={number} operation={getMyReceipt} input={{ params: { entryId } }} />
             )}
           />
         </section>
       )}
-      <Months account={account} />
+      <MonthlyPayments account={account} />
       {clerks.length > 0 && <p className="note">{t('dues.seenBy', { names: clerks.join(t('dues.and')) })}</p>}
-      <Rows rows={[{ href: '/services/dues-relief', name: t('dues.askRelief') }]} />
+      <LinkList rows={[{ href: '/services/dues-relief', name: t('dues.askRelief') }]} />
     </>
   )
 }
 
-function Pay({ account, clerks, day, providers }: OwnProps) {
+function PaymentCard({ account, clerks, day, providers }: MyAccountProps) {
   const t = useT()
   const when = useWhen()
-  const [, go] = useLocation()
-  const open = account.months.filter(({ due, paid }) => paid < due).map(({ month }) => month)
-  const [chosen, setChosen] = useState(open.findLast((month) => month <= thisMonth()))
-  const { fen, sentence, late } = toPay(account.months, chosen ?? '', when)
+  const [, navigate] = useLocation()
+  const unpaidMonths = account.months.filter(({ due, paid }) => paid < due).map(({ month }) => month)
+  const [chosen, setChosen] = useState(unpaidMonths.findLast((month) => month <= thisMonth()))
+  const { fen, sentence, late } = calculatePaymentDue(account.months, chosen ?? '', when)
   const order = async (provider: string, orderId: string) => {
     const { payAt } = await call(putMyOrder, { params: { orderId }, body: { provider, until: chosen ?? '', fen } })
-    if (payAt.startsWith('/')) go(payAt)
+    if (payAt.startsWith('/')) navigate(payAt)
     else location.assign(payAt)
   }
   return (
@@ -92,30 +98,35 @@ function Pay({ account, clerks, day, providers }: OwnProps) {
       {chosen !== undefined && <p>{t(sentence)}</p>}
       {late !== null && <p className="late">{t(late)}</p>}
       {clerks.length > 0 && <p className="quiet">{t('dues.payTo', { names: clerks.join(t('dues.and')), day })}</p>}
-      {chosen === undefined && open.length > 0 && providers.length > 0 && (
-        <button type="button" className="text more" onClick={() => setChosen(open[0])}>
+      {chosen === undefined && unpaidMonths.length > 0 && providers.length > 0 && (
+        <button type="button" className="text more" onClick={() => setChosen(unpaidMonths[0])}>
           {t('dues.payAhead')}
         </button>
       )}
-      {chosen !== undefined && open.length > 1 && (
-        <Ask label={t('dues.collect.until')} value={chosen} onChange={setChosen} options={open.map((month) => [month, months(month)])} />
+      {chosen !== undefined && unpaidMonths.length > 1 && (
+        <DuesField
+          label={t('dues.collect.until')}
+          value={chosen}
+          onChange={setChosen}
+          options={unpaidMonths.map((month) => [month, months(month)])}
+        />
       )}
       {fen > 0 &&
         late === null &&
         providers.map(({ code, words }) => (
-          <Sending key={`${code} ${chosen}`} act={t(words)} send={(_said, orderId) => order(code, orderId)} />
+          <DuesForm key={`${code} ${chosen}`} act={t(words)} send={(_values, orderId) => order(code, orderId)} />
         ))}
     </section>
   )
 }
 
-function Book() {
+function DuesLedgerRoute() {
   const t = useT()
   const { post } = useSession()
   return (
     <Page title={t('mobile.dues.book')} back="/meetings">
-      {post !== null && may(post, 'keep:dues', post.organisationId) ? (
-        <BookPage key={post.id} organisationId={post.organisationId} />
+      {post !== null && postHasPermission(post, 'keep:dues', post.organisationId) ? (
+        <DuesLedgerPage key={post.id} organisationId={post.organisationId} />
       ) : (
         <p className="nothing">{t('dues.notForPost')}</p>
       )}
@@ -132,7 +143,7 @@ function TestPayment({ orderId }: { orderId: string }) {
       <section className="card">
         <p className="lead">{yuan(fen)}</p>
         <p>{t('dues.test.hint')}</p>
-        <Sending act={t('dues.test.act')} send={() => call(payForTest, { params: { orderId } })} onDone={() => history.back()} />
+        <DuesForm act={t('dues.test.act')} send={() => call(payForTest, { params: { orderId } })} onDone={() => history.back()} />
       </section>
     </Page>
   )

@@ -16,7 +16,7 @@ import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 
 export function Proposals() {
   const t = useT()
@@ -47,10 +47,12 @@ function Proposal({ name, branchId, to, asksAddressee, why, opening }: ReturnsOf
   const [caseId] = useState(newId)
   const [addressee, setAddressee] = useState('')
   const body = asksAddressee ? { ...opening, answers: { ...opening.answers, addressee } } : opening
-  const [own, there] = [useAction(openMyCase), useAction(openCase)]
-  const { busy, problem } = branchId === null ? own : there
-  async function ask() {
-    await (branchId === null ? own.run({ params: { caseId }, body }) : there.run({ params: { organisationId: branchId, caseId }, body }))
+  const [openAsMember, openAsBranch] = [useAction(openMyCase), useAction(openCase)]
+  const { busy, problem } = branchId === null ? openAsMember : openAsBranch
+  async function requestTransfer() {
+    await (branchId === null
+      ? openAsMember.run({ params: { caseId }, body })
+      : openAsBranch.run({ params: { organisationId: branchId, caseId }, body }))
     navigate(`/cases/${caseId}${branchId === null ? '' : `?of=${branchId}`}`, { replace: true })
   }
   return (
@@ -71,7 +73,7 @@ function Proposal({ name, branchId, to, asksAddressee, why, opening }: ReturnsOf
       <p>{t('transfers.proposed.means')}</p>
       <p className="note">{localize(why)}</p>
       <ErrorMessage problem={problem} />
-      <button type="button" className="button wide" disabled={busy} onClick={() => void ask().catch(() => {})}>
+      <button type="button" className="button wide" disabled={busy} onClick={() => void requestTransfer().catch(() => {})}>
         {t('transfers.proposed.ask')}
       </button>
     </section>

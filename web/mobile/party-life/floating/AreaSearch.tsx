@@ -8,14 +8,14 @@ import { useT } from '../../../shared/i18n.ts'
 import { useRegion } from '../../../shared/installation.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Field } from '../../ui/Field.tsx'
-import { Finder } from '../../ui/Finder.tsx'
-import { OneOf } from '../../ui/OneOf.tsx'
-import { divisionName, wholeCode } from './places.ts'
+import { SearchSelect } from '../../ui/SearchSelect.tsx'
+import { NativeSelect } from '../../ui/NativeSelect.tsx'
+import { divisionName, padAreaCode } from './areaCodes.ts'
 
 /** Users type more characters to narrow the results. */
-const mostFinds = 6
+const maxResults = 6
 
-export interface Place {
+export interface SelectedArea {
   code: string
   name: string
 }
@@ -28,36 +28,41 @@ interface AreaSearchProps {
   /** Searches beyond the served area. */
   wholeProvince?: boolean
   wrong?: string | undefined
-  place: Place | undefined
-  onChange: (place: Place | undefined) => void
+  place: SelectedArea | undefined
+  onChange: (place: SelectedArea | undefined) => void
   /** Receives the search text, so that the caller can repeat the search when back online. */
-  onSought?: ((words: string) => void) | undefined
+  onSought?: ((searchText: string) => void) | undefined
 }
 
 export function AreaSearch({ label, hint, exact = false, wholeProvince = false, wrong, place, onChange, onSought }: AreaSearchProps) {
   const t = useT()
   const [q, setQ] = useState('')
-  const words = q.trim()
+  const searchText = q.trim()
   const region = useRegion()
   const served = wholeProvince ? undefined : (region?.served ?? undefined)
-  const offline = served === undefined || served.code.endsWith('0000000000') ? (region?.divisions ?? []) : [served]
-  const choices = offline.map((area) => ({ value: area.code, name: divisionName(area) }))
+  const offlineAreas = served === undefined || served.code.endsWith('0000000000') ? (region?.divisions ?? []) : [served]
+  const choices = offlineAreas.map((area) => ({ value: area.code, name: divisionName(area) }))
   const request = useOperation(
     searchAreas,
-    { query: { q: words, within: served?.code, limit: mostFinds } },
-    { enabled: words !== '', keep: true },
+    { query: { q: searchText, within: served?.code, limit: maxResults } },
+    { enabled: searchText !== '', keep: true },
   )
   // A form restored from a rejected command has only the area code, so look up the name.
   const unnamed = place?.name === ''
-  const known = useOperation(getArea, { params: { code: wholeCode(place?.code ?? '') } }, { enabled: unnamed })
-  const away = request.error?.code === 'OFFLINE' && request.data === undefined
-  const chosen = place === undefined ? undefined : unnamed ? ((known.data && trailOf(known.data.name, known.data.trail)) ?? '') : place.name
+  const areaRequest = useOperation(getArea, { params: { code: padAreaCode(place?.code ?? '') } }, { enabled: unnamed })
+  const isOffline = request.error?.code === 'OFFLINE' && request.data === undefined
+  const chosen =
+    place === undefined
+      ? undefined
+      : unnamed
+        ? ((areaRequest.data && formatAreaPath(areaRequest.data.name, areaRequest.data.trail)) ?? '')
+        : place.name
   return (
     <>
-      <Finder
+      <SearchSelect
         label={label}
-        hint={away && onSought ? t('mobile.floating.area.later') : (hint ?? t('mobile.floating.area.hint'))}
-        wrong={wrong ?? (away && exact && !onSought ? request.error?.message : undefined)}
+        hint={isOffline && onSought ? t('mobile.floating.area.later') : (hint ?? t('mobile.floating.area.hint'))}
+        wrong={wrong ?? (isOffline && exact && !onSought ? request.error?.message : undefined)}
         chosen={chosen}
         onOther={() => onChange(undefined)}
         emptyText={served && t('mobile.floating.area.notServed', { name: served.shortName })}
@@ -67,7 +72,7 @@ export function AreaSearch({ label, hint, exact = false, wholeProvince = false, 
           onSought?.(typed)
         }}
         finds={
-          words === ''
+          searchText === ''
             ? undefined
             : request.data?.items.map(({ code, name, trail }) => ({
                 key: code,
@@ -75,15 +80,15 @@ export function AreaSearch({ label, hint, exact = false, wholeProvince = false, 
                 note: trail.map((above) => above.name).join(' › '),
                 onChoose: () => {
                   setQ('')
-                  onChange({ code, name: trailOf(name, trail) })
+                  onChange({ code, name: formatAreaPath(name, trail) })
                 },
               }))
         }
       />
-      {away && !exact && chosen === undefined && (
+      {isOffline && !exact && chosen === undefined && (
         <Field label={t('mobile.floating.area.prefecture')} hint={t('mobile.floating.area.away')}>
           {(attributes) => (
-            <OneOf
+            <NativeSelect
               {...attributes}
               none={t('mobile.floating.area.choose')}
               value=""
@@ -98,5 +103,5 @@ export function AreaSearch({ label, hint, exact = false, wholeProvince = false, 
 }
 
 /** Formats an area as 昆明市 › 官渡区. Omits the province, which is always the same. */
-const trailOf = (name: string, trail: readonly { name: string }[]) =>
+const formatAreaPath = (name: string, trail: readonly { name: string }[]) =>
   [...trail.slice(1).map((above) => above.name), ...(trail.at(-1)?.name === name ? [] : [name])].join(' › ')

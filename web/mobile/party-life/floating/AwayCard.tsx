@@ -1,15 +1,15 @@
 /** Home page card for a floating member: registration status, next step, and a link to the pass. */
 import { Link } from 'wouter'
-import { floatStateWords, isAway } from '#rules'
+import { floatStateLabels, isAway } from '#rules'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { Icon } from '../../ui/Icon.tsx'
-import { byUrgency, nextNameOf, nextOf, type Registration } from './words.ts'
+import { sortByUrgency, getNextStepKey, getNextStepValues, type Registration } from './model.ts'
 
 export function AwayCard({ registration }: { registration: Registration }) {
   const t = useT()
   const localize = useLocalize()
   if (!isAway(registration.state)) return null
-  const late = byUrgency(registration.clocks).find((clock) => clock.late)
+  const late = sortByUrgency(registration.clocks).find((clock) => clock.late)
   return (
     <section aria-labelledby="away">
       <h2 id="away">{t('mobile.floating.card.title')}</h2>
@@ -17,13 +17,15 @@ export function AwayCard({ registration }: { registration: Registration }) {
         <h3>
           <Link href="/floating" className="year-link">
             <span>
-              {[registration.destinationName, localize(floatStateWords[registration.state])].filter((part) => part !== '').join(' · ')}
+              {[registration.destinationName, localize(floatStateLabels[registration.state])].filter((part) => part !== '').join(' · ')}
             </span>
             <Icon name="forward" />
           </Link>
         </h3>
         <p className={late === undefined ? 'quiet' : 'late'}>
-          {late === undefined ? t(`mobile.floating.next.${nextNameOf(registration)}`, nextOf(registration)) : localize(late.sentence)}
+          {late === undefined
+            ? t(`mobile.floating.next.${getNextStepKey(registration)}`, getNextStepValues(registration))
+            : localize(late.sentence)}
         </p>
         <div className="card-acts">
           {registration.may.includes('REPORT_IN') ? (

@@ -8,8 +8,8 @@ import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { today } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { periodName } from '../../../shared/period.ts'
-import { Why } from '../../ui/Why.tsx'
-import type { Credit } from './words.ts'
+import { RuleSheet } from '../../ui/RuleSheet.tsx'
+import type { Credit } from './model.ts'
 
 const isMet = ({ credit }: Credit) => credit === 'MET_AT_HOME' || credit === 'MET_AT_HOST'
 
@@ -19,8 +19,8 @@ const isPast = ({ credit, periodEnd }: Credit) => credit === 'OPEN' && periodEnd
 export function Credits({ credits }: { credits: readonly Credit[] }) {
   const t = useT()
   const localize = useLocalize()
-  const [asking, setAsking] = useState<Credit>()
-  const line = ({ kind, period }: Credit) =>
+  const [explained, setExplained] = useState<Credit>()
+  const formatTitle = ({ kind, period }: Credit) =>
     t('mobile.floating.credit.line', { kind: t(segmentKinds.words[kind]), period: periodName(period, t) })
   const isOpen = (credit: Credit) => credit.credit === 'OPEN' && !isPast(credit)
   const open = credits.filter(isOpen)
@@ -32,8 +32,8 @@ export function Credits({ credits }: { credits: readonly Credit[] }) {
           {open.map((credit) => (
             <li key={`${credit.ruleId} ${credit.period}`} className="card">
               <div className="apart">
-                <b>{line(credit)}</b>
-                <button type="button" className="text" onClick={() => setAsking(credit)}>
+                <b>{formatTitle(credit)}</b>
+                <button type="button" className="text" onClick={() => setExplained(credit)}>
                   {t('mobile.duty.why')}
                 </button>
               </div>
@@ -47,7 +47,7 @@ export function Credits({ credits }: { credits: readonly Credit[] }) {
         <ul className="rows card">
           {others.map((credit) => (
             <li key={`${credit.ruleId} ${credit.period}`}>
-              <button type="button" className="row-button" aria-haspopup="dialog" onClick={() => setAsking(credit)}>
+              <button type="button" className="row-button" aria-haspopup="dialog" onClick={() => setExplained(credit)}>
                 <span>
                   {t(segmentKinds.words[credit.kind])}
                   <small>{periodName(credit.period, t)}</small>
@@ -62,7 +62,9 @@ export function Credits({ credits }: { credits: readonly Credit[] }) {
           ))}
         </ul>
       )}
-      {asking !== undefined && <Why ruleId={asking.ruleId} sentence={asking.sentence} onClose={() => setAsking(undefined)} />}
+      {explained !== undefined && (
+        <RuleSheet ruleId={explained.ruleId} sentence={explained.sentence} onClose={() => setExplained(undefined)} />
+      )}
     </>
   )
 }

@@ -7,12 +7,12 @@ import { useRegion } from '../../../shared/installation.ts'
 import { otherProvinces } from '../../../shared/provinces.ts'
 import { Choice } from '../../ui/Choice.tsx'
 import { Field } from '../../ui/Field.tsx'
-import { OneOf } from '../../ui/OneOf.tsx'
+import { NativeSelect } from '../../ui/NativeSelect.tsx'
 import { AreaSearch } from './AreaSearch.tsx'
-import { isInside, provinceOf } from './places.ts'
+import { isInsideProvince, provinceOf } from './areaCodes.ts'
 
 /** The form values of a destination. */
-export interface Going {
+export interface DestinationValues {
   inside: boolean
   code: string
   name: string
@@ -21,13 +21,13 @@ export interface Going {
   fixed: boolean
 }
 
-export const nowhere: Going = { inside: true, code: '', name: '', place: '', unit: '', fixed: false }
+export const emptyDestination: DestinationValues = { inside: true, code: '', name: '', place: '', unit: '', fixed: false }
 
 /**
  * Converts form values to the API shape. The platform has no area data outside the province, so there the province name is prepended to
  * `place`.
  */
-export const destinationOf = ({ inside, code, name, place, unit, fixed }: Going): z.output<typeof DestinationShape> => ({
+export const toDestination = ({ inside, code, name, place, unit, fixed }: DestinationValues): z.output<typeof DestinationShape> => ({
   areaCode: code,
   place: inside ? place.trim() : `${name}${place.trim()}`,
   unit: unit.trim(),
@@ -39,25 +39,29 @@ export const destinationOf = ({ inside, code, name, place, unit, fixed }: Going)
  * @param name the area name if inside the province; '' if only the code is known
  * @param nameOf returns a province's Chinese name
  */
-export function goingAgain(destination: z.input<typeof DestinationShape>, name: string, nameOf: (province: string) => string): Going {
+export function toDestinationValues(
+  destination: z.input<typeof DestinationShape>,
+  name: string,
+  nameOf: (province: string) => string,
+): DestinationValues {
   const { areaCode, place = '', unit = '', fixed } = destination
-  if (isInside(areaCode)) return { inside: true, code: areaCode, name, place, unit, fixed }
+  if (isInsideProvince(areaCode)) return { inside: true, code: areaCode, name, place, unit, fixed }
   const province = provinceOf(areaCode)
   return { inside: false, code: province, name: nameOf(province), place: place.replace(nameOf(province), ''), unit, fixed }
 }
 
 interface DestinationFieldsProps {
-  going: Going
+  going: DestinationValues
   problem: Problem | null
-  onChange: (going: Going) => void
+  onChange: (going: DestinationValues) => void
 }
 
 export function DestinationFields({ going, problem, onChange }: DestinationFieldsProps) {
   const t = useT()
-  const own = useRegion()?.province.code
-  const province = own === undefined ? '' : t(dynamicKey(`mobile.floating.place.${own}0000`))
-  const change = (part: Partial<Going>) => onChange({ ...going, ...part })
-  const wrong = problem?.of('body.destination.areaCode')
+  const provinceCode = useRegion()?.province.code
+  const province = provinceCode === undefined ? '' : t(dynamicKey(`mobile.floating.place.${provinceCode}0000`))
+  const change = (part: Partial<DestinationValues>) => onChange({ ...going, ...part })
+  const areaError = problem?.of('body.destination.areaCode')
   return (
     <>
       <Choice
@@ -73,14 +77,14 @@ export function DestinationFields({ going, problem, onChange }: DestinationField
         <AreaSearch
           wholeProvince
           label={t('mobile.floating.form.area')}
-          wrong={wrong}
+          wrong={areaError}
           place={going.code === '' ? undefined : { code: going.code, name: going.name }}
           onChange={(place) => change({ code: place?.code ?? '', name: place?.name ?? '' })}
         />
       ) : (
-        <Field label={t('mobile.floating.form.province')} wrong={wrong}>
+        <Field label={t('mobile.floating.form.province')} wrong={areaError}>
           {(attributes) => (
-            <OneOf
+            <NativeSelect
               {...attributes}
               none={t('mobile.floating.area.choose')}
               value={going.code}

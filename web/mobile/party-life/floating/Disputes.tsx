@@ -1,17 +1,17 @@
 /** Lists members' disputes about their participation records at this organisation, each with a reply form (答复异议). */
 import { useState } from 'react'
 import { answerDispute, listParticipations, participationStates } from '#contract/party-life/participations'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Field } from '../../ui/Field.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
-import type { Participation } from './words.ts'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
+import type { Participation } from './model.ts'
 
 export function Disputes({ organisationId }: { organisationId: string }) {
   const request = useOperation(listParticipations, { params: { organisationId }, query: { disputed: 'true' } })
-  const here = (request.data?.items ?? []).filter(({ hostId, homeId }) => (hostId ?? homeId) === organisationId)
-  return here.map((one) => <Dispute key={one.id} organisationId={organisationId} participation={one} />)
+  const disputed = (request.data?.items ?? []).filter(({ hostId, homeId }) => (hostId ?? homeId) === organisationId)
+  return disputed.map((participation) => <Dispute key={participation.id} organisationId={organisationId} participation={participation} />)
 }
 
 function Dispute({ organisationId, participation }: { organisationId: string; participation: Participation }) {
@@ -28,7 +28,7 @@ function Dispute({ organisationId, participation }: { organisationId: string; pa
   return (
     <article className="card">
       <h3>{name}</h3>
-      <p className="quiet">{[showDay(on, language), title, t(participationStates.words[attendance])].join(' · ')}</p>
+      <p className="quiet">{[formatDate(on, language), title, t(participationStates.words[attendance])].join(' · ')}</p>
       <p>{dispute?.text}</p>
       <Field label={t('mobile.floating.turns.answer')} wrong={problem?.of('body.text')}>
         {(attributes) => <input {...attributes} maxLength={200} value={text} onChange={(event) => setText(event.target.value)} />}

@@ -1,8 +1,8 @@
 /** Bottom sheet where the member selects their free times in a week (合我的班次). */
 import { useT } from '../../../shared/i18n.ts'
 import { Chips } from '../../ui/Chips.tsx'
-import { BottomSheet } from '../../ui/Sheet.tsx'
-import { type FreeTime, parts, weekdays } from './freeTimes.ts'
+import { BottomSheet } from '../../ui/BottomSheet.tsx'
+import { type FreeTime, dayParts, weekdays } from './freeTimes.ts'
 
 interface FreeTimesSheetProps {
   free: readonly FreeTime[]
@@ -25,7 +25,7 @@ export function FreeTimesSheet({ free, onChange, onClose }: FreeTimesSheetProps)
               label={name}
               quiet
               chosen={free.filter((time) => time.startsWith(day))}
-              options={parts.map((part) => ({ value: `${day}${part}` as const, name: t(`mobile.floating.free.part.${part}`) }))}
+              options={dayParts.map((part) => ({ value: `${day}${part}` as const, name: t(`mobile.floating.free.part.${part}`) }))}
               onChange={(chosen) => onChange([...free.filter((time) => !time.startsWith(day)), ...chosen])}
             />
           </div>

@@ -4,7 +4,7 @@ import { Link } from 'wouter'
 import type { z } from 'zod'
 import { getMyFloating } from '#contract/party-life/floating'
 import { type HostPlace as HostPlaceShape, listHosts } from '#contract/party-life/hosts'
-import { showMoment } from '../../../shared/dates.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useRegion } from '../../../shared/installation.ts'
 import { useOperation } from '../../../shared/query.ts'
@@ -12,8 +12,8 @@ import { Empty, Failed, Loading } from '../../../shared/states.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { AreaSearch, type Place } from './AreaSearch.tsx'
-import { beginOf, divisionName } from './places.ts'
+import { AreaSearch, type SelectedArea } from './AreaSearch.tsx'
+import { getAreaPrefix, divisionName } from './areaCodes.ts'
 
 type HostPlace = z.output<typeof HostPlaceShape>
 
@@ -22,15 +22,15 @@ const countyDigits = 6
 
 export function Hosts() {
   const t = useT()
-  const my = useOperation(getMyFloating, {})
-  const registration = my.data?.registration ?? null
-  const [chosen, setChosen] = useState<Place | 'none'>()
+  const floating = useOperation(getMyFloating, {})
+  const registration = floating.data?.registration ?? null
+  const [chosen, setChosen] = useState<SelectedArea | 'none'>()
   const [q, setQ] = useState('')
   // Default to the whole prefecture, because the nearest host may be in a neighbouring county.
-  const near = useRegion()?.divisions.find(({ code }) => registration?.destination.areaCode.startsWith(beginOf(code)))
-  const place = chosen ?? (near === undefined ? 'none' : { code: near.code, name: divisionName(near) })
-  const areaCode = place === 'none' ? undefined : beginOf(place.code).slice(0, countyDigits)
-  const request = useOperation(listHosts, { query: { areaCode, q: q.trim() } }, { enabled: !my.isLoading, keep: true })
+  const prefecture = useRegion()?.divisions.find(({ code }) => registration?.destination.areaCode.startsWith(getAreaPrefix(code)))
+  const place = chosen ?? (prefecture === undefined ? 'none' : { code: prefecture.code, name: divisionName(prefecture) })
+  const areaCode = place === 'none' ? undefined : getAreaPrefix(place.code).slice(0, countyDigits)
+  const request = useOperation(listHosts, { query: { areaCode, q: q.trim() } }, { enabled: !floating.isLoading, keep: true })
   const mayReport = registration?.may.includes('REPORT_IN') === true
   return (
     <Page title={t('mobile.floating.hosts.title')} back="/floating">
@@ -102,7 +102,7 @@ function HostCard({ host, mayReport, isMine }: HostCardProps) {
               <li key={gatheringId}>
                 <b>{title}</b>
                 <small>
-                  {showMoment(plannedStart, language)}
+                  {formatDateTime(plannedStart, language)}
                   {place !== '' && <> · {place}</>}
                 </small>
               </li>

@@ -16,15 +16,15 @@ import { useDraft } from '../meetings/meeting/draft.ts'
 import { today } from '../../ui/days.ts'
 import { Choice } from '../../ui/Choice.tsx'
 import { Field } from '../../ui/Field.tsx'
-import { People } from '../../ui/People.tsx'
-import { Why } from '../../ui/Why.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
-import { type Refused, useRefused } from '../../portal/sync/useRefused.ts'
-import { DestinationFields, destinationOf, goingAgain, type Going, nowhere } from './DestinationFields.tsx'
-import { areaNameOf, type MyFloating, type Registration } from './words.ts'
+import { PersonSelect } from '../../ui/PersonSelect.tsx'
+import { RuleSheet } from '../../ui/RuleSheet.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
+import { type RejectedCommand, useRejectedCommand } from '../../portal/sync/useRejectedCommand.ts'
+import { DestinationFields, toDestination, toDestinationValues, type DestinationValues, emptyDestination } from './DestinationFields.tsx'
+import { areaNameOf, type MyFloating, type Registration } from './model.ts'
 
 /** Errors for these paths appear beside their fields. */
-const fields = ['body.destination', 'body.reason', 'body.outOn', 'body.expectedBackOn', 'body.contactId']
+const inlineErrorPaths = ['body.destination', 'body.reason', 'body.outOn', 'body.expectedBackOn', 'body.contactId']
 
 interface RegistrationFormProps {
   my: MyFloating
@@ -33,9 +33,9 @@ interface RegistrationFormProps {
   onDone: () => void
 }
 
-interface Typed {
+interface RegistrationValues {
   reason: (typeof floatReasons)[number]
-  going: Going
+  going: DestinationValues
   outOn: string
   backOn: string
   contactId: string
@@ -46,22 +46,25 @@ interface Typed {
 /** Waits for the offline store to open, so that a rejected submission can prefill the form. */
 export function RegistrationForm(props: RegistrationFormProps) {
   const { open } = useSync()
-  const refused = useRefused(registerMyself, props.before && { registrationId: props.before.id })
-  return open ? <Form {...props} refused={refused} /> : <Loading />
+  const rejected = useRejectedCommand(registerMyself, props.before && { registrationId: props.before.id })
+  return open ? <Form {...props} refused={rejected} /> : <Loading />
 }
 
-function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused: Refused<typeof registerMyself> | undefined }) {
+function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused: RejectedCommand<typeof registerMyself> | undefined }) {
   const t = useT()
-  const first = refused?.body ?? before
+  const initial = refused?.body ?? before
   const [id] = useState(() => before?.id ?? refused?.params.registrationId ?? newId())
   const nameOf = (province: string) => t(dynamicKey(`mobile.floating.place.${province}`), { lng: 'zh' })
   const { me } = useSession()
-  const draft = useDraft<Typed>(`away.${before?.id ?? ''}`, me.accountId, {
-    reason: first?.reason ?? 'WORK',
-    going: first === undefined ? nowhere : goingAgain(first.destination, refused || !before ? '' : areaNameOf(before), nameOf),
-    outOn: first?.outOn ?? today(),
-    backOn: first?.expectedBackOn ?? '',
-    contactId: first?.contactId ?? '',
+  const draft = useDraft<RegistrationValues>(`away.${before?.id ?? ''}`, me.accountId, {
+    reason: initial?.reason ?? 'WORK',
+    going:
+      initial === undefined
+        ? emptyDestination
+        : toDestinationValues(initial.destination, refused || !before ? '' : areaNameOf(before), nameOf),
+    outOn: initial?.outOn ?? today(),
+    backOn: initial?.expectedBackOn ?? '',
+    contactId: initial?.contactId ?? '',
     version: before?.version,
   })
   const { reason, going, outOn, backOn, contactId, version } = draft.value
@@ -74,7 +77,7 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
     event.preventDefault()
     const body = {
       reason,
-      destination: destinationOf(going),
+      destination: toDestination(going),
       outOn,
       expectedBackOn,
       contactId: contactId === '' ? null : contactId,
@@ -125,7 +128,7 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
         <p className="note">{t('mobile.floating.form.backHint')}</p>
         <Field label={t('mobile.floating.form.contact')} hint={t('mobile.floating.form.contactHint')} wrong={problem?.of('body.contactId')}>
           {(attributes) => (
-            <People
+            <PersonSelect
               {...attributes}
               none={t('mobile.floating.form.contactNone')}
               people={my.contacts}
@@ -135,8 +138,8 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
           )}
         </Field>
       </section>
-      {outOn !== '' && <Advised outOn={outOn} expectedBackOn={expectedBackOn} fixed={going.fixed} />}
-      <ErrorMessage problem={problem} except={fields} />
+      {outOn !== '' && <AdviceCard outOn={outOn} expectedBackOn={expectedBackOn} fixed={going.fixed} />}
+      <ErrorMessage problem={problem} except={inlineErrorPaths} />
       <button type="submit" className="button wide" disabled={busy || going.code === '' || outOn === ''}>
         {t(before === undefined ? 'mobile.floating.form.send' : 'mobile.floating.form.change')}
       </button>
@@ -148,22 +151,22 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
 }
 
 /** Shows the rules' advice for the current form values. */
-function Advised(departure: Parameters<typeof departureAdvice>[0]) {
+function AdviceCard(departure: Parameters<typeof departureAdvice>[0]) {
   const t = useT()
   const localize = useLocalize()
-  const [asking, setAsking] = useState(false)
+  const [isRuleOpen, setRuleOpen] = useState(false)
   const { me } = useSession()
   const { advice, ruleId, sentence } = departureAdvice(departure, me.member?.county ?? '')
   return (
     <section className="card ok-edge" aria-live="polite" aria-label={t('mobile.floating.advice.title')}>
       <div className="apart">
         <b>{t(`mobile.floating.advice.${advice}`)}</b>
-        <button type="button" className="text" onClick={() => setAsking(true)}>
+        <button type="button" className="text" onClick={() => setRuleOpen(true)}>
           {t('mobile.duty.why')}
         </button>
       </div>
       <p className="quiet">{localize(sentence)}</p>
-      {asking && <Why ruleId={ruleId} sentence={sentence} onClose={() => setAsking(false)} />}
+      {isRuleOpen && <RuleSheet ruleId={ruleId} sentence={sentence} onClose={() => setRuleOpen(false)} />}
     </section>
   )
 }

@@ -9,9 +9,9 @@ import { useAction, useOperation } from '../../../shared/query.ts'
 import { thisYear, today } from '../../ui/days.ts'
 import { Field } from '../../ui/Field.tsx'
 import { FormSheet } from '../../ui/FormSheet.tsx'
-import { useRefused } from '../../portal/sync/useRefused.ts'
-import { DestinationFields, destinationOf, goingAgain, type Going, nowhere } from './DestinationFields.tsx'
-import type { Registration } from './words.ts'
+import { useRejectedCommand } from '../../portal/sync/useRejectedCommand.ts'
+import { DestinationFields, toDestination, toDestinationValues, type DestinationValues, emptyDestination } from './DestinationFields.tsx'
+import type { Registration } from './model.ts'
 
 interface StepProps {
   registration: Registration
@@ -23,32 +23,34 @@ export function StepSheet({ registration, way: action, onClose }: StepProps & { 
   const t = useT()
   const { id, homeName: branch, hostName: host } = registration
   const { asks = {} } = floatSteps[action]
-  const last = useRefused(takeMyStep, { registrationId: id })
-  const refused = last?.body.action === action ? last : undefined
-  const [stepId] = useState(() => refused?.params.stepId ?? newId())
-  const { run, busy, problem: now } = useAction(takeMyStep)
-  const problem = now ?? refused?.problem ?? null
-  const sent = refused?.body.destination
-  const [going, setGoing] = useState<Going>(() =>
-    sent ? goingAgain(sent, '', (province) => t(dynamicKey(`mobile.floating.place.${province}`), { lng: 'zh' })) : nowhere,
+  const lastRejected = useRejectedCommand(takeMyStep, { registrationId: id })
+  const rejected = lastRejected?.body.action === action ? lastRejected : undefined
+  const [stepId] = useState(() => rejected?.params.stepId ?? newId())
+  const { run, busy, problem: submitError } = useAction(takeMyStep)
+  const problem = submitError ?? rejected?.problem ?? null
+  const sent = rejected?.body.destination
+  const [destinationValues, setDestinationValues] = useState<DestinationValues>(() =>
+    sent
+      ? toDestinationValues(sent, '', (province) => t(dynamicKey(`mobile.floating.place.${province}`), { lng: 'zh' }))
+      : emptyDestination,
   )
-  const [own, setOwn] = useState(refused?.body.note)
+  const [editedNote, setEditedNote] = useState(rejected?.body.note)
   // Prefill the report from the ledger, so that the member does not retype recorded facts.
   const { draft } = useOperation(getMyLedger, { params: { year: thisYear() } }, { enabled: action === 'REPORT_BACK' }).data ?? {}
-  const text = own ?? draft ?? ''
+  const text = editedNote ?? draft ?? ''
   const note = text.trim()
   return (
     <FormSheet
       title={t(`mobile.floating.step.${action}`)}
       act={t(`mobile.floating.send.${action}`)}
-      ready={asks.destination === undefined ? text.trim() !== '' : going.code !== ''}
+      ready={asks.destination === undefined ? text.trim() !== '' : destinationValues.code !== ''}
       busy={busy}
       problem={problem}
       fields={['body.destination', 'body.note']}
       onSend={() =>
         run({
           params: { registrationId: id, stepId },
-          body: { action, on: today(), ...(asks.destination === undefined ? { note } : { destination: destinationOf(going) }) },
+          body: { action, on: today(), ...(asks.destination === undefined ? { note } : { destination: toDestination(destinationValues) }) },
         })
       }
       onClose={onClose}
@@ -56,7 +58,7 @@ export function StepSheet({ registration, way: action, onClose }: StepProps & { 
       {asks.destination !== undefined && (
         <>
           <p>{t(host === '' ? 'mobile.floating.move.before' : 'mobile.floating.move.leaves', { host })}</p>
-          <DestinationFields going={going} problem={problem} onChange={setGoing} />
+          <DestinationFields going={destinationValues} problem={problem} onChange={setDestinationValues} />
         </>
       )}
       {asks.note !== undefined && (
@@ -68,7 +70,7 @@ export function StepSheet({ registration, way: action, onClose }: StepProps & { 
           wrong={problem?.of('body.note')}
         >
           {(attributes) => (
-            <textarea {...attributes} rows={8} maxLength={1000} value={text} onChange={(event) => setOwn(event.target.value)} />
+            <textarea {...attributes} rows={8} maxLength={1000} value={text} onChange={(event) => setEditedNote(event.target.value)} />
           )}
         </Field>
       )}
@@ -77,7 +79,7 @@ export function StepSheet({ registration, way: action, onClose }: StepProps & { 
 }
 
 /** Form to change the expected return date. The home branch is notified. */
-export function BackSheet({ registration, onClose }: StepProps) {
+export function ReturnDateSheet({ registration, onClose }: StepProps) {
   const t = useT()
   const { id, reason, destination, outOn, contactId, note, version } = registration
   const [backOn, setBackOn] = useState(registration.expectedBackOn ?? '')

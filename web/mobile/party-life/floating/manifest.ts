@@ -8,7 +8,7 @@ export const floating: Feature = {
   pages: [
     page('/floating/*?', async () => (await import('./Floating.tsx')).Floating),
     page('/pass', async () => (await chunk()).Pass),
-    page('/meetings/:organisationId/:gatheringId/door', async () => (await chunk()).Door, { switchPost: true }),
+    page('/meetings/:organisationId/:gatheringId/door', async () => (await chunk()).DoorCheckPage, { switchPost: true }),
   ],
   menu: [
     { section: 'services', order: 40, href: '/floating', title: { zh: '外出登记', en: 'Going away' }, visible: isMember },

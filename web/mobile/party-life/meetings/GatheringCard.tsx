@@ -1,13 +1,13 @@
 /** List card for a gathering: date, title, place, state and the user's main action. */
 import { Link } from 'wouter'
 import { gatheringModes, segmentKinds } from '#contract/party-life/meetings'
-import { isGoing, isSettled } from '#rules'
-import { dayOf, showTime } from '../../../shared/dates.ts'
+import { isGatheringUnderway, isGatheringConfirmed } from '#rules'
+import { dayOf, formatTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { type Attendance, type GatheringRow, pathOf } from './meeting/gathering.ts'
-import { Mine } from './meeting/Mine.tsx'
-import { StateWord } from './meeting/StateWord.tsx'
-import { showWeekday } from '../../ui/days.ts'
+import { type Attendance, type GatheringRow, gatheringHref } from './meeting/gathering.ts'
+import { MyAttendanceStatus } from './meeting/MyAttendanceStatus.tsx'
+import { GatheringStateLabel } from './meeting/GatheringStateLabel.tsx'
+import { formatWeekday } from '../../ui/days.ts'
 
 interface GatheringCardProps {
   gathering: GatheringRow
@@ -23,32 +23,32 @@ export function GatheringCard({ gathering, my, named = false, action }: Gatherin
   const language = useLanguage()
   const day = dayOf(new Date(gathering.plannedStart))
   const kinds = gathering.segments.map(({ kind }) => t(segmentKinds.words[kind])).join(' + ')
-  const counted = (isGoing(gathering.state) || isSettled(gathering.state)) && gathering.expected > 0
+  const showsCounts = (isGatheringUnderway(gathering.state) || isGatheringConfirmed(gathering.state)) && gathering.expected > 0
   return (
     <article className="card meeting-card">
       <div className="day" aria-hidden="true">
         <b>{Number(day.slice(8))}</b>
-        <span>{showWeekday(day, language)}</span>
+        <span>{formatWeekday(day, language)}</span>
       </div>
       <div className="meeting-words">
         <h3>
-          <Link href={pathOf(gathering)} className="cover">
+          <Link href={gatheringHref(gathering)} className="cover">
             {gathering.title}
           </Link>
         </h3>
         <p>
           <span className="unseen">{t('mobile.meetings.dayUnseen', { month: Number(day.slice(5, 7)), day: Number(day.slice(8)) })} </span>
-          {showTime(gathering.plannedStart, language)} ·{' '}
+          {formatTime(gathering.plannedStart, language)} ·{' '}
           {gathering.place === '' ? t(gatheringModes.words[gathering.mode]) : gathering.place}
         </p>
         {kinds !== gathering.title && <p className="quiet">{kinds}</p>}
         {named && <p className="quiet">{gathering.organisationName}</p>}
         <p className="meeting-state">
-          <StateWord id={gathering.id} state={gathering.state} late={gathering.lateEntry} />
-          {counted && (
+          <GatheringStateLabel id={gathering.id} state={gathering.state} late={gathering.lateEntry} />
+          {showsCounts && (
             <span className="quiet">{t('mobile.meetings.counted', { present: gathering.present, expected: gathering.expected })}</span>
           )}
-          {my !== null && my !== undefined && my.state !== 'EXPECTED' && <Mine my={my} />}
+          {my !== null && my !== undefined && my.state !== 'EXPECTED' && <MyAttendanceStatus my={my} />}
         </p>
         {action !== undefined && (
           <Link href={action.href} className={action.quiet === true ? 'button outline small' : 'button small'}>

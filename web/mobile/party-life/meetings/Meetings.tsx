@@ -4,54 +4,57 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { listGatherings, listMyGatherings, segmentKinds } from '#contract/party-life/meetings'
-import { isOver } from '#rules'
+import { isGatheringFinished } from '#rules'
 import { dayOf } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useLargeText } from '../../../shared/appearance.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty, Failed, Loading } from '../../../shared/states.tsx'
-import { type GatheringRow, may, type MyGathering } from './meeting/gathering.ts'
+import { type GatheringRow, postHasPermission, type MyGathering } from './meeting/gathering.ts'
 import { Choice } from '../../ui/Choice.tsx'
-import { addMonths, firstOf, lastOf, showMonth, today } from '../../ui/days.ts'
+import { addMonths, firstDayOfMonth, lastDayOfMonth, formatMonth, today } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Rows } from '../../ui/Rows.tsx'
+import { LinkList } from '../../ui/LinkList.tsx'
 import { menuEntries } from '../../ui/menu.ts'
 import { GatheringCard } from './GatheringCard.tsx'
 
-type Reach = 'branch' | 'mine'
+type ListScope = 'branch' | 'mine'
 
 export function Meetings() {
   const t = useT()
   const language = useLanguage()
-  const elder = useLargeText()
+  const isLargeText = useLargeText()
   const session = useSession()
   const { me, post } = session
-  const plans = may(post, 'write:gathering', post?.organisationId)
-  const reads = may(post, 'read:gathering') && !may(post, 'attend:gathering')
-  const [reach, setReach] = useState<Reach>(reads ? 'branch' : 'mine')
+  const canPlan = postHasPermission(post, 'write:gathering', post?.organisationId)
+  const canReadBranch = postHasPermission(post, 'read:gathering') && !postHasPermission(post, 'attend:gathering')
+  const [listScope, setListScope] = useState<ListScope>(canReadBranch ? 'branch' : 'mine')
   const [month, setMonth] = useState(today().slice(0, 7))
   const [kind, setKind] = useState('')
   const branch = useOperation(
     listGatherings,
-    { params: { organisationId: post?.organisationId ?? '' }, query: { from: firstOf(month), until: lastOf(month), limit: 200 } },
-    { enabled: reach === 'branch' },
+    {
+      params: { organisationId: post?.organisationId ?? '' },
+      query: { from: firstDayOfMonth(month), until: lastDayOfMonth(month), limit: 200 },
+    },
+    { enabled: listScope === 'branch' },
   )
-  const mine = useOperation(listMyGatherings, { query: { month, limit: 200 } }, { enabled: reach === 'mine' })
-  const asked = reach === 'branch' ? branch : mine
-  const rows = ((asked.data?.items ?? []) as (GatheringRow & Partial<MyGathering>)[]).filter(
+  const myGatherings = useOperation(listMyGatherings, { query: { month, limit: 200 } }, { enabled: listScope === 'mine' })
+  const request = listScope === 'branch' ? branch : myGatherings
+  const rows = ((request.data?.items ?? []) as (GatheringRow & Partial<MyGathering>)[]).filter(
     ({ segments }) => kind === '' || segments.some((segment) => segment.kind === kind),
   )
   const now = today()
-  const isNext = (row: GatheringRow) => !isOver(row.state) && dayOf(new Date(row.plannedStart)) >= now
+  const isNext = (row: GatheringRow) => !isGatheringFinished(row.state) && dayOf(new Date(row.plannedStart)) >= now
   const next = rows.filter(isNext).sort((a, b) => a.plannedStart.localeCompare(b.plannedStart))
   const past = rows.filter((row) => !isNext(row)).sort((a, b) => b.plannedStart.localeCompare(a.plannedStart))
   return (
     <Page
       title={t('mobile.meetings.title')}
       aside={
-        plans && (
+        canPlan && (
           <Link href="/meetings/plan" className="button small">
             <Icon name="plus" />
             {t('mobile.meetings.plan')}
@@ -63,25 +66,25 @@ export function Meetings() {
         <button type="button" className="plain" aria-label={t('mobile.meetings.earlier')} onClick={() => setMonth(addMonths(month, -1))}>
           <Icon name="back" />
         </button>
-        <h2 aria-live="polite">{showMonth(month, language)}</h2>
+        <h2 aria-live="polite">{formatMonth(month, language)}</h2>
         <button type="button" className="plain" aria-label={t('mobile.meetings.later')} onClick={() => setMonth(addMonths(month, 1))}>
           <Icon name="forward" />
         </button>
       </div>
       <div className="filters">
-        {reads && me.member !== null && (
+        {canReadBranch && me.member !== null && (
           <Choice
             label={t('mobile.meetings.reach')}
             quiet
-            value={reach}
+            value={listScope}
             options={[
               { value: 'branch', name: t('mobile.meetings.branch') },
               { value: 'mine', name: t('mobile.meetings.mine') },
             ]}
-            onChange={setReach}
+            onChange={setListScope}
           />
         )}
-        {!elder && (
+        {!isLargeText && (
           <select aria-label={t('mobile.meetings.kind')} value={kind} onChange={(event) => setKind(event.target.value)}>
             <option value="">{t('mobile.meetings.allKinds')}</option>
             {segmentKinds.map((each) => (
@@ -92,12 +95,13 @@ export function Meetings() {
           </select>
         )}
       </div>
-      {asked.data === undefined && (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
-      {asked.data !== undefined && rows.length === 0 && (
-        <Empty text={t(plans ? 'mobile.meetings.emptyOffice' : 'mobile.meetings.empty')}>
-          {plans && (
+      {request.data === undefined &&
+        (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
+      {request.data !== undefined && rows.length === 0 && (
+        <Empty text={t(canPlan ? 'mobile.meetings.emptyOffice' : 'mobile.meetings.empty')}>
+          {canPlan && (
             <Link
-              href={`/meetings/plan${month >= now.slice(0, 7) ? `?day=${month === now.slice(0, 7) ? now : firstOf(month)}` : ''}`}
+              href={`/meetings/plan${month >= now.slice(0, 7) ? `?day=${month === now.slice(0, 7) ? now : firstDayOfMonth(month)}` : ''}`}
               className="button small"
             >
               {t('mobile.meetings.plan')}
@@ -105,21 +109,24 @@ export function Meetings() {
           )}
         </Empty>
       )}
-      <Group title={t('mobile.meetings.next')} rows={next} named={reach === 'branch' ? post?.organisationId : undefined} />
-      <Group title={t('mobile.meetings.past')} rows={past} named={reach === 'branch' ? post?.organisationId : undefined} />
-      <Rows label={t('mobile.meetings.more')} rows={menuEntries(session, 'branch').map(({ href, name }) => ({ href, name: t(name) }))} />
+      <GatheringSection title={t('mobile.meetings.next')} rows={next} named={listScope === 'branch' ? post?.organisationId : undefined} />
+      <GatheringSection title={t('mobile.meetings.past')} rows={past} named={listScope === 'branch' ? post?.organisationId : undefined} />
+      <LinkList
+        label={t('mobile.meetings.more')}
+        rows={menuEntries(session, 'branch').map(({ href, name }) => ({ href, name: t(name) }))}
+      />
     </Page>
   )
 }
 
-interface GroupProps {
+interface GatheringSectionProps {
   title: string
   rows: readonly (GatheringRow & Partial<MyGathering>)[]
   /** The user's organisation ID. Gatherings of other organisations show their branch name. If undefined, none does. */
   named: string | undefined
 }
 
-function Group({ title, rows, named }: GroupProps) {
+function GatheringSection({ title, rows, named }: GatheringSectionProps) {
   if (rows.length === 0) return null
   return (
     <section>

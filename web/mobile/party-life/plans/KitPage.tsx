@@ -6,31 +6,39 @@ import { getKitFile } from '#contract/party-life/plans'
 import { callForFile } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { useAnswers } from '../../../shared/questions.ts'
+import { useFormValues } from '../../../shared/questions.ts'
 import { useAction } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { useFile } from '../../../shared/download.ts'
-import { arrangeYear, dayOfRow, fixedDays, type Kit, momentsOf, useYear, type YearOf } from '../../../shared/party-life/plans/basis.ts'
-import { may, pathOf } from '../meetings/meeting/gathering.ts'
+import { useFileDownload } from '../../../shared/download.ts'
+import {
+  arrangeYear,
+  dayOfRow,
+  fixedDays,
+  type Kit,
+  plannedTimesOf,
+  useYear,
+  type YearPlanData,
+} from '../../../shared/party-life/plans/basis.ts'
+import { postHasPermission, gatheringHref } from '../meetings/meeting/gathering.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { addDays, lastOf, today } from '../../ui/days.ts'
+import { addDays, lastDayOfMonth, today } from '../../ui/days.ts'
 import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import './year.css'
 
 export function KitPage({ kitId }: { kitId: string }) {
   const t = useT()
   const { post } = useSession()
   const month = new URLSearchParams(useSearch()).get('month') ?? today()
-  const asked = useYear(post?.organisationId ?? '', month.slice(0, 4))
-  const kit = asked.data?.basis.kits.find(({ id }) => id === kitId)
-  if (asked.data !== undefined && kit !== undefined) return <Shown of={asked.data} kit={kit} />
+  const request = useYear(post?.organisationId ?? '', month.slice(0, 4))
+  const kit = request.data?.basis.kits.find(({ id }) => id === kitId)
+  if (request.data !== undefined && kit !== undefined) return <KitDetail of={request.data} kit={kit} />
   return (
     <Page title={t('mobile.kit.title')} back="/year">
-      <QueryBoundary asked={asked}>{() => <Empty text={t('mobile.kit.gone')} />}</QueryBoundary>
+      <QueryBoundary asked={request}>{() => <Empty text={t('mobile.kit.gone')} />}</QueryBoundary>
     </Page>
   )
 }
@@ -39,19 +47,19 @@ export function KitPage({ kitId }: { kitId: string }) {
  * Suggests a date: the one from automatic scheduling, else the branch's fixed day, else three days from now if that is in the kit's month,
  * else that month's last day.
  */
-function dayFor(of: YearOf, kit: Kit): string {
-  const arranged = arrangeYear(of).gatherings.find(({ day, kinds }) => day.startsWith(kit.month) && kinds.includes('THEME_DAY'))
-  const fixed = fixedDays(of).find((day) => day.startsWith(kit.month) && day >= of.today)
-  const soon = addDays(of.today, 3)
-  return arranged?.day ?? fixed ?? (soon.startsWith(kit.month) ? soon : lastOf(kit.month))
+function suggestDay(yearData: YearPlanData, kit: Kit): string {
+  const arranged = arrangeYear(yearData).gatherings.find(({ day, kinds }) => day.startsWith(kit.month) && kinds.includes('THEME_DAY'))
+  const fixed = fixedDays(yearData).find((day) => day.startsWith(kit.month) && day >= yearData.today)
+  const soon = addDays(yearData.today, 3)
+  return arranged?.day ?? fixed ?? (soon.startsWith(kit.month) ? soon : lastDayOfMonth(kit.month))
 }
 
-function Shown({ of, kit }: { of: YearOf; kit: Kit }) {
+function KitDetail({ of, kit }: { of: YearPlanData; kit: Kit }) {
   const t = useT()
   const { post } = useSession()
   const [, navigate] = useLocation()
   const series = of.basis.series.find(({ kinds }) => kinds.includes('THEME_DAY'))
-  const answers = useAnswers(() => ({ day: dayFor(of, kit), start: series?.start ?? '19:30' }))
+  const answers = useFormValues(() => ({ day: suggestDay(of, kit), start: series?.start ?? '19:30' }))
   const [ids] = useState(() => ({ gatheringId: newId(), segmentId: newId() }))
   const planning = useAction(putGathering)
   const planned = of.rows.find(
@@ -62,7 +70,7 @@ function Shown({ of, kit }: { of: YearOf; kit: Kit }) {
 
   async function plan(): Promise<void> {
     const title = t('mobile.arrange.withKit', { title: t(segmentKinds.words.THEME_DAY), kit: kit.title })
-    const moments = momentsOf({ ...answers.value, minutes: series?.minutes ?? 90 })
+    const moments = plannedTimesOf({ ...answers.value, minutes: series?.minutes ?? 90 })
     const body = {
       title,
       segments: [{ id: ids.segmentId, kind: 'THEME_DAY' as const }],
@@ -72,7 +80,7 @@ function Shown({ of, kit }: { of: YearOf; kit: Kit }) {
       ...moments,
     }
     await planning.run({ params, body })
-    navigate(pathOf({ organisationId: of.organisationId, id: ids.gatheringId }), { replace: true })
+    navigate(gatheringHref({ organisationId: of.organisationId, id: ids.gatheringId }), { replace: true })
   }
 
   return (
@@ -80,7 +88,7 @@ function Shown({ of, kit }: { of: YearOf; kit: Kit }) {
       title={kit.title}
       back="/year"
       foot={
-        may(post, 'write:plan') && !over ? (
+        postHasPermission(post, 'write:plan') && !over ? (
           <>
             <ErrorMessage problem={planning.problem} />
             <button type="button" className="button wide" disabled={planning.busy} onClick={() => void plan().catch(() => {})}>
@@ -92,11 +100,11 @@ function Shown({ of, kit }: { of: YearOf; kit: Kit }) {
     >
       <p className="quiet">{t('mobile.kit.from', { organisation: kit.organisationName, month: kit.month })}</p>
       {planned !== undefined && (
-        <Link href={pathOf(planned)} className="year-link card">
+        <Link href={gatheringHref(planned)} className="year-link card">
           {t('mobile.kit.planned', { title: planned.title })}
         </Link>
       )}
-      {may(post, 'write:plan') && !over && (
+      {postHasPermission(post, 'write:plan') && !over && (
         <section className="card proposal-times">
           <Fields
             {...answers}
@@ -134,10 +142,10 @@ function Shown({ of, kit }: { of: YearOf; kit: Kit }) {
   )
 }
 
-function KitFile({ of, kit, file }: { of: YearOf; kit: Kit; file: Kit['files'][number] }) {
+function KitFile({ of, kit, file }: { of: YearPlanData; kit: Kit; file: Kit['files'][number] }) {
   const t = useT()
   const [url, setUrl] = useState<string>()
-  const { take, problem } = useFile(
+  const { take, problem } = useFileDownload(
     (kitFileId: string) => callForFile(getKitFile, { params: { organisationId: of.organisationId, kitId: kit.id, kitFileId } }),
     (content) => setUrl(URL.createObjectURL(content)),
   )

@@ -1,5 +1,5 @@
 /** Summarises a recurring gathering in one line: 每月5日 19:30 · 活动室. */
-import { seriesDayInWords } from '#rules'
+import { formatSeriesDay } from '#rules'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import type { Basis } from '../../../shared/party-life/plans/basis.ts'
 
@@ -10,7 +10,7 @@ export function SeriesLine({ series }: { series: Basis['series'][number] }) {
     <p>
       <b>{series.title}</b>{' '}
       <span className="quiet">
-        {localize(seriesDayInWords(series.on))} {series.start}
+        {localize(formatSeriesDay(series.on))} {series.start}
         {series.place === '' ? '' : ` · ${series.place}`}
         {series.months.length < 12 && ` · ${t('mobile.year.months', { count: series.months.length })}`}
         {series.until !== null && ` · ${t('mobile.year.until', { day: series.until })}`}

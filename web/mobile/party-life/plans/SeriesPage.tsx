@@ -2,21 +2,21 @@
 import { type FormEvent, useState } from 'react'
 import { kindsHeldAt, segmentKinds } from '#contract/party-life/meetings'
 import { getPlanBasis, marketWishes, putMarketDays, putSeries } from '#contract/party-life/plans'
-import { marketInWords } from '#rules'
+import { formatMarket } from '#rules'
 import { newId } from '../../../shared/device.ts'
 import { dynamicKey, useLocalize, useT } from '../../../shared/i18n.ts'
-import { among, pathsOf, type Questions, useAnswers } from '../../../shared/questions.ts'
+import { optionsFrom, errorPathsOf, type Questions, useFormValues } from '../../../shared/questions.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
 import type { Basis } from '../../../shared/party-life/plans/basis.ts'
-import { may } from '../meetings/meeting/gathering.ts'
+import { postHasPermission } from '../meetings/meeting/gathering.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Chips } from '../../ui/Chips.tsx'
 import { addDays, today } from '../../ui/days.ts'
 import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { SeriesLine } from './SeriesLine.tsx'
 import './year.css'
 
@@ -33,7 +33,7 @@ export function SeriesPage() {
   }
   return (
     <Page title={t('mobile.series.title')} back="/year">
-      {may(post, 'write:plan') ? (
+      {postHasPermission(post, 'write:plan') ? (
         <QueryBoundary asked={request}>
           {(basis) => (
             <>
@@ -60,16 +60,16 @@ export function SeriesPage() {
   )
 }
 
-const ways = ['DATE', 'WEEKDAY', 'LUNAR', 'MARKET'] as const
+const recurrenceTypes = ['DATE', 'WEEKDAY', 'LUNAR', 'MARKET'] as const
 const allMonths = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]
 const weekdays = [1, 2, 3, 4, 5, 6, 7] as const
 const nths = ['1', '2', '3', '4', '-1'] as const
 
-const usual = { kinds: ['THEME_DAY' as const], groupId: '', months: allMonths, start: '19:30', minutes: 90, place: '' }
+const defaults = { kinds: ['THEME_DAY' as const], groupId: '', months: allMonths, start: '19:30', minutes: 90, place: '' }
 
 /** Converts a series to form values: the recurrence type and the parameters for each type. */
-const typedOf = ({ on, ...series }: Omit<Partial<Series>, 'title'> & { title: string }) => ({
-  ...usual,
+const toFormValues = ({ on, ...series }: Omit<Partial<Series>, 'title'> & { title: string }) => ({
+  ...defaults,
   ...series,
   groupId: series.groupId ?? '',
   by: on?.by ?? ('DATE' as const),
@@ -78,7 +78,7 @@ const typedOf = ({ on, ...series }: Omit<Partial<Series>, 'title'> & { title: st
   weekday: on?.by === 'WEEKDAY' ? String(on.weekday) : '6',
 })
 
-function onOf({ by, day, nth, weekday }: ReturnType<typeof typedOf>): Series['on'] {
+function toRecurrence({ by, day, nth, weekday }: ReturnType<typeof toFormValues>): Series['on'] {
   if (by === 'WEEKDAY') return { by, nth: Number(nth), weekday: Number(weekday) }
   return by === 'MARKET' ? { by, nth: Math.min(3, Math.max(1, Number(nth))) } : { by, day: Number(day) }
 }
@@ -92,18 +92,18 @@ interface SeriesFormProps {
 function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
   const t = useT()
   const [seriesId] = useState(() => series?.id ?? newId())
-  const answers = useAnswers(() => typedOf(series ?? { title: t('mobile.series.usualTitle') }))
-  const { value: typed, change } = answers
-  const { by, kinds, months } = typed
+  const answers = useFormValues(() => toFormValues(series ?? { title: t('mobile.series.usualTitle') }))
+  const { value: values, change } = answers
+  const { by, kinds, months } = values
   const { run, busy, problem } = useAction(putSeries)
-  const wrong = (name: string) => problem?.of(`body.${name}`)
+  const fieldError = (name: string) => problem?.of(`body.${name}`)
   const isNth = by === 'WEEKDAY' || by === 'MARKET'
 
   function save(until: string | null) {
-    const { title, groupId, start, minutes, place } = typed
+    const { title, groupId, start, minutes, place } = values
     const { mode = 'ONSITE', from = today(), version } = series ?? {}
     const group = kinds.includes('GROUP_MEETING') ? groupId || null : null
-    const body = { title, kinds, groupId: group, months, on: onOf(typed), start, minutes, mode, place, from, until, version }
+    const body = { title, kinds, groupId: group, months, on: toRecurrence(values), start, minutes, mode, place, from, until, version }
     run({ params: { organisationId: basis.organisationId, seriesId }, body }).then(onClose, () => {})
   }
 
@@ -112,40 +112,45 @@ function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
     save(series?.until ?? null)
   }
 
-  const asks = {
+  const fields = {
     title: { type: 'text', label: t('mobile.series.name'), longest: 60 },
     groupId: kinds.includes('GROUP_MEETING') && {
       type: 'one of',
       label: t('shared.plan.group'),
       none: t('shared.record.choose'),
-      ...among(basis.groups.map(({ id, name }) => [id, name])),
+      ...optionsFrom(basis.groups.map(({ id, name }) => [id, name])),
     },
-    by: { type: 'one of', label: t('mobile.series.by'), spread: true, ...among(ways.map((way) => [way, t(`mobile.series.ways.${way}`)])) },
+    by: {
+      type: 'one of',
+      label: t('mobile.series.by'),
+      spread: true,
+      ...optionsFrom(recurrenceTypes.map((recurrence) => [recurrence, t(`mobile.series.ways.${recurrence}`)])),
+    },
     day: !isNth && { type: 'digits', label: t(`mobile.series.day.${by}`), longest: 2, sentAs: 'on' },
     nth: isNth && {
       type: 'one of',
       label: t('mobile.series.nth'),
       sentAs: 'on',
-      ...among(
+      ...optionsFrom(
         nths.slice(0, by === 'MARKET' ? 3 : 5).map((n) => [n, t(n === '-1' ? 'mobile.series.last' : 'mobile.series.number', { n })]),
       ),
     },
     weekday: by === 'WEEKDAY' && {
       type: 'one of',
       label: t('mobile.series.weekday'),
-      ...among(weekdays.map((each) => [String(each), t(`mobile.series.weekdays.${each}`)])),
+      ...optionsFrom(weekdays.map((each) => [String(each), t(`mobile.series.weekdays.${each}`)])),
     },
     start: { type: 'time', label: t('shared.plan.from'), short: true },
     minutes: { type: 'count', label: t('mobile.series.minutes'), short: true },
     place: { type: 'text', label: t('shared.plan.place'), longest: 120 },
-  } satisfies Questions<typeof typed>
+  } satisfies Questions<typeof values>
   return (
     <Page
       title={t(series === undefined ? 'mobile.series.add' : 'mobile.series.edit')}
       back="/year/series"
       foot={
         <>
-          <ErrorMessage problem={problem} except={['body.kinds', 'body.months', ...pathsOf(asks)]} />
+          <ErrorMessage problem={problem} except={['body.kinds', 'body.months', ...errorPathsOf(fields)]} />
           <div className="acts">
             <button type="button" className="button outline" onClick={onClose}>
               {t('mobile.series.back')}
@@ -160,7 +165,7 @@ function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
       <form id="series" onSubmit={submit} noValidate>
         <Chips
           label={t('mobile.plan.kinds')}
-          wrong={wrong('kinds')}
+          wrong={fieldError('kinds')}
           chosen={kinds}
           options={kindsHeldAt({ aboveBranches: false })
             .filter((kind) => kind !== 'GROUP_MEETING' || basis.groups.length > 0 || kinds.includes(kind))
@@ -168,11 +173,11 @@ function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
           onChange={(chosen) => change({ kinds: chosen })}
         />
         <section className="card">
-          <Fields {...answers} asks={asks} wrong={wrong} />
+          <Fields {...answers} asks={fields} wrong={fieldError} />
         </section>
         <Chips
           label={t('mobile.series.inMonths')}
-          wrong={wrong('months')}
+          wrong={fieldError('months')}
           chosen={months}
           options={allMonths.map((value) => ({ value, name: t(`shared.period.m${String(value).padStart(2, '0') as '01'}`) }))}
           onChange={(chosen) => change({ months: chosen.toSorted((a, b) => a - b) })}
@@ -189,20 +194,20 @@ function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
 
 const maxDay = (a: string, b: string) => (a > b ? a : b)
 
-const marketWays = ['NONE', 'LUNAR_TEN', 'SOLAR_TEN', 'BRANCH', 'EVERY'] as const
-type MarketWay = (typeof marketWays)[number]
+const marketCycles = ['NONE', 'LUNAR_TEN', 'SOLAR_TEN', 'BRANCH', 'EVERY'] as const
+type MarketCycle = (typeof marketCycles)[number]
 const digits = [1, 2, 3, 4, 5, 6, 7, 8, 9, 0]
-const branches = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]
+const earthlyBranches = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]
 
-interface Market {
-  by: MarketWay
+interface MarketValues {
+  by: MarketCycle
   numbers: number[]
   days: number
   from: string
   wish: Basis['marketWish']
 }
 
-function marketOf({ by, numbers, days, from }: Market): Basis['market'] {
+function toMarketRule({ by, numbers, days, from }: MarketValues): Basis['market'] {
   if (by === 'NONE') return null
   if (by === 'EVERY') return { by, days, from }
   return by === 'BRANCH' ? { by, branches: numbers } : { by, ends: numbers }
@@ -212,7 +217,7 @@ function MarketForm({ basis }: { basis: Basis }) {
   const t = useT()
   const localize = useLocalize()
   const { organisationId, market, marketWish, version } = basis
-  const answers = useAnswers<Market>(() => ({
+  const answers = useFormValues<MarketValues>(() => ({
     by: market?.by ?? 'NONE',
     numbers: market === null || market.by === 'EVERY' ? [] : market.by === 'BRANCH' ? market.branches : market.ends,
     days: 6,
@@ -220,23 +225,23 @@ function MarketForm({ basis }: { basis: Basis }) {
     wish: marketWish,
     ...(market?.by === 'EVERY' && market),
   }))
-  const { value: typed, change } = answers
-  const { by, numbers, wish } = typed
+  const { value: values, change } = answers
+  const { by, numbers, wish } = values
   const { run, busy, problem } = useAction(putMarketDays)
-  const choices = by === 'BRANCH' ? branches : by === 'LUNAR_TEN' || by === 'SOLAR_TEN' ? digits : []
+  const choices = by === 'BRANCH' ? earthlyBranches : by === 'LUNAR_TEN' || by === 'SOLAR_TEN' ? digits : []
   const save = () =>
-    run({ params: { organisationId }, body: { market: marketOf(typed), marketWish: by === 'NONE' ? 'NONE' : wish, version } })
+    run({ params: { organisationId }, body: { market: toMarketRule(values), marketWish: by === 'NONE' ? 'NONE' : wish, version } })
   return (
     <section className="card">
       <h2>{t('mobile.market.title')}</h2>
-      <p className="quiet">{market === null ? t('mobile.market.none') : localize(marketInWords(market))}</p>
+      <p className="quiet">{market === null ? t('mobile.market.none') : localize(formatMarket(market))}</p>
       <Fields
         {...answers}
         asks={{
           by: {
             type: 'one of',
             label: t('mobile.market.by'),
-            ...among(marketWays.map((way) => [way, t(`mobile.market.ways.${way}`)])),
+            ...optionsFrom(marketCycles.map((recurrence) => [recurrence, t(`mobile.market.ways.${recurrence}`)])),
             also: () => ({ numbers: [] }),
           },
         }}

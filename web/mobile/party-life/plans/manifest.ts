@@ -5,8 +5,8 @@ const chunk = () => import('../../pages/meetings.ts')
 export const plans: Feature = {
   translations: () => import('./translations.ts'),
   pages: [
-    page('/year', async () => (await chunk()).Year),
-    page('/year/arrange', async () => (await chunk()).Arrange),
+    page('/year', async () => (await chunk()).YearPlanPage),
+    page('/year/arrange', async () => (await chunk()).AutoSchedulePage),
     page('/year/series', async () => (await chunk()).SeriesPage),
     page('/year/kits/:kitId', async () => (await chunk()).KitPage),
   ],

@@ -10,11 +10,11 @@ import { Empty } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Choice } from '../../ui/Choice.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Sure } from '../../ui/Sure.tsx'
+import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
 import { castBallot } from './ballot.ts'
-import type { Life } from './life.ts'
-import { ballotOf, gradeForOneself } from './ownLine.ts'
-import { type Grade, gradeOptions } from './words.ts'
+import type { MemberYear } from './model.ts'
+import { buildBallotRows, getOwnGrade } from './ownLine.ts'
+import { type Grade, gradeOptions } from './gradeLabels.ts'
 
 export function Ballot() {
   const t = useT()
@@ -27,48 +27,54 @@ export function Ballot() {
             <Empty text={t(`mobile.reviews.step.${review?.cast ? 'inBox' : review?.destroyed ? 'destroyed' : 'notYet'}`)} />
           </Page>
         ) : (
-          <Paper organisationId={organisationId ?? ''} review={review} />
+          <BallotForm organisationId={organisationId ?? ''} review={review} />
         )
       }
     </QueryBoundary>
   )
 }
 
-type Chosen = Grade | 'ABSTAIN'
+type BallotChoice = Grade | 'ABSTAIN'
 
 /** Unsent choices by account and year. They are in memory only, so they survive navigation but not an app restart. */
-const marked = new Map<string, Record<string, Chosen>>()
+const draftChoices = new Map<string, Record<string, BallotChoice>>()
 
-interface PaperProps {
+interface BallotFormProps {
   organisationId: string
-  review: NonNullable<Life['review']>
+  review: NonNullable<MemberYear['review']>
 }
 
-function Paper({ organisationId, review }: PaperProps) {
+function BallotForm({ organisationId, review }: BallotFormProps) {
   const t = useT()
   const [, navigate] = useLocation()
   const { accountId, member } = useSession().me
   const { run, busy, problem } = useAsyncAction(castBallot)
-  const name = `${accountId} ${review.year}`
-  const [chosen, setChosen] = useState(marked.get(name) ?? {})
-  const [asking, setAsking] = useState(false)
+  const draftKey = `${accountId} ${review.year}`
+  const [chosen, setChosen] = useState(draftChoices.get(draftKey) ?? {})
+  const [isConfirming, setConfirming] = useState(false)
   const left = review.others.filter(({ memberId }) => chosen[memberId] === undefined).length
   const lines = review.others.map(({ memberId }) => {
     const grade = chosen[memberId] ?? 'ABSTAIN'
     return { memberId, grade: grade === 'ABSTAIN' ? null : grade }
   })
-  const own = gradeForOneself(lines)
+  const ownGrade = getOwnGrade(lines)
 
-  function mark(memberId: string, grade: Chosen) {
+  function mark(memberId: string, grade: BallotChoice) {
     const all = { ...chosen, [memberId]: grade }
-    marked.set(name, all)
+    draftChoices.set(draftKey, all)
     setChosen(all)
   }
 
   function cast() {
-    run({ accountId, organisationId, year: review.year, rows: ballotOf(lines, member?.memberId ?? ''), people: lines.length + 1 }).then(
+    run({
+      accountId,
+      organisationId,
+      year: review.year,
+      rows: buildBallotRows(lines, member?.memberId ?? ''),
+      people: lines.length + 1,
+    }).then(
       () => {
-        marked.delete(name)
+        draftChoices.delete(draftKey)
         return navigate('/reviews', { replace: true })
       },
       () => {},
@@ -80,7 +86,7 @@ function Paper({ organisationId, review }: PaperProps) {
       title={t('mobile.reviews.ballot.title')}
       back="/reviews"
       foot={
-        <button type="button" className="button wide" disabled={busy} onClick={() => setAsking(true)}>
+        <button type="button" className="button wide" disabled={busy} onClick={() => setConfirming(true)}>
           {left === 0 ? t('mobile.reviews.ballot.cast') : t('mobile.reviews.ballot.castLeft', { count: left })}
         </button>
       }
@@ -90,7 +96,7 @@ function Paper({ organisationId, review }: PaperProps) {
         <section className="card" key={memberId}>
           <Choice
             label={person}
-            value={chosen[memberId] ?? ('' as Chosen)}
+            value={chosen[memberId] ?? ('' as BallotChoice)}
             options={[...gradeOptions(t), { value: 'ABSTAIN' as const, name: t('mobile.reviews.ballot.abstain') }]}
             onChange={(grade) => mark(memberId, grade)}
           />
@@ -98,22 +104,22 @@ function Paper({ organisationId, review }: PaperProps) {
       ))}
       <section className="card">
         <p>
-          <b>{t('mobile.reviews.ballot.own')}</b> {own === null ? t('mobile.reviews.ballot.abstain') : t(grades.words[own])}
+          <b>{t('mobile.reviews.ballot.own')}</b> {ownGrade === null ? t('mobile.reviews.ballot.abstain') : t(grades.words[ownGrade])}
         </p>
         <p className="note">{t('mobile.reviews.ballot.ownWhy')}</p>
       </section>
-      {asking && (
-        <Sure
+      {isConfirming && (
+        <ConfirmSheet
           title={t('mobile.reviews.ballot.sure')}
           act={t(busy ? 'mobile.reviews.ballot.casting' : 'mobile.reviews.ballot.cast')}
           back={t('mobile.reviews.ballot.back')}
           busy={busy}
           problem={problem}
           onAct={cast}
-          onClose={() => setAsking(false)}
+          onClose={() => setConfirming(false)}
         >
           <p>{t('mobile.reviews.ballot.final')}</p>
-        </Sure>
+        </ConfirmSheet>
       )}
     </Page>
   )

@@ -1,23 +1,23 @@
 /** Personal card for the anniversary of joining the party (政治生日), with the text of the oath. */
 import { useState } from 'react'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
-import { BottomSheet } from '../../ui/Sheet.tsx'
-import type { Life } from './life.ts'
+import { BottomSheet } from '../../ui/BottomSheet.tsx'
+import type { MemberYear } from './model.ts'
 
 /** @param soon true if the anniversary is in the current month */
-export function Birthday({ birthday, soon }: { birthday: NonNullable<Life['birthday']>; soon: boolean }) {
+export function Birthday({ birthday, soon }: { birthday: NonNullable<MemberYear['birthday']>; soon: boolean }) {
   const t = useT()
   const language = useLanguage()
   const [reading, setReading] = useState(false)
   const { joinedOn, day, years } = birthday
-  const joined = showDay(joinedOn, language)
+  const joined = formatDate(joinedOn, language)
   return (
     <section className="card" aria-labelledby="birthday">
       <h2 id="birthday">{t('mobile.reviews.birthday.title')}</h2>
       <p className="lead">
-        {soon ? t('mobile.reviews.birthday.now', { count: years }) : t('mobile.reviews.birthday.next', { day: showDay(day, language) })}
+        {soon ? t('mobile.reviews.birthday.now', { count: years }) : t('mobile.reviews.birthday.next', { day: formatDate(day, language) })}
       </p>
       <p className="quiet">{t('mobile.reviews.birthday.joined', { day: joined })}</p>
       <button type="button" className="text" onClick={() => setReading(true)}>

@@ -4,16 +4,16 @@ import { getReview, grades, openPapers, putOpinion } from '#contract/party-life/
 import { useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { may } from '../meetings/meeting/gathering.ts'
+import { postHasPermission } from '../meetings/meeting/gathering.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Choice } from '../../ui/Choice.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { FormSheet } from '../../ui/FormSheet.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
-import { type Review, useReviewYear } from './life.ts'
-import { type Grade, gradeOptions } from './words.ts'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
+import { type Review, useReviewYear } from './model.ts'
+import { type Grade, gradeOptions } from './gradeLabels.ts'
 
 type Person = Review['people'][number]
 
@@ -29,20 +29,20 @@ export function BranchPeople() {
       <QueryBoundary asked={request}>
         {(review) => {
           const open = review.people.find(({ memberId }) => memberId === openId)
-          const writing = review.may.includes('opine')
+          const canWrite = review.may.includes('opine')
           return (
             <>
               <ul className="rows card">
                 {review.people.map((person) => (
-                  <Row
+                  <PersonRow
                     key={person.memberId}
                     person={person}
-                    onOpen={writing && person.memberId !== me.member?.memberId ? () => setOpenId(person.memberId) : undefined}
+                    onOpen={canWrite && person.memberId !== me.member?.memberId ? () => setOpenId(person.memberId) : undefined}
                   />
                 ))}
               </ul>
-              {writing && <p className="note">{t('shared.notOwnAssessment')}</p>}
-              {open !== undefined && <Opinion review={review} person={open} onClose={() => setOpenId(null)} />}
+              {canWrite && <p className="note">{t('shared.notOwnAssessment')}</p>}
+              {open !== undefined && <OpinionSheet review={review} person={open} onClose={() => setOpenId(null)} />}
             </>
           )
         }}
@@ -51,9 +51,9 @@ export function BranchPeople() {
   )
 }
 
-function Row({ person, onOpen }: { person: Person; onOpen: (() => void) | undefined }) {
+function PersonRow({ person, onOpen }: { person: Person; onOpen: (() => void) | undefined }) {
   const t = useT()
-  const words = (
+  const content = (
     <>
       <span>
         {person.name}
@@ -65,10 +65,10 @@ function Row({ person, onOpen }: { person: Person; onOpen: (() => void) | undefi
   return (
     <li>
       {onOpen === undefined ? (
-        <div>{words}</div>
+        <div>{content}</div>
       ) : (
         <button type="button" className="row-button" onClick={onOpen}>
-          {words}
+          {content}
           <Icon name="forward" />
         </button>
       )}
@@ -76,7 +76,7 @@ function Row({ person, onOpen }: { person: Person; onOpen: (() => void) | undefi
   )
 }
 
-function Opinion({ review, person, onClose }: { review: Review; person: Person; onClose: () => void }) {
+function OpinionSheet({ review, person, onClose }: { review: Review; person: Person; onClose: () => void }) {
   const t = useT()
   const { post } = useSession()
   const { organisationId, year } = review
@@ -116,7 +116,7 @@ function Opinion({ review, person, onClose }: { review: Review; person: Person; 
           )
         )
       })}
-      {!may(post, 'decide:review') ? null : assessment === null ? (
+      {!postHasPermission(post, 'decide:review') ? null : assessment === null ? (
         <>
           <button type="button" className="button outline wide" disabled={papers.busy} onClick={() => void open().catch(() => {})}>
             {t('mobile.reviews.branch.openPapers')}

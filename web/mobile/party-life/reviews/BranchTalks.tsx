@@ -8,12 +8,12 @@ import { listTalks, removeTalk } from '#contract/party-life/talks'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { may } from '../meetings/meeting/gathering.ts'
+import { postHasPermission } from '../meetings/meeting/gathering.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { showShortDay, thisYear, today } from '../../ui/days.ts'
+import { formatShortDay, thisYear, today } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
-import { NoteTalk } from './NoteTalk.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
+import { RecordTalkSheet } from './RecordTalkSheet.tsx'
 
 export function BranchTalks() {
   const t = useT()
@@ -23,8 +23,12 @@ export function BranchTalks() {
   const [adding, setAdding] = useState(false)
   const organisationId = post?.organisationId ?? ''
   const params = { organisationId }
-  const request = useOperation(listTalks, { params, query: { year: thisYear() } }, { enabled: may(post, 'write:review') })
-  const days = useOperation(getPartyDays, { params, query: { month: today().slice(0, 7) } }, { enabled: may(post, 'write:review') })
+  const request = useOperation(listTalks, { params, query: { year: thisYear() } }, { enabled: postHasPermission(post, 'write:review') })
+  const days = useOperation(
+    getPartyDays,
+    { params, query: { month: today().slice(0, 7) } },
+    { enabled: postHasPermission(post, 'write:review') },
+  )
   const people = useOperation(getMyLife, {}).data?.branch ?? []
   const removing = useAction(removeTalk)
   return (
@@ -55,7 +59,7 @@ export function BranchTalks() {
                     <div>
                       <span>
                         {t('mobile.reviews.talk.pair', { name: talk.name, other: talk.otherName })}
-                        <small>{showShortDay(talk.day, language)}</small>
+                        <small>{formatShortDay(talk.day, language)}</small>
                       </span>
                       <button
                         type="button"
@@ -82,7 +86,7 @@ export function BranchTalks() {
               {birthdays.length + oaths.length === 0 && <p className="nothing">{t('mobile.reviews.birthday.noneMonth')}</p>}
               {birthdays.map((one) => (
                 <p key={one.memberId} className="card">
-                  {t('mobile.reviews.birthday.of', { name: one.name, day: showShortDay(one.day, language), years: one.years })}
+                  {t('mobile.reviews.birthday.of', { name: one.name, day: formatShortDay(one.day, language), years: one.years })}
                 </p>
               ))}
               {oaths.map((oath) => (
@@ -94,7 +98,7 @@ export function BranchTalks() {
           )}
         </QueryBoundary>
       </section>
-      {adding && <NoteTalk people={people} organisationId={organisationId} onClose={() => setAdding(false)} />}
+      {adding && <RecordTalkSheet people={people} organisationId={organisationId} onClose={() => setAdding(false)} />}
     </Page>
   )
 }

@@ -1,12 +1,12 @@
 /** The member's feedback letter (反馈意见书), with the old and new value of each amendment. */
 import { amendedFields, getMyLetter, grades } from '#contract/party-life/reviews'
-import { showDay, showMoment } from '../../../shared/dates.ts'
+import { formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
-import { gradeOrText } from './words.ts'
+import { formatGradeOrText } from './gradeLabels.ts'
 
 export function MyLetter({ year }: { year: string }) {
   const t = useT()
@@ -28,7 +28,7 @@ export function MyLetter({ year }: { year: string }) {
               <p className="prose">{letter.opinion}</p>
               <p className="quiet">{localize(letter.peers)}</p>
               <p className="quiet">{localize(letter.masses)}</p>
-              <p className="quiet">{showDay(letter.closedOn, language)}</p>
+              <p className="quiet">{formatDate(letter.closedOn, language)}</p>
             </section>
             {letter.amendments.length > 0 && (
               <section aria-labelledby="amendments">
@@ -38,15 +38,15 @@ export function MyLetter({ year }: { year: string }) {
                     <p>
                       {t('mobile.reviews.letter.amended', {
                         field: t(amendedFields.words[amendment.field]),
-                        old: gradeOrText(t, amendment.old),
-                        new: gradeOrText(t, amendment.new),
+                        old: formatGradeOrText(t, amendment.old),
+                        new: formatGradeOrText(t, amendment.new),
                       })}
                     </p>
                     <p className="quiet">
                       {t('mobile.reviews.letter.because', {
                         reason: amendment.reason,
                         name: amendment.byName,
-                        moment: showMoment(amendment.at, language),
+                        moment: formatDateTime(amendment.at, language),
                       })}
                     </p>
                   </div>

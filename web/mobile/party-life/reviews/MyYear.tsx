@@ -7,15 +7,15 @@ import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { may } from '../meetings/meeting/gathering.ts'
+import { postHasPermission } from '../meetings/meeting/gathering.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { showShortDay, thisYear, today } from '../../ui/days.ts'
+import { formatShortDay, thisYear, today } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { type CaseRow, CaseRows } from '../../public-services/services/CaseRows.tsx'
 import { Birthday } from './Birthday.tsx'
-import type { Life } from './life.ts'
-import { NoteTalk } from './NoteTalk.tsx'
+import type { MemberYear } from './model.ts'
+import { RecordTalkSheet } from './RecordTalkSheet.tsx'
 
 export function MyYear() {
   const t = useT()
@@ -23,7 +23,7 @@ export function MyYear() {
   const request = useOperation(getMyLife, {})
   return (
     <Page title={t('mobile.reviews.title')} back="/me">
-      {may(post, 'write:review') && (
+      {postHasPermission(post, 'write:review') && (
         <ul className="rows card">
           <li>
             <Link href="/reviews/branch">
@@ -37,17 +37,17 @@ export function MyYear() {
         </ul>
       )}
       <QueryBoundary asked={request}>
-        {(life) => (life.organisationId === null ? <Empty text={t('mobile.reviews.noMember')} /> : <Mine life={life} />)}
+        {(life) => (life.organisationId === null ? <Empty text={t('mobile.reviews.noMember')} /> : <MyYearContent life={life} />)}
       </QueryBoundary>
     </Page>
   )
 }
 
-function Mine({ life }: { life: Life }) {
+function MyYearContent({ life }: { life: MemberYear }) {
   const t = useT()
   const { review, letters, birthday } = life
-  const mine = useOperation(listMyCases, {}).data?.items ?? []
-  const kept = (code: string) => mine.filter(({ procedure }) => procedure === code)
+  const myCases = useOperation(listMyCases, {}).data?.items ?? []
+  const casesOf = (code: string) => myCases.filter(({ procedure }) => procedure === code)
   // The anniversary card comes first in its month, and last otherwise.
   const soon = birthday?.day.startsWith(today().slice(0, 7)) ?? false
   return (
@@ -69,10 +69,10 @@ function Mine({ life }: { life: Life }) {
           </ul>
         )}
       </section>
-      <Kept
+      <CaseSection
         title={t('mobile.reviews.promise.mine')}
         none={t('mobile.reviews.promise.none')}
-        rows={kept('promise').filter(({ steps, openedOn }) => steps.length > 0 || openedOn >= thisYear())}
+        rows={casesOf('promise').filter(({ steps, openedOn }) => steps.length > 0 || openedOn >= thisYear())}
       >
         <Link href="/services/promise/apply" className="button outline small">
           {t('mobile.reviews.promise.add')}
@@ -80,19 +80,19 @@ function Mine({ life }: { life: Life }) {
         <Link href="/reviews/promises" className="button outline small">
           {t('mobile.reviews.promise.branch')}
         </Link>
-      </Kept>
-      <Kept title={t('mobile.reviews.rectify.mine')} none={t('mobile.reviews.rectify.noneMine')} rows={kept('rectification')}>
+      </CaseSection>
+      <CaseSection title={t('mobile.reviews.rectify.mine')} none={t('mobile.reviews.rectify.noneMine')} rows={casesOf('rectification')}>
         <Link href="/reviews/rectifications" className="button outline small">
           {t('mobile.reviews.rectify.title')}
         </Link>
-      </Kept>
+      </CaseSection>
       <Talks life={life} />
       {birthday !== null && !soon && <Birthday birthday={birthday} soon={soon} />}
     </>
   )
 }
 
-interface KeptProps {
+interface CaseSectionProps {
   title: string
   /** Text for an empty list. */
   none: string
@@ -102,7 +102,7 @@ interface KeptProps {
 }
 
 /** Lists the member's pledges or rectifications. */
-function Kept({ title, none, rows, children }: KeptProps) {
+function CaseSection({ title, none, rows, children }: CaseSectionProps) {
   return (
     <section aria-label={title}>
       <h2>{title}</h2>
@@ -113,7 +113,7 @@ function Kept({ title, none, rows, children }: KeptProps) {
 }
 
 /** Shows the status of the four review steps. Only available steps have a link. */
-function Steps({ review }: { review: NonNullable<Life['review']> }) {
+function Steps({ review }: { review: NonNullable<MemberYear['review']> }) {
   const t = useT()
   const { state, mine, cast, destroyed, assessment } = review
   const mayAssess = review.may.includes('assess')
@@ -169,10 +169,10 @@ function Steps({ review }: { review: NonNullable<Life['review']> }) {
   )
 }
 
-function Talks({ life: { talks, branch } }: { life: Life }) {
+function Talks({ life: { talks, branch } }: { life: MemberYear }) {
   const t = useT()
   const language = useLanguage()
-  const own = useSession().me.member?.memberId
+  const ownMemberId = useSession().me.member?.memberId
   const [adding, setAdding] = useState(false)
   return (
     <section aria-labelledby="talks">
@@ -184,8 +184,8 @@ function Talks({ life: { talks, branch } }: { life: Life }) {
           {talks.map((talk) => (
             <li key={talk.id}>
               <div>
-                <span>{talk.memberId === own ? talk.otherName : talk.name}</span>
-                <b>{showShortDay(talk.day, language)}</b>
+                <span>{talk.memberId === ownMemberId ? talk.otherName : talk.name}</span>
+                <b>{formatShortDay(talk.day, language)}</b>
               </div>
             </li>
           ))}
@@ -195,7 +195,7 @@ function Talks({ life: { talks, branch } }: { life: Life }) {
         {t('mobile.reviews.talk.add')}
       </button>
       <p className="note">{t('mobile.reviews.talk.kept')}</p>
-      {adding && <NoteTalk people={branch.filter(({ memberId }) => memberId !== own)} onClose={() => setAdding(false)} />}
+      {adding && <RecordTalkSheet people={branch.filter(({ memberId }) => memberId !== ownMemberId)} onClose={() => setAdding(false)} />}
     </section>
   )
 }

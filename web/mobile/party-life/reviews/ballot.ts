@@ -6,17 +6,17 @@ import type { z } from 'zod'
 import { type BallotRows, boxOfAppraisal, getBox, putBallot, putMyToken } from '#contract/party-life/ballots'
 import { call, callAnonymously, Problem } from '../../../shared/client.ts'
 import { translate } from '../../../shared/i18n.ts'
-import { passes } from '../../../shared/offline/transport.ts'
-import { SealedStore } from '../../../shared/offline/encryptedStore.ts'
-import type { Asking, Token } from './secrecy.ts'
+import { isRetryableProblem } from '../../../shared/offline/transport.ts'
+import { EncryptedStore } from '../../../shared/offline/encryptedStore.ts'
+import type { TokenRequest, Token } from './secrecy.ts'
 
-interface Kept {
+interface StoredBallot {
   organisationId: string
   year: string
   rows: z.input<typeof BallotRows>
   /** The number of people on the roster. */
   people: number
-  asking: Asking
+  asking: TokenRequest
   /** Undefined until the server has issued it. */
   token?: Token
   /** The ballot box that accepts the token. */
@@ -25,38 +25,38 @@ interface Kept {
 }
 
 /** A device stores at most one review ballot and one appraisal ballot for an account. */
-const names = ['ballot', 'appraisal'] as const
-type Name = (typeof names)[number]
-const nameOf = (year: string): Name => (year.endsWith(boxOfAppraisal('')) ? 'appraisal' : 'ballot')
+const storageKeys = ['ballot', 'appraisal'] as const
+type StorageKey = (typeof storageKeys)[number]
+const storageKeyOf = (year: string): StorageKey => (year.endsWith(boxOfAppraisal('')) ? 'appraisal' : 'ballot')
 /** Fallback for browsers without persistent storage, by account. Such a ballot cannot be resubmitted after a reload. */
-const here = new Map<string, Kept | null>()
+const inMemoryBallots = new Map<string, StoredBallot | null>()
 
-async function keep(accountId: string, name: Name, ballot: Kept | null): Promise<void> {
-  here.set(`${accountId} ${name}`, ballot)
-  await SealedStore.with(accountId, (store) => store.keepWord(name, JSON.stringify(ballot))).catch(() => {})
+async function saveBallot(accountId: string, storageKey: StorageKey, ballot: StoredBallot | null): Promise<void> {
+  inMemoryBallots.set(`${accountId} ${storageKey}`, ballot)
+  await EncryptedStore.with(accountId, (store) => store.keepWord(storageKey, JSON.stringify(ballot))).catch(() => {})
 }
 
-async function keptBallot(accountId: string, name: Name): Promise<Kept | null> {
-  const kept = await SealedStore.with(accountId, (store) => store.word(name)).catch(() => undefined)
-  return kept === undefined ? (here.get(`${accountId} ${name}`) ?? null) : (JSON.parse(kept) as Kept | null)
+async function loadBallot(accountId: string, storageKey: StorageKey): Promise<StoredBallot | null> {
+  const stored = await EncryptedStore.with(accountId, (store) => store.word(storageKey)).catch(() => undefined)
+  return stored === undefined ? (inMemoryBallots.get(`${accountId} ${storageKey}`) ?? null) : (JSON.parse(stored) as StoredBallot | null)
 }
 
-type Cast = Pick<Kept, 'organisationId' | 'year' | 'rows' | 'people'> & { accountId: string }
+type CastBallotInput = Pick<StoredBallot, 'organisationId' | 'year' | 'rows' | 'people'> & { accountId: string }
 
 /**
- * Stores and submits the ballot. After a temporary failure, `handIn` retries it later.
+ * Stores and submits the ballot. After a temporary failure, `submitStoredBallots` retries it later.
  * @throws Problem
  */
-export async function castBallot({ accountId, organisationId, year, rows, people }: Cast): Promise<void> {
-  const name = nameOf(year)
+export async function castBallot({ accountId, organisationId, year, rows, people }: CastBallotInput): Promise<void> {
+  const storageKey = storageKeyOf(year)
   const { boxId, publicKey } = await callAnonymously(getBox, { params: { organisationId, year } })
-  const { askAgain, askForToken } = await import('./secrecy.ts')
+  const { rekeyTokenRequest: askAgain, createTokenRequest: askForToken } = await import('./secrecy.ts')
   const review = { organisationId, year }
-  const before = await keptBallot(accountId, name)
-  const asked = before?.organisationId === organisationId && before.year === year ? before.asking : undefined
-  const asking = asked === undefined ? askForToken(review, publicKey) : askAgain(review, asked, publicKey)
-  await keep(accountId, name, { ...review, rows, people, asking, boxId })
-  await handInOne(accountId, name)
+  const before = await loadBallot(accountId, storageKey)
+  const previousRequest = before?.organisationId === organisationId && before.year === year ? before.asking : undefined
+  const asking = previousRequest === undefined ? askForToken(review, publicKey) : askAgain(review, previousRequest, publicKey)
+  await saveBallot(accountId, storageKey, { ...review, rows, people, asking, boxId })
+  await submitStoredBallot(accountId, storageKey)
 }
 
 /**
@@ -64,47 +64,47 @@ export async function castBallot({ accountId, organisationId, year, rows, people
  * a permanent error.
  * @throws Problem
  */
-export async function handIn(accountId: string): Promise<void> {
-  await Promise.all(names.map((name) => handInOne(accountId, name)))
+export async function submitStoredBallots(accountId: string): Promise<void> {
+  await Promise.all(storageKeys.map((storageKey) => submitStoredBallot(accountId, storageKey)))
 }
 
-async function handInOne(accountId: string, name: Name): Promise<void> {
-  let ballot = await keptBallot(accountId, name)
+async function submitStoredBallot(accountId: string, storageKey: StorageKey): Promise<void> {
+  let ballot = await loadBallot(accountId, storageKey)
   if (ballot === null) return
   const { organisationId, year, rows, people } = ballot
   const params = { organisationId, year }
   try {
     const box = await callAnonymously(getBox, { params })
     if (box.boxId !== ballot.boxId) {
-      const { askAgain } = await import('./secrecy.ts')
+      const { rekeyTokenRequest: askAgain } = await import('./secrecy.ts')
       const { token: _old, handedIn: _before, ...rest } = ballot
       ballot = { ...rest, boxId: box.boxId, asking: askAgain(params, ballot.asking, box.publicKey) }
-      await keep(accountId, name, ballot)
+      await saveBallot(accountId, storageKey, ballot)
     }
     if (ballot.handedIn === true) return
-    const token = ballot.token ?? (await takeToken(accountId, name, ballot))
-    const { sealBallot } = await import('./secrecy.ts')
+    const token = ballot.token ?? (await fetchToken(accountId, storageKey, ballot))
+    const { encryptBallot: sealBallot } = await import('./secrecy.ts')
     await callAnonymously(putBallot, { params, body: { token, sealed: await sealBallot(rows, people, box.sealTo) } })
-    await keep(accountId, name, { ...ballot, token, handedIn: true })
+    await saveBallot(accountId, storageKey, { ...ballot, token, handedIn: true })
   } catch (error) {
-    if (error instanceof Problem && passes(error)) return
-    await keep(accountId, name, null)
+    if (error instanceof Problem && isRetryableProblem(error)) return
+    await saveBallot(accountId, storageKey, null)
     throw error
   }
 }
 
-async function takeToken(accountId: string, name: Name, ballot: Kept): Promise<Token> {
-  const { tokenOf } = await import('./secrecy.ts')
+async function fetchToken(accountId: string, storageKey: StorageKey, ballot: StoredBallot): Promise<Token> {
+  const { finalizeToken: tokenOf } = await import('./secrecy.ts')
   const [year, body] = [ballot.year.slice(0, 4), { blinded: ballot.asking.blinded }]
-  const given =
-    name === 'ballot'
+  const response =
+    storageKey === 'ballot'
       ? await call(putMyToken, { params: { year }, body })
       : await call((await import('#contract/appraisal/appraisals')).putMyAppraisalToken, {
           params: { organisationId: ballot.organisationId, year },
           body,
         })
-  const token = tokenOf(ballot, ballot.asking, given)
+  const token = tokenOf(ballot, ballot.asking, response)
   if (token === undefined) throw new Problem('TOKEN_UNLIKE_OTHERS', 0, translate('mobile.reviews.ballot.unlikeOthers'))
-  await keep(accountId, name, { ...ballot, token })
+  await saveBallot(accountId, storageKey, { ...ballot, token })
   return token
 }

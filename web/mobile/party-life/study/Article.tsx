@@ -10,11 +10,11 @@ import './translations.ts'
 const sizes = ['M', 'L', 'XL'] as const
 type Size = (typeof sizes)[number]
 
-const keptSize = (): Size => sizes.find((size) => size === loadLocal('study.text')) ?? 'M'
+const loadTextSize = (): Size => sizes.find((size) => size === loadLocal('study.text')) ?? 'M'
 
 export function Article({ part }: { part: Pick<Part, 'text' | 'title'> }) {
   const t = useT()
-  const [size, setSize] = useState(keptSize)
+  const [size, setSize] = useState(loadTextSize)
   const paragraphs = part.text
     .split('\n')
     .map((line) => line.trim())

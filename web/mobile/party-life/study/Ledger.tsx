@@ -9,15 +9,15 @@ import { callForFile } from '../../../shared/client.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Empty } from '../../../shared/states.tsx'
-import { keepFile, useFile } from '../../../shared/download.ts'
+import { saveToDownloads, useFileDownload } from '../../../shared/download.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { showShortDay, thisYear } from '../../ui/days.ts'
+import { formatShortDay, thisYear } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
-import { Why } from '../../ui/Why.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
+import { RuleSheet } from '../../ui/RuleSheet.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { YearChoice } from '../../ui/YearChoice.tsx'
-import { showHours } from './words.ts'
+import { formatStudyHours } from './format.ts'
 import './study.css'
 
 export function Ledger() {
@@ -27,7 +27,7 @@ export function Ledger() {
   const now = thisYear()
   const years = [now, String(Number(now) - 1)]
   const [year, setYear] = useState(now)
-  const [asking, setAsking] = useState(false)
+  const [isRuleOpen, setRuleOpen] = useState(false)
   const request = useOperation(getMyLedger, { query: { year } })
   return (
     <Page title={t('mobile.study.ledger')} back="/study">
@@ -37,10 +37,11 @@ export function Ledger() {
           <>
             <section className="card" aria-label={t('mobile.study.ledger')}>
               <p className="study-hours">
-                <b>{showHours(ledger.learning.tenths)}</b> / {showHours(ledger.learning.requiredTenths)} {t('mobile.study.hours')}
+                <b>{formatStudyHours(ledger.learning.tenths)}</b> / {formatStudyHours(ledger.learning.requiredTenths)}{' '}
+                {t('mobile.study.hours')}
               </p>
               <p>{localize(ledger.learning.sentence)}</p>
-              <button type="button" className="text more" onClick={() => setAsking(true)}>
+              <button type="button" className="text more" onClick={() => setRuleOpen(true)}>
                 {t('mobile.duty.why')}
               </button>
               <ReadAloud text={localize(ledger.learning.sentence)} />
@@ -55,7 +56,7 @@ export function Ledger() {
                       <span>
                         {row.studied.length === 0 ? row.title : row.studied.join(t('mobile.study.and'))}
                         <small>
-                          {showShortDay(row.heldOn, language)} · {row.title}
+                          {formatShortDay(row.heldOn, language)} · {row.title}
                           {row.training ? ` · ${t(studyForms.words.TRAINING)}` : ''}
                         </small>
                       </span>
@@ -65,9 +66,11 @@ export function Ledger() {
                 ))}
               </ul>
             )}
-            <Paper year={year} />
+            <DownloadLedgerButton year={year} />
             <p className="quiet">{t('mobile.study.ledgerNote')}</p>
-            {asking && <Why ruleId={ledger.learning.ruleId} sentence={ledger.learning.sentence} onClose={() => setAsking(false)} />}
+            {isRuleOpen && (
+              <RuleSheet ruleId={ledger.learning.ruleId} sentence={ledger.learning.sentence} onClose={() => setRuleOpen(false)} />
+            )}
           </>
         )}
       </QueryBoundary>
@@ -76,11 +79,11 @@ export function Ledger() {
 }
 
 /** Downloads the ledger as an A4 PDF. */
-function Paper({ year }: { year: string }) {
+function DownloadLedgerButton({ year }: { year: string }) {
   const t = useT()
-  const { take, taking, problem } = useFile(
+  const { take, taking, problem } = useFileDownload(
     (of: string) => callForFile(getMyLedgerPaper, { query: { year: of } }),
-    (paper) => keepFile(new File([paper], t('mobile.study.paperName', { year }), { type: paper.type })),
+    (pdf) => saveToDownloads(new File([pdf], t('mobile.study.paperName', { year }), { type: pdf.type })),
   )
 
   return (

@@ -4,15 +4,15 @@ import { Link } from 'wouter'
 import type { z } from 'zod'
 import { getPack, type PackRow as PackRowShape, partKinds } from '#contract/party-life/study'
 import { call } from '../../../shared/client.ts'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { showSize } from '../../../shared/formatBytes.ts'
+import { formatBytes } from '../../../shared/formatBytes.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { BottomSheet } from '../../ui/Sheet.tsx'
-import { fetchPack, pause } from './downloads.ts'
-import { isFree } from './network.ts'
-import { keepPack } from './store.ts'
-import { useDownload } from './useShelf.ts'
+import { BottomSheet } from '../../ui/BottomSheet.tsx'
+import { fetchPack, pauseDownload } from './downloads.ts'
+import { isUnmetered } from './network.ts'
+import { savePack } from './store.ts'
+import { useDownload } from './useStoredPacks.ts'
 
 export type PackRow = z.output<typeof PackRowShape>
 
@@ -31,28 +31,28 @@ export function PackCard({ pack, kept, waits, alone = false, onChange, onDrop }:
   const language = useLanguage()
   const { me } = useSession()
   const download = useDownload(pack.id)
-  const [asking, setAsking] = useState(false)
+  const [isConfirming, setConfirming] = useState(false)
 
   function fetchNow() {
-    setAsking(false)
+    setConfirming(false)
     void fetchPack(me.accountId, pack.id).then(onChange)
     onChange()
   }
-  async function wait() {
-    setAsking(false)
-    await keepPack(me.accountId, await call(getPack, { params: { packId: pack.id } }), true)
+  async function waitForWifi() {
+    setConfirming(false)
+    await savePack(me.accountId, await call(getPack, { params: { packId: pack.id } }), true)
     onChange()
   }
   // Start at once for text-only packs and on Wi-Fi. On metered or unknown connections ask first, except when resuming on an unknown one.
   const isText = pack.kinds.every((kind) => kind === 'ARTICLE')
-  const agreed = download !== undefined && isFree() === undefined
-  const begin = () => (isText || agreed || isFree() === true ? fetchNow() : setAsking(true))
+  const agreed = download !== undefined && isUnmetered() === undefined
+  const begin = () => (isText || agreed || isUnmetered() === true ? fetchNow() : setConfirming(true))
 
   const facts = [
     pack.organisationName,
     pack.kinds.map((kind) => t(partKinds.words[kind])).join(t('mobile.study.and')),
     t('mobile.study.minutes', { minutes: pack.minutes }),
-    showSize(pack.bytes),
+    formatBytes(pack.bytes),
   ]
   const state = download?.state
   return (
@@ -64,7 +64,7 @@ export function PackCard({ pack, kept, waits, alone = false, onChange, onDrop }:
       )}
       {pack.summary !== '' && <p>{pack.summary}</p>}
       <p className="quiet">{facts.join(' · ')}</p>
-      {pack.expiresOn !== null && <p className="quiet">{t('mobile.study.until', { day: showDay(pack.expiresOn, language) })}</p>}
+      {pack.expiresOn !== null && <p className="quiet">{t('mobile.study.until', { day: formatDate(pack.expiresOn, language) })}</p>}
       {state !== undefined && state !== 'KEPT' && (
         <div className="stack">
           <progress
@@ -74,7 +74,7 @@ export function PackCard({ pack, kept, waits, alone = false, onChange, onDrop }:
           />
           <p role="status" className={state === 'FAILED' ? 'wrong' : 'quiet'}>
             {download?.said === '' || download === undefined
-              ? t(`mobile.study.state.${state}`, { here: showSize(download?.received ?? 0), all: showSize(download?.total ?? 0) })
+              ? t(`mobile.study.state.${state}`, { here: formatBytes(download?.received ?? 0), all: formatBytes(download?.total ?? 0) })
               : download.said}
           </p>
         </div>
@@ -102,13 +102,13 @@ export function PackCard({ pack, kept, waits, alone = false, onChange, onDrop }:
             </button>
           </>
         ) : state === 'FETCHING' ? (
-          <button type="button" className="button outline small" onClick={() => pause(pack.id)}>
+          <button type="button" className="button outline small" onClick={() => pauseDownload(pack.id)}>
             {t('mobile.study.pause')}
           </button>
         ) : (
           <>
             <button type="button" className="button small" onClick={begin}>
-              {t(state === undefined ? 'mobile.study.fetch' : 'mobile.study.goOn', { size: showSize(pack.bytes) })}
+              {t(state === undefined ? 'mobile.study.fetch' : 'mobile.study.goOn', { size: formatBytes(pack.bytes) })}
             </button>
             {kept && (
               <button type="button" className="button outline small" onClick={onDrop}>
@@ -118,18 +118,18 @@ export function PackCard({ pack, kept, waits, alone = false, onChange, onDrop }:
           </>
         )}
       </div>
-      {asking && (
-        <BottomSheet title={t('mobile.study.askTitle')} onClose={() => setAsking(false)}>
-          <p>{t(isFree() === false ? 'mobile.study.onData' : 'mobile.study.unknownNetwork', { size: showSize(pack.bytes) })}</p>
+      {isConfirming && (
+        <BottomSheet title={t('mobile.study.askTitle')} onClose={() => setConfirming(false)}>
+          <p>{t(isUnmetered() === false ? 'mobile.study.onData' : 'mobile.study.unknownNetwork', { size: formatBytes(pack.bytes) })}</p>
           <button type="button" className="button wide" onClick={fetchNow}>
-            {t('mobile.study.fetchNow', { size: showSize(pack.bytes) })}
+            {t('mobile.study.fetchNow', { size: formatBytes(pack.bytes) })}
           </button>
-          {isFree() === false ? (
-            <button type="button" className="button outline wide" onClick={() => void wait()}>
+          {isUnmetered() === false ? (
+            <button type="button" className="button outline wide" onClick={() => void waitForWifi()}>
               {t('mobile.study.waitForWifi')}
             </button>
           ) : (
-            <button type="button" className="button outline wide" onClick={() => setAsking(false)}>
+            <button type="button" className="button outline wide" onClick={() => setConfirming(false)}>
               {t('mobile.study.later')}
             </button>
           )}

@@ -7,20 +7,20 @@ import { useSession } from '../../../shared/session.tsx'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { Article } from './Article.tsx'
-import { Ask } from './Ask.tsx'
+import { AskQuestionForm } from './AskQuestionForm.tsx'
 import { Note } from './Note.tsx'
 import { PackCard } from './PackCard.tsx'
 import { Player } from './Player.tsx'
-import { fileOf, type Pack, type Part } from './store.ts'
-import { useDownload, useShelf } from './useShelf.ts'
+import { loadPartFile, type Pack, type Part } from './store.ts'
+import { useDownload, useStoredPacks } from './useStoredPacks.ts'
 import './study.css'
 
 export function PackPage({ packId }: { packId: string }) {
   const t = useT()
-  const { packs, again, drop } = useShelf()
-  const kept = packs?.find(({ pack }) => pack.id === packId)
-  const request = useOperation(getPack, { params: { packId } }, { enabled: packs !== undefined && kept === undefined })
-  const pack = kept?.pack ?? request.data
+  const { packs, again, drop } = useStoredPacks()
+  const stored = packs?.find(({ pack }) => pack.id === packId)
+  const request = useOperation(getPack, { params: { packId } }, { enabled: packs !== undefined && stored === undefined })
+  const pack = stored?.pack ?? request.data
   if (pack === undefined) {
     return (
       <Page title={t('mobile.study.title')} back="/study">
@@ -33,8 +33,8 @@ export function PackPage({ packId }: { packId: string }) {
       <PackCard
         pack={pack}
         alone
-        kept={kept !== undefined}
-        waits={kept?.waits ?? false}
+        kept={stored !== undefined}
+        waits={stored?.waits ?? false}
         onChange={again}
         onDrop={() => void drop(pack.id)}
       />
@@ -42,50 +42,50 @@ export function PackPage({ packId }: { packId: string }) {
         part.kind === 'ARTICLE' ? (
           <Article key={part.id} part={part} />
         ) : (
-          <Filed key={part.id} pack={pack} part={part} kept={kept !== undefined} />
+          <FilePart key={part.id} pack={pack} part={part} kept={stored !== undefined} />
         ),
       )}
       <Note packId={pack.id} />
-      <Ask packId={pack.id} />
+      <AskQuestionForm packId={pack.id} />
     </Page>
   )
 }
 
 /** Shows a pack's file once it is downloaded. */
-function Filed({ pack, part, kept }: { pack: Pack; part: Part; kept: boolean }) {
+function FilePart({ pack, part, kept }: { pack: Pack; part: Part; kept: boolean }) {
   const t = useT()
   const { me } = useSession()
   const state = useDownload(pack.id)?.state
   const [address, setAddress] = useState<string>()
-  const here = kept && state === 'KEPT'
+  const isDownloaded = kept && state === 'KEPT'
   useEffect(() => {
-    if (!here) return undefined
-    let made: string | undefined
-    let gone = false
+    if (!isDownloaded) return undefined
+    let objectUrl: string | undefined
+    let isCancelled = false
     const show = async () => {
-      const file = await fileOf(me.accountId, pack.id, part)
-      if (file === undefined || gone) return
-      made = URL.createObjectURL(file)
-      setAddress(made)
+      const file = await loadPartFile(me.accountId, pack.id, part)
+      if (file === undefined || isCancelled) return
+      objectUrl = URL.createObjectURL(file)
+      setAddress(objectUrl)
     }
     void show()
     return () => {
-      gone = true
-      if (made !== undefined) URL.revokeObjectURL(made)
+      isCancelled = true
+      if (objectUrl !== undefined) URL.revokeObjectURL(objectUrl)
       setAddress(undefined)
     }
-  }, [here, me.accountId, pack.id, part])
+  }, [isDownloaded, me.accountId, pack.id, part])
   return (
     <section className="card" aria-label={part.title}>
       <h2>
         {t(partKinds.words[part.kind])} · {part.title}
       </h2>
-      {address === undefined ? <p className="quiet">{t('mobile.study.fetchFirst')}</p> : <Shown part={part} address={address} />}
+      {address === undefined ? <p className="quiet">{t('mobile.study.fetchFirst')}</p> : <MediaViewer part={part} address={address} />}
     </section>
   )
 }
 
-function Shown({ part, address }: { part: Part; address: string }): ReactNode {
+function MediaViewer({ part, address }: { part: Part; address: string }): ReactNode {
   const t = useT()
   if (part.kind === 'AUDIO') return <Player address={address} title={part.title} />
   if (part.kind === 'VIDEO')

@@ -1,18 +1,18 @@
 /** Members see their own questions and the answers. Secretaries and recorders see the branch's questions and answer them. */
 import type { z } from 'zod'
 import { answerQuestion, listMyQuestions, listQuestions, type Question as QuestionShape } from '#contract/party-life/study'
-import { showMoment } from '../../../shared/dates.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
-import { useAnswers } from '../../../shared/questions.ts'
+import { useFormValues } from '../../../shared/questions.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { Empty } from '../../../shared/states.tsx'
-import { may } from '../meetings/meeting/gathering.ts'
+import { postHasPermission } from '../meetings/meeting/gathering.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
-import { Ask } from './Ask.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
+import { AskQuestionForm } from './AskQuestionForm.tsx'
 import './study.css'
 
 type Question = z.output<typeof QuestionShape>
@@ -20,28 +20,28 @@ type Question = z.output<typeof QuestionShape>
 export function Questions() {
   const t = useT()
   const { post } = useSession()
-  const office = may(post, 'answer:study')
+  const canAnswer = postHasPermission(post, 'answer:study')
   const organisationId = post?.organisationId ?? ''
-  const branch = useOperation(listQuestions, { params: { organisationId }, query: { limit: 100 } }, { enabled: office })
-  const mine = useOperation(listMyQuestions, {}, { enabled: !office })
+  const branch = useOperation(listQuestions, { params: { organisationId }, query: { limit: 100 } }, { enabled: canAnswer })
+  const myQuestions = useOperation(listMyQuestions, {}, { enabled: !canAnswer })
   return (
-    <Page title={t(office ? 'mobile.study.branchQuestions' : 'mobile.study.questions')} back="/study">
-      <QueryBoundary asked={office ? branch : mine}>
+    <Page title={t(canAnswer ? 'mobile.study.branchQuestions' : 'mobile.study.questions')} back="/study">
+      <QueryBoundary asked={canAnswer ? branch : myQuestions}>
         {({ items }) => (
           <>
-            {items.length === 0 && <Empty text={t(office ? 'mobile.study.noBranchQuestions' : 'mobile.study.noQuestions')} />}
+            {items.length === 0 && <Empty text={t(canAnswer ? 'mobile.study.noBranchQuestions' : 'mobile.study.noQuestions')} />}
             {items.map((question) => (
-              <Card key={question.id} question={question} answerAt={office ? organisationId : undefined} />
+              <QuestionCard key={question.id} question={question} answerAt={canAnswer ? organisationId : undefined} />
             ))}
           </>
         )}
       </QueryBoundary>
-      <Ask packId={null} />
+      <AskQuestionForm packId={null} />
     </Page>
   )
 }
 
-function Card({ question, answerAt }: { question: Question; answerAt: string | undefined }) {
+function QuestionCard({ question, answerAt }: { question: Question; answerAt: string | undefined }) {
   const t = useT()
   const language = useLanguage()
   return (
@@ -49,26 +49,26 @@ function Card({ question, answerAt }: { question: Question; answerAt: string | u
       {question.about !== '' && <p className="quiet">{t('mobile.study.about', { title: question.about })}</p>}
       <p className="lead">{question.text}</p>
       <p className="quiet">
-        {question.byName} · {showMoment(question.askedAt, language)}
+        {question.byName} · {formatDateTime(question.askedAt, language)}
       </p>
       {question.answeredAt !== null && (
         <>
           <p className="prose">{question.answer}</p>
           <p className="quiet">
-            {t('mobile.study.answeredBy', { name: question.answeredBy })} · {showMoment(question.answeredAt, language)}
+            {t('mobile.study.answeredBy', { name: question.answeredBy })} · {formatDateTime(question.answeredAt, language)}
           </p>
         </>
       )}
       {question.answeredAt === null && answerAt === undefined && <p className="wait">{t('mobile.study.waitsForAnswer')}</p>}
-      {question.answeredAt === null && answerAt !== undefined && <Answer questionId={question.id} organisationId={answerAt} />}
+      {question.answeredAt === null && answerAt !== undefined && <AnswerForm questionId={question.id} organisationId={answerAt} />}
     </article>
   )
 }
 
-function Answer({ questionId, organisationId }: { questionId: string; organisationId: string }) {
+function AnswerForm({ questionId, organisationId }: { questionId: string; organisationId: string }) {
   const t = useT()
   const answering = useAction(answerQuestion)
-  const answers = useAnswers({ text: '' })
+  const answers = useFormValues({ text: '' })
   return (
     <form
       onSubmit={(event) => {

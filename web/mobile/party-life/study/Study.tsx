@@ -11,18 +11,18 @@ import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { PackCard, type PackRow } from './PackCard.tsx'
 import { StudyRow } from './StudyRow.tsx'
-import { useShelf } from './useShelf.ts'
+import { useStoredPacks } from './useStoredPacks.ts'
 import './study.css'
 
 export function Study() {
   const t = useT()
   const { me, post } = useSession()
   const request = useOperation(listPacks, { query: { limit: 200 } })
-  const { packs, again, drop } = useShelf()
+  const { packs, again, drop } = useStoredPacks()
   const offered = request.data?.items
-  useForgetWithdrawn(request.data, packs, drop)
-  const here = (packs ?? []).filter(({ pack }) => pack.expiresOn === null || pack.expiresOn >= today())
-  const others = offered?.filter(({ id }) => here.every(({ pack }) => pack.id !== id)) ?? []
+  useDeleteWithdrawnPacks(request.data, packs, drop)
+  const downloaded = (packs ?? []).filter(({ pack }) => pack.expiresOn === null || pack.expiresOn >= today())
+  const others = offered?.filter(({ id }) => downloaded.every(({ pack }) => pack.id !== id)) ?? []
   return (
     <Page title={t('mobile.study.title')} back="/me">
       {me.member !== null && (
@@ -32,8 +32,8 @@ export function Study() {
       )}
       <section aria-labelledby="kept-packs">
         <h2 id="kept-packs">{t('mobile.study.kept')}</h2>
-        {packs !== undefined && here.length === 0 && <p className="nothing">{t('mobile.study.noneKept')}</p>}
-        {here.map(({ pack, waits }) => (
+        {packs !== undefined && downloaded.length === 0 && <p className="nothing">{t('mobile.study.noneKept')}</p>}
+        {downloaded.map(({ pack, waits }) => (
           <PackCard key={pack.id} pack={pack} kept waits={waits} onChange={again} onDrop={() => void drop(pack.id)} />
         ))}
       </section>
@@ -62,14 +62,14 @@ export function Study() {
 }
 
 /** Deletes downloaded packs that the server no longer lists, because they expired or were withdrawn. */
-function useForgetWithdrawn(
-  asked: { items: PackRow[]; next: string | null } | undefined,
-  packs: ReturnType<typeof useShelf>['packs'],
+function useDeleteWithdrawnPacks(
+  available: { items: PackRow[]; next: string | null } | undefined,
+  packs: ReturnType<typeof useStoredPacks>['packs'],
   drop: (packId: string) => Promise<void>,
 ): void {
   useEffect(() => {
-    if (asked === undefined || asked.next !== null || packs === undefined) return
-    const gone = packs.find(({ pack }) => asked.items.every(({ id }) => id !== pack.id))
+    if (available === undefined || available.next !== null || packs === undefined) return
+    const gone = packs.find(({ pack }) => available.items.every(({ id }) => id !== pack.id))
     if (gone !== undefined) void drop(gone.pack.id)
-  }, [asked, packs, drop])
+  }, [available, packs, drop])
 }

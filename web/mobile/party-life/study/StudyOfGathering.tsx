@@ -8,7 +8,7 @@ import { Link } from 'wouter'
 import { getStudyPlan, listPacks, putStudyPlan, studyForms, type StudyItem } from '#contract/party-life/study'
 import { newId } from '../../../shared/device.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { among, rowsIn } from '../../../shared/questions.ts'
+import { optionsFrom, createRowEditor } from '../../../shared/questions.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Fields } from '../../ui/form/Fields.tsx'
 import { FormSheet } from '../../ui/FormSheet.tsx'
@@ -50,24 +50,24 @@ export function StudyOfGathering(params: Params) {
           </button>
         )}
       </div>
-      {editing && <Arrange params={params} items={plan.items} version={plan.version} onClose={() => setEditing(false)} />}
+      {editing && <StudyPlanSheet params={params} items={plan.items} version={plan.version} onClose={() => setEditing(false)} />}
     </section>
   )
 }
 
-interface ArrangeProps {
+interface StudyPlanSheetProps {
   params: Params
   items: readonly Item[]
   version: number
   onClose: () => void
 }
 
-function Arrange({ params, items: before, version, onClose }: ArrangeProps) {
+function StudyPlanSheet({ params, items: before, version, onClose }: StudyPlanSheetProps) {
   const t = useT()
   const { run, busy, problem } = useAction(putStudyPlan)
   const packs = useOperation(listPacks, { query: { limit: 200 } }).data?.items ?? []
   const [items, setItems] = useState<Item[]>([...before])
-  const rows = rowsIn(items, setItems)
+  const rows = createRowEditor(items, setItems)
   const add = (packId: string) => {
     const { id = null, title = '', minutes = 45 } = packs.find((pack) => pack.id === packId) ?? {}
     rows.add({ id: newId(), packId: id, title, minutes, form: 'COLLECTIVE' })
@@ -107,7 +107,7 @@ function Arrange({ params, items: before, version, onClose }: ArrangeProps) {
             type: 'one of',
             label: t('mobile.study.add'),
             none: t('mobile.study.choose'),
-            ...among([...packs.map(({ id, title }) => [id, title] as const), ['-', t('mobile.study.other')]]),
+            ...optionsFrom([...packs.map(({ id, title }) => [id, title] as const), ['-', t('mobile.study.other')]]),
           },
         }}
       />

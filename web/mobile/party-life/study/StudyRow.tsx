@@ -4,7 +4,7 @@ import { getMyLedger } from '#contract/party-life/study'
 import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Icon } from '../../ui/Icon.tsx'
-import { showHours } from './words.ts'
+import { formatStudyHours } from './format.ts'
 
 interface StudyRowProps {
   href: string
@@ -24,7 +24,7 @@ export function StudyRow({ href, name, hint }: StudyRowProps) {
         </span>
         <b>
           {learning !== undefined &&
-            t('mobile.study.hoursOf', { hours: showHours(learning.tenths), required: showHours(learning.requiredTenths) })}
+            t('mobile.study.hoursOf', { hours: formatStudyHours(learning.tenths), required: formatStudyHours(learning.requiredTenths) })}
         </b>
         <Icon name="forward" />
       </Link>

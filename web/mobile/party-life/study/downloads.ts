@@ -8,10 +8,10 @@
  * - KEPT: complete, and the checksums match.
  */
 import { getPack, getPartFile } from '#contract/party-life/study'
-import { addressOf, call, callerNow, Problem } from '../../../shared/client.ts'
+import { buildApiUrl, call, callerHeaders, Problem } from '../../../shared/client.ts'
 import { translate } from '../../../shared/i18n.ts'
-import { hasRoom } from './network.ts'
-import { addPiece, bytesHere, dropPieces, fileOf, isSound, keepPack, type Pack, type Part } from './store.ts'
+import { hasStorageSpace } from './network.ts'
+import { saveChunk, countStoredBytes, deleteChunks, loadPartFile, matchesChecksum, savePack, type Pack, type Part } from './store.ts'
 
 export interface Download {
   state: 'FETCHING' | 'CUT' | 'PAUSED' | 'FAILED' | 'KEPT'
@@ -21,20 +21,20 @@ export interface Download {
 }
 
 /** Store data after this many bytes, so that an interruption loses little. */
-const pieceBytes = 128 * 1024
+const chunkBytes = 128 * 1024
 
 const listeners = new Set<() => void>()
 const downloads = new Map<string, Download>()
-const stops = new Map<string, AbortController>()
+const abortControllers = new Map<string, AbortController>()
 
 export function subscribe(listener: () => void): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)
 }
 
-export const downloadOf = (packId: string): Download | undefined => downloads.get(packId)
+export const getDownload = (packId: string): Download | undefined => downloads.get(packId)
 
-function tell(packId: string, change: Partial<Download>): void {
+function updateDownload(packId: string, change: Partial<Download>): void {
   const before = downloads.get(packId) ?? { state: 'FETCHING', received: 0, total: 0, said: '' }
   downloads.set(packId, { ...before, ...change })
   for (const listener of listeners) listener()
@@ -43,52 +43,52 @@ function tell(packId: string, change: Partial<Download>): void {
 const filesOf = (pack: Pack) => pack.parts.filter(({ fileId }) => fileId !== null)
 
 /** Returns the downloaded and total bytes of a pack's files. */
-async function bytesOf(accountId: string, pack: Pack): Promise<Pick<Download, 'received' | 'total'>> {
+async function getProgress(accountId: string, pack: Pack): Promise<Pick<Download, 'received' | 'total'>> {
   const files = filesOf(pack)
-  const here = await Promise.all(files.map((part) => bytesHere(accountId, pack.id, part)))
-  return { received: here.reduce((sum, bytes) => sum + bytes, 0), total: files.reduce((sum, { bytes }) => sum + bytes, 0) }
+  const stored = await Promise.all(files.map((part) => countStoredBytes(accountId, pack.id, part)))
+  return { received: stored.reduce((sum, bytes) => sum + bytes, 0), total: files.reduce((sum, { bytes }) => sum + bytes, 0) }
 }
 
 /** Returns a pack's download state. On first use, derives it from the stored chunks. */
-export async function lookAt(accountId: string, pack: Pack): Promise<Download> {
+export async function loadDownloadState(accountId: string, pack: Pack): Promise<Download> {
   const running = downloads.get(pack.id)
   if (running !== undefined) return running
-  const { received, total } = await bytesOf(accountId, pack)
+  const { received, total } = await getProgress(accountId, pack)
   const found: Download = { state: received >= total ? 'KEPT' : 'PAUSED', received, total, said: '' }
   downloads.set(pack.id, found)
   return found
 }
 
-export function forget(packId: string): void {
-  stops.get(packId)?.abort()
+export function clearDownload(packId: string): void {
+  abortControllers.get(packId)?.abort()
   downloads.delete(packId)
   for (const listener of listeners) listener()
 }
 
-export function pause(packId: string): void {
-  stops.get(packId)?.abort()
-  tell(packId, { state: 'PAUSED' })
+export function pauseDownload(packId: string): void {
+  abortControllers.get(packId)?.abort()
+  updateDownload(packId, { state: 'PAUSED' })
 }
 
 /** Downloads the missing parts of a pack. Does nothing if its download is already running. */
 export async function fetchPack(accountId: string, packId: string): Promise<void> {
-  if (stops.has(packId)) return
-  const stop = new AbortController()
-  stops.set(packId, stop)
-  tell(packId, { state: 'FETCHING', said: '' })
+  if (abortControllers.has(packId)) return
+  const controller = new AbortController()
+  abortControllers.set(packId, controller)
+  updateDownload(packId, { state: 'FETCHING', said: '' })
   try {
-    const pack = await call(getPack, { params: { packId } }, stop.signal)
-    await keepPack(accountId, pack, false)
-    await fetchFiles(accountId, pack, stop.signal)
-    tell(packId, { state: 'KEPT' })
+    const pack = await call(getPack, { params: { packId } }, controller.signal)
+    await savePack(accountId, pack, false)
+    await fetchFiles(accountId, pack, controller.signal)
+    updateDownload(packId, { state: 'KEPT' })
   } catch (error) {
-    if (!stop.signal.aborted) tell(packId, refusal(error))
+    if (!controller.signal.aborted) updateDownload(packId, toFailureState(error))
   } finally {
-    stops.delete(packId)
+    abortControllers.delete(packId)
   }
 }
 
-function refusal(error: unknown): Pick<Download, 'state' | 'said'> {
+function toFailureState(error: unknown): Pick<Download, 'state' | 'said'> {
   if (error instanceof Problem && error.code !== 'OFFLINE') return { state: 'FAILED', said: error.message }
   if (error instanceof DOMException && error.name === 'QuotaExceededError')
     return { state: 'FAILED', said: translate('mobile.study.noRoom') }
@@ -96,23 +96,23 @@ function refusal(error: unknown): Pick<Download, 'state' | 'said'> {
 }
 
 async function fetchFiles(accountId: string, pack: Pack, signal: AbortSignal): Promise<void> {
-  const { total, ...here } = await bytesOf(accountId, pack)
-  let { received } = here
-  tell(pack.id, { received, total })
-  if (!(await hasRoom(total - received))) throw new DOMException('', 'QuotaExceededError')
+  const { total, ...stored } = await getProgress(accountId, pack)
+  let { received } = stored
+  updateDownload(pack.id, { received, total })
+  if (!(await hasStorageSpace(total - received))) throw new DOMException('', 'QuotaExceededError')
   for (const part of filesOf(pack)) {
-    const from = await bytesHere(accountId, pack.id, part)
+    const from = await countStoredBytes(accountId, pack.id, part)
     if (from < part.bytes) {
       await fetchFile(accountId, pack.id, part, from, signal, (bytes) => {
         received += bytes
-        tell(pack.id, { received })
+        updateDownload(pack.id, { received })
       })
     }
     // The stream ended early without an error. Keep the chunks and resume later.
-    if ((await bytesHere(accountId, pack.id, part)) < part.bytes) throw new Problem('OFFLINE', 0, '')
-    const file = await fileOf(accountId, pack.id, part)
-    if (file === undefined || !(await isSound(file, part.sha256))) {
-      await dropPieces(accountId, pack.id, part)
+    if ((await countStoredBytes(accountId, pack.id, part)) < part.bytes) throw new Problem('OFFLINE', 0, '')
+    const file = await loadPartFile(accountId, pack.id, part)
+    if (file === undefined || !(await matchesChecksum(file, part.sha256))) {
+      await deleteChunks(accountId, pack.id, part)
       throw new Problem('DAMAGED', 0, translate('mobile.study.damaged'))
     }
   }
@@ -124,43 +124,43 @@ async function fetchFile(
   part: Part,
   from: number,
   signal: AbortSignal,
-  arrived: (bytes: number) => void,
+  onProgress: (bytes: number) => void,
 ): Promise<void> {
-  const answer = await fetch(addressOf(getPartFile, { params: { packId, partId: part.id } }), {
-    headers: { ...callerNow(), ...(from === 0 ? {} : { range: `bytes=${from}-`, 'if-range': `"${part.sha256}"` }) },
+  const response = await fetch(buildApiUrl(getPartFile, { params: { packId, partId: part.id } }), {
+    headers: { ...callerHeaders(), ...(from === 0 ? {} : { range: `bytes=${from}-`, 'if-range': `"${part.sha256}"` }) },
     signal,
   })
   // Repeat the request through the API client, which throws a proper error message.
-  if (!answer.ok) await call(getPack, { params: { packId } }, signal)
-  if (!answer.ok || answer.body === null) throw new Problem('OFFLINE', answer.status, '')
+  if (!response.ok) await call(getPack, { params: { packId } }, signal)
+  if (!response.ok || response.body === null) throw new Problem('OFFLINE', response.status, '')
   // A full response to a range request means that the file has changed, so discard the stored chunks.
-  let at = answer.status === 206 ? from : 0
-  if (at === 0 && from > 0) {
-    await dropPieces(accountId, packId, part)
-    arrived(-from)
+  let offset = response.status === 206 ? from : 0
+  if (offset === 0 && from > 0) {
+    await deleteChunks(accountId, packId, part)
+    onProgress(-from)
   }
   const write = async (pieces: Uint8Array<ArrayBuffer>[]) => {
     const bytes = new Blob(pieces)
     if (bytes.size === 0) return
-    await addPiece(accountId, packId, part, at, bytes)
-    at += bytes.size
-    arrived(bytes.size)
+    await saveChunk(accountId, packId, part, offset, bytes)
+    offset += bytes.size
+    onProgress(bytes.size)
   }
-  const reader = answer.body.getReader()
-  let waiting: Uint8Array<ArrayBuffer>[] = []
+  const reader = response.body.getReader()
+  let buffered: Uint8Array<ArrayBuffer>[] = []
   let size = 0
   try {
     for (;;) {
       const { done, value } = await reader.read()
       if (done) break
-      waiting.push(value)
+      buffered.push(value)
       size += value.length
-      if (size < pieceBytes) continue
-      await write(waiting)
-      waiting = []
+      if (size < chunkBytes) continue
+      await write(buffered)
+      buffered = []
       size = 0
     }
   } finally {
-    await write(waiting)
+    await write(buffered)
   }
 }

@@ -8,7 +8,7 @@ interface Connection extends EventTarget {
 const connection = (): Connection | undefined => (navigator as { connection?: Connection }).connection
 
 /** Returns true on Wi-Fi or Ethernet, false on mobile data or in data-saver mode, and undefined if unknown. */
-export function isFree(): boolean | undefined {
+export function isUnmetered(): boolean | undefined {
   const found = connection()
   if (found?.saveData === true) return false
   if (found?.type === undefined || found.type === 'unknown' || found.type === 'other') return undefined
@@ -19,7 +19,7 @@ export function isFree(): boolean | undefined {
  * Calls `listener` when the connection changes or returns.
  * @returns an unsubscribe function
  */
-export function onNetwork(listener: () => void): () => void {
+export function onNetworkChange(listener: () => void): () => void {
   const found = connection()
   found?.addEventListener('change', listener)
   window.addEventListener('online', listener)
@@ -30,7 +30,7 @@ export function onNetwork(listener: () => void): () => void {
 }
 
 /** Returns true if the storage quota allows this many more bytes, or if the quota is unknown. */
-export async function hasRoom(bytes: number): Promise<boolean> {
+export async function hasStorageSpace(bytes: number): Promise<boolean> {
   const { quota, usage = 0 } = (await navigator.storage?.estimate?.()) ?? {}
   return quota === undefined || quota - usage > bytes
 }

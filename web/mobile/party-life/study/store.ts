@@ -9,14 +9,14 @@ import type { Pack as PackShape } from '#contract/party-life/study'
 export type Pack = z.output<typeof PackShape>
 export type Part = Pack['parts'][number]
 
-export interface KeptPack {
+export interface StoredPack {
   accountId: string
   pack: Pack
   /** True if the download waits for Wi-Fi. */
   waits: boolean
 }
 
-interface Piece {
+interface Chunk {
   accountId: string
   packId: string
   partId: string
@@ -26,16 +26,16 @@ interface Piece {
   bytes: Blob
 }
 
-interface Shelf extends DBSchema {
-  pack: { key: [accountId: string, packId: string]; value: KeptPack & { packId: string } }
-  piece: { key: [accountId: string, packId: string, partId: string, from: number]; value: Piece }
+interface StudySchema extends DBSchema {
+  pack: { key: [accountId: string, packId: string]; value: StoredPack & { packId: string } }
+  piece: { key: [accountId: string, packId: string, partId: string, from: number]; value: Chunk }
   note: { key: [accountId: string, packId: string]; value: { accountId: string; packId: string; text: string } }
 }
 
-let opened: Promise<IDBPDatabase<Shelf>> | undefined
+let opened: Promise<IDBPDatabase<StudySchema>> | undefined
 
-function shelf(): Promise<IDBPDatabase<Shelf>> {
-  opened ??= openDB<Shelf>('yigongli-study', 1, {
+function openDatabase(): Promise<IDBPDatabase<StudySchema>> {
+  opened ??= openDB<StudySchema>('yigongli-study', 1, {
     upgrade(db) {
       db.createObjectStore('pack', { keyPath: ['accountId', 'packId'] })
       db.createObjectStore('piece', { keyPath: ['accountId', 'packId', 'partId', 'from'] })
@@ -45,75 +45,76 @@ function shelf(): Promise<IDBPDatabase<Shelf>> {
   return opened
 }
 
-const allOf = (accountId: string) => IDBKeyRange.bound([accountId], [accountId, []])
-const piecesOf = (accountId: string, ...of: string[]) => IDBKeyRange.bound([accountId, ...of], [accountId, ...of, []])
+const accountRange = (accountId: string) => IDBKeyRange.bound([accountId], [accountId, []])
+const chunkRange = (accountId: string, ...of: string[]) => IDBKeyRange.bound([accountId, ...of], [accountId, ...of, []])
 
-export const listKept = async (accountId: string): Promise<KeptPack[]> => (await shelf()).getAll('pack', allOf(accountId))
+export const listStoredPacks = async (accountId: string): Promise<StoredPack[]> =>
+  (await openDatabase()).getAll('pack', accountRange(accountId))
 
-export async function keepPack(accountId: string, pack: Pack, waits: boolean): Promise<void> {
-  await (await shelf()).put('pack', { accountId, packId: pack.id, pack, waits })
+export async function savePack(accountId: string, pack: Pack, waits: boolean): Promise<void> {
+  await (await openDatabase()).put('pack', { accountId, packId: pack.id, pack, waits })
 }
 
 /** Deletes a pack and its downloaded files, but keeps the user's note. */
-export async function dropPack(accountId: string, packId: string): Promise<void> {
-  const work = (await shelf()).transaction(['pack', 'piece'], 'readwrite')
-  await work.objectStore('pack').delete([accountId, packId])
-  await work.objectStore('piece').delete(piecesOf(accountId, packId))
-  await work.done
+export async function deleteStoredPack(accountId: string, packId: string): Promise<void> {
+  const transaction = (await openDatabase()).transaction(['pack', 'piece'], 'readwrite')
+  await transaction.objectStore('pack').delete([accountId, packId])
+  await transaction.objectStore('piece').delete(chunkRange(accountId, packId))
+  await transaction.done
 }
 
 /** Counts the contiguous stored bytes from the start of a part. Deletes chunks of another version. */
-export async function bytesHere(accountId: string, packId: string, part: Part): Promise<number> {
-  const pieces = await listPieces(accountId, packId, part)
-  return pieces.reduce((sum, { bytes }) => sum + bytes.size, 0)
+export async function countStoredBytes(accountId: string, packId: string, part: Part): Promise<number> {
+  const chunks = await listChunks(accountId, packId, part)
+  return chunks.reduce((sum, { bytes }) => sum + bytes.size, 0)
 }
 
-async function listPieces(accountId: string, packId: string, { id, sha256 }: Part): Promise<Piece[]> {
-  const db = await shelf()
-  const all = await db.getAll('piece', piecesOf(accountId, packId, id))
-  if (all.some((piece) => piece.sha256 !== sha256)) {
-    await db.delete('piece', piecesOf(accountId, packId, id))
+async function listChunks(accountId: string, packId: string, { id, sha256 }: Part): Promise<Chunk[]> {
+  const db = await openDatabase()
+  const all = await db.getAll('piece', chunkRange(accountId, packId, id))
+  if (all.some((chunk) => chunk.sha256 !== sha256)) {
+    await db.delete('piece', chunkRange(accountId, packId, id))
     return []
   }
-  const whole: Piece[] = []
+  const contiguous: Chunk[] = []
   let next = 0
-  for (const piece of all.toSorted((a, b) => a.from - b.from)) {
-    if (piece.from !== next) break
-    whole.push(piece)
-    next += piece.bytes.size
+  for (const chunk of all.toSorted((a, b) => a.from - b.from)) {
+    if (chunk.from !== next) break
+    contiguous.push(chunk)
+    next += chunk.bytes.size
   }
-  return whole
+  return contiguous
 }
 
-export async function addPiece(accountId: string, packId: string, { id, sha256 }: Part, from: number, bytes: Blob): Promise<void> {
-  await (await shelf()).put('piece', { accountId, packId, partId: id, sha256, from, bytes })
+export async function saveChunk(accountId: string, packId: string, { id, sha256 }: Part, from: number, bytes: Blob): Promise<void> {
+  await (await openDatabase()).put('piece', { accountId, packId, partId: id, sha256, from, bytes })
 }
 
 /** Assembles the file, or returns undefined if a chunk is missing. */
-export async function fileOf(accountId: string, packId: string, part: Part): Promise<Blob | undefined> {
-  const pieces = await listPieces(accountId, packId, part)
+export async function loadPartFile(accountId: string, packId: string, part: Part): Promise<Blob | undefined> {
+  const chunks = await listChunks(accountId, packId, part)
   const file = new Blob(
-    pieces.map(({ bytes }) => bytes),
+    chunks.map(({ bytes }) => bytes),
     { type: part.mediaType },
   )
   return file.size === part.bytes ? file : undefined
 }
 
 /** Verifies the file's SHA-256. Returns true if the browser has no Web Crypto. */
-export async function isSound(file: Blob, sha256: string): Promise<boolean> {
+export async function matchesChecksum(file: Blob, sha256: string): Promise<boolean> {
   if (!('subtle' in crypto)) return true
   const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', await file.arrayBuffer()))
   return Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('') === sha256
 }
 
-export async function dropPieces(accountId: string, packId: string, part: Part): Promise<void> {
-  await (await shelf()).delete('piece', piecesOf(accountId, packId, part.id))
+export async function deleteChunks(accountId: string, packId: string, part: Part): Promise<void> {
+  await (await openDatabase()).delete('piece', chunkRange(accountId, packId, part.id))
 }
 
 export const readNote = async (accountId: string, packId: string): Promise<string> =>
-  (await (await shelf()).get('note', [accountId, packId]))?.text ?? ''
+  (await (await openDatabase()).get('note', [accountId, packId]))?.text ?? ''
 
 export async function writeNote(accountId: string, packId: string, text: string): Promise<void> {
-  if (text.trim() === '') await (await shelf()).delete('note', [accountId, packId])
-  else await (await shelf()).put('note', { accountId, packId, text })
+  if (text.trim() === '') await (await openDatabase()).delete('note', [accountId, packId])
+  else await (await openDatabase()).put('note', { accountId, packId, text })
 }

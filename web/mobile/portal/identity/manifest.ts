@@ -8,17 +8,17 @@ export const identity: Feature = {
   pages: [
     page('/members', async () => (await chunk()).Members),
     page('/notices', async () => (await chunk()).Notices),
-    page('/notices/ring', async () => (await chunk()).Ring),
+    page('/notices/ring', async () => (await chunk()).CallListPage),
     page('/me', async () => (await chunk()).Me),
     page('/me/attendance', async () => (await chunk()).Attendance),
     page('/me/record', async () => (await chunk()).MyRecord),
-    page('/me/looked-at', async () => (await chunk()).LookedAt),
+    page('/me/looked-at', async () => (await chunk()).AccessLogPage),
     page('/me/devices', async () => (await chunk()).Devices),
     page('/me/phone', async () => (await chunk()).NewPhone),
     page('/me/password', async () => (await chunk()).Password),
     page('/me/reminders', async () => (await chunk()).Reminders),
     page('/me/:name', async () => (await chunk()).MyGroup),
-    page('/agreements', async () => (await chunk()).Agreements),
+    page('/agreements', async () => (await chunk()).ApprovalsPage),
   ],
   menu: [
     {

@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import type { z } from 'zod'
 import { type Feed, listFeeds, putFeed, revokeFeed } from '#contract/portal/papers'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { newId } from '../../../shared/device.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { toBase64url } from '#pass'
@@ -13,7 +13,7 @@ import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Choice } from '../../ui/Choice.tsx'
 import { Field } from '../../ui/Field.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 
 /** Returns 32 random bytes as base64url. Generated on the device, so that only it and the calendar app keep the secret. */
 const newSecret = (): string => toBase64url(crypto.getRandomValues(new Uint8Array(32)))
@@ -25,23 +25,23 @@ export function Calendar() {
   return (
     <Page title={t('mobile.calendar.title')} back="/me">
       <p className="quiet">{t('mobile.calendar.about')}</p>
-      {url === undefined ? <Making onMade={setUrl} /> : <Made url={url} onDone={() => setUrl(undefined)} />}
-      <QueryBoundary asked={request}>{({ items }) => <Kept items={items} />}</QueryBoundary>
+      {url === undefined ? <CreateFeedForm onMade={setUrl} /> : <NewFeedUrl url={url} onDone={() => setUrl(undefined)} />}
+      <QueryBoundary asked={request}>{({ items }) => <FeedList items={items} />}</QueryBoundary>
     </Page>
   )
 }
 
-function Making({ onMade }: { onMade: (url: string) => void }) {
+function CreateFeedForm({ onMade }: { onMade: (url: string) => void }) {
   const t = useT()
   const { me, post } = useSession()
   const { run, busy, problem } = useAction(putFeed)
   const branch = post ?? me.posts[0] ?? null
-  const [of, setOf] = useState<'mine' | 'branch'>(me.member === null ? 'branch' : 'mine')
+  const [feedScope, setFeedScope] = useState<'mine' | 'branch'>(me.member === null ? 'branch' : 'mine')
   const [label, setLabel] = useState(t('mobile.calendar.myPhone'))
-  function make() {
-    const organisationId = of === 'branch' ? (branch?.organisationId ?? null) : null
+  function createFeed() {
+    const organisationId = feedScope === 'branch' ? (branch?.organisationId ?? null) : null
     run({ params: { feedId: newId() }, body: { token: newSecret(), organisationId, label } })
-      .then((made) => onMade(made.url))
+      .then((feed) => onMade(feed.url))
       .catch(() => {})
   }
   return (
@@ -50,19 +50,19 @@ function Making({ onMade }: { onMade: (url: string) => void }) {
       {me.member !== null && branch !== null && (
         <Choice
           label={t('mobile.calendar.whose')}
-          value={of}
+          value={feedScope}
           options={[
             { value: 'mine', name: t('mobile.calendar.mine') },
             { value: 'branch', name: branch.organisationName },
           ]}
-          onChange={setOf}
+          onChange={setFeedScope}
         />
       )}
       <Field label={t('mobile.calendar.label')} wrong={problem?.of('body.label')}>
         {(attributes) => <input {...attributes} value={label} maxLength={40} onChange={(event) => setLabel(event.target.value)} />}
       </Field>
       <ErrorMessage problem={problem} />
-      <button type="button" className="button wide" disabled={busy} onClick={make}>
+      <button type="button" className="button wide" disabled={busy} onClick={createFeed}>
         {t('mobile.calendar.makeIt')}
       </button>
     </section>
@@ -70,15 +70,15 @@ function Making({ onMade }: { onMade: (url: string) => void }) {
 }
 
 /** Shows the new feed's URL, which cannot be displayed again later. */
-function Made({ url, onDone }: { url: string; onDone: () => void }) {
+function NewFeedUrl({ url, onDone }: { url: string; onDone: () => void }) {
   const t = useT()
-  const [said, setSaid] = useState('')
+  const [message, setMessage] = useState('')
   async function copy() {
     try {
       await navigator.clipboard.writeText(url)
-      setSaid(t('mobile.calendar.copied'))
+      setMessage(t('mobile.calendar.copied'))
     } catch {
-      setSaid(t('mobile.calendar.copyYourself'))
+      setMessage(t('mobile.calendar.copyYourself'))
     }
   }
   return (
@@ -96,7 +96,7 @@ function Made({ url, onDone }: { url: string; onDone: () => void }) {
           {t('mobile.calendar.open')}
         </a>
       </div>
-      <p role="status">{said}</p>
+      <p role="status">{message}</p>
       <button type="button" className="text" onClick={onDone}>
         {t('mobile.calendar.done')}
       </button>
@@ -104,7 +104,7 @@ function Made({ url, onDone }: { url: string; onDone: () => void }) {
   )
 }
 
-function Kept({ items }: { items: readonly z.output<typeof Feed>[] }) {
+function FeedList({ items }: { items: readonly z.output<typeof Feed>[] }) {
   const t = useT()
   const language = useLanguage()
   const { run, busy, problem } = useAction(revokeFeed)
@@ -122,7 +122,7 @@ function Kept({ items }: { items: readonly z.output<typeof Feed>[] }) {
                   {feed.organisationId === null ? t('mobile.calendar.mine') : feed.organisationName} ·{' '}
                   {feed.readOn === null
                     ? t('mobile.calendar.neverRead')
-                    : t('mobile.calendar.readOn', { day: showDay(feed.readOn, language) })}
+                    : t('mobile.calendar.readOn', { day: formatDate(feed.readOn, language) })}
                 </small>
               </span>
               <button

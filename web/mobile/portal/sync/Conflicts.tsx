@@ -2,12 +2,12 @@
 import type { z } from 'zod'
 import { attendanceStates } from '#contract/party-life/meetings'
 import { type Conflict as ConflictShape, listConflicts, settleConflict } from '#contract/portal/sync'
-import { showMoment } from '../../../shared/dates.ts'
+import { formatDateTime } from '../../../shared/dates.ts'
 import { type Language, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
 import { Empty, Failed, Loading } from '../../../shared/states.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 
 type Conflict = z.output<typeof ConflictShape>
 
@@ -20,13 +20,13 @@ export function Conflicts({ organisationId }: { organisationId: string }) {
         (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
       {request.data?.items.length === 0 && <Empty text={t('mobile.sync.noConflicts')} />}
       {request.data?.items.map((conflict) => (
-        <Decide key={conflict.id} conflict={conflict} />
+        <ConflictCard key={conflict.id} conflict={conflict} />
       ))}
     </Page>
   )
 }
 
-function Decide({ conflict }: { conflict: Conflict }) {
+function ConflictCard({ conflict }: { conflict: Conflict }) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
@@ -38,9 +38,9 @@ function Decide({ conflict }: { conflict: Conflict }) {
       <h2>{conflict.recordTitle}</h2>
       <p className="quiet">{localize(conflict.fieldName)}</p>
       <h3>{t('mobile.sync.theirs')}</h3>
-      <Value value={theirs} language={language} />
-      <h3>{t('mobile.sync.mine', { name: byName, time: showMoment(deviceAt, language) })}</h3>
-      <Value value={mine} language={language} />
+      <ConflictValue value={theirs} language={language} />
+      <h3>{t('mobile.sync.mine', { name: byName, time: formatDateTime(deviceAt, language) })}</h3>
+      <ConflictValue value={mine} language={language} />
       <ErrorMessage problem={problem} />
       <div className="card-acts">
         <button type="button" className="button outline small" disabled={busy} onClick={() => settle('THEIRS')}>
@@ -54,19 +54,20 @@ function Decide({ conflict }: { conflict: Conflict }) {
   )
 }
 
-const moment = /^\d{4}-\d\d-\d\dT\d\d:\d\d/
-const isState = (value: unknown): value is (typeof attendanceStates)[number] => (attendanceStates as readonly unknown[]).includes(value)
+const timestampPattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d/
+const isAttendanceState = (value: unknown): value is (typeof attendanceStates)[number] =>
+  (attendanceStates as readonly unknown[]).includes(value)
 
 /** Displays a conflicting value: text, timestamp, attendance state or a list of these. */
-function Value({ value, language }: { value: unknown; language: Language }) {
+function ConflictValue({ value, language }: { value: unknown; language: Language }) {
   const t = useT()
   const lines = (Array.isArray(value) ? value : [value]).map((each: unknown): string => {
     if (each === null || each === undefined || each === '') return t('mobile.sync.empty')
-    if (typeof each === 'string') return moment.test(each) ? showMoment(each, language) : each
+    if (typeof each === 'string') return timestampPattern.test(each) ? formatDateTime(each, language) : each
     if (typeof each !== 'object') return JSON.stringify(each)
     const { name, state, title, note, gist } = each as Record<string, unknown>
-    const word = isState(state) ? t(attendanceStates.words[state]) : undefined
-    return [name, title, note, gist, word].filter((part) => typeof part === 'string' && part !== '').join(' · ')
+    const stateLabel = isAttendanceState(state) ? t(attendanceStates.words[state]) : undefined
+    return [name, title, note, gist, stateLabel].filter((part) => typeof part === 'string' && part !== '').join(' · ')
   })
   return (
     <>

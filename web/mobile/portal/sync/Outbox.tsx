@@ -2,25 +2,25 @@
 import { useState } from 'react'
 import { Link } from 'wouter'
 import { outcomes } from '#contract/portal/sync'
-import { dayOf, showDay, showMoment } from '../../../shared/dates.ts'
+import { dayOf, formatDate, formatDateTime } from '../../../shared/dates.ts'
 import { type Language, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
-import type { Told, Waiting } from '../../../shared/offline/exchange.ts'
-import { readTold, sync } from '../../../shared/offline/offline.ts'
+import type { CommandNotice, PendingCommand } from '../../../shared/offline/syncProtocol.ts'
+import { dismissCommandNotice, sync } from '../../../shared/offline/offline.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { may } from '../../party-life/meetings/meeting/gathering.ts'
+import { postHasPermission } from '../../party-life/meetings/meeting/gathering.ts'
 import { Facts } from '../../ui/Facts.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Sure } from '../../ui/Sure.tsx'
-import { aboutAct } from './aboutAct.ts'
-import { holdsWords, pageOf } from './kinds.ts'
-import { showAsOf } from './SyncStatusBar.tsx'
-import { wordsIn } from './wordsIn.ts'
+import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
+import { describeCommand } from './describeCommand.ts'
+import { hasUserInput, getCommandPage } from './kinds.ts'
+import { formatSyncTime } from './SyncStatusBar.tsx'
+import { extractUserText } from './extractUserText.ts'
 
 /** Warn if the device clock is off by more than this. */
-const wrongClockMilliseconds = 60_000
-const monthsKept = 13
+const maxClockOffsetMilliseconds = 60_000
+const cachedMonths = 13
 
 export function Outbox() {
   const t = useT()
@@ -28,7 +28,7 @@ export function Outbox() {
   const { waiting, told, reached } = useSync()
   return (
     <Page title={t('mobile.sync.title')} back="/me">
-      <Kept />
+      <CacheStatus />
       <section>
         <h2>{t('mobile.sync.waitingTitle', { count: waiting.length })}</h2>
         {waiting.length === 0 ? (
@@ -36,9 +36,9 @@ export function Outbox() {
         ) : (
           <>
             <ul className="rows card">
-              {waiting.map((act) => (
-                <li key={act.id}>
-                  <Line act={act} />
+              {waiting.map((command) => (
+                <li key={command.id}>
+                  <QueuedCommandRow act={command} />
                 </li>
               ))}
             </ul>
@@ -56,11 +56,11 @@ export function Outbox() {
         <section>
           <h2>{t('mobile.sync.toldTitle')}</h2>
           {told.map((each) => (
-            <Became key={each.act.id} told={each} />
+            <CommandResultCard key={each.act.id} told={each} />
           ))}
         </section>
       )}
-      {post !== null && may(post, 'write:gathering', post.organisationId) && (
+      {post !== null && postHasPermission(post, 'write:gathering', post.organisationId) && (
         <ul className="rows card">
           <li>
             <Link href={`/conflicts/${post.organisationId}`}>
@@ -75,38 +75,38 @@ export function Outbox() {
 }
 
 /** Describes a queued command, with its time by the device clock. */
-function Line({ act }: { act: Waiting }) {
+function QueuedCommandRow({ act }: { act: PendingCommand }) {
   const t = useT()
   const language = useLanguage()
   return (
     <div>
       <span>
-        {aboutAct(act, t)}
-        <small>{t('mobile.sync.writtenAt', { time: showMoment(act.deviceAt, language) })}</small>
+        {describeCommand(act, t)}
+        <small>{t('mobile.sync.writtenAt', { time: formatDateTime(act.deviceAt, language) })}</small>
       </span>
     </div>
   )
 }
 
 /** Shows the result of a command that needs the user's attention. Rejected input is kept until the user resends or discards it. */
-function Became({ told: { act, receipt } }: { told: Told }) {
+function CommandResultCard({ told: { act, receipt } }: { told: CommandNotice }) {
   const t = useT()
-  const [leaving, setLeaving] = useState(false)
-  const refused = receipt.outcome === 'REFUSED'
-  const writing = refused && holdsWords(act)
-  const words = writing ? wordsIn(act.body) : []
-  const putAway = () => void readTold(act.id)
+  const [isDiscarding, setDiscarding] = useState(false)
+  const isRejected = receipt.outcome === 'REFUSED'
+  const hasInput = isRejected && hasUserInput(act)
+  const userTexts = hasInput ? extractUserText(act.body) : []
+  const dismiss = () => void dismissCommandNotice(act.id)
   return (
     <article className="card">
       <p>
-        <b>{aboutAct(act, t)}</b>
+        <b>{describeCommand(act, t)}</b>
       </p>
-      <p className={refused ? 'late' : 'wait'}>{t(outcomes.words[receipt.outcome])}</p>
-      <Why receipt={receipt} />
-      {words.length > 0 && (
+      <p className={isRejected ? 'late' : 'wait'}>{t(outcomes.words[receipt.outcome])}</p>
+      <ReceiptMessage receipt={receipt} />
+      {userTexts.length > 0 && (
         <details>
           <summary>{t('mobile.sync.whatYouWrote')}</summary>
-          {words.map((line, n) => (
+          {userTexts.map((line, n) => (
             <p key={`${n} ${line}`} className="prose">
               {line}
             </p>
@@ -114,38 +114,38 @@ function Became({ told: { act, receipt } }: { told: Told }) {
         </details>
       )}
       <div className="card-acts">
-        {refused && (
-          <Link href={pageOf(act)} className="button small">
-            {t(writing ? 'mobile.sync.again' : 'mobile.duty.look')}
+        {isRejected && (
+          <Link href={getCommandPage(act)} className="button small">
+            {t(hasInput ? 'mobile.sync.again' : 'mobile.duty.look')}
           </Link>
         )}
         <button
           type="button"
-          className={refused ? 'text quiet' : 'button outline small'}
-          onClick={writing ? () => setLeaving(true) : putAway}
+          className={isRejected ? 'text quiet' : 'button outline small'}
+          onClick={hasInput ? () => setDiscarding(true) : dismiss}
         >
-          {t(writing ? 'mobile.sync.giveUp' : 'mobile.sync.understood')}
+          {t(hasInput ? 'mobile.sync.giveUp' : 'mobile.sync.understood')}
         </button>
       </div>
-      {leaving && (
-        <Sure
+      {isDiscarding && (
+        <ConfirmSheet
           title={t('mobile.sync.giveUp')}
           act={t('mobile.sync.giveUpSure')}
           back={t('mobile.sync.keep')}
           busy={false}
           problem={null}
-          onAct={putAway}
-          onClose={() => setLeaving(false)}
+          onAct={dismiss}
+          onClose={() => setDiscarding(false)}
         >
-          <p>{t('mobile.sync.giveUpAbout', { what: aboutAct(act, t) })}</p>
-        </Sure>
+          <p>{t('mobile.sync.giveUpAbout', { what: describeCommand(act, t) })}</p>
+        </ConfirmSheet>
       )}
     </article>
   )
 }
 
 /** Shows the field errors if there are any, otherwise the overall message. */
-function Why({ receipt: { problem, said } }: { receipt: Told['receipt'] }) {
+function ReceiptMessage({ receipt: { problem, said } }: { receipt: CommandNotice['receipt'] }) {
   const localize = useLocalize()
   const title = problem === null ? said : problem.title
   if (problem !== null && problem.fields.length > 0) return problem.fields.map(({ path, message }) => <p key={path}>{message}</p>)
@@ -153,37 +153,40 @@ function Why({ receipt: { problem, said } }: { receipt: Told['receipt'] }) {
 }
 
 /** Formats a clock offset in the largest unit that fits: 2 天, 3 小时, 20 分钟. */
-function spanOf(offsetMs: number, language: Language): string {
+function formatOffset(offsetMs: number, language: Language): string {
   const minutes = Math.abs(offsetMs) / 60_000
   const [unit, length] = minutes >= 1440 ? (['day', 1440] as const) : minutes >= 60 ? (['hour', 60] as const) : (['minute', 1] as const)
-  const shown = new Intl.NumberFormat(language === 'zh' ? 'zh-CN' : 'en', { style: 'unit', unit, unitDisplay: 'long' })
-  return shown.format(Math.round(minutes / length))
+  const formatter = new Intl.NumberFormat(language === 'zh' ? 'zh-CN' : 'en', { style: 'unit', unit, unitDisplay: 'long' })
+  return formatter.format(Math.round(minutes / length))
 }
 
 /** Shows the offline cache's age, size and date range, and any clock or storage warning. */
-function Kept() {
+function CacheStatus() {
   const t = useT()
   const language = useLanguage()
   const { asOf, entries, offsetMs, tight, bytes } = useSync()
   const bounds = (months: number) => {
     const day = new Date(`${dayOf(new Date())}T00:00:00Z`)
     day.setUTCMonth(day.getUTCMonth() + months)
-    return showDay(day.toISOString().slice(0, 10), language)
+    return formatDate(day.toISOString().slice(0, 10), language)
   }
-  const off = offsetMs !== null && Math.abs(offsetMs) > wrongClockMilliseconds
+  const isClockOff = offsetMs !== null && Math.abs(offsetMs) > maxClockOffsetMilliseconds
   return (
     <section>
       <Facts
         rows={[
-          [t('mobile.sync.fresh'), asOf === null ? t('mobile.sync.never') : <time dateTime={asOf}>{showAsOf(asOf, language, t)}</time>],
-          [t('mobile.sync.covers'), t('mobile.sync.coversDays', { from: bounds(-monthsKept), until: bounds(monthsKept) })],
+          [
+            t('mobile.sync.fresh'),
+            asOf === null ? t('mobile.sync.never') : <time dateTime={asOf}>{formatSyncTime(asOf, language, t)}</time>,
+          ],
+          [t('mobile.sync.covers'), t('mobile.sync.coversDays', { from: bounds(-cachedMonths), until: bounds(cachedMonths) })],
           [t('mobile.sync.entries'), t('mobile.sync.entriesOf', { count: entries })],
           [t('mobile.sync.size'), bytes === null ? null : t('mobile.sync.megabytes', { count: Math.ceil(bytes / 1e6) })],
         ]}
       />
-      {off && (
+      {isClockOff && (
         <p className="note late">
-          {t(offsetMs > 0 ? 'mobile.sync.clockBehind' : 'mobile.sync.clockAhead', { span: spanOf(offsetMs, language) })}
+          {t(offsetMs > 0 ? 'mobile.sync.clockBehind' : 'mobile.sync.clockAhead', { span: formatOffset(offsetMs, language) })}
         </p>
       )}
       {tight && <p className="note late">{t('mobile.sync.tightHint')}</p>}

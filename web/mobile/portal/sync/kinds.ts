@@ -1,34 +1,34 @@
 /** Maps each offline command to the page where the user can correct and resend it after a rejection. */
-import type { Waiting } from '../../../shared/offline/exchange.ts'
+import type { PendingCommand } from '../../../shared/offline/syncProtocol.ts'
 
-interface Kind {
+interface CommandKind {
   /** Returns the path of the page that creates this command. */
-  page: (act: Waiting) => string
+  page: (command: PendingCommand) => string
   /** True if the command holds user input, which is restored to the form after a rejection. */
   form?: true
 }
 
-const gathering =
+const gatheringPage =
   (suffix = '') =>
-  ({ params }: Waiting) =>
+  ({ params }: PendingCommand) =>
     `/meetings/${params['organisationId']}/${params['gatheringId']}${suffix}`
 
-const kinds = {
+const commandKinds = {
   'meetings.putGathering': {
     form: true,
-    page: (act) => (isNew(act) ? `/meetings/plan?again=${act.params['gatheringId']}` : gathering('/edit')(act)),
+    page: (command) => (isNew(command) ? `/meetings/plan?again=${command.params['gatheringId']}` : gatheringPage('/edit')(command)),
   },
-  'meetings.notifyGathering': { page: gathering() },
-  'meetings.startGathering': { page: gathering() },
-  'meetings.takeBackStart': { page: gathering() },
-  'meetings.putAttendance': { page: gathering('/roll'), form: true },
-  'meetings.signInToGathering': { page: gathering('/sign-in') },
-  'meetings.askLeave': { page: gathering('/leave'), form: true },
-  'meetings.answerNotice': { page: gathering() },
-  'meetings.putContribution': { page: gathering('/patrol'), form: true },
-  'meetings.decideContribution': { page: gathering() },
-  'meetings.putRecord': { page: gathering('/record'), form: true },
-  'meetings.signRecord': { page: gathering() },
+  'meetings.notifyGathering': { page: gatheringPage() },
+  'meetings.startGathering': { page: gatheringPage() },
+  'meetings.takeBackStart': { page: gatheringPage() },
+  'meetings.putAttendance': { page: gatheringPage('/roll'), form: true },
+  'meetings.signInToGathering': { page: gatheringPage('/sign-in') },
+  'meetings.askLeave': { page: gatheringPage('/leave'), form: true },
+  'meetings.answerNotice': { page: gatheringPage() },
+  'meetings.putContribution': { page: gatheringPage('/patrol'), form: true },
+  'meetings.decideContribution': { page: gatheringPage() },
+  'meetings.putRecord': { page: gatheringPage('/record'), form: true },
+  'meetings.signRecord': { page: gatheringPage() },
   'meetings.putExemption': { page: () => '/meetings/exemptions', form: true },
   'meetings.putHomeVisit': { page: () => '/meetings/exemptions', form: true },
   'notifications.readNotification': { page: () => '/notices' },
@@ -45,27 +45,28 @@ const kinds = {
   'cases.moveMyCase': { page: ({ params }) => `/cases/${params['caseId']}`, form: true },
   'assessments.giveMarks': { page: ({ params }) => `/sessions/${params['sessionId']}`, form: true },
   'assessments.putSessionNote': { page: ({ params }) => `/sessions/${params['sessionId']}`, form: true },
-  'floating.putDoorCheck': { page: gathering('/door'), form: true },
-} as const satisfies Record<string, Kind>
+  'floating.putDoorCheck': { page: gatheringPage('/door'), form: true },
+} as const satisfies Record<string, CommandKind>
 
-type Operation = keyof typeof kinds
+type Operation = keyof typeof commandKinds
 /** The last part of an operation's id: `putRecord`. */
-export type Verb = Operation extends `${string}.${infer Last}` ? Last : never
+export type CommandVerb = Operation extends `${string}.${infer Last}` ? Last : never
 
-export const isKind = (operation: string): operation is Operation => operation in kinds
-const kindOf = ({ operation }: Pick<Waiting, 'operation'>): Kind | undefined => (isKind(operation) ? kinds[operation] : undefined)
+export const isKnownCommand = (operation: string): operation is Operation => operation in commandKinds
+const kindOf = ({ operation }: Pick<PendingCommand, 'operation'>): CommandKind | undefined =>
+  isKnownCommand(operation) ? commandKinds[operation] : undefined
 
 /**
  * Only a service counter can queue these, because it has reserved case numbers and prints receipts. The mobile app sends them online only.
  */
-const ofCounter = new Set(['cases.openCase', 'cases.takeStep'])
-export const covers = ({ id }: { id: string }): boolean => !ofCounter.has(id)
+const counterOnlyOperations = new Set(['cases.openCase', 'cases.takeStep'])
+export const canQueueOnMobile = ({ id }: { id: string }): boolean => !counterOnlyOperations.has(id)
 
 /** True if the plan has never been saved on the server. */
-const isNew = ({ body }: Waiting) => (body as { version?: number }).version === undefined
+const isNew = ({ body }: PendingCommand) => (body as { version?: number }).version === undefined
 
 /** Returns the path of the page that creates or retries a command. */
-export const pageOf = (act: Waiting): string => kindOf(act)?.page(act) ?? '/sync'
+export const getCommandPage = (command: PendingCommand): string => kindOf(command)?.page(command) ?? '/sync'
 
 /** Returns true if a command holds user input that must be restored after a rejection. */
-export const holdsWords = (act: Pick<Waiting, 'operation'>): boolean => kindOf(act)?.form === true
+export const hasUserInput = (command: Pick<PendingCommand, 'operation'>): boolean => kindOf(command)?.form === true

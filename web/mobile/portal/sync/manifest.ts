@@ -6,8 +6,8 @@ const meChunk = () => import('../../pages/me.ts')
 export const sync: Feature = {
   translations: () => import('./translations.ts'),
   pages: [
-    page('/carry', async () => (await carryChunk()).CarryOut),
-    page('/carry/others', async () => (await carryChunk()).CarryOthers),
+    page('/carry', async () => (await carryChunk()).ExportPackagePage),
+    page('/carry/others', async () => (await carryChunk()).RelayPackagesPage),
     page('/sync', async () => (await meChunk()).Outbox),
     page('/conflicts/:organisationId', async () => (await meChunk()).Conflicts),
   ],

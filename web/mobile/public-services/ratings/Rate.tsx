@@ -4,7 +4,7 @@ import type { BodyOf, ReturnsOf } from '#contract/operation'
 import { getMyRating, getRating, isBad, putMyRating, putRating, ratingLevels, ratingReasons } from '#contract/public-services/ratings'
 import { listMySavings } from '#contract/public-services/savings'
 import { call } from '../../../shared/client.ts'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useLargeText } from '../../../shared/appearance.ts'
 import { useOperation, useAsyncAction } from '../../../shared/query.ts'
@@ -15,22 +15,22 @@ import { Choice } from '../../ui/Choice.tsx'
 import { Fields } from '../../ui/form/Fields.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 
 type Rating = ReturnsOf<typeof getRating>
-type Given = BodyOf<typeof putRating>
+type RatingInput = BodyOf<typeof putRating>
 
 export function RateByLink({ caseId }: { caseId: string }) {
   const t = useT()
-  const held = { params: { caseId }, secret: window.location.hash.slice(1) }
-  const request = useOperation(getRating, held, { enabled: held.secret !== '' })
+  const tokenInput = { params: { caseId }, secret: window.location.hash.slice(1) }
+  const request = useOperation(getRating, tokenInput, { enabled: tokenInput.secret !== '' })
   return (
     <Page title={t('ratings.title')} back="/">
-      {held.secret === '' || (request.error !== null && [400, 404].includes(request.error.status)) ? (
+      {tokenInput.secret === '' || (request.error !== null && [400, 404].includes(request.error.status)) ? (
         <p className="card">{t('ratings.gone')}</p>
       ) : (
         <QueryBoundary asked={request}>
-          {(rating) => <Stands rating={rating} send={(body) => call(putRating, { ...held, body })} />}
+          {(rating) => <RatingStatus rating={rating} send={(body) => call(putRating, { ...tokenInput, body })} />}
         </QueryBoundary>
       )}
     </Page>
@@ -38,12 +38,12 @@ export function RateByLink({ caseId }: { caseId: string }) {
 }
 
 /** Rating section below the user's closed case. Empty when offline. */
-export function RateOwn({ caseId }: { caseId: string }) {
+export function OwnCaseRating({ caseId }: { caseId: string }) {
   const t = useT()
   const [isWanted, setWanted] = useState(false)
   const params = { caseId }
   const rating = useOperation(getMyRating, { params }).data
-  const isShown = rating !== undefined && rating.state !== 'NONE' && rating.state !== 'OVER'
+  const isVisible = rating !== undefined && rating.state !== 'NONE' && rating.state !== 'OVER'
   return (
     <>
       {rating?.state === 'OPEN' && !isWanted ? (
@@ -51,28 +51,28 @@ export function RateOwn({ caseId }: { caseId: string }) {
           {t('ratings.title')}
         </button>
       ) : (
-        isShown && <Stands rating={rating} send={(body) => call(putMyRating, { params, body })} />
+        isVisible && <RatingStatus rating={rating} send={(body) => call(putMyRating, { params, body })} />
       )}
-      <Saved caseId={caseId} />
+      <EstimatedSavings caseId={caseId} />
     </>
   )
 }
 
-interface StandsProps {
+interface RatingProps {
   rating: Rating
-  send: (given: Given) => Promise<unknown>
+  send: (input: RatingInput) => Promise<unknown>
 }
 
-function Stands({ rating, send }: StandsProps) {
+function RatingStatus({ rating, send }: RatingProps) {
   const t = useT()
   const language = useLanguage()
   const { state, order } = rating
-  if (state === 'OPEN') return <Form rating={rating} send={send} />
+  if (state === 'OPEN') return <RatingForm rating={rating} send={send} />
   return (
     <section className="card stands" role="status">
       <h2>{order === null ? t(`ratings.state.${state}`) : t('ratings.order.title', { stands: t(order.stateWords) })}</h2>
       {order === null && <p>{t(`ratings.next.${state}`)}</p>}
-      {order?.due && <p>{t('ratings.order.with', { office: order.office, day: showDay(order.due, language) })}</p>}
+      {order?.due && <p>{t('ratings.order.with', { office: order.office, day: formatDate(order.due, language) })}</p>}
       {order?.answer && (
         <>
           <p className="prose">{order.answer}</p>
@@ -83,17 +83,17 @@ function Stands({ rating, send }: StandsProps) {
   )
 }
 
-function Form({ rating: { words, until, offices, canRing }, send }: StandsProps) {
+function RatingForm({ rating: { words, until, offices, canRing }, send }: RatingProps) {
   const t = useT()
-  const elder = useLargeText()
+  const isLargeText = useLargeText()
   const language = useLanguage()
-  const [level, setLevel] = useState<Given['level'] | ''>('')
-  const [reasons, setReasons] = useState<Given['reasons']>([])
+  const [level, setLevel] = useState<RatingInput['level'] | ''>('')
+  const [reasons, setReasons] = useState<RatingInput['reasons']>([])
   const [more, setMore] = useState({ words: '', officeId: offices[0]?.id ?? '', mayRing: false })
   const sending = useAsyncAction(send)
   const bad = isBad(level)
   const question = t('ratings.asked', { what: t(words) })
-  const free = t('ratings.free', { day: showDay(until ?? '', language) })
+  const voluntaryNote = t('ratings.free', { day: formatDate(until ?? '', language) })
   return (
     <form
       className="card rating-more"
@@ -142,19 +142,19 @@ function Form({ rating: { words, until, offices, canRing }, send }: StandsProps)
           change={(part) => setMore({ ...more, ...part })}
         />
       )}
-      <p className="note">{bad ? t(more.mayRing ? 'ratings.known' : 'ratings.unknown') : free}</p>
+      <p className="note">{bad ? t(more.mayRing ? 'ratings.known' : 'ratings.unknown') : voluntaryNote}</p>
       <ErrorMessage problem={sending.problem} />
       {level !== '' && (
         <button type="submit" className="button wide" disabled={sending.busy}>
           {t('ratings.send')}
         </button>
       )}
-      {elder && <ReadAloud text={[question, ...ratingLevels.map((each) => t(ratingLevels.words[each])), free].join('\n')} />}
+      {isLargeText && <ReadAloud text={[question, ...ratingLevels.map((each) => t(ratingLevels.words[each])), voluntaryNote].join('\n')} />}
     </form>
   )
 }
 
-function Saved({ caseId }: { caseId: string }) {
+function EstimatedSavings({ caseId }: { caseId: string }) {
   const t = useT()
   const lines = useOperation(listMySavings, { params: { caseId } }).data?.items ?? []
   const fen = lines.reduce((sum, line) => sum + line.fen, 0)

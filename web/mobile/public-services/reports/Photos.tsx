@@ -6,17 +6,17 @@ import { mostPhotos } from '#contract/public-services/reports'
 import { useT } from '../../../shared/i18n.ts'
 
 import { Icon } from '../../ui/Icon.tsx'
-import { BottomSheet } from '../../ui/Sheet.tsx'
-import { draw, shotOf, take } from './photo.ts'
-import type { Shot } from './reportStore.ts'
+import { BottomSheet } from '../../ui/BottomSheet.tsx'
+import { drawScaled, encodeCanvas, processPhoto } from './photo.ts'
+import type { ReportMedia } from './reportStore.ts'
 
 interface PhotosProps {
-  photos: readonly Shot[]
-  onChange: (photos: Shot[]) => void
+  photos: readonly ReportMedia[]
+  onChange: (photos: ReportMedia[]) => void
 }
 
 /** Returns a `ref` callback that loads a local blob into an image or audio element. */
-export const showing = (blob: Blob) => (element: HTMLImageElement | HTMLAudioElement | null) => {
+export const blobSourceRef = (blob: Blob) => (element: HTMLImageElement | HTMLAudioElement | null) => {
   if (element === null || element.src !== '') return
   element.src = URL.createObjectURL(blob)
   element.addEventListener('load', () => URL.revokeObjectURL(element.src))
@@ -24,43 +24,43 @@ export const showing = (blob: Blob) => (element: HTMLImageElement | HTMLAudioEle
 
 export function Photos({ photos, onChange }: PhotosProps) {
   const t = useT()
-  const [covering, setCovering] = useState<Shot>()
-  const [wrong, setWrong] = useState<string>()
+  const [redacting, setRedacting] = useState<ReportMedia>()
+  const [errorText, setErrorText] = useState<string>()
 
   // Track the latest props, because the user keeps typing while a large photo is processed.
-  const now = useRef({ photos, onChange })
+  const latestProps = useRef({ photos, onChange })
   useEffect(() => {
-    now.current = { photos, onChange }
+    latestProps.current = { photos, onChange }
   })
-  // Run as a mutation, so that submit buttons wait for it (`useSending`).
+  // Run as a mutation, so that submit buttons wait for it (`useIsSaving`).
   const { mutate: add, isPending: busy } = useMutation({ mutationFn: read })
-  function chosen({ target }: ChangeEvent<HTMLInputElement>) {
+  function handleFiles({ target }: ChangeEvent<HTMLInputElement>) {
     add([...(target.files ?? [])])
     target.value = ''
   }
   async function read(files: readonly File[]) {
-    const room = mostPhotos - photos.length
-    setWrong(files.length > room ? t('reports.photos.most', { most: mostPhotos }) : undefined)
+    const remaining = mostPhotos - photos.length
+    setErrorText(files.length > remaining ? t('reports.photos.most', { most: mostPhotos }) : undefined)
 
     const taken = []
-    for (const file of files.slice(0, room)) {
+    for (const file of files.slice(0, remaining)) {
       try {
-        taken.push(await take(file))
+        taken.push(await processPhoto(file))
       } catch {
-        setWrong(t('reports.photos.unreadable', { name: file.name }))
+        setErrorText(t('reports.photos.unreadable', { name: file.name }))
       }
     }
 
-    now.current.onChange([...now.current.photos, ...taken])
+    latestProps.current.onChange([...latestProps.current.photos, ...taken])
   }
   return (
     <>
       <ul className="shots">
         {photos.map((shot, n) => (
           <li key={shot.id}>
-            <img ref={showing(shot.blob)} alt={t('reports.photos.one', { n: n + 1 })} />
+            <img ref={blobSourceRef(shot.blob)} alt={t('reports.photos.one', { n: n + 1 })} />
             <div className="apart">
-              <button type="button" className="text" onClick={() => setCovering(shot)}>
+              <button type="button" className="text" onClick={() => setRedacting(shot)}>
                 {t('reports.photos.cover')}
               </button>
               <button type="button" className="text quiet" onClick={() => onChange(photos.filter((one) => one !== shot))}>
@@ -74,27 +74,27 @@ export function Photos({ photos, onChange }: PhotosProps) {
             <label className="shutter file-choice">
               <Icon name="camera" />
               {t(busy ? 'shared.loading' : photos.length === 0 ? 'reports.photos.take' : 'reports.photos.more')}
-              <input type="file" accept="image/*" capture="environment" disabled={busy} onChange={chosen} />
+              <input type="file" accept="image/*" capture="environment" disabled={busy} onChange={handleFiles} />
             </label>
             <label className="from-album file-choice">
               {t('reports.photos.choose')}
-              <input type="file" accept="image/*" multiple disabled={busy} onChange={chosen} />
+              <input type="file" accept="image/*" multiple disabled={busy} onChange={handleFiles} />
             </label>
           </li>
         )}
       </ul>
       {photos.length > 0 && <p className="note">{t('reports.photos.hint')}</p>}
-      {wrong !== undefined && (
+      {errorText !== undefined && (
         <p className="wrong" role="alert">
-          {wrong}
+          {errorText}
         </p>
       )}
-      {covering !== undefined && (
-        <Brush
-          shot={covering}
+      {redacting !== undefined && (
+        <RedactionSheet
+          shot={redacting}
           onDone={(covered) => {
-            onChange(photos.map((one) => (one.id === covering.id ? { ...one, ...covered } : one)))
-            setCovering(undefined)
+            onChange(photos.map((one) => (one.id === redacting.id ? { ...one, ...covered } : one)))
+            setRedacting(undefined)
           }}
         />
       )}
@@ -103,37 +103,37 @@ export function Photos({ photos, onChange }: PhotosProps) {
 }
 
 /** Redaction editor. Uses solid paint because a blur can be reversed. Closing the sheet in any way keeps the changes. */
-function Brush({ shot, onDone }: { shot: Shot; onDone: (covered: Shot) => void }) {
+function RedactionSheet({ shot, onDone }: { shot: ReportMedia; onDone: (covered: ReportMedia) => void }) {
   const t = useT()
   const canvas = useRef<HTMLCanvasElement>(null)
   const drawn = useRef<Promise<void>>(undefined)
   useEffect(() => {
-    if (canvas.current !== null) drawn.current = draw(shot.blob, canvas.current)
+    if (canvas.current !== null) drawn.current = drawScaled(shot.blob, canvas.current)
   }, [shot])
-  function paint({ currentTarget: sheet, clientX, clientY, type, buttons }: PointerEvent<HTMLCanvasElement>) {
-    const pen = sheet.getContext('2d')
-    if (pen === null || buttons === 0) return
-    const { left, top, width } = sheet.getBoundingClientRect()
-    const scale = sheet.width / width
+  function paint({ currentTarget: element, clientX, clientY, type, buttons }: PointerEvent<HTMLCanvasElement>) {
+    const context = element.getContext('2d')
+    if (context === null || buttons === 0) return
+    const { left, top, width } = element.getBoundingClientRect()
+    const scale = element.width / width
     const [x, y] = [(clientX - left) * scale, (clientY - top) * scale]
-    Object.assign(pen, { lineWidth: 36 * scale, lineCap: 'round', lineJoin: 'round', strokeStyle: '#4a5652' })
+    Object.assign(context, { lineWidth: 36 * scale, lineCap: 'round', lineJoin: 'round', strokeStyle: '#4a5652' })
     if (type === 'pointerdown') {
-      pen.beginPath()
-      pen.moveTo(x - 1, y)
+      context.beginPath()
+      context.moveTo(x - 1, y)
     }
-    pen.lineTo(x, y)
-    pen.stroke()
+    context.lineTo(x, y)
+    context.stroke()
   }
   async function finish() {
     await drawn.current
-    if (canvas.current !== null) onDone(await shotOf(canvas.current))
+    if (canvas.current !== null) onDone(await encodeCanvas(canvas.current))
   }
   return (
     <BottomSheet title={t('reports.photos.cover')} onClose={() => void finish()}>
       <p>{t('reports.photos.how')}</p>
       <canvas ref={canvas} className="brush" onPointerDown={paint} onPointerMove={paint} />
       <div className="acts">
-        <button type="button" className="button outline" onClick={() => void (canvas.current && draw(shot.blob, canvas.current))}>
+        <button type="button" className="button outline" onClick={() => void (canvas.current && drawScaled(shot.blob, canvas.current))}>
           {t('reports.photos.anew')}
         </button>
         <button type="button" className="button" onClick={() => void finish()}>

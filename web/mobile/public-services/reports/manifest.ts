@@ -5,10 +5,10 @@ const chunk = () => import('../../pages/reports.ts')
 export const reports: Feature = {
   translations: () => import('../../../shared/public-services/reports/translations.ts'),
   pages: [
-    page('/snap/:id?', async () => (await chunk()).Snap, { public: true }),
-    page('/nearby', async () => (await chunk()).Near, { public: true, back: '/' }),
-    page('/near', async () => (await chunk()).Near),
-    page('/reports/:caseId?', async () => (await chunk()).OnTheRoad),
+    page('/snap/:id?', async () => (await chunk()).ReportPage, { public: true }),
+    page('/nearby', async () => (await chunk()).NearbyPage, { public: true, back: '/' }),
+    page('/near', async () => (await chunk()).NearbyPage),
+    page('/reports/:caseId?', async () => (await chunk()).AssignedReportsPage),
   ],
   menu: [{ section: 'services', order: 20, href: '/snap', title: { zh: '随手拍', en: 'Snap and report' } }],
 }

@@ -14,19 +14,19 @@ import type { Spot } from '#procedures'
 import type { LocalizedText } from '#rules'
 import { call, Problem } from '../../../shared/client.ts'
 import { findRegion } from '../../../shared/installation.ts'
-import { saveLocal, loadLocal, newId, ofAccount } from '../../../shared/device.ts'
+import { saveLocal, loadLocal, newId, accountListeners } from '../../../shared/device.ts'
 import { translate } from '../../../shared/i18n.ts'
 import { sync } from '../../../shared/offline/offline.ts'
-import type { Place } from '../../party-life/floating/AreaSearch.tsx'
+import type { SelectedArea } from '../../party-life/floating/AreaSearch.tsx'
 
-export interface Shot {
+export interface ReportMedia {
   id: string
   blob: Blob
   /** The location from the photo's metadata, if any. */
   spot?: Spot | undefined
 }
 
-interface Held {
+interface StoredItemBase {
   id: string
   /** The account that was signed in at creation, if any. The item is hidden from other users. Never sent to the server. */
   owner: string | null
@@ -37,15 +37,15 @@ interface Held {
   refused?: string | undefined
 }
 
-export interface Draft extends Held {
+export interface ReportDraft extends StoredItemBase {
   kind: 'draft'
   secret: string
-  photos: Shot[]
-  voice?: Shot | undefined
+  photos: ReportMedia[]
+  voice?: ReportMedia | undefined
   what: string
   category?: string | undefined
   /** The user's choices. Null means that the user cleared the suggestion. */
-  place?: Place | null | undefined
+  place?: SelectedArea | null | undefined
   spot?: Spot | null | undefined
   /** The area search text, kept so that the search can run once the device is online. */
   sought?: string | undefined
@@ -59,7 +59,7 @@ export interface Draft extends Held {
 export const workSteps = ['fix', 'tell', 'postpone', 'notOurs', 'doubt'] as const
 
 /** A field worker's update to a report. Its ID is the case ID. */
-export interface Fix extends Held {
+export interface WorkUpdate extends StoredItemBase {
   kind: 'fix'
   entryId: string
   step: (typeof workSteps)[number]
@@ -70,10 +70,10 @@ export interface Fix extends Held {
   organisationId: string
   seen: number
   note: string
-  photos: Shot[]
+  photos: ReportMedia[]
 }
 
-export interface Token extends Held {
+export interface StoredReportToken extends StoredItemBase {
   kind: 'token'
   secret: string
   category: string
@@ -90,48 +90,59 @@ export interface Token extends Held {
 }
 
 /** A cached report that is assigned to the user's unit, with its files. */
-export interface Job extends Held {
+export interface CachedReport extends StoredItemBase {
   kind: 'job'
   report: ReturnsOf<typeof getReport>
   files: Record<string, File>
 }
 
-type Thing = Draft | Fix | Token | Job
+type StoredItem = ReportDraft | WorkUpdate | StoredReportToken | CachedReport
 
-export const newThing = (id: string): Held => ({ id, owner: loadLocal('account'), at: new Date().toISOString(), waits: false })
-const isMine = ({ owner }: Held) => owner === null || owner === loadLocal('account')
+export const newStoredItem = (id: string): StoredItemBase => ({
+  id,
+  owner: loadLocal('account'),
+  at: new Date().toISOString(),
+  waits: false,
+})
+const isVisibleToUser = ({ owner }: StoredItemBase) => owner === null || owner === loadLocal('account')
 
 /** Generates an ID with a zero timestamp, so that it does not reveal its creation time. */
-export const timelessId = (): string => `00000000-0000${newId().slice(13)}`
+export const newIdWithoutTime = (): string => `00000000-0000${newId().slice(13)}`
 export const newSecret = (): string => Array.from(crypto.getRandomValues(new Uint8Array(26)), (byte) => (byte % 32).toString(32)).join('')
 
-export const tokenOf = (id: string, secret: string, category = ''): Token => ({ ...newThing(id), kind: 'token', secret, category, read: 1 })
+export const createReportToken = (id: string, secret: string, category = ''): StoredReportToken => ({
+  ...newStoredItem(id),
+  kind: 'token',
+  secret,
+  category,
+  read: 1,
+})
 
 interface Schema extends DBSchema {
-  thing: { key: string; value: Thing }
+  thing: { key: string; value: StoredItem }
 }
 
-let last: Promise<unknown> = Promise.resolve()
+let databaseQueue: Promise<unknown> = Promise.resolve()
 
 /** Runs database operations in sequence. Each opens its own connection, because phones close idle ones when memory is low. */
-function inStore(work: (database: IDBPDatabase<Schema>) => Promise<unknown>): Promise<unknown> {
-  last = last
+function withDatabase(work: (database: IDBPDatabase<Schema>) => Promise<unknown>): Promise<unknown> {
+  databaseQueue = databaseQueue
     .then(async () => {
       const database = await openDB<Schema>('yigongli.reports', 1, {
-        upgrade: (made) => void made.createObjectStore('thing', { keyPath: 'id' }),
+        upgrade: (db) => void db.createObjectStore('thing', { keyPath: 'id' }),
       })
       return work(database).finally(() => database.close())
     })
-    .catch(() => show({ fleeting: true, things: pocket.things ?? [] }))
-  return last
+    .catch(() => setState({ fleeting: true, things: state.things ?? [] }))
+  return databaseQueue
 }
 
 /** `fleeting` is true if storage is unavailable, so items are lost when the page closes. */
-let pocket: { things: readonly Thing[] | undefined; fleeting: boolean } = { things: undefined, fleeting: false }
+let state: { things: readonly StoredItem[] | undefined; fleeting: boolean } = { things: undefined, fleeting: false }
 const listeners = new Set<() => void>()
 
-function show(change: Partial<typeof pocket>): void {
-  pocket = { ...pocket, ...change }
+function setState(change: Partial<typeof state>): void {
+  state = { ...state, ...change }
   for (const listener of listeners) listener()
 }
 
@@ -141,73 +152,73 @@ function subscribe(listener: () => void): () => void {
 }
 
 /** Returns the items that the current user may see. `things` is undefined until they have loaded. */
-export function usePocket(): typeof pocket {
-  const { things, fleeting } = useSyncExternalStore(subscribe, () => pocket)
-  return { things: things?.filter(isMine), fleeting }
+export function useReportStore(): typeof state {
+  const { things, fleeting } = useSyncExternalStore(subscribe, () => state)
+  return { things: things?.filter(isVisibleToUser), fleeting }
 }
 
-const replace = (id: string, by?: Thing) =>
-  show({ things: [...(pocket.things ?? []).filter((thing) => thing.id !== id), ...(by ? [by] : [])] })
+const replace = (id: string, replacement?: StoredItem) =>
+  setState({ things: [...(state.things ?? []).filter((item) => item.id !== id), ...(replacement ? [replacement] : [])] })
 
 /** Saves or deletes an item. If another tab has already sent the draft, its token is neither overwritten nor deleted. */
-function write(id: string, by?: Thing): Promise<unknown> {
-  const { kind } = by ?? pocket.things?.find((thing) => thing.id === id) ?? {}
-  replace(id, by)
-  return inStore(async (database) => {
-    const there = await database.get('thing', id)
-    if (there?.kind === 'token' && kind !== 'token') return replace(id, there)
-    await (by === undefined ? database.delete('thing', id) : database.put('thing', by))
+function write(id: string, replacement?: StoredItem): Promise<unknown> {
+  const { kind } = replacement ?? state.things?.find((item) => item.id === id) ?? {}
+  replace(id, replacement)
+  return withDatabase(async (database) => {
+    const stored = await database.get('thing', id)
+    if (stored?.kind === 'token' && kind !== 'token') return replace(id, stored)
+    await (replacement === undefined ? database.delete('thing', id) : database.put('thing', replacement))
   })
 }
 
-export async function put(thing: Thing): Promise<void> {
+export async function saveReportItem(item: StoredItem): Promise<void> {
   saveLocal('reports', 'yes')
-  await write(thing.id, thing)
-  if (!thing.waits) return
+  await write(item.id, item)
+  if (!item.waits) return
   if ('storage' in navigator) navigator.storage.persist().catch(() => {})
   void sendAll()
 }
 
-export const drop = (id: string): Promise<unknown> => write(id)
+export const deleteReportItem = (id: string): Promise<unknown> => write(id)
 
 /** Aborts a request after three minutes, so that it can be retried later. */
-function patience(): AbortSignal {
-  const giving = new AbortController()
-  setTimeout(() => giving.abort(), 180_000)
-  return giving.signal
+function timeoutSignal(): AbortSignal {
+  const controller = new AbortController()
+  setTimeout(() => controller.abort(), 180_000)
+  return controller.signal
 }
 
-const arrived = new Set<string>()
+const uploadedFileIds = new Set<string>()
 
 /**
  * Calls `send`, and uploads files only if the server reports them missing. A retry after a lost response therefore uploads nothing.
  * @throws Problem
  */
-export async function withFiles(shots: readonly Shot[], send: (fileIds: string[]) => Promise<unknown>): Promise<void> {
+export async function sendWithFiles(shots: readonly ReportMedia[], send: (fileIds: string[]) => Promise<unknown>): Promise<void> {
   const fileIds = shots.map(({ id }) => id)
   try {
     await send(fileIds)
   } catch (error) {
     if ((error as Problem).code !== 'FILE_MISSING') throw error
-    for (const { id, blob } of shots.filter((shot) => !arrived.has(shot.id))) {
-      await call(putReportFile, { params: { fileId: id }, body: blob }, patience())
-      arrived.add(id)
+    for (const { id, blob } of shots.filter((shot) => !uploadedFileIds.has(shot.id))) {
+      await call(putReportFile, { params: { fileId: id }, body: blob }, timeoutSignal())
+      uploadedFileIds.add(id)
     }
-    for (const id of fileIds) arrived.delete(id)
+    for (const id of fileIds) uploadedFileIds.delete(id)
     await send(fileIds)
   }
 }
 
-export const reporterOf = ({ signed, name, phone }: Draft) => ({ name: signed === 'name' ? name : '', phone })
+export const reporterOf = ({ signed, name, phone }: ReportDraft) => ({ name: signed === 'name' ? name : '', phone })
 
 /** Returns the area if exactly one matches. With several matches, the user must choose. */
-async function findPlace(q = ''): Promise<Pick<Place, 'code'> | undefined> {
+async function findPlace(q = ''): Promise<Pick<SelectedArea, 'code'> | undefined> {
   if (q.trim() === '') return undefined
-  const { items } = await call(searchAreas, { query: { q: q.trim(), within: findRegion()?.served?.code, limit: 2 } }, patience())
+  const { items } = await call(searchAreas, { query: { q: q.trim(), within: findRegion()?.served?.code, limit: 2 } }, timeoutSignal())
   return items.length === 1 ? items[0] : undefined
 }
 
-async function sendDraft(draft: Draft): Promise<void> {
+async function sendDraft(draft: ReportDraft): Promise<void> {
   const { id, secret, photos, voice, what, category, spot, address, signed, name, helped } = draft
   const place = draft.place ?? (await findPlace(draft.sought))
   const body = {
@@ -221,20 +232,32 @@ async function sendDraft(draft: Draft): Promise<void> {
     reporter: reporterOf(draft),
     helped,
   }
-  await withFiles(voice === undefined ? photos : [...photos, voice], (fileIds) =>
-    call(putReport, { params: { tokenId: id }, body: { ...body, fileIds } }, patience()),
+  await sendWithFiles(voice === undefined ? photos : [...photos, voice], (fileIds) =>
+    call(putReport, { params: { tokenId: id }, body: { ...body, fileIds } }, timeoutSignal()),
   )
-  await put({ ...tokenOf(id, secret, category), owner: draft.owner, helped })
+  await saveReportItem({ ...createReportToken(id, secret, category), owner: draft.owner, helped })
 }
 
-async function sendFix({ id, entryId, owner, postId, organisationId, seen, step, note, photos, to, until }: Fix): Promise<void> {
+async function sendWorkUpdate({
+  id,
+  entryId,
+  owner,
+  postId,
+  organisationId,
+  seen,
+  step,
+  note,
+  photos,
+  to,
+  until,
+}: WorkUpdate): Promise<void> {
   if (owner !== loadLocal('account')) return
   const after = []
   for (const { id: fileId, blob } of step === 'fix' ? photos : []) {
     const { name, mediaType } = await call(
       putFile,
       { params: { fileId }, query: { name: translate('reports.side.after') }, body: blob },
-      patience(),
+      timeoutSignal(),
     )
     after.push({ fileId, name, mediaType })
   }
@@ -242,44 +265,45 @@ async function sendFix({ id, entryId, owner, postId, organisationId, seen, step,
   await call(
     takeStep,
     { params: { organisationId, caseId: id, entryId }, body: { step, answers: { note, ...more[step] }, seen } },
-    patience(),
+    timeoutSignal(),
     { post: postId },
   )
-  await drop(id)
+  await deleteReportItem(id)
   void sync()
 }
 
-const isFinal = ({ status, code }: Problem) =>
+const isPermanentError = ({ status, code }: Problem) =>
   status >= 400 && status < 500 && ![401, 408, 429].includes(status) && !['OFFLINE', 'QUOTA_FULL', 'FILE_MISSING'].includes(code)
 
-const onItsWay = new Set<string>()
+const inFlightIds = new Set<string>()
 
 /** Sends all queued items. A rejected item becomes a draft with the error and does not block the others. Temporary failures are retried. */
 async function sendAll(): Promise<void> {
-  for (const { id } of pocket.things ?? []) {
-    const thing = pocket.things?.find((each) => each.id === id)
-    if (thing?.waits !== true || thing.kind === 'token' || thing.kind === 'job' || onItsWay.has(id)) continue
-    onItsWay.add(id)
+  for (const { id } of state.things ?? []) {
+    const item = state.things?.find((each) => each.id === id)
+    if (item?.waits !== true || item.kind === 'token' || item.kind === 'job' || inFlightIds.has(id)) continue
+    inFlightIds.add(id)
     try {
-      await (thing.kind === 'draft' ? sendDraft(thing) : sendFix(thing))
+      await (item.kind === 'draft' ? sendDraft(item) : sendWorkUpdate(item))
     } catch (error) {
-      if (error instanceof Problem && isFinal(error))
-        await put({ ...thing, waits: false, refused: error.fields[0]?.message ?? error.message })
+      if (error instanceof Problem && isPermanentError(error))
+        await saveReportItem({ ...item, waits: false, refused: error.fields[0]?.message ?? error.message })
     }
-    onItsWay.delete(id)
+    inFlightIds.delete(id)
   }
 }
 
-void inStore(async (database) => {
+void withDatabase(async (database) => {
   const things = await database.getAll('thing')
-  show({ things })
+  setState({ things })
   // Delete an office's cached reports once the user has signed out.
-  for (const thing of things) if (thing.kind === 'job' && !isMine(thing)) void drop(thing.id)
+  for (const item of things) if (item.kind === 'job' && !isVisibleToUser(item)) void deleteReportItem(item.id)
 }).then(sendAll)
-ofAccount.add(() => show({}))
+accountListeners.add(() => setState({}))
 window.addEventListener('online', () => void sendAll())
 setInterval(() => void sendAll(), 20_000)
 
 /** Returns the last selected village or community. */
-export const usualPlace = (): Place | undefined => (JSON.parse(loadLocal('neighbourhood') ?? 'null') as Place | null) ?? undefined
-export const keepPlace = (place: Place): void => saveLocal('neighbourhood', JSON.stringify(place))
+export const loadLastArea = (): SelectedArea | undefined =>
+  (JSON.parse(loadLocal('neighbourhood') ?? 'null') as SelectedArea | null) ?? undefined
+export const saveLastArea = (place: SelectedArea): void => saveLocal('neighbourhood', JSON.stringify(place))

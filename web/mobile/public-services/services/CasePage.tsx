@@ -1,110 +1,110 @@
 /** Detail page of the user's or their organisation's case: current handler, deadline, history and available steps. */
 import { lazy, Suspense, useState } from 'react'
 import { Link, Redirect, useLocation, useSearch } from 'wouter'
-import type { CaseShown } from '../../../shared/core/cases/said.ts'
+import type { CaseDetail } from '../../../shared/core/cases/caseAnswers.ts'
 import { useGuide } from '../../../shared/core/cases/useGuide.ts'
 import { newId } from '../../../shared/device.ts'
-import { ElectionPart, ElectionStep, isElectionStep } from '../../../shared/membership/elections/late.ts'
+import { ElectionPart, ElectionStep, isElectionStep } from '../../../shared/membership/elections/lazy.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import type { Answers } from '#procedures'
-import { draftOf, keepDraft } from '../../../shared/offline/drafts.ts'
+import { loadDraft, saveDraft } from '../../../shared/offline/drafts.ts'
 import { useSync } from '../../../shared/offline/useSync.ts'
-import { InPostAt, useSession } from '../../../shared/session.tsx'
+import { OrganisationPostScope, useSession } from '../../../shared/session.tsx'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { PlaceLink } from '../../ui/PlaceLink.tsx'
-import { Sure } from '../../ui/Sure.tsx'
-import { pageOf } from '../../portal/sync/kinds.ts'
-import { CaseStands } from './CaseStands.tsx'
+import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
+import { getCommandPage } from '../../portal/sync/kinds.ts'
+import { CaseStatusView } from './CaseStatusView.tsx'
 import { StepForm } from './StepForm.tsx'
 import { useCase } from './useCase.ts'
 
 // The chunk may fail to load offline. Rating needs a connection anyway, so render nothing.
-const RateOwn = lazy(() =>
+const OwnCaseRating = lazy(() =>
   import('../ratings/Rate.tsx').then(
-    ({ RateOwn: part }) => ({ default: part }),
+    ({ OwnCaseRating: part }) => ({ default: part }),
     () => ({ default: () => <></> }),
   ),
 )
 
 export function CasePage({ caseId }: { caseId: string }) {
   const of = new URLSearchParams(useSearch()).get('of')
-  if (of === null) return <Opened caseId={caseId} of={null} />
+  if (of === null) return <LoadedCase caseId={caseId} of={null} />
   return (
-    <InPostAt organisationId={of}>
-      <Opened caseId={caseId} of={of} />
-    </InPostAt>
+    <OrganisationPostScope organisationId={of}>
+      <LoadedCase caseId={caseId} of={of} />
+    </OrganisationPostScope>
   )
 }
 
-function Opened({ caseId, of }: { caseId: string; of: string | null }) {
+function LoadedCase({ caseId, of }: { caseId: string; of: string | null }) {
   const t = useT()
   const localize = useLocalize()
   const [, navigate] = useLocation()
   const step = new URLSearchParams(useSearch()).get('step')
   const { me } = useSession()
-  const here = (next?: string) => {
+  const casePath = (next?: string) => {
     const search = new URLSearchParams({ ...(of === null ? {} : { of }), ...(next === undefined ? {} : { step: next }) }).toString()
     return `/cases/${caseId}${search === '' ? '' : `?${search}`}`
   }
   const draft = `case.${caseId}.${step}`
-  const shown = useCase(caseId, of)
-  const { asked } = shown
-  const refused = useSync().told.find(({ act, receipt }) => receipt.outcome === 'REFUSED' && act.params['caseId'] === caseId)
-  const whole = asked.data
+  const caseState = useCase(caseId, of)
+  const { asked } = caseState
+  const rejected = useSync().told.find(({ act, receipt }) => receipt.outcome === 'REFUSED' && act.params['caseId'] === caseId)
+  const caseData = asked.data
   // If the rejected step can no longer be taken, link to the outbox page, where the user can review and discard it.
-  const isOpen =
-    whole === undefined ||
-    whole.number === '' ||
-    whole.steps.some(({ step: one }) => one === (refused?.act.body as { step?: string } | undefined)?.step)
-  const guide = useGuide(whole)
-  const chosen = whole?.steps.find((one) => one.step === step)
-  if (of !== null && whole !== undefined && chosen !== undefined && isElectionStep(whole.procedure, chosen))
+  const canRetry =
+    caseData === undefined ||
+    caseData.number === '' ||
+    caseData.steps.some(({ step: one }) => one === (rejected?.act.body as { step?: string } | undefined)?.step)
+  const guide = useGuide(caseData)
+  const chosen = caseData?.steps.find((one) => one.step === step)
+  if (of !== null && caseData !== undefined && chosen !== undefined && isElectionStep(caseData.procedure, chosen))
     return (
-      <Page title={localize(chosen.words)} back={here()}>
+      <Page title={localize(chosen.words)} back={casePath()}>
         <Suspense fallback={<Loading />}>
           <ElectionStep
             organisationId={of}
-            whole={whole}
+            whole={caseData}
             step={chosen}
             PlaceLink={PlaceLink}
-            onDone={() => navigate(here(), { replace: true })}
+            onDone={() => navigate(casePath(), { replace: true })}
           />
         </Suspense>
       </Page>
     )
-  if (whole !== undefined && guide !== undefined && whole.steps.some((one) => one.step === step)) {
+  if (caseData !== undefined && guide !== undefined && caseData.steps.some((one) => one.step === step)) {
     return (
       <StepForm
-        whole={whole}
+        whole={caseData}
         guide={guide}
         step={step ?? ''}
-        kept={draftOf(me.accountId, draft) as Answers | null}
-        onKeep={(answers) => keepDraft(me.accountId, draft, answers)}
-        back={here()}
-        busy={shown.busy}
-        problem={shown.problem}
-        take={shown.take}
-        onDone={() => navigate(here(), { replace: true })}
+        kept={loadDraft(me.accountId, draft) as Answers | null}
+        onKeep={(answers) => saveDraft(me.accountId, draft, answers)}
+        back={casePath()}
+        busy={caseState.busy}
+        problem={caseState.problem}
+        take={caseState.take}
+        onDone={() => navigate(casePath(), { replace: true })}
       />
     )
   }
-  if (whole?.procedure === 'report' && guide !== undefined) return <Redirect to={`/reports/${caseId}?of=${of}`} replace />
-  if (whole?.procedure === 'admission') return <Redirect to={`/admissions/${caseId}?of=${of}`} replace />
+  if (caseData?.procedure === 'report' && guide !== undefined) return <Redirect to={`/reports/${caseId}?of=${of}`} replace />
+  if (caseData?.procedure === 'admission') return <Redirect to={`/admissions/${caseId}?of=${of}`} replace />
   const atOnce = {
-    ...shown,
+    ...caseState,
     // The error is shown beside the button.
-    take: (one: string) => void shown.take(newId(), { step: one, answers: {}, seen: whole?.entries.length ?? 0 }).catch(() => {}),
+    take: (one: string) => void caseState.take(newId(), { step: one, answers: {}, seen: caseData?.entries.length ?? 0 }).catch(() => {}),
   }
   // Text from the user's draft for a step that another user has taken in the meantime.
   const unsent =
-    step === null ? [] : Object.values((draftOf(me.accountId, draft) as Answers | null) ?? {}).filter((one) => typeof one === 'string')
+    step === null ? [] : Object.values((loadDraft(me.accountId, draft) as Answers | null) ?? {}).filter((one) => typeof one === 'string')
   return (
     <Page
-      title={whole === undefined ? t('mobile.services.title') : localize(whole.words)}
+      title={caseData === undefined ? t('mobile.services.title') : localize(caseData.words)}
       back={of === null ? '/services' : '/organisation/cases'}
     >
-      {whole !== undefined && unsent.length > 0 && (
+      {caseData !== undefined && unsent.length > 0 && (
         <section className="card" role="alert">
           <p>{t('mobile.services.overtaken')}</p>
           {unsent.map((text) => (
@@ -112,64 +112,66 @@ function Opened({ caseId, of }: { caseId: string; of: string | null }) {
           ))}
         </section>
       )}
-      {refused !== undefined && (
+      {rejected !== undefined && (
         <section className="card" role="alert">
           <h2>{t('mobile.services.refused')}</h2>
           <p>
-            {refused.receipt.problem?.fields[0]?.message ??
-              (refused.receipt.problem === null ? '' : localize(refused.receipt.problem.title))}
+            {rejected.receipt.problem?.fields[0]?.message ??
+              (rejected.receipt.problem === null ? '' : localize(rejected.receipt.problem.title))}
           </p>
-          <Link href={isOpen ? pageOf(refused.act) : '/sync'} className="button wide">
-            {t(isOpen ? 'mobile.sync.again' : 'mobile.duty.look')}
+          <Link href={canRetry ? getCommandPage(rejected.act) : '/sync'} className="button wide">
+            {t(canRetry ? 'mobile.sync.again' : 'mobile.duty.look')}
           </Link>
         </section>
       )}
-      {whole === undefined &&
-        refused === undefined &&
+      {caseData === undefined &&
+        rejected === undefined &&
         (asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />)}
-      {whole !== undefined && (refused === undefined || whole.number !== '') && (
-        <CaseStands
-          whole={whole}
+      {caseData !== undefined && (rejected === undefined || caseData.number !== '') && (
+        <CaseStatusView
+          whole={caseData}
           guide={guide}
-          stepAt={here}
-          partAt={({ id }) => here().replace(caseId, id)}
+          stepAt={casePath}
+          partAt={({ id }) => casePath().replace(caseId, id)}
           atOnce={atOnce}
-          paper={shown.paper}
-          file={shown.file}
+          paper={caseState.paper}
+          file={caseState.file}
           afterwards={
             <Suspense>
-              {of === null && whole.procedure === 'talent' && whole.certified && whole.end === null && (
+              {of === null && caseData.procedure === 'talent' && caseData.certified && caseData.end === null && (
                 <Link href="/talent" className="button outline wide">
                   {t('mobile.services.byCard')}
                 </Link>
               )}
-              {of === null && whole.organisationId === null && whole.end !== null && <RateOwn caseId={caseId} />}
-              {of !== null && whole.procedure === 'election' && <ElectionPart organisationId={of} whole={whole} PlaceLink={PlaceLink} />}
+              {of === null && caseData.organisationId === null && caseData.end !== null && <OwnCaseRating caseId={caseId} />}
+              {of !== null && caseData.procedure === 'election' && (
+                <ElectionPart organisationId={of} whole={caseData} PlaceLink={PlaceLink} />
+              )}
             </Suspense>
           }
         >
-          <QuietSteps whole={whole} shown={shown} stepAt={here} />
-        </CaseStands>
+          <OptionalSteps whole={caseData} shown={caseState} stepAt={casePath} />
+        </CaseStatusView>
       )}
     </Page>
   )
 }
 
-interface QuietStepsProps {
-  whole: CaseShown
+interface OptionalStepsProps {
+  whole: CaseDetail
   shown: ReturnType<typeof useCase>
   stepAt: (step: string) => string
 }
 
 /** Buttons for optional steps. A step without a form asks for confirmation, because it cannot be undone. */
-function QuietSteps({ whole, shown, stepAt }: QuietStepsProps) {
+function OptionalSteps({ whole, shown, stepAt }: OptionalStepsProps) {
   const t = useT()
   const localize = useLocalize()
-  const [sure, setSure] = useState<CaseShown['steps'][number]>()
-  async function act(step: string) {
+  const [pendingStep, setPendingStep] = useState<CaseDetail['steps'][number]>()
+  async function submitStep(step: string) {
     try {
       await shown.take(newId(), { step, answers: {}, seen: whole.entries.length })
-      setSure(undefined)
+      setPendingStep(undefined)
     } catch {
       // The error is shown in the dialog.
     }
@@ -180,7 +182,7 @@ function QuietSteps({ whole, shown, stepAt }: QuietStepsProps) {
         .filter(({ quiet }) => quiet)
         .map((step) =>
           step.form === null ? (
-            <button key={step.step} type="button" className="text more" onClick={() => setSure(step)}>
+            <button key={step.step} type="button" className="text more" onClick={() => setPendingStep(step)}>
               {localize(step.words)}
             </button>
           ) : (
@@ -189,18 +191,18 @@ function QuietSteps({ whole, shown, stepAt }: QuietStepsProps) {
             </Link>
           ),
         )}
-      {sure !== undefined && (
-        <Sure
-          title={localize(sure.words)}
-          act={localize(sure.words)}
+      {pendingStep !== undefined && (
+        <ConfirmSheet
+          title={localize(pendingStep.words)}
+          act={localize(pendingStep.words)}
           back={t('mobile.services.keep')}
           busy={shown.busy}
           problem={shown.problem}
-          onClose={() => setSure(undefined)}
-          onAct={() => void act(sure.step)}
+          onClose={() => setPendingStep(undefined)}
+          onAct={() => void submitStep(pendingStep.step)}
         >
           <p>{t('mobile.services.noWayBack')}</p>
-        </Sure>
+        </ConfirmSheet>
       )}
     </>
   )

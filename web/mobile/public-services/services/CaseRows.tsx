@@ -2,9 +2,9 @@
 import { Link } from 'wouter'
 import type { listMyCases } from '#contract/core/cases'
 import type { ReturnsOf } from '#contract/operation'
-import { showDay, showUntil } from '../../../shared/dates.ts'
+import { formatDate, formatDeadline } from '../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
-import { dayIn } from '../../ui/days.ts'
+import { findDateValue } from '../../ui/days.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import './translations.ts'
 
@@ -17,13 +17,13 @@ interface CaseRowsProps {
 }
 
 /** Returns true for free text, and false for dates and enum values. */
-export const isSubject = (answer: unknown): answer is string => typeof answer === 'string' && !/^[\dA-Z_-]*$/.test(answer)
+export const isFreeText = (answer: unknown): answer is string => typeof answer === 'string' && !/^[\dA-Z_-]*$/.test(answer)
 
 export function CaseRows({ rows, of }: CaseRowsProps) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const pageOf = (id: string, step?: string) => {
+  const casePath = (id: string, step?: string) => {
     const search = new URLSearchParams({ ...(of === undefined ? {} : { of }), ...(step === undefined ? {} : { step }) }).toString()
     return `/cases/${id}${search === '' ? '' : `?${search}`}`
   }
@@ -31,17 +31,17 @@ export function CaseRows({ rows, of }: CaseRowsProps) {
     <ul className="rows card">
       {rows.map(({ id, words, said, name, stateWords, openedOn, due, time, agreed, late, steps }) => (
         <li key={id}>
-          <Link href={pageOf(id)}>
+          <Link href={casePath(id)}>
             <span>
-              {Object.values(said).find(isSubject) ?? localize(words)}
+              {Object.values(said).find(isFreeText) ?? localize(words)}
               <small>
                 {[
-                  Object.values(said).some(isSubject) ? localize(words) : '',
+                  Object.values(said).some(isFreeText) ? localize(words) : '',
                   name,
                   localize(stateWords),
                   due === null || agreed
-                    ? showDay(due ?? dayIn(said) ?? openedOn, language)
-                    : t('mobile.services.by', { day: showUntil(due, time, language) }),
+                    ? formatDate(due ?? findDateValue(said) ?? openedOn, language)
+                    : t('mobile.services.by', { day: formatDeadline(due, time, language) }),
                 ]
                   .filter((part) => part !== '')
                   .join(' · ')}
@@ -52,9 +52,9 @@ export function CaseRows({ rows, of }: CaseRowsProps) {
           </Link>
           {steps.length > 0 && (
             <div>
-              {steps.map(({ step, words: act }) => (
-                <Link key={step} href={pageOf(id, step)} className="button outline small">
-                  {localize(act)}
+              {steps.map(({ step, words: label }) => (
+                <Link key={step} href={casePath(id, step)} className="button outline small">
+                  {localize(label)}
                 </Link>
               ))}
             </div>

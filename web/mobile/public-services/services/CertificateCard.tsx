@@ -1,19 +1,19 @@
 /** Shows a case's certificate and its validity, with buttons to download or reissue it. */
 import { useState } from 'react'
 import { certificateStates, getFollowedCertificate, getMyCertificate, reissueMyCertificate } from '#contract/core/certificates'
-import type { CaseShown } from '../../../shared/core/cases/said.ts'
+import type { CaseDetail } from '../../../shared/core/cases/caseAnswers.ts'
 import { factsOf } from '../../../shared/core/certificates/translations.ts'
 import { newId } from '../../../shared/device.ts'
 import { dynamicKey, useLanguage, useT } from '../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../shared/query.ts'
-import { useFile } from '../../../shared/download.ts'
+import { useFileDownload } from '../../../shared/download.ts'
 import { Choice } from '../../ui/Choice.tsx'
 import { Facts } from '../../ui/Facts.tsx'
-import { Sure } from '../../ui/Sure.tsx'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
+import { ConfirmSheet } from '../../ui/ConfirmSheet.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 
 interface CertificateCardProps {
-  whole: CaseShown
+  whole: CaseDetail
   /** The receipt code, if the case was opened with one. */
   secret: string | undefined
   paper: (entryId: string) => Promise<File>
@@ -25,7 +25,7 @@ export function CertificateCard({ whole: { id: caseId, number, personal, end }, 
   const language = useLanguage()
   const own = useOperation(getMyCertificate, { params: { caseId } }, { enabled: secret === undefined })
   const followed = useOperation(getFollowedCertificate, { params: { number }, secret: secret ?? '' }, { enabled: secret !== undefined })
-  const papers = useFile(paper)
+  const download = useFileDownload(paper)
   const [isLost, setLost] = useState(false)
   const certificate = (own.data ?? followed.data)?.certificate
   if (certificate === undefined || certificate === null) return null
@@ -37,11 +37,11 @@ export function CertificateCard({ whole: { id: caseId, number, personal, end }, 
       </h2>
       <Facts rows={factsOf(certificate, language)} />
       {personal !== 'erased' && (
-        <button type="button" className="button wide" disabled={papers.taking !== undefined} onClick={() => papers.take(entryId)}>
+        <button type="button" className="button wide" disabled={download.taking !== undefined} onClick={() => download.take(entryId)}>
           {t(state === 'TAKEN_BACK' ? 'certificates.fetchDecision' : 'certificates.fetch')}
         </button>
       )}
-      <ErrorMessage problem={papers.problem} />
+      <ErrorMessage problem={download.problem} />
       {state === 'VALID' && <p className="note">{t('certificates.howChecked')}</p>}
       {state === 'TAKEN_BACK' && end !== 'refused' && <p className="note">{t('certificates.remedy')}</p>}
       {may.reissue && (
@@ -49,36 +49,36 @@ export function CertificateCard({ whole: { id: caseId, number, personal, end }, 
           {t('certificates.lost')}
         </button>
       )}
-      {isLost && <Reissue caseId={caseId} onClose={() => setLost(false)} />}
+      {isLost && <ReissueDialog caseId={caseId} onClose={() => setLost(false)} />}
     </section>
   )
 }
 
 const reasons = ['LOST', 'DAMAGED', 'COPIED'] as const
 
-function Reissue({ caseId, onClose }: { caseId: string; onClose: () => void }) {
+function ReissueDialog({ caseId, onClose }: { caseId: string; onClose: () => void }) {
   const t = useT()
-  const asking = useAction(reissueMyCertificate)
+  const reissuing = useAction(reissueMyCertificate)
   const [actId] = useState(newId)
   const [why, setWhy] = useState<(typeof reasons)[number]>('LOST')
-  const inWords = (reason: string) => t(dynamicKey(`certificates.reasons.${reason}`))
+  const formatReason = (reason: string) => t(dynamicKey(`certificates.reasons.${reason}`))
   return (
-    <Sure
+    <ConfirmSheet
       title={t('certificates.reissue')}
       act={t('certificates.reissueSure')}
       back={t('certificates.keep')}
-      busy={asking.busy}
-      problem={asking.problem}
+      busy={reissuing.busy}
+      problem={reissuing.problem}
       onClose={onClose}
-      onAct={() => void asking.run({ params: { caseId, actId }, body: { reason: inWords(why) } }).then(onClose, () => {})}
+      onAct={() => void reissuing.run({ params: { caseId, actId }, body: { reason: formatReason(why) } }).then(onClose, () => {})}
     >
       <p>{t('certificates.reissueMeans')}</p>
       <Choice
         label={t('certificates.reissueWhy')}
         value={why}
         onChange={setWhy}
-        options={reasons.map((value) => ({ value, name: inWords(value) }))}
+        options={reasons.map((value) => ({ value, name: formatReason(value) }))}
       />
-    </Sure>
+    </ConfirmSheet>
   )
 }

@@ -6,7 +6,7 @@ import type { Chosen } from '#procedures'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
-import { Finder } from '../../ui/Finder.tsx'
+import { SearchSelect } from '../../ui/SearchSelect.tsx'
 
 interface EntryChoiceProps {
   /** The procedure code. `field` is the field name. */
@@ -18,7 +18,7 @@ interface EntryChoiceProps {
   onChange: (value: Chosen | undefined) => void
 }
 
-const mostFinds = 12
+const maxResults = 12
 
 export function EntryChoice({ code, field, label, wrong, value, onChange }: EntryChoiceProps) {
   const t = useT()
@@ -35,7 +35,7 @@ export function EntryChoice({ code, field, label, wrong, value, onChange }: Entr
   // A user without a post has no nearby records, so do not show "no results" before they type.
   const items = post === null && q === '' && request.data?.items.length === 0 ? undefined : request.data?.items
   return (
-    <Finder
+    <SearchSelect
       label={label}
       hint={t('mobile.services.find')}
       wrong={wrong ?? request.error?.message}
@@ -43,7 +43,7 @@ export function EntryChoice({ code, field, label, wrong, value, onChange }: Entr
       onOther={() => onChange(undefined)}
       typed={typed}
       onType={setTyped}
-      finds={items?.slice(0, mostFinds).map(({ organisationName, reason, ...chosen }) => ({
+      finds={items?.slice(0, maxResults).map(({ organisationName, reason, ...chosen }) => ({
         key: chosen.entryId,
         name: chosen.name,
         note: [organisationName !== chosen.name && organisationName, reason && localize(reason)].filter(Boolean).join(' · '),

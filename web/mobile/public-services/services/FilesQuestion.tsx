@@ -1,8 +1,8 @@
 /** Attachment field. Photos and files are uploaded as soon as they are taken or selected. */
 import type { Attached } from '#procedures'
-import { useSent } from '../../../shared/core/cases/useSent.ts'
+import { useFileUpload } from '../../../shared/core/cases/useFileUpload.ts'
 import { useT } from '../../../shared/i18n.ts'
-import { ErrorMessage } from '../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 
 interface FilesQuestionProps {
   label: string
@@ -13,7 +13,7 @@ interface FilesQuestionProps {
 
 export function FilesQuestion({ label, wrong, value, onChange }: FilesQuestionProps) {
   const t = useT()
-  const { send, sending, refused } = useSent(value, onChange)
+  const { send, sending, refused } = useFileUpload(value, onChange)
   return (
     <fieldset className="kinds">
       <legend>{label}</legend>

@@ -5,11 +5,11 @@ import { listItems } from '#contract/public-services/services'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
-import { Rows } from '../../ui/Rows.tsx'
+import { LinkList } from '../../ui/LinkList.tsx'
 import './items.css'
 
 const pageSize = 20
-const pauseMilliseconds = 250
+const debounceMilliseconds = 250
 
 /** Returns a function that converts an item to a row. Example items are always labelled as examples. */
 export function useItemRow() {
@@ -23,13 +23,13 @@ export function useItemRow() {
 }
 
 /** Debounces the search text, to avoid a request for every keystroke on a weak network. */
-function usePaused(typed: string): string {
-  const [paused, setPaused] = useState(typed)
+function useDebounced(typed: string): string {
+  const [debounced, setDebounced] = useState(typed)
   useEffect(() => {
-    const timer = setTimeout(() => setPaused(typed), pauseMilliseconds)
+    const timer = setTimeout(() => setDebounced(typed), debounceMilliseconds)
     return () => clearTimeout(timer)
   }, [typed])
-  return paused
+  return debounced
 }
 
 interface FoundItemsProps {
@@ -42,21 +42,21 @@ interface FoundItemsProps {
 export function FoundItems({ typed = '', category, before = [] }: FoundItemsProps) {
   const t = useT()
   const rowOf = useItemRow()
-  const q = usePaused(typed.trim())
+  const q = useDebounced(typed.trim())
   const request = usePagedOperation(listItems, { query: { q, category, limit: pageSize } })
   const { data, error } = request
   const found = (data?.items ?? []).map(rowOf).filter(({ href }) => !before.some((row) => row.href === href))
   const rest = (data?.pages[0]?.total ?? 0) - (data?.items.length ?? 0)
   return (
     <>
-      <Rows rows={[...before, ...found]} />
+      <LinkList rows={[...before, ...found]} />
       {data === undefined && !error && <Loading />}
       {error?.code === 'OFFLINE' && <p className="nothing">{t('items.away')}</p>}
       {error && error.code !== 'OFFLINE' && <Failed problem={error} retry={() => void request.refetch()} />}
       {data?.items.length === 0 && before.length === 0 && (
         <>
           <p className="nothing">{q === '' ? t('items.none') : t('mobile.services.notFound', { typed: q })}</p>
-          <Rows rows={[{ href: '/agencies', name: t('mobile.agencies.title') }]} />
+          <LinkList rows={[{ href: '/agencies', name: t('mobile.agencies.title') }]} />
         </>
       )}
       {request.hasNextPage && (

@@ -1,12 +1,12 @@
 /** Explains a procedure before the user applies: eligibility, required information, steps and time limit. */
 import { Link } from 'wouter'
 import { getProcedure, getProcedurePaper } from '#contract/core/procedures'
-import { isKnown } from '#procedures'
+import { isDerivedField } from '#procedures'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
-import { addressOf } from '../../../shared/client.ts'
-import { formOf, forOneself } from '../../../shared/core/cases/said.ts'
+import { buildApiUrl } from '../../../shared/client.ts'
+import { formOf, guideForOwnCase } from '../../../shared/core/cases/caseAnswers.ts'
 import { Page } from '../../ui/Page.tsx'
 
 export function Guide({ code }: { code: string }) {
@@ -21,7 +21,7 @@ export function Guide({ code }: { code: string }) {
       </Page>
     )
   }
-  const questions = Object.values(formOf(forOneself(data), data.opens)).filter((field) => !isKnown(field))
+  const questions = Object.values(formOf(guideForOwnCase(data), data.opens)).filter((field) => !isDerivedField(field))
   return (
     <Page
       title={localize(data.words)}
@@ -58,7 +58,7 @@ export function Guide({ code }: { code: string }) {
         </ol>
         <p className="note">{localize(data.source)}</p>
       </section>
-      <a className="button outline wide" href={addressOf(getProcedurePaper, { params: { code } })} target="_blank" rel="noreferrer">
+      <a className="button outline wide" href={buildApiUrl(getProcedurePaper, { params: { code } })} target="_blank" rel="noreferrer">
         {t('mobile.services.emptyForm')}
       </a>
     </Page>

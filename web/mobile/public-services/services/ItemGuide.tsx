@@ -6,8 +6,8 @@ import { useState } from 'react'
 import { Link, useSearchParams } from 'wouter'
 import type { ReturnsOf } from '#contract/operation'
 import { getItem } from '#contract/public-services/services'
-import { cited } from '#procedures/services'
-import { showDay } from '../../../shared/dates.ts'
+import { formatLegalBasis } from '#procedures/services'
+import { formatDate } from '../../../shared/dates.ts'
 import { dynamicKey, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
@@ -15,8 +15,8 @@ import { today } from '../../ui/days.ts'
 import { Facts } from '../../ui/Facts.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { ReadAloud } from '../../ui/ReadAloud.tsx'
-import { Rows } from '../../ui/Rows.tsx'
-import { answeredIn } from './answered.ts'
+import { LinkList } from '../../ui/LinkList.tsx'
+import { parsePrefillParams } from './parsePrefillParams.ts'
 import { Offices } from './Offices.tsx'
 import './items.css'
 
@@ -25,7 +25,7 @@ type Item = ReturnsOf<typeof getItem>
 export function ItemGuide({ code }: { code: string }) {
   const t = useT()
   const request = useOperation(getItem, { params: { code }, query: {} })
-  if (request.data !== undefined) return <Shown item={request.data} />
+  if (request.data !== undefined) return <ItemGuideContent item={request.data} />
   return (
     <Page title={t('mobile.services.title')} back="/services">
       {request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />}
@@ -33,24 +33,27 @@ export function ItemGuide({ code }: { code: string }) {
   )
 }
 
-function Shown({ item }: { item: Item }) {
+function ItemGuideContent({ item }: { item: Item }) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const [address, setAddress] = useSearchParams()
-  const { area, situations = [] } = answeredIn(address, item.situations)
+  const [searchParams, setSearchParams] = useSearchParams()
+  const { area, situations = [] } = parsePrefillParams(searchParams, item.situations)
   const withAnswers = (next: { area?: string | undefined; situations?: string[] }) => {
     const all = { area, situations, ...next }
     return new URLSearchParams({ situations: all.situations.join(), ...(all.area !== undefined && { area: all.area }) })
   }
-  const answer = (next: Parameters<typeof withAnswers>[0]) => setAddress(withAnswers(next), { replace: true })
-  const mine = item.papers.filter(({ when }) => when === null || situations.includes(when))
-  const [lacking, spared] = [mine.filter((paper) => paper.spared === null), mine.filter((paper) => paper.spared !== null)]
+  const answer = (next: Parameters<typeof withAnswers>[0]) => setSearchParams(withAnswers(next), { replace: true })
+  const relevantPapers = item.papers.filter(({ when }) => when === null || situations.includes(when))
+  const [requiredPapers, spared] = [
+    relevantPapers.filter((paper) => paper.spared === null),
+    relevantPapers.filter((paper) => paper.spared !== null),
+  ]
   const facts = useFacts(item)
   const isOffered = item.status === 'IN_USE'
   const warning = !isOffered ? t(dynamicKey(`items.status.${item.status}`)) : item.example ? t('items.example') : undefined
-  const toBring = lacking.length === 0 ? t('items.nothingToBring') : t('items.toBring', { count: lacking.length })
-  const marksOf = ({ original, later }: Item['papers'][number]) => [
+  const toBring = requiredPapers.length === 0 ? t('items.nothingToBring') : t('items.toBring', { count: requiredPapers.length })
+  const tagsOf = ({ original, later }: Item['papers'][number]) => [
     ...(original ? [t('items.original')] : []),
     ...(later ? [t('items.later')] : []),
   ]
@@ -59,7 +62,7 @@ function Shown({ item }: { item: Item }) {
     warning,
     localize(item.about),
     toBring,
-    ...lacking.map((paper) => [localize(paper.name), ...marksOf(paper)].join(', ')),
+    ...requiredPapers.map((paper) => [localize(paper.name), ...tagsOf(paper)].join(', ')),
     ...facts.map((fact) => fact.join(': ')),
   ]
   const begin = (
@@ -93,12 +96,12 @@ function Shown({ item }: { item: Item }) {
           <h2 className="guide-brings" aria-live="polite">
             {toBring}
           </h2>
-          {lacking.length > 0 && (
+          {requiredPapers.length > 0 && (
             <ol className="points">
-              {lacking.map((paper) => (
+              {requiredPapers.map((paper) => (
                 <li key={paper.key}>
                   {localize(paper.name)}
-                  {marksOf(paper).map((mark) => (
+                  {tagsOf(paper).map((mark) => (
                     <span key={mark} className="tag">
                       {mark}
                     </span>
@@ -110,10 +113,10 @@ function Shown({ item }: { item: Item }) {
               ))}
             </ol>
           )}
-          {lacking.some(({ later }) => later) && <p className="note">{t('items.laterHow')}</p>}
+          {requiredPapers.some(({ later }) => later) && <p className="note">{t('items.laterHow')}</p>}
           <p className="note">{t('items.noOthers')}</p>
         </section>
-        <Points
+        <ExplainedList
           title={t('items.spared')}
           points={spared.map((paper) => [localize(paper.name), paper.spared === null ? '' : localize(paper.spared)])}
         />
@@ -122,18 +125,23 @@ function Shown({ item }: { item: Item }) {
           <Facts rows={facts} />
         </section>
         {isOffered && <Offices code={item.code} area={area} onChoose={(chosen) => answer({ area: chosen })} />}
-        <Points title={t('items.conditions')} points={item.conditions.map(({ says, basis }) => [localize(says), localize(cited(basis))])} />
+        <ExplainedList
+          title={t('items.conditions')}
+          points={item.conditions.map(({ says, basis }) => [localize(says), localize(formatLegalBasis(basis))])}
+        />
         {item.parts.length > 0 && (
           <section className="guide-asks" aria-labelledby="parts">
             <h2 id="parts">{t('items.parts')}</h2>
-            <Rows rows={item.parts.map(({ code, name }) => ({ href: `/services/${code}`, name: localize(name) }))} />
+            <LinkList rows={item.parts.map(({ code, name }) => ({ href: `/services/${code}`, name: localize(name) }))} />
           </section>
         )}
-        <p className="note">{t('items.basis', { laws: item.basis.map((law) => localize(cited(law))).join(' '), version: item.version })}</p>
-        <p className="note guide-paper">{t('items.printed', { day: showDay(today(), language), address: location.href })}</p>
+        <p className="note">
+          {t('items.basis', { laws: item.basis.map((law) => localize(formatLegalBasis(law))).join(' '), version: item.version })}
+        </p>
+        <p className="note guide-paper">{t('items.printed', { day: formatDate(today(), language), address: location.href })}</p>
         <div className="guide-acts">
           <ReadAloud text={aloud.filter(Boolean).join('\n')} />
-          <Away title={localize(item.name)} />
+          <ShareActions title={localize(item.name)} />
         </div>
       </div>
     </Page>
@@ -149,7 +157,7 @@ function useFacts({ fees, promised, statutory, links, trips, results, deliveries
       rates,
       name: localize(name),
       yuan: fen / 100,
-      law: localize(cited(basis)),
+      law: localize(formatLegalBasis(basis)),
     }),
   )
   const facts: [string, string][] = [
@@ -164,7 +172,7 @@ function useFacts({ fees, promised, statutory, links, trips, results, deliveries
   return facts.filter(([, value]) => value !== '')
 }
 
-function Points({ title, points }: { title: string; points: readonly (readonly [what: string, why: string])[] }) {
+function ExplainedList({ title, points }: { title: string; points: readonly (readonly [what: string, why: string])[] }) {
   if (points.length === 0) return null
   return (
     <section className="card" aria-label={title}>
@@ -182,17 +190,17 @@ function Points({ title, points }: { title: string; points: readonly (readonly [
 }
 
 /** Print and share buttons. Without a share API it copies the URL, and if that fails it displays the URL. */
-function Away({ title }: { title: string }) {
+function ShareActions({ title }: { title: string }) {
   const t = useT()
-  const [said, setSaid] = useState('')
+  const [message, setMessage] = useState('')
   async function send() {
     const url = location.href
     try {
       if (typeof navigator.share === 'function') return await navigator.share({ title, url })
       await navigator.clipboard.writeText(url)
-      setSaid(t('items.copied'))
+      setMessage(t('items.copied'))
     } catch (error) {
-      if ((error as Error).name !== 'AbortError') setSaid(t('items.copyYourself', { address: url }))
+      if ((error as Error).name !== 'AbortError') setMessage(t('items.copyYourself', { address: url }))
     }
   }
   return (
@@ -206,7 +214,7 @@ function Away({ title }: { title: string }) {
         </button>
       </div>
       <p className="note" role="status">
-        {said || t('items.carries')}
+        {message || t('items.carries')}
       </p>
     </>
   )

@@ -8,9 +8,9 @@ import { FoundItems } from './FoundItems.tsx'
 export function Items() {
   const t = useT()
   // Keep the filters in the URL, so that they survive a return from a guide.
-  const [address, setAddress] = useSearchParams()
-  const typed = address.get('q') ?? ''
-  const category = categories.find((each) => each === address.get('category'))
+  const [searchParams, setSearchParams] = useSearchParams()
+  const typed = searchParams.get('q') ?? ''
+  const category = categories.find((each) => each === searchParams.get('category'))
   if (category !== undefined) {
     return (
       <Page key={category} title={t(categories.words[category])} back="/items">
@@ -26,7 +26,7 @@ export function Items() {
         placeholder={t('mobile.services.searchHint')}
         defaultValue={typed}
         maxLength={40}
-        onChange={(event) => setAddress({ q: event.target.value }, { replace: true })}
+        onChange={(event) => setSearchParams({ q: event.target.value }, { replace: true })}
       />
       {typed.trim() === '' ? (
         <nav className="categories" aria-label={t('items.categories')}>

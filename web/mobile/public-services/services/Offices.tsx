@@ -5,7 +5,7 @@
 import { Link } from 'wouter'
 import { getItem } from '#contract/public-services/services'
 import { useT } from '../../../shared/i18n.ts'
-import { linked } from '../../../shared/linked.tsx'
+import { linkify } from '../../../shared/linkify.tsx'
 import { useOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { AreaSearch } from '../../party-life/floating/AreaSearch.tsx'
@@ -43,7 +43,7 @@ export function Offices({ code, area, onChoose }: OfficesProps) {
           <Link href={`/stations/${id}`}>
             <b>{name}</b>
           </Link>
-          {[address, hours, phone].map((line) => line !== '' && <span key={line}>{linked(line)}</span>)}
+          {[address, hours, phone].map((line) => line !== '' && <span key={line}>{linkify(line)}</span>)}
           {address + hours + phone === '' && <small>{t('mobile.agencies.nothingYet')}</small>}
         </div>
       ))}

@@ -5,8 +5,8 @@ import { useState } from 'react'
 import { Link, useSearch } from 'wouter'
 import { listCases } from '#contract/core/cases'
 import { getProcedure } from '#contract/core/procedures'
-import { beginWords } from '../../../shared/core/cases/membership.ts'
-import { useBegins } from '../../../shared/core/cases/useBegins.ts'
+import { startCaseLabelKey } from '../../../shared/core/cases/membership.ts'
+import { useCanOpenCase } from '../../../shared/core/cases/useCanOpenCase.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
@@ -16,7 +16,7 @@ import { Choice } from '../../ui/Choice.tsx'
 import { thisYear } from '../../ui/days.ts'
 import { Page } from '../../ui/Page.tsx'
 import { CaseRows } from './CaseRows.tsx'
-import { OwnKinds } from './OwnKinds.tsx'
+import { OwnProcedureLinks } from './OwnProcedureLinks.tsx'
 import './translations.ts'
 
 interface OrganisationCasesProps {
@@ -31,11 +31,11 @@ export function OrganisationCases({ procedure: listed, back }: OrganisationCases
   const t = useT()
   const localize = useLocalize()
   const { post } = useSession()
-  const last = String(Number(thisYear()) - 1)
-  const [year, setYear] = useState(last)
+  const lastYear = String(Number(thisYear()) - 1)
+  const [year, setYear] = useState(lastYear)
   const organisationId = post?.organisationId ?? ''
   const guide = useOperation(getProcedure, { params: { code: procedure ?? '' }, query: {} }, { enabled: procedure !== undefined }).data
-  const begins = useBegins()
+  const canStart = useCanOpenCase()
   const filed = listed !== undefined && typeof guide?.filed === 'string'
   const query =
     procedure === undefined
@@ -51,9 +51,9 @@ export function OrganisationCases({ procedure: listed, back }: OrganisationCases
       title={guide === undefined ? t('mobile.services.ofOrganisation') : localize(guide.words)}
       back={back}
       foot={
-        guide !== undefined && begins(guide) ? (
+        guide !== undefined && canStart(guide) ? (
           <Link href={`/services/${guide.code}/apply?of=${organisationId}`} className="button wide">
-            {t(beginWords(guide.code) ?? 'mobile.services.add')}
+            {t(startCaseLabelKey(guide.code) ?? 'mobile.services.add')}
           </Link>
         ) : undefined
       }
@@ -63,7 +63,7 @@ export function OrganisationCases({ procedure: listed, back }: OrganisationCases
           label={t('mobile.reviews.yearOf')}
           quiet
           value={year}
-          options={[last, thisYear()].map((value) => ({ value, name: t('mobile.reviews.year', { year: value }) }))}
+          options={[lastYear, thisYear()].map((value) => ({ value, name: t('mobile.reviews.year', { year: value }) }))}
           onChange={setYear}
         />
       )}
@@ -86,7 +86,7 @@ export function OrganisationCases({ procedure: listed, back }: OrganisationCases
           {t('mobile.services.more')}
         </button>
       )}
-      {procedure === undefined && <OwnKinds />}
+      {procedure === undefined && <OwnProcedureLinks />}
     </Page>
   )
 }

@@ -7,13 +7,13 @@ import { useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { today } from '../../ui/days.ts'
 import { FormField, type RenderControl } from '../../ui/form/FormField.tsx'
-import { People } from '../../ui/People.tsx'
+import { PersonSelect } from '../../ui/PersonSelect.tsx'
 import { EntryChoice } from './EntryChoice.tsx'
 import { FilesQuestion } from './FilesQuestion.tsx'
 import { PersonInputs } from './PersonInputs.tsx'
 import './translations.ts'
 
-const GroundField = lazy(async () => ({ default: (await import('../../../shared/directory/maps/GroundField.tsx')).GroundField }))
+const GroundField = lazy(async () => ({ default: (await import('../../../shared/directory/maps/GeometryField.tsx')).GeometryField }))
 
 interface Props extends ProcedureFieldProps {
   /** Code of the area that a map field shows. */
@@ -62,7 +62,7 @@ function MemberSelect({ value, onChange, ...aria }: ValueProps & Parameters<Rend
   const t = useT()
   const people = useOperation(getMyLife, {}).data?.branch ?? []
   return (
-    <People
+    <PersonSelect
       {...aria}
       none={t('mobile.reviews.choose')}
       people={people}

@@ -1,16 +1,16 @@
 /** Form for a case step, with the office's latest reply above it. A repeated step is prefilled with the earlier values. */
 import { useState } from 'react'
 import type { Answers } from '#procedures'
-import { answersInWords, type CaseShown, formOf, type Guide, saidBefore } from '../../../shared/core/cases/said.ts'
+import { formatCaseAnswers, type CaseDetail, formOf, type Guide, prefillFromEntries } from '../../../shared/core/cases/caseAnswers.ts'
 import type { Problem } from '../../../shared/client.ts'
 import { newId } from '../../../shared/device.ts'
 import { useLocalize, useT } from '../../../shared/i18n.ts'
 import { Facts } from '../../ui/Facts.tsx'
-import { LastWord } from './LastWord.tsx'
-import { Questions } from './Questions.tsx'
+import { LatestReply } from './LatestReply.tsx'
+import { FormWizard } from './FormWizard.tsx'
 
 interface StepFormProps {
-  whole: CaseShown
+  whole: CaseDetail
   guide: Guide
   step: string
   back: string
@@ -28,13 +28,13 @@ export function StepForm({ whole, guide, step, back, busy, problem, take, onDone
   const t = useT()
   const localize = useLocalize()
   const { form = null, again = false, words } = whole.steps.find((one) => one.step === step) ?? {}
-  const [answers, setAnswers] = useState<Answers>(() => kept ?? (again ? saidBefore(guide, whole.entries, form) : {}))
+  const [answers, setAnswers] = useState<Answers>(() => kept ?? (again ? prefillFromEntries(guide, whole.entries, form) : {}))
   const [entryId] = useState(newId)
   // Choose the starting page once, so that it does not change while the user types.
   const [begin] = useState(Object.keys(answers).length === 0 ? undefined : ('check' as const))
   const [opening] = whole.entries
   return (
-    <Questions
+    <FormWizard
       guide={guide}
       form={form}
       back={back}
@@ -58,13 +58,13 @@ export function StepForm({ whole, guide, step, back, busy, problem, take, onDone
       }}
     >
       {form === null && words !== undefined && <p className="lead">{t('mobile.services.aboutTo', { step: localize(words) })}</p>}
-      <LastWord whole={whole} guide={guide} />
+      <LatestReply whole={whole} guide={guide} />
       {/* Show the original application as context for the decision or reply. */}
       {opening !== undefined && opening.form !== form && (
         <section className="card">
-          <Facts rows={answersInWords(formOf(guide, opening.form), saidBefore(guide, whole.entries, opening.form), localize)} />
+          <Facts rows={formatCaseAnswers(formOf(guide, opening.form), prefillFromEntries(guide, whole.entries, opening.form), localize)} />
         </section>
       )}
-    </Questions>
+    </FormWizard>
   )
 }

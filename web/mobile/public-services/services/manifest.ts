@@ -5,7 +5,7 @@ const chunk = () => import('../../pages/services.ts')
 export const services: Feature = {
   translations: () => import('./translations.ts'),
   pages: [
-    page('/follow', async () => (await chunk()).Follow, { public: true }),
+    page('/follow', async () => (await chunk()).TrackCasePage, { public: true }),
     page('/items', async () => (await chunk()).Items, { public: true }),
     page('/services/:code', async () => (await chunk()).ItemGuide, {
       public: true,

@@ -10,23 +10,27 @@ const refetchInterval = 5000
 
 /** @param of the organisation ID, or null for the user's own case */
 export function useCase(caseId: string, of: string | null) {
-  const there = { organisationId: of ?? '', caseId }
-  const own = useOperation(getMyCase, { params: { caseId } }, { refetchInterval, enabled: of === null })
-  const theirs = useOperation(getCase, { params: there }, { refetchInterval, enabled: of !== null })
-  const moving = useAction(moveMyCase)
-  const taking = useAction(takeStep)
-  const { busy, problem } = of === null ? moving : taking
+  const organisationParams = { organisationId: of ?? '', caseId }
+  const ownRequest = useOperation(getMyCase, { params: { caseId } }, { refetchInterval, enabled: of === null })
+  const organisationRequest = useOperation(getCase, { params: organisationParams }, { refetchInterval, enabled: of !== null })
+  const ownStep = useAction(moveMyCase)
+  const organisationStep = useAction(takeStep)
+  const { busy, problem } = of === null ? ownStep : organisationStep
   return {
-    asked: of === null ? own : theirs,
+    asked: of === null ? ownRequest : organisationRequest,
     busy,
     problem,
     take: (entryId: string, body: BodyIn<typeof takeStep>) =>
-      of === null ? moving.run({ params: { caseId, entryId }, body }) : taking.run({ params: { ...there, entryId }, body }),
+      of === null
+        ? ownStep.run({ params: { caseId, entryId }, body })
+        : organisationStep.run({ params: { ...organisationParams, entryId }, body }),
     file: (fileId: string) =>
-      of === null ? callForFile(getMyCaseFile, { params: { caseId, fileId } }) : callForFile(getCaseFile, { params: { ...there, fileId } }),
+      of === null
+        ? callForFile(getMyCaseFile, { params: { caseId, fileId } })
+        : callForFile(getCaseFile, { params: { ...organisationParams, fileId } }),
     paper: (entryId: string) =>
       of === null
         ? callForFile(getMyCasePaper, { params: { caseId, entryId } })
-        : callForFile(getCasePaper, { params: { ...there, entryId } }),
+        : callForFile(getCasePaper, { params: { ...organisationParams, entryId } }),
   }
 }

@@ -2,7 +2,7 @@
 import { roleNames } from '#contract/roles'
 import { listShown } from '#contract/core/publicCases'
 import { getCalls, getStation } from '#contract/public-services/stations'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { isKiosk } from '../../../shared/device.ts'
 import { useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
@@ -10,7 +10,7 @@ import '../../../shared/public-services/stations/translations.ts'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Rows } from '../../ui/Rows.tsx'
+import { LinkList } from '../../ui/LinkList.tsx'
 import { Apply } from '../services/Apply.tsx'
 
 export function Station({ id }: { id: string }) {
@@ -53,14 +53,14 @@ export function Station({ id }: { id: string }) {
                 <p className="card">
                   <b>
                     {t('stations.closed', {
-                      days: [...new Set([closed.from, closed.until])].map((day) => showDay(day, language)).join(' – '),
+                      days: [...new Set([closed.from, closed.until])].map((day) => formatDate(day, language)).join(' – '),
                     })}
                   </b>
                 </p>
               )}
               {!isKiosk && facts}
-              <Waiting id={id} />
-              <Rows
+              <QueueStatus id={id} />
+              <LinkList
                 rows={[
                   { href: '/items', name: t('stations.services'), note: t('stations.servicesNote') },
                   ...(books ? [{ href: `/stations/${id}/book`, name: t('stations.book'), note: t('stations.bookNote') }] : []),
@@ -71,7 +71,7 @@ export function Station({ id }: { id: string }) {
                   ...(isKiosk ? [{ href: '/services', name: t('mobile.services.mine'), note: t('stations.mineNote') }] : []),
                 ]}
               />
-              <Posted area={areaCode} />
+              <StationNotices area={areaCode} />
               {isKiosk && facts}
             </>
           )
@@ -82,7 +82,7 @@ export function Station({ id }: { id: string }) {
 }
 
 /** Shows the current queue, or nothing if it is empty. */
-function Waiting({ id }: { id: string }) {
+function QueueStatus({ id }: { id: string }) {
   const t = useT()
   const { data, isError } = useOperation(getCalls, { params: { stationId: id } }, { refetchInterval: 15_000 })
   if (data === undefined || isError || data.called.length + data.waiting.length === 0) return null
@@ -93,7 +93,7 @@ function Waiting({ id }: { id: string }) {
   )
 }
 
-function Posted({ area }: { area: string }) {
+function StationNotices({ area }: { area: string }) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
@@ -102,11 +102,11 @@ function Posted({ area }: { area: string }) {
   return (
     <section aria-labelledby="posted">
       <h2 id="posted">{t('stations.posted')}</h2>
-      <Rows
+      <LinkList
         rows={items.map(({ id, name, column, on }) => ({
           href: `/news/${id}`,
           name,
-          note: `${localize(column)} · ${showDay(on, language)}`,
+          note: `${localize(column)} · ${formatDate(on, language)}`,
         }))}
       />
     </section>
@@ -114,7 +114,7 @@ function Posted({ area }: { area: string }) {
 }
 
 /** Appointment form (预约办事) with the station preselected. */
-export function Book({ id }: { id: string }) {
+export function BookAppointmentPage({ id }: { id: string }) {
   const request = useOperation(getStation, { params: { stationId: id } })
   return (
     <QueryBoundary asked={request}>

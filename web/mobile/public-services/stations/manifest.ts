@@ -6,6 +6,6 @@ export const stations: Feature = {
   translations: () => import('../../../shared/public-services/stations/translations.ts'),
   pages: [
     page('/stations/:id', async () => (await chunk()).Station, { public: true }),
-    page('/stations/:id/book', async () => (await chunk()).Book),
+    page('/stations/:id/book', async () => (await chunk()).BookAppointmentPage),
   ],
 }

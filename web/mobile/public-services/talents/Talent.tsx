@@ -3,7 +3,7 @@ import { Link } from 'wouter'
 import type { ReturnsOf } from '#contract/operation'
 import { listProcedures } from '#contract/core/procedures'
 import { getMyTalentCard } from '#contract/public-services/talents'
-import { showDay } from '../../../shared/dates.ts'
+import { formatDate } from '../../../shared/dates.ts'
 import { addTranslations, useLanguage, useLocalize, useT } from '../../../shared/i18n.ts'
 import en from '../../../shared/public-services/talents/i18n/talent.en.json'
 import zh from '../../../shared/public-services/talents/i18n/talent.zh.json'
@@ -11,7 +11,7 @@ import { useOperation } from '../../../shared/query.ts'
 import { Failed, Loading } from '../../../shared/states.tsx'
 import { Facts } from '../../ui/Facts.tsx'
 import { Page } from '../../ui/Page.tsx'
-import { Rows } from '../../ui/Rows.tsx'
+import { LinkList } from '../../ui/LinkList.tsx'
 import { Apply } from '../services/Apply.tsx'
 
 addTranslations({ talent: zh }, { talent: en })
@@ -35,25 +35,25 @@ export function Talent({ service }: { service: string | undefined }) {
       {card === undefined && (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
       {card === null &&
         (isOffered ? (
-          <Rows rows={[{ href: '/services/talent', name: t('talent.none'), note: t('talent.how') }]} />
+          <LinkList rows={[{ href: '/services/talent', name: t('talent.none'), note: t('talent.how') }]} />
         ) : (
           <p>{t('talent.none')}</p>
         ))}
-      {card && <Held card={card} />}
+      {card && <TalentCardDetail card={card} />}
     </Page>
   )
 }
 
-function Held({ card: { caseId, holder, track, validUntil, policies } }: { card: Card }) {
+function TalentCardDetail({ card: { caseId, holder, track, validUntil, policies } }: { card: Card }) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const open = policies.filter(({ holds, claimed }) => holds && claimed === null)
-  const closed = policies.filter(({ holds, claimed }) => !holds && claimed === null)
-  const note = validUntil === null ? undefined : t('talent.until', { day: showDay(validUntil, language) })
+  const available = policies.filter(({ holds, claimed }) => holds && claimed === null)
+  const unavailable = policies.filter(({ holds, claimed }) => !holds && claimed === null)
+  const note = validUntil === null ? undefined : t('talent.until', { day: formatDate(validUntil, language) })
   return (
     <>
-      <Rows rows={[{ href: `/cases/${caseId}`, name: `${holder} · ${localize(track)}`, note }]} />
+      <LinkList rows={[{ href: `/cases/${caseId}`, name: `${holder} · ${localize(track)}`, note }]} />
       {policies.map(
         ({ code, words, claimed }) =>
           claimed !== null && (
@@ -61,7 +61,7 @@ function Held({ card: { caseId, holder, track, validUntil, policies } }: { card:
               <h2>
                 {localize(words)} <span className="flag">{localize(claimed.stands)}</span>
               </h2>
-              {claimed.dueOn !== null && <p>{t('talent.due', { day: showDay(claimed.dueOn, language) })}</p>}
+              {claimed.dueOn !== null && <p>{t('talent.due', { day: formatDate(claimed.dueOn, language) })}</p>}
               {claimed.telephone !== '' && (
                 <a className="button wide" href={`tel:${claimed.telephone}`}>
                   {t('talent.ring', claimed)}
@@ -73,18 +73,18 @@ function Held({ card: { caseId, holder, track, validUntil, policies } }: { card:
             </section>
           ),
       )}
-      {open.length > 0 && <h2>{t('talent.may', { count: open.length })}</h2>}
-      <Rows
-        rows={open.map(({ code, words, why, source }) => ({
+      {available.length > 0 && <h2>{t('talent.may', { count: available.length })}</h2>}
+      <LinkList
+        rows={available.map(({ code, words, why, source }) => ({
           href: `/talent/${code}`,
           name: source === null ? t('talent.example', { name: localize(words) }) : localize(words),
           note: source === null ? localize(why) : `${localize(why)} ${localize(source)}`,
         }))}
       />
-      {closed.length > 0 && (
+      {unavailable.length > 0 && (
         <section className="card">
           <h2>{t('talent.mayNot')}</h2>
-          <Facts rows={closed.map(({ words, why }) => [localize(words), localize(why)])} />
+          <Facts rows={unavailable.map(({ words, why }) => [localize(words), localize(why)])} />
         </section>
       )}
       {policies.some(({ source }) => source === null) && <p className="note">{t('talent.examples')}</p>}

@@ -1,11 +1,11 @@
 import type { ComponentProps, ReactElement } from 'react'
-import { shownAs, typed } from '../../../shared/core/cases/typed.ts'
+import { formatFieldInput, parseFieldInput } from '../../../shared/core/cases/fieldInput.ts'
 import type { BoundField } from '../../../shared/form/fields.ts'
-import { nameIn } from '../../../shared/questions.ts'
+import { optionLabel } from '../../../shared/questions.ts'
 import { Choice } from '../Choice.tsx'
 import { Dictate } from '../Dictate.tsx'
 import { Field } from '../Field.tsx'
-import { OneOf } from '../OneOf.tsx'
+import { NativeSelect } from '../NativeSelect.tsx'
 import { Checkbox, CheckboxGroup, RadioGroup } from './OptionControls.tsx'
 
 /** Renders a control with the attributes that link it to its label and error. */
@@ -22,7 +22,7 @@ interface FormFieldProps extends BoundField {
 export function FormField({ definition, onEnter, renderControl, ...field }: FormFieldProps): ReactElement {
   const { type, label, hint } = definition
   const { value, error, onChange } = field
-  const text = shownAs('text', value)
+  const text = formatFieldInput('text', value)
   const controlled = { value: text, onChange: (event: { target: { value: string } }) => onChange(event.target.value) }
   const labelled = (render: RenderControl): ReactElement => (
     <Field label={label} hint={hint} wrong={error}>
@@ -33,11 +33,11 @@ export function FormField({ definition, onEnter, renderControl, ...field }: Form
   const textarea = (rows: number, maxLength: number): ReactElement =>
     labelled((aria) => <textarea {...aria} {...controlled} rows={rows} maxLength={maxLength} />)
   // Uncontrolled, so that parsing does not turn "1." into "1" while the user types.
-  const parsed = (format: Parameters<typeof typed>[0]): ComponentProps<'input'> => ({
+  const parsed = (format: Parameters<typeof parseFieldInput>[0]): ComponentProps<'input'> => ({
     autoComplete: 'off',
-    defaultValue: shownAs(format, value),
+    defaultValue: formatFieldInput(format, value),
     onKeyDown: ({ key }) => key === 'Enter' && onEnter?.(),
-    onChange: ({ target }) => onChange(typed(format, target.value)),
+    onChange: ({ target }) => onChange(parseFieldInput(format, target.value)),
   })
 
   switch (type) {
@@ -80,9 +80,9 @@ export function FormField({ definition, onEnter, renderControl, ...field }: Form
     case 'yes/no':
       return <Checkbox label={label} checked={value === true} onChange={onChange} />
     case 'one of': {
-      const options = definition.options.map((option) => ({ value: option, name: nameIn(definition, option) }))
+      const options = definition.options.map((option) => ({ value: option, name: optionLabel(definition, option) }))
       if (definition.spread) return <Choice label={label} options={options} value={text} onChange={onChange} />
-      return labelled((aria) => <OneOf {...aria} none={definition.none} options={options} value={text} onChange={onChange} />)
+      return labelled((aria) => <NativeSelect {...aria} none={definition.none} options={options} value={text} onChange={onChange} />)
     }
     case 'radios':
       return <RadioGroup {...field} definition={definition} />

@@ -1,8 +1,8 @@
 /** Shows the files in a form's answers. Images and audio are embedded, and other files are downloaded. */
 import { useEffect, useState } from 'react'
-import { type Answers, type Attached, filesIn, mostOf } from '#procedures'
+import { type Answers, type Attached, getAttachedFiles, attachmentLimits } from '#procedures'
 import { useT } from '../../i18n.ts'
-import { useFile } from '../../download.ts'
+import { useFileDownload } from '../../download.ts'
 
 interface AttachmentsProps {
   answers: Answers
@@ -10,43 +10,44 @@ interface AttachmentsProps {
 }
 
 export function Attachments({ answers, fetch }: AttachmentsProps) {
-  const files = filesIn(answers)
+  const files = getAttachedFiles(answers)
   if (files.length === 0) return null
-  if (files.length > mostOf.files) return <Pages files={files} fetch={fetch} />
+  if (files.length > attachmentLimits.files) return <AttachmentPager files={files} fetch={fetch} />
   return (
     <ul className="attached">
       {files.map((file) => (
         <li key={file.fileId}>
-          <One file={file} fetch={fetch} />
+          <Attachment file={file} fetch={fetch} />
         </li>
       ))}
     </ul>
   )
 }
 
-interface OneProps {
+interface AttachmentProps {
   file: Attached
   fetch: AttachmentsProps['fetch']
 }
 
-const One = (one: OneProps) => (/^(image|audio)\//.test(one.file.mediaType) ? <Picture {...one} /> : <Other {...one} />)
+const Attachment = (props: AttachmentProps) =>
+  /^(image|audio)\//.test(props.file.mediaType) ? <MediaAttachment {...props} /> : <FileAttachment {...props} />
 
 /** Shows a long scan one page at a time and fetches only that page, because eighty pages can be 70 MB. */
-function Pages({ files, fetch }: Pick<OneProps, 'fetch'> & { files: readonly Attached[] }) {
+function AttachmentPager({ files, fetch }: Pick<AttachmentProps, 'fetch'> & { files: readonly Attached[] }) {
   const t = useT()
-  const [at, turn] = useState(0)
-  const file = files[at]
+  const [index, setIndex] = useState(0)
+  const file = files[index]
   return (
     <div className="attached attached-pages">
       <div>
-        <button type="button" className="text link" onClick={() => turn(Math.max(0, at - 1))}>
+        <button type="button" className="text link" onClick={() => setIndex(Math.max(0, index - 1))}>
           {t('shared.answer.before')}
         </button>
         <select
           className="choice"
           aria-label={t('shared.answer.pages', { count: files.length })}
-          value={at}
-          onChange={({ target }) => turn(Number(target.value))}
+          value={index}
+          onChange={({ target }) => setIndex(Number(target.value))}
         >
           {files.map(({ fileId, name }, n) => (
             <option key={fileId} value={n}>
@@ -54,31 +55,31 @@ function Pages({ files, fetch }: Pick<OneProps, 'fetch'> & { files: readonly Att
             </option>
           ))}
         </select>
-        <button type="button" className="text link" onClick={() => turn(Math.min(files.length - 1, at + 1))}>
+        <button type="button" className="text link" onClick={() => setIndex(Math.min(files.length - 1, index + 1))}>
           {t('shared.answer.after')}
         </button>
       </div>
-      {file && <One key={file.fileId} file={file} fetch={fetch} />}
+      {file && <Attachment key={file.fileId} file={file} fetch={fetch} />}
     </div>
   )
 }
 
-function Picture({ file: { fileId, name, mediaType }, fetch }: OneProps) {
+function MediaAttachment({ file: { fileId, name, mediaType }, fetch }: AttachmentProps) {
   const [address, setAddress] = useState<string>()
   useEffect(() => {
-    let made: string | undefined
-    let gone = false
+    let objectUrl: string | undefined
+    let isUnmounted = false
     const show = async () => {
       const file = await fetch(fileId)
-      if (gone) return
-      made = URL.createObjectURL(file)
-      setAddress(made)
+      if (isUnmounted) return
+      objectUrl = URL.createObjectURL(file)
+      setAddress(objectUrl)
     }
     // If the fetch fails, the file name is shown instead.
     show().catch(() => {})
     return () => {
-      gone = true
-      if (made !== undefined) URL.revokeObjectURL(made)
+      isUnmounted = true
+      if (objectUrl !== undefined) URL.revokeObjectURL(objectUrl)
     }
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- fetched once for each file
   }, [fileId])
@@ -92,8 +93,8 @@ function Picture({ file: { fileId, name, mediaType }, fetch }: OneProps) {
   )
 }
 
-function Other({ file: { fileId, name }, fetch }: OneProps) {
-  const { take, taking } = useFile(() => fetch(fileId))
+function FileAttachment({ file: { fileId, name }, fetch }: AttachmentProps) {
+  const { take, taking } = useFileDownload(() => fetch(fileId))
   return (
     <button type="button" className="text link" disabled={taking !== undefined} onClick={() => take('')}>
       {name}

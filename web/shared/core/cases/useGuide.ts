@@ -1,11 +1,11 @@
 import { getProcedure } from '#contract/core/procedures'
 import { useOperation } from '../../query.ts'
-import type { CaseShown, Guide } from './said.ts'
+import type { CaseDetail, Guide } from './caseAnswers.ts'
 
 /** Loads the forms and labels of the procedure version that a case was opened under. Returns undefined while loading. */
-export const useGuide = (whole: CaseShown | undefined): Guide | undefined =>
+export const useGuide = (caseDetail: CaseDetail | undefined): Guide | undefined =>
   useOperation(
     getProcedure,
-    { params: { code: whole?.procedure ?? '' }, query: whole === undefined ? {} : { version: whole.version } },
-    { enabled: whole !== undefined },
+    { params: { code: caseDetail?.procedure ?? '' }, query: caseDetail === undefined ? {} : { version: caseDetail.version } },
+    { enabled: caseDetail !== undefined },
   ).data

@@ -5,25 +5,25 @@ import { callers, putCall } from '#contract/core/rooms'
 import { newId } from '../../device.ts'
 import { useAction } from '../../query.ts'
 import { useSession } from '../../session.tsx'
-import { Sign } from './Sign.tsx'
+import { RoomIcon } from './RoomIcon.tsx'
 import { useT } from './translations.ts'
 
 export function CallButton({ organisationId, shiftId }: { organisationId: string; shiftId?: string }) {
   const t = useT()
   const { post } = useSession()
-  const [, go] = useLocation()
+  const [, navigate] = useLocation()
   const [callId] = useState(newId)
   const { run, busy, problem } = useAction(putCall)
   if (post === null || !callers.includes(post.role) || (post.organisationId === organisationId && shiftId === undefined)) return null
-  const press = () =>
+  const startCall = () =>
     void run({ params: { callId }, body: { organisationId, ...(shiftId && { shiftId }) } }).then(
-      ({ roomId }) => go(`/rooms/${roomId}`),
+      ({ roomId }) => navigate(`/rooms/${roomId}`),
       () => {},
     )
   return (
     <span className="room-call">
-      <button type="button" className="button outline small" disabled={busy} onClick={press}>
-        <Sign name="camera" />
+      <button type="button" className="button outline small" disabled={busy} onClick={startCall}>
+        <RoomIcon name="camera" />
         {t(shiftId === undefined ? 'rooms.call' : 'rooms.callDuty')}
       </button>
       {problem && (

@@ -1,13 +1,13 @@
 /** A room's chat messages and announcements. A failed message stays in the input and keeps its ID, so a retry does not duplicate it. */
 import { useEffect, useRef, useState } from 'react'
 import { putMessage, roomParts } from '#contract/core/rooms'
-import { showTime } from '../../dates.ts'
+import { formatTime } from '../../dates.ts'
 import { newId } from '../../device.ts'
 import { useLanguage } from '../../i18n.ts'
-import type { Here } from './seat.ts'
+import type { RoomContext } from './seat.ts'
 import { useT } from './translations.ts'
 
-export function Chat({ here: { room, act } }: { here: Here }) {
+export function Chat({ here: { room, act } }: { here: RoomContext }) {
   const t = useT()
   const language = useLanguage()
   const list = useRef<HTMLDivElement>(null)
@@ -28,12 +28,12 @@ export function Chat({ here: { room, act } }: { here: Here }) {
         {room.messages.map(({ id, at, seatId, name, text }) =>
           seatId === null ? (
             <p key={id} className="quiet">
-              {showTime(at, language)} {text[language]}
+              {formatTime(at, language)} {text[language]}
             </p>
           ) : (
             <p key={id} className="prose">
               <small>
-                {showTime(at, language)} {isGuest(seatId) && t(roomParts.words.GUEST)} {name}
+                {formatTime(at, language)} {isGuest(seatId) && t(roomParts.words.GUEST)} {name}
               </small>
               {text[language]}
             </p>

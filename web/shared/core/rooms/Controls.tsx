@@ -4,12 +4,12 @@ import { endRoom, putPicture, putRecording } from '#contract/core/rooms'
 import { newId } from '../../device.ts'
 import { canShareScreen } from '../../video/sources.ts'
 import type { Devices } from './devices.ts'
-import type { Here } from './seat.ts'
-import { Sign, type SignName } from './Sign.tsx'
+import type { RoomContext } from './seat.ts'
+import { RoomIcon, type RoomIconName } from './RoomIcon.tsx'
 import { useT } from './translations.ts'
 
 interface ControlProps {
-  sign: SignName
+  sign: RoomIconName
   words: string
   off?: boolean
   /** Highlights the button as active or open. */
@@ -22,7 +22,7 @@ interface ControlProps {
 export function Control({ sign, words, off = false, on, fresh = 0, onPress }: ControlProps) {
   return (
     <button type="button" className="room-control" data-sign={sign} data-off={off || undefined} data-on={on || undefined} onClick={onPress}>
-      <Sign name={sign} off={off} />
+      <RoomIcon name={sign} off={off} />
       {words}
       {fresh > 0 && <i>{fresh}</i>}
     </button>
@@ -33,16 +33,16 @@ export function Control({ sign, words, off = false, on, fresh = 0, onPress }: Co
  * Downscales a photo, because phone photos are several megabytes and uplinks are slow. A file that cannot be decoded is sent unchanged, and
  * the server reports the error.
  */
-async function madeSmall(file: File): Promise<Blob> {
+async function downscaleImage(file: File): Promise<Blob> {
   const picture = await createImageBitmap(file).catch(() => undefined)
   if (picture === undefined) return file
   const scale = Math.min(1, 1600 / Math.max(picture.width, picture.height))
   const canvas = Object.assign(document.createElement('canvas'), { width: picture.width * scale, height: picture.height * scale })
-  const pen = canvas.getContext('2d')
-  if (pen === null) return file
-  pen.fillStyle = '#fff'
-  pen.fillRect(0, 0, canvas.width, canvas.height)
-  pen.drawImage(picture, 0, 0, canvas.width, canvas.height)
+  const context = canvas.getContext('2d')
+  if (context === null) return file
+  context.fillStyle = '#fff'
+  context.fillRect(0, 0, canvas.width, canvas.height)
+  context.drawImage(picture, 0, 0, canvas.width, canvas.height)
   return new Promise((resolve) => {
     canvas.toBlob((small) => resolve(small ?? file), 'image/jpeg', 0.8)
   })
@@ -52,16 +52,16 @@ async function madeSmall(file: File): Promise<Blob> {
  * The controls of an active participant.
  * @param children the controls that watchers also have
  */
-export function Controls({ here, devices, children }: { here: Here; devices: Devices; children: ReactNode }) {
+export function Controls({ here, devices, children }: { here: RoomContext; devices: Devices; children: ReactNode }) {
   const t = useT()
   const { room, me, live, connection, act } = here
   const { isMuted = true, shows = null, signs = {} } = live.people.find(({ isMe }) => isMe) ?? {}
   const hand = signs['hand'] === true
   const isRecording = room.recording !== null
-  async function show(input: HTMLInputElement) {
+  async function uploadDocument(input: HTMLInputElement) {
     const file = input.files?.[0]
     if (file === undefined) return
-    await act(putPicture, { params: { pictureId: newId() }, body: await madeSmall(file) })
+    await act(putPicture, { params: { pictureId: newId() }, body: await downscaleImage(file) })
     input.value = ''
   }
   return (
@@ -86,9 +86,9 @@ export function Controls({ here, devices, children }: { here: Here; devices: Dev
         onPress={() => connection.setSigns({ hand: !hand })}
       />
       <label className="room-control file-choice">
-        <Sign name="document" />
+        <RoomIcon name="document" />
         {t('rooms.document')}
-        <input type="file" accept="image/jpeg,image/png,image/webp" onChange={({ currentTarget }) => void show(currentTarget)} />
+        <input type="file" accept="image/jpeg,image/png,image/webp" onChange={({ currentTarget }) => void uploadDocument(currentTarget)} />
       </label>
       {canShareScreen() && !matchMedia('(pointer: coarse)').matches && (
         <Control
@@ -112,12 +112,12 @@ export function Controls({ here, devices, children }: { here: Here; devices: Dev
 }
 
 /** Leaves the room. If the host of a two-person call hangs up, the call ends. Otherwise the others stay. */
-export function Leave({ here: { room, me, live, connection, act } }: { here: Here }) {
+export function LeaveButton({ here: { room, me, live, connection, act } }: { here: RoomContext }) {
   const t = useT()
-  const ends = room.isCall && me.part === 'HOST' && live.people.length <= 2 && room.invitations.length === 0
+  const endsCall = room.isCall && me.part === 'HOST' && live.people.length <= 2 && room.invitations.length === 0
   function leave() {
     connection.leave()
-    if (ends) void act(endRoom)
+    if (endsCall) void act(endRoom)
   }
   return <Control sign="leave" words={t(room.isCall ? 'rooms.hangUp' : 'rooms.leave')} onPress={leave} />
 }

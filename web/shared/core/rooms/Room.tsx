@@ -4,14 +4,14 @@ import { enterRoom } from '#contract/core/rooms'
 import { call, type Problem } from '../../client.ts'
 import { dynamicKey, useLanguage } from '../../i18n.ts'
 import { Failed, Loading } from '../../states.tsx'
-import { useAwake } from '../../useAwake.ts'
+import { useWakeLock } from '../../useWakeLock.ts'
 import { Chat } from './Chat.tsx'
-import { Control, Controls, Leave } from './Controls.tsx'
+import { Control, Controls, LeaveButton } from './Controls.tsx'
 import { type Devices, useDevices } from './devices.ts'
-import { People } from './People.tsx'
-import { Recording, Said } from './Said.tsx'
-import { type Here, type Seat, useSeat } from './seat.ts'
-import { Sounds, Stage } from './Stage.tsx'
+import { ParticipantList } from './ParticipantList.tsx'
+import { RecordingConsent, RoomStatus } from './RoomStatus.tsx'
+import { type RoomContext, type Seat, useSeat } from './seat.ts'
+import { RoomAudio, VideoGrid } from './VideoGrid.tsx'
 import { useT } from './translations.ts'
 
 interface RoomProps {
@@ -25,46 +25,55 @@ interface RoomProps {
 }
 
 export function Room({ roomId, ...rest }: RoomProps) {
-  const [times, setTimes] = useState(0)
-  return <Entering key={`${roomId} ${rest.watch} ${times}`} roomId={roomId} {...rest} again={() => setTimes(times + 1)} />
+  const [attempt, setAttempt] = useState(0)
+  return <RoomLoader key={`${roomId} ${rest.watch} ${attempt}`} roomId={roomId} {...rest} again={() => setAttempt(attempt + 1)} />
 }
 
-type Again = { again: () => void }
+type RetryProps = { again: () => void }
 
-function Entering({ roomId, watch = false, small = false, after, again }: RoomProps & Again) {
+function RoomLoader({ roomId, watch = false, small = false, after, again }: RoomProps & RetryProps) {
   const t = useT()
-  const [got, setGot] = useState<{ seat?: Seat; problem?: Problem }>({})
+  const [result, setResult] = useState<{ seat?: Seat; problem?: Problem }>({})
   useEffect(() => {
     call(enterRoom, { params: { roomId }, body: { watches: watch || small } }).then(
-      (seat) => setGot({ seat }),
-      (problem: Problem) => setGot({ problem }),
+      (seat) => setResult({ seat }),
+      (problem: Problem) => setResult({ problem }),
     )
   }, [roomId, watch, small])
-  const { seat, problem } = got
-  if (seat !== undefined) return <Seated seat={seat} small={small} after={after} again={again} />
+  const { seat, problem } = result
+  if (seat !== undefined) return <JoinedRoom seat={seat} small={small} after={after} again={again} />
   if (problem === undefined) return <Loading />
-  if (problem.code === 'NOT_FOUND') return <Over words={t('rooms.over.notYours')} small={small} />
-  return problem.status === 409 ? <Over words={problem.message} small={small} after={after} /> : <Failed problem={problem} retry={again} />
+  if (problem.code === 'NOT_FOUND') return <RoomEnded words={t('rooms.over.notYours')} small={small} />
+  return problem.status === 409 ? (
+    <RoomEnded words={problem.message} small={small} after={after} />
+  ) : (
+    <Failed problem={problem} retry={again} />
+  )
 }
 
 /** The room for a signed-in user or a guest who already has a seat. */
-export function Seated({ seat, small = false, after, again }: Pick<RoomProps, 'small' | 'after'> & Again & { seat: Seat }) {
+export function JoinedRoom({ seat, small = false, after, again }: Pick<RoomProps, 'small' | 'after'> & RetryProps & { seat: Seat }) {
   const t = useT()
   const { room, error, line, act, problem } = useSeat(seat)
   if (room === undefined || line === undefined) return error ? <Failed problem={error} retry={again} /> : <Loading />
   const me = room.people.find(({ seatId }) => seatId === seat.seatId)
   if (me === undefined)
     return (
-      <Over words={t(dynamicKey(`rooms.over.${room.state}`))} small={small} after={after} {...(room.state === 'REMOVED' && { again })} />
+      <RoomEnded
+        words={t(dynamicKey(`rooms.over.${room.state}`))}
+        small={small}
+        after={after}
+        {...(room.state === 'REMOVED' && { again })}
+      />
     )
   if (line.live.state === 'ended')
-    return <Over words={t(`rooms.over.${line.live.ending ?? 'left'}`)} small={small} after={after} again={again} />
-  const here: Here = { seat, room, me, act, ...line }
-  if (small) return <Small here={here} />
-  return me.part === 'WATCHER' ? <Inside here={here} problem={problem} /> : <TakingPart here={here} problem={problem} />
+    return <RoomEnded words={t(`rooms.over.${line.live.ending ?? 'left'}`)} small={small} after={after} again={again} />
+  const here: RoomContext = { seat, room, me, act, ...line }
+  if (small) return <RoomThumbnail here={here} />
+  return me.part === 'WATCHER' ? <RoomLayout here={here} problem={problem} /> : <ParticipantRoom here={here} problem={problem} />
 }
 
-function Over({ words, small, after, again }: Pick<RoomProps, 'small' | 'after'> & Partial<Again> & { words: string }) {
+function RoomEnded({ words, small, after, again }: Pick<RoomProps, 'small' | 'after'> & Partial<RetryProps> & { words: string }) {
   const t = useT()
   return (
     <div className="room" data-state="over">
@@ -81,75 +90,80 @@ function Over({ words, small, after, again }: Pick<RoomProps, 'small' | 'after'>
   )
 }
 
-function Small({ here }: { here: Here }) {
+function RoomThumbnail({ here }: { here: RoomContext }) {
   const t = useT()
-  const said = here.live.state === 'reconnecting' ? t('rooms.connecting') : here.room.recording && `● ${t('rooms.consent.running')}`
+  const statusText = here.live.state === 'reconnecting' ? t('rooms.connecting') : here.room.recording && `● ${t('rooms.consent.running')}`
   return (
     <div className="room room-small" data-state={here.live.state}>
-      <Stage here={here} small />
-      {said && <p className="room-over">{said}</p>}
+      <VideoGrid here={here} small />
+      {statusText && <p className="room-over">{statusText}</p>}
     </div>
   )
 }
 
 /** A new participant starts muted if more than this many are present. */
-const few = 4
+const autoMuteThreshold = 4
 
-function TakingPart({ here, problem }: { here: Here; problem: Problem | undefined }) {
-  const devices = useDevices(here.connection, here.seat.seatId, here.room.people.filter((person) => person.here).length > few)
-  return <Inside here={here} problem={problem} devices={devices} />
+function ParticipantRoom({ here, problem }: { here: RoomContext; problem: Problem | undefined }) {
+  const devices = useDevices(here.connection, here.seat.seatId, here.room.people.filter((person) => person.here).length > autoMuteThreshold)
+  return <RoomLayout here={here} problem={problem} devices={devices} />
 }
 
 /** On a phone, chat and roster open below the controls. */
-const bringIntoView = (side: HTMLElement | null) => side?.scrollIntoView({ block: 'nearest' })
+const bringIntoView = (sidePanel: HTMLElement | null) => sidePanel?.scrollIntoView({ block: 'nearest' })
 
-function Inside({ here, problem, devices }: { here: Here; problem: Problem | undefined; devices?: Devices }) {
+function RoomLayout({ here, problem, devices }: { here: RoomContext; problem: Problem | undefined; devices?: Devices }) {
   const t = useT()
   const language = useLanguage()
   const { room, live } = here
-  const [side, setSide] = useState<'chat' | 'people'>()
+  const [sidePanel, setSidePanel] = useState<'chat' | 'people'>()
   const last = room.messages.at(-1)
   const [read, setRead] = useState(last?.id)
-  if (side === 'chat' && read !== last?.id) setRead(last?.id)
-  useAwake()
-  const fresh = room.messages.slice(room.messages.findIndex(({ id }) => id === read) + 1)
-  const toggle = (which: typeof side) => () => setSide(side === which ? undefined : which)
-  const always = (
+  if (sidePanel === 'chat' && read !== last?.id) setRead(last?.id)
+  useWakeLock()
+  const unread = room.messages.slice(room.messages.findIndex(({ id }) => id === read) + 1)
+  const toggle = (which: typeof sidePanel) => () => setSidePanel(sidePanel === which ? undefined : which)
+  const commonControls = (
     <>
       <Control
         sign="chat"
         words={t('rooms.chat')}
-        on={side === 'chat'}
-        fresh={fresh.filter(({ seatId }) => seatId !== null).length}
+        on={sidePanel === 'chat'}
+        fresh={unread.filter(({ seatId }) => seatId !== null).length}
         onPress={toggle('chat')}
       />
-      <Control sign="people" words={t('rooms.people', { count: live.people.length })} on={side === 'people'} onPress={toggle('people')} />
-      <Leave here={here} />
+      <Control
+        sign="people"
+        words={t('rooms.people', { count: live.people.length })}
+        on={sidePanel === 'people'}
+        onPress={toggle('people')}
+      />
+      <LeaveButton here={here} />
     </>
   )
   return (
     <section className="room" aria-label={room.title} data-state={live.state}>
       <div className="room-main">
-        <Recording here={here} />
-        <Said here={here} {...(devices && { trouble: devices.trouble })} />
-        <Sounds people={live.people} />
-        <Stage here={here} isMirrored={devices?.isMirrored ?? false} />
+        <RecordingConsent here={here} />
+        <RoomStatus here={here} {...(devices && { trouble: devices.trouble })} />
+        <RoomAudio people={live.people} />
+        <VideoGrid here={here} isMirrored={devices?.isMirrored ?? false} />
         <p className="room-last" role={problem ? 'alert' : 'status'} data-tone={problem && 'bad'}>
-          {problem?.message ?? (last && fresh.length > 0 && [last.name, last.text[language]].filter(Boolean).join(t('rooms.says')))}
+          {problem?.message ?? (last && unread.length > 0 && [last.name, last.text[language]].filter(Boolean).join(t('rooms.says')))}
         </p>
         <div className="room-controls">
           {devices === undefined ? (
-            always
+            commonControls
           ) : (
             <Controls here={here} devices={devices}>
-              {always}
+              {commonControls}
             </Controls>
           )}
         </div>
       </div>
-      {side !== undefined && (
-        <div key={side} ref={bringIntoView} className="room-side card">
-          {side === 'chat' ? <Chat here={here} /> : <People here={here} />}
+      {sidePanel !== undefined && (
+        <div key={sidePanel} ref={bringIntoView} className="room-side card">
+          {sidePanel === 'chat' ? <Chat here={here} /> : <ParticipantList here={here} />}
         </div>
       )}
     </section>

@@ -4,11 +4,11 @@
  */
 import { useState } from 'react'
 import { getRoomFile, getRoomRecord } from '#contract/core/rooms'
-import { showMoment } from '../../dates.ts'
+import { formatDateTime } from '../../dates.ts'
 import { useLanguage } from '../../i18n.ts'
 import { useOperation } from '../../query.ts'
 import { Failed, Loading } from '../../states.tsx'
-import { useBytes } from './useBytes.ts'
+import { useFileUrl } from './useFileUrl.ts'
 import { useT } from './translations.ts'
 
 interface RoomRecordProps {
@@ -18,13 +18,13 @@ interface RoomRecordProps {
 }
 
 /** Poll, because a recording becomes available shortly after it ends. */
-const lookMilliseconds = 5000
+const pollMilliseconds = 5000
 
 export function RoomRecord({ roomId, at }: RoomRecordProps) {
   const t = useT()
   const language = useLanguage()
   const [open, setOpen] = useState<string>()
-  const record = useOperation(getRoomRecord, { params: { roomId } }, { refetchInterval: lookMilliseconds }).data
+  const record = useOperation(getRoomRecord, { params: { roomId } }, { refetchInterval: pollMilliseconds }).data
   if (record === undefined) return null
   const recordings = record.recordings
     .map((part) => ({ ...part, from: at === undefined ? 0 : (Date.parse(at) - Date.parse(part.startedAt)) / 1000 }))
@@ -55,13 +55,13 @@ export function RoomRecord({ roomId, at }: RoomRecordProps) {
           <li key={id}>
             <span>
               {words}
-              <small>{showMoment(when, language)}</small>
+              <small>{formatDateTime(when, language)}</small>
             </span>
             <button type="button" className="text" aria-expanded={open === id} onClick={() => setOpen(open === id ? undefined : id)}>
               {t(open === id ? 'rooms.putAway' : 'rooms.kept.look')}
               <span className="unseen"> {words}</span>
             </button>
-            {open === id && <Opened key={from} roomId={roomId} fileId={id} from={from} words={words} />}
+            {open === id && <MediaViewer key={from} roomId={roomId} fileId={id} from={from} words={words} />}
           </li>
         ))}
       </ul>
@@ -71,8 +71,8 @@ export function RoomRecord({ roomId, at }: RoomRecordProps) {
 }
 
 /** @param from seconds into a recording; undefined for a picture */
-function Opened({ roomId, fileId, from, words }: { roomId: string; fileId: string; from: number | undefined; words: string }) {
-  const { url, problem, again } = useBytes(getRoomFile, { params: { roomId, fileId } })
+function MediaViewer({ roomId, fileId, from, words }: { roomId: string; fileId: string; from: number | undefined; words: string }) {
+  const { url, problem, again } = useFileUrl(getRoomFile, { params: { roomId, fileId } })
   if (url === undefined) return problem ? <Failed problem={problem} retry={again} /> : <Loading />
   if (from === undefined) return <img src={url} alt={words} />
   // oxlint-disable-next-line jsx-a11y/media-has-caption -- nobody has written down what was said

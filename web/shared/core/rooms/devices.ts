@@ -1,14 +1,14 @@
 /** Manages the user's microphone and camera. They start on, keep the user's last setting, and report access errors. */
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { saveLocal, loadLocal } from '../../device.ts'
-import type { Connection, Source } from '../../video/connection.ts'
+import type { Connection, VideoSource } from '../../video/connection.ts'
 import { camera, sharedScreen } from '../../video/sources.ts'
 
 type Device = 'camera' | 'microphone'
-type Trouble = 'refused' | 'missing' | 'busy'
-type Which = Parameters<typeof camera>[0]
+type DeviceError = 'refused' | 'missing' | 'busy'
+type CameraChoice = Parameters<typeof camera>[0]
 
-const troubles: Record<string, Trouble> = {
+const deviceErrors: Record<string, DeviceError> = {
   NotAllowedError: 'refused',
   SecurityError: 'refused',
   NotReadableError: 'busy',
@@ -16,69 +16,74 @@ const troubles: Record<string, Trouble> = {
 }
 
 /** Returns a phone's opposite camera, or a computer's next camera. */
-async function nextCamera(now: Which): Promise<Which> {
-  if (matchMedia('(pointer: coarse)').matches) return now === 'environment' ? 'user' : 'environment'
+async function nextCamera(current: CameraChoice): Promise<CameraChoice> {
+  if (matchMedia('(pointer: coarse)').matches) return current === 'environment' ? 'user' : 'environment'
   const all = (await navigator.mediaDevices.enumerateDevices()).filter(({ kind }) => kind === 'videoinput')
-  const at = typeof now === 'object' ? all.findIndex(({ deviceId }) => deviceId === now.deviceId) : 0
+  const at = typeof current === 'object' ? all.findIndex(({ deviceId }) => deviceId === current.deviceId) : 0
   const next = all[(at + 1) % all.length]
-  return next === undefined ? now : { deviceId: next.deviceId }
+  return next === undefined ? current : { deviceId: next.deviceId }
 }
 
-interface Chosen {
+interface DeviceSettings {
   seatId: string
   isMuted: boolean
   hasCamera: boolean
 }
 
 /** Loads the last settings if they belong to this seat, so that a reload, a second window or a change of host never turns a device on. */
-function chosenAt(seatId: string, isQuiet: boolean): Chosen {
-  const last = JSON.parse(loadLocal('room') ?? 'null') as Chosen | null
+function loadDeviceSettings(seatId: string, isQuiet: boolean): DeviceSettings {
+  const last = JSON.parse(loadLocal('room') ?? 'null') as DeviceSettings | null
   return last?.seatId === seatId ? last : { seatId, isMuted: isQuiet, hasCamera: true }
 }
 
 /** @param isQuiet whether to start muted because the room is crowded */
 export function useDevices(connection: Connection, seatId: string, isQuiet: boolean) {
-  const [trouble, setTrouble] = useState<Partial<Record<Device, Trouble | undefined>>>({})
-  const [which, setWhich] = useState<Which>('user')
-  const chosen = useRef(chosenAt(seatId, isQuiet))
-  const choose = useCallback((change: Partial<Chosen>) => saveLocal('room', JSON.stringify(Object.assign(chosen.current, change))), [])
-  const tried = useCallback(
+  const [trouble, setTrouble] = useState<Partial<Record<Device, DeviceError | undefined>>>({})
+  const [cameraChoice, setCameraChoice] = useState<CameraChoice>('user')
+  const settings = useRef(loadDeviceSettings(seatId, isQuiet))
+  const saveSettings = useCallback(
+    (change: Partial<DeviceSettings>) => saveLocal('room', JSON.stringify(Object.assign(settings.current, change))),
+    [],
+  )
+  const trackErrors = useCallback(
     (device: Device, work: Promise<void>) =>
       work.then(
         () => setTrouble((before) => ({ ...before, [device]: undefined })),
-        (error: Error) => setTrouble((before) => ({ ...before, [device]: troubles[error.name] ?? 'missing' })),
+        (error: Error) => setTrouble((before) => ({ ...before, [device]: deviceErrors[error.name] ?? 'missing' })),
       ),
     [],
   )
-  const show = (source: Source | null) => void tried('camera', connection.setPicture(source))
+  const show = (source: VideoSource | null) => void trackErrors('camera', connection.setPicture(source))
   useEffect(() => {
-    choose({})
-    void tried('microphone', connection.setMuted(chosen.current.isMuted)).then(() =>
-      connection.view().state === 'ended' || !chosen.current.hasCamera ? undefined : tried('camera', connection.setPicture(camera())),
+    saveSettings({})
+    void trackErrors('microphone', connection.setMuted(settings.current.isMuted)).then(() =>
+      connection.view().state === 'ended' || !settings.current.hasCamera
+        ? undefined
+        : trackErrors('camera', connection.setPicture(camera())),
     )
-  }, [connection, tried, choose])
+  }, [connection, trackErrors, saveSettings])
   return {
     trouble,
-    isMirrored: which === 'user',
+    isMirrored: cameraChoice === 'user',
     setMuted(isMuted: boolean) {
-      choose({ isMuted })
-      void tried('microphone', connection.setMuted(isMuted))
+      saveSettings({ isMuted })
+      void trackErrors('microphone', connection.setMuted(isMuted))
     },
     setCamera(hasCamera: boolean) {
-      choose({ hasCamera })
-      show(hasCamera ? camera(which) : null)
+      saveSettings({ hasCamera })
+      show(hasCamera ? camera(cameraChoice) : null)
     },
     async turn() {
-      const next = await nextCamera(which)
-      setWhich(next)
-      if (chosen.current.hasCamera) show(camera(next))
+      const next = await nextCamera(cameraChoice)
+      setCameraChoice(next)
+      if (settings.current.hasCamera) show(camera(next))
     },
     // Ignore errors: the user may simply have cancelled the browser's prompt.
     share: () => void connection.setPicture(sharedScreen()).catch(() => {}),
     /** Stops sharing first, so that it ends even if the camera cannot be opened. */
     stopSharing() {
       show(null)
-      if (chosen.current.hasCamera) show(camera(which))
+      if (settings.current.hasCamera) show(camera(cameraChoice))
     },
   }
 }

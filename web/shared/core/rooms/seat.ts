@@ -5,43 +5,43 @@ import type { Operation, ReturnsOf } from '#contract/operation'
 import { getGrant, getRoom, type RoomView, type Seat as SeatShape } from '#contract/core/rooms'
 import { call, type Input, Problem } from '../../client.ts'
 import { useOperation } from '../../query.ts'
-import type { Connection, View } from '../../video/connection.ts'
+import type { Connection, ConnectionSnapshot } from '../../video/connection.ts'
 import { joinRoom } from '../../video/index.ts'
 
 export type Seat = z.output<typeof SeatShape>
-export type RoomNow = z.output<typeof RoomView>
+export type RoomSnapshot = z.output<typeof RoomView>
 
-type Given = { params?: Record<string, string>; query?: object; body?: unknown }
+type SeatInput = { params?: Record<string, string>; query?: object; body?: unknown }
 
 /** Adds the seat's ID and secret to an operation's input. */
-export const atSeat = <O extends Operation>({ seatId, key }: Seat, given: Given = {}) =>
-  ({ ...given, params: { seatId, ...given.params }, secret: key }) as unknown as Input<O>
+export const withSeat = <O extends Operation>({ seatId, key }: Seat, input: SeatInput = {}) =>
+  ({ ...input, params: { seatId, ...input.params }, secret: key }) as unknown as Input<O>
 
 /** The state that all room components receive. */
-export interface Here {
+export interface RoomContext {
   seat: Seat
-  room: RoomNow
-  me: RoomNow['people'][number]
-  live: View
+  room: RoomSnapshot
+  me: RoomSnapshot['people'][number]
+  live: ConnectionSnapshot
   connection: Connection
   /**
    * Calls an operation from this seat.
    * @returns undefined if it failed, in which case the room shows the error
    */
-  act: <O extends Operation>(operation: O, given?: Given) => Promise<ReturnsOf<O> | undefined>
+  act: <O extends Operation>(operation: O, input?: SeatInput) => Promise<ReturnsOf<O> | undefined>
 }
 
 /** The server pushes changes. Polling covers lost messages and unanswered calls. */
-const lookMilliseconds = 5000
+const pollMilliseconds = 5000
 
 /** Connects to the room while the component is mounted. */
 export function useSeat(seat: Seat) {
-  const [line, setLine] = useState<{ connection: Connection; live: View }>()
+  const [line, setLine] = useState<{ connection: Connection; live: ConnectionSnapshot }>()
   const [problem, setProblem] = useState<Problem>()
   const isOver = line?.live.state === 'ended'
-  const request = useOperation(getRoom, atSeat<typeof getRoom>(seat), {
+  const request = useOperation(getRoom, withSeat<typeof getRoom>(seat), {
     staleTime: 0,
-    ...(!isOver && { refetchInterval: lookMilliseconds }),
+    ...(!isOver && { refetchInterval: pollMilliseconds }),
   })
   const { refetch, error } = request
   // Ignore cached data from an earlier visit, which may say that the room has ended.
@@ -49,18 +49,18 @@ export function useSeat(seat: Seat) {
   useEffect(() => {
     const connection = joinRoom({
       grant: () =>
-        call(getGrant, atSeat<typeof getGrant>(seat)).then(
+        call(getGrant, withSeat<typeof getGrant>(seat)).then(
           ({ grant }) => grant,
-          (refused: unknown) => {
-            if (refused instanceof Problem && [401, 404, 409].includes(refused.status)) return null
-            throw refused
+          (failure: unknown) => {
+            if (failure instanceof Problem && [401, 404, 409].includes(failure.status)) return null
+            throw failure
           },
         ),
       onMessage: (_data, from) => void (from === null && refetch()),
     })
-    const look = () => setLine({ connection, live: connection.view() })
-    const stop = connection.subscribe(look)
-    look()
+    const updateView = () => setLine({ connection, live: connection.view() })
+    const stop = connection.subscribe(updateView)
+    updateView()
     return () => {
       stop()
       connection.leave()
@@ -72,11 +72,11 @@ export function useSeat(seat: Seat) {
   const isOut = request.isFetchedAfterMount && (error ? [401, 404].includes(error.status) : room?.state !== 'OPEN')
   const connection = line?.connection
   useEffect(() => void (isOut && connection?.leave()), [isOut, connection])
-  const act: Here['act'] = (operation, given) => {
+  const act: RoomContext['act'] = (operation, input) => {
     setProblem(undefined)
-    return call(operation, atSeat<typeof operation>(seat, given))
-      .catch((refused: Problem) => {
-        setProblem(refused)
+    return call(operation, withSeat<typeof operation>(seat, input))
+      .catch((failure: Problem) => {
+        setProblem(failure)
         return undefined
       })
       .finally(() => void refetch())

@@ -5,11 +5,23 @@ import type { Outline, Spot } from '#procedures'
 import { useLanguage, useT } from '../../i18n.ts'
 import { useTheme } from '../../appearance.ts'
 import { dark, light } from '../../tokens.ts'
-import { draw } from './draw.ts'
+import { drawScene } from './draw.ts'
 import type { Scene } from './scene.ts'
 import { TileLayer } from './TileLayer.tsx'
 import { useGestures } from './useGestures.ts'
-import { distance, fitted, type Flat, flatOf, isInSight, middleOf, moved, pixelOf, scaleBar, spotAt, type View } from './view.ts'
+import {
+  distance,
+  fitView,
+  type Point2D,
+  projectSpot,
+  isInViewport,
+  middleOf,
+  panAndZoom,
+  worldToPixel,
+  scaleBar,
+  pixelToSpot,
+  type View,
+} from './view.ts'
 
 interface CanvasProps {
   label: string
@@ -23,53 +35,53 @@ export function Canvas({ label, scene, chosen, onMark, onPick }: CanvasProps) {
   const [t, language, theme, id] = [useT(), useLanguage(), useTheme(), useId()]
   const canvas = useRef<HTMLCanvasElement>(null)
   const [size, setSize] = useState({ width: 1, height: 1 })
-  const [steered, setSteered] = useState<View>()
-  const corners = useMemo(() => chosen.map(flatOf), [chosen])
-  const whole = useMemo(
-    () => fitted(size, scene.near.length + corners.length > 0 ? [...scene.near, ...corners] : scene.around),
+  const [userView, setUserView] = useState<View>()
+  const corners = useMemo(() => chosen.map(projectSpot), [chosen])
+  const fittedView = useMemo(
+    () => fitView(size, scene.near.length + corners.length > 0 ? [...scene.near, ...corners] : scene.around),
     [size, scene, corners],
   )
-  const view = useMemo(() => ({ ...(steered ?? whole), ...size }), [steered, whole, size])
+  const view = useMemo(() => ({ ...(userView ?? fittedView), ...size }), [userView, fittedView, size])
   const pin = corners
     .slice(-1)
-    .map((flat) => pixelOf(view, flat))
-    .find((pixel) => isInSight(view, pixel))
+    .map((point) => worldToPixel(view, point))
+    .find((pixel) => isInViewport(view, pixel))
 
   // Refit the view if a typed or loaded point is outside it.
-  const [seen, setSeen] = useState(String(chosen))
-  if (seen !== String(chosen)) {
-    setSeen(String(chosen))
-    if (pin === undefined && chosen.length > 0) setSteered(undefined)
+  const [lastChosen, setLastChosen] = useState(String(chosen))
+  if (lastChosen !== String(chosen)) {
+    setLastChosen(String(chosen))
+    if (pin === undefined && chosen.length > 0) setUserView(undefined)
   }
 
   useEffect(() => {
-    const watching = new ResizeObserver(
+    const observer = new ResizeObserver(
       ([one]) => one && setSize({ width: one.contentRect.width || 1, height: one.contentRect.height || 1 }),
     )
-    if (canvas.current) watching.observe(canvas.current)
-    return () => watching.disconnect()
+    if (canvas.current) observer.observe(canvas.current)
+    return () => observer.disconnect()
   }, [])
   useLayoutEffect(() => {
-    const pen = canvas.current?.getContext('2d')
-    if (!pen) return
-    Object.assign(pen.canvas, { width: view.width * devicePixelRatio, height: view.height * devicePixelRatio })
-    pen.scale(devicePixelRatio, devicePixelRatio)
-    draw(pen, view, scene, corners, theme === 'dark' ? dark : light)
+    const context = canvas.current?.getContext('2d')
+    if (!context) return
+    Object.assign(context.canvas, { width: view.width * devicePixelRatio, height: view.height * devicePixelRatio })
+    context.scale(devicePixelRatio, devicePixelRatio)
+    drawScene(context, view, scene, corners, theme === 'dark' ? dark : light)
   }, [view, scene, corners, theme])
 
   const move = useCallback(
-    (from: Flat, to: Flat, factor?: number) => setSteered((now = whole) => moved({ ...now, ...size }, from, to, factor)),
-    [whole, size],
+    (from: Point2D, to: Point2D, factor?: number) => setUserView((now = fittedView) => panAndZoom({ ...now, ...size }, from, to, factor)),
+    [fittedView, size],
   )
   const gestures = useGestures(canvas, middleOf(view), move, (pixel) => {
     // Use a smaller hit radius for marks when a tap can also pick a point.
     const hit = scene.marks
-      .map((mark) => ({ mark, away: distance(pixelOf(view, mark.at), pixel) }))
+      .map((mark) => ({ mark, away: distance(worldToPixel(view, mark.at), pixel) }))
       .filter(({ away }) => away < (onPick ? 12 : 22))
     const [nearest] = hit.toSorted((a, b) => a.away - b.away)
     if (onMark && nearest) return onMark(nearest.mark.id)
-    if (onPick) setSteered(view)
-    onPick?.(spotAt(view, pixel))
+    if (onPick) setUserView(view)
+    onPick?.(pixelToSpot(view, pixel))
   })
   // Zoom towards the pin, so that any point can be reached by tapping alone.
   const zoom = (factor: number) => move(pin ?? middleOf(view), middleOf(view), factor)
@@ -99,7 +111,7 @@ export function Canvas({ label, scene, chosen, onMark, onPick }: CanvasProps) {
         <span className="map-scale" style={{ width: pixels }}>
           {length.toLocaleString(language, { style: 'unit', unit })}
         </span>
-        <button type="button" disabled={steered === undefined} onClick={() => setSteered(undefined)}>
+        <button type="button" disabled={userView === undefined} onClick={() => setUserView(undefined)}>
           {t('shared.map.all')}
         </button>
         <button type="button" aria-label={t('shared.map.out')} onClick={() => zoom(0.5)}>

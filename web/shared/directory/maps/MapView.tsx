@@ -1,11 +1,11 @@
 /** The map in the phone app and the console. It contacts only this platform's server. Offline, it draws the data passed as props. */
 import { useMemo } from 'react'
 import { getMap } from '#contract/directory/maps'
-import { type Spot, spotsIn } from '#procedures'
+import { type Spot, extractSpots } from '#procedures'
 import { useT } from '../../i18n.ts'
 import { useOperation } from '../../query.ts'
 import { Canvas } from './Canvas.tsx'
-import { type Mark, sceneOf } from './scene.ts'
+import { type MapMark, buildScene } from './scene.ts'
 import './map.css'
 
 interface MapViewProps {
@@ -16,7 +16,7 @@ interface MapViewProps {
    * Pass the most urgent first: on a crowded map, only the first of overlapping marks is drawn. Also list them beside the map for screen
    * reader users.
    */
-  marks?: readonly Mark[] | undefined
+  marks?: readonly MapMark[] | undefined
   onMark?: ((id: string) => void) | undefined
   picked?: Spot | undefined
   onPick?: ((spot: Spot) => void) | undefined
@@ -28,8 +28,8 @@ export const MapView = ({ picked, ...rest }: MapViewProps) => <AnswerMap {...res
 export function AnswerMap({ area, marks, answer, ...rest }: Omit<MapViewProps, 'picked'> & { answer: unknown }) {
   const t = useT()
   const { data, isLoading, isError } = useOperation(getMap, { params: { code: area ?? '' } }, { enabled: area !== undefined })
-  const scene = useMemo(() => sceneOf(data, marks), [data, marks])
-  const chosen = useMemo(() => spotsIn(answer), [answer])
+  const scene = useMemo(() => buildScene(data, marks), [data, marks])
+  const chosen = useMemo(() => extractSpots(answer), [answer])
   if (scene.near.length + scene.around.length + chosen.length > 0) return <Canvas key={area} {...rest} scene={scene} chosen={chosen} />
   if (isLoading) return <div className="map-view" data-state="loading" />
   return <p className="quiet">{t(isError ? 'shared.map.away' : 'shared.map.none')}</p>

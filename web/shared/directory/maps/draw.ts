@@ -1,9 +1,9 @@
 /** Draws a scene in layers, bottom first: boundaries, grids, labels, sites, marks and the current selection. */
 import type { Colours } from '../../tokens.ts'
 import type { Scene } from './scene.ts'
-import { type Flat, isInSight, pixelOf, type View } from './view.ts'
+import { type Point2D, isInViewport, worldToPixel, type View } from './view.ts'
 
-type Pen = CanvasRenderingContext2D
+type CanvasContext = CanvasRenderingContext2D
 
 /** SVG paths around (0, 0). */
 const shapes = {
@@ -14,22 +14,22 @@ const shapes = {
   site: new Path2D('M0-9L8-2V7H-8V-2Z'),
   pin: new Path2D('M0 0L-9-16a10.5 10.5 0 1 1 18 0ZM-3-21a3 3 0 1 0 6 0a3 3 0 1 0-6 0Z'),
 }
-/** Up to `few` visible marks get labels. More than `crowd` are drawn small. */
-const [few, crowd] = [12, 300]
-const mostNames = 150
+/** Up to `maxLabelledMarks` visible marks get labels. More than `crowdThreshold` are drawn small. */
+const [maxLabelledMarks, crowdThreshold] = [12, 300]
+const maxLabels = 150
 
 /** @param edge the stroke colour. Omit it on a crowded map, where strokes take most of the drawing time. */
-function stamp(pen: Pen, shape: Path2D, [x, y]: Flat, size: number, colour: string, edge?: string): void {
-  pen.save()
-  pen.transform(size, 0, 0, size, x, y)
-  if (edge !== undefined) Object.assign(pen, { strokeStyle: edge, lineWidth: 3 }).stroke(shape)
-  pen.fillStyle = colour
-  pen.fill(shape)
-  pen.restore()
+function drawShape(context: CanvasContext, shape: Path2D, [x, y]: Point2D, size: number, colour: string, edge?: string): void {
+  context.save()
+  context.transform(size, 0, 0, size, x, y)
+  if (edge !== undefined) Object.assign(context, { strokeStyle: edge, lineWidth: 3 }).stroke(shape)
+  context.fillStyle = colour
+  context.fill(shape)
+  context.restore()
 }
 
 /** Keeps only the first of each group of overlapping marks. */
-function thinned(view: View, marks: Scene['marks']): Scene['marks'] {
+function dropOverlapping(view: View, marks: Scene['marks']): Scene['marks'] {
   const taken = new Set<number>()
   const cells = view.scale / 8
   return marks.filter(({ at }) => {
@@ -38,62 +38,77 @@ function thinned(view: View, marks: Scene['marks']): Scene['marks'] {
   })
 }
 
-function outline(pen: Pen, view: View, rings: readonly Flat[][], colour: string, lineWidth: number, shade: number): void {
+function drawOutline(
+  context: CanvasContext,
+  view: View,
+  rings: readonly Point2D[][],
+  colour: string,
+  lineWidth: number,
+  shade: number,
+): void {
   for (const ring of rings) {
-    pen.beginPath()
-    for (const flat of ring) pen.lineTo(...pixelOf(view, flat))
-    pen.closePath()
-    if (shade > 0) Object.assign(pen, { fillStyle: colour, globalAlpha: shade }).fill()
-    Object.assign(pen, { strokeStyle: colour, globalAlpha: 1, lineWidth }).stroke()
+    context.beginPath()
+    for (const point of ring) context.lineTo(...worldToPixel(view, point))
+    context.closePath()
+    if (shade > 0) Object.assign(context, { fillStyle: colour, globalAlpha: shade }).fill()
+    Object.assign(context, { strokeStyle: colour, globalAlpha: 1, lineWidth }).stroke()
   }
 }
 
 /** Draws labels in order, skipping any that would overlap an earlier label or a mark. */
-function write(pen: Pen, names: readonly { name: string; pixel: Flat }[], letter: number, marks: readonly Flat[]): void {
-  const taken = marks.map(([x, y]) => ({ x, y, half: letter / 2 }))
-  for (const { name, pixel } of names.slice(0, mostNames)) {
-    const [x, y, half] = [...pixel, pen.measureText(name).width / 2 + 2]
-    if (taken.some((other) => Math.abs(other.x - x) < other.half + half && Math.abs(other.y - y) < letter + 2)) continue
+function drawLabels(
+  context: CanvasContext,
+  names: readonly { name: string; pixel: Point2D }[],
+  fontPixels: number,
+  marks: readonly Point2D[],
+): void {
+  const taken = marks.map(([x, y]) => ({ x, y, half: fontPixels / 2 }))
+  for (const { name, pixel } of names.slice(0, maxLabels)) {
+    const [x, y, half] = [...pixel, context.measureText(name).width / 2 + 2]
+    if (taken.some((other) => Math.abs(other.x - x) < other.half + half && Math.abs(other.y - y) < fontPixels + 2)) continue
     taken.push({ x, y, half })
-    pen.strokeText(name, x, y)
-    pen.fillText(name, x, y)
+    context.strokeText(name, x, y)
+    context.fillText(name, x, y)
   }
 }
 
 /** @param chosen one spot, or the corners of an outline */
-export function draw(pen: Pen, view: View, scene: Scene, chosen: Flat[], colours: Colours): void {
-  const { fontSize, fontFamily } = getComputedStyle(pen.canvas)
-  const letter = Number.parseFloat(fontSize)
-  Object.assign(pen, { font: `${fontSize} ${fontFamily}`, textAlign: 'center', textBaseline: 'middle', lineJoin: 'round' })
-  const below = (name: string, at: Flat) => ({ name, pixel: pixelOf(view, [at[0], at[1] + (12 + letter / 2) / view.scale]) })
-  const marks = scene.marks.filter(({ at }) => isInSight(view, pixelOf(view, at)))
-  const isCrowd = marks.length > crowd
+export function drawScene(context: CanvasContext, view: View, scene: Scene, chosen: Point2D[], colours: Colours): void {
+  const { fontSize, fontFamily } = getComputedStyle(context.canvas)
+  const fontPixels = Number.parseFloat(fontSize)
+  Object.assign(context, { font: `${fontSize} ${fontFamily}`, textAlign: 'center', textBaseline: 'middle', lineJoin: 'round' })
+  const below = (name: string, at: Point2D) => ({ name, pixel: worldToPixel(view, [at[0], at[1] + (12 + fontPixels / 2) / view.scale]) })
+  const marks = scene.marks.filter(({ at }) => isInViewport(view, worldToPixel(view, at)))
+  const isCrowd = marks.length > crowdThreshold
 
-  for (const { rings } of scene.boundaries) outline(pen, view, rings, colours.ink3, 2, 0)
-  for (const { rings } of scene.grids) outline(pen, view, rings, colours.accent, 1, 0.08)
-  if (isCrowd) for (const { tone, at } of thinned(view, marks)) stamp(pen, shapes[tone], pixelOf(view, at), 0.4, colours[tone])
+  for (const { rings } of scene.boundaries) drawOutline(context, view, rings, colours.ink3, 2, 0)
+  for (const { rings } of scene.grids) drawOutline(context, view, rings, colours.accent, 1, 0.08)
+  if (isCrowd)
+    for (const { tone, at } of dropOverlapping(view, marks)) drawShape(context, shapes[tone], worldToPixel(view, at), 0.4, colours[tone])
 
   const names = [
     ...marks.flatMap(({ name, count = 1, at }) => {
-      const said = `${marks.length > few ? '' : name.replace(/^(.{14}).+/su, '$1…')} ${count > 1 ? `×${count}` : ''}`.trim()
-      return said === '' || isCrowd ? [] : below(said, at)
+      const label = `${marks.length > maxLabelledMarks ? '' : name.replace(/^(.{14}).+/su, '$1…')} ${count > 1 ? `×${count}` : ''}`.trim()
+      return label === '' || isCrowd ? [] : below(label, at)
     }),
     ...[...scene.grids, ...scene.boundaries].flatMap(({ name, centre, width }) =>
-      width * view.scale < 3 * letter ? [] : { name, pixel: pixelOf(view, centre) },
+      width * view.scale < 3 * fontPixels ? [] : { name, pixel: worldToPixel(view, centre) },
     ),
     ...scene.sites.map(({ name, at }) => below(name, at)),
-  ].filter(({ pixel }) => isInSight(view, pixel))
-  write(
-    Object.assign(pen, { fillStyle: colours.ink, strokeStyle: colours.surface, lineWidth: 3 }),
+  ].filter(({ pixel }) => isInViewport(view, pixel))
+  drawLabels(
+    Object.assign(context, { fillStyle: colours.ink, strokeStyle: colours.surface, lineWidth: 3 }),
     names,
-    letter,
-    marks.length > few ? [] : marks.map(({ at }) => pixelOf(view, at)),
+    fontPixels,
+    marks.length > maxLabelledMarks ? [] : marks.map(({ at }) => worldToPixel(view, at)),
   )
 
-  for (const { at } of scene.sites) stamp(pen, shapes.site, pixelOf(view, at), 1, colours.surface, colours.ink2)
-  if (!isCrowd) for (const { tone, at } of marks) stamp(pen, shapes[tone], pixelOf(view, at), letter / 14, colours[tone], colours.surface)
-  const corners = chosen.map((flat) => pixelOf(view, flat))
-  if (chosen.length > 1) outline(pen, view, [chosen], colours.ink, 2, 0.1)
-  for (const pixel of corners.slice(0, -1)) stamp(pen, shapes.wait, pixel, 0.5, colours.ink, colours.surface)
-  for (const pixel of corners.slice(-1)) stamp(pen, shapes.pin, pixel, 1, colours.ink, colours.surface)
+  for (const { at } of scene.sites) drawShape(context, shapes.site, worldToPixel(view, at), 1, colours.surface, colours.ink2)
+  if (!isCrowd)
+    for (const { tone, at } of marks)
+      drawShape(context, shapes[tone], worldToPixel(view, at), fontPixels / 14, colours[tone], colours.surface)
+  const corners = chosen.map((point) => worldToPixel(view, point))
+  if (chosen.length > 1) drawOutline(context, view, [chosen], colours.ink, 2, 0.1)
+  for (const pixel of corners.slice(0, -1)) drawShape(context, shapes.wait, pixel, 0.5, colours.ink, colours.surface)
+  for (const pixel of corners.slice(-1)) drawShape(context, shapes.pin, pixel, 1, colours.ink, colours.surface)
 }

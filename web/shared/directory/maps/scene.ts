@@ -2,9 +2,9 @@
 import { type getMap, province } from '#contract/directory/maps'
 import type { ReturnsOf } from '#contract/operation'
 import type { Outline, Spot } from '#procedures'
-import { boxOf, flatOf } from './view.ts'
+import { boundingBox, projectSpot } from './view.ts'
 
-export interface Mark {
+export interface MapMark {
   id: string
   spot: Spot
   /** Each tone also has its own shape: square, circle, triangle and diamond, in this order. */
@@ -14,22 +14,22 @@ export interface Mark {
   count?: number
 }
 
-function shapeOf(name: string, outlines: readonly Outline[]) {
-  const rings = outlines.map((ring) => ring.map(flatOf))
-  return { name, rings, ...boxOf(rings.flat()) }
+function projectShape(name: string, outlines: readonly Outline[]) {
+  const rings = outlines.map((ring) => ring.map(projectSpot))
+  return { name, rings, ...boundingBox(rings.flat()) }
 }
 
-export function sceneOf(map: ReturnsOf<typeof getMap> | undefined, marks: readonly Mark[] = []) {
+export function buildScene(map: ReturnsOf<typeof getMap> | undefined, marks: readonly MapMark[] = []) {
   const { grids = [], sites = [], boundaries = [], bases = [] } = map ?? {}
   const tilesOf = bases.find(({ kind }) => kind === 'TILES')?.areaCode
   const drawn = {
-    grids: grids.map(({ name, outline }) => shapeOf(name, [outline])),
-    boundaries: boundaries.map(({ name, rings, own }) => ({ ...shapeOf(name, rings), own })),
-    sites: sites.map(({ name, spot }) => ({ name, at: flatOf(spot) })),
-    marks: marks.map((mark) => ({ ...mark, at: flatOf(mark.spot) })),
+    grids: grids.map(({ name, outline }) => projectShape(name, [outline])),
+    boundaries: boundaries.map(({ name, rings, own }) => ({ ...projectShape(name, rings), own })),
+    sites: sites.map(({ name, spot }) => ({ name, at: projectSpot(spot) })),
+    marks: marks.map((mark) => ({ ...mark, at: projectSpot(mark.spot) })),
   }
   const shapes = [...drawn.grids, ...drawn.boundaries.filter(({ own }) => own)]
-  const tiled = tilesOf === undefined ? [] : [flatOf([province.west, province.north]), flatOf([province.east, province.south])]
+  const tiled = tilesOf === undefined ? [] : [projectSpot([province.west, province.north]), projectSpot([province.east, province.south])]
   return {
     ...drawn,
     tilesOf,
@@ -41,4 +41,4 @@ export function sceneOf(map: ReturnsOf<typeof getMap> | undefined, marks: readon
   }
 }
 
-export type Scene = ReturnType<typeof sceneOf>
+export type Scene = ReturnType<typeof buildScene>

@@ -3,27 +3,27 @@
  * horizontal one-finger swipe pans the map. Two fingers pan and zoom.
  */
 import { type KeyboardEvent, type MouseEvent, type PointerEvent, type RefObject, useEffect, useRef } from 'react'
-import { distance, type Flat } from './view.ts'
+import { distance, type Point2D } from './view.ts'
 
 /** A pointer that moves further than this is a drag, not a tap. */
 const tapPixels = 8
-const arrows: Record<string, Flat> = { ArrowLeft: [1, 0], ArrowRight: [-1, 0], ArrowUp: [0, 1], ArrowDown: [0, -1] }
+const arrows: Record<string, Point2D> = { ArrowLeft: [1, 0], ArrowRight: [-1, 0], ArrowUp: [0, 1], ArrowDown: [0, -1] }
 const zooms: Record<string, number> = { '+': 2, '=': 2, '-': 0.5 }
-const pixelIn = ({ nativeEvent }: MouseEvent): Flat => [nativeEvent.offsetX, nativeEvent.offsetY]
+const eventPixel = ({ nativeEvent }: MouseEvent): Point2D => [nativeEvent.offsetX, nativeEvent.offsetY]
 
 /** @returns event handlers for the canvas */
 export function useGestures(
   canvas: RefObject<HTMLCanvasElement | null>,
-  middle: Flat,
-  move: (from: Flat, to: Flat, factor?: number) => void,
-  tap: (pixel: Flat) => void,
+  middle: Point2D,
+  move: (from: Point2D, to: Point2D, factor?: number) => void,
+  tap: (pixel: Point2D) => void,
 ) {
-  const fingers = useRef(new Map<number, Flat>())
+  const fingers = useRef(new Map<number, Point2D>())
   const dragged = useRef(false)
   // React's wheel and touchmove listeners are passive, so they cannot prevent page zoom.
   useEffect(() => {
-    const leaving = new AbortController()
-    const options = { passive: false, signal: leaving.signal }
+    const controller = new AbortController()
+    const options = { passive: false, signal: controller.signal }
     function onWheel(event: WheelEvent) {
       if (!event.ctrlKey) return
       event.preventDefault()
@@ -35,29 +35,29 @@ export function useGestures(
       (event) => event.touches.length > 1 && event.cancelable && event.preventDefault(),
       options,
     )
-    return () => leaving.abort()
+    return () => controller.abort()
   }, [canvas, move])
   const lift = ({ pointerId }: PointerEvent) => fingers.current.delete(pointerId)
   return {
     onPointerDown(event: PointerEvent) {
       if (event.button !== 0) return
       event.currentTarget.setPointerCapture(event.pointerId)
-      dragged.current = fingers.current.set(event.pointerId, pixelIn(event)).size > 1
+      dragged.current = fingers.current.set(event.pointerId, eventPixel(event)).size > 1
     },
     onPointerMove(event: PointerEvent) {
-      const [from, to] = [fingers.current.get(event.pointerId), pixelIn(event)]
+      const [from, to] = [fingers.current.get(event.pointerId), eventPixel(event)]
       if (from === undefined) return
       const scrolls = event.pointerType === 'touch' && Math.abs(to[1] - from[1]) > Math.abs(to[0] - from[0])
       if (!dragged.current && (scrolls || distance(from, to) < tapPixels)) return
       dragged.current = true
       const [, other] = [...fingers.current.set(event.pointerId, to)].find(([id]) => id !== event.pointerId) ?? []
       if (other === undefined) return move(from, to)
-      const halfway = ([x, y]: Flat): Flat => [(x + other[0]) / 2, (y + other[1]) / 2]
+      const halfway = ([x, y]: Point2D): Point2D => [(x + other[0]) / 2, (y + other[1]) / 2]
       move(halfway(from), halfway(to), (distance(to, other) + 1) / (distance(from, other) + 1))
     },
     onPointerUp: lift,
     onPointerCancel: lift,
-    onClick: (event: MouseEvent) => dragged.current || tap(pixelIn(event)),
+    onClick: (event: MouseEvent) => dragged.current || tap(eventPixel(event)),
     onKeyDown(event: KeyboardEvent) {
       const [arrow, zoom, step] = [arrows[event.key], zooms[event.key], event.shiftKey ? 4 : 24]
       if (event.ctrlKey || event.metaKey || event.altKey) return

@@ -5,7 +5,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { call, type Problem } from '../../client.ts'
 import { newId } from '../../device.ts'
 import { useLocalize, useT } from '../../i18n.ts'
-import { among, type Questions, useAnswers } from '../../questions.ts'
+import { optionsFrom, type Questions, useFormValues } from '../../questions.ts'
 import { useAction, useOperation } from '../../query.ts'
 
 export type Branch = ReturnsOf<typeof listGroups>
@@ -23,7 +23,7 @@ function useNames({ people }: Branch): Map<string, string> {
 }
 
 /** Formats a group's leader, if it has one, and its members. */
-export function useGroupWords(branch: Branch, { id, leaderId }: Group): { led: string | undefined; members: string } {
+export function useGroupSummary(branch: Branch, { id, leaderId }: Group): { led: string | undefined; members: string } {
   const t = useT()
   const names = useNames(branch)
   const members = branch.people.flatMap((person) => (person.groupId === id ? (names.get(person.id) ?? []) : []))
@@ -40,15 +40,15 @@ export function useGroupWords(branch: Branch, { id, leaderId }: Group): { led: s
 export function useGroupForm(organisationId: string, branch: Branch, group: Group | undefined, onDone: () => void) {
   const t = useT()
   const names = useNames(branch)
-  const putting = useAction(putGroup)
+  const saveAction = useAction(putGroup)
   const [groupId] = useState(() => group?.id ?? newId())
   const numbers = t('shared.groups.numbers').split(' ')
-  const usual = numbers
+  const defaultName = numbers
     .map((number) => t('shared.groups.usual', { number }))
     .find((each) => !branch.items.some((known) => known.name === each))
   const idsIn = ({ people }: Pick<Branch, 'people'>) => people.filter((person) => person.groupId === groupId).map(({ id }) => id)
-  const { value: typed, change } = useAnswers(() => ({
-    name: group?.name ?? usual ?? '',
+  const { value: typed, change } = useFormValues(() => ({
+    name: group?.name ?? defaultName ?? '',
     memberIds: idsIn(branch),
     leaderId: group?.leaderId ?? '',
     version: group?.version,
@@ -56,15 +56,15 @@ export function useGroupForm(organisationId: string, branch: Branch, group: Grou
   const { name, memberIds, version } = typed
   const leaderId = memberIds.includes(typed.leaderId) ? typed.leaderId : ''
   /** After a version conflict, loads the current group into the form. The conflict message stays visible. */
-  async function readAgain() {
+  async function reloadGroup() {
     const { items, people } = await call(listGroups, { params: { organisationId } })
-    const now = items.find(({ id }) => id === groupId)
-    change({ name: now?.name ?? name, memberIds: idsIn({ people }), leaderId: now?.leaderId ?? '', version: now?.version })
+    const current = items.find(({ id }) => id === groupId)
+    change({ name: current?.name ?? name, memberIds: idsIn({ people }), leaderId: current?.leaderId ?? '', version: current?.version })
   }
   const put = (ended: boolean) =>
-    void putting
+    void saveAction
       .run({ params: { organisationId, groupId }, body: { name, memberIds, leaderId: leaderId || null, ended, version } })
-      .then(onDone, ({ code }: Problem) => (code === 'STALE_VERSION' ? readAgain() : undefined))
+      .then(onDone, ({ code }: Problem) => (code === 'STALE_VERSION' ? reloadGroup() : undefined))
       .catch(() => {})
   return {
     value: { ...typed, leaderId },
@@ -76,21 +76,21 @@ export function useGroupForm(organisationId: string, branch: Branch, group: Grou
         label: t('shared.groups.leader'),
         hint: t('shared.groups.leaderHint'),
         none: t('shared.groups.noLeader'),
-        ...among(memberIds.map((id) => [id, names.get(id) ?? ''])),
+        ...optionsFrom(memberIds.map((id) => [id, names.get(id) ?? ''])),
       },
     } satisfies Questions<typeof typed>,
-    wrong: (field: string) => putting.problem?.of(`body.${field}`),
+    wrong: (field: string) => saveAction.problem?.of(`body.${field}`),
     memberIds,
     setMemberIds: (ids: string[]) => change({ memberIds: ids }),
     /** The selectable members, each labelled with the group they would leave. */
     people: branch.people.map(({ id, groupId: other }) => {
       const from = other === groupId ? undefined : branch.items.find((each) => each.id === other)?.name
-      const shown = names.get(id) ?? ''
-      return { value: id, name: from === undefined ? shown : t('shared.groups.from', { name: shown, group: from }) }
+      const displayName = names.get(id) ?? ''
+      return { value: id, name: from === undefined ? displayName : t('shared.groups.from', { name: displayName, group: from }) }
     }),
     save: () => put(false),
     end: () => put(true),
-    busy: putting.busy,
-    problem: putting.problem,
+    busy: saveAction.busy,
+    problem: saveAction.problem,
   }
 }

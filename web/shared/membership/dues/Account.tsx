@@ -2,20 +2,20 @@
 import type { ReactNode } from 'react'
 import type { z } from 'zod'
 import { categories, type DuesAccount, type DuesEntry, type DuesPublication, entryKinds, uses, ways } from '#contract/membership/dues'
-import { showDay } from '../../dates.ts'
+import { formatDate } from '../../dates.ts'
 import { useLanguage, useT } from '../../i18n.ts'
 import { months, thisMonth, yuan } from './translations.ts'
 
 export type Account = z.output<typeof DuesAccount>
 export type Entry = z.output<typeof DuesEntry>
 
-export function Assessed({ account: { assessments, reliefs } }: { account: Account }) {
+export function DuesCalculation({ account: { assessments, reliefs } }: { account: Account }) {
   const t = useT()
   const language = useLanguage()
   const [latest, ...earlier] = assessments
   if (latest === undefined) return <p className="card">{t('dues.notAssessed')}</p>
   const setBy = ({ from, byName, on, reason }: typeof latest) =>
-    `${t('dues.setBy', { month: months(from), name: byName, day: showDay(on, language) })} ${reason}`
+    `${t('dues.setBy', { month: months(from), name: byName, day: formatDate(on, language) })} ${reason}`
   return (
     <section className="card">
       <h2>{t('dues.how')}</h2>
@@ -44,16 +44,16 @@ export function Assessed({ account: { assessments, reliefs } }: { account: Accou
   )
 }
 
-export function Months({ account }: { account: Account }) {
+export function MonthlyPayments({ account }: { account: Account }) {
   const t = useT()
-  const shown = account.months.filter(({ month, paid }) => month <= thisMonth() || paid !== 0).toReversed()
-  const hasMoved = new Set(shown.map(({ home }) => home)).size > 1
-  const stands = ({ due, paid }: (typeof shown)[number]) => {
+  const visibleMonths = account.months.filter(({ month, paid }) => month <= thisMonth() || paid !== 0).toReversed()
+  const hasMoved = new Set(visibleMonths.map(({ home }) => home)).size > 1
+  const formatStatus = ({ due, paid }: (typeof visibleMonths)[number]) => {
     if (paid > due) return t('dues.month.over', { amount: yuan(paid - due) })
     if (due === 0) return t('dues.month.free')
     return paid === due ? t('dues.month.paid', { amount: yuan(paid) }) : t('dues.month.open', { amount: yuan(due - paid) })
   }
-  return [...Map.groupBy(shown, ({ month }) => month.slice(0, 4))].map(([year, ofYear], n) => (
+  return [...Map.groupBy(visibleMonths, ({ month }) => month.slice(0, 4))].map(([year, ofYear], n) => (
     <details key={year} className="card dues-year" open={n === 0}>
       <summary>{t('dues.monthsOf', { year })}</summary>
       <ul className="dues-lines">
@@ -63,7 +63,7 @@ export function Months({ account }: { account: Account }) {
               {months(each.month)}
               {hasMoved && <small>{each.home}</small>}
             </span>
-            <span className={each.paid < each.due ? 'wait' : 'ok'}>{stands(each)}</span>
+            <span className={each.paid < each.due ? 'wait' : 'ok'}>{formatStatus(each)}</span>
           </li>
         ))}
       </ul>
@@ -75,7 +75,7 @@ export function Months({ account }: { account: Account }) {
  * @param named whether to show the member's name on each entry
  * @param renderActs renders an entry's actions
  */
-export function Entries({
+export function LedgerEntries({
   entries,
   named = false,
   renderActs,
@@ -91,19 +91,25 @@ export function Entries({
       {entries.map((entry) => {
         const { id, kind, name, on, fen, way, use, through, note, byName, reverses, reversed } = entry
         const paid = entry.months.filter((part) => part.fen > 0 === (reverses === null))
-        const what = [
+        const titleParts = [
           reverses !== null && t('dues.reversal'),
           named && name,
           paid[0] && months(paid[0].month, paid.at(-1)?.month),
           t(use === null ? entryKinds.words[kind] : uses.words[use]),
         ]
-        const more = [showDay(on, language), way && t(ways.words[way]), through && t('dues.through', { name: through }), byName, note]
+        const detailParts = [
+          formatDate(on, language),
+          way && t(ways.words[way]),
+          through && t('dues.through', { name: through }),
+          byName,
+          note,
+        ]
         return (
           <li key={id}>
             <div className="dues-line">
               <span>
-                {what.filter(Boolean).join(' ')}
-                <small>{more.filter(Boolean).join(' · ')}</small>
+                {titleParts.filter(Boolean).join(' ')}
+                <small>{detailParts.filter(Boolean).join(' · ')}</small>
               </span>
               <b>{reversed ? t('dues.reversed', { amount: yuan(fen) }) : yuan(fen)}</b>
             </div>
@@ -116,7 +122,7 @@ export function Entries({
 }
 
 /** Shows an organisation's published yearly dues statement. */
-export function Published({ year, children }: { year: z.output<typeof DuesPublication>; children?: ReactNode }) {
+export function PublishedStatement({ year, children }: { year: z.output<typeof DuesPublication>; children?: ReactNode }) {
   const t = useT()
   const language = useLanguage()
   const lines = [
@@ -138,15 +144,15 @@ export function Published({ year, children }: { year: z.output<typeof DuesPublic
     <section className="card">
       <h2>{t('dues.year.title', { name: year.organisationName, year: year.year })}</h2>
       <ul className="dues-lines">
-        {lines.map(([words, fen]) => (
-          <li key={words} className="dues-line">
-            <span>{words}</span>
+        {lines.map(([label, fen]) => (
+          <li key={label} className="dues-line">
+            <span>{label}</span>
             <span>{yuan(fen)}</span>
           </li>
         ))}
       </ul>
       {year.withheld && <p className="quiet">{t('dues.year.withheld')}</p>}
-      <p className="quiet">{t('dues.year.by', { name: year.byName, day: showDay(year.on, language) })}</p>
+      <p className="quiet">{t('dues.year.by', { name: year.byName, day: formatDate(year.on, language) })}</p>
       {children}
     </section>
   )

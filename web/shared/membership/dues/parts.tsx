@@ -5,9 +5,9 @@ import { callForFile, type Input, type Problem } from '../../client.ts'
 import { newId } from '../../device.ts'
 import { useT } from '../../i18n.ts'
 import { useAsyncAction } from '../../query.ts'
-import { useFile } from '../../download.ts'
+import { useFileDownload } from '../../download.ts'
 
-export function Refused({ problem }: { problem: Problem | null }) {
+export function DuesErrorMessage({ problem }: { problem: Problem | null }) {
   if (problem === null) return null
   return (
     <p className="bad" role="alert">
@@ -16,7 +16,7 @@ export function Refused({ problem }: { problem: Problem | null }) {
   )
 }
 
-interface AskProps {
+interface DuesFieldProps {
   label: string
   /** The name of an uncontrolled field. For a controlled field, pass `onChange` instead. */
   name?: string
@@ -27,7 +27,7 @@ interface AskProps {
   optional?: boolean
 }
 
-export function Ask({ label, name, value, onChange, options, type, optional = false }: AskProps) {
+export function DuesField({ label, name, value, onChange, options, type, optional = false }: DuesFieldProps) {
   const t = useT()
   const control = {
     name,
@@ -59,23 +59,23 @@ export function Ask({ label, name, value, onChange, options, type, optional = fa
   )
 }
 
-interface SendingProps {
+interface DuesFormProps {
   act: string
   ready?: boolean
   /**
    * Submits the form. The first argument reads a field by name. `id` stays the same until the request succeeds, which makes retries
    * idempotent.
    */
-  send: (said: (name: string) => string, id: string) => Promise<unknown>
+  send: (field: (name: string) => string, id: string) => Promise<unknown>
   onDone?: () => void
   children?: ReactNode
 }
 
 /** A form with a submit button labelled `act`. */
-export function Sending({ act, ready = true, send, onDone, children }: SendingProps) {
+export function DuesForm({ act, ready = true, send, onDone, children }: DuesFormProps) {
   const [id, setId] = useState(newId)
   const { run, busy, problem } = useAsyncAction((fields: FormData) => send((name) => (fields.get(name) as string | null)?.trim() ?? '', id))
-  const beginAnew = () => {
+  const resetForm = () => {
     setId(newId())
     onDone?.()
   }
@@ -84,11 +84,11 @@ export function Sending({ act, ready = true, send, onDone, children }: SendingPr
       key={id}
       onSubmit={(event) => {
         event.preventDefault()
-        run(new FormData(event.currentTarget)).then(beginAnew, () => {})
+        run(new FormData(event.currentTarget)).then(resetForm, () => {})
       }}
     >
       {children}
-      <Refused problem={problem} />
+      <DuesErrorMessage problem={problem} />
       <button type="submit" className="button" disabled={busy || !ready}>
         {act}
       </button>
@@ -97,12 +97,12 @@ export function Sending({ act, ready = true, send, onDone, children }: SendingPr
 }
 
 /** A collapsed form for rare actions. It renders its fields when opened and closes after a successful submit. */
-export function Seldom({ title, ...sending }: SendingProps & { title: string }) {
+export function CollapsibleForm({ title, ...sending }: DuesFormProps & { title: string }) {
   const [open, setOpen] = useState(false)
   return (
     <details open={open} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{title}</summary>
-      {open && <Sending {...sending} onDone={() => setOpen(false)} />}
+      {open && <DuesForm {...sending} onDone={() => setOpen(false)} />}
     </details>
   )
 }
@@ -111,16 +111,16 @@ export function Seldom({ title, ...sending }: SendingProps & { title: string }) 
  * A button that downloads a file.
  * @param of extra text for screen readers, to distinguish buttons with the same label
  */
-export function Take<O extends Operation>(props: { words: string; of?: string; operation: O; input: Input<O> }) {
+export function DuesDownloadButton<O extends Operation>(props: { words: string; of?: string; operation: O; input: Input<O> }) {
   const { words, of, operation, input } = props
-  const { take, taking, problem } = useFile<true>(() => callForFile(operation, input))
+  const { take, taking, problem } = useFileDownload<true>(() => callForFile(operation, input))
   return (
     <>
       <button type="button" className="text" disabled={taking} onClick={() => take(true)}>
         {words}
         <span className="unseen">{of}</span>
       </button>
-      <Refused problem={problem} />
+      <DuesErrorMessage problem={problem} />
     </>
   )
 }

@@ -1,5 +1,5 @@
 /** Words and styles of 党费 come with its pages, not with the first visit. */
-import { inYuan, monthsInWords, type RuleContext } from '#rules'
+import { formatFenAsYuan, formatMonthRange, type RuleContext } from '#rules'
 import { dayOf } from '../../dates.ts'
 import { addTranslations, translate } from '../../i18n.ts'
 import en from './i18n/dues.en.json'
@@ -9,8 +9,8 @@ import './dues.css'
 
 addTranslations({ dues: zh }, { dues: en })
 
-export const yuan = (fen: number): string => translate('dues.yuan', { amount: inYuan(fen) })
-export const months = (first: string, last = first): string => translate(monthsInWords(first, last))
+export const yuan = (fen: number): string => translate('dues.yuan', { amount: formatFenAsYuan(fen) })
+export const months = (first: string, last = first): string => translate(formatMonthRange(first, last))
 const today = (): string => dayOf(new Date())
 export const thisMonth = (): string => today().slice(0, 7)
 export const paidWords = (until: string | null): string =>

@@ -4,18 +4,18 @@
  */
 import { useState } from 'react'
 import { electedOffices, exclusionReasons } from '#contract/membership/elections'
-import { leastCandidates, type Slate, slateAmiss, type RuleContext } from '#rules'
+import { minCandidates, type Slate, validateSlate, type RuleContext } from '#rules'
 import { dayOf } from '../../dates.ts'
 import { useT } from '../../i18n.ts'
-import { Form, Line, One, type Sending, Some, Sums } from './controls.tsx'
+import { ElectionForm, LabelledInput, SingleSelect, type SubmitProps, ChipMultiSelect, CalculationNotes } from './controls.tsx'
 import { called, type Election } from './translations.ts'
 
-export function Nominating({ election, when, sending }: { election: Election; when: RuleContext; sending: Sending }) {
+export function NominationForm({ election, when, sending }: { election: Election; when: RuleContext; sending: SubmitProps }) {
   const t = useT()
   const { course, day, names, nomination, left } = election
   const { committee, elected, open, plan } = course
   const heads = [plan.leader, ...elected.flatMap(({ office, memberId }) => (office === 'MEMBER' ? [] : [memberId]))]
-  const [pressed, setPressed] = useState<Slate>(() => {
+  const [selected, setSelected] = useState<Slate>(() => {
     const before = (office: keyof Slate) =>
       nomination?.candidates[office].filter((id) => !left.some(({ memberId }) => memberId === id)) ?? []
     return { MEMBER: before('MEMBER'), SECRETARY: before('SECRETARY'), DEPUTY: before('DEPUTY') }
@@ -25,36 +25,36 @@ export function Nominating({ election, when, sending }: { election: Election; wh
   )
   const members = open.MEMBER === 0 ? [] : day.electable.filter((id) => !committee?.includes(id))
   const leaders = day.electable.filter(
-    (id) => !heads.includes(id) && (committee === null || committee.includes(id) || (members.includes(id) && pressed.MEMBER.includes(id))),
+    (id) => !heads.includes(id) && (committee === null || committee.includes(id) || (members.includes(id) && selected.MEMBER.includes(id))),
   )
-  const among = { MEMBER: members, SECRETARY: open.SECRETARY === 0 ? [] : leaders, DEPUTY: open.DEPUTY === 0 ? [] : leaders }
-  const chosen = (office: keyof Slate) => pressed[office].filter((id) => among[office].includes(id))
+  const eligible = { MEMBER: members, SECRETARY: open.SECRETARY === 0 ? [] : leaders, DEPUTY: open.DEPUTY === 0 ? [] : leaders }
+  const chosen = (office: keyof Slate) => selected[office].filter((id) => eligible[office].includes(id))
   const candidates = { MEMBER: chosen('MEMBER'), SECRETARY: chosen('SECRETARY'), DEPUTY: chosen('DEPUTY') }
   const others = day.electable.filter((id) => !Object.values(candidates).flat().includes(id))
   const exclusions = others.flatMap((memberId) => (memberId in reasons ? [{ memberId, reason: reasons[memberId] ?? '' }] : []))
-  const fault = slateAmiss(course, candidates, day.electable, when)
-  const need = leastCandidates(open.MEMBER, when).need
+  const fault = validateSlate(course, candidates, day.electable, when)
+  const need = minCandidates(open.MEMBER, when).need
   return (
-    <Form {...sending} answers={fault === undefined ? { slate: { candidates, exclusions } } : null}>
+    <ElectionForm {...sending} answers={fault === undefined ? { slate: { candidates, exclusions } } : null}>
       {electedOffices.map(
         (office) =>
-          among[office].length > 0 && (
-            <Some
+          eligible[office].length > 0 && (
+            <ChipMultiSelect
               key={office}
               label={t(`elections.nominate.${office}`, { need, chosen: candidates.MEMBER.length })}
-              ids={among[office]}
+              ids={eligible[office]}
               names={names}
               numbered={office !== 'MEMBER'}
               chosen={candidates[office]}
-              onChange={(ids) => setPressed({ ...pressed, [office]: ids })}
+              onChange={(ids) => setSelected({ ...selected, [office]: ids })}
             />
           ),
       )}
-      <Sums sums={[fault]} />
+      <CalculationNotes sums={[fault]} />
       <details open={exclusions.length > 0 || undefined}>
         <summary>{t('elections.nominate.cannotCome')}</summary>
         <div className="stack">
-          <Some
+          <ChipMultiSelect
             label={t('elections.nominate.whom')}
             ids={others}
             names={names}
@@ -62,7 +62,7 @@ export function Nominating({ election, when, sending }: { election: Election; wh
             onChange={(ids) => setReasons(Object.fromEntries(ids.map((id) => [id, reasons[id] ?? ''])))}
           />
           {exclusions.map(({ memberId, reason }) => (
-            <One
+            <SingleSelect
               key={memberId}
               label={t('elections.nominate.why', { name: names[memberId] })}
               required
@@ -74,7 +74,7 @@ export function Nominating({ election, when, sending }: { election: Election; wh
           ))}
         </div>
       </details>
-    </Form>
+    </ElectionForm>
   )
 }
 
@@ -95,29 +95,29 @@ export function SlateFacts({ election, slate }: { election: Election; slate: Sla
   )
 }
 
-export function Consenting({ election, sending }: { election: Election; sending: Sending }) {
+export function CandidateApprovalForm({ election, sending }: { election: Election; sending: SubmitProps }) {
   const t = useT()
   const { nomination, names, obstacles } = election
-  const asked = nomination?.exclusions ?? []
-  const [excluded, setExcluded] = useState(asked.map(({ memberId }) => memberId))
+  const requestedExclusions = nomination?.exclusions ?? []
+  const [excluded, setExcluded] = useState(requestedExclusions.map(({ memberId }) => memberId))
   const [on, setOn] = useState(() => dayOf(new Date()))
   return (
-    <Form {...sending} answers={obstacles.length > 0 ? null : { consent: { on, excluded } }}>
+    <ElectionForm {...sending} answers={obstacles.length > 0 ? null : { consent: { on, excluded } }}>
       <h2>{t('elections.candidates')}</h2>
       {nomination && <SlateFacts election={election} slate={nomination.candidates} />}
-      {asked.length > 0 && (
-        <Some
+      {requestedExclusions.length > 0 && (
+        <ChipMultiSelect
           label={t('elections.consent.excluded')}
-          ids={asked.map(({ memberId }) => memberId)}
+          ids={requestedExclusions.map(({ memberId }) => memberId)}
           names={Object.fromEntries(
-            asked.map(({ memberId, reason }) => [memberId, `${names[memberId]} · ${t(exclusionReasons.words[reason])}`]),
+            requestedExclusions.map(({ memberId, reason }) => [memberId, `${names[memberId]} · ${t(exclusionReasons.words[reason])}`]),
           )}
           chosen={excluded}
           onChange={setExcluded}
         />
       )}
-      <Line label={t('elections.consent.on')} type="date" value={on} onChange={setOn} />
-      <Sums sums={obstacles} isBad />
-    </Form>
+      <LabelledInput label={t('elections.consent.on')} type="date" value={on} onChange={setOn} />
+      <CalculationNotes sums={obstacles} isBad />
+    </ElectionForm>
   )
 }

@@ -2,36 +2,36 @@
 import type { ComponentType } from 'react'
 import { getCaseFile } from '#contract/core/caseDocuments'
 import { dropOutReasons, exclusionReasons, getElection, getElectionPaper } from '#contract/membership/elections'
-import { judgeCount, type Slate, type RuleContext } from '#rules'
+import { evaluateCount, type Slate, type RuleContext } from '#rules'
 import { Attachments } from '../../core/cases/Attachments.tsx'
-import { type CaseShown, latestTo } from '../../core/cases/said.ts'
+import { type CaseDetail, latestFormAnswers } from '../../core/cases/caseAnswers.ts'
 import { callForFile } from '../../client.ts'
 import { dynamicKey, useLocalize, useT } from '../../i18n.ts'
-import type { PlaceLinkProps } from '../../PlaceLink.tsx'
+import type { CrossAppLinkProps } from '../../CrossAppLink.tsx'
 import { useOperation } from '../../query.ts'
 import { useSession } from '../../session.tsx'
 import { Failed, Loading } from '../../states.tsx'
-import { useFile } from '../../download.ts'
+import { useFileDownload } from '../../download.ts'
 import { SlateFacts } from './Candidates.tsx'
-import { Sums } from './controls.tsx'
+import { CalculationNotes } from './controls.tsx'
 import { called, type Election, roundInWords } from './translations.ts'
 
-interface PartProps {
+interface ElectionPartProps {
   organisationId: string
-  whole: CaseShown
-  PlaceLink: ComponentType<PlaceLinkProps>
+  whole: CaseDetail
+  PlaceLink: ComponentType<CrossAppLinkProps>
 }
 
 /** Remounts, and so refetches, after any user takes a step. */
-export const ElectionPart = (props: PartProps) => <Part key={props.whole.entries.length} {...props} />
+export const ElectionPart = (props: ElectionPartProps) => <ElectionDetails key={props.whole.entries.length} {...props} />
 
-function Part({ organisationId, whole, PlaceLink }: PartProps) {
+function ElectionDetails({ organisationId, whole, PlaceLink }: ElectionPartProps) {
   const t = useT()
   const localize = useLocalize()
   const { post } = useSession()
   const params = { organisationId, caseId: whole.id }
   const { data: election, error, refetch } = useOperation(getElection, { params, query: {} }, { staleTime: 0 })
-  const papers = useFile((paper: string) => callForFile(getElectionPaper, { params, query: { paper } }))
+  const download = useFileDownload((paper: string) => callForFile(getElectionPaper, { params, query: { paper } }))
   if (election === undefined) return error ? <Failed problem={error} retry={() => void refetch()} /> : <Loading />
   const { course, nomination, names, sheets, left, obstacles, day, consented } = election
   const { round, elected } = course
@@ -49,7 +49,7 @@ function Part({ organisationId, whole, PlaceLink }: PartProps) {
           {isToPlan && meetOn >= day.on && (
             <PlaceLink href={`/meetings/plan?kind=GENERAL_MEETING&day=${meetOn}`}>{t('elections.toPlan')}</PlaceLink>
           )}
-          <Sums sums={obstacles.length > 0 ? obstacles : isAdvised ? election.advice : []} isBad={obstacles.length > 0} />
+          <CalculationNotes sums={obstacles.length > 0 ? obstacles : isAdvised ? election.advice : []} isBad={obstacles.length > 0} />
         </section>
       )}
       {elected.length > 0 && (
@@ -84,20 +84,20 @@ function Part({ organisationId, whole, PlaceLink }: PartProps) {
               key={paper}
               type="button"
               className="button outline small"
-              disabled={papers.taking !== undefined}
-              onClick={() => papers.take(paper)}
+              disabled={download.taking !== undefined}
+              onClick={() => download.take(paper)}
             >
               {localize(words)}
             </button>
           ))}
         </div>
-        {papers.problem && (
+        {download.problem && (
           <p className="bad" role="alert">
-            {papers.problem.message}
+            {download.problem.message}
           </p>
         )}
         <Attachments
-          answers={latestTo(whole.entries, 'signed')}
+          answers={latestFormAnswers(whole.entries, 'signed')}
           fetch={(fileId) => callForFile(getCaseFile, { params: { ...params, fileId } })}
         />
       </section>
@@ -107,13 +107,13 @@ function Part({ organisationId, whole, PlaceLink }: PartProps) {
         </p>
       ))}
       {sheets.toReversed().map((sheet) => (
-        <Counted key={sheet.entryId} election={election} sheet={sheet} when={{ on: whole.openedOn, at: whole.county }} />
+        <TallyResult key={sheet.entryId} election={election} sheet={sheet} when={{ on: whole.openedOn, at: whole.county }} />
       ))}
     </div>
   )
 }
 
-function Counted({
+function TallyResult({
   election,
   sheet: { round, sitting, tally, struck, notes },
   when,
@@ -124,7 +124,7 @@ function Counted({
 }) {
   const t = useT()
   const localize = useLocalize()
-  const { lines, sums, isVoid } = judgeCount(round, sitting, tally, when)
+  const { lines, sums, isVoid } = evaluateCount(round, sitting, tally, when)
   return (
     <section className="card">
       <h2>
@@ -136,7 +136,7 @@ function Counted({
           <span className={result === 'ELECTED' && !struck ? 'ok' : 'quiet'}>{localize(why)}</span>
         </p>
       ))}
-      <Sums sums={[...notes, ...sums]} isBad={isVoid} />
+      <CalculationNotes sums={[...notes, ...sums]} isBad={isVoid} />
     </section>
   )
 }

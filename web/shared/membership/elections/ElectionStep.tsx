@@ -3,25 +3,25 @@ import { type ComponentType, useEffect, useState } from 'react'
 import { takeStep } from '#contract/core/cases'
 import { dropOutReasons, getElection } from '#contract/membership/elections'
 import { seatRoles } from '#contract/directory/organisations'
-import { judgeSitting, tellersAmiss, tellersAmong, type RuleContext } from '#rules'
-import type { CaseShown } from '../../core/cases/said.ts'
+import { evaluateSitting, validateTellers, listEligibleTellers, type RuleContext } from '#rules'
+import type { CaseDetail } from '../../core/cases/caseAnswers.ts'
 import { newId } from '../../device.ts'
 import { useLocalize, useT } from '../../i18n.ts'
-import { keepDraft } from '../../offline/drafts.ts'
-import type { PlaceLinkProps } from '../../PlaceLink.tsx'
+import { saveDraft } from '../../offline/drafts.ts'
+import type { CrossAppLinkProps } from '../../CrossAppLink.tsx'
 import { useAction, useOperation } from '../../query.ts'
 import { useSession } from '../../session.tsx'
 import { Failed, Loading } from '../../states.tsx'
-import { Consenting, Nominating } from './Candidates.tsx'
-import { Figure, Form, Line, One, type Sending, Some, Sums } from './controls.tsx'
-import { Counting } from './Counting.tsx'
+import { CandidateApprovalForm, NominationForm } from './Candidates.tsx'
+import { CountInput, ElectionForm, LabelledInput, SingleSelect, type SubmitProps, ChipMultiSelect, CalculationNotes } from './controls.tsx'
+import { TallyForm } from './TallyForm.tsx'
 import { called, type Election } from './translations.ts'
 
 interface StepProps {
   organisationId: string
-  whole: CaseShown
-  step: CaseShown['steps'][number]
-  PlaceLink: ComponentType<PlaceLinkProps>
+  whole: CaseDetail
+  step: CaseDetail['steps'][number]
+  PlaceLink: ComponentType<CrossAppLinkProps>
   onDone: () => void
 }
 
@@ -50,7 +50,7 @@ export function ElectionStep({ organisationId, whole, step, PlaceLink, onDone }:
       // The form shows the error above its button.
       return
     }
-    keepDraft(accountId, draft, null)
+    saveDraft(accountId, draft, null)
     onDone()
   }
   const shared = {
@@ -59,28 +59,28 @@ export function ElectionStep({ organisationId, whole, step, PlaceLink, onDone }:
     sending: { act: localize(step.words), busy, problem, send: (answers: Record<string, unknown>) => void send(answers) },
   }
   const { round, sitting } = election.course
-  if (step.form === 'slate') return <Nominating {...shared} />
-  if (step.form === 'consent') return <Consenting {...shared} />
-  if (step.form === 'duties') return <Reporting {...shared} />
-  if (step.form === 'leaving') return <Leaving {...shared} />
+  if (step.form === 'slate') return <NominationForm {...shared} />
+  if (step.form === 'consent') return <CandidateApprovalForm {...shared} />
+  if (step.form === 'duties') return <ResultReportForm {...shared} />
+  if (step.form === 'leaving') return <WithdrawalForm {...shared} />
   if (step.form === 'sitting')
-    return <Meeting {...shared} on={on ?? election.day.on} onDay={setOn} PlaceLink={PlaceLink} at={whole.organisationId ?? ''} />
+    return <SittingForm {...shared} on={on ?? election.day.on} onDay={setOn} PlaceLink={PlaceLink} at={whole.organisationId ?? ''} />
   // After submission, do not show the next round's form in its place.
   return round === null || sitting === null || whole.entries.length !== seen ? (
     <Loading />
   ) : (
-    <Counting {...shared} round={round} sitting={sitting} draft={draft} />
+    <TallyForm {...shared} round={round} sitting={sitting} draft={draft} />
   )
 }
 
 interface FormProps {
   election: Election
   when: RuleContext
-  sending: Sending
+  sending: SubmitProps
 }
 
 /** Counts attendance from that day's roll call or, if there is no gathering, from the absentees that the user selects. */
-function Meeting({
+function SittingForm({
   election,
   when,
   sending,
@@ -95,23 +95,25 @@ function Meeting({
   const consented = isGeneral ? election.consented : []
   const [absent, setAbsent] = useState(consented)
   const [agree, setAgree] = useState('')
-  const [pressed, setPressed] = useState<{ scrutineers?: string[]; counters?: string[] }>({})
+  const [selected, setSelected] = useState<{ scrutineers?: string[]; counters?: string[] }>({})
   const present = day.electors.filter((id) => (day.gathering === null ? !absent.includes(id) : day.gathering.present.includes(id)))
-  const { met, away, sums } = judgeSitting({ electors: day.electors, present, consented, agree: Number(agree) }, when)
-  const able = tellersAmong(course, present, day.electable)
-  const scrutineers = (pressed.scrutineers ?? (able.length === 1 ? able : [])).filter((id) => able.includes(id))
-  const others = able.filter((id) => !scrutineers.includes(id))
-  const counters = (pressed.counters ?? []).filter((id) => others.includes(id))
-  const fault = tellersAmiss({ scrutineers, counters }, able, when)
+  const { met, away, sums } = evaluateSitting({ electors: day.electors, present, consented, agree: Number(agree) }, when)
+  const eligibleTellers = listEligibleTellers(course, present, day.electable)
+  const scrutineers = (selected.scrutineers ?? (eligibleTellers.length === 1 ? eligibleTellers : [])).filter((id) =>
+    eligibleTellers.includes(id),
+  )
+  const others = eligibleTellers.filter((id) => !scrutineers.includes(id))
+  const counters = (selected.counters ?? []).filter((id) => others.includes(id))
+  const fault = validateTellers({ scrutineers, counters }, eligibleTellers, when)
   return (
-    <Form
+    <ElectionForm
       {...sending}
       act={t('elections.meet.send')}
       answers={met && fault === undefined ? { sitting: { on, absent, agree: Number(agree), scrutineers, counters } } : null}
     >
-      <Line label={t(isGeneral ? 'elections.meet.general' : 'elections.meet.committee')} type="date" value={on} onChange={onDay} />
+      <LabelledInput label={t(isGeneral ? 'elections.meet.general' : 'elections.meet.committee')} type="date" value={on} onChange={onDay} />
       {day.gathering === null ? (
-        <Some label={t('elections.meet.absent')} ids={day.electors} names={names} chosen={absent} onChange={setAbsent} />
+        <ChipMultiSelect label={t('elections.meet.absent')} ids={day.electors} names={names} chosen={absent} onChange={setAbsent} />
       ) : (
         <p>
           {t('elections.meet.byRoll', { title: day.gathering.title })}{' '}
@@ -119,49 +121,49 @@ function Meeting({
         </p>
       )}
       {away.length > 0 && (
-        <Figure label={t('elections.meet.agree', { names: called(election, away) })} required value={agree} onChange={setAgree} />
+        <CountInput label={t('elections.meet.agree', { names: called(election, away) })} required value={agree} onChange={setAgree} />
       )}
-      <Sums sums={away.length > 0 && agree === '' ? sums.slice(-1) : sums} isBad={!met} />
-      <Some
+      <CalculationNotes sums={away.length > 0 && agree === '' ? sums.slice(-1) : sums} isBad={!met} />
+      <ChipMultiSelect
         label={t('elections.meet.scrutineers')}
-        ids={able}
+        ids={eligibleTellers}
         names={names}
         chosen={scrutineers}
-        onChange={(ids) => setPressed({ counters, scrutineers: ids })}
+        onChange={(ids) => setSelected({ counters, scrutineers: ids })}
       />
       {others.length > 0 && (
-        <Some
+        <ChipMultiSelect
           label={t('elections.meet.counters')}
           ids={others}
           names={names}
           chosen={counters}
-          onChange={(ids) => setPressed({ scrutineers, counters: ids })}
+          onChange={(ids) => setSelected({ scrutineers, counters: ids })}
         />
       )}
-      <Sums sums={[met ? fault : undefined]} />
-    </Form>
+      <CalculationNotes sums={[met ? fault : undefined]} />
+    </ElectionForm>
   )
 }
 
 /** Assigns committee duties (委员分工), which are submitted with the result report. */
-function Reporting({ election, sending }: FormProps) {
+function ResultReportForm({ election, sending }: FormProps) {
   const t = useT()
   const { course, names, obstacles } = election
   const [roles, setRoles] = useState<Record<string, string>>(() =>
     Object.fromEntries(election.duties.map(({ memberId, role }) => [memberId, role])),
   )
   const ids = course.elected.map(({ memberId }) => memberId)
-  const plain = course.elected.flatMap(({ office, memberId }) =>
+  const ordinaryMembers = course.elected.flatMap(({ office, memberId }) =>
     office === 'MEMBER' && ids.lastIndexOf(memberId) === ids.indexOf(memberId) ? [memberId] : [],
   )
-  const duties = plain.flatMap((memberId) => (roles[memberId] ? [{ memberId, role: roles[memberId] }] : []))
+  const duties = ordinaryMembers.flatMap((memberId) => (roles[memberId] ? [{ memberId, role: roles[memberId] }] : []))
   // Skip the secretary, the deputy and the ordinary member.
   const offered = seatRoles.slice(2, -1)
   return (
-    <Form {...sending} answers={obstacles.length > 0 ? null : { duties }}>
-      <p>{t(plain.length > 0 ? 'elections.report.duties' : 'elections.report.ready')}</p>
-      {plain.map((id) => (
-        <Some
+    <ElectionForm {...sending} answers={obstacles.length > 0 ? null : { duties }}>
+      <p>{t(ordinaryMembers.length > 0 ? 'elections.report.duties' : 'elections.report.ready')}</p>
+      {ordinaryMembers.map((id) => (
+        <ChipMultiSelect
           key={id}
           label={names[id] ?? ''}
           ids={offered}
@@ -170,27 +172,27 @@ function Reporting({ election, sending }: FormProps) {
           onChange={(chosen) => setRoles({ ...roles, [id]: chosen.at(-1) ?? '' })}
         />
       ))}
-      <Sums sums={obstacles} isBad />
-    </Form>
+      <CalculationNotes sums={obstacles} isBad />
+    </ElectionForm>
   )
 }
 
-function Leaving({ election, sending }: FormProps) {
+function WithdrawalForm({ election, sending }: FormProps) {
   const t = useT()
   const { round, slate, elected } = election.course
   const [leaving, setLeaving] = useState({ memberId: '', reason: '' })
-  const standing = round === null ? [] : [...round.candidates, ...Object.values(slate ?? {}).flat()]
+  const candidates = round === null ? [] : [...round.candidates, ...Object.values(slate ?? {}).flat()]
   return (
-    <Form {...sending} act={t('elections.leave.send')} answers={{ leaving }}>
-      <One
+    <ElectionForm {...sending} act={t('elections.leave.send')} answers={{ leaving }}>
+      <SingleSelect
         label={t('elections.leave.who')}
         required
-        ids={[...new Set([...elected.map(({ memberId }) => memberId), ...standing])]}
+        ids={[...new Set([...elected.map(({ memberId }) => memberId), ...candidates])]}
         names={election.names}
         chosen={leaving.memberId}
         onChange={(memberId) => setLeaving({ ...leaving, memberId })}
       />
-      <One
+      <SingleSelect
         label={t('elections.leave.why')}
         required
         ids={dropOutReasons}
@@ -199,6 +201,6 @@ function Leaving({ election, sending }: FormProps) {
         onChange={(reason) => setLeaving({ ...leaving, reason })}
       />
       <p className="quiet">{t('elections.leave.then')}</p>
-    </Form>
+    </ElectionForm>
   )
 }

@@ -5,7 +5,7 @@ import type { Problem } from '../../client.ts'
 import { useLocalize, useT } from '../../i18n.ts'
 
 /** On Enter, moves focus to the next empty required field. */
-function moveOn(event: KeyboardEvent<HTMLInputElement>): void {
+function focusNextEmpty(event: KeyboardEvent<HTMLInputElement>): void {
   if (event.key !== 'Enter') return
   event.preventDefault()
   const all = [...(event.currentTarget.form?.querySelectorAll<HTMLInputElement>('input[required], [type=submit]') ?? [])]
@@ -13,7 +13,7 @@ function moveOn(event: KeyboardEvent<HTMLInputElement>): void {
   later.find(({ value }) => value === '')?.focus()
 }
 
-interface FigureProps {
+interface CountInputProps {
   label: string
   /** The candidate's name, for screen readers. */
   of?: string | undefined
@@ -23,7 +23,7 @@ interface FigureProps {
   required?: boolean
 }
 
-export function Figure({ label, of, value, onChange, isWrong = false, required = false }: FigureProps) {
+export function CountInput({ label, of, value, onChange, isWrong = false, required = false }: CountInputProps) {
   return (
     <label>
       <span className="quiet">{label}</span>
@@ -37,19 +37,19 @@ export function Figure({ label, of, value, onChange, isWrong = false, required =
         aria-invalid={isWrong}
         value={value}
         onFocus={({ target }) => target.select()}
-        onKeyDown={moveOn}
+        onKeyDown={focusNextEmpty}
         onChange={({ target }) => onChange(target.value.normalize('NFKC').replaceAll(/\D/g, ''))}
       />
     </label>
   )
 }
 
-export function Line({
+export function LabelledInput({
   label,
   type = 'text',
   value,
   onChange,
-}: Pick<FigureProps, 'label' | 'value' | 'onChange'> & { type?: 'text' | 'date' }) {
+}: Pick<CountInputProps, 'label' | 'value' | 'onChange'> & { type?: 'text' | 'date' }) {
   return (
     <label>
       <span className="quiet">{label}</span>
@@ -58,31 +58,31 @@ export function Line({
   )
 }
 
-interface ChoosingProps {
+interface SelectProps {
   label: string
   ids: readonly string[]
   names: Readonly<Record<string, string>>
 }
 
 /** With more names than this, a search box is shown. */
-const mostShown = 50
+const maxVisibleOptions = 50
 
 /** A multi-select that keeps the order of selection. */
-export function Some({
+export function ChipMultiSelect({
   label,
   ids,
   names,
   chosen,
   onChange,
   numbered = false,
-}: ChoosingProps & { chosen: readonly string[]; onChange: (ids: string[]) => void; numbered?: boolean }) {
+}: SelectProps & { chosen: readonly string[]; onChange: (ids: string[]) => void; numbered?: boolean }) {
   const t = useT()
   const [typed, setTyped] = useState('')
-  const found = ids.filter((id) => names[id]?.includes(typed)).slice(0, mostShown)
+  const found = ids.filter((id) => names[id]?.includes(typed)).slice(0, maxVisibleOptions)
   return (
     <fieldset>
       <legend>{label}</legend>
-      {ids.length > mostShown && (
+      {ids.length > maxVisibleOptions && (
         <input
           type="search"
           aria-label={t('elections.find')}
@@ -112,14 +112,14 @@ export function Some({
 }
 
 /** A single select. An empty string means no selection. */
-export function One({
+export function SingleSelect({
   label,
   ids,
   names,
   chosen,
   onChange,
   required = false,
-}: ChoosingProps & { chosen: string; onChange: (id: string) => void; required?: boolean }) {
+}: SelectProps & { chosen: string; onChange: (id: string) => void; required?: boolean }) {
   return (
     <label>
       <span className="quiet">{label}</span>
@@ -136,7 +136,7 @@ export function One({
 }
 
 /** Shows calculation messages in a live region as the user types. */
-export function Sums({ sums, isBad = false }: { sums: readonly (LocalizedText | undefined)[]; isBad?: boolean }) {
+export function CalculationNotes({ sums, isBad = false }: { sums: readonly (LocalizedText | undefined)[]; isBad?: boolean }) {
   const localize = useLocalize()
   return (
     <div className={sums.some(Boolean) ? 'inset' : 'unseen'} aria-live="polite">
@@ -152,7 +152,7 @@ export function Sums({ sums, isBad = false }: { sums: readonly (LocalizedText | 
   )
 }
 
-export interface Sending {
+export interface SubmitProps {
   act: string
   busy: boolean
   problem: Problem | null
@@ -160,14 +160,14 @@ export interface Sending {
 }
 
 /** @param answers null while the input is invalid, which disables the submit button */
-export function Form({
+export function ElectionForm({
   act,
   busy,
   problem,
   send,
   answers,
   children,
-}: Sending & { answers: Record<string, unknown> | null; children: ReactNode }) {
+}: SubmitProps & { answers: Record<string, unknown> | null; children: ReactNode }) {
   return (
     <form
       className="election card"

@@ -2,14 +2,14 @@
 import type { z } from 'zod'
 import type { Duty as DutyShape } from '#contract/party-life/duties'
 import type { GatheringRow as RowShape } from '#contract/party-life/meetings'
-import { cheapestWay, type Way } from '#rules'
+import { suggestForDuty, type DutySuggestion } from '#rules'
 import { dayOf } from '../../dates.ts'
 
 export type Duty = z.output<typeof DutyShape>
 type GatheringRow = z.output<typeof RowShape>
 
 /** A gathering in the form that the rules need, with its original row. */
-interface Planned {
+interface PlannedGathering {
   title: string
   state: string
   day: string
@@ -18,33 +18,37 @@ interface Planned {
 }
 
 /** Suggests the easiest way to meet a duty. Returns undefined for duties that no gathering meets. */
-export function wayOf(duty: Duty, gatherings: readonly GatheringRow[], now: string): Way<Planned> | undefined {
+export function suggestDutyAction(
+  duty: Duty,
+  gatherings: readonly GatheringRow[],
+  now: string,
+): DutySuggestion<PlannedGathering> | undefined {
   const { kind, period, periodStart, periodEnd } = duty
   if (kind === null || period === '-') return undefined
-  const planned = gatherings.map((row): Planned => ({
+  const planned = gatherings.map((row): PlannedGathering => ({
     title: row.title,
     state: row.state,
     day: dayOf(new Date(row.plannedStart)),
     kinds: row.segments.map((segment) => segment.kind),
     row,
   }))
-  return cheapestWay({ kind, periodStart, periodEnd }, planned, now)
+  return suggestForDuty({ kind, periodStart, periodEnd }, planned, now)
 }
 
 /** Returns whether a duty is met by the annual review, which has its own pages, rather than by a gathering. Missed duties are excluded. */
-export const isReview = ({ kind, state }: Duty): boolean => kind === 'DEMOCRATIC_REVIEW' && state !== 'MISSED'
+export const isReviewDuty = ({ kind, state }: Duty): boolean => kind === 'DEMOCRATIC_REVIEW' && state !== 'MISSED'
 
 /** Returns whether a duty is met by an election: the term is ending, or the branch lacks a committee or a secretary. */
-export const isElection = ({ ruleId }: Duty): boolean => ['ORG-TERM-REMIND', 'ORG-COMMITTEE-MIN', 'ORG-NO-COMMITTEE'].includes(ruleId)
+export const isElectionDuty = ({ ruleId }: Duty): boolean => ['ORG-TERM-REMIND', 'ORG-COMMITTEE-MIN', 'ORG-NO-COMMITTEE'].includes(ruleId)
 
 const isOpen = (duty: Duty) => duty.state === 'DUE_SOON' || duty.state === 'MISSED'
 
 /**
  * Lists open duties by urgency: those due soon (earliest deadline first), then missed ones (latest first), then those already in progress.
  */
-export function urgent(duties: readonly Duty[], gatherings: readonly GatheringRow[], now: string): Duty[] {
-  const goesOn = (duty: Duty) => ['CONFIRM', 'UNDER_WAY'].includes(wayOf(duty, gatherings, now)?.how ?? '')
-  const underWay = duties.filter((duty) => isOpen(duty) && goesOn(duty))
+export function openDutiesByUrgency(duties: readonly Duty[], gatherings: readonly GatheringRow[], now: string): Duty[] {
+  const isInProgress = (duty: Duty) => ['CONFIRM', 'UNDER_WAY'].includes(suggestDutyAction(duty, gatherings, now)?.how ?? '')
+  const underWay = duties.filter((duty) => isOpen(duty) && isInProgress(duty))
   const open = duties.filter((duty) => isOpen(duty) && !underWay.includes(duty))
   const soon = open.filter(({ state }) => state === 'DUE_SOON').sort((a, b) => a.periodEnd.localeCompare(b.periodEnd))
   const missed = open.filter(({ state }) => state === 'MISSED').sort((a, b) => b.periodEnd.localeCompare(a.periodEnd))

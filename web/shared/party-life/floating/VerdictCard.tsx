@@ -3,7 +3,7 @@
  */
 import type { ReactNode } from 'react'
 import { ageInWords, type Outcome, type Verdict } from '#pass'
-import { showDay } from '../../dates.ts'
+import { formatDate } from '../../dates.ts'
 import { useLanguage, useLocalize, useT } from '../../i18n.ts'
 import './verdict.css'
 
@@ -58,7 +58,7 @@ const shapes: Record<Tone, ReactNode> = {
 }
 
 /** A list younger than this many seconds is described as current. */
-const justNow = 60
+const freshListSeconds = 60
 
 interface VerdictCardProps {
   verdict: Verdict
@@ -78,10 +78,10 @@ export function VerdictCard({ verdict, children }: VerdictCardProps) {
           [t('shared.pass.name'), pass.name],
           [t('shared.pass.branch'), pass.branch],
           [t('shared.pass.issuer'), pass.issuer],
-          [t('shared.pass.until'), showDay(new Date(pass.expiresAt.getTime() - 1).toISOString(), language)],
+          [t('shared.pass.until'), formatDate(new Date(pass.expiresAt.getTime() - 1).toISOString(), language)],
         ]
   return (
-    <Judged
+    <VerdictLayout
       tone={tones[outcome]}
       outcome={outcome}
       title={localize(title)}
@@ -91,15 +91,15 @@ export function VerdictCard({ verdict, children }: VerdictCardProps) {
     >
       {listAge !== null && (
         <p className="verdict-card-age">
-          {listAge < justNow ? t('shared.pass.listNow') : t('shared.pass.listAge', { age: localize(ageInWords(listAge)) })}
+          {listAge < freshListSeconds ? t('shared.pass.listNow') : t('shared.pass.listAge', { age: localize(ageInWords(listAge)) })}
         </p>
       )}
       {children !== undefined && <footer>{children}</footer>}
-    </Judged>
+    </VerdictLayout>
   )
 }
 
-interface JudgedProps {
+interface VerdictLayoutProps {
   tone: Tone
   outcome: string
   title: string
@@ -111,7 +111,7 @@ interface JudgedProps {
 }
 
 /** The card's layout, reusable for any kind of verification. */
-export function Judged({ tone, outcome, title, sentence, next, facts, children }: JudgedProps) {
+export function VerdictLayout({ tone, outcome, title, sentence, next, facts, children }: VerdictLayoutProps) {
   const t = useT()
   return (
     <article className="verdict-card" data-tone={tone} data-outcome={outcome}>

@@ -1,12 +1,14 @@
 /** Describes who must confirm a record. */
-import type { Whole } from '../../offline/predict.ts'
+import type { GatheringDetail } from '../../offline/predict.ts'
 import { useLanguage, useLocalize, useT } from '../../i18n.ts'
 
 /** Returns a formatter that tells a user who cannot confirm a record who can. People in the same branch are shown by name only. */
-export function useConfirmers(): (gathering: Pick<Whole, 'confirmers' | 'givenBack' | 'organisationName' | 'recorderName'>) => string {
+export function useConfirmers(): (
+  gathering: Pick<GatheringDetail, 'confirmers' | 'givenBack' | 'organisationName' | 'recorderName'>,
+) => string {
   const t = useT()
   const localize = useLocalize()
-  const either = new Intl.ListFormat(useLanguage(), { type: 'disjunction' })
+  const listFormat = new Intl.ListFormat(useLanguage(), { type: 'disjunction' })
   return ({ confirmers, givenBack, organisationName, recorderName }) => {
     // The record was saved locally, and the server has not responded yet.
     if (recorderName === '') return t('shared.confirmers.soon')
@@ -15,6 +17,6 @@ export function useConfirmers(): (gathering: Pick<Whole, 'confirmers' | 'givenBa
     const names = confirmers.map(({ name, role, organisationName: place }) =>
       place === organisationName ? name : t('shared.confirmers.above', { name, place, role: localize(role) }),
     )
-    return t('shared.confirmers.are', { names: either.format(names) })
+    return t('shared.confirmers.are', { names: listFormat.format(names) })
   }
 }

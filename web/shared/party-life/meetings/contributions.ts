@@ -3,7 +3,7 @@
  * attendance.
  */
 import { decideContribution } from '#contract/party-life/attendance'
-import { isSettled } from '#rules'
+import { isGatheringConfirmed } from '#rules'
 import type { Gathering } from './gathering.ts'
 import { useT } from '../../i18n.ts'
 import { useAction } from '../../query.ts'
@@ -22,7 +22,7 @@ export function useContributions({ organisationId, id: gatheringId, state, may, 
       voice: file && { organisationId, gatheringId, fileId: file.fileId },
       /** The decision as text. Empty if the record was confirmed without one, because the roll call is then final. */
       decided:
-        counts === null && isSettled(state)
+        counts === null && isGatheringConfirmed(state)
           ? ''
           : t(counts === null ? 'shared.way.undecided' : counts ? 'shared.way.counts' : 'shared.way.countsNot', { name }),
       /** The decisions available to the user, with their labels. */

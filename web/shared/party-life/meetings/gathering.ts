@@ -9,33 +9,33 @@ import { useOperation, useAsyncAction } from '../../query.ts'
 export type Gathering = z.output<typeof Shape>
 
 /** Poll during a gathering, because members sign in from their own phones. */
-const liveMilliseconds = 4000
+const pollMilliseconds = 4000
 
 /** Loads a gathering and polls while it is in progress. */
 export function useGathering(params: { organisationId: string; gatheringId: string }, options: { enabled?: boolean } = {}) {
-  const shown = useQueryClient().getQueryData<Gathering>([getGathering.id, { params }])
-  const isLive = shown?.state === 'IN_PROGRESS'
-  return useOperation(getGathering, { params }, { ...options, ...(isLive && { refetchInterval: liveMilliseconds }) })
+  const cached = useQueryClient().getQueryData<Gathering>([getGathering.id, { params }])
+  const isLive = cached?.state === 'IN_PROGRESS'
+  return useOperation(getGathering, { params }, { ...options, ...(isLive && { refetchInterval: pollMilliseconds }) })
 }
 
 /**
  * Returns a function that refetches a gathering and updates the cache, so that the console saves against the latest version.
  * @throws Problem
  */
-export function useReadAgain(): (gathering: Pick<Gathering, 'organisationId' | 'id'>) => Promise<Gathering> {
+export function useRefetchGathering(): (gathering: Pick<Gathering, 'organisationId' | 'id'>) => Promise<Gathering> {
   const queries = useQueryClient()
   return async ({ organisationId, id: gatheringId }) => {
     const params = { organisationId, gatheringId }
-    const now = await call(getGathering, { params })
-    queries.setQueryData([getGathering.id, { params }], now)
-    return now
+    const latest = await call(getGathering, { params })
+    queries.setQueryData([getGathering.id, { params }], latest)
+    return latest
   }
 }
 
 /**
  * Runs a gathering's operations one at a time and caches the response immediately. `run` throws a Problem, which is also set in `problem`.
  */
-export function useStep({ organisationId, id }: Pick<Gathering, 'organisationId' | 'id'>) {
+export function useGatheringMutation({ organisationId, id }: Pick<Gathering, 'organisationId' | 'id'>) {
   const queries = useQueryClient()
   const params = { organisationId, gatheringId: id }
   const { run, ...rest } = useAsyncAction(([operation, input]: [Operation, AnyInput]) =>
@@ -49,11 +49,12 @@ export function useStep({ organisationId, id }: Pick<Gathering, 'organisationId'
       input: Omit<Input<O>, 'params'>,
       more: Record<string, string> = {},
     ): Promise<ReturnsOf<O>> => {
-      const answer = (await run([operation, { ...input, params: more }])) as ReturnsOf<O>
+      const response = (await run([operation, { ...input, params: more }])) as ReturnsOf<O>
       // Update the cache after the mutation ends, so that the next step's button never appears busy. An offline response may not be a full
       // gathering.
-      if (typeof answer === 'object' && answer !== null && 'roster' in answer) queries.setQueryData([getGathering.id, { params }], answer)
-      return answer
+      if (typeof response === 'object' && response !== null && 'roster' in response)
+        queries.setQueryData([getGathering.id, { params }], response)
+      return response
     },
   }
 }

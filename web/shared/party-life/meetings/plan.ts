@@ -8,12 +8,12 @@ import { newId } from '../../device.ts'
 import type { Gathering } from './gathering.ts'
 import { useT } from '../../i18n.ts'
 import { lecturerOn, useLecturer } from './lecturer.ts'
-import { type Answers, among, type Questions, rowsIn } from '../../questions.ts'
+import { type FormState, optionsFrom, type Questions, createRowEditor } from '../../questions.ts'
 import { useOperation } from '../../query.ts'
 
 export type Kind = (typeof segmentKinds)[number]
 
-export interface Planned extends Pick<Gathering, 'id' | 'segments' | 'mode' | 'place' | 'agenda' | 'guests'> {
+export interface PlanValues extends Pick<Gathering, 'id' | 'segments' | 'mode' | 'place' | 'agenda' | 'guests'> {
   /** Null means that the title is generated from the kinds, until the user types one. */
   title: string | null
   day: string
@@ -27,7 +27,7 @@ export interface Planned extends Pick<Gathering, 'id' | 'segments' | 'mode' | 'p
   lecturer?: string
 }
 
-const usual = { mode: 'ONSITE' as const, place: '', plannedStart: momentAt('2000-01-01', '19:30') }
+const planDefaults = { mode: 'ONSITE' as const, place: '', plannedStart: momentAt('2000-01-01', '19:30') }
 
 export const segmentsOf = (kinds: readonly Kind[]) =>
   segmentKinds.filter((kind) => kinds.includes(kind)).map((kind) => ({ id: newId(), kind }))
@@ -36,19 +36,23 @@ export const segmentsOf = (kinds: readonly Kind[]) =>
  * Returns the initial values of a new plan.
  * @param like the gathering to copy the time, place and mode from
  */
-export function newPlan(day: string, kinds: readonly Kind[], like: Pick<Gathering, 'mode' | 'place' | 'plannedStart'> = usual): Planned {
+export function newPlan(
+  day: string,
+  kinds: readonly Kind[],
+  like: Pick<Gathering, 'mode' | 'place' | 'plannedStart'> = planDefaults,
+): PlanValues {
   const { mode, place, plannedStart } = like
-  const nobody = { groupId: '', hostId: '', hostName: '', agenda: [], guests: [] }
-  return { id: newId(), title: null, segments: segmentsOf(kinds), mode, place, day, from: timeOf(plannedStart), until: '', ...nobody }
+  const emptyFields = { groupId: '', hostId: '', hostName: '', agenda: [], guests: [] }
+  return { id: newId(), title: null, segments: segmentsOf(kinds), mode, place, day, from: timeOf(plannedStart), until: '', ...emptyFields }
 }
 
-type OnRecord = Pick<
+type SavedPlan = Pick<
   Gathering,
   'id' | 'title' | 'segments' | 'groupId' | 'mode' | 'place' | 'plannedStart' | 'plannedEnd' | 'hostId' | 'agenda' | 'guests'
 > & { hostName?: string }
 
 /** Converts a saved or submitted plan into form values. */
-export function planOf({ id, title, segments, groupId, mode, place, plannedStart, plannedEnd, ...rest }: OnRecord): Planned {
+export function toPlanValues({ id, title, segments, groupId, mode, place, plannedStart, plannedEnd, ...rest }: SavedPlan): PlanValues {
   const { hostId, hostName = '', agenda, guests } = rest
   const times = { day: dayOf(new Date(plannedStart)), from: timeOf(plannedStart), until: plannedEnd === null ? '' : timeOf(plannedEnd) }
   return {
@@ -70,7 +74,7 @@ export function planOf({ id, title, segments, groupId, mode, place, plannedStart
  * Builds the request body, dropping agenda items without a title.
  * @param title used if the user entered none
  */
-function bodyOf(plan: Planned, title: string): Input<typeof putGathering>['body'] {
+function toRequestBody(plan: PlanValues, title: string): Input<typeof putGathering>['body'] {
   const { segments, mode, place, day, from, until, groupId, hostId, agenda, guests } = plan
   return {
     title: plan.title?.trim() || title,
@@ -92,16 +96,16 @@ function bodyOf(plan: Planned, title: string): Input<typeof putGathering>['body'
  */
 export async function addToPlan(
   params: { organisationId: string; gatheringId: string },
-  segments: Planned['segments'],
-  agenda: Planned['agenda'],
+  segments: PlanValues['segments'],
+  agenda: PlanValues['agenda'],
 ): Promise<Gathering> {
   const before = await call(getGathering, { params })
   const more = {
     segments: segments.filter(({ kind }) => !before.segments.some((each) => each.kind === kind)),
     agenda: agenda.filter(({ id }) => !before.agenda.some((each) => each.id === id)),
   }
-  const plan = { ...planOf(before), segments: [...before.segments, ...more.segments], agenda: [...before.agenda, ...more.agenda] }
-  return call(putGathering, { params, body: { ...bodyOf(plan, ''), version: before.version } })
+  const plan = { ...toPlanValues(before), segments: [...before.segments, ...more.segments], agenda: [...before.agenda, ...more.agenda] }
+  return call(putGathering, { params, body: { ...toRequestBody(plan, ''), version: before.version } })
 }
 
 interface Planner {
@@ -112,22 +116,26 @@ interface Planner {
   isGroup?: boolean
 }
 
-export type Planning = ReturnType<typeof usePlanning>
+export type PlanFormState = ReturnType<typeof usePlanForm>
 
 /** Returns the plan form's state, its questions, and the kinds of gathering that this organisation may hold. */
-export function usePlanning({ organisationId, aboveBranches, isGroup = false }: Planner, draft: Answers<Planned>, problem: Problem | null) {
+export function usePlanForm(
+  { organisationId, aboveBranches, isGroup = false }: Planner,
+  draft: FormState<PlanValues>,
+  problem: Problem | null,
+) {
   const t = useT()
   const withLecturer = useLecturer()
   const kinds = draft.value.segments.map(({ kind }) => kind)
   const isOfGroup = kinds.includes('GROUP_MEETING')
-  const below = useOperation(listChildOrganisations, { params: { organisationId }, query: {} }, { enabled: !aboveBranches && !isGroup })
+  const children = useOperation(listChildOrganisations, { params: { organisationId }, query: {} }, { enabled: !aboveBranches && !isGroup })
     .data?.items
-  const groups = below?.filter(({ kind }) => kind === 'GROUP') ?? []
-  const hasNone = below !== undefined && groups.length === 0
+  const groups = children?.filter(({ kind }) => kind === 'GROUP') ?? []
+  const hasNone = children !== undefined && groups.length === 0
   const [only] = groups.length === 1 ? groups : []
   const plan = {
     ...draft.value,
-    title: draft.value.title ?? titleOf(kinds, draft.value.day, t),
+    title: draft.value.title ?? suggestTitle(kinds, draft.value.day, t),
     groupId: draft.value.groupId || (isGroup ? organisationId : (only?.id ?? '')),
     lecturer: lecturerOn(draft.value.agenda),
   }
@@ -140,9 +148,9 @@ export function usePlanning({ organisationId, aboveBranches, isGroup = false }: 
     offered: kindsHeldAt({ aboveBranches }).filter((kind) => kind !== 'GROUP_MEETING' || !hasNone || isOfGroup),
     /** Sets the kinds. A kind that stays selected keeps its segment ID. */
     choose: (chosen: readonly Kind[]) =>
-      draft.change({ segments: segmentsOf(chosen).map((made) => plan.segments.find(({ kind }) => kind === made.kind) ?? made) }),
-    agenda: rowsIn(plan.agenda, (agenda) => draft.change({ agenda })),
-    body: () => bodyOf(plan, titleOf(kinds, plan.day, t)),
+      draft.change({ segments: segmentsOf(chosen).map((segment) => plan.segments.find(({ kind }) => kind === segment.kind) ?? segment) }),
+    agenda: createRowEditor(plan.agenda, (agenda) => draft.change({ agenda })),
+    body: () => toRequestBody(plan, suggestTitle(kinds, plan.day, t)),
     wrong: (name: string) => problem?.of(`body.${name}`),
     asks: {
       title: { type: 'text', label: t('shared.plan.name'), longest: 120, wide: true },
@@ -156,7 +164,7 @@ export function usePlanning({ organisationId, aboveBranches, isGroup = false }: 
           type: 'one of',
           label: t('shared.plan.group'),
           none: t('shared.record.choose'),
-          ...among(groups.map(({ id, name }) => [id, name])),
+          ...optionsFrom(groups.map(({ id, name }) => [id, name])),
         },
       lecturer: kinds.includes('PARTY_LECTURE') && {
         type: 'text',
@@ -164,7 +172,7 @@ export function usePlanning({ organisationId, aboveBranches, isGroup = false }: 
         longest: 60,
         also: (name) => ({ agenda: withLecturer(plan.agenda, name ?? '') }),
       },
-    } satisfies Questions<Planned>,
+    } satisfies Questions<PlanValues>,
   }
 }
 
@@ -172,7 +180,7 @@ export function usePlanning({ organisationId, aboveBranches, isGroup = false }: 
  * Generates a title such as 12月主题党日 + 支部党员大会.
  * @param day may be incomplete input
  */
-function titleOf(kinds: readonly Kind[], day: string, t: ReturnType<typeof useT>): string {
+function suggestTitle(kinds: readonly Kind[], day: string, t: ReturnType<typeof useT>): string {
   if (kinds.length === 0 || day === '') return ''
   const names = segmentKinds.filter((kind) => kinds.includes(kind)).map((kind) => t(segmentKinds.words[kind]))
   const month = t(`shared.period.m${day.slice(5, 7) as '01'}`)
@@ -180,27 +188,27 @@ function titleOf(kinds: readonly Kind[], day: string, t: ReturnType<typeof useT>
 }
 
 /** Manages the guest list: leaders of superior organisations who attend as ordinary members, and observers. */
-export function useGuests(organisationId: string, guests: Planned['guests'], onGuests: (guests: Planned['guests']) => void) {
+export function useGuests(organisationId: string, guests: PlanValues['guests'], onGuests: (guests: PlanValues['guests']) => void) {
   const t = useT()
   const [observer, setObserver] = useState('')
-  const { add, remove } = rowsIn(guests, onGuests)
+  const { add, remove } = createRowEditor(guests, onGuests)
   const leaders = useOperation(listLeaders, { params: { organisationId } }).data?.items ?? []
-  const free = leaders.filter(({ memberId }) => !guests.some((guest) => guest.memberId === memberId))
+  const uninvited = leaders.filter(({ memberId }) => !guests.some((guest) => guest.memberId === memberId))
   return {
     remove,
     value: { leader: '', observer },
     change: ({ leader, observer: typed }: { leader?: string; observer?: string }) => {
       if (typed !== undefined) setObserver(typed)
-      const chosen = free.find(({ memberId }) => memberId === leader)
+      const chosen = uninvited.find(({ memberId }) => memberId === leader)
       if (chosen) add({ id: newId(), memberId: chosen.memberId, name: chosen.name, capacity: 'LEADER' })
     },
     asks: {
-      leader: free.length > 0 && {
+      leader: uninvited.length > 0 && {
         type: 'one of',
         label: t('shared.guests.leader'),
         hint: t('shared.guests.leaderHint'),
         none: t('shared.guests.choose'),
-        ...among(free.map(({ memberId, name, organisationName }) => [memberId, `${name}（${organisationName}）`])),
+        ...optionsFrom(uninvited.map(({ memberId, name, organisationName }) => [memberId, `${name}（${organisationName}）`])),
       },
       observer: { type: 'text', label: t('shared.guests.observer'), hint: t('shared.guests.observerHint'), longest: 60 },
     } satisfies Questions<{ leader: string; observer: string }>,

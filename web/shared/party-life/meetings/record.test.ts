@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { same } from '#contract/portal/merge'
 import type { Gathering } from './gathering.ts'
-import { writtenOn } from './record.ts'
+import { snapshotRecord } from './record.ts'
 
-const begun = {
+const started = {
   actualStart: '2026-03-20T11:30:00Z',
   actualEnd: null,
   hostId: null,
@@ -14,18 +14,18 @@ const begun = {
   files: [],
   lateReason: '',
 } as unknown as Gathering
-const isStill = (part: Partial<Gathering>, upon = begun) => same(writtenOn(upon), writtenOn({ ...upon, ...part }))
+const isUnchanged = (part: Partial<Gathering>, base = started) => same(snapshotRecord(base), snapshotRecord({ ...base, ...part }))
 
 // Regression: a form that was opened earlier overwrote the host, the end time and the late-entry reason.
 test("another user's change to a record field is detected", () => {
-  expect(isStill({ hostId: '李阿普' })).toBe(false)
-  expect(isStill({ lateReason: '停电' })).toBe(false)
-  expect(isStill({ actualEnd: '2026-03-20T12:30:00Z' })).toBe(false)
-  expect(isStill({ version: 7, title: '别的' })).toBe(true)
+  expect(isUnchanged({ hostId: '李阿普' })).toBe(false)
+  expect(isUnchanged({ lateReason: '停电' })).toBe(false)
+  expect(isUnchanged({ actualEnd: '2026-03-20T12:30:00Z' })).toBe(false)
+  expect(isUnchanged({ version: 7, title: '别的' })).toBe(true)
 })
 
 test('a corrected start time counts as a change only once the record has an end time', () => {
-  const right = { actualStart: '2026-03-20T11:33:00Z' }
-  expect(isStill(right)).toBe(true)
-  expect(isStill(right, { ...begun, actualEnd: '2026-03-20T12:30:00Z' })).toBe(false)
+  const corrected = { actualStart: '2026-03-20T11:33:00Z' }
+  expect(isUnchanged(corrected)).toBe(true)
+  expect(isUnchanged(corrected, { ...started, actualEnd: '2026-03-20T12:30:00Z' })).toBe(false)
 })

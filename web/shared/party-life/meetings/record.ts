@@ -9,13 +9,13 @@ import { dayOf, endAt, momentAt, timeOf } from '../../dates.ts'
 import { newId } from '../../device.ts'
 import type { Gathering } from './gathering.ts'
 import { useT } from '../../i18n.ts'
-import { type Answers, among, type Questions, rowsIn } from '../../questions.ts'
+import { type FormState, optionsFrom, type Questions, createRowEditor } from '../../questions.ts'
 import { newVote, type Vote, voteOf } from './votes.ts'
 
 export type Item = Gathering['agenda'][number]
 export type Speech = Gathering['speeches'][number] & { key: string }
 
-export interface Recorded {
+export interface RecordValues {
   day: string
   from: string
   until: string
@@ -27,19 +27,20 @@ export interface Recorded {
   files: Gathering['files']
   lateReason: string
   /** The saved record when editing began. If the server's copy now differs, another user has changed it. */
-  upon: Written
+  upon: RecordSnapshot
 }
 
-type Written = ReturnType<typeof recorded>
+type RecordSnapshot = ReturnType<typeof recorded>
 
 /**
  * Normalises a record for comparison. Until an end time is saved, the start comes from a phone's clock and the server may correct it, so it
  * is ignored.
  */
-export const comparable = (written: Written): Written => (written.actualEnd === null ? { ...written, actualStart: null } : written)
+export const normalizeSnapshot = (snapshot: RecordSnapshot): RecordSnapshot =>
+  snapshot.actualEnd === null ? { ...snapshot, actualStart: null } : snapshot
 
 /** Returns a snapshot of the saved record, for detecting concurrent changes. */
-export const writtenOn = (gathering: Gathering): Written => comparable(recorded(gathering))
+export const snapshotRecord = (gathering: Gathering): RecordSnapshot => normalizeSnapshot(recorded(gathering))
 
 export const newItem = (): Item => ({ id: newId(), title: '', note: '' })
 
@@ -47,7 +48,7 @@ export const newItem = (): Item => ({ id: newId(), title: '', note: '' })
  * Converts a gathering into form values. An unknown host or end time stays empty.
  * @param end the suggested end if none is saved, ISO 8601
  */
-function recordOf(gathering: Gathering, end: string | null): Recorded {
+function toRecordValues(gathering: Gathering, end: string | null): RecordValues {
   const { agenda, resolutions, speeches, minutes, files, lateReason, hostId, actualEnd } = gathering
   const begun = gathering.actualStart ?? gathering.plannedStart
   const ended = actualEnd ?? end
@@ -62,7 +63,7 @@ function recordOf(gathering: Gathering, end: string | null): Recorded {
     minutes,
     files,
     lateReason,
-    upon: writtenOn(gathering),
+    upon: snapshotRecord(gathering),
   }
 }
 
@@ -70,16 +71,16 @@ function recordOf(gathering: Gathering, end: string | null): Recorded {
  * Returns the saved record as form values, updated when the saved record changes.
  * @param endOf suggests an end time if none is saved
  */
-export function useOnRecord(gathering: Gathering, endOf: (gathering: Gathering, now: string) => string | null): Recorded {
+export function useSavedRecord(gathering: Gathering, endOf: (gathering: Gathering, now: string) => string | null): RecordValues {
   const [now] = useState(() => new Date().toISOString())
-  const read = () => recordOf(gathering, endOf(gathering, now))
+  const read = () => toRecordValues(gathering, endOf(gathering, now))
   const [saved, setSaved] = useState(read)
-  if (!same(saved.upon, writtenOn(gathering))) setSaved(read())
+  if (!same(saved.upon, snapshotRecord(gathering))) setSaved(read())
   return saved
 }
 
 /** Builds the request body, signed by the sender. Empty rows are dropped. */
-function bodyOf(record: Recorded, { version }: Gathering): Input<typeof putRecord>['body'] {
+function toRequestBody(record: RecordValues, { version }: Gathering): Input<typeof putRecord>['body'] {
   const { day, from, until, hostId, agenda, votes, speeches, minutes, files, lateReason } = record
   return {
     actualStart: momentAt(day, from),
@@ -96,22 +97,22 @@ function bodyOf(record: Recorded, { version }: Gathering): Input<typeof putRecor
   }
 }
 
-const isLate = ({ day, lateReason }: Recorded, { county }: Gathering) =>
+const isLate = ({ day, lateReason }: RecordValues, { county }: Gathering) =>
   lateReason !== '' || (day !== '' && isLateEntry({ on: day, at: county }, dayOf(new Date())))
 
-export type Recording = ReturnType<typeof useRecording>
+export type RecordFormState = ReturnType<typeof useRecordForm>
 
 /**
  * Returns the record form's state and questions.
- * @param draft the user's edits on top of the values from `useOnRecord`
+ * @param draft the user's edits on top of the values from `useSavedRecord`
  */
-export function useRecording(gathering: Gathering, draft: Answers<Recorded> & { changed: boolean }, problem: Problem | null) {
+export function useRecordForm(gathering: Gathering, draft: FormState<RecordValues> & { changed: boolean }, problem: Problem | null) {
   const t = useT()
   const { value: record, change } = draft
   const { agenda, votes, speeches } = record
-  const upon = writtenOn(gathering)
-  const items = rowsIn(agenda, (rows) => change({ agenda: rows }))
-  const ballots = rowsIn(votes, (rows) => change({ votes: rows }))
+  const upon = snapshotRecord(gathering)
+  const items = createRowEditor(agenda, (rows) => change({ agenda: rows }))
+  const ballots = createRowEditor(votes, (rows) => change({ votes: rows }))
   return {
     gathering,
     record,
@@ -120,7 +121,7 @@ export function useRecording(gathering: Gathering, draft: Answers<Recorded> & { 
     isOvertaken: draft.changed && !same(record.upon, upon),
     keepMine: () => change({ upon }),
     /** @param now the latest gathering, if it has been refetched */
-    body: (now = gathering) => bodyOf(record, now),
+    body: (now = gathering) => toRequestBody(record, now),
     wrong: (name: string) => problem?.of(`body.${name}`),
     /** The questions for the date, times, host and late-entry reason. */
     asks: {
@@ -131,7 +132,7 @@ export function useRecording(gathering: Gathering, draft: Answers<Recorded> & { 
         type: 'one of',
         label: t('shared.record.host'),
         none: t('shared.record.choose'),
-        ...among(gathering.roster.map(({ memberId, name }) => [memberId, name])),
+        ...optionsFrom(gathering.roster.map(({ memberId, name }) => [memberId, name])),
       },
       lateReason: isLate(record, gathering) && {
         type: 'text',
@@ -141,7 +142,7 @@ export function useRecording(gathering: Gathering, draft: Answers<Recorded> & { 
         lines: 2,
         wide: true,
       },
-    } satisfies Questions<Recorded>,
+    } satisfies Questions<RecordValues>,
     items: {
       ...items,
       /** Removes an agenda item and its votes. Its speeches are kept without an item. */
@@ -153,7 +154,7 @@ export function useRecording(gathering: Gathering, draft: Answers<Recorded> & { 
         }),
     },
     votes: { ...ballots, begin: (itemId: string, title: string) => ballots.add(newVote(gathering, itemId, title)) },
-    speeches: rowsIn(speeches, (rows) => change({ speeches: rows })),
+    speeches: createRowEditor(speeches, (rows) => change({ speeches: rows })),
   }
 }
 

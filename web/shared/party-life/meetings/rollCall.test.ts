@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nextMark, restOf } from './rollCall.ts'
+import { nextMark, remainingToMark } from './rollCall.ts'
 
 // Regression: the cycle never returned to “not called”, so a mistaken start could not be undone.
 test('tapping a name cycles through all attendance states', () => {
@@ -13,6 +13,6 @@ test('tapping a name cycles through all attendance states', () => {
 test('“all the others are here” skips marked members, guests and remote contributors', () => {
   const row = (memberId: string, state: 'EXPECTED' | 'LEAVE' = 'EXPECTED', expected = true) => ({ memberId, state, expected })
   const rows = [row('in the room'), row('on patrol'), row('on leave', 'LEAVE'), row('a guest', 'EXPECTED', false)]
-  const said = { memberId: 'on patrol' } as Parameters<typeof restOf>[0]['contributions'][number]
-  expect(restOf({ contributions: [said] }, rows)).toEqual([rows[0]])
+  const said = { memberId: 'on patrol' } as Parameters<typeof remainingToMark>[0]['contributions'][number]
+  expect(remainingToMark({ contributions: [said] }, rows)).toEqual([rows[0]])
 })

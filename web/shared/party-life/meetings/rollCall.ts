@@ -19,11 +19,13 @@ export const nextMark: Record<State, State> = {
 /**
  * Returns whether an unmarked member sent a remote contribution. That member is not in the room, whether or not the contribution counts.
  */
-export const isOnTheWay = ({ contributions }: Pick<Gathering, 'contributions'>, { memberId, state }: Pick<Row, 'memberId' | 'state'>) =>
-  state === 'EXPECTED' && contributions.some((said) => said.memberId === memberId)
+export const isRemoteContributor = (
+  { contributions }: Pick<Gathering, 'contributions'>,
+  { memberId, state }: Pick<Row, 'memberId' | 'state'>,
+) => state === 'EXPECTED' && contributions.some((contribution) => contribution.memberId === memberId)
 
 /** Returns the members that “all the others are here” marks as present. */
-export const restOf = <R extends Pick<Row, 'memberId' | 'state' | 'expected'>>(
+export const remainingToMark = <R extends Pick<Row, 'memberId' | 'state' | 'expected'>>(
   gathering: Pick<Gathering, 'contributions'>,
   rows: readonly R[],
-): R[] => rows.filter((row) => row.state === 'EXPECTED' && row.expected && !isOnTheWay(gathering, row))
+): R[] => rows.filter((row) => row.state === 'EXPECTED' && row.expected && !isRemoteContributor(gathering, row))

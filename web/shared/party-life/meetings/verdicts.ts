@@ -1,11 +1,11 @@
 /** A verdict's label, symbol and colour in all apps. A verdict without a required minimum is not green. */
 import { verdictReadings } from '#contract/party-life/meetings'
-import { readVerdict } from '#rules'
+import { classifyVerdict } from '#rules'
 import { useT } from '../../i18n.ts'
 
 type Reading = (typeof verdictReadings)[number]
 
-const looks = {
+const verdictStyles = {
   VALID: ['ok', '✓'],
   NOT_VALID: ['late', '!'],
   NO_MINIMUM: ['calm', '·'],
@@ -14,13 +14,13 @@ const looks = {
 } as const satisfies Record<Reading, readonly [tone: string, sign: string]>
 
 /** `reads` is optional because phones may have cached verdicts from before that field existed. */
-type Verdict = Parameters<typeof readVerdict>[0] & { reads?: Reading }
+type Verdict = Parameters<typeof classifyVerdict>[0] & { reads?: Reading }
 
-export function useVerdict(): (verdict: Verdict) => { tone: (typeof looks)[Reading][0]; sign: string; word: string } {
+export function useVerdictStyle(): (verdict: Verdict) => { tone: (typeof verdictStyles)[Reading][0]; sign: string; word: string } {
   const t = useT()
   return (verdict) => {
-    const reads = verdict.reads ?? readVerdict(verdict)
-    const [tone, sign] = looks[reads]
+    const reads = verdict.reads ?? classifyVerdict(verdict)
+    const [tone, sign] = verdictStyles[reads]
     return { tone, sign, word: t(verdictReadings.words[reads]) }
   }
 }

@@ -1,10 +1,10 @@
 /** The vote fields of the record form, shared by the phone app and the console. */
 import { ballots, resolutionKinds, resolutionKindsAt } from '#contract/party-life/meetings'
-import { decidersAt, headsOf, judgeVote, motionIn, papersSentence, votesAmiss } from '#rules'
+import { votingBodyOf, countRoster, evaluateVote, parseMotion, describeBallotCounts, validateVoteCounts } from '#rules'
 import { newId } from '../../device.ts'
 import type { Gathering } from './gathering.ts'
 import { useLocalize, useT } from '../../i18n.ts'
-import { among, type Questions } from '../../questions.ts'
+import { optionsFrom, type Questions } from '../../questions.ts'
 
 type Resolution = Gathering['resolutions'][number]
 
@@ -24,7 +24,7 @@ export const newVote = ({ roster, aboveBranches }: Gathering, itemId: string, ti
   key: newId(),
   itemId,
   title,
-  kind: !aboveBranches && (motionIn(title) ?? 'REVIEW') !== 'REVIEW' ? 'ADMISSION' : 'ORDINARY',
+  kind: !aboveBranches && (parseMotion(title) ?? 'REVIEW') !== 'REVIEW' ? 'ADMISSION' : 'ORDINARY',
   ballot: 'HANDS',
   agree: roster.filter((row) => row.hasVote && row.state.startsWith('PRESENT')).length,
   against: 0,
@@ -37,10 +37,10 @@ export const newVote = ({ roster, aboveBranches }: Gathering, itemId: string, ti
 export function useVote(gathering: Gathering, vote: Vote) {
   const t = useT()
   const localize = useLocalize()
-  const heads = headsOf(gathering.roster)
-  const deciders = decidersAt(gathering)
-  const amiss = votesAmiss(vote, heads)
-  const { passed, sentence, ruleId } = judgeVote(vote, heads, deciders)
+  const heads = countRoster(gathering.roster)
+  const deciders = votingBodyOf(gathering)
+  const violation = validateVoteCounts(vote, heads)
+  const { passed, sentence, ruleId } = evaluateVote(vote, heads, deciders)
   const present = vote.kind === 'ELECTION' ? heads.presentVotingOnsite : heads.presentVoting
   const papers = vote.papers ?? { given: present, returned: present, invalid: 0 }
   const kinds = resolutionKindsAt({ aboveBranches: deciders.who === 'COMMITTEE' })
@@ -72,16 +72,16 @@ export function useVote(gathering: Gathering, vote: Vote) {
         type: 'one of',
         label: t('shared.vote.kind'),
         spread: true,
-        ...among(kinds.map((kind) => [kind, t(resolutionKinds.words[kind])])),
+        ...optionsFrom(kinds.map((kind) => [kind, t(resolutionKinds.words[kind])])),
         also: (kind) => (kind === 'ADMISSION' ? {} : { writtenOpinions: 0 }),
       },
       writtenOpinions: vote.kind === 'ADMISSION' && { type: 'count', label: t('shared.vote.writtenOpinions') },
     } satisfies Questions<Vote>,
     /** The error message if the numbers do not add up. */
-    amiss: amiss && localize(amiss.sentence),
+    amiss: violation && localize(violation.sentence),
     passed,
     ruleId,
     word: t(passed ? 'shared.vote.passed' : 'shared.vote.notPassed'),
-    sum: [localize(sentence), vote.papers && localize(papersSentence(vote.papers, deciders).sentence)].filter(Boolean).join(' '),
+    sum: [localize(sentence), vote.papers && localize(describeBallotCounts(vote.papers, deciders).sentence)].filter(Boolean).join(' '),
   }
 }

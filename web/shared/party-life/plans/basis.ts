@@ -7,21 +7,21 @@ import type { ReturnsOf } from '#contract/operation'
 import { getPlanBasis } from '#contract/party-life/plans'
 import {
   type Arrangement,
-  arrange,
-  betterDay,
+  arrangeGatherings,
+  findBetterDay,
   type CalendarDay,
   calendarOf,
   type Clash,
-  clashesOf,
+  findDayClashes,
   daysOfSeries,
   habitsOf,
-  isAhead,
-  isOver,
+  isGatheringUpcoming,
+  isGatheringFinished,
   type KnownGathering,
   type ProposedGathering,
   proposeYear,
-  sittingOf,
-  type Surroundings,
+  meetingSlotOf,
+  type PlanningContext,
 } from '#rules'
 import type { Problem } from '../../client.ts'
 import { dayOf, momentAt } from '../../dates.ts'
@@ -33,7 +33,7 @@ type Duty = z.output<typeof DutyShape>
 export type Basis = ReturnsOf<typeof getPlanBasis>
 export type Kit = Basis['kits'][number]
 
-export interface YearOf {
+export interface YearPlanData {
   organisationId: string
   year: string
   today: string
@@ -44,42 +44,45 @@ export interface YearOf {
   calendar: CalendarDay[]
 }
 
-const todayIs = () => dayOf(new Date())
+const currentDay = () => dayOf(new Date())
 
 /** Loads a branch's planning data for a year. `data` is undefined until all of it has loaded, and `error` reports a failure. */
-export function useYear(organisationId: string, year: string): { data: YearOf | undefined; error: Problem | null; refetch: () => void } {
+export function useYear(
+  organisationId: string,
+  year: string,
+): { data: YearPlanData | undefined; error: Problem | null; refetch: () => void } {
   const params = { organisationId }
   const [from, until] = [`${Number(year) - 1}-01-01`, `${year}-12-31`]
   const basis = useOperation(getPlanBasis, { params, query: { from: `${year}-01`, until: `${year}-12` } })
   const duties = useOperation(listDuties, { params, query: { from, limit: 200 } })
   const gatherings = useOperation(listGatherings, { params, query: { reach: 'own', from, until, limit: 200 } })
-  const asked = [basis, duties, gatherings]
+  const queries = [basis, duties, gatherings]
   const schedules = useHolidaySchedules()
   // Memoised, because calculating a year of lunar dates takes a few milliseconds.
   const data = useMemo(() => {
     if (basis.data === undefined || duties.data === undefined || gatherings.data === undefined) return undefined
     const rows = gatherings.data.items
     const calendar = calendarOf(`${year}-01-01`, `${year}-12-31`, basis.data)
-    return { organisationId, year, today: todayIs(), basis: basis.data, duties: duties.data.items, rows, calendar }
+    return { organisationId, year, today: currentDay(), basis: basis.data, duties: duties.data.items, rows, calendar }
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- `calendarOf` reads the schedules
   }, [basis.data, duties.data, gatherings.data, organisationId, year, schedules])
   return {
     data,
-    error: data === undefined ? (asked.find(({ error }) => error !== null)?.error ?? null) : null,
-    refetch: () => void Promise.all(asked.map(({ refetch }) => refetch())),
+    error: data === undefined ? (queries.find(({ error }) => error !== null)?.error ?? null) : null,
+    refetch: () => void Promise.all(queries.map(({ refetch }) => refetch())),
   }
 }
 
 /** The day a gathering was held or is planned for. */
 export const dayOfRow = (row: GatheringRow): string => row.heldOn ?? dayOf(new Date(row.plannedStart))
 
-const known = (row: GatheringRow): KnownGathering => ({
+const toKnownGathering = (row: GatheringRow): KnownGathering => ({
   ...row,
   groupId: null,
   kinds: row.segments.map(({ kind }) => kind),
 })
 
-const open = ['UPCOMING', 'DUE_SOON']
+const openStates = ['UPCOMING', 'DUE_SOON']
 
 /** Returns the last day of the current calendar quarter. */
 function endOfQuarter(today: string): string {
@@ -89,12 +92,12 @@ function endOfQuarter(today: string): string {
 }
 
 /** Proposes the fewest gatherings that meet this quarter's remaining duties (本季度还缺的). */
-export function arrangeQuarter({ basis, duties, rows, calendar, today }: YearOf): Arrangement {
-  const gatherings = rows.map(known)
+export function arrangeQuarter({ basis, duties, rows, calendar, today }: YearPlanData): Arrangement {
+  const gatherings = rows.map(toKnownGathering)
   const until = endOfQuarter(today)
   const ahead = calendar.filter(({ day }) => day.slice(0, 7) >= today.slice(0, 7) && day <= until)
-  const habits = habitsOf(seriesOn(basis, today), gatherings, ahead)
-  return arrange({
+  const habits = habitsOf(activeSeries(basis, today), gatherings, ahead)
+  return arrangeGatherings({
     today,
     county: basis.county,
     until,
@@ -109,59 +112,74 @@ export function arrangeQuarter({ basis, duties, rows, calendar, today }: YearOf)
 }
 
 /** Proposes gatherings for the rest of the year, based on the rules, the fixed days and last year. */
-export function arrangeYear({ basis, duties, rows, calendar, today, year }: YearOf): Arrangement {
+export function arrangeYear({ basis, duties, rows, calendar, today, year }: YearPlanData): Arrangement {
   const { groups, marketWish } = basis
-  const series = seriesOn(basis, today)
-  return proposeYear({ year, today, county: basis.county, duties, gatherings: rows.map(known), groups, calendar, marketWish, series })
+  const series = activeSeries(basis, today)
+  return proposeYear({
+    year,
+    today,
+    county: basis.county,
+    duties,
+    gatherings: rows.map(toKnownGathering),
+    groups,
+    calendar,
+    marketWish,
+    series,
+  })
 }
 
-const seriesOn = ({ series }: Basis, today: string) => series.filter(({ until }) => until === null || until >= today)
+const activeSeries = ({ series }: Basis, today: string) => series.filter(({ until }) => until === null || until >= today)
 
 /** The days on which this year's fixed gatherings fall. */
-export const fixedDays = ({ basis, calendar }: YearOf): string[] => basis.series.flatMap((series) => daysOfSeries(series, calendar))
+export const fixedDays = ({ basis, calendar }: YearPlanData): string[] => basis.series.flatMap((series) => daysOfSeries(series, calendar))
 
-const around = ({ basis, rows, calendar, today }: YearOf, proposed: readonly ProposedGathering[]): Surroundings => ({
+const buildSurroundings = ({ basis, rows, calendar, today }: YearPlanData, proposed: readonly ProposedGathering[]): PlanningContext => ({
   today,
   county: basis.county,
   calendar: new Map(calendar.map((each) => [each.day, each])),
-  gatherings: rows.map(known),
+  gatherings: rows.map(toKnownGathering),
   proposed,
   marketWish: basis.marketWish,
 })
 
-interface Judged {
+interface ClashCheck {
   clashes: Clash[]
   /** A clearly better day in the same month. */
   better: string | undefined
 }
 
-const monthOf = (day: string) => ({ from: `${day.slice(0, 7)}-01`, until: `${day.slice(0, 7)}-31` })
+const monthRange = (day: string) => ({ from: `${day.slice(0, 7)}-01`, until: `${day.slice(0, 7)}-31` })
 
 /** Checks a proposal's day for clashes with other proposals and planned gatherings. It does not clash with its own saved copy. */
-export function judge(of: YearOf, proposal: ProposedGathering & { id: string }, others: readonly ProposedGathering[]): Judged {
-  const surroundings = around(of, others)
+export function checkProposal(
+  yearData: YearPlanData,
+  proposal: ProposedGathering & { id: string },
+  others: readonly ProposedGathering[],
+): ClashCheck {
+  const surroundings = buildSurroundings(yearData, others)
   return {
-    clashes: clashesOf(proposal, surroundings, proposal.id),
-    better: betterDay(proposal, monthOf(proposal.day), surroundings, fixedDays(of), proposal.id),
+    clashes: findDayClashes(proposal, surroundings, proposal.id),
+    better: findBetterDay(proposal, monthRange(proposal.day), surroundings, fixedDays(yearData), proposal.id),
   }
 }
 
-/** Like `judge`, for a gathering that is already planned. */
-export function judgeRow(of: YearOf, row: GatheringRow): Judged {
-  if (!isAhead(row.state) || dayOfRow(row) < of.today) return { clashes: [], better: undefined }
-  const surroundings = around(of, [])
-  const sitting = sittingOf(known(row))
+/** Like `checkProposal`, for a gathering that is already planned. */
+export function checkPlannedGathering(yearData: YearPlanData, row: GatheringRow): ClashCheck {
+  if (!isGatheringUpcoming(row.state) || dayOfRow(row) < yearData.today) return { clashes: [], better: undefined }
+  const surroundings = buildSurroundings(yearData, [])
+  const sitting = meetingSlotOf(toKnownGathering(row))
   // The short-notice warning is not useful for a gathering that is already planned.
-  const clashes = clashesOf(sitting, surroundings, row.id).filter(({ what }) => what !== 'NO_NOTICE')
-  const better = clashes.length === 0 ? undefined : betterDay(sitting, monthOf(sitting.day), surroundings, fixedDays(of), row.id)
+  const clashes = findDayClashes(sitting, surroundings, row.id).filter(({ what }) => what !== 'NO_NOTICE')
+  const better =
+    clashes.length === 0 ? undefined : findBetterDay(sitting, monthRange(sitting.day), surroundings, fixedDays(yearData), row.id)
   return { clashes, better }
 }
 
 /** Lists the open duties that are due this month and that no planned gathering will meet. */
-function missingIn({ duties, rows, today }: YearOf, month: string): Duty[] {
-  const waiting = rows.filter(({ state }) => !isOver(state))
+function unplannedDutiesIn({ duties, rows, today }: YearPlanData, month: string): Duty[] {
+  const waiting = rows.filter(({ state }) => !isGatheringFinished(state))
   return duties.filter(({ kind, state, periodStart, periodEnd, required, done }) => {
-    if (kind === null || !open.includes(state) || !periodEnd.startsWith(month) || periodEnd < today) return false
+    if (kind === null || !openStates.includes(state) || !periodEnd.startsWith(month) || periodEnd < today) return false
     const planned = waiting.filter((row) => {
       const day = dayOfRow(row)
       return row.segments.some((segment) => segment.kind === kind) && day >= periodStart && day <= periodEnd
@@ -171,21 +189,22 @@ function missingIn({ duties, rows, today }: YearOf, month: string): Duty[] {
 }
 
 /** The twelve months of the year, `2026-01`. */
-export const monthsOf = ({ year }: YearOf): string[] => Array.from({ length: 12 }, (_, n) => `${year}-${String(n + 1).padStart(2, '0')}`)
+export const monthsOf = ({ year }: YearPlanData): string[] =>
+  Array.from({ length: 12 }, (_, n) => `${year}-${String(n + 1).padStart(2, '0')}`)
 
 /** Returns a month's gatherings in order, its unplanned duties, the kits from superiors, and its distinct holidays. */
-export function monthIn(of: YearOf, month: string) {
-  const holidays = of.calendar.filter(({ day }) => day.startsWith(month)).flatMap((each) => each.holidays.map(({ name }) => name))
+export function summarizeMonth(yearData: YearPlanData, month: string) {
+  const holidays = yearData.calendar.filter(({ day }) => day.startsWith(month)).flatMap((each) => each.holidays.map(({ name }) => name))
   return {
-    rows: of.rows.filter((row) => dayOfRow(row).startsWith(month) && row.state !== 'CANCELLED').toReversed(),
-    missing: missingIn(of, month),
-    kits: of.basis.kits.filter((kit) => kit.month === month),
+    rows: yearData.rows.filter((row) => dayOfRow(row).startsWith(month) && row.state !== 'CANCELLED').toReversed(),
+    missing: unplannedDutiesIn(yearData, month),
+    kits: yearData.basis.kits.filter((kit) => kit.month === month),
     holidays: [...new Map(holidays.map((name) => [name.zh, name])).values()],
   }
 }
 
 /** Converts a proposal's day, start time and duration into start and end timestamps. */
-export function momentsOf({ day, start, minutes }: Pick<ProposedGathering, 'day' | 'start' | 'minutes'>) {
+export function plannedTimesOf({ day, start, minutes }: Pick<ProposedGathering, 'day' | 'start' | 'minutes'>) {
   const plannedStart = momentAt(day, start)
   return { plannedStart, plannedEnd: new Date(Date.parse(plannedStart) + minutes * 60_000).toISOString() }
 }

@@ -20,7 +20,7 @@ import { listItems } from '#contract/public-services/services'
 import type { TestApp, Person } from '#test-app'
 import { sql } from '#platform'
 import { itemsOn } from '#procedures/definitions'
-import { summaryOf } from '#procedures/services'
+import { toItemSummary } from '#procedures/services'
 import { county, type CountyApp, openCountyApp } from '../../../../test/county.ts'
 import { importFile, type ImportInput, previewFile, undoFile } from '../../../../test/importFile.ts'
 import { deskAt } from '../../../../test/offices.ts'
@@ -121,7 +121,7 @@ describe('items', () => {
   test('saving a shipped item as it is changes nothing; confirming is recorded', async () => {
     const unaffected = itemsOn('2026-01-01').filter(({ example, basis }) => example !== true && !/云南|待确认/.test(basis.join()))
     for (const item of unaffected.filter((_, index) => index % 8 === 0))
-      expect((await admin.call(putItem, { params: { ...params, code: item.code }, body: summaryOf(item) })).version, item.code).toBe(1)
+      expect((await admin.call(putItem, { params: { ...params, code: item.code }, body: toItemSummary(item) })).version, item.code).toBe(1)
     await admin.call(confirmCatalogue, { params, body: {} })
     expect(await admin.call(getServiceReadiness, { params })).toMatchObject({ catalogueAmended: false, catalogueConfirmed: true })
   })

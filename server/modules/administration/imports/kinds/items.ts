@@ -6,7 +6,7 @@ import { areaLevels } from '#contract/directory/areas'
 import type { RowProblem } from '#contract/administration/imports'
 import { assertTopOrganisation } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
-import { type Item, summaryOf, differenceOf } from '#procedures/services'
+import { type Item, toItemSummary, describeItemChanges } from '#procedures/services'
 import { dayOf } from '#rules'
 import { findItemVersion, itemPlanner, listLatestItems, lockCatalogue, nextVersion, writeItems } from '#modules/public-services/services'
 import type { ImportDefinition, RowResult } from '../definition.ts'
@@ -102,7 +102,7 @@ async function planRows(ctx: Context, rows: readonly ItemListRow[]): Promise<{ r
     // A service centre or station handles all matters, so naming it says nothing about the item's.
     const row = { ...given, matter: named === 'ANY' && latest !== undefined ? latest.matter : named }
     const { item, isChanged, faults } = plan(code, { ...row, status: 'IN_USE' })
-    const display = { ...displayItem(summaryOf(item)), department: row.department || matters.words[item.matter].zh }
+    const display = { ...displayItem(toItemSummary(item)), department: row.department || matters.words[item.matter].zh }
     if (!isChanged) return { result: { outcome: 'unchanged', problems: [], display } }
     const errors = faults.map(({ field, says }) => {
       const column = itemsFormat.fields.find(({ key }) => key === (columns[field] ?? field))
@@ -140,7 +140,7 @@ export const itemsImport: ImportDefinition<ItemListRow, Undo> = {
       const latest = catalogue.get(code)
       // Undoing a later import adds a version with this content.
       const imported = latest?.version === version ? latest : await findItemVersion(ctx, code, version)
-      if (latest === undefined || imported === undefined || differenceOf(latest, imported).length > 0) continue
+      if (latest === undefined || imported === undefined || describeItemChanges(latest, imported).length > 0) continue
       const content: Item = (await findItemVersion(ctx, code, version - 1)) ?? { ...latest, status: 'CANCELLED' }
       restored.set(code, nextVersion(content, latest, dayOf(ctx.now)))
     }

@@ -2,7 +2,7 @@
 import { matters } from '#contract/directory/agencies'
 import type { RowProblem } from '#contract/administration/imports'
 import { isCatchAll } from '#procedures/definitions'
-import { categories, type Item, type ItemChanges, itemLevels, itemTypes, limitInWords } from '#procedures/services'
+import { categories, type Item, type ItemChanges, itemLevels, itemTypes, formatItemLimit } from '#procedures/services'
 import type { ImportField, ImportFormat } from '../definition.ts'
 import { compact, isBlank, matchOption, rowError, rowWarning, withArabicDigits } from '../spreadsheet/cells.ts'
 import { guessMatter } from './agenciesLookup.ts'
@@ -125,8 +125,8 @@ export function displayItem(item: ItemChanges): Record<string, string> {
     type: zh(itemTypes.words, type),
     category: zh(categories.words, category),
     level: zh(itemLevels.words, level),
-    statutory: statutory && limitInWords(statutory).zh,
-    promised: promised === null ? '即办' : promised && limitInWords(promised).zh,
+    statutory: statutory && formatItemLimit(statutory).zh,
+    promised: promised === null ? '即办' : promised && formatItemLimit(promised).zh,
     handling: promised === null ? '即办件' : promised && '承诺件',
     papers: papers?.join('；'),
     conditions: conditions?.join('；'),

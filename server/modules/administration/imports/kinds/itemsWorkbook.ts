@@ -2,7 +2,7 @@
 import type { readAmendmentFile } from '#contract/public-services/catalogue'
 import type { ReturnsOf } from '#contract/operation'
 import { validationError } from '#platform'
-import { parts, rowsIn } from '#procedures/services'
+import { itemSections, parseItemSheets } from '#procedures/services'
 import { unpack } from '../pack.ts'
 import type { ReadInput, ReadOutput, SourcePart } from '../readFile.worker.ts'
 import { runInWorker } from '../worker.ts'
@@ -18,7 +18,10 @@ export async function readItemWorkbook(bytes: unknown): Promise<ReturnsOf<typeof
     ({ name }) => name,
   )
   const rowsBySheet = new Map([...sheets].map(([name, slices]) => [name.trim(), slices.flatMap(({ rows }) => rows)]))
-  const { rows, lacks } = rowsIn([...rowsBySheet].map(([sheet, own]) => ({ sheet, data: own.map(({ cells }) => cells) })))
+  const { rows, lacks } = parseItemSheets([...rowsBySheet].map(([sheet, own]) => ({ sheet, data: own.map(({ cells }) => cells) })))
   // The reader leaves out empty rows, so a row's position is not yet its number in the spreadsheet.
-  return { rows: rows.map((row) => ({ ...row, line: rowsBySheet.get(parts[row.part].name.zh)?.[row.line - 1]?.line ?? row.line })), lacks }
+  return {
+    rows: rows.map((row) => ({ ...row, line: rowsBySheet.get(itemSections[row.part].name.zh)?.[row.line - 1]?.line ?? row.line })),
+    lacks,
+  }
 }

@@ -1,7 +1,7 @@
 /** Places each row of a file in the tree: its superior, and the stored organisation that it means or the one that it adds. */
 import { randomUUID } from 'node:crypto'
 import type { RowProblem } from '#contract/administration/imports'
-import { fullName, misplaced, pathUnder } from '#modules/directory/organisations'
+import { fullName, findParentKindProblem, pathUnder } from '#modules/directory/organisations'
 import { rowError, rowWarning } from '../spreadsheet/cells.ts'
 import type { AreaIndex } from './organisationsAreas.ts'
 import type { OrganisationRow } from './organisationsFormat.ts'
@@ -196,7 +196,7 @@ export class Placer {
         '无法从名称判断组织类别，请填写，如“党支部”。',
         'The name does not show the kind of organisation; enter it.',
       )
-    const nesting = misplaced(kind, parent.kind)
+    const nesting = findParentKindProblem(kind, parent.kind)
     if (nesting !== undefined) throw new RowRefused('superior', nesting.zh, nesting.en)
     if (parent.path.split('/').length > maxDepth) throw tooDeep()
     if (kind === 'FLOATING_ORG' && !this.#mayAddFloating)

@@ -2,14 +2,14 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { listPastSheets } from '#contract/public-services/pastCases'
 import { type TestApp, createTestApp } from '#test-app'
 import { importFile, undoFile } from '../../../../test/importFile.ts'
-import { deskAt, fillOffices } from '../../../../test/offices.ts'
+import { deskAt, seedOffices } from '../../../../test/offices.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 
 let testApp: TestApp
 beforeAll(async () => {
   testApp = await createTestApp()
-  await fillOffices(testApp)
+  await seedOffices(testApp)
 })
 afterAll(() => testApp.close())
 

@@ -3,13 +3,13 @@ import { cut } from '#contract/characters'
 import type { RowProblem } from '#contract/administration/imports'
 import { isAgency } from '#contract/roles'
 import { type Context, DomainError } from '#platform'
-import { answerIn, headOf } from '#procedures'
-import { pastColumns, type PastFault, pastIn, type PastRow } from '#procedures/services'
+import { parseCellAnswer, getColumnHeader } from '#procedures'
+import { pastCaseColumns, type PastCaseError, parsePastCaseRow, type PastCaseRow } from '#procedures/services'
 import { putPastCases, undoPastSheet } from '#modules/public-services/services'
 import type { ImportDefinition, ImportField, ImportFormat, ImportRun, ParsedRow, RowResult, SourceRow } from '../definition.ts'
 import { compact, dateError, isBlank, normalizeName, parseDate, parseIdentityNumber, rowError } from '../spreadsheet/cells.ts'
 
-const resultNames: Readonly<Record<string, { zh: string }>> = pastColumns.result.options
+const resultNames: Readonly<Record<string, { zh: string }>> = pastCaseColumns.result.options
 
 const resultSynonyms = new Map([
   ...['已办结', '办结完成', '批准', '已批准', '同意', '通过', '审批通过', '准予办理'].map((name) => [name, 'DONE'] as const),
@@ -17,9 +17,9 @@ const resultSynonyms = new Map([
   ...['已撤回', '撤回申请', '申请人撤回'].map((name) => [name, 'WITHDRAWN'] as const),
 ])
 
-const field = (key: keyof PastRow, synonyms: string, more: Partial<ImportField> = {}): ImportField => ({
+const field = (key: keyof PastCaseRow, synonyms: string, more: Partial<ImportField> = {}): ImportField => ({
   key,
-  heading: pastColumns[key].words,
+  heading: pastCaseColumns[key].words,
   synonyms: synonyms.split(' '),
   required: true,
   ...more,
@@ -46,17 +46,17 @@ const fields = [
   }),
 ]
 
-const keysByHeading = new Map(Object.entries(pastColumns).map(([key, column]) => [headOf(column), key]))
-const toProblem = ({ column, says }: PastFault) => rowError(keysByHeading.get(column) ?? null, says.zh, says.en)
+const keysByHeading = new Map(Object.entries(pastCaseColumns).map(([key, column]) => [getColumnHeader(column), key]))
+const toProblem = ({ column, says }: PastCaseError) => rowError(keysByHeading.get(column) ?? null, says.zh, says.en)
 
-function parse({ cells }: SourceRow, today: string): ParsedRow<PastRow> {
+function parse({ cells }: SourceRow, today: string): ParsedRow<PastCaseRow> {
   const { name = '', identityNumber = '', result = '' } = cells
   const problems: RowProblem[] = []
   const answers: Record<string, unknown> = {
     ...cells,
     name: normalizeName(name),
     identityNumber: '',
-    result: resultSynonyms.get(compact(result)) ?? answerIn(pastColumns.result, result),
+    result: resultSynonyms.get(compact(result)) ?? parseCellAnswer(pastCaseColumns.result, result),
   }
   if (!isBlank(identityNumber)) {
     const identity = parseIdentityNumber(identityNumber)
@@ -71,23 +71,23 @@ function parse({ cells }: SourceRow, today: string): ParsedRow<PastRow> {
       problems.push(rowError(key, `“${text}”只有年月，请填写到日。`, `"${text}" gives only the month. Add the day.`))
     else if (text !== '') problems.push(dateError(key, text))
   }
-  const { row, faults } = pastIn(answers, today)
+  const { row, faults } = parsePastCaseRow(answers, today)
   const others = faults.map(toProblem).filter((fault) => problems.every((problem) => problem.field !== fault.field))
   problems.push(...others)
   return { value: problems.length === 0 ? row : undefined, display: { ...row, result: resultNames[row.result]?.zh ?? result }, problems }
 }
 
-const format: ImportFormat<PastRow> = { fields, parse, keyOf: ({ former }) => former }
+const format: ImportFormat<PastCaseRow> = { fields, parse, keyOf: ({ former }) => former }
 const outcomes = { added: 'added', same: 'unchanged', wrong: 'failed' } as const
 
-async function putRows(ctx: Context, run: ImportRun, values: readonly PastRow[], trial: boolean): Promise<RowResult<never>[]> {
+async function putRows(ctx: Context, run: ImportRun, values: readonly PastCaseRow[], trial: boolean): Promise<RowResult<never>[]> {
   const rows = values.map((answers, line) => ({ line, answers }))
   const verdicts = await putPastCases(ctx, run.services, run.node, run.id, { trial, name: cut(run.fileName, 100), rows })
   return verdicts.map(({ verdict, faults }) => ({ outcome: outcomes[verdict], problems: faults.map(toProblem) }))
 }
 
 /** Past cases cannot be changed, so an undo deletes all of them and needs only their number. */
-export const pastCasesImport: ImportDefinition<PastRow, true> = {
+export const pastCasesImport: ImportDefinition<PastCaseRow, true> = {
   format: () => format,
   authorize(ctx, { node }) {
     // As in the operation `services.putPastCases`: a head keeps the files of their own office only.

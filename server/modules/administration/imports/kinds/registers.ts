@@ -2,17 +2,17 @@
 import type { RowProblem } from '#contract/administration/imports'
 import { type Context, validationError } from '#platform'
 import {
-  answerIn,
+  parseCellAnswer,
   type CompiledCondition,
-  cellOf,
+  answerToCell,
   type Field,
-  headOf,
+  getColumnHeader,
   nameField,
-  noEnd,
+  noEndDatePattern,
   type Register,
-  unitHead,
-  untilHead,
-  versionHead,
+  unitHeader,
+  untilHeader,
+  versionHeader,
 } from '#procedures'
 import { findRegister } from '#procedures/definitions'
 import { putRegisterRows, type RegisterRow, registerToKeep, undoRegisterRows } from '#modules/directory/registers'
@@ -26,7 +26,7 @@ const [unitKey, untilKey, versionKey] = ['_unit', '_until', '_version']
 
 const unit: TitleField = {
   key: unitKey,
-  heading: { zh: unitHead, en: 'Belongs to' },
+  heading: { zh: unitHeader, en: 'Belongs to' },
   synonyms: ['所属组织', '所属党组织', '所属支部', '所在党支部', '所属机构', '所在单位', '单位名称'],
   hint: { zh: '本单位或下级单位的名称；不填为本单位', en: 'This organisation or one below it; this one when empty' },
   fromTitle: organisationInTitle,
@@ -36,13 +36,13 @@ const commonFields: readonly ImportField[] = [
   unit,
   {
     key: untilKey,
-    heading: { zh: untilHead, en: 'Used until' },
+    heading: { zh: untilHeader, en: 'Used until' },
     synonyms: ['停用日期', '有效期至', '截止日期'],
     hint: { zh: '长期使用的不填', en: 'Empty when there is no last day' },
   },
   {
     key: versionKey,
-    heading: { zh: versionHead, en: 'Version' },
+    heading: { zh: versionHeader, en: 'Version' },
     hint: {
       zh: '导出的表格自带，用于防止覆盖他人的修改；新增的不填',
       en: 'Comes with an export and protects later changes; empty for new entries',
@@ -75,7 +75,7 @@ function parseDay(key: string, text: string, problems: RowProblem[]): string {
 
 function parseAnswer(key: string, field: Field<CompiledCondition>, text: string, problems: RowProblem[]): unknown {
   if (field.type === 'day') return isBlank(text) ? undefined : parseDay(key, text, problems)
-  const answer = field.type === 'yes/no' ? parseYesNo(text) : answerIn(field, text)
+  const answer = field.type === 'yes/no' ? parseYesNo(text) : parseCellAnswer(field, text)
   const refuse = (zh: string, en: string) =>
     problems.push(rowError(key, `无法识别“${text}”，请填写${zh}。`, `"${text}" is not recognised. Enter ${en}.`))
   const { type, options = {} } = field
@@ -99,16 +99,16 @@ function parse({ fields }: Register<CompiledCondition>, { cells }: SourceRow): P
     const text = cells[key] ?? ''
     const before = problems.length
     const answer = text === '' ? undefined : parseAnswer(key, field, text, problems)
-    if (text === '' && key === nameField({ fields })) problems.push(rowError(key, `请填写${headOf(field)}。`, 'Enter the name.'))
+    if (text === '' && key === nameField({ fields })) problems.push(rowError(key, `请填写${getColumnHeader(field)}。`, 'Enter the name.'))
     if (answer === undefined || problems.length > before) continue
     answers[key] = answer
     display[key] =
-      field.type === 'day' ? (answer as string) : ['spot', 'outline'].includes(field.type) ? text : String(cellOf(field, answer))
+      field.type === 'day' ? (answer as string) : ['spot', 'outline'].includes(field.type) ? text : String(answerToCell(field, answer))
   }
   const row: RegisterRow = { answers, asks, unit: cells[unitKey] ?? '' }
   const [until, version = ''] = [cells[untilKey], cells[versionKey]]
   if (until !== undefined && (isExported || until !== '')) {
-    row.until = noEnd.test(until) ? null : parseDay(untilKey, until, problems)
+    row.until = noEndDatePattern.test(until) ? null : parseDay(untilKey, until, problems)
     display[untilKey] = row.until ?? ''
   }
   if (/^\d{1,9}$/.test(version)) row.version = Number(version)

@@ -2,7 +2,7 @@
 import { seatRoles } from '#contract/directory/organisations'
 import { holds } from '#contract/roles'
 import type { Words } from '#contract/vocabulary'
-import { type SeatHeld, setSeats } from '#modules/directory/organisations'
+import { type CommitteeSeat, setSeats } from '#modules/directory/organisations'
 import { type Context, type Node, sql } from '#platform'
 import { dayOf } from '#rules'
 import type { SeatRole } from './postsTitles.ts'
@@ -23,7 +23,7 @@ interface Term extends Pick<Node, 'id' | 'county' | 'path'> {
   seq: number
   startOn: string
   endOn: string
-  seats: SeatHeld[]
+  seats: CommitteeSeat[]
   /** A document or an election on the platform named the committee. */
   isDocumented: boolean
 }

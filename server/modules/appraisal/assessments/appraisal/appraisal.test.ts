@@ -7,14 +7,14 @@ import { createTestApp, type TestApp, type Person } from '#test-app'
 import { setSeats } from '#modules/directory/organisations'
 import { insert, sql } from '#platform'
 import { voteOnSecretaries } from '../../../../test/appraisal.ts'
-import { plantAssessment, tablesShownIn } from '../../../../test/assessment.ts'
+import { insertTestAssessment, listVisibleTables } from '../../../../test/assessment.ts'
 
 let testApp: TestApp
 let office: Person
 let secretaries: Person[]
 let voters: Person[]
 let params: { organisationId: string; assessmentId: string }
-let mine: { organisationId: string; year: string }
+let myAppraisalParams: { organisationId: string; year: string }
 
 beforeAll(async () => {
   testApp = await createTestApp()
@@ -25,7 +25,7 @@ beforeAll(async () => {
   secretaries = [first ?? office, ...(await people('乙村党支部', await testApp.addMembers('乙村党支部', 1)))]
   voters = others
   const { assessmentId } = await testApp.inside(async (ctx) => {
-    const planted = await plantAssessment(ctx, town, testApp.node('甲村党支部'), [])
+    const planted = await insertTestAssessment(ctx, town, testApp.node('甲村党支部'), [])
     const { id: unitId, name: unitName, path } = testApp.node('乙村党支部')
     await ctx.query(
       insert('assessments.session', {
@@ -56,41 +56,45 @@ beforeAll(async () => {
     return planted
   })
   params = { organisationId: town.id, assessmentId }
-  mine = { organisationId: town.id, year: '2025' }
+  myAppraisalParams = { organisationId: town.id, year: '2025' }
 })
 afterAll(() => testApp.close())
 
 const tasksOf = async (person: Person) =>
   (await person.call(listMyTasks)).items.flatMap(({ kind }) => /^assessments\.appraisal\.(.*)/.exec(kind)?.[1] ?? [])
-const plan = (people: Person[], version?: number) => ({
+const planRequest = (people: Person[], version?: number) => ({
   params,
   body: { focus: '抓党建促公路养护', meetsOn: '2026-01-12', voterIds: people.map(({ memberId }) => memberId), version },
 })
-const none = { GOOD: 0, FAIRLY_GOOD: 0, AVERAGE: 0, POOR: 0 }
+const noVotes = { GOOD: 0, FAIRLY_GOOD: 0, AVERAGE: 0, POOR: 0 }
 
 test('before the meeting: secretaries get a task, write only their own report and do not vote; the ballot needs five voters', async () => {
   const [one = office] = secretaries
-  const planned = await office.call(contract.putAppraisal, plan([...secretaries, ...voters.slice(0, 4)]))
+  const planned = await office.call(contract.putAppraisal, planRequest([...secretaries, ...voters.slice(0, 4)]))
   expect(planned).toMatchObject({ state: 'BEFORE', reports: [{ name: '书记0' }, { name: '书记1' }], voters: { length: 4 } })
-  expect(await office.call(contract.putAppraisal, plan([...secretaries, ...voters.slice(0, 4)]))).toEqual(planned)
+  expect(await office.call(contract.putAppraisal, planRequest([...secretaries, ...voters.slice(0, 4)]))).toEqual(planned)
   expect(await office.refusal(contract.moveAppraisal, { params, body: { to: 'DURING' } })).toMatchObject({ code: 'TOO_FEW_VOTERS' })
   expect(await tasksOf(one)).toEqual(['write'])
-  await one.call(contract.putMyWords, { params: mine, body: { words: '问题：党课少。' } })
+  await one.call(contract.putMyWords, { params: myAppraisalParams, body: { words: '问题：党课少。' } })
   expect(await tasksOf(one)).toEqual([])
   const [stranger = ''] = await testApp.addMembers('丙村党支部', 1)
-  const refused = await office.refusal(contract.putAppraisal, { params, body: { ...plan([], 1).body, voterIds: [stranger] } })
+  const refused = await office.refusal(contract.putAppraisal, { params, body: { ...planRequest([], 1).body, voterIds: [stranger] } })
   expect(refused).toMatchObject({ code: 'INVALID' })
-  await office.call(contract.putAppraisal, plan(voters, planned.version))
-  expect(await voters[0]?.call(contract.getMyAppraisal, { params: mine })).toMatchObject({ heard: [], ballot: 'NONE', report: null })
-  expect(await office.refusal(contract.getMyAppraisal, { params: mine })).toMatchObject({ code: 'NOT_FOUND' })
+  await office.call(contract.putAppraisal, planRequest(voters, planned.version))
+  expect(await voters[0]?.call(contract.getMyAppraisal, { params: myAppraisalParams })).toMatchObject({
+    heard: [],
+    ballot: 'NONE',
+    report: null,
+  })
+  expect(await office.refusal(contract.getMyAppraisal, { params: myAppraisalParams })).toMatchObject({ code: 'NOT_FOUND' })
 })
 
 test('before the meeting: a secretary cannot choose voters from any account, and a closed assessment cannot open the ballot', async () => {
   const setState = (state: string) => testApp.inside((ctx) => ctx.query(sql`update assessments.assessment set state = ${state}`))
   await testApp.inside((ctx) => ctx.query(sql`update platform.account set name = '书记0' where id = ${secretaries[0]?.accountId}`))
-  const twin = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '书记0' })
-  await testApp.inside((ctx) => ctx.query(sql`update platform.account set subject_id = null where id = ${twin.accountId}`))
-  expect(await twin.ask(contract.putAppraisal, plan(voters, 2))).toMatchObject({ body: { code: 'SAME_PERSON' } })
+  const secondAccount = await testApp.signIn('COMMITTEE_ADMIN', '甲镇党委', { name: '书记0' })
+  await testApp.inside((ctx) => ctx.query(sql`update platform.account set subject_id = null where id = ${secondAccount.accountId}`))
+  expect(await secondAccount.ask(contract.putAppraisal, planRequest(voters, 2))).toMatchObject({ body: { code: 'SAME_PERSON' } })
   await setState('CLOSED')
   expect(await office.ask(contract.moveAppraisal, { params, body: { to: 'DURING' } })).toMatchObject({ body: { code: 'WRONG_STATE' } })
   await setState('PUBLISHED')
@@ -99,13 +103,15 @@ test('before the meeting: a secretary cannot choose voters from any account, and
 test('during the meeting: each voter votes once, four ballots are too few to count, and only totals of five or more are stored', async () => {
   const [one = office, two = office] = secretaries
   await office.call(contract.moveAppraisal, { params, body: { to: 'DURING' } })
-  expect(await one.refusal(contract.putMyWords, { params: mine, body: { words: '改' } })).toMatchObject({ code: 'WRONG_STATE' })
-  expect((await voters[0]?.call(contract.getMyAppraisal, { params: mine }))?.heard).toMatchObject([
+  expect(await one.refusal(contract.putMyWords, { params: myAppraisalParams, body: { words: '改' } })).toMatchObject({
+    code: 'WRONG_STATE',
+  })
+  expect((await voters[0]?.call(contract.getMyAppraisal, { params: myAppraisalParams }))?.heard).toMatchObject([
     { words: '问题：党课少。' },
     { words: '' },
   ])
   const vote = (voter: Person, n: number) =>
-    voteOnSecretaries(voter, testApp.stranger, mine, [
+    voteOnSecretaries(voter, testApp.stranger, myAppraisalParams, [
       { memberId: one.memberId, grade: n < 3 ? 'GOOD' : 'AVERAGE' },
       ...(n < 2 ? [{ memberId: two.memberId, grade: 'POOR' as const }] : []),
     ])
@@ -116,7 +122,7 @@ test('during the meeting: each voter votes once, four ballots are too few to cou
   await expect(vote(voters[0] ?? office, 0)).rejects.toThrow('TOKEN_TAKEN')
   expect(await office.refusal(contract.moveAppraisal, { params, body: { to: 'AFTER' } })).toMatchObject({ code: 'TOO_FEW_BALLOTS' })
   await vote(voters[4] ?? office, 4)
-  const paper = (count: number) => secretaries.map(({ memberId }) => ({ memberId, votes: { ...none, FAIRLY_GOOD: count } }))
+  const paper = (count: number) => secretaries.map(({ memberId }) => ({ memberId, votes: { ...noVotes, FAIRLY_GOOD: count } }))
   const tooMany = await office.refusal(contract.moveAppraisal, { params, body: { to: 'AFTER', paper: paper(3) } })
   expect(tooMany).toMatchObject({ code: 'VOTES_DO_NOT_ADD_UP' })
   // Valid phone ballots are counted even when `withoutPhones` is set.
@@ -142,16 +148,24 @@ test('after the meeting: secretaries cannot grade themselves, and see their own 
   expect(await atOffice.refusal(contract.putComment, grade(0))).toMatchObject({ code: 'SAME_PERSON' })
   await office.call(contract.putComment, grade(0))
   expect((await atOffice.call(contract.getAppraisal, { params })).appraisal?.reports[0]).toMatchObject({ band: null, votes: null })
-  expect((await one.call(contract.getMyAppraisal, { params: mine })).report).toMatchObject({ band: null, comment: '', votes: null })
+  expect((await one.call(contract.getMyAppraisal, { params: myAppraisalParams })).report).toMatchObject({
+    band: null,
+    comment: '',
+    votes: null,
+  })
   expect(await office.refusal(contract.moveAppraisal, { params, body: { to: 'TOLD' } })).toMatchObject({ code: 'WRONG_STATE' })
   expect(await tasksOf(office)).toEqual(['AFTER'])
   await office.call(contract.putComment, grade(1))
   await office.call(contract.moveAppraisal, { params, body: { to: 'TOLD' } })
   expect(await tasksOf(office)).toEqual([])
-  expect(await one.call(contract.getMyAppraisal, { params: mine })).toMatchObject({
+  expect(await one.call(contract.getMyAppraisal, { params: myAppraisalParams })).toMatchObject({
     heard: [],
     report: { band: 'FAIRLY_GOOD', votes: { GOOD: 3 } },
   })
-  expect(await voters[0]?.call(contract.getMyAppraisal, { params: mine })).toMatchObject({ heard: [], report: null, ballot: 'CAST' })
-  expect(await tablesShownIn(testApp, testApp.node('甲村党支部').path), 'the unit reads no votes').toEqual(['session'])
+  expect(await voters[0]?.call(contract.getMyAppraisal, { params: myAppraisalParams })).toMatchObject({
+    heard: [],
+    report: null,
+    ballot: 'CAST',
+  })
+  expect(await listVisibleTables(testApp, testApp.node('甲村党支部').path), 'the unit reads no votes').toEqual(['session'])
 })

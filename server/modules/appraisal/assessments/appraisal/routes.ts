@@ -3,10 +3,21 @@ import type { z } from 'zod'
 import * as contract from '#contract/appraisal/appraisals'
 import { type Context, DomainError, handle, type RouteHandler, handleInSteps, type Node, type Services, sql } from '#platform'
 import { Boxes } from '#modules/party-life/reviews'
-import { boxOf, comment, move, mustBe, ofAppraisal, prepare, reportsOf, show, type Stored, untold } from './appraisal.ts'
+import {
+  ballotBoxOf,
+  saveAppraisalComment,
+  advanceAppraisal,
+  assertAppraisalState,
+  matchesAppraisal,
+  prepareAppraisal,
+  listSecretaryReports,
+  loadAppraisalView,
+  type AppraisalRow,
+  hideAppraisalResult,
+} from './appraisal.ts'
 import { type Assessment, getAssessment } from '../read.ts'
 
-interface Address {
+interface AppraisalParams {
   organisationId: string
   year: string
 }
@@ -14,79 +25,79 @@ interface Address {
 export function appraisalRoutes(services: Services): RouteHandler[] {
   const boxes = new Boxes(services)
   /** Runs a step with the assessment locked and returns the updated appraisal. */
-  async function then(ctx: Context, office: Node, id: string, step: (assessment: Assessment) => Promise<void>) {
+  async function runStep(ctx: Context, office: Node, id: string, step: (assessment: Assessment) => Promise<void>) {
     const assessment = await getAssessment(ctx, office, id, { lock: true })
     await step(assessment)
-    const shown = await show(ctx, boxes, assessment)
-    if (shown === null) throw new DomainError('NOT_FOUND')
-    return shown
+    const view = await loadAppraisalView(ctx, boxes, assessment)
+    if (view === null) throw new DomainError('NOT_FOUND')
+    return view
   }
 
   /**
    * Loads the appraisal for a caller who reports or votes in it.
    * @throws DomainError NOT_FOUND
    */
-  async function reach(ctx: Context, { organisationId, year }: Address) {
+  async function loadForParticipant(ctx: Context, { organisationId, year }: AppraisalParams) {
     const office = await services.hierarchy.find(ctx, organisationId)
     const assessment = await ctx.get(sql<Assessment>`
       select * from assessments.assessment where county = ${office?.county ?? ''} and organisation_id = ${organisationId} and year = ${Number(year)}`)
-    const stored = await ctx.get(sql<Stored>`select * from assessments.appraisal where ${ofAppraisal(assessment)}`)
-    const isMine = sql`${ofAppraisal(assessment)} and member_id = ${ctx.account.subjectId}`
+    const stored = await ctx.get(sql<AppraisalRow>`select * from assessments.appraisal where ${matchesAppraisal(assessment)}`)
+    const isMine = sql`${matchesAppraisal(assessment)} and member_id = ${ctx.account.subjectId}`
     const voter = await ctx.find(sql<{ boxId: string | null }>`select box_id from assessments.voter where ${isMine}`)
-    const reports = await reportsOf(ctx, assessment)
+    const reports = await listSecretaryReports(ctx, assessment)
     const report = reports.find(({ memberId }) => memberId === ctx.account.subjectId)
     if (office === undefined || (voter ?? report) === undefined) throw new DomainError('NOT_FOUND')
     return { office, assessment, stored, isMine, voter, reports, report }
   }
 
-  async function mine(ctx: Context, address: Address): Promise<z.output<typeof contract.MyAppraisal>> {
-    const { assessment, stored, voter, reports, report } = await reach(ctx, address)
+  async function loadMyAppraisal(ctx: Context, params: AppraisalParams): Promise<z.output<typeof contract.MyAppraisal>> {
+    const { assessment, stored, voter, reports, report } = await loadForParticipant(ctx, params)
     const { state, focus, meetsOn } = stored
-    const votes = voter !== undefined && state === 'DURING'
+    const canVote = voter !== undefined && state === 'DURING'
     return {
       state,
       focus,
       meetsOn,
       organisationName: assessment.organisationName,
-      report: report === undefined ? null : state === 'TOLD' ? report : untold(report),
-      heard: votes ? reports.map(({ memberId, name, unitName, facts, words }) => ({ memberId, name, unitName, facts, words })) : [],
-      ballot: voter?.boxId ? 'CAST' : votes ? 'OPEN' : 'NONE',
+      report: report === undefined ? null : state === 'TOLD' ? report : hideAppraisalResult(report),
+      heard: canVote ? reports.map(({ memberId, name, unitName, facts, words }) => ({ memberId, name, unitName, facts, words })) : [],
+      ballot: voter?.boxId ? 'CAST' : canVote ? 'OPEN' : 'NONE',
     }
   }
 
   return [
     handle(contract.getAppraisal, async (ctx, { node, params }) => ({
-      appraisal: await show(ctx, boxes, await getAssessment(ctx, node, params.assessmentId)),
+      appraisal: await loadAppraisalView(ctx, boxes, await getAssessment(ctx, node, params.assessmentId)),
     })),
     handle(contract.putAppraisal, (ctx, { node, params, body }) =>
-      then(ctx, node, params.assessmentId, (it) => prepare(ctx, node, it, body)),
+      runStep(ctx, node, params.assessmentId, (it) => prepareAppraisal(ctx, node, it, body)),
     ),
     handle(contract.putComment, (ctx, { node, params, body }) =>
-      then(ctx, node, params.assessmentId, (it) => comment(ctx, node, it, params.secretaryId, body)),
+      runStep(ctx, node, params.assessmentId, (it) => saveAppraisalComment(ctx, node, it, params.secretaryId, body)),
     ),
     handle(contract.moveAppraisal, (ctx, { node, params, body }) =>
-      then(ctx, node, params.assessmentId, (it) => move(ctx, boxes, node, it, body)),
+      runStep(ctx, node, params.assessmentId, (it) => advanceAppraisal(ctx, boxes, node, it, body)),
     ),
-    handle(contract.getMyAppraisal, (ctx, { params }) => mine(ctx, params)),
+    handle(contract.getMyAppraisal, (ctx, { params }) => loadMyAppraisal(ctx, params)),
     handle(contract.putMyWords, async (ctx, { params, body: { words } }) => {
-      const { office, assessment, stored, isMine, report } = await reach(ctx, params)
+      const { office, assessment, stored, isMine, report } = await loadForParticipant(ctx, params)
       if (report === undefined) throw new DomainError('NOT_FOUND')
       if (words !== report.words) {
-        mustBe(stored.state, ['BEFORE'], '改述职', 'change a report')
+        assertAppraisalState(stored.state, ['BEFORE'], '改述职', 'change a report')
         await ctx.query(sql`update assessments.secretary set words = ${words} where ${isMine}`)
         ctx.happened('assessments.appraisal.written', office, assessment.id, { person: null })
       }
-      return mine(ctx, params)
+      return loadMyAppraisal(ctx, params)
     }),
     handleInSteps(
       contract.putMyAppraisalToken,
       ({ params, body }, within) =>
         boxes.giveToken(within, Buffer.from(body.blinded, 'base64url'), async (ctx, boxId) => {
-          const { assessment, stored, isMine, voter } = await reach(ctx, params)
+          const { assessment, stored, isMine, voter } = await loadForParticipant(ctx, params)
           if (voter === undefined) throw new DomainError('NOT_FOUND')
-          mustBe(stored.state, ['DURING'], '投票', 'vote')
+          assertAppraisalState(stored.state, ['DURING'], '投票', 'vote')
           if (boxId !== undefined) await ctx.query(sql`update assessments.voter set box_id = ${boxId} where ${isMine}`)
-          return boxOf(assessment)
+          return ballotBoxOf(assessment)
         }),
       { atOnce: 4, mostWaiting: 2000 },
     ),

@@ -1,16 +1,16 @@
 /** Notifications and tasks of an appraisal. */
 import { boxOfAppraisal } from '#contract/party-life/ballots'
 import { holds } from '#contract/roles'
-import { accountsOf, type Context, sql, type Task, notifyAll } from '#platform'
+import { findAccountsBySubject, type Context, sql, type Task, notifyAll } from '#platform'
 import { boxIdOf } from '#modules/party-life/reviews'
 import { dayOf } from '#rules'
 import type { Assessment } from '../read.ts'
 
-type Of = Pick<Assessment, 'county' | 'id' | 'organisationId' | 'organisationName' | 'year'>
+type AssessmentSummary = Pick<Assessment, 'county' | 'id' | 'organisationId' | 'organisationName' | 'year'>
 
-const hrefOf = ({ organisationId, year }: Of) => `/appraisal/${organisationId}/${year}`
+const hrefOf = ({ organisationId, year }: AssessmentSummary) => `/appraisal/${organisationId}/${year}`
 
-const told = {
+const notificationTexts = {
   called: {
     title: { zh: '请准备书记述职', en: 'Prepare your report as secretary' },
     body: { zh: '数字已从记录里带出，只需写问题和打算。', en: 'The figures come from the records; write only of problems and plans.' },
@@ -33,34 +33,37 @@ const told = {
  * Notifies members of an appraisal event.
  * @param once suffix of the deduplication key, for an event that can happen several times
  */
-export async function tellOfAppraisal(
+export async function notifyAppraisalParticipants(
   ctx: Context,
-  of: Of,
-  what: keyof typeof told,
+  assessment: AssessmentSummary,
+  kind: keyof typeof notificationTexts,
   memberIds: readonly string[],
   once = '',
 ): Promise<void> {
-  await notifyAll(ctx, (await accountsOf(ctx, memberIds)).values(), {
+  await notifyAll(ctx, (await findAccountsBySubject(ctx, memberIds)).values(), {
     kind: 'assessments.appraisal',
-    ...told[what],
-    because: { zh: `您参加${of.organisationName}的述职评议。`, en: `You take part in the appraisal by ${of.organisationName}.` },
-    href: hrefOf(of),
-    once: `appraisal:${of.id}:${what}${once}`,
+    ...notificationTexts[kind],
+    because: {
+      zh: `您参加${assessment.organisationName}的述职评议。`,
+      en: `You take part in the appraisal by ${assessment.organisationName}.`,
+    },
+    href: hrefOf(assessment),
+    once: `appraisal:${assessment.id}:${kind}${once}`,
   })
 }
 
-interface Running extends Of {
+interface ActiveAppraisal extends AssessmentSummary {
   state: string
   meetsOn: string
 }
 
-const running = sql`
+const selectActiveAppraisals = sql`
   select a.county, a.id, a.organisation_id, a.organisation_name, a.year, p.state, p.meets_on
   from assessments.appraisal p join assessments.assessment a on a.county = p.county and a.id = p.assessment_id and a.state <> 'CLOSED'`
 
-const words = {
-  write: { ...told.called, act: { zh: '写述职', en: 'Write' } },
-  vote: { ...told.opened, act: { zh: '去投票', en: 'Vote' } },
+const taskTexts = {
+  write: { ...notificationTexts.called, act: { zh: '写述职', en: 'Write' } },
+  vote: { ...notificationTexts.opened, act: { zh: '去投票', en: 'Vote' } },
   again: {
     title: { zh: '测评票箱断过电，请打开一次', en: 'The ballot box lost its power: open it once' },
     body: { zh: '您的票还封存在手机上，打开后自动重投。', en: 'Your ballot is still sealed on your phone, and goes in again by itself.' },
@@ -85,34 +88,37 @@ const words = {
 
 export async function appraisalTasks(ctx: Context): Promise<Task[]> {
   const { post } = ctx.caller
-  const task = (of: Running, what: keyof typeof words): Task => ({
-    key: `appraisal ${what} ${of.id}`,
-    kind: `assessments.appraisal.${what}`,
-    title: words[what].title,
-    note: words[what].body,
-    act: words[what].act,
-    href: post === null ? hrefOf(of) : `/console/appraisal?assessment=${of.id}`,
+  const task = (assessment: ActiveAppraisal, kind: keyof typeof taskTexts): Task => ({
+    key: `appraisal ${kind} ${assessment.id}`,
+    kind: `assessments.appraisal.${kind}`,
+    title: taskTexts[kind].title,
+    note: taskTexts[kind].body,
+    act: taskTexts[kind].act,
+    href: post === null ? hrefOf(assessment) : `/console/appraisal?assessment=${assessment.id}`,
     postId: post?.id ?? null,
     since: null,
-    due: what === 'AFTER' ? null : of.meetsOn,
+    due: kind === 'AFTER' ? null : assessment.meetsOn,
   })
   if (post !== null) {
     if (!holds(post.role, 'run:assessment', true)) return []
-    const held = await ctx.query(sql<Running & { state: 'BEFORE' | 'DURING' | 'AFTER' }>`
-      ${running} where a.county = ${post.node.county} and a.organisation_id = ${post.node.id} and p.state <> 'TOLD'`)
-    return held.filter(({ state, meetsOn }) => state !== 'BEFORE' || meetsOn <= dayOf(ctx.now)).map((of) => task(of, of.state))
+    const appraisals = await ctx.query(sql<ActiveAppraisal & { state: 'BEFORE' | 'DURING' | 'AFTER' }>`
+      ${selectActiveAppraisals} where a.county = ${post.node.county} and a.organisation_id = ${post.node.id} and p.state <> 'TOLD'`)
+    return appraisals
+      .filter(({ state, meetsOn }) => state !== 'BEFORE' || meetsOn <= dayOf(ctx.now))
+      .map((assessment) => task(assessment, assessment.state))
   }
   const me = ctx.account.subjectId
   if (me === null) return []
-  const mine = await ctx.query(sql<Running & { boxId: string | null }>`
+  const participations = await ctx.query(sql<ActiveAppraisal & { boxId: string | null }>`
     select r.*, m.box_id from (
       select county, assessment_id, 'BEFORE' as state, null::uuid as box_id from assessments.secretary where member_id = ${me} and words = ''
       union all select county, assessment_id, 'DURING', box_id from assessments.voter where member_id = ${me}) m
-    join (${running}) r on r.county = m.county and r.id = m.assessment_id and r.state = m.state`)
+    join (${selectActiveAppraisals}) r on r.county = m.county and r.id = m.assessment_id and r.state = m.state`)
   const tasks: Task[] = []
-  for (const of of mine) {
-    if (of.boxId === null) tasks.push(task(of, of.state === 'BEFORE' ? 'write' : 'vote'))
-    else if (of.boxId !== (await boxIdOf(ctx, { ...of, year: boxOfAppraisal(of.year) }))) tasks.push(task(of, 'again'))
+  for (const assessment of participations) {
+    if (assessment.boxId === null) tasks.push(task(assessment, assessment.state === 'BEFORE' ? 'write' : 'vote'))
+    else if (assessment.boxId !== (await boxIdOf(ctx, { ...assessment, year: boxOfAppraisal(assessment.year) })))
+      tasks.push(task(assessment, 'again'))
   }
   return tasks
 }

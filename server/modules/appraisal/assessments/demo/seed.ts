@@ -1,9 +1,9 @@
 /** Demo data: last year the highway bureau assessed its sixteen offices on site. This year's assessment is not drafted yet. */
 import { demoId, directlyBelow, findNode } from '#modules/directory/organisations'
 import { type Context, insert, sql } from '#platform'
-import { dayOf, explain, proposedWords, yearEnd } from '#rules'
-import { recordsOf } from '../facts.ts'
-import { measureBy } from '../measure.ts'
+import { dayOf, buildFeedback, draftFeedbackText, yearEnd } from '#rules'
+import { createFactReader } from '../facts.ts'
+import { measureWithScheme } from '../measure.ts'
 import type { Session } from '../read.ts'
 import { standardScheme as scheme } from '../scheme/defaultScheme.ts'
 
@@ -12,8 +12,10 @@ export async function seed(ctx: Context): Promise<void> {
   if (bureau === undefined) throw new Error('the organisations of the demo come before its assessments')
   const [{ county, path }, year] = [bureau, Number(dayOf(ctx.now).slice(0, 4)) - 1]
   const [assessmentId, title, at] = [demoId('assessment', String(year)), `${year}年度基层党建考核`, `${year}-11-20T10:00:00+08:00`]
-  const of = { organisationId: bureau.id, organisationName: bureau.name }
-  await ctx.query(insert('assessments.assessment', { county, id: assessmentId, ...of, path, year, title, state: 'CLOSED', scheme }))
+  const organisation = { organisationId: bureau.id, organisationName: bureau.name }
+  await ctx.query(
+    insert('assessments.assessment', { county, id: assessmentId, ...organisation, path, year, title, state: 'CLOSED', scheme }),
+  )
   const changes = [{ zh: '照通用方案起草', en: 'Drafted from the standard scheme' }]
   await ctx.query(
     insert('assessments.edition', { county, assessmentId, number: 1, path, title, scheme, changes, byName: '赵建军', at, publishedAt: at }),
@@ -21,12 +23,12 @@ export async function seed(ctx: Context): Promise<void> {
   const units = await ctx.query(sql<{ unitId: string; unitName: string; areaCode: string; path: string }>`
     select id as unit_id, short_name as unit_name, area_code, path from (${directlyBelow([bureau.id])}) o`)
   const sessions = units.map(async (unit) => {
-    const measured = await measureBy(scheme, recordsOf(ctx, unit.path, year))
+    const measured = await measureWithScheme(scheme, createFactReader(ctx, unit.path, year))
     return { county, id: demoId('session', assessmentId, unit.unitId), assessmentId, ...unit, state: 'SETTLED', measured }
   })
-  const held = await Promise.all(sessions)
-  await ctx.query(insert('assessments.session', held))
-  for (const [n, session] of held.entries()) await seedResult(ctx, session, n, path, year)
+  const sessionRows = await Promise.all(sessions)
+  await ctx.query(insert('assessments.session', sessionRows))
+  for (const [n, session] of sessionRows.entries()) await seedResult(ctx, session, n, path, year)
 }
 
 /**
@@ -61,13 +63,13 @@ async function seedResult(
     givenAt: `${year}-12-10T16:00:00+08:00`,
   }))
   const marks = scores.map((score) => score.marks)
-  const result = explain(scheme, measured ?? {}, [], marks, { on: yearEnd(year), at: county })
+  const result = buildFeedback(scheme, measured ?? {}, [], marks, { on: yearEnd(year), at: county })
   if (result === null) throw new Error('a unit of the demo without a result')
   const lines = result.lines.map((line) => ({ ...line, toMend: line.toMend && line.fromRecords }))
-  const feedback = { ...result, ...proposedWords(result.lines), lines, number: 1, causes: [], changes: [] }
-  const told = { accountId: demoId('told', '赵建军'), byName: '赵建军', toldAt: `${year}-12-15T10:00:00+08:00` }
+  const feedback = { ...result, ...draftFeedbackText(result.lines), lines, number: 1, causes: [], changes: [] }
+  const release = { accountId: demoId('told', '赵建军'), byName: '赵建军', toldAt: `${year}-12-15T10:00:00+08:00` }
   const restsOn = { scores: scores.length, recusals: 0, findings: 0 }
   await ctx.query(insert('assessments.seat', seats))
   await ctx.query(insert('assessments.score', scores))
-  await ctx.query(insert('assessments.result', { county, sessionId, number: 1, path, feedback, restsOn, ...told }))
+  await ctx.query(insert('assessments.result', { county, sessionId, number: 1, path, feedback, restsOn, ...release }))
 }

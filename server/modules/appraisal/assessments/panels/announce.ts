@@ -1,30 +1,48 @@
 /** Notifies participants of their sessions: when the schedule is announced, when their session changes, the day before, and on the day. */
 import { domainError, type Context, DomainError, type Job, type Notice, notify, sql, update } from '#platform'
-import { clockOf, dayOf, momentOn, type LocalizedText } from '#rules'
+import { formatShanghaiTime, dayOf, momentOn, type LocalizedText } from '#rules'
 import { type Assessment, isVoid, officeOf } from '../read.ts'
-import { clashesOf, mustHavePlan, standingOf, untold } from './plan.ts'
-import { diary, mustBeOpen, of } from './pool.ts'
-import { holdUnits, inTime, listUnits, momentInWords, peopleOfUnit, sits, sitting, type Unit, unitsOf } from './units.ts'
+import { findOpenClashes, requireCompletePlan, loadScheduleState, unannouncedSlots } from './plan.ts'
+import { myAssessmentsPath, assertAssessmentOpen, matchesAssessment } from './pool.ts'
+import {
+  lockUnitSessions,
+  sortedAppointments,
+  queryUnitSessions,
+  formatSessionTime,
+  listUnitAccounts,
+  hasActiveSeat,
+  activeSeats,
+  type UnitSession,
+  listUnitSessions,
+} from './units.ts'
 
 /** Builds one notification per participant of the given sessions. An expert's notification lists all their sessions in `all`. */
-async function noticesOf(ctx: Context, units: readonly Unit[], all: readonly Unit[], notice: Omit<Notice, 'accountId' | 'body' | 'href'>) {
+async function buildSessionNotifications(
+  ctx: Context,
+  units: readonly UnitSession[],
+  all: readonly UnitSession[],
+  notice: Omit<Notice, 'accountId' | 'body' | 'href'>,
+) {
   const notices: Notice[] = []
   const add = (accountId: string, body: LocalizedText, part: string) => {
     const once = notice.once.replace('…', part)
-    notices.push({ ...notice, accountId, body, href: diary, once, insteadOf: once.slice(0, once.lastIndexOf(':')) })
+    notices.push({ ...notice, accountId, body, href: myAssessmentsPath, once, insteadOf: once.slice(0, once.lastIndexOf(':')) })
   }
-  for (const accountId of new Set(units.flatMap(sitting).map((seat) => seat.accountId))) {
-    const lines = inTime(all.filter((unit) => sits(unit, accountId))).map((each) => ({ ...each, ...momentInWords(each.start) }))
+  for (const accountId of new Set(units.flatMap(activeSeats).map((seat) => seat.accountId))) {
+    const lines = sortedAppointments(all.filter((unit) => hasActiveSeat(unit, accountId))).map((each) => ({
+      ...each,
+      ...formatSessionTime(each.start),
+    }))
     const zh = lines.map((line) => `${line.zh} ${line.unitName}（${line.room}号考核室）`).join('；')
     add(accountId, { zh: `${zh}。`, en: `${lines.map((line) => `${line.en}: ${line.unitName}, room ${line.room}`).join('; ')}.` }, 'expert')
   }
-  for (const { unitId, unitName, talkStart, end } of inTime(units)) {
-    const { zh, en } = momentInWords(talkStart)
+  for (const { unitId, unitName, talkStart, end } of sortedAppointments(units)) {
+    const { zh, en } = formatSessionTime(talkStart)
     const body = {
-      zh: `${unitName}：${zh}–${clockOf(end)}（北京时间）视频连线，用手机就行，不用准备材料。`,
-      en: `${unitName}: ${en}–${clockOf(end)} (Beijing time), by video. A phone is enough, and nothing is to be prepared.`,
+      zh: `${unitName}：${zh}–${formatShanghaiTime(end)}（北京时间）视频连线，用手机就行，不用准备材料。`,
+      en: `${unitName}: ${en}–${formatShanghaiTime(end)} (Beijing time), by video. A phone is enough, and nothing is to be prepared.`,
     }
-    for (const accountId of await peopleOfUnit(ctx, unitId)) add(accountId, body, unitId)
+    for (const accountId of await listUnitAccounts(ctx, unitId)) add(accountId, body, unitId)
   }
   return notices
 }
@@ -34,31 +52,31 @@ async function noticesOf(ctx: Context, units: readonly Unit[], all: readonly Uni
  * @returns the number of sessions announced
  * @throws DomainError WRONG_STATE, SCHEDULE_CLASHES
  */
-export async function announce(ctx: Context, assessment: Assessment): Promise<number> {
-  mustBeOpen(assessment)
-  const standing = await standingOf(ctx, assessment, holdUnits)
-  const { reading, talk } = mustHavePlan(standing).frame
-  const [clash] = clashesOf(standing)
+export async function announceSessions(ctx: Context, assessment: Assessment): Promise<number> {
+  assertAssessmentOpen(assessment)
+  const schedule = await loadScheduleState(ctx, assessment, lockUnitSessions)
+  const { reading, talk } = requireCompletePlan(schedule).frame
+  const [clash] = findOpenClashes(schedule)
   if (clash !== undefined) {
     const sentence = { zh: `日程还有冲突：${clash.sentence.zh}`, en: `The schedule still clashes: ${clash.sentence.en}` }
     throw new DomainError('SCHEDULE_CLASHES', { sentence })
   }
   const { county, id, title, organisationName } = assessment
-  const changed = untold(standing)
+  const changed = unannouncedSlots(schedule)
   if (changed.some(({ start }) => start < ctx.now.getTime()))
     throw domainError('WRONG_STATE', '有的场次时间已经过去，请重新排一次。', 'Some times are past by now: solve it again.')
   if (changed.length === 0) return 0
   for (const { unitId, room, start, minutes } of changed.map((each) => ({ ...each, minutes: reading + talk }))) {
-    const before = standing.units.find((unit) => unit.unitId === unitId)
-    const staysTrue = before?.isConfirmed === true && before.startsAt !== null && new Date(before.startsAt).getTime() === start
-    const told = { room, startsAt: new Date(start), minutes, readingMinutes: reading, announcedAt: ctx.now, isConfirmed: staysTrue }
-    await ctx.query(update('assessments.session', { county, assessment_id: id, unit_id: unitId }, told))
+    const before = schedule.units.find((unit) => unit.unitId === unitId)
+    const staysConfirmed = before?.isConfirmed === true && before.startsAt !== null && new Date(before.startsAt).getTime() === start
+    const changes = { room, startsAt: new Date(start), minutes, readingMinutes: reading, announcedAt: ctx.now, isConfirmed: staysConfirmed }
+    await ctx.query(update('assessments.session', { county, assessment_id: id, unit_id: unitId }, changes))
   }
-  await ctx.query(sql`update assessments.draw set is_published = true where ${of(assessment)}`)
-  const all = (await unitsOf(ctx, assessment)).filter(({ state }) => state === 'WAITING')
-  const isFirst = standing.units.every(({ startsAt }) => startsAt === null)
+  await ctx.query(sql`update assessments.draw set is_published = true where ${matchesAssessment(assessment)}`)
+  const all = (await listUnitSessions(ctx, assessment)).filter(({ state }) => state === 'WAITING')
+  const isFirst = schedule.units.every(({ startsAt }) => startsAt === null)
   const concerned = all.filter((unit) => changed.some(({ unitId }) => unitId === unit.unitId))
-  const notices = await noticesOf(ctx, concerned, all, {
+  const notices = await buildSessionNotifications(ctx, concerned, all, {
     kind: 'assessments.schedule',
     title: isFirst
       ? { zh: `${title}的日程`, en: `The schedule of ${title}` }
@@ -72,19 +90,19 @@ export async function announce(ctx: Context, assessment: Assessment): Promise<nu
 }
 
 /** Sends reminders at 16:00 for tomorrow's sessions and at 07:00 for today's (Beijing time). */
-export const remindJob: Job = {
+export const sessionReminderJob: Job = {
   name: 'assessments.remindOfSessions',
   cron: '0 8,23 * * *',
   async work(ctx) {
     const day = dayOf(new Date(ctx.now.getTime() + 12 * 3_600_000))
     const isToday = day === dayOf(ctx.now)
     const from = new Date(momentOn(day, '00:00'))
-    const units = await listUnits(
+    const units = await queryUnitSessions(
       ctx,
       sql`state = 'WAITING' and not ${isVoid} and starts_at >= ${from} and starts_at < ${from}::timestamptz + interval '24 hours'`,
     )
-    for (const [id, own] of Map.groupBy(units, ({ assessmentId }) => assessmentId)) {
-      const notices = await noticesOf(ctx, own, own, {
+    for (const [id, sessions] of Map.groupBy(units, ({ assessmentId }) => assessmentId)) {
+      const notices = await buildSessionNotifications(ctx, sessions, sessions, {
         kind: 'assessments.reminder',
         title: isToday ? { zh: '今天有考核', en: 'An assessment today' } : { zh: '明天有考核', en: 'An assessment tomorrow' },
         because: { zh: '日程里有您的场次。', en: 'The schedule has a session of yours.' },

@@ -7,10 +7,10 @@ import type { z } from 'zod'
 import type { BodyOf } from '#contract/operation'
 import { type Draw as Shown, expertFields, type putDraw } from '#contract/appraisal/panels'
 import { domainError, type Context, DomainError, insert, relation, sql, validationError } from '#platform'
-import { count, drawPanels } from '#rules'
-import { type Assessment, officeOf, whenOf } from '../read.ts'
-import { inLot, mustBeOpen, of, poolOf } from './pool.ts'
-import { holdUnits } from './units.ts'
+import { ruleInteger, drawPanels } from '#rules'
+import { type Assessment, officeOf, assessmentRuleContext } from '../read.ts'
+import { toDrawCandidate, assertAssessmentOpen, matchesAssessment, listPoolExperts } from './pool.ts'
+import { lockUnitSessions } from './units.ts'
 
 type Draw = Omit<z.output<typeof Shown>, 'seedHash' | 'published'> &
   NonNullable<z.output<typeof Shown>['published']> & { isPublished: boolean }
@@ -18,12 +18,12 @@ type Draw = Omit<z.output<typeof Shown>, 'seedHash' | 'published'> &
 export const newSeed = (): string => randomBytes(16).toString('hex')
 
 /** Lists the draws, newest first. The newest one is in force. */
-export const drawsOf = (ctx: Context, assessment: Assessment): Promise<Draw[]> =>
+export const listDraws = (ctx: Context, assessment: Assessment): Promise<Draw[]> =>
   ctx.query(
-    sql<Draw>`select id, turn, at, by_name, reason, asked, panels, is_published from assessments.draw where ${of(assessment)} order by turn desc`,
+    sql<Draw>`select id, turn, at, by_name, reason, asked, panels, is_published from assessments.draw where ${matchesAssessment(assessment)} order by turn desc`,
   )
 
-export const presentDraw = ({ asked, panels, isPublished, ...rest }: Draw): z.output<typeof Shown> => ({
+export const serializeDraw = ({ asked, panels, isPublished, ...rest }: Draw): z.output<typeof Shown> => ({
   ...rest,
   seedHash: hash('sha256', asked.seed),
   published: isPublished ? { asked, panels } : null,
@@ -33,16 +33,21 @@ export const presentDraw = ({ asked, panels, isPublished, ...rest }: Draw): z.ou
  * Draws the panels and assigns the units to them. The expert in the first seat is the chair.
  * @throws DomainError WRONG_STATE, ID_TAKEN, INVALID, NO_DRAW
  */
-export async function draw(ctx: Context, assessment: Assessment, id: string, { panels, size, fields, reason }: BodyOf<typeof putDraw>) {
+export async function runPanelDraw(
+  ctx: Context,
+  assessment: Assessment,
+  id: string,
+  { panels, size, fields, reason }: BodyOf<typeof putDraw>,
+) {
   const { county, id: assessmentId, state } = assessment
-  const before = await drawsOf(ctx, assessment)
+  const before = await listDraws(ctx, assessment)
   const seats = Array.from({ length: size }, (_, n) => fields[n] ?? null)
   const same = before.find((each) => each.id === id)
   if (same?.asked.panels === panels && String(same.asked.seats) === String(seats)) return
   if ((await ctx.find(sql`select from assessments.draw where county = ${county} and id = ${id}`)) !== undefined)
     throw new DomainError('ID_TAKEN')
-  mustBeOpen(assessment)
-  const units = await holdUnits(ctx, assessment)
+  assertAssessmentOpen(assessment)
+  const units = await lockUnitSessions(ctx, assessment)
   if (state === 'DRAFT' || state === 'CONSULTING')
     throw domainError(
       'WRONG_STATE',
@@ -55,8 +60,8 @@ export async function draw(ctx: Context, assessment: Assessment, id: string, { p
       '日程已经发出，不能整个重抽。有人要回避或不能参加的，登记以后只补抽那个席位。',
       'The schedule is announced, so the panels stay. Note who must stand aside or cannot come: that seat alone is drawn again.',
     )
-  const least = count('ASSESS-PANEL', 'min', whenOf(assessment))
-  if (size < least) throw validationError('INVALID', 'body.size', `每组至少${least}人。`, `A panel has at least ${least} members.`)
+  const minSize = ruleInteger('ASSESS-PANEL', 'min', assessmentRuleContext(assessment))
+  if (size < minSize) throw validationError('INVALID', 'body.size', `每组至少${minSize}人。`, `A panel has at least ${minSize} members.`)
   if (fields.length > size)
     throw validationError(
       'INVALID',
@@ -71,30 +76,37 @@ export async function draw(ctx: Context, assessment: Assessment, id: string, { p
       '重抽要写明原因，会和抽签一起公布。',
       'Say why you draw again; it is published with the draw.',
     )
-  const pool = (await poolOf(ctx, assessment)).filter((expert) => expert.state !== 'LEFT')
-  const asked = {
+  const pool = (await listPoolExperts(ctx, assessment)).filter((expert) => expert.state !== 'LEFT')
+  const drawInput = {
     seed: newSeed(),
-    experts: pool.map(inLot),
+    experts: pool.map(toDrawCandidate),
     units: units.map(({ unitId, unitName }) => ({ id: unitId, name: unitName })),
     panels,
     seats,
   }
-  const drawn = drawPanels(asked, expertFields.words)
+  const drawn = drawPanels(drawInput, expertFields.words)
   if ('obstacle' in drawn) throw new DomainError('NO_DRAW', { sentence: drawn.sentence })
-  const given = units.map((unit) => ({ ...unit, panel: drawn.panels.findIndex((panel) => panel.units.includes(unit.unitId)) + 1 }))
-  const seated = given.flatMap(({ id: sessionId, path, panel }) =>
+  const assigned = units.map((unit) => ({ ...unit, panel: drawn.panels.findIndex((panel) => panel.units.includes(unit.unitId)) + 1 }))
+  const seated = assigned.flatMap(({ id: sessionId, path, panel }) =>
     (drawn.panels[panel - 1]?.experts ?? []).map((accountId, n) => {
       return { county, sessionId, accountId, path, name: pool.find((each) => each.accountId === accountId)?.name, chairs: n === 0 }
     }),
   )
-  const numbered = given.map((unit) => ({ id: unit.id, panel: unit.panel }))
+  const numbered = assigned.map((unit) => ({ id: unit.id, panel: unit.panel }))
   await ctx.query(sql`delete from assessments.seat where county = ${county} and session_id = any(${units.map((unit) => unit.id)}::uuid[])`)
   await ctx.query(insert('assessments.seat', seated))
   await ctx.query(sql`
     update assessments.session s set panel = n.panel, version = s.version + 1 from ${relation('assessments.session', numbered)} n
     where s.county = ${county} and s.id = n.id`)
-  await ctx.query(sql`update assessments.plan set placed = '[]' where ${of(assessment)}`)
-  const record = { turn: before.length + 1, asked, panels: drawn.panels, reason: reason.trim(), byName: ctx.account.name, at: ctx.now }
+  await ctx.query(sql`update assessments.plan set placed = '[]' where ${matchesAssessment(assessment)}`)
+  const record = {
+    turn: before.length + 1,
+    asked: drawInput,
+    panels: drawn.panels,
+    reason: reason.trim(),
+    byName: ctx.account.name,
+    at: ctx.now,
+  }
   await ctx.query(insert('assessments.draw', { county, id, assessmentId, ...record }))
   ctx.happened('assessments.panels.drawn', officeOf(assessment), assessmentId, { person: null })
 }

@@ -2,17 +2,19 @@
 import type { z } from 'zod'
 import type { ExpertHours } from '#contract/appraisal/panels'
 import { dayOf, expertHours, momentOn } from '#rules'
-import { heldSecondsOf } from '../sessions/lifecycle.ts'
-import { placedOf, type Standing } from './plan.ts'
-import { sitting } from './units.ts'
+import { elapsedSessionSeconds } from '../sessions/lifecycle.ts'
+import { sessionSlots, type ScheduleState } from './plan.ts'
+import { activeSeats } from './units.ts'
 
-export function hoursOf(standing: Pick<Standing, 'units' | 'plan'>, now: Date): z.output<typeof ExpertHours> | null {
-  const { plan, units } = standing
-  const placed = placedOf(standing)
+export function calculateExpertHours(schedule: Pick<ScheduleState, 'units' | 'plan'>, now: Date): z.output<typeof ExpertHours> | null {
+  const { plan, units } = schedule
+  const placed = sessionSlots(schedule)
   if (plan === undefined || placed.length === 0) return null
   const { reading, talk, hours: parts } = plan.frame
   const sessions = placed.flatMap(({ unitId, start }) =>
-    units.filter((unit) => unit.unitId === unitId).map((unit) => ({ unit, start, minutes: reading + talk, experts: sitting(unit).length })),
+    units
+      .filter((unit) => unit.unitId === unitId)
+      .map((unit) => ({ unit, start, minutes: reading + talk, experts: activeSeats(unit).length })),
   )
   const sumOf = (some: typeof sessions) => ({
     hours: expertHours(some),
@@ -21,12 +23,15 @@ export function hoursOf(standing: Pick<Standing, 'units' | 'plan'>, now: Date): 
   })
   const { seats, ...scheduled } = sumOf(sessions)
   // Actual durations, excluding interruptions.
-  const over = sessions
+  const started = sessions
     .filter(({ unit }) => unit.state !== 'WAITING')
-    .map((each) => ({ ...each, minutes: heldSecondsOf(each.unit, now) / 60 }))
-  const { seats: sat, ...held } = sumOf(over)
-  const aDay = parts.reduce((sum, { from, until }) => sum + (momentOn('2000-01-01', until) - momentOn('2000-01-01', from)) / 60_000, 0)
-  const dayHours = expertHours([{ minutes: aDay, experts: 1 }])
+    .map((each) => ({ ...each, minutes: elapsedSessionSeconds(each.unit, now) / 60 }))
+  const { seats: actualSeats, ...actual } = sumOf(started)
+  const minutesPerDay = parts.reduce(
+    (sum, { from, until }) => sum + (momentOn('2000-01-01', until) - momentOn('2000-01-01', from)) / 60_000,
+    0,
+  )
+  const dayHours = expertHours([{ minutes: minutesPerDay, experts: 1 }])
   return {
     scheduled: {
       ...scheduled,
@@ -36,12 +41,15 @@ export function hoursOf(standing: Pick<Standing, 'units' | 'plan'>, now: Date): 
       },
     },
     held: {
-      ...held,
-      sentence: { zh: `${over.length}场，${sat}人次，按实际时长`, en: `${over.length} sessions, ${sat} seats, as long as they took` },
+      ...actual,
+      sentence: {
+        zh: `${started.length}场，${actualSeats}人次，按实际时长`,
+        en: `${started.length} sessions, ${actualSeats} seats, as long as they took`,
+      },
     },
     former: plan.former.map((each) => ({
       ...each,
-      hours: expertHours([{ minutes: each.days * aDay, experts: each.experts }]),
+      hours: expertHours([{ minutes: each.days * minutesPerDay, experts: each.experts }]),
       sentence: {
         zh: `${each.days}天 × ${each.experts}人 × 每天${dayHours}小时`,
         en: `${each.days} days × ${each.experts} experts × ${dayHours} hours`,

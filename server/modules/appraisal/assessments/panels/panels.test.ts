@@ -16,21 +16,21 @@ import { createTestApp, type TestApp, type Person, type TestOrganisation } from 
 import { carryOutChange } from '#modules/directory/organisations'
 import { onBehalfOf, insert, setClock, sql, transact } from '#platform'
 import { addDays, dayOf, drawPanels as repeat, drawReplacement, momentOn } from '#rules'
-import { plainScheme } from '../../../../test/assessment.ts'
+import { rubricOnlyScheme } from '../../../../test/assessment.ts'
 import { memberBody } from '../../../../test/membership.ts'
 import {
   asExpert,
-  bureauDay,
+  oneDaySchedule,
   drawPanels,
   inviteMembers,
   nextWorkingDay,
-  type OfAssessment,
+  type AssessmentParams,
   readPanels,
   scheduleAndAnnounce,
 } from '../../../../test/panels.ts'
 import { runJobToEnd } from '../../../../test/passTime.ts'
 import { readPdf } from '../../../../test/pdf.ts'
-import { getSession, scoresThatCount } from '../read.ts'
+import { getSession, listValidScores } from '../read.ts'
 
 const county = '530102'
 const unitNames = ['东局', '南局', '西局', '北局']
@@ -43,28 +43,28 @@ const tree: TestOrganisation[] = [
 
 let testApp: TestApp
 let office: Person
-let params: OfAssessment
+let params: AssessmentParams
 const people = new Map<string, Person>()
 const day = nextWorkingDay(nextWorkingDay())
-const { frame: whole, former } = bureauDay(day)
-const frame = { ...whole, rooms: 2 }
+const { frame: fullFrame, former } = oneDaySchedule(day)
+const frame = { ...fullFrame, rooms: 2 }
 const at = (clock: string) => new Date(momentOn(day, clock)).toISOString()
 
-function the<T>(found: T | undefined | null): T {
+function required<T>(found: T | undefined | null): T {
   if (found === undefined || found === null) throw new Error('expected a value')
   return found
 }
-const person = (name: string) => the(people.get(name))
+const person = (name: string) => required(people.get(name))
 const panels = () => readPanels(office, params)
-const unit = async (name: string) => the((await panels()).units.find((each) => each.name === name))
-const sitting = async (name: string) => (await unit(name)).seats.filter(({ recused }) => !recused)
+const unit = async (name: string) => required((await panels()).units.find((each) => each.name === name))
+const activeSeats = async (name: string) => (await unit(name)).seats.filter(({ recused }) => !recused)
 const tasksOf = async (who: Person) => (await who.call(listMyTasks)).items.filter(({ key }) => key.startsWith('assessments.panels'))
-const kindsOf = async (who: Person) => (await tasksOf(who)).map(({ kind }) => kind.slice('assessments.'.length))
+const taskKindsOf = async (who: Person) => (await tasksOf(who)).map(({ kind }) => kind.slice('assessments.'.length))
 const noticesOf = async (who: Person, kind: string) => (await who.call(listNotifications)).items.filter((each) => each.kind === kind)
 const solve = (more = {}) => office.call(contract.putSchedule, { params, body: { frame: { ...frame, ...more }, former } })
 const announce = () => office.call(contract.announceSchedule, { params, body: {} })
 
-async function enter(name: string, branch: string): Promise<string> {
+async function createMember(name: string, branch: string): Promise<string> {
   const memberId = randomUUID()
   await person(branch).call(putMember, { params: { organisationId: testApp.node(branch).id, memberId }, body: memberBody({ name }) })
   people.set(name, await testApp.signIn('MEMBER', branch, { name, memberId }))
@@ -85,7 +85,15 @@ beforeAll(async () => {
     unitName,
     path: testApp.node(unitName).path,
   }))
-  const what = { organisationId, organisationName: '公路局', path, year: 2025, title: '年终考核', state: 'PUBLISHED', scheme: plainScheme }
+  const what = {
+    organisationId,
+    organisationName: '公路局',
+    path,
+    year: 2025,
+    title: '年终考核',
+    state: 'PUBLISHED',
+    scheme: rubricOnlyScheme,
+  }
   await testApp.inside(async (ctx) => {
     await ctx.query(insert('assessments.assessment', { county, id: params.assessmentId, ...what }))
     await ctx.query(insert('assessments.session', sessions))
@@ -94,9 +102,9 @@ beforeAll(async () => {
 afterAll(() => testApp.close())
 
 test('invited members get a task and the expert post; conflicts come from the own unit, a merged predecessor or declared kin', async () => {
-  expect(await kindsOf(office)).toEqual(['invite'])
-  const ids = [await enter('赵一', '东局')]
-  for (const name of ['钱二', '孙三', '李四', '周五']) ids.push(await enter(name, '机关'))
+  expect(await taskKindsOf(office)).toEqual(['invite'])
+  const ids = [await createMember('赵一', '东局')]
+  for (const name of ['钱二', '孙三', '李四', '周五']) ids.push(await createMember(name, '机关'))
   await testApp.inside(async (ctx) => {
     const post = { accountId: person('钱二').accountId, nodeId: testApp.node('旧局').id, from: '2015-01-01', until: '2018-12-31' }
     await testApp.app.services.identity.putPost(ctx, { ...post, role: 'BRANCH_SECRETARY' })
@@ -112,9 +120,12 @@ test('invited members get a task and the expert post; conflicts come from the ow
   await inviteMembers(office, params, ids)
   expect(await noticesOf(person('孙三'), 'assessments.invited')).toHaveLength(1)
   expect(await tasksOf(person('孙三'))).toMatchObject([{ title: { zh: '邀请您担任年终考核的专家' }, href: '/assessing' }])
-  const mine = { assessmentId: params.assessmentId }
-  await person('孙三').call(contract.declareMyConflict, { params: { ...mine, unitId: testApp.node('西局').id }, body: { ground: 'KIN' } })
-  await person('孙三').call(contract.answerAsExpert, { params: mine, body: { takesPart: true } })
+  const ownParams = { assessmentId: params.assessmentId }
+  await person('孙三').call(contract.declareMyConflict, {
+    params: { ...ownParams, unitId: testApp.node('西局').id },
+    body: { ground: 'KIN' },
+  })
+  await person('孙三').call(contract.answerAsExpert, { params: ownParams, body: { takesPart: true } })
   expect(await tasksOf(person('孙三'))).toEqual([])
   expect(Object.fromEntries((await panels()).experts.map(({ name, conflicts }) => [name, conflicts]))).toEqual({
     赵一: [{ unitId: testApp.node('东局').id, ground: 'SAME_UNIT', byName: null }],
@@ -123,30 +134,30 @@ test('invited members get a task and the expert post; conflicts come from the ow
     李四: [],
     周五: [],
   })
-  expect((await person('东局').refusal(contract.answerAsExpert, { params: mine, body: { takesPart: true } })).status).toBe(404)
+  expect((await person('东局').refusal(contract.answerAsExpert, { params: ownParams, body: { takesPart: true } })).status).toBe(404)
   expect((await (await asExpert(person('李四'))).refusal(contract.getPanels, { params })).status).toBe(403)
 })
 
 test('a draw with too few experts is explained; an outside expert needs a register entry with the matching name', async () => {
   const draw = { params: { ...params, drawId: randomUUID() }, body: { panels: 2, size: 3 } }
   expect((await office.refusal(contract.putDraw, draw)).detail).toBe('2个组共要6位专家，现有5位。请再邀请至少1位，或者降低要求。')
-  const memberId = await enter('吴六', '党校')
+  const memberId = await createMember('吴六', '党校')
   const invitation = { params, body: { experts: [{ memberId, fields: ['PARTY' as const] }] } }
   expect((await office.refusal(contract.inviteExperts, invitation)).fields).toMatchObject([{ path: 'body.experts.0.memberId' }])
   const province = await testApp.signIn('ORG_DEPARTMENT', '省委')
   const register = { organisationId: testApp.node('省委').id, register: 'experts' }
-  const [entry, said] = [
+  const [entry, answers] = [
     { ...register, entryId: randomUUID() },
     { name: '吴六', unit: '党校教授', field: ['PARTY'] },
   ]
-  await province.call(putEntry, { params: entry, body: { answers: { ...said, member: { memberId, name: '别人' } }, until: null } })
+  await province.call(putEntry, { params: entry, body: { answers: { ...answers, member: { memberId, name: '别人' } }, until: null } })
   expect((await office.refusal(contract.inviteExperts, invitation)).code).toBe('INVALID')
   await province.call(putEntry, {
     params: entry,
-    body: { answers: { ...said, member: { memberId, name: '吴六' } }, until: null, version: 0 },
+    body: { answers: { ...answers, member: { memberId, name: '吴六' } }, until: null, version: 0 },
   })
   // After an Excel export and re-import, the entry still refers to the same member.
-  const sheet = { trial: false, asks: [...Object.keys(said), 'member'], rows: [{ answers: { ...said, member: '吴六' }, unit: '' }] }
+  const sheet = { trial: false, asks: [...Object.keys(answers), 'member'], rows: [{ answers: { ...answers, member: '吴六' }, unit: '' }] }
   expect((await province.call(putEntries, { params: { ...register, batchId: randomUUID() }, body: sheet })).verdicts).toMatchObject([
     { verdict: 'same' },
   ])
@@ -167,8 +178,8 @@ test('a second draw needs a reason and is recorded; no expert is assigned to a u
   expect(units.map(({ seats }) => seats.map(({ chairs }) => chairs).join())).toEqual(Array(4).fill('true,false,false'))
   for (const { accountId, conflicts } of experts)
     for (const { unitId } of conflicts)
-      expect(the(units.find((each) => each.unitId === unitId)).seats.map((seat) => seat.accountId)).not.toContain(accountId)
-  expect(await kindsOf(office)).toEqual(['schedule'])
+      expect(required(units.find((each) => each.unitId === unitId)).seats.map((seat) => seat.accountId)).not.toContain(accountId)
+  expect(await taskKindsOf(office)).toEqual(['schedule'])
 })
 
 test('an impossible schedule returns suggestions; a manual move reports clashes, which block the announcement', async () => {
@@ -184,25 +195,25 @@ test('an impossible schedule returns suggestions; a manual move reports clashes,
   const { unitId, planned } = await unit('东局')
   expect(planned?.start).toBe(at('10:15'))
   const move = (start: string) =>
-    office.call(contract.moveSessions, { params, body: { moves: [{ unitId, room: the(planned).room, start }] } })
+    office.call(contract.moveSessions, { params, body: { moves: [{ unitId, room: required(planned).room, start }] } })
   expect((await move(at('08:30'))).clashes.map(({ what }) => what)).toEqual(['UNIT_AWAY', 'ROOM', 'PANEL'])
   await expect(announce()).rejects.toThrow('日程还有冲突：东局在08:30–10:00另有安排。')
   expect((await move(at('14:00'))).clashes).toEqual([])
-  expect([await kindsOf(office), await kindsOf(person('东局'))]).toEqual([['announce'], []])
+  expect([await taskKindsOf(office), await taskKindsOf(person('东局'))]).toEqual([['announce'], []])
   expect((await person('东局').call(contract.listMyAssessing)).appointments).toEqual([])
 })
 
 test('the announcement notifies each participant once and publishes draws that a unit can reproduce', async () => {
-  const { seedHash } = the((await panels()).draws[0])
-  expect([await announce(), await announce(), await kindsOf(office)]).toEqual([{ sessions: 4 }, { sessions: 0 }, []])
+  const { seedHash } = required((await panels()).draws[0])
+  expect([await announce(), await announce(), await taskKindsOf(office)]).toEqual([{ sessions: 4 }, { sessions: 0 }, []])
   expect(await noticesOf(person('东局'), 'assessments.schedule')).toMatchObject([
     { body: { zh: expect.stringContaining('14:30–15:30（北京时间）') } },
   ])
   expect(await noticesOf(person('吴六'), 'assessments.schedule')).toHaveLength(1)
-  const { draws, appointment } = the((await person('东局').call(contract.listMyAssessing)).appointments[0])
-  const { asked, panels: drawn } = the(draws[0]?.published)
+  const { draws, appointment } = required((await person('东局').call(contract.listMyAssessing)).appointments[0])
+  const { asked, panels: drawn } = required(draws[0]?.published)
   expect([draws.length, hash('sha256', asked.seed), repeat(asked)]).toEqual([2, seedHash, { panels: drawn }])
-  expect(drawn[appointment.panel - 1]?.experts.toSorted()).toEqual((await sitting('东局')).map(({ accountId }) => accountId).toSorted())
+  expect(drawn[appointment.panel - 1]?.experts.toSorted()).toEqual((await activeSeats('东局')).map(({ accountId }) => accountId).toSorted())
   await expect(drawPanels(office, params, { panels: 2, size: 3, reason: '不满意' })).rejects.toThrow('不能整个重抽')
 })
 
@@ -222,53 +233,55 @@ test('when a unit declines, only its session moves, its calendar updates, and a 
   const calendar = async () => String(await testApp.stranger.call(readFeed, { params: { token } }))
   const before = await panels()
   expect(await calendar()).toMatch(/T063000Z[^]*SUMMARY:东局年终考核[^]*TRIGGER:-PT15M/)
-  expect(await kindsOf(person('东局'))).toEqual(['appointment'])
-  const mine = { sessionId: (await unit('东局')).sessionId }
-  const say = (who: string, start: string, comes: boolean) =>
-    person(who).call(contract.answerAppointment, { params: mine, body: { start, comes } })
-  await expect(say('南局', at('14:00'), false)).rejects.toThrow('404')
-  await say('东局', at('14:00'), false)
-  await say('东局', at('14:00'), false)
-  expect([await kindsOf(office), await kindsOf(person('东局')), (await unit('东局')).away.length]).toEqual([['mend'], [], 2])
+  expect(await taskKindsOf(person('东局'))).toEqual(['appointment'])
+  const ownParams = { sessionId: (await unit('东局')).sessionId }
+  const reply = (who: string, start: string, comes: boolean) =>
+    person(who).call(contract.answerAppointment, { params: ownParams, body: { start, comes } })
+  await expect(reply('南局', at('14:00'), false)).rejects.toThrow('404')
+  await reply('东局', at('14:00'), false)
+  await reply('东局', at('14:00'), false)
+  expect([await taskKindsOf(office), await taskKindsOf(person('东局')), (await unit('东局')).away.length]).toEqual([['mend'], [], 2])
   await solve()
   expect(await announce()).toEqual({ sessions: 1 })
   const others = ({ units }: typeof before) => units.filter(({ name }) => name !== '东局')
   expect(others(await panels())).toEqual(others(before))
   expect(await calendar()).toContain('T024500Z')
   expect(await noticesOf(person('东局'), 'assessments.schedule')).toMatchObject([{ title: { zh: '年终考核的日程有变动' } }])
-  await expect(say('东局', at('14:00'), true)).rejects.toThrow('时间刚刚改过')
-  await say('东局', at('10:15'), true)
-  expect([await kindsOf(person('东局')), (await unit('东局')).confirmed]).toEqual([[], true])
+  await expect(reply('东局', at('14:00'), true)).rejects.toThrow('时间刚刚改过')
+  await reply('东局', at('10:15'), true)
+  expect([await taskKindsOf(person('东局')), (await unit('东局')).confirmed]).toEqual([[], true])
 })
 
 test('an expert who leaves loses the post; the panel keeps a chair, and the replacement is from no other panel', async () => {
-  const { name } = the((await sitting('北局'))[0])
+  const { name } = required((await activeSeats('北局'))[0])
   await person(name).call(contract.answerAsExpert, { params: { assessmentId: params.assessmentId }, body: { takesPart: false } })
   expect((await person(name).call(contract.listMyAssessing)).invitations).toEqual([])
-  expect((await sitting('北局')).map(({ chairs }) => chairs)).toEqual([true, false])
+  expect((await activeSeats('北局')).map(({ chairs }) => chairs)).toEqual([true, false])
   expect(await noticesOf(office, 'assessments.recusal')).toContainEqual(
     expect.objectContaining({ body: expect.objectContaining({ zh: expect.stringContaining('北局空一个席位') }) }),
   )
-  expect(await kindsOf(office)).toEqual(['fill'])
-  await inviteMembers(office, params, [await enter('郑七', '机关'), await enter('王八一', '机关')])
+  expect(await taskKindsOf(office)).toEqual(['fill'])
+  await inviteMembers(office, params, [await createMember('郑七', '机关'), await createMember('王八一', '机关')])
   await office.call(contract.fillSeats, { params, body: {} })
   const { replacements, clashes } = await panels()
   // One person takes both sessions of the panel.
   expect([replacements.length, new Set(replacements.map(({ drawnId }) => drawnId)).size, clashes]).toEqual([2, 1, []])
   for (const { seed, among, unitId, field, drawnId } of replacements) expect(drawReplacement(seed, among, unitId, field)).toBe(drawnId)
-  expect([(await sitting('北局')).length, await kindsOf(office)]).toEqual([3, []])
+  expect([(await activeSeats('北局')).length, await taskKindsOf(office)]).toEqual([3, []])
 })
 
 test('participants are reminded the day before and on the day, and the second reminder replaces the first', async () => {
   const reminded = async (clock: string, on: string) => {
     setClock(new Date(momentOn(on, clock)))
     await runJobToEnd(testApp.app, 'assessments.remindOfSessions')
-    const told = [person('西局'), person(the((await sitting('西局'))[0]).name)].map((who) => noticesOf(who, 'assessments.reminder'))
-    return (await Promise.all(told)).flat().map(({ title }) => title.zh)
+    const reminders = [person('西局'), person(required((await activeSeats('西局'))[0]).name)].map((who) =>
+      noticesOf(who, 'assessments.reminder'),
+    )
+    return (await Promise.all(reminders)).flat().map(({ title }) => title.zh)
   }
   expect(await reminded('16:00', addDays(day, -1))).toEqual(['明天有考核', '明天有考核'])
   expect(await reminded('07:00', day)).toEqual(['今天有考核', '今天有考核'])
-  expect([await kindsOf(office), await kindsOf(person('东局'))]).toEqual([['desk'], ['today']])
+  expect([await taskKindsOf(office), await taskKindsOf(person('东局'))]).toEqual([['desk'], ['today']])
 })
 
 test('the desk shows who is late, and a call rings only the chosen participant', async () => {
@@ -279,7 +292,7 @@ test('the desk shows who is late, and a call rings only the chosen participant',
   }
   expect(await lateAt('08:30')).toEqual([])
   expect((await lateAt('08:37')).map(({ part, late }) => `${part} ${late}`)).toEqual(['CHAIR 7', 'CHAIR 7'])
-  const { sessionId, unitId, unitName } = the((await lateAt('09:02')).find(({ part, late }) => part === 'UNIT' && late === 2))
+  const { sessionId, unitId, unitName } = required((await lateAt('09:02')).find(({ part, late }) => part === 'UNIT' && late === 2))
   await office.call(contract.callToSession, { params, body: { sessionId, whom: unitId } })
   expect((await lateAt('09:02')).filter(({ ring }) => ring !== null)).toMatchObject([{ name: unitName, ring: 'RINGING' }])
   expect((await person(unitName).call(listMyTasks)).items[0]?.kind).toBe('rooms.answer')
@@ -289,10 +302,10 @@ test('the desk shows who is late, and a call rings only the chosen participant',
 
 test('a missed session becomes a task for the office and is rescheduled later the same day', async () => {
   setClock(new Date(momentOn(day, '10:05')))
-  expect(await kindsOf(office)).toEqual(['missed', 'desk'])
+  expect(await taskKindsOf(office)).toEqual(['missed', 'desk'])
   const units = await scheduleAndAnnounce(office, params, { frame, former })
   expect(units.map(({ announced }) => announced?.start ?? '').toSorted()).toEqual([at('10:15'), at('10:15'), at('14:00'), at('14:00')])
-  expect(await kindsOf(office)).toEqual(['desk'])
+  expect(await taskKindsOf(office)).toEqual(['desk'])
 })
 
 test('row-level security hides the pool, conflicts and vacancies from units', async () => {
@@ -316,7 +329,7 @@ test('row-level security hides the pool, conflicts and vacancies from units', as
 
 test('when an expert declares a conflict after scoring, the score is dropped and a replacement is drawn', async () => {
   const { sessionId, unitId } = await unit('西局')
-  const seats = await sitting('西局')
+  const seats = await activeSeats('西局')
   const given = { county, sessionId, path: testApp.node('公路局').path, turn: 1, marks: { 1: 9000, 2: 9000 } }
   await testApp.inside(async (ctx) => {
     await ctx.query(
@@ -327,7 +340,7 @@ test('when an expert declares a conflict after scoring, the score is dropped and
     )
     await ctx.query(sql`update assessments.session set state = 'SETTLED', held_seconds = 4800 where id = ${sessionId}`)
   })
-  const brother = the(seats[1])
+  const brother = required(seats[1])
   const declare = () =>
     office.call(contract.putConflict, { params: { ...params, accountId: brother.accountId, unitId }, body: { ground: 'KIN' } })
   const own = { params: { assessmentId: params.assessmentId, unitId }, body: { ground: 'KIN' } } as const
@@ -337,9 +350,9 @@ test('when an expert declares a conflict after scoring, the score is dropped and
   )
   expect(await declare()).toEqual({ sentences: [] })
   const counted = await testApp.inside(async (ctx) =>
-    scoresThatCount(ctx, (await getSession(ctx, testApp.node('公路局'), sessionId)).session),
+    listValidScores(ctx, (await getSession(ctx, testApp.node('公路局'), sessionId)).session),
   )
-  expect([counted.length, (await sitting('西局')).length, (await unit('西局')).state]).toEqual([2, 3, 'SCORING'])
+  expect([counted.length, (await activeSeats('西局')).length, (await unit('西局')).state]).toEqual([2, 3, 'SCORING'])
   expect(await noticesOf(person('西局'), 'assessments.recusal')).toMatchObject([{ title: { zh: `${brother.name}回避西局` } }])
   expect((await panels()).hours?.held).toMatchObject({ hours: 4, days: 1 })
   await expect(solve({ talk: 30 })).rejects.toThrow('每个单位的时长要一样')

@@ -7,19 +7,30 @@ import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/panels'
 import { apart } from '#contract/roles'
 import { memberNamesOf } from '#modules/directory/members'
-import { accountsOf, domainError, type Context, isId, put, Scope, type Services, sql, notifyAll, validationError } from '#platform'
+import {
+  findAccountsBySubject,
+  domainError,
+  type Context,
+  isId,
+  put,
+  Scope,
+  type Services,
+  sql,
+  notifyAll,
+  validationError,
+} from '#platform'
 import type { Assessment } from '../read.ts'
 
 export type Expert = z.output<typeof contract.PoolExpert> & { postId: string }
 
 /** The page on which experts and units see their invitations and appointments. */
-export const diary = '/assessing'
+export const myAssessmentsPath = '/assessing'
 
 /** SQL: the rows of this assessment. */
-export const of = ({ county, id }: Assessment) => sql`county = ${county} and assessment_id = ${id}`
+export const matchesAssessment = ({ county, id }: Assessment) => sql`county = ${county} and assessment_id = ${id}`
 
 /** @throws DomainError WRONG_STATE if the assessment is closed */
-export function mustBeOpen({ state }: Assessment): void {
+export function assertAssessmentOpen({ state }: Assessment): void {
   if (state === 'CLOSED')
     throw domainError(
       'WRONG_STATE',
@@ -32,8 +43,8 @@ export function mustBeOpen({ state }: Assessment): void {
  * SQL: conflicts of interest found in the records. Starts from every organisation where an expert has ever been a member or had a post, and
  * follows parents and mergers to the assessed units. The ground is SAME_UNIT for a current link and FORMER_POST otherwise.
  */
-const found = (assessment: Assessment) => sql`
-  with recursive pool as (select account_id, member_id from assessments.expert where ${of(assessment)}),
+const selectRecordedConflicts = (assessment: Assessment) => sql`
+  with recursive pool as (select account_id, member_id from assessments.expert where ${matchesAssessment(assessment)}),
   line as (
     select * from (
       select e.account_id, a.organisation_id as id, a.valid_to is null as is_now
@@ -45,17 +56,17 @@ const found = (assessment: Assessment) => sql`
       select parent_id as id, valid_to is null as holds from organisations.affiliation where organisation_id = l.id and parent_id is not null
       union all select other_id, true from organisations.change where organisation_id = l.id and kind = 'MERGE') next)
   select l.account_id, s.unit_id, case when bool_or(l.is_now) then 'SAME_UNIT' else 'FORMER_POST' end as ground, null as by_name
-  from line l join (select unit_id from assessments.session where ${of(assessment)}) s on s.unit_id = l.id group by 1, 2`
+  from line l join (select unit_id from assessments.session where ${matchesAssessment(assessment)}) s on s.unit_id = l.id group by 1, 2`
 
 /** Lists all invited experts with their conflicts of interest, both declared and found in the current records. */
-export async function poolOf(ctx: Context, assessment: Assessment): Promise<Expert[]> {
+export async function listPoolExperts(ctx: Context, assessment: Assessment): Promise<Expert[]> {
   type Conflict = Expert['conflicts'][number] & { accountId: string }
   const [experts, inRecords, declared] = await Promise.all([
     ctx.query(sql<Omit<Expert, 'conflicts'>>`
-      select account_id, post_id, name, about, fields, state, away from assessments.expert where ${of(assessment)} order by invited_at, name, account_id`),
-    ctx.query(sql<Conflict>`${found(assessment)} order by 2`),
+      select account_id, post_id, name, about, fields, state, away from assessments.expert where ${matchesAssessment(assessment)} order by invited_at, name, account_id`),
+    ctx.query(sql<Conflict>`${selectRecordedConflicts(assessment)} order by 2`),
     ctx.query(
-      sql<Conflict>`select account_id, unit_id, ground, by_name from assessments.conflict where ${of(assessment)} order by declared_at`,
+      sql<Conflict>`select account_id, unit_id, ground, by_name from assessments.conflict where ${matchesAssessment(assessment)} order by declared_at`,
     ),
   ])
   return experts.map((expert) => {
@@ -65,17 +76,17 @@ export async function poolOf(ctx: Context, assessment: Assessment): Promise<Expe
 }
 
 /** Converts an expert to the input format of the draw. */
-export const inLot = ({ accountId, fields, conflicts }: Expert) => ({
+export const toDrawCandidate = ({ accountId, fields, conflicts }: Expert) => ({
   id: accountId,
   fields,
   conflicts: conflicts.map(({ unitId }) => unitId),
 })
 
-type Entry = ReturnsOf<typeof contract.listExpertEntries>['items'][number]
+type RegisteredExpert = ReturnsOf<typeof contract.listExpertEntries>['items'][number]
 
 /** Lists the expert-register entries that are linked to a member, from this organisation, its ancestors and its descendants. */
-export async function listEntries(ctx: Context, { path }: Assessment): Promise<Entry[]> {
-  const entries = await ctx.query(sql<Entry>`
+export async function listRegisteredExperts(ctx: Context, { path }: Assessment): Promise<RegisteredExpert[]> {
+  const entries = await ctx.query(sql<RegisteredExpert>`
     select distinct on (1) answers #>> '{member,memberId}' as member_id, answers #>> '{member,name}' as name, answers ->> 'unit' as about, answers -> 'field' as fields
     from registers.entry e where register = 'experts' and latest and not gone and (until_on is null or until_on >= platform.today())
       and (${new Scope(path).covers(sql`e.path`)} or starts_with(${path}, e.path)) and answers -> 'member' is not null order by 1, length(e.path) desc`)
@@ -88,7 +99,7 @@ export async function listEntries(ctx: Context, { path }: Assessment): Promise<E
  * @returns the post ID
  * @throws DomainError POSTS_SEPARATE
  */
-export async function givePost(
+export async function grantExpertPost(
   ctx: Context,
   services: Services,
   { organisationId }: Assessment,
@@ -110,35 +121,44 @@ export async function givePost(
  * Invites experts. One who is already in the pool keeps their reply and gets the given fields of expertise.
  * @throws DomainError INVALID, WRONG_STATE, SAME_PERSON, POSTS_SEPARATE
  */
-export async function invite(ctx: Context, services: Services, assessment: Assessment, { experts }: BodyOf<typeof contract.inviteExperts>) {
-  mustBeOpen(assessment)
+export async function inviteToPool(
+  ctx: Context,
+  services: Services,
+  assessment: Assessment,
+  { experts }: BodyOf<typeof contract.inviteExperts>,
+) {
+  assertAssessmentOpen(assessment)
   const { county, id: assessmentId, organisationId, organisationName, path, title } = assessment
   const ids = experts.map(({ memberId }) => memberId)
   const [names, accounts, entries, pool] = await Promise.all([
     memberNamesOf(ctx, ids, new Scope(path)),
-    accountsOf(ctx, ids),
-    listEntries(ctx, assessment),
-    poolOf(ctx, assessment),
+    findAccountsBySubject(ctx, ids),
+    listRegisteredExperts(ctx, assessment),
+    listPoolExperts(ctx, assessment),
   ])
   for (const [n, { memberId, fields }] of experts.entries()) {
     const field = `body.experts.${n}.memberId`
-    const refuse = (code: string, zh: string, en: string) => validationError(code, field, zh, en)
+    const fieldError = (code: string, zh: string, en: string) => validationError(code, field, zh, en)
     const entry = entries.find((each) => each.memberId === memberId)
     const name = names.get(memberId) ?? entry?.name
-    if (ids.indexOf(memberId) < n) throw refuse('INVALID', '这个人选了两次。', 'This person was chosen twice.')
+    if (ids.indexOf(memberId) < n) throw fieldError('INVALID', '这个人选了两次。', 'This person was chosen twice.')
     if (name === undefined)
-      throw refuse('INVALID', '请从专家名册，或本级和下级的党员里选。', 'Choose from the register of experts, or a member here or below.')
+      throw fieldError(
+        'INVALID',
+        '请从专家名册，或本级和下级的党员里选。',
+        'Choose from the register of experts, or a member here or below.',
+      )
     const accountId = accounts.get(memberId)
-    const known = await ctx.find(sql<{ name: string }>`select name from platform.account where id = ${accountId ?? null}`)
+    const account = await ctx.find(sql<{ name: string }>`select name from platform.account where id = ${accountId ?? null}`)
     // A register's editor could enter any member ID, so the name must match the account.
-    if (accountId === undefined || (!names.has(memberId) && known?.name !== name))
-      throw refuse('INVALID', `${name}还没有账号，请本人先用手机号登录一次。`, `${name} has no account yet: ask them to sign in once.`)
+    if (accountId === undefined || (!names.has(memberId) && account?.name !== name))
+      throw fieldError('INVALID', `${name}还没有账号，请本人先用手机号登录一次。`, `${name} has no account yet: ask them to sign in once.`)
     if (accountId === ctx.caller.account?.id)
-      throw refuse('SAME_PERSON', '组织考核的人不能邀请自己当专家。', 'Whoever runs an assessment does not invite themselves.')
+      throw fieldError('SAME_PERSON', '组织考核的人不能邀请自己当专家。', 'Whoever runs an assessment does not invite themselves.')
     const posts = await services.identity.posts(ctx, accountId)
     const before = pool.find((each) => each.accountId === accountId)
     const about = entry?.about ?? posts.find(({ role }) => role === 'MEMBER')?.node.name ?? ''
-    const postId = await givePost(ctx, services, assessment, { accountId, name, postId: before?.postId }, field)
+    const postId = await grantExpertPost(ctx, services, assessment, { accountId, name, postId: before?.postId }, field)
     const isNew = before === undefined || before.state === 'LEFT'
     const row = { county, assessmentId, accountId, path, memberId, postId, name, about, fields: [...new Set(fields)] }
     await ctx.query(
@@ -154,7 +174,7 @@ export async function invite(ctx: Context, services: Services, assessment: Asses
       title: { zh: `邀请您担任${title}的专家`, en: `You are invited as an expert: ${title}` },
       body: { zh: '请答复能不能参加，有没有要回避的单位。', en: 'Say whether you take part, and which units you must not assess.' },
       because: { zh: `${organisationName}邀请了您。`, en: `${organisationName} has invited you.` },
-      href: diary,
+      href: myAssessmentsPath,
       once: `assessments.invited:${assessmentId}:${ctx.now.getTime()}`,
       insteadOf: `assessments.invited:${assessmentId}`,
     })
@@ -164,7 +184,7 @@ export async function invite(ctx: Context, services: Services, assessment: Asses
 /** Ends the posts granted with the invitations. Called when the assessment is closed. */
 export async function dismissExperts(ctx: Context, services: Pick<Services, 'identity' | 'forget'>, assessment: Assessment): Promise<void> {
   const experts = await ctx.query(
-    sql<{ accountId: string; postId: string }>`select account_id, post_id from assessments.expert where ${of(assessment)}`,
+    sql<{ accountId: string; postId: string }>`select account_id, post_id from assessments.expert where ${matchesAssessment(assessment)}`,
   )
   for (const { accountId, postId } of experts) {
     await services.identity.endPost(ctx, postId)

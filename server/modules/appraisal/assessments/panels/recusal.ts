@@ -9,7 +9,7 @@ import {
   type Context,
   DomainError,
   insert,
-  isOneOf,
+  isContributorSql,
   requireApproval,
   type LocalizedText,
   type Services,
@@ -18,13 +18,22 @@ import {
   update,
 } from '#platform'
 import { drawReplacement } from '#rules'
-import { putOut } from '#modules/core/rooms'
-import { panelChanged } from '../sessions/lifecycle.ts'
-import { atOfficeOrAbove, partyTo, refuseParty } from '../sessions/conflictsOfInterest.ts'
+import { removeFromRoom } from '#modules/core/rooms'
+import { handlePanelChange } from '../sessions/lifecycle.ts'
+import { listOrganiserAccounts, hasInterestInSession, assertCanRemoveExpert } from '../sessions/conflictsOfInterest.ts'
 import { type Assessment, officeOf } from '../read.ts'
-import { drawsOf, newSeed } from './draw.ts'
-import { diary, type Expert, givePost, inLot, mustBeOpen, poolOf } from './pool.ts'
-import { appointmentOf, holdUnits, isAhead, momentInWords, peopleOfOffice, peopleOfUnit, sits, type Unit } from './units.ts'
+import { listDraws, newSeed } from './draw.ts'
+import { myAssessmentsPath, type Expert, grantExpertPost, toDrawCandidate, assertAssessmentOpen, listPoolExperts } from './pool.ts'
+import {
+  appointmentOf,
+  lockUnitSessions,
+  isUnfinished,
+  formatSessionTime,
+  listOfficeAccounts,
+  listUnitAccounts,
+  hasActiveSeat,
+  type UnitSession,
+} from './units.ts'
 
 export interface Vacancy {
   sessionId: string
@@ -32,62 +41,63 @@ export interface Vacancy {
   leftId: string
   field: string | null
   seed: string
-  among: ReturnType<typeof inLot>[]
+  among: ReturnType<typeof toDrawCandidate>[]
   drawnId: string | null
   at: string
 }
 
 /** Lists the vacated seats, oldest first. */
-export const vacanciesOf = (ctx: Context, { county, id }: Assessment): Promise<Vacancy[]> =>
+export const listVacancies = (ctx: Context, { county, id }: Assessment): Promise<Vacancy[]> =>
   ctx.query(sql<Vacancy>`
     select v.session_id, s.unit_id, v.left_id, v.field, v.seed, v.among, v.drawn_id, v.at
     from assessments.vacancy v join assessments.session s on s.county = v.county and s.id = v.session_id
     where s.county = ${county} and s.assessment_id = ${id} order by v.at, s.area_code, v.session_id, v.left_id`)
 
-const seatOf = ({ county, id }: Unit, accountId: string) => sql`county = ${county} and session_id = ${id} and account_id = ${accountId}`
+const matchesSeat = ({ county, id }: UnitSession, accountId: string) =>
+  sql`county = ${county} and session_id = ${id} and account_id = ${accountId}`
 
-async function vacate(ctx: Context, services: Services, assessment: Assessment, unit: Unit, leftId: string): Promise<void> {
+async function vacateSeat(ctx: Context, services: Services, assessment: Assessment, unit: UnitSession, leftId: string): Promise<void> {
   const { county, id: sessionId } = unit
-  const [[last], earlier] = await Promise.all([drawsOf(ctx, assessment), vacanciesOf(ctx, assessment)])
-  const own = last?.asked.seats[last.panels[(unit.panel ?? 0) - 1]?.experts.indexOf(leftId) ?? -1]
-  const field = own ?? earlier.find((each) => each.sessionId === sessionId && each.drawnId === leftId)?.field ?? null
-  await ctx.query(sql`update assessments.seat set recused_at = ${ctx.now}, chairs = false where ${seatOf(unit, leftId)}`)
+  const [[last], earlier] = await Promise.all([listDraws(ctx, assessment), listVacancies(ctx, assessment)])
+  const drawnField = last?.asked.seats[last.panels[(unit.panel ?? 0) - 1]?.experts.indexOf(leftId) ?? -1]
+  const field = drawnField ?? earlier.find((each) => each.sessionId === sessionId && each.drawnId === leftId)?.field ?? null
+  await ctx.query(sql`update assessments.seat set recused_at = ${ctx.now}, chairs = false where ${matchesSeat(unit, leftId)}`)
   await ctx.query(insert('assessments.vacancy', { county, sessionId, leftId, path: assessment.path, field, seed: '', at: ctx.now }))
-  await keepChair(ctx, unit)
-  await putOut(ctx, services, sessionId, leftId)
+  await ensureChair(ctx, unit)
+  await removeFromRoom(ctx, services, sessionId, leftId)
   ctx.happened('assessments.seat.recused', officeOf(assessment), sessionId, { person: null, data: { assessmentId: assessment.id } })
 }
 
 /** Makes a remaining expert the chair if the chair has left. */
-const keepChair = (ctx: Context, { county, id }: Unit) =>
+const ensureChair = (ctx: Context, { county, id }: UnitSession) =>
   ctx.query(sql`
     update assessments.seat set chairs = true where county = ${county} and session_id = ${id} and account_id = (
       select account_id from assessments.seat where county = ${county} and session_id = ${id} and recused_at is null order by chairs desc, account_id limit 1)`)
 
 /** Lists the experts who can fill a seat. Prefers those already serving on this panel, so that the others stay free for other panels. */
-function candidatesFor(unit: Unit, units: readonly Unit[], pool: readonly Expert[]): Expert[] {
-  const panelOf = ({ accountId }: Expert) => units.find((each) => isAhead(each) && sits(each, accountId))?.panel
+function candidatesFor(unit: UnitSession, units: readonly UnitSession[], pool: readonly Expert[]): Expert[] {
+  const panelOf = ({ accountId }: Expert) => units.find((each) => isUnfinished(each) && hasActiveSeat(each, accountId))?.panel
   const isAway = ({ away }: Expert) =>
     appointmentOf(unit).some(({ start, end }) =>
       away.some(({ from, until }) => Date.parse(from) < Date.parse(end) && Date.parse(start) < Date.parse(until)),
     )
-  const free = pool.filter(
+  const eligible = pool.filter(
     (expert) =>
       expert.state !== 'LEFT' &&
       !expert.conflicts.some(({ unitId }) => unitId === unit.unitId) &&
       !unit.seats.some(({ accountId }) => accountId === expert.accountId),
   )
-  if (!isAhead(unit)) return free
-  const there = free.filter((expert) => !isAway(expert))
-  const standingIn = there.filter((expert) => panelOf(expert) === unit.panel)
-  return standingIn.length > 0 ? standingIn : there.filter((expert) => panelOf(expert) === undefined)
+  if (!isUnfinished(unit)) return eligible
+  const available = eligible.filter((expert) => !isAway(expert))
+  const onSamePanel = available.filter((expert) => panelOf(expert) === unit.panel)
+  return onSamePanel.length > 0 ? onSamePanel : available.filter((expert) => panelOf(expert) === undefined)
 }
 
 /** Filters out experts who work at the assessing office, because the office can read the marks once they are revealed. */
-async function outsideOffice(ctx: Context, assessment: Assessment, pool: readonly Expert[]): Promise<Expert[]> {
+async function excludeOfficeStaff(ctx: Context, assessment: Assessment, pool: readonly Expert[]): Promise<Expert[]> {
   const inside = await ctx.query(sql<{ id: string }>`
     select a.id from platform.account a where a.id = any(${pool.map(({ accountId }) => accountId)}::uuid[])
-      and ${isOneOf({ accounts: await peopleOfOffice(ctx, assessment) })}`)
+      and ${isContributorSql({ accounts: await listOfficeAccounts(ctx, assessment) })}`)
   return pool.filter(({ accountId }) => !inside.some(({ id }) => id === accountId))
 }
 
@@ -97,22 +107,24 @@ async function outsideOffice(ctx: Context, assessment: Assessment, pool: readonl
  * @param vacated sessions that an expert has just left
  * @returns a message with the outcome for each seat
  */
-export async function fillSeats(ctx: Context, assessment: Assessment, vacated: readonly Unit[] = []): Promise<LocalizedText[]> {
-  mustBeOpen(assessment)
+export async function fillSeats(ctx: Context, assessment: Assessment, vacated: readonly UnitSession[] = []): Promise<LocalizedText[]> {
+  assertAssessmentOpen(assessment)
   const changed = new Set(vacated.map(({ id }) => id))
-  const pool = await poolOf(ctx, assessment)
-  const said: LocalizedText[] = []
-  for (const { sessionId, leftId, field } of (await vacanciesOf(ctx, assessment)).filter(({ drawnId }) => drawnId === null)) {
-    const units = await holdUnits(ctx, assessment)
+  const pool = await listPoolExperts(ctx, assessment)
+  const messages: LocalizedText[] = []
+  for (const { sessionId, leftId, field } of (await listVacancies(ctx, assessment)).filter(({ drawnId }) => drawnId === null)) {
+    const units = await lockUnitSessions(ctx, assessment)
     const unit = units.find(({ id }) => id === sessionId)
     if (unit === undefined) continue
     const { county, path, unitId, unitName } = unit
-    const among = candidatesFor(unit, units, isAhead(unit) ? pool : await outsideOffice(ctx, assessment, pool)).map(inLot)
+    const among = candidatesFor(unit, units, isUnfinished(unit) ? pool : await excludeOfficeStaff(ctx, assessment, pool)).map(
+      toDrawCandidate,
+    )
     const seed = newSeed()
     const drawnId = drawReplacement(seed, among, unitId, field)
     const name = pool.find(({ accountId }) => accountId === drawnId)?.name
     if (drawnId === undefined) {
-      said.push({
+      messages.push({
         zh: `${unitName}空一个席位：专家库里没有既不用回避、又有空的人。请再邀请一位，然后补抽。`,
         en: `A seat for ${unitName} is empty: nobody in the pool is both free and without a conflict. Invite another expert, then draw.`,
       })
@@ -120,66 +132,67 @@ export async function fillSeats(ctx: Context, assessment: Assessment, vacated: r
     }
     await ctx.query(update('assessments.vacancy', { county, sessionId, leftId }, { seed, among, drawnId }))
     await ctx.query(insert('assessments.seat', { county, sessionId, accountId: drawnId, path, name }))
-    await keepChair(ctx, unit)
+    await ensureChair(ctx, unit)
     changed.add(sessionId)
     ctx.happened('assessments.seat.filled', officeOf(assessment), sessionId, { person: null, data: { assessmentId: assessment.id } })
-    await tellDrawn(ctx, unit, drawnId)
-    said.push({ zh: `${unitName}的席位由${name}递补。`, en: `${name} takes the seat for ${unitName}.` })
+    await notifyReplacement(ctx, unit, drawnId)
+    messages.push({ zh: `${unitName}的席位由${name}递补。`, en: `${name} takes the seat for ${unitName}.` })
   }
-  for (const id of changed) await panelChanged(ctx, { county: assessment.county, id })
-  return said
+  for (const id of changed) await handlePanelChange(ctx, { county: assessment.county, id })
+  return messages
 }
 
-async function tellDrawn(ctx: Context, unit: Unit, accountId: string): Promise<void> {
+async function notifyReplacement(ctx: Context, unit: UnitSession, accountId: string): Promise<void> {
   const [appointment] = appointmentOf(unit)
   if (appointment === undefined) return
-  const { zh, en } = momentInWords(appointment.start)
+  const { zh, en } = formatSessionTime(appointment.start)
   await notifyAll(ctx, [accountId], {
     kind: 'assessments.schedule',
     title: { zh: `请您递补考核${unit.unitName}`, en: `You stand in to assess ${unit.unitName}` },
-    body: isAhead(unit)
+    body: isUnfinished(unit)
       ? { zh: `${zh}，${appointment.room}号考核室。`, en: `${en}, room ${appointment.room}.` }
       : { zh: '连线已经结束，请根据记录独立评分。', en: 'The session is over: score it by yourself, from the records.' },
     because: { zh: '原来的专家退出了，补抽到您。', en: 'An expert has left, and you were drawn.' },
-    href: diary,
+    href: myAssessmentsPath,
     once: `assessments.standsIn:${unit.id}`,
   })
 }
 
-async function expertIn(ctx: Context, assessment: Assessment, accountId: string): Promise<Expert> {
-  const expert = (await poolOf(ctx, assessment)).find((each) => each.accountId === accountId)
+async function getPoolExpert(ctx: Context, assessment: Assessment, accountId: string): Promise<Expert> {
+  const expert = (await listPoolExperts(ctx, assessment)).find((each) => each.accountId === accountId)
   if (expert === undefined) throw new DomainError('NOT_FOUND')
-  mustBeOpen(assessment)
+  assertAssessmentOpen(assessment)
   return expert
 }
 
 /** Notifies the office if the expert made the change, and the expert if the office did. */
-async function tellOtherSide(
+async function notifyCounterpart(
   ctx: Context,
   assessment: Assessment,
   { accountId }: Expert,
   title: LocalizedText,
-  said: LocalizedText[],
+  messages: LocalizedText[],
   once: string,
 ) {
   const isOwn = accountId === ctx.caller.account?.id
-  await notifyAll(ctx, isOwn ? await peopleOfOffice(ctx, assessment) : [accountId], {
+  await notifyAll(ctx, isOwn ? await listOfficeAccounts(ctx, assessment) : [accountId], {
     kind: 'assessments.recusal',
     title,
-    body: isOwn && said.length > 0 ? together(said) : { zh: `由${ctx.account.name}登记。`, en: `Noted by ${ctx.account.name}.` },
+    body:
+      isOwn && messages.length > 0 ? joinMessages(messages) : { zh: `由${ctx.account.name}登记。`, en: `Noted by ${ctx.account.name}.` },
     because: { zh: `这关系到${assessment.title}的专家组。`, en: `It concerns the panels of ${assessment.title}.` },
-    href: isOwn ? `/console/panels?assessment=${assessment.id}` : diary,
+    href: isOwn ? `/console/panels?assessment=${assessment.id}` : myAssessmentsPath,
     once: `assessments.recusal:${assessment.id}:${accountId}:${once}`,
   })
 }
 
-const together = (said: LocalizedText[]): LocalizedText => ({
-  zh: said.map(({ zh }) => zh).join(''),
-  en: said.map(({ en }) => en).join(' '),
+const joinMessages = (messages: LocalizedText[]): LocalizedText => ({
+  zh: messages.map(({ zh }) => zh).join(''),
+  en: messages.map(({ en }) => en).join(' '),
 })
 
-const hasScored = async (ctx: Context, unit: Unit, accountId: string): Promise<boolean> =>
-  (await ctx.find(sql`select from assessments.score where ${seatOf(unit, accountId)} limit 1`)) !== undefined
+const hasScored = async (ctx: Context, unit: UnitSession, accountId: string): Promise<boolean> =>
+  (await ctx.find(sql`select from assessments.score where ${matchesSeat(unit, accountId)} limit 1`)) !== undefined
 
 /**
  * Records a conflict of interest and recuses the expert. Idempotent. The office can read the marks, so it needs approval from an uninvolved
@@ -187,7 +200,7 @@ const hasScored = async (ctx: Context, unit: Unit, accountId: string): Promise<b
  * @returns messages that describe the effects
  * @throws DomainError NOT_FOUND, WRONG_STATE, SAME_PERSON, AGREEMENT_NEEDED
  */
-export async function declare(
+export async function declareConflict(
   ctx: Context,
   services: Services,
   assessment: Assessment,
@@ -195,12 +208,12 @@ export async function declare(
   unitId: string,
   { ground }: BodyOf<typeof contract.putConflict>,
 ): Promise<LocalizedText[]> {
-  const expert = await expertIn(ctx, assessment, accountId)
-  const unit = (await holdUnits(ctx, assessment)).find((each) => each.unitId === unitId)
+  const expert = await getPoolExpert(ctx, assessment, accountId)
+  const unit = (await lockUnitSessions(ctx, assessment)).find((each) => each.unitId === unitId)
   if (unit === undefined) throw new DomainError('NOT_FOUND')
   const { county, id: assessmentId, organisationId, path } = assessment
-  await refuseParty(ctx, unit, accountId)
-  const dropsMarks = sits(unit, accountId) && (await hasScored(ctx, unit, accountId))
+  await assertCanRemoveExpert(ctx, unit, accountId)
+  const dropsMarks = hasActiveSeat(unit, accountId) && (await hasScored(ctx, unit, accountId))
   if (dropsMarks && accountId !== ctx.account.id) {
     const { zh, en } = contract.conflictGrounds.words[ground]
     await requireApproval(ctx, services, {
@@ -213,30 +226,30 @@ export async function declare(
       },
       beside: { zh: '请先向专家本人核实。', en: 'Check it with the expert first.' },
       asked: { params: { organisationId, assessmentId, accountId, unitId }, body: { ground } },
-      concerns: await atOfficeOrAbove(ctx, assessment, partyTo(unit)),
+      concerns: await listOrganiserAccounts(ctx, assessment, hasInterestInSession(unit)),
     })
   }
   const row = { county, assessmentId, accountId, unitId, path, ground, byName: ctx.account.name, declaredAt: ctx.now }
   if ((await ctx.find(sql`${insert('assessments.conflict', row)} on conflict do nothing returning 1`)) === undefined) return []
   ctx.happened('assessments.conflict.declared', officeOf(assessment), assessmentId, { person: null })
   const title = { zh: `${expert.name}回避${unit.unitName}`, en: `${expert.name} stands aside from ${unit.unitName}` }
-  const said: LocalizedText[] = []
-  if (sits(unit, accountId)) {
-    await vacate(ctx, services, assessment, unit, accountId)
-    if (dropsMarks) said.push({ zh: `${expert.name}给的分不再计入。`, en: `The score of ${expert.name} counts no more.` })
-    said.push(...(await fillSeats(ctx, assessment, [unit])))
+  const messages: LocalizedText[] = []
+  if (hasActiveSeat(unit, accountId)) {
+    await vacateSeat(ctx, services, assessment, unit, accountId)
+    if (dropsMarks) messages.push({ zh: `${expert.name}给的分不再计入。`, en: `The score of ${expert.name} counts no more.` })
+    messages.push(...(await fillSeats(ctx, assessment, [unit])))
     if (unit.startsAt !== null)
-      await notifyAll(ctx, await peopleOfUnit(ctx, unitId), {
+      await notifyAll(ctx, await listUnitAccounts(ctx, unitId), {
         kind: 'assessments.recusal',
         title,
         body: { zh: '这位专家不参加你们的考核，已经给的分不计入。', en: 'This expert does not assess you, and nothing they gave counts.' },
         because: { zh: '考核你们的专家组有变动。', en: 'Your panel has changed.' },
-        href: diary,
+        href: myAssessmentsPath,
         once: `assessments.recused:${unit.id}:${accountId}`,
       })
   }
-  await tellOtherSide(ctx, assessment, expert, title, said, unitId)
-  return said
+  await notifyCounterpart(ctx, assessment, expert, title, messages, unitId)
+  return messages
 }
 
 /**
@@ -244,35 +257,35 @@ export async function declare(
  * @returns messages that describe the effects
  * @throws DomainError NOT_FOUND, WRONG_STATE
  */
-export async function answer(
+export async function recordExpertReply(
   ctx: Context,
   services: Services,
   assessment: Assessment,
   accountId: string,
   { takesPart, away, fields }: BodyOf<typeof contract.putExpert>,
 ): Promise<LocalizedText[]> {
-  const expert = await expertIn(ctx, assessment, accountId)
+  const expert = await getPoolExpert(ctx, assessment, accountId)
   const { county, id: assessmentId } = assessment
   const state = takesPart === undefined ? expert.state : takesPart ? 'ACCEPTED' : 'LEFT'
   await ctx.query(update('assessments.expert', { county, assessmentId, accountId }, { state, away, fields }))
   ctx.happened('assessments.expert.answered', officeOf(assessment), assessmentId, { person: null })
   if (state === expert.state) return []
   if (state !== 'LEFT') {
-    await givePost(ctx, services, assessment, expert, 'body.takesPart')
+    await grantExpertPost(ctx, services, assessment, expert, 'body.takesPart')
     return []
   }
-  let keeps = false
-  const vacated: Unit[] = []
-  for (const unit of (await holdUnits(ctx, assessment)).filter((each) => sits(each, accountId))) {
-    if ((isAhead(unit) || unit.state === 'SCORING') && !(await hasScored(ctx, unit, accountId))) vacated.push(unit)
-    else keeps = true
+  let keepsPost = false
+  const vacated: UnitSession[] = []
+  for (const unit of (await lockUnitSessions(ctx, assessment)).filter((each) => hasActiveSeat(each, accountId))) {
+    if ((isUnfinished(unit) || unit.state === 'SCORING') && !(await hasScored(ctx, unit, accountId))) vacated.push(unit)
+    else keepsPost = true
   }
-  for (const unit of vacated) await refuseParty(ctx, unit, accountId)
-  for (const unit of vacated) await vacate(ctx, services, assessment, unit, accountId)
-  if (!keeps) await services.identity.endPost(ctx, expert.postId)
+  for (const unit of vacated) await assertCanRemoveExpert(ctx, unit, accountId)
+  for (const unit of vacated) await vacateSeat(ctx, services, assessment, unit, accountId)
+  if (!keepsPost) await services.identity.endPost(ctx, expert.postId)
   ctx.after(() => services.forget(accountId))
-  const said = await fillSeats(ctx, assessment, vacated)
+  const messages = await fillSeats(ctx, assessment, vacated)
   const title = { zh: `${expert.name}不参加${assessment.title}`, en: `${expert.name} does not take part in ${assessment.title}` }
-  await tellOtherSide(ctx, assessment, expert, title, said, String(ctx.now.getTime()))
-  return said
+  await notifyCounterpart(ctx, assessment, expert, title, messages, String(ctx.now.getTime()))
+  return messages
 }

@@ -1,70 +1,77 @@
 /** Tasks for the office, experts and units, up to the day of the sessions. */
 import { holds } from '#contract/roles'
 import type { Context, Post, LocalizedText, Task } from '#platform'
-import { clockOf, dayOf } from '#rules'
-import { type Assessment, listHeld } from '../read.ts'
-import { appointedTo, cannotCome, invitedTo } from './mine.ts'
-import { clashesOf, placedOf, standingOf, untold } from './plan.ts'
-import { diary } from './pool.ts'
-import { vacanciesOf } from './recusal.ts'
-import { type Appointed, appointmentOf, inTime, isAhead, momentInWords, sits } from './units.ts'
+import { formatShanghaiTime, dayOf } from '#rules'
+import { type Assessment, listOfficeAssessments } from '../read.ts'
+import { listUnitAppointments, isUnitUnavailable, listExpertInvitations } from './myAssessments.ts'
+import { findOpenClashes, sessionSlots, loadScheduleState, unannouncedSlots } from './plan.ts'
+import { myAssessmentsPath } from './pool.ts'
+import { listVacancies } from './recusal.ts'
+import { type SessionAppointment, appointmentOf, sortedAppointments, isUnfinished, formatSessionTime, hasActiveSeat } from './units.ts'
 
-type Said = [what: string, href: string, title: LocalizedText, note: LocalizedText, act: LocalizedText]
+type TaskSpec = [what: string, href: string, title: LocalizedText, note: LocalizedText, act: LocalizedText]
 
-async function ofOffice(ctx: Context, assessment: Assessment): Promise<Said[]> {
-  const [standing, vacancies] = await Promise.all([standingOf(ctx, assessment), vacanciesOf(ctx, assessment)])
+async function officeTasks(ctx: Context, assessment: Assessment): Promise<TaskSpec[]> {
+  const [standing, vacancies] = await Promise.all([loadScheduleState(ctx, assessment), listVacancies(ctx, assessment)])
   const { units, pool } = standing
   const [panels, schedule] = [`/console/panels?assessment=${assessment.id}`, `/console/schedule?assessment=${assessment.id}`]
-  const ofIt = { zh: assessment.title, en: assessment.title }
-  if (pool.length === 0) return [['invite', panels, { zh: '邀请考核专家', en: 'Invite the experts' }, ofIt, { zh: '去邀请', en: 'Invite' }]]
+  const assessmentTitle = { zh: assessment.title, en: assessment.title }
+  if (pool.length === 0)
+    return [['invite', panels, { zh: '邀请考核专家', en: 'Invite the experts' }, assessmentTitle, { zh: '去邀请', en: 'Invite' }]]
   if (units.some(({ panel }) => panel === null)) {
     const agreed = pool.filter(({ state }) => state === 'ACCEPTED').length
     const note = { zh: `邀请了${pool.length}位，${agreed}位已答应。`, en: `${pool.length} are invited, and ${agreed} have accepted.` }
     return [['draw', panels, { zh: '抽签分专家组', en: 'Draw the panels' }, note, { zh: '去抽签', en: 'Draw' }]]
   }
-  const said: Said[] = []
+  const specs: TaskSpec[] = []
   const toPanels = { zh: '去处理', en: 'See to it' }
   for (const { accountId, name, conflicts } of pool)
     for (const { unitId, unitName } of units.filter(
-      (unit) => sits(unit, accountId) && conflicts.some((each) => each.unitId === unit.unitId),
+      (unit) => hasActiveSeat(unit, accountId) && conflicts.some((each) => each.unitId === unit.unitId),
     )) {
       const title = { zh: `${name}应当回避${unitName}`, en: `${name} should stand aside from ${unitName}` }
       const note = { zh: '抽签以后，记录里有了任职或组织关系。', en: 'Since the draw the records show a post or a membership there.' }
-      said.push([`recuse ${accountId} ${unitId}`, panels, title, note, toPanels])
+      specs.push([`recuse ${accountId} ${unitId}`, panels, title, note, toPanels])
     }
   const empty = units.filter(
     ({ id, state }) => state !== 'SETTLED' && vacancies.some((each) => each.sessionId === id && each.drawnId === null),
   )
   const names = empty.map(({ unitName }) => unitName)
   if (empty.length > 0)
-    said.push([
+    specs.push([
       'fill',
       panels,
       { zh: '专家组缺人，请邀请后补抽', en: 'A panel lacks an expert' },
       { zh: names.join('、'), en: names.join(', ') },
       toPanels,
     ])
-  const [clash] = clashesOf(standing)
-  if (placedOf(standing).length < units.length)
-    said.push(['schedule', schedule, { zh: '排考核日程', en: 'Make the schedule' }, ofIt, { zh: '去排', en: 'Make it' }])
+  const [clash] = findOpenClashes(standing)
+  if (sessionSlots(standing).length < units.length)
+    specs.push(['schedule', schedule, { zh: '排考核日程', en: 'Make the schedule' }, assessmentTitle, { zh: '去排', en: 'Make it' }])
   else if (clash !== undefined)
-    said.push(['mend', schedule, { zh: '考核日程有冲突', en: 'The schedule clashes' }, clash.sentence, { zh: '去调整', en: 'Mend it' }])
-  else if (untold(standing).length > 0)
-    said.push(['announce', schedule, { zh: '发出考核日程', en: 'Announce the schedule' }, ofIt, { zh: '去发出', en: 'Announce' }])
-  const missed = inTime(units).find(({ state, end }) => state === 'WAITING' && Date.parse(end) < ctx.now.getTime())
+    specs.push(['mend', schedule, { zh: '考核日程有冲突', en: 'The schedule clashes' }, clash.sentence, { zh: '去调整', en: 'Mend it' }])
+  else if (unannouncedSlots(standing).length > 0)
+    specs.push([
+      'announce',
+      schedule,
+      { zh: '发出考核日程', en: 'Announce the schedule' },
+      assessmentTitle,
+      { zh: '去发出', en: 'Announce' },
+    ])
+  const missed = sortedAppointments(units).find(({ state, end }) => state === 'WAITING' && Date.parse(end) < ctx.now.getTime())
   if (missed !== undefined) {
     const title = { zh: `${missed.unitName}的考核没有举行`, en: `The session of ${missed.unitName} was not held` }
-    said.push(['missed', schedule, title, momentInWords(missed.start), { zh: '另排时间', en: 'Find another time' }])
+    specs.push(['missed', schedule, title, formatSessionTime(missed.start), { zh: '另排时间', en: 'Find another time' }])
   }
-  const today = inTime(units.filter(isAhead)).filter(({ start }) => dayOf(new Date(start)) === dayOf(ctx.now)).length
+  const today = sortedAppointments(units.filter(isUnfinished)).filter(({ start }) => dayOf(new Date(start)) === dayOf(ctx.now)).length
   if (today > 0) {
     const title = { zh: `今天还有${today}场考核`, en: `Sessions left today: ${today}` }
-    said.push(['desk', `/console/desk?assessment=${assessment.id}`, title, ofIt, { zh: '打开专家席', en: 'Open the desk' }])
+    specs.push(['desk', `/console/desk?assessment=${assessment.id}`, title, assessmentTitle, { zh: '打开专家席', en: 'Open the desk' }])
   }
-  return said
+  return specs
 }
 
-const taskOf = (post: Post, id: string, [what, href, title, note, act]: Said): Task => ({
+const toTask = (post: Post, id: string, [what, href, title, note, act]: TaskSpec): Task => ({
   key: `assessments.panels ${what} ${id}`,
   kind: `assessments.${what.split(' ')[0]}`,
   title,
@@ -76,20 +83,29 @@ const taskOf = (post: Post, id: string, [what, href, title, note, act]: Said): T
   due: null,
 })
 
-const answer = { zh: '答复', en: 'Answer' }
+const replyLabel = { zh: '答复', en: 'Answer' }
 
 /** Asks a unit to confirm its appointment. On the day, shows the time until the panel begins. */
-function ofUnit(ctx: Context, post: Post, { sessionId, start, talkStart, end }: Appointed, isConfirmed: boolean): Task[] {
+function unitTasks(ctx: Context, post: Post, { sessionId, start, talkStart, end }: SessionAppointment, isConfirmed: boolean): Task[] {
   if (!isConfirmed && Date.parse(start) > ctx.now.getTime()) {
-    const { zh, en } = momentInWords(talkStart)
+    const { zh, en } = formatSessionTime(talkStart)
     const title = { zh: `${zh} 视频考核，能参加吗？`, en: `Can you be assessed by video on ${en}?` }
     const note = { zh: '用手机就行，不用准备材料。', en: 'A phone is enough, and nothing is to be prepared.' }
-    return [{ ...taskOf(post, sessionId, ['appointment', diary, title, note, answer]), due: dayOf(new Date(start)), time: clockOf(start) }]
+    return [
+      {
+        ...toTask(post, sessionId, ['appointment', myAssessmentsPath, title, note, replyLabel]),
+        due: dayOf(new Date(start)),
+        time: formatShanghaiTime(start),
+      },
+    ]
   }
   if (dayOf(new Date(start)) !== dayOf(ctx.now) || Date.parse(end) < ctx.now.getTime()) return []
-  const title = { zh: `今天${clockOf(talkStart)}视频考核`, en: `You are assessed by video today at ${clockOf(talkStart)}` }
+  const title = {
+    zh: `今天${formatShanghaiTime(talkStart)}视频考核`,
+    en: `You are assessed by video today at ${formatShanghaiTime(talkStart)}`,
+  }
   const note = { zh: '专家组开始以后，在这里按一下就进去。', en: 'Once the panel has begun, one tap here lets you in.' }
-  return [taskOf(post, sessionId, ['today', diary, title, note, { zh: '看安排', en: 'See it' }])]
+  return [toTask(post, sessionId, ['today', myAssessmentsPath, title, note, { zh: '看安排', en: 'See it' }])]
 }
 
 export async function panelTasks(ctx: Context): Promise<Task[]> {
@@ -97,20 +113,24 @@ export async function panelTasks(ctx: Context): Promise<Task[]> {
   if (post === null) return []
   const tasks: Task[] = []
   if (holds(post.role, 'run:assessment', true))
-    for (const assessment of (await listHeld(ctx, post.node)).filter(({ state }) => state === 'PUBLISHED' || state === 'BEGUN'))
-      tasks.push(...(await ofOffice(ctx, assessment)).map((said) => taskOf(post, assessment.id, said)))
+    for (const assessment of (await listOfficeAssessments(ctx, post.node)).filter(
+      ({ state }) => state === 'PUBLISHED' || state === 'BEGUN',
+    ))
+      tasks.push(...(await officeTasks(ctx, assessment)).map((spec) => toTask(post, assessment.id, spec)))
   if (holds(post.role, 'score:assessment', true))
-    for (const { id, title, organisationName, invitedAt } of (await invitedTo(ctx, post)).filter((each) => each.answer === 'INVITED')) {
-      const asked = { zh: `邀请您担任${title}的专家`, en: `You are invited as an expert: ${title}` }
+    for (const { id, title, organisationName, invitedAt } of (await listExpertInvitations(ctx, post)).filter(
+      (each) => each.answer === 'INVITED',
+    )) {
+      const taskTitle = { zh: `邀请您担任${title}的专家`, en: `You are invited as an expert: ${title}` }
       const note = {
         zh: `${organisationName}。有亲属在被考核单位的，请一并申报。`,
         en: `${organisationName}. Say so if you have kin in a unit.`,
       }
-      tasks.push({ ...taskOf(post, id, ['invited', diary, asked, note, answer]), since: dayOf(new Date(invitedAt)) })
+      tasks.push({ ...toTask(post, id, ['invited', myAssessmentsPath, taskTitle, note, replyLabel]), since: dayOf(new Date(invitedAt)) })
     }
   if (holds(post.role, 'answer:assessment', true)) {
-    for (const unit of (await appointedTo(ctx, post)).filter((each) => each.state === 'WAITING' && !cannotCome(each)))
-      tasks.push(...appointmentOf(unit).flatMap((appointment) => ofUnit(ctx, post, appointment, unit.isConfirmed)))
+    for (const unit of (await listUnitAppointments(ctx, post)).filter((each) => each.state === 'WAITING' && !isUnitUnavailable(each)))
+      tasks.push(...appointmentOf(unit).flatMap((appointment) => unitTasks(ctx, post, appointment, unit.isConfirmed)))
   }
   return tasks
 }

@@ -8,17 +8,17 @@ import { ZipFile } from 'yazl'
 import { bands } from '#contract/appraisal/assessments'
 import { fileName, workbook } from '#modules/portal/papers'
 import { domainError, type Context, assertNoTransaction, type Services, sql } from '#platform'
-import { refuseOwnUnit } from '../findings.ts'
-import { letterName, writeLetter } from './letter.ts'
-import type { Sitting } from '../sessions/lifecycle.ts'
-import { drawsOf, presentDraw } from '../panels/draw.ts'
-import { writeSchedule } from '../panels/paper.ts'
-import { standingOf } from '../panels/plan.ts'
-import { type Assessment, sessionsOf } from '../read.ts'
-import { type Told, versionsOf } from './result.ts'
+import { assertNotOwnUnit } from '../findings.ts'
+import { feedbackLetterName, renderFeedbackLetter } from './letter.ts'
+import type { SessionWithAssessment } from '../sessions/lifecycle.ts'
+import { listDraws, serializeDraw } from '../panels/draw.ts'
+import { renderSchedulePdf } from '../panels/schedulePdf.ts'
+import { loadScheduleState } from '../panels/plan.ts'
+import { type Assessment, listAssessmentSessions } from '../read.ts'
+import { type ReleasedResult, listResultVersions } from './result.ts'
 
 /** Maps each file name to its table and sort order. Experts' private drafts and notes are not archived. */
-const ofAssessment: Readonly<Record<string, [table: string, order: string]>> = {
+const assessmentTables: Readonly<Record<string, [table: string, order: string]>> = {
   '1_方案/各版方案和试算': ['edition', 'x.number'],
   '2_抽签/专家库': ['expert', 'x.name, x.account_id'],
   '2_抽签/回避': ['conflict', 'x.declared_at, x.account_id, x.unit_id'],
@@ -27,7 +27,7 @@ const ofAssessment: Readonly<Record<string, [table: string, order: string]>> = {
   '8_述职评议/安排': ['appraisal', 'x.assessment_id'],
   '8_述职评议/书记': ['secretary', 'x.area_code, x.unit_name'],
 }
-const ofSessions: typeof ofAssessment = {
+const sessionTables: typeof assessmentTables = {
   '1_方案/意见和答复': ['comment', 'x.at, x.id'],
   '2_抽签/各场的专家': ['seat', 'x.chairs desc, x.name, x.account_id'],
   '2_抽签/补抽': ['vacancy', 'x.at, x.left_id'],
@@ -41,7 +41,7 @@ const ofSessions: typeof ofAssessment = {
   '7_申诉和整改/整改': ['mending', 'x.code, x.id'],
 }
 
-const about = (title: string) => `${title}
+const readmeText = (title: string) => `${title}
 
 各单位按区划排列，不排名次。JSON 里的分值都是百分之一分：8750 是 87.5 分。各列的含义见平台源码的 docs/data-dictionary.md。
 Units stand in the order of areas. Numbers in JSON are hundredths: 8750 is 87.5. Columns are explained in docs/data-dictionary.md of the platform.
@@ -58,7 +58,7 @@ Units stand in the order of areas. Numbers in JSON are hundredths: 8750 is 87.5.
 
 const asJson = (value: unknown) => Buffer.from(`${JSON.stringify(value, null, 2)}\n`)
 
-async function rowsOf(ctx: Context, { county, id }: Assessment): Promise<Map<string, Buffer>> {
+async function exportTables(ctx: Context, { county, id }: Assessment): Promise<Map<string, Buffer>> {
   const files = new Map<string, Buffer>()
   const read = async (name: string, from: ReturnType<typeof sql>, more = sql`'{}'::jsonb`) => {
     const rows = await ctx.query(sql<{ row: unknown }>`select (to_jsonb(x) - 'county' - 'path' || ${more})::text as row from ${from}`)
@@ -69,12 +69,12 @@ async function rowsOf(ctx: Context, { county, id }: Assessment): Promise<Map<str
     '4_场次/时间和当时的记录',
     sql`assessments.session x where county = ${county} and assessment_id = ${id} order by area_code, unit_name`,
   )
-  for (const [name, [table, order]] of Object.entries(ofAssessment))
+  for (const [name, [table, order]] of Object.entries(assessmentTables))
     await read(
       name,
       sql`${sql.table(`assessments.${table}`)} x where county = ${county} and assessment_id = ${id} order by ${sql.raw(order)}`,
     )
-  for (const [name, [table, order]] of Object.entries(ofSessions)) {
+  for (const [name, [table, order]] of Object.entries(sessionTables)) {
     const from = sql`${sql.table(`assessments.${table}`)} x join assessments.session s on s.county = x.county and s.id = x.session_id
       where s.county = ${county} and s.assessment_id = ${id} order by s.area_code, s.unit_name, s.id, ${sql.raw(order)}`
     await read(name, from, sql`jsonb_build_object('unit_name', s.unit_name)`)
@@ -82,11 +82,11 @@ async function rowsOf(ctx: Context, { county, id }: Assessment): Promise<Map<str
   return files
 }
 
-type Unit = Sitting & { versions: Told[] }
+type UnitResults = SessionWithAssessment & { versions: ReleasedResult[] }
 
 /** The overview lists only bands, because readers would use totals to rank the units. */
-const overview = (title: string, units: readonly Unit[]) =>
-  workbook<Unit>(
+const buildOverviewWorkbook = (title: string, units: readonly UnitResults[]) =>
+  workbook<UnitResults>(
     '等次',
     [
       { head: '单位', width: 32, value: ({ session }) => session.unitName },
@@ -98,7 +98,7 @@ const overview = (title: string, units: readonly Unit[]) =>
     [title, '按区划排列，不排名次。'],
   )
 
-function signed(files: ReadonlyMap<string, Buffer>, { secrets }: Services, mtime: Date): Promise<Buffer> {
+function buildSignedZip(files: ReadonlyMap<string, Buffer>, { secrets }: Services, mtime: Date): Promise<Buffer> {
   assertNoTransaction('an archive')
   const all = [...files].toSorted(([a], [b]) => (a < b ? -1 : 1))
   const sums = Buffer.from(all.map(([path, content]) => `${createHash('sha256').update(content).digest('hex')}  ${path}\n`).join(''))
@@ -118,26 +118,29 @@ function signed(files: ReadonlyMap<string, Buffer>, { secrets }: Services, mtime
 export async function readArchive(ctx: Context, services: Services, assessment: Assessment) {
   if (assessment.state !== 'CLOSED')
     throw domainError('WRONG_STATE', '考核结束以后才能打包。', 'The archive is made once the assessment is closed.')
-  const files = await rowsOf(ctx, assessment)
-  const units: Unit[] = []
-  for (const session of await sessionsOf(ctx, assessment)) {
+  const files = await exportTables(ctx, assessment)
+  const units: UnitResults[] = []
+  for (const session of await listAssessmentSessions(ctx, assessment)) {
     // The archive shows which expert gave each mark.
-    await refuseOwnUnit(ctx, session)
-    units.push({ session, assessment, versions: await versionsOf(ctx, session) })
+    await assertNotOwnUnit(ctx, session)
+    units.push({ session, assessment, versions: await listResultVersions(ctx, session) })
   }
-  const [schedule, draws] = await Promise.all([standingOf(ctx, assessment), drawsOf(ctx, assessment)])
+  const [schedule, draws] = await Promise.all([loadScheduleState(ctx, assessment), listDraws(ctx, assessment)])
   ctx.audit({ operation: 'assessments.getArchive', county: assessment.county, subjectId: assessment.id, rows: units.length })
   const title = `${assessment.organisationName}${assessment.title}档案`
   return async () => {
     for (const unit of units) {
       // Two units may have the same name.
-      const isTwin = units.some((other) => other !== unit && other.session.unitName === unit.session.unitName)
-      for (const told of unit.versions)
-        files.set(`6_结果/反馈意见书/${isTwin ? `${unit.session.id}/` : ''}${letterName(unit, told)}`, await writeLetter(unit, told))
+      const hasNamesake = units.some((other) => other !== unit && other.session.unitName === unit.session.unitName)
+      for (const version of unit.versions)
+        files.set(
+          `6_结果/反馈意见书/${hasNamesake ? `${unit.session.id}/` : ''}${feedbackLetterName(unit, version)}`,
+          await renderFeedbackLetter(unit, version),
+        )
     }
-    if (schedule.plan) files.set('3_日程/日程.pdf', await writeSchedule(schedule, schedule.plan, draws.map(presentDraw), ctx.now))
-    files.set('6_结果/等次一览.xlsx', await overview(title, units))
-    files.set('说明.txt', Buffer.from(about(title)))
-    return { content: await signed(files, services, ctx.now), name: fileName([title], 'zip'), mediaType: 'application/zip' }
+    if (schedule.plan) files.set('3_日程/日程.pdf', await renderSchedulePdf(schedule, schedule.plan, draws.map(serializeDraw), ctx.now))
+    files.set('6_结果/等次一览.xlsx', await buildOverviewWorkbook(title, units))
+    files.set('说明.txt', Buffer.from(readmeText(title)))
+    return { content: await buildSignedZip(files, services, ctx.now), name: fileName([title], 'zip'), mediaType: 'application/zip' }
   }
 }

@@ -2,18 +2,18 @@
 import { resultStates } from '#contract/appraisal/results'
 import { domainError, type Context, type LocalizedText, type Services, sql, update } from '#platform'
 import { dismissExperts } from '../panels/pool.ts'
-import { type Assessment, officeOf, sessionsOf } from '../read.ts'
-import { type Standing, standingsOf } from './result.ts'
+import { type Assessment, officeOf, listAssessmentSessions } from '../read.ts'
+import { type ResultStatus, listResultStatuses } from './result.ts'
 
 /** Returns the reason why the assessment cannot be closed yet, or null. */
-export async function obstacleTo(
+export async function findClosingBlocker(
   ctx: Context,
   { county, id, state }: Assessment,
-  standings: readonly Standing[],
+  statuses: readonly ResultStatus[],
 ): Promise<LocalizedText | null> {
   if (state === 'CLOSED') return null
   if (state !== 'BEGUN') return { zh: '考核还没有开始。', en: 'The assessment has not begun.' }
-  const open = standings.filter((each) => each.state !== 'FINAL')
+  const open = statuses.filter((each) => each.state !== 'FINAL')
   if (open.length === 0) {
     const appraising = sql`select from assessments.appraisal where county = ${county} and assessment_id = ${id} and state in ('DURING', 'AFTER')`
     if ((await ctx.find(appraising)) === undefined) return null
@@ -22,7 +22,10 @@ export async function obstacleTo(
       en: 'The secretaries have not been told their appraisal; it is closed after that.',
     }
   }
-  const counts = [...Map.groupBy(open, (each) => each.state)].map(([its, { length }]) => ({ ...resultStates.words[its], length }))
+  const counts = [...Map.groupBy(open, (each) => each.state)].map(([resultState, { length }]) => ({
+    ...resultStates.words[resultState],
+    length,
+  }))
   return {
     zh: `各单位的结果都确定后才能结束：${counts.map(({ zh, length }) => `${length}个${zh}`).join('；')}。`,
     en: `It is closed once all results are final. ${counts.map(({ en, length }) => `${en}: ${length}`).join('. ')}.`,
@@ -33,11 +36,15 @@ export async function obstacleTo(
  * Closes an assessment that the caller has locked.
  * @throws DomainError WRONG_STATE
  */
-export async function close(ctx: Context, services: Services, assessment: Assessment): Promise<void> {
+export async function closeAssessment(ctx: Context, services: Services, assessment: Assessment): Promise<void> {
   const { county, id, state } = assessment
   if (state === 'CLOSED') return
   await ctx.query(sql`select from assessments.session where county = ${county} and assessment_id = ${id} order by id for no key update`)
-  const obstacle = await obstacleTo(ctx, assessment, await standingsOf(ctx, assessment, await sessionsOf(ctx, assessment)))
+  const obstacle = await findClosingBlocker(
+    ctx,
+    assessment,
+    await listResultStatuses(ctx, assessment, await listAssessmentSessions(ctx, assessment)),
+  )
   if (obstacle !== null) throw domainError('WRONG_STATE', obstacle.zh, obstacle.en)
   await ctx.query(update('assessments.assessment', { county, id }, { state: 'CLOSED' }))
   await dismissExperts(ctx, services, assessment)

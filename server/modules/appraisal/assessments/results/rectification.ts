@@ -1,59 +1,64 @@
 /**
  * Rectification (整改) of the result lines marked `toMend`. For a line with a formula, the same formula over later records shows the
- * progress, so the unit reports nothing. The other lines become cases (procedures/membership/assessmentMending.ts).
+ * progress, so the unit reports nothing. The other lines become cases (procedures/membership/assessmentRectification.ts).
  */
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
 import { findPlaces } from '#modules/directory/agencies'
-import { type StepHooks, moveByItself, openWithPast, readCaseDetail } from '#modules/core/cases'
+import { type StepHooks, applyAutomaticStep, createCaseWithHistory, readCaseDetail } from '#modules/core/cases'
 import type { Mending } from '#contract/appraisal/results'
 import { domainError, type Context, insert, type LocalizedText, type Services, sql } from '#platform'
-import { type Chosen, stateOf } from '#procedures'
-import { dayOf, formatPoints, isMet, type ToldLine } from '#rules'
-import { refuseOwnUnit } from '../findings.ts'
-import type { Sitting } from '../sessions/lifecycle.ts'
-import { measure } from '../measure.ts'
+import { type Chosen, getCaseState } from '#procedures'
+import { dayOf, formatPoints, isIndicatorMet, type IndicatorFeedback } from '#rules'
+import { assertNotOwnUnit } from '../findings.ts'
+import type { SessionWithAssessment } from '../sessions/lifecycle.ts'
+import { measureUnit } from '../measure.ts'
 import { type Assessment, assessmentOf, type Session } from '../read.ts'
-import { versionsOf } from './result.ts'
+import { listResultVersions } from './result.ts'
 
-type Item = z.output<typeof Mending>
+type RectificationItem = z.output<typeof Mending>
 
-const casesOf = (ctx: Context, { county, id }: Session) =>
-  ctx.query(sql<Pick<Item, 'code' | 'state'> & { id: string; done: string | null }>`
+const listActiveCases = (ctx: Context, { county, id }: Session) =>
+  ctx.query(sql<Pick<RectificationItem, 'code' | 'state'> & { id: string; done: string | null }>`
     select id, code, state, done from assessments.mending where county = ${county} and session_id = ${id} and state <> 'DROPPED'`)
 
 /** Formats a result line: its calculation, then the finding's reason or the rubric level reached. */
-export function lineInWords({ sentence, reached, reason }: ToldLine): LocalizedText {
-  const said = reason ?? reached
-  return said === null ? sentence : { zh: `${sentence.zh}。${said}`, en: `${sentence.en}. ${said}` }
+export function formatResultLine({ sentence, reached, reason }: IndicatorFeedback): LocalizedText {
+  const note = reason ?? reached
+  return note === null ? sentence : { zh: `${sentence.zh}。${note}`, en: `${sentence.en}. ${note}` }
 }
 
 /** The assessing office as a form value for appeal and rectification cases. */
-export const chosenOffice = ({ organisationId, organisationName }: Assessment): Chosen => ({
+export const officeFormValue = ({ organisationId, organisationName }: Assessment): Chosen => ({
   entryId: organisationId,
   name: organisationName,
   organisationId,
 })
 
 /** Opens the rectification cases that a version requires, and drops those that it no longer requires. */
-export async function followMending(ctx: Context, services: Services, { session, assessment }: Sitting, lines: readonly ToldLine[]) {
+export async function syncRectificationCases(
+  ctx: Context,
+  services: Services,
+  { session, assessment }: SessionWithAssessment,
+  lines: readonly IndicatorFeedback[],
+) {
   const wanted = lines.filter(({ toMend, fromRecords }) => toMend && !fromRecords)
-  const there = await casesOf(ctx, session)
-  for (const { id } of there.filter(({ code }) => !wanted.some((line) => line.code === code)))
-    await moveByItself(ctx, services, await readCaseDetail(ctx, services, sql`k.id = ${id}`, true), 'drop')
+  const existing = await listActiveCases(ctx, session)
+  for (const { id } of existing.filter(({ code }) => !wanted.some((line) => line.code === code)))
+    await applyAutomaticStep(ctx, services, await readCaseDetail(ctx, services, sql`k.id = ${id}`, true), 'drop')
   const [organisation = null] = await findPlaces(ctx, [session.unitId])
-  for (const line of wanted.filter(({ code }) => !there.some((one) => one.code === code))) {
+  for (const line of wanted.filter(({ code }) => !existing.some((one) => one.code === code))) {
     const { county, id: sessionId, path } = session
     const id = randomUUID()
     await ctx.query(insert('assessments.mending', { county, id, sessionId, path, code: line.code, state: 'OPEN' }))
-    const answers = { office: chosenOffice(assessment), unit: session.unitName, indicator: line.name, problem: lineInWords(line) }
+    const answers = { office: officeFormValue(assessment), unit: session.unitName, indicator: line.name, problem: formatResultLine(line) }
     const by = { side: 'office', nodeId: assessment.organisationId, accountId: ctx.account.id, byName: ctx.account.name }
     const rows = [{ id: randomUUID(), step: 'open', ...by, on: dayOf(ctx.now), answers }]
-    await openWithPast(ctx, services, { id, organisation, procedure: 'assessment-mending', rows })
+    await createCaseWithHistory(ctx, services, { id, organisation, procedure: 'assessment-mending', rows })
   }
 }
 
-export const ofMending: Partial<StepHooks> = {
+export const assessmentRectificationHooks: Partial<StepHooks> = {
   isOffered: () => Promise.resolve(false),
   opens: () =>
     Promise.reject(
@@ -63,48 +68,54 @@ export const ofMending: Partial<StepHooks> = {
     if (step !== 'verify' && step !== 'sendBack') return {}
     const session = await ctx.get(sql<Session>`
       select s.* from assessments.mending m join assessments.session s on s.county = m.county and s.id = m.session_id where m.id = ${id}`)
-    await refuseOwnUnit(ctx, session)
+    await assertNotOwnUnit(ctx, session)
     return {}
   },
   async moved(ctx, _services, { id, life }) {
-    await ctx.query(sql`update assessments.mending set state = ${stateOf(life)}, done = ${life.answers['done'] ?? null} where id = ${id}`)
+    await ctx.query(
+      sql`update assessments.mending set state = ${getCaseState(life)}, done = ${life.answers['done'] ?? null} where id = ${id}`,
+    )
   },
 }
 
-function shownBy(year: number, { kind }: ToldLine, found: number | null): LocalizedText {
+function formatProgress(year: number, { kind }: IndicatorFeedback, value: number | null): LocalizedText {
   const [zh, en] =
-    found === null
+    value === null
       ? ['还看不出来', 'nothing yet']
       : kind === 'RECORDS'
-        ? [`做到了${formatPoints(found)}%`, `${formatPoints(found)}% is met`]
-        : found > 0
+        ? [`做到了${formatPoints(value)}%`, `${formatPoints(value)}% is met`]
+        : value > 0
           ? ['仍有这个问题', 'it is still so']
           : ['没有这个问题', 'it is no longer so']
   return { zh: `按${year}年的记录，${zh}。`, en: `By the records of ${year}, ${en}.` }
 }
 
 /** Lists the rectification items with their status. Uses the next year's records once that year has begun. */
-export async function mendingOf(ctx: Context, { session, assessment }: Sitting): Promise<Item[]> {
-  const lines = (await versionsOf(ctx, session))[0]?.feedback.lines.filter(({ toMend }) => toMend) ?? []
+export async function listRectificationItems(ctx: Context, { session, assessment }: SessionWithAssessment): Promise<RectificationItem[]> {
+  const lines = (await listResultVersions(ctx, session))[0]?.feedback.lines.filter(({ toMend }) => toMend) ?? []
   if (lines.length === 0) return []
   const year = Math.min(assessment.year + 1, Number(dayOf(ctx.now).slice(0, 4)))
   const indicators = assessment.scheme.indicators.filter(({ code }) => lines.some((line) => line.code === code))
-  const measured = await measure(ctx, { ...assessment, year, scheme: { ...assessment.scheme, indicators } }, session)
-  const cases = await casesOf(ctx, session)
-  return lines.map((line): Item => {
+  const measured = await measureUnit(ctx, { ...assessment, year, scheme: { ...assessment.scheme, indicators } }, session)
+  const cases = await listActiveCases(ctx, session)
+  return lines.map((line): RectificationItem => {
     const { code, name, kind, fromRecords } = line
-    const item = { code, name, problem: lineInWords(line) }
-    const found = measured[code] ?? null
-    if (fromRecords) return { ...item, state: isMet(kind, found) ? 'VERIFIED' : 'OPEN', stands: shownBy(year, line, found), caseId: null }
+    const item = { code, name, problem: formatResultLine(line) }
+    const value = measured[code] ?? null
+    if (fromRecords)
+      return { ...item, state: isIndicatorMet(kind, value) ? 'VERIFIED' : 'OPEN', stands: formatProgress(year, line, value), caseId: null }
     const { id = null, state = 'OPEN', done = null } = cases.find((one) => one.code === code) ?? {}
     return { ...item, state, stands: done === null ? null : { zh: done, en: done }, caseId: id }
   })
 }
 
 /** Lists the rectification items that the same office gave the same unit in the previous year. */
-export async function lastYearOf(ctx: Context, { session: { county, unitId }, assessment }: Sitting): Promise<Item[]> {
+export async function listLastYearRectifications(
+  ctx: Context,
+  { session: { county, unitId }, assessment }: SessionWithAssessment,
+): Promise<RectificationItem[]> {
   const session = await ctx.find(sql<Session>`
     select s.* from assessments.assessment a join assessments.session s on s.county = a.county and s.assessment_id = a.id
     where a.county = ${county} and a.organisation_id = ${assessment.organisationId} and a.year = ${assessment.year - 1} and s.unit_id = ${unitId}`)
-  return session === undefined ? [] : mendingOf(ctx, { session, assessment: await assessmentOf(ctx, session) })
+  return session === undefined ? [] : listRectificationItems(ctx, { session, assessment: await assessmentOf(ctx, session) })
 }

@@ -13,25 +13,25 @@ import type { z } from 'zod'
 import type { Feedback, Result, resultStates } from '#contract/appraisal/results'
 import { type Context, sql } from '#platform'
 import { nextWorkingDay } from '#procedures'
-import { type Band, count, dayOf } from '#rules'
-import type { Sitting } from '../sessions/lifecycle.ts'
+import { type Band, ruleInteger, dayOf } from '#rules'
+import type { SessionWithAssessment } from '../sessions/lifecycle.ts'
 import type { Assessment, Session } from '../read.ts'
 
-export interface RestsOn {
+export interface ResultInputCounts {
   scores: number
   recusals: number
   findings: number
 }
 
-export interface Told {
+export interface ReleasedResult {
   feedback: z.output<typeof Feedback>
-  restsOn: RestsOn
+  restsOn: ResultInputCounts
   accountId: string
   byName: string
   toldAt: string
 }
 
-export interface Standing {
+export interface ResultStatus {
   session: Session
   state: (typeof resultStates)[number]
   /** The latest version number, or 0 before the first release. */
@@ -39,15 +39,15 @@ export interface Standing {
   band: Band | null
   toldOn: string | null
   appealUntil: string | null
-  restsOn: RestsOn
+  restsOn: ResultInputCounts
   /** Change counter: increases with each score, recusal and finding. */
   seen: number
 }
 
 interface Row {
   session: string
-  now: RestsOn
-  then: RestsOn | null
+  now: ResultInputCounts
+  then: ResultInputCounts | null
   number: number | null
   band: Band | null
   toldAt: string | null
@@ -55,62 +55,62 @@ interface Row {
   isAppealed: boolean
 }
 
-export const sumOf = ({ scores, recusals, findings }: RestsOn): number => scores + recusals + findings
+export const totalInputCount = ({ scores, recusals, findings }: ResultInputCounts): number => scores + recusals + findings
 
 /** Returns the last day for an appeal, by the current working-day calendar of the unit's area. Source: ASSESS-APPEAL. */
-export const appealEnds = ({ county, areaCode }: Session, toldOn: string): string =>
-  nextWorkingDay(toldOn, areaCode.slice(0, 6), count('ASSESS-APPEAL', 'workingDays', { on: toldOn, at: county }))
+export const appealDeadline = ({ county, areaCode }: Session, toldOn: string): string =>
+  nextWorkingDay(toldOn, areaCode.slice(0, 6), ruleInteger('ASSESS-APPEAL', 'workingDays', { on: toldOn, at: county }))
 
 /** Returns the result status of each session, in the order given. */
-export async function standingsOf(ctx: Context, assessment: Assessment, sessions: readonly Session[]): Promise<Standing[]> {
-  const its = sql`x.county = ${assessment.county} and x.session_id = s.id`
+export async function listResultStatuses(ctx: Context, assessment: Assessment, sessions: readonly Session[]): Promise<ResultStatus[]> {
+  const matchesSession = sql`x.county = ${assessment.county} and x.session_id = s.id`
   const rows = await ctx.query(sql<Row>`
     select s.id as session, r.number, r.feedback ->> 'band' as band, r.rests_on as "then", r.told_at,
       jsonb_build_object(
-        'scores', (select count(*) from assessments.score x where ${its}),
-        'recusals', (select count(recused_at) from assessments.seat x where ${its}),
-        'findings', (select count(*) from assessments.finding x where ${its})) as now,
-      exists (select from assessments.acceptance x where ${its} and x.number = r.number) as is_accepted,
-      exists (select from assessments.appeal x where ${its} and x.state = 'ASKED') as is_appealed
+        'scores', (select count(*) from assessments.score x where ${matchesSession}),
+        'recusals', (select count(recused_at) from assessments.seat x where ${matchesSession}),
+        'findings', (select count(*) from assessments.finding x where ${matchesSession})) as now,
+      exists (select from assessments.acceptance x where ${matchesSession} and x.number = r.number) as is_accepted,
+      exists (select from assessments.appeal x where ${matchesSession} and x.state = 'ASKED') as is_appealed
     from unnest(${sessions.map(({ id }) => id)}::uuid[]) as s(id)
-    left join lateral (select * from assessments.result x where ${its} order by number desc limit 1) r on true`)
+    left join lateral (select * from assessments.result x where ${matchesSession} order by number desc limit 1) r on true`)
   const byId = new Map(rows.map((row) => [row.session, row]))
-  return sessions.flatMap((session): Standing[] => {
+  return sessions.flatMap((session): ResultStatus[] => {
     const row = byId.get(session.id)
     if (row === undefined) return []
     const toldOn = row.toldAt === null ? null : dayOf(new Date(row.toldAt))
-    const ends = toldOn === null || row.isAccepted || assessment.state === 'CLOSED' ? null : appealEnds(session, toldOn)
+    const ends = toldOn === null || row.isAccepted || assessment.state === 'CLOSED' ? null : appealDeadline(session, toldOn)
     const appealUntil = ends !== null && ends >= dayOf(ctx.now) ? ends : null
     // A unit cannot read scores, so its count is 0. Use at least the count stored with the last version.
     const restsOn = { ...row.now, scores: Math.max(row.now.scores, row.then?.scores ?? 0) }
-    const state = stateOf(session, { ...row, now: restsOn }, appealUntil)
-    return [{ session, state, number: row.number ?? 0, band: row.band, toldOn, appealUntil, restsOn, seen: sumOf(restsOn) }]
+    const state = deriveState(session, { ...row, now: restsOn }, appealUntil)
+    return [{ session, state, number: row.number ?? 0, band: row.band, toldOn, appealUntil, restsOn, seen: totalInputCount(restsOn) }]
   })
 }
 
-function stateOf({ state }: Session, { now, then, isAppealed }: Row, appealUntil: string | null): Standing['state'] {
+function deriveState({ state }: Session, { now, then, isAppealed }: Row, appealUntil: string | null): ResultStatus['state'] {
   if (then === null) return state === 'SETTLED' ? 'READY' : 'UNSETTLED'
   if (state !== 'SETTLED') return 'REOPENED'
-  if (sumOf(now) !== sumOf(then)) return 'CHANGED'
+  if (totalInputCount(now) !== totalInputCount(then)) return 'CHANGED'
   if (isAppealed) return 'APPEALED'
   return appealUntil === null ? 'FINAL' : 'TOLD'
 }
 
-export async function resultStanding(ctx: Context, { assessment, session }: Sitting): Promise<Standing> {
-  const [standing] = await standingsOf(ctx, assessment, [session])
-  if (standing === undefined) throw new Error('no result status found for the session')
-  return standing
+export async function getResultStatus(ctx: Context, { assessment, session }: SessionWithAssessment): Promise<ResultStatus> {
+  const [status] = await listResultStatuses(ctx, assessment, [session])
+  if (status === undefined) throw new Error('no result status found for the session')
+  return status
 }
 
-export const isToTell = ({ state }: Pick<Standing, 'state'>): boolean => state === 'READY' || state === 'CHANGED'
+export const needsRelease = ({ state }: Pick<ResultStatus, 'state'>): boolean => state === 'READY' || state === 'CHANGED'
 
 /** Lists the released versions, newest first. */
-export const versionsOf = (ctx: Context, { county, id }: Pick<Session, 'county' | 'id'>): Promise<Told[]> =>
-  ctx.query(sql<Told>`
+export const listResultVersions = (ctx: Context, { county, id }: Pick<Session, 'county' | 'id'>): Promise<ReleasedResult[]> =>
+  ctx.query(sql<ReleasedResult>`
     select feedback, rests_on, account_id, by_name, told_at from assessments.result where county = ${county} and session_id = ${id} order by number desc`)
 
 /** Lists a session's appeals, oldest first. */
-export const appealsOf = (ctx: Context, { county, id }: Session) =>
+export const listSessionAppeals = (ctx: Context, { county, id }: Session) =>
   ctx.query(sql<z.output<typeof Result>['appeals'][number]>`
     select id as case_id, number, code, grounds, state, due_on, reason from assessments.appeal
     where county = ${county} and session_id = ${id} order by opened_at, id`)

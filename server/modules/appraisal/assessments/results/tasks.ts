@@ -1,22 +1,28 @@
 /** Tasks that follow settled scores. Appeals and rectifications are cases, so the cases module lists them on the Today (今天) page. */
 import { holds } from '#contract/roles'
 import { type Context, type LocalizedText, sql, type Task } from '#platform'
-import { obstacleTo } from './closing.ts'
-import { assessmentOf, listHeld, type Session, sessionsOf } from '../read.ts'
-import { resultStanding, type Standing, standingsOf } from './result.ts'
+import { findClosingBlocker } from './closing.ts'
+import { assessmentOf, listOfficeAssessments, type Session, listAssessmentSessions } from '../read.ts'
+import { getResultStatus, type ResultStatus, listResultStatuses } from './result.ts'
 
-function unitsIn(standings: readonly Standing[]): LocalizedText {
-  const few = standings.slice(0, 2).map(({ session }) => session.unitName)
-  return standings.length > few.length
-    ? { zh: `${few.join('、')}等${standings.length}个单位`, en: `${few.join(', ')} and others, ${standings.length} in all` }
+function formatUnitNames(statuses: readonly ResultStatus[]): LocalizedText {
+  const few = statuses.slice(0, 2).map(({ session }) => session.unitName)
+  return statuses.length > few.length
+    ? { zh: `${few.join('、')}等${statuses.length}个单位`, en: `${few.join(', ')} and others, ${statuses.length} in all` }
     : { zh: few.join('、'), en: few.join(', ') }
 }
 
-async function ofOffice(ctx: Context): Promise<Task[]> {
+async function officeTasks(ctx: Context): Promise<Task[]> {
   const tasks: Task[] = []
-  for (const assessment of (await listHeld(ctx, ctx.post.node)).filter(({ state }) => state === 'BEGUN')) {
-    const standings = await standingsOf(ctx, assessment, await sessionsOf(ctx, assessment))
-    const add = (what: string, title: LocalizedText, note: LocalizedText, act: LocalizedText, [only, other]: readonly Standing[] = []) =>
+  for (const assessment of (await listOfficeAssessments(ctx, ctx.post.node)).filter(({ state }) => state === 'BEGUN')) {
+    const statuses = await listResultStatuses(ctx, assessment, await listAssessmentSessions(ctx, assessment))
+    const add = (
+      what: string,
+      title: LocalizedText,
+      note: LocalizedText,
+      act: LocalizedText,
+      [only, other]: readonly ResultStatus[] = [],
+    ) =>
       tasks.push({
         key: `assessments ${what} ${assessment.id}`,
         kind: `assessments.${what}`,
@@ -29,13 +35,25 @@ async function ofOffice(ctx: Context): Promise<Task[]> {
         since: null,
         due: null,
       })
-    const [ready, changed] = [standings.filter(({ state }) => state === 'READY'), standings.filter(({ state }) => state === 'CHANGED')]
-    const tell = { zh: '去反馈', en: 'Tell' }
+    const [ready, changed] = [statuses.filter(({ state }) => state === 'READY'), statuses.filter(({ state }) => state === 'CHANGED')]
+    const releaseLabel = { zh: '去反馈', en: 'Tell' }
     if (ready.length > 0)
-      add('tell', { zh: '评分已定，请反馈考核结果', en: 'Scores are settled: tell the results' }, unitsIn(ready), tell, ready)
+      add(
+        'tell',
+        { zh: '评分已定，请反馈考核结果', en: 'Scores are settled: tell the results' },
+        formatUnitNames(ready),
+        releaseLabel,
+        ready,
+      )
     if (changed.length > 0)
-      add('tellAgain', { zh: '考核结果有变化，请重新反馈', en: 'A result has changed: tell it again' }, unitsIn(changed), tell, changed)
-    if ((await obstacleTo(ctx, assessment, standings)) === null) {
+      add(
+        'tellAgain',
+        { zh: '考核结果有变化，请重新反馈', en: 'A result has changed: tell it again' },
+        formatUnitNames(changed),
+        releaseLabel,
+        changed,
+      )
+    if ((await findClosingBlocker(ctx, assessment, statuses)) === null) {
       const title = { zh: '各单位的结果都已确定，可以结束考核', en: 'All results are final: close the assessment' }
       add('close', title, { zh: assessment.title, en: assessment.title }, { zh: '去结束', en: 'Close it' })
     }
@@ -43,14 +61,14 @@ async function ofOffice(ctx: Context): Promise<Task[]> {
   return tasks
 }
 
-async function ofUnit(ctx: Context): Promise<Task[]> {
+async function unitTasks(ctx: Context): Promise<Task[]> {
   const sessions = await ctx.query(sql<Session>`
     select s.* from assessments.session s join assessments.assessment a on a.county = s.county and a.id = s.assessment_id
     where s.unit_id = ${ctx.post.node.id} and s.state = 'SETTLED' and a.state = 'BEGUN'`)
   const tasks: Task[] = []
   for (const session of sessions) {
     const assessment = await assessmentOf(ctx, session)
-    const { state, number, toldOn, appealUntil } = await resultStanding(ctx, { session, assessment })
+    const { state, number, toldOn, appealUntil } = await getResultStatus(ctx, { session, assessment })
     if (state !== 'TOLD') continue
     tasks.push({
       key: `assessments read ${session.id}`,
@@ -73,5 +91,5 @@ async function ofUnit(ctx: Context): Promise<Task[]> {
 export async function resultTasks(ctx: Context): Promise<Task[]> {
   const role = ctx.caller.post?.role
   if (role === undefined || !holds(role, 'answer:assessment', true)) return []
-  return [...(holds(role, 'run:assessment', true) ? await ofOffice(ctx) : []), ...(await ofUnit(ctx))]
+  return [...(holds(role, 'run:assessment', true) ? await officeTasks(ctx) : []), ...(await unitTasks(ctx))]
 }

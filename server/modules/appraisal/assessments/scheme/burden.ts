@@ -6,62 +6,68 @@ import { factsIn } from '#contract/appraisal/facts'
 import type { Operation } from '#contract/operation'
 import type { BurdenMeter } from '#contract/appraisal/schemes'
 
-const material =
+const materialRequestPattern =
   /上传(?!下达)|截图|截屏|填报|报送|(提交|提供|另交|附上)[^，。；]{0,12}?(材料|台账|照片|图片|视频|报告|报表|表格|佐证|证明)|\bupload|\bscreenshot|\b(submit|hand in|send in)\b/gi
 /** Matches a negation earlier in the same clause. */
-const isDenied = /(不用|不必|无需|无须|不得|不要求|\bno\b|\bnot\b|\bnever\b)[^，。；,.;]*$/i
+const negationPattern = /(不用|不必|无需|无须|不得|不要求|\bno\b|\bnot\b|\bnever\b)[^，。；,.;]*$/i
 
 /** Returns each text of an indicator with its field name. */
-export const textsOf = ({ name, about = '', rubric = [] }: z.output<typeof Indicator>): [field: string, text: string][] => [
+export const indicatorTexts = ({ name, about = '', rubric = [] }: z.output<typeof Indicator>): [field: string, text: string][] => [
   ['name', name],
   ['about', about],
   ...rubric.map(({ words }): [string, string] => ['rubric', words]),
 ]
 
 /** Finds the first match in the text that is not negated. For example, "no upload" is not a request to upload. */
-export const askedIn = (text: string, what = material): RegExpExecArray | undefined =>
-  text.matchAll(what).find(({ index }) => !isDenied.test(text.slice(0, index)))
+export const findUnnegatedMatch = (text: string, pattern = materialRequestPattern): RegExpExecArray | undefined =>
+  text.matchAll(pattern).find(({ index }) => !negationPattern.test(text.slice(0, index)))
 
-interface Shape {
+interface JsonSchema {
   type?: string
   format?: string
-  properties?: Record<string, Shape>
-  additionalProperties?: Shape | boolean
-  items?: Shape
-  anyOf?: Shape[]
-  oneOf?: Shape[]
+  properties?: Record<string, JsonSchema>
+  additionalProperties?: JsonSchema | boolean
+  items?: JsonSchema
+  anyOf?: JsonSchema[]
+  oneOf?: JsonSchema[]
 }
 
-function fieldsOf(shape: Shape, name: string): { name: string; shape: Shape }[] {
+function leafFields(shape: JsonSchema, name: string): { name: string; shape: JsonSchema }[] {
   const { properties = {}, additionalProperties: others, items, anyOf = [], oneOf = [] } = shape
-  const inner = [items ?? [], typeof others === 'object' ? others : [], anyOf, oneOf].flat().map((each): [string, Shape] => [name, each])
+  const inner = [items ?? [], typeof others === 'object' ? others : [], anyOf, oneOf]
+    .flat()
+    .map((each): [string, JsonSchema] => [name, each])
   if (shape.type === 'object' || inner.length > 0)
-    return [...Object.entries(properties), ...inner].flatMap(([key, each]) => fieldsOf(each, key))
+    return [...Object.entries(properties), ...inner].flatMap(([key, each]) => leafFields(each, key))
   return shape.type === 'null' ? [] : [{ name, shape }]
 }
 
 /** False for fields that the page fills in automatically: IDs and version numbers. */
-const isTyped = ({ name, shape }: { name: string; shape: Shape }) =>
+const isUserEntered = ({ name, shape }: { name: string; shape: JsonSchema }) =>
   /file/i.test(name) || (shape.format !== 'uuid' && !['version', 'number', 'edition', 'turn'].includes(name))
 
 /** Returns one flag per field that a unit can submit: true for a number or file, which would duplicate the records; false otherwise. */
-export const fieldsOfUnit = (among: readonly Operation[]): boolean[] =>
+export const classifyUnitFields = (among: readonly Operation[]): boolean[] =>
   among
     .filter(({ path, access }) => path.startsWith(assessed.path) || ('may' in access && access.may === assessed.access.may))
     .flatMap(({ body, bodyType }) => {
       if (bodyType === 'bytes') return [true]
-      const fields = body === undefined ? [] : fieldsOf(z.toJSONSchema(body, { io: 'input', unrepresentable: 'any' }) as Shape, '')
-      return fields.filter(isTyped).map(({ name, shape }) => /file/i.test(name) || shape.type === 'number' || shape.type === 'integer')
+      const fields = body === undefined ? [] : leafFields(z.toJSONSchema(body, { io: 'input', unrepresentable: 'any' }) as JsonSchema, '')
+      return fields
+        .filter(isUserEntered)
+        .map(({ name, shape }) => /file/i.test(name) || shape.type === 'number' || shape.type === 'integer')
     })
 
-let ofContract: boolean[] | undefined
+let cachedUnitFields: boolean[] | undefined
 
-export function meterOf({ indicators }: z.output<typeof Scheme>): z.output<typeof BurdenMeter> {
-  ofContract ??= fieldsOfUnit(operations)
-  const asking = indicators.filter((each) => textsOf(each).some(([, text]) => askedIn(text) !== undefined)).length
+export function measureBurden({ indicators }: z.output<typeof Scheme>): z.output<typeof BurdenMeter> {
+  cachedUnitFields ??= classifyUnitFields(operations)
+  const materialRequests = indicators.filter((each) =>
+    indicatorTexts(each).some(([, text]) => findUnnegatedMatch(text) !== undefined),
+  ).length
   return {
-    twice: ofContract.filter(Boolean).length + asking,
-    fields: ofContract.length + asking,
+    twice: cachedUnitFields.filter(Boolean).length + materialRequests,
+    fields: cachedUnitFields.length + materialRequests,
     read: new Set(indicators.flatMap(({ formula }) => factsIn(formula))).size,
   }
 }

@@ -6,7 +6,7 @@ import {
   domainError,
   type Context,
   DomainError,
-  holdersOf,
+  listPostHolders,
   insert,
   type Node,
   type Notice,
@@ -17,29 +17,29 @@ import {
   notifyAll,
   update,
 } from '#platform'
-import { addWorkingDays, count, formatDay, dayOf } from '#rules'
-import { answering, type Assessment, getAssessed, getAssessment } from '../read.ts'
-import { commentsOf, periodOf, unitsOf, workOn } from './progress.ts'
+import { addWorkingDays, ruleInteger, formatDay, dayOf } from '#rules'
+import { unitRepresentativeRoles, type Assessment, getUnitSession, getAssessment } from '../read.ts'
+import { listSchemeComments, getConsultation, listSchemeUnits, loadSchemeProgress } from './progress.ts'
 
 /** Per unit and assessment. */
-const mostComments = 30
+const maxComments = 30
 
 /**
  * Notifies the representatives of each unit.
  * @param notice the session ID is appended to its deduplication key `once`
  * @param only notify only the unit of this session
  */
-export async function tellUnits(
+export async function notifyUnits(
   ctx: Context,
   assessment: Assessment,
   notice: Omit<Notice, 'accountId' | 'because' | 'href'>,
   only?: string,
 ) {
   const { organisationName } = assessment
-  for (const { id, sessionId, name } of await unitsOf(ctx, assessment)) {
+  for (const { id, sessionId, name } of await listSchemeUnits(ctx, assessment)) {
     if (only !== undefined && only !== sessionId) continue
     const because = { zh: `${name}由${organisationName}考核。`, en: `${name} is assessed by ${organisationName}.` }
-    await notifyAll(ctx, await holdersOf(ctx, id, answering), {
+    await notifyAll(ctx, await listPostHolders(ctx, id, unitRepresentativeRoles), {
       ...notice,
       because,
       href: `/assessed/${sessionId}`,
@@ -48,39 +48,43 @@ export async function tellUnits(
   }
 }
 
-const askedOnce = (consulted: number | null) => `assessments.toComment:${consulted}`
+const consultationNotificationKey = (consulted: number | null) => `assessments.toComment:${consulted}`
 
 /** Retracts the notifications that ask for comments. */
-export async function stopAsking(ctx: Context, assessment: Assessment): Promise<void> {
-  const [{ consulted }, units] = await Promise.all([periodOf(ctx, assessment), unitsOf(ctx, assessment)])
+export async function retractCommentRequests(ctx: Context, assessment: Assessment): Promise<void> {
+  const [{ consulted }, units] = await Promise.all([getConsultation(ctx, assessment), listSchemeUnits(ctx, assessment)])
   await retractNotifications(
     ctx,
-    units.map(({ sessionId }) => `${askedOnce(consulted)}:${sessionId}`),
+    units.map(({ sessionId }) => `${consultationNotificationKey(consulted)}:${sessionId}`),
   )
 }
 
 /** Opens a consultation period. Responses from an earlier period do not shorten it. */
-export async function askForComments(ctx: Context, assessment: Assessment, edition: number): Promise<void> {
+export async function openConsultation(ctx: Context, assessment: Assessment, edition: number): Promise<void> {
   const { county, id, title } = assessment
   const today = dayOf(ctx.now)
-  const commentsUntil = addWorkingDays(today, count('ASSESS-COMMENTS', 'workingDays', { on: today, at: county }), county)
+  const commentsUntil = addWorkingDays(today, ruleInteger('ASSESS-COMMENTS', 'workingDays', { on: today, at: county }), county)
   const until = formatDay(commentsUntil, today)
-  await stopAsking(ctx, assessment)
+  await retractCommentRequests(ctx, assessment)
   await ctx.query(update('assessments.assessment', { county, id }, { state: 'CONSULTING', commentsUntil, consulted: edition }))
-  await tellUnits(ctx, assessment, {
+  await notifyUnits(ctx, assessment, {
     kind: 'assessments.toComment',
     title: { zh: `“${title}”方案征求意见`, en: `Comments are asked on the scheme of “${title}”` },
     body: { zh: `请在${until.zh}前看一看。没有意见的按一下就行。`, en: `Look at it by ${until.en}. One press if you have none.` },
-    once: askedOnce(edition),
+    once: consultationNotificationKey(edition),
   })
 }
 
-export async function ownComments(ctx: Context, unit: Node, sessionId: string): Promise<ReturnsOf<typeof contract.listOwnSchemeComments>> {
-  const { assessment } = await getAssessed(ctx, unit, sessionId)
+export async function listUnitComments(
+  ctx: Context,
+  unit: Node,
+  sessionId: string,
+): Promise<ReturnsOf<typeof contract.listOwnSchemeComments>> {
+  const { assessment } = await getUnitSession(ctx, unit, sessionId)
   const [{ commentsUntil }, units, items] = await Promise.all([
-    periodOf(ctx, assessment),
-    unitsOf(ctx, assessment),
-    commentsOf(ctx, assessment, sql`s.id = ${sessionId}`),
+    getConsultation(ctx, assessment),
+    listSchemeUnits(ctx, assessment),
+    listSchemeComments(ctx, assessment, sql`s.id = ${sessionId}`),
   ])
   const isOpen = assessment.state === 'CONSULTING' && commentsUntil !== null && dayOf(ctx.now) <= commentsUntil
   return { until: isOpen ? commentsUntil : null, hasSpoken: units.some((each) => each.sessionId === sessionId && each.hasSpoken), items }
@@ -90,8 +94,8 @@ export async function ownComments(ctx: Context, unit: Node, sessionId: string): 
  * Records a unit's comment. A null `text` means "no comments".
  * @throws DomainError NOT_FOUND, ID_TAKEN, WRONG_STATE
  */
-export async function comment(ctx: Context, unit: Node, sessionId: string, { id, text }: BodyOf<typeof contract.commentOnScheme>) {
-  const { assessment, session } = await getAssessed(ctx, unit, sessionId)
+export async function addSchemeComment(ctx: Context, unit: Node, sessionId: string, { id, text }: BodyOf<typeof contract.commentOnScheme>) {
+  const { assessment, session } = await getUnitSession(ctx, unit, sessionId)
   const { county } = session
   // Lock the assessment, so that no comment arrives while the scheme is being published.
   await getAssessment(ctx, { county, id: assessment.organisationId }, assessment.id, { lock: true })
@@ -102,7 +106,10 @@ export async function comment(ctx: Context, unit: Node, sessionId: string, { id,
     }>`select session_id, text from assessments.comment where county = ${county} and id = ${id}`,
   )
   if (checkIdempotency(before, { sessionId }, { text }) !== undefined) return
-  const [{ until, hasSpoken, items }, { consulted }] = await Promise.all([ownComments(ctx, unit, sessionId), periodOf(ctx, assessment)])
+  const [{ until, hasSpoken, items }, { consulted }] = await Promise.all([
+    listUnitComments(ctx, unit, sessionId),
+    getConsultation(ctx, assessment),
+  ])
   if (until === null)
     throw domainError(
       'WRONG_STATE',
@@ -110,17 +117,17 @@ export async function comment(ctx: Context, unit: Node, sessionId: string, { id,
       'The period for comments is over. The result can be appealed against.',
     )
   if (text === null && hasSpoken) return
-  if (items.length >= mostComments)
+  if (items.length >= maxComments)
     throw domainError(
       'WRONG_STATE',
-      `已经提了${mostComments}条，其余的请直接联系考核单位。`,
-      `That makes ${mostComments}; for more, speak to those who assess.`,
+      `已经提了${maxComments}条，其余的请直接联系考核单位。`,
+      `That makes ${maxComments}; for more, speak to those who assess.`,
     )
   const row = { county, id, sessionId, path: session.path, consulted, text, byName: ctx.account.name }
   // Row-level security hides another unit's comment with the same ID, so only the insert can detect it.
   if ((await ctx.find(sql`${insert('assessments.comment', row)} on conflict do nothing returning id`)) === undefined)
     throw new DomainError('ID_TAKEN')
-  await retractNotifications(ctx, [`${askedOnce(consulted)}:${sessionId}`])
+  await retractNotifications(ctx, [`${consultationNotificationKey(consulted)}:${sessionId}`])
   ctx.happened('assessments.comment.made', unit, sessionId)
 }
 
@@ -128,8 +135,8 @@ export async function comment(ctx: Context, unit: Node, sessionId: string, { id,
  * Records the office's reply. A comment can have only one.
  * @throws DomainError NOT_FOUND, WRONG_STATE
  */
-export async function answerComment(ctx: Context, office: Node, assessmentId: string, said: BodyOf<typeof contract.answerSchemeComment>) {
-  const { commentId, answer } = said
+export async function answerComment(ctx: Context, office: Node, assessmentId: string, input: BodyOf<typeof contract.answerSchemeComment>) {
+  const { commentId, answer } = input
   const assessment = await getAssessment(ctx, office, assessmentId, { lock: true })
   const { county, title } = assessment
   const before = await ctx.get(sql<{ sessionId: string; answer: string | null }>`
@@ -141,19 +148,24 @@ export async function answerComment(ctx: Context, office: Node, assessmentId: st
     sql`update assessments.comment set answer = ${answer}, answered_by = ${ctx.account.name} where county = ${county} and id = ${commentId}`,
   )
   ctx.happened('assessments.comment.answered', office, before.sessionId)
-  const told = { zh: `对“${title}”方案的意见有了答复`, en: `Your comment on “${title}” is answered` }
-  const notice = { kind: 'assessments.answered', title: told, body: { zh: answer, en: answer }, once: `assessments.answered:${commentId}` }
-  await tellUnits(ctx, assessment, notice, before.sessionId)
+  const noticeTitle = { zh: `对“${title}”方案的意见有了答复`, en: `Your comment on “${title}” is answered` }
+  const notice = {
+    kind: 'assessments.answered',
+    title: noticeTitle,
+    body: { zh: answer, en: answer },
+    once: `assessments.answered:${commentId}`,
+  }
+  await notifyUnits(ctx, assessment, notice, before.sessionId)
 }
 
-type Waiting = Omit<Task, 'postId' | 'since'>
+type TaskDraft = Omit<Task, 'postId' | 'since'>
 
-async function ofUnit(ctx: Context, unit: Node): Promise<Waiting[]> {
-  const asked = await ctx.query(sql<{ id: string; title: string; commentsUntil: string }>`
+async function unitTasks(ctx: Context, unit: Node): Promise<TaskDraft[]> {
+  const consultations = await ctx.query(sql<{ id: string; title: string; commentsUntil: string }>`
     select s.id, a.title, a.comments_until from assessments.session s join assessments.assessment a on a.county = s.county and a.id = s.assessment_id
     where s.unit_id = ${unit.id} and a.state = 'CONSULTING' and a.comments_until >= ${dayOf(ctx.now)}
       and not exists (select from assessments.comment c where c.county = s.county and c.session_id = s.id and c.consulted = a.consulted)`)
-  return asked.map(({ id, title, commentsUntil }) => ({
+  return consultations.map(({ id, title, commentsUntil }) => ({
     key: `assessments comment ${id}`,
     kind: 'assessments.comment',
     title: { zh: `对“${title}”方案提意见`, en: `Comment on the scheme of “${title}”` },
@@ -167,10 +179,10 @@ async function ofUnit(ctx: Context, unit: Node): Promise<Waiting[]> {
   }))
 }
 
-async function ofOffice(ctx: Context, office: Node): Promise<Waiting[]> {
+async function officeTasks(ctx: Context, office: Node): Promise<TaskDraft[]> {
   const open = await ctx.query(sql<Assessment>`
     select * from assessments.assessment where county = ${office.county} and organisation_id = ${office.id} and state in ('DRAFT', 'CONSULTING')`)
-  return (await Promise.all(open.map((each) => workOn(ctx, each)))).flatMap(({ assessment: { id, title }, next }) => {
+  return (await Promise.all(open.map((each) => loadSchemeProgress(ctx, each)))).flatMap(({ assessment: { id, title }, next }) => {
     if (next === null || next.step === 'WAIT') return []
     const act = contract.schemeSteps.words[next.step]
     const what = { zh: `${title}：${act.zh}`, en: `${title}: ${act.en}` }
@@ -180,13 +192,13 @@ async function ofOffice(ctx: Context, office: Node): Promise<Waiting[]> {
 }
 
 /** Reminds the office to draft this year's scheme, from the anniversary of last year's first draft until a scheme exists. */
-async function toDraft(ctx: Context, office: Node): Promise<Waiting[]> {
+async function draftReminderTasks(ctx: Context, office: Node): Promise<TaskDraft[]> {
   const year = Number(dayOf(ctx.now).slice(0, 4))
-  const its = sql`a.county = ${office.county} and a.organisation_id = ${office.id}`
+  const matchesOffice = sql`a.county = ${office.county} and a.organisation_id = ${office.id}`
   const former = await ctx.find(sql`
     select from assessments.assessment a join assessments.edition e on e.county = a.county and e.assessment_id = a.id and e.number = 1
-    where ${its} and a.year = ${year - 1} and e.at + interval '1 year' <= ${ctx.now}
-      and not exists (select from assessments.assessment a where ${its} and a.year = ${year})`)
+    where ${matchesOffice} and a.year = ${year - 1} and e.at + interval '1 year' <= ${ctx.now}
+      and not exists (select from assessments.assessment a where ${matchesOffice} and a.year = ${year})`)
   if (former === undefined) return []
   const title = { zh: `起草${year}年的考核方案`, en: `Draft the assessment scheme of ${year}` }
   const note = { zh: '去年这时候已经开始了。可以照上一年的起草。', en: 'By now last year it was under way. That scheme can be taken over.' }
@@ -199,7 +211,7 @@ async function toDraft(ctx: Context, office: Node): Promise<Waiting[]> {
 export async function schemeTasks(ctx: Context): Promise<Task[]> {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'answer:assessment', true)) return []
-  const parts = holds(post.role, 'run:assessment', true) ? [ofUnit, ofOffice, toDraft] : [ofUnit]
+  const parts = holds(post.role, 'run:assessment', true) ? [unitTasks, officeTasks, draftReminderTasks] : [unitTasks]
   const all = await Promise.all(parts.map((part) => part(ctx, post.node)))
   return all.flat().map((task) => ({ ...task, postId: post.id, since: null }))
 }

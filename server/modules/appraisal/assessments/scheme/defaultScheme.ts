@@ -2,9 +2,15 @@
 import type { z } from 'zod'
 import type { Indicator, Scheme } from '#contract/appraisal/assessments'
 
-type Declared = z.output<typeof Indicator>
+type IndicatorDefinition = z.output<typeof Indicator>
 
-const one = (code: string, name: string, kind: Declared['kind'], weight = 0, more: Partial<Declared> = {}): Declared => ({
+const indicator = (
+  code: string,
+  name: string,
+  kind: IndicatorDefinition['kind'],
+  weight = 0,
+  more: Partial<IndicatorDefinition> = {},
+): IndicatorDefinition => ({
   code,
   parent: code.includes('.') ? code.slice(0, code.indexOf('.')) : null,
   name,
@@ -13,46 +19,50 @@ const one = (code: string, name: string, kind: Declared['kind'], weight = 0, mor
   ...more,
 })
 
-const levels = (...said: [string, string, string, string]) => said.map((words, n) => ({ from: [9000, 8000, 6000, 0][n] ?? 0, words }))
+const rubricLevels = (...descriptions: [string, string, string, string]) =>
+  descriptions.map((words, n) => ({ from: [9000, 8000, 6000, 0][n] ?? 0, words }))
 
 export const standardScheme: z.output<typeof Scheme> = {
   indicators: [
-    one('1', '组织生活', 'GROUP'),
-    one('1.1', '支部党员大会', 'RECORDS', 14, { formula: 'generalMet / generalOwed', about: '按期召开的比例。还没到期的不算。' }),
-    one('1.2', '支部委员会会议', 'RECORDS', 10, { formula: 'committeeMet / committeeOwed', about: '没有设支委会的支部不要求。' }),
-    one('1.3', '主题党日', 'RECORDS', 14, { formula: 'themeMet / themeOwed', about: '和其他会议合开的照样算。' }),
-    one('1.4', '组织生活会和民主评议', 'RECORDS', 8, { formula: '(lifeMet + reviewMet) / (lifeOwed + reviewOwed)' }),
-    one('2', '组织建设', 'GROUP'),
-    one('2.1', '按期换届', 'RECORDS', 6, { formula: 'termsInTime / terms', about: '经批准延期的不算超期。' }),
-    one('2.2', '党费按月收缴', 'RECORDS', 4, { formula: 'duesCollected / duesMonths', about: '党费账记在纸上的，本项不适用。' }),
-    one('2.3', '查摆问题整改', 'RECORDS', 4, { formula: 'rectificationsDone / rectificationsDue' }),
-    one('3', '作用发挥', 'GROUP'),
-    one('3.1', '政治建设', 'RUBRIC', 14, {
+    indicator('1', '组织生活', 'GROUP'),
+    indicator('1.1', '支部党员大会', 'RECORDS', 14, { formula: 'generalMet / generalOwed', about: '按期召开的比例。还没到期的不算。' }),
+    indicator('1.2', '支部委员会会议', 'RECORDS', 10, { formula: 'committeeMet / committeeOwed', about: '没有设支委会的支部不要求。' }),
+    indicator('1.3', '主题党日', 'RECORDS', 14, { formula: 'themeMet / themeOwed', about: '和其他会议合开的照样算。' }),
+    indicator('1.4', '组织生活会和民主评议', 'RECORDS', 8, { formula: '(lifeMet + reviewMet) / (lifeOwed + reviewOwed)' }),
+    indicator('2', '组织建设', 'GROUP'),
+    indicator('2.1', '按期换届', 'RECORDS', 6, { formula: 'termsInTime / terms', about: '经批准延期的不算超期。' }),
+    indicator('2.2', '党费按月收缴', 'RECORDS', 4, { formula: 'duesCollected / duesMonths', about: '党费账记在纸上的，本项不适用。' }),
+    indicator('2.3', '查摆问题整改', 'RECORDS', 4, { formula: 'rectificationsDone / rectificationsDue' }),
+    indicator('3', '作用发挥', 'GROUP'),
+    indicator('3.1', '政治建设', 'RUBRIC', 14, {
       about: '听汇报，抽看会议记录，和党员交谈。',
-      rubric: levels(
+      rubric: rubricLevels(
         '学习联系实际，上级部署件件有着落',
         '学习经常，部署基本落实',
         '学习照本宣科，落实有缺项',
         '学习流于形式，部署没有落实',
       ),
     }),
-    one('3.2', '服务中心工作和群众', 'RUBRIC', 14, {
+    indicator('3.2', '服务中心工作和群众', 'RUBRIC', 14, {
       about: '看一年办成了哪些事，急难任务里党员在哪里。',
-      rubric: levels('急难任务党员在前，群众的难事有解决', '党建和业务结合，办成了实事', '有活动，成效不明显', '党建和业务两张皮'),
+      rubric: rubricLevels('急难任务党员在前，群众的难事有解决', '党建和业务结合，办成了实事', '有活动，成效不明显', '党建和业务两张皮'),
     }),
-    one('3.3', '书记履责', 'RUBRIC', 12, {
+    indicator('3.3', '书记履责', 'RUBRIC', 12, {
       about: '听书记述职，问情况、问问题、问打算。',
-      rubric: levels(
+      rubric: rubricLevels(
         '情况清楚，问题找得准，上年的问题已改好',
         '情况清楚，问题有措施',
         '问题找得不准，措施笼统',
         '情况不清，上年的问题没有改',
       ),
     }),
-    one('4', '加减分和否决', 'GROUP'),
-    one('4.1', '会议逾期补录', 'DEDUCTION', 2, { formula: 'gatheringsLate * 0.2', about: '每次扣0.2分。补录的会议照样算开过。' }),
-    one('4.2', '经常上党课', 'BONUS', 2, { formula: 'max(0, lectures / branches - 2)', about: '平均每个支部两次以上的，每多一次加1分。' }),
-    one('4.3', '班子成员严重违纪违法', 'VETO', 0, { atMost: 'AVERAGE', about: '以纪检监察机关的处分决定为准。' }),
+    indicator('4', '加减分和否决', 'GROUP'),
+    indicator('4.1', '会议逾期补录', 'DEDUCTION', 2, { formula: 'gatheringsLate * 0.2', about: '每次扣0.2分。补录的会议照样算开过。' }),
+    indicator('4.2', '经常上党课', 'BONUS', 2, {
+      formula: 'max(0, lectures / branches - 2)',
+      about: '平均每个支部两次以上的，每多一次加1分。',
+    }),
+    indicator('4.3', '班子成员严重违纪违法', 'VETO', 0, { atMost: 'AVERAGE', about: '以纪检监察机关的处分决定为准。' }),
   ],
   bands: { GOOD: 9000, FAIRLY_GOOD: 8000, AVERAGE: 6000 },
   caps: { deductions: 1000, bonus: 500 },

@@ -4,19 +4,19 @@ import type { SchemeComment, SchemeWork, Simulation } from '#contract/appraisal/
 import { directlyBelow } from '#modules/directory/organisations'
 import { type Context, type RawBuilder, sql } from '#platform'
 import { formatDay, dayOf, type LocalizedText } from '#rules'
-import { meterOf } from './burden.ts'
-import { type Fault, faultInWords, faultsOf } from './validate.ts'
-import { type Assessment, present } from '../read.ts'
+import { measureBurden } from './burden.ts'
+import { type Fault, formatSchemeFault, findSchemeFaults } from './validate.ts'
+import { type Assessment, serializeAssessment } from '../read.ts'
 
-export type Work = z.output<typeof SchemeWork>
+export type SchemeProgress = z.output<typeof SchemeWork>
 
 /** Returns the last day of the consultation and the edition it was opened for. Both are null before the first consultation. */
-export const periodOf = (ctx: Context, { county, id }: Assessment) =>
+export const getConsultation = (ctx: Context, { county, id }: Assessment) =>
   ctx.get(sql<{ commentsUntil: string | null; consulted: number | null }>`
     select comments_until, consulted from assessments.assessment where county = ${county} and id = ${id}`)
 
 /** Lists the assessed units, ordered by area. `hasSpoken` is true if the unit responded in the latest consultation. */
-export const unitsOf = (ctx: Context, { county, id }: Assessment) =>
+export const listSchemeUnits = (ctx: Context, { county, id }: Assessment) =>
   ctx.query(sql<{ id: string; sessionId: string; name: string; path: string; isEnded: boolean; isDrawn: boolean; hasSpoken: boolean }>`
     select s.unit_id as id, s.id as session_id, s.unit_name as name, s.path, o.dissolved_on is not null as is_ended,
       s.panel is not null or s.starts_at is not null as is_drawn,
@@ -29,26 +29,29 @@ export const unitsOf = (ctx: Context, { county, id }: Assessment) =>
  * Lists comments, oldest first.
  * @param which SQL condition on the session `s`
  */
-export const commentsOf = (ctx: Context, { county }: Assessment, which: RawBuilder<unknown>) =>
+export const listSchemeComments = (ctx: Context, { county }: Assessment, which: RawBuilder<unknown>) =>
   ctx.query(sql<z.output<typeof SchemeComment>>`
     select c.id, s.unit_name, c.by_name, c.at, c.text, c.answer, c.answered_by
     from assessments.comment c join assessments.session s on s.county = c.county and s.id = c.session_id
     where s.county = ${county} and ${which} order by c.at, c.id`)
 
-const ofUnits = (zh: string, en: string): Fault => ({ place: null, field: 'units', says: { zh, en } })
+const unitFault = (zh: string, en: string): Fault => ({ place: null, field: 'units', says: { zh, en } })
 
-function faultsOfUnits(units: Awaited<ReturnType<typeof unitsOf>>): Fault[] {
-  if (units.length === 0) return [ofUnits('还没有选被考核的单位。', 'No unit is chosen yet.')]
+function findUnitFaults(units: Awaited<ReturnType<typeof listSchemeUnits>>): Fault[] {
+  if (units.length === 0) return [unitFault('还没有选被考核的单位。', 'No unit is chosen yet.')]
   return units
     .filter(({ isEnded }) => isEnded)
-    .map(({ name }) => ofUnits(`${name}已经撤销或合并，请不再考核它。`, `${name} was dissolved or merged; take it out.`))
+    .map(({ name }) => unitFault(`${name}已经撤销或合并，请不再考核它。`, `${name} was dissolved or merged; take it out.`))
 }
 
-function nextOf({ assessment, faults, simulation, comments, commentsUntil, units }: Omit<Work, 'next'>, today: string): Work['next'] {
+function nextStep(
+  { assessment, faults, simulation, comments, commentsUntil, units }: Omit<SchemeProgress, 'next'>,
+  today: string,
+): SchemeProgress['next'] {
   const { state, scheme, year } = assessment
-  const step = (which: NonNullable<Work['next']>['step'], zh: string, en: string) => ({ step: which, says: { zh, en } })
+  const step = (which: NonNullable<SchemeProgress['next']>['step'], zh: string, en: string) => ({ step: which, says: { zh, en } })
   if (state !== 'DRAFT' && state !== 'CONSULTING') return null
-  if (faults[0] !== undefined) return { step: 'MEND', says: faultInWords(scheme, faults[0]) }
+  if (faults[0] !== undefined) return { step: 'MEND', says: formatSchemeFault(scheme, faults[0]) }
   if (simulation === null)
     return step(
       'SIMULATE',
@@ -64,43 +67,43 @@ function nextOf({ assessment, faults, simulation, comments, commentsUntil, units
       `还有${open}条意见没有答复，答复后才能发布。`,
       `Comments without an answer: ${open}. Answer them before publishing.`,
     )
-  const [silent, until] = [units.filter(({ isChosen, hasSpoken }) => isChosen && !hasSpoken).length, formatDay(commentsUntil, today)]
-  return silent > 0 && today <= commentsUntil
+  const [awaitedUnits, until] = [units.filter(({ isChosen, hasSpoken }) => isChosen && !hasSpoken).length, formatDay(commentsUntil, today)]
+  return awaitedUnits > 0 && today <= commentsUntil
     ? step(
         'WAIT',
-        `意见征求到${until.zh}，还有${silent}个单位没有回复。都回复了就可以提前发布。`,
-        `Comments are open until ${until.en}; units yet to reply: ${silent}. Once all have, it can be published sooner.`,
+        `意见征求到${until.zh}，还有${awaitedUnits}个单位没有回复。都回复了就可以提前发布。`,
+        `Comments are open until ${until.en}; units yet to reply: ${awaitedUnits}. Once all have, it can be published sooner.`,
       )
     : step('PUBLISH', '已经试算，意见都已答复，可以发布。', 'It is simulated and every comment is answered: it can be published.')
 }
 
-export async function workOn(ctx: Context, assessment: Assessment): Promise<Work> {
+export async function loadSchemeProgress(ctx: Context, assessment: Assessment): Promise<SchemeProgress> {
   const { county, id, organisationId, scheme, state } = assessment
   const [editions, { commentsUntil }, chosen, offered, comments] = await Promise.all([
-    ctx.query(sql<Work['editions'][number] & { changes: LocalizedText[]; simulation: z.output<typeof Simulation> | null }>`
+    ctx.query(sql<SchemeProgress['editions'][number] & { changes: LocalizedText[]; simulation: z.output<typeof Simulation> | null }>`
       select number, by_name, at, changes, published_at is not null as is_published, case when number = max(number) over () then simulation end as simulation
       from assessments.edition where county = ${county} and assessment_id = ${id} order by number desc`),
-    periodOf(ctx, assessment),
-    unitsOf(ctx, assessment),
+    getConsultation(ctx, assessment),
+    listSchemeUnits(ctx, assessment),
     ctx.query(sql<{ id: string; name: string }>`
       select id, name from (
         select id, short_name as name, area_code from (${directlyBelow([organisationId])}) o where kind <> 'GROUP'
           and id not in (select unit_id from assessments.session where county = ${county} and assessment_id = ${id})
         union all select unit_id, unit_name, area_code from assessments.session where county = ${county} and assessment_id = ${id}) u
       order by area_code, name`),
-    commentsOf(ctx, assessment, sql`s.assessment_id = ${id}`),
+    listSchemeComments(ctx, assessment, sql`s.assessment_id = ${id}`),
   ])
-  const known = new Map(chosen.map((unit) => [unit.id, unit]))
-  const work = {
-    assessment: present(assessment),
+  const chosenById = new Map(chosen.map((unit) => [unit.id, unit]))
+  const progress = {
+    assessment: serializeAssessment(assessment),
     edition: editions[0]?.number ?? 1,
     editions: editions.map(({ simulation: _simulation, ...each }) => each),
-    units: offered.map((unit) => ({ ...unit, isChosen: known.has(unit.id), hasSpoken: known.get(unit.id)?.hasSpoken ?? false })),
-    faults: state === 'BEGUN' || state === 'CLOSED' ? [] : [...faultsOf(scheme), ...faultsOfUnits(chosen)],
+    units: offered.map((unit) => ({ ...unit, isChosen: chosenById.has(unit.id), hasSpoken: chosenById.get(unit.id)?.hasSpoken ?? false })),
+    faults: state === 'BEGUN' || state === 'CLOSED' ? [] : [...findSchemeFaults(scheme), ...findUnitFaults(chosen)],
     simulation: editions[0]?.simulation ?? null,
     commentsUntil,
     comments,
-    meter: meterOf(scheme),
+    meter: measureBurden(scheme),
   }
-  return { ...work, next: nextOf(work, dayOf(ctx.now)) }
+  return { ...progress, next: nextStep(progress, dayOf(ctx.now)) }
 }

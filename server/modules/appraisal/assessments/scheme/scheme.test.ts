@@ -19,19 +19,19 @@ import { type TestApp, createTestApp, type Person, type TestOrganisation } from 
 import { onBehalfOf, setClock, sql, transact } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { withApproval } from '../../../../test/approvals.ts'
-import { assess, collect, nameClerks } from '../../../../test/dues.ts'
+import { assessDues, collectDues, appointDuesClerks } from '../../../../test/dues.ts'
 import { holdThemeDay } from '../../../../test/gathering.ts'
-import { addressOfUnit, changed, commentOn, draftScheme, type Of, publishAtOnce } from '../../../../test/scheme.ts'
-import { openAt, stepAt } from '../../../../test/transfer.ts'
-import { fieldsOfUnit, meterOf } from './burden.ts'
-import { recordsOf } from '../facts.ts'
-import { faultsOf } from './validate.ts'
-import { compile } from './formula.ts'
-import { measure } from '../measure.ts'
+import { getUnitParams, buildSchemeUpdate, commentOn, draftScheme, type SchemeParams, publishDraftScheme } from '../../../../test/scheme.ts'
+import { openCaseAs, takeStepAs } from '../../../../test/transfer.ts'
+import { classifyUnitFields, measureBurden } from './burden.ts'
+import { createFactReader } from '../facts.ts'
+import { findSchemeFaults } from './validate.ts'
+import { compileFormula } from './formula.ts'
+import { measureUnit } from '../measure.ts'
 import { getSession } from '../read.ts'
 import { standardScheme } from './defaultScheme.ts'
 
-const withOne = (code: string, more: object) => ({
+const schemeWith = (code: string, more: object) => ({
   ...standardScheme,
   indicators: standardScheme.indicators.map((each) => (each.code === code ? { ...each, ...more } : each)),
 })
@@ -46,7 +46,7 @@ describe('a formula', () => {
     ['terms == 0 ? 1 : themeMet / terms', 1],
     ['!(terms > 0 && themeMet / terms > 1) ? 2 : 3', 2],
   ] as const)('%s gives %s', ([formula, gives]) => {
-    expect(compile(formula, 'number')({ themeMet: 3, themeOwed: 4, terms: 0 })).toBe(gives)
+    expect(compileFormula(formula, 'number')({ themeMet: 3, themeOwed: 4, terms: 0 })).toBe(gives)
   })
 
   test.for([
@@ -61,7 +61,7 @@ describe('a formula', () => {
     [`»${'('.repeat(100)}terms${')'.repeat(100)}«`, '太复杂'],
   ] as const)('%s is rejected with the position of the error', ([marked, says]) => {
     const [from, to] = [marked.indexOf('»'), marked.indexOf('«') - 1]
-    expect(faultsOf(withOne('1.3', { formula: marked.replaceAll(/[»«]/g, '') }))).toEqual([
+    expect(findSchemeFaults(schemeWith('1.3', { formula: marked.replaceAll(/[»«]/g, '') }))).toEqual([
       {
         place: 3,
         field: 'formula',
@@ -74,10 +74,10 @@ describe('a formula', () => {
 
 describe('units never re-enter recorded data', () => {
   test('no unit operation accepts a number or file, and the burden meter would count one that did', () => {
-    expect([faultsOf(standardScheme), meterOf(standardScheme).twice]).toEqual([[], 0])
-    expect(fieldsOfUnit(operations)).toContain(false)
+    expect([findSchemeFaults(standardScheme), measureBurden(standardScheme).twice]).toEqual([[], 0])
+    expect(classifyUnitFields(operations)).toContain(false)
     const body = z.object({ id: z.uuid(), words: z.string(), held: z.array(z.object({ count: z.int() })), fileIds: z.array(z.uuid()) })
-    expect(fieldsOfUnit([{ ...contract.commentOnScheme, path: `${assessed.path}/report`, body }])).toEqual([false, true, true])
+    expect(classifyUnitFields([{ ...contract.commentOnScheme, path: `${assessed.path}/report`, body }])).toEqual([false, true, true])
   })
 
   test.for([
@@ -86,9 +86,9 @@ describe('units never re-enter recorded data', () => {
     ['按党员学习时长评分', 0, '不能作为考核依据'],
     ['看上传下达是否畅通，不用另交材料', 0, undefined],
   ] as const)('an indicator described as %s is checked for material requests and banned criteria', ([about, twice, says]) => {
-    const scheme = withOne('3.1', { about })
-    expect(meterOf(scheme).twice).toBe(twice)
-    expect(faultsOf(scheme).map((fault) => fault.says.zh)).toEqual(says === undefined ? [] : [expect.stringContaining(says)])
+    const scheme = schemeWith('3.1', { about })
+    expect(measureBurden(scheme).twice).toBe(twice)
+    expect(findSchemeFaults(scheme).map((fault) => fault.says.zh)).toEqual(says === undefined ? [] : [expect.stringContaining(says)])
   })
 })
 
@@ -106,17 +106,17 @@ let testApp: TestApp
 let office: Person
 let first: Person
 let second: Person
-let params: Of
+let params: SchemeParams
 
 const idOf = (name: string) => testApp.node(name).id
-const work = () => office.call(contract.getScheme, { params })
-const save = async (...changes: [Parameters<typeof changed>[1]]) =>
-  office.call(contract.putScheme, { params, body: changed(await work(), ...changes) })
+const readProgress = () => office.call(contract.getScheme, { params })
+const save = async (...changes: [Parameters<typeof buildSchemeUpdate>[1]]) =>
+  office.call(contract.putScheme, { params, body: buildSchemeUpdate(await readProgress(), ...changes) })
 const tasksOf = async (who: Person) =>
   (await who.call(listMyTasks)).items.filter(({ kind }) => kind.startsWith('assessments.')).map(({ act }) => act.zh)
 const noticesOf = async (who: Person) => (await who.call(listNotifications)).items.filter(({ kind }) => kind.startsWith('assessments.'))
 
-async function on(day: string): Promise<void> {
+async function advanceToDay(day: string): Promise<void> {
   setClock(`${day}T10:00:00+08:00`)
   office = await testApp.signIn('ORG_DEPARTMENT', '县委', { name: '王海燕' })
   first = await testApp.signIn('COMMITTEE_ADMIN', '甲镇')
@@ -130,30 +130,30 @@ const themeDayAt = async (name: string) =>
 // township.
 beforeAll(async () => {
   testApp = await createTestApp(tree)
-  await on(`${year}-07-01`)
+  await advanceToDay(`${year}-07-01`)
   await testApp.addMembers('一支部', 3)
   const [branch, [memberId = '']] = [testApp.node('二支部'), await testApp.addMembers('二支部', 3)]
   for (const name of ['一支部', '二支部']) await themeDayAt(name)
   const clerk = await testApp.signIn('BRANCH_SECRETARY', branch)
-  await nameClerks(clerk, branch)
-  await assess(clerk, branch, memberId, { fen: 300_000 })
-  await collect(clerk, branch, [memberId])
+  await appointDuesClerks(clerk, branch)
+  await assessDues(clerk, branch, memberId, { fen: 300_000 })
+  await collectDues(clerk, branch, [memberId])
   const { name } = await testApp.inside((ctx) => ctx.get(sql<{ name: string }>`select name from members.member where id = ${memberId}`))
   const item = (dueOn: string) => ({ year: String(year), problem: '排班晚', measure: '提前', owner: { memberId, name }, dueOn })
-  const hand = { who: clerk, at: branch }
-  const done = await openAt(hand, 'rectification', item(`${year}-08-01`))
-  for (const dueOn of [`${year}-08-01`, `${year}-12-20`]) await openAt(hand, 'rectification', item(dueOn))
-  await stepAt({ who: await testApp.signIn('RECORDER', branch, { memberId }), at: branch }, done, 'finish', { done: '改了' })
-  await stepAt(hand, done, 'verify', { verdict: '属实' })
-  await on(`${year}-08-10`)
+  const actor = { who: clerk, at: branch }
+  const done = await openCaseAs(actor, 'rectification', item(`${year}-08-01`))
+  for (const dueOn of [`${year}-08-01`, `${year}-12-20`]) await openCaseAs(actor, 'rectification', item(dueOn))
+  await takeStepAs({ who: await testApp.signIn('RECORDER', branch, { memberId }), at: branch }, done, 'finish', { done: '改了' })
+  await takeStepAs(actor, done, 'verify', { verdict: '属实' })
+  await advanceToDay(`${year}-08-10`)
   await themeDayAt('一支部')
-  await on(`${year}-09-10`)
+  await advanceToDay(`${year}-09-10`)
   const change = { kind: 'MERGE', into: branch.id } as const
   const body = { documentNo: '组9号', decidedOn: `${year}-09-10`, effectiveOn: `${year}-09-10`, change }
-  const asked = { params: { organisationId: idOf('一支部'), changeId: randomUUID() }, body }
-  await withApproval(await testApp.signIn('ORG_DEPARTMENT', '县委', { name: '王五' }), () => office.call(putChange, asked))
+  const request = { params: { organisationId: idOf('一支部'), changeId: randomUUID() }, body }
+  await withApproval(await testApp.signIn('ORG_DEPARTMENT', '县委', { name: '王五' }), () => office.call(putChange, request))
   await testApp.catchUp()
-  await on(`${year}-10-20`)
+  await advanceToDay(`${year}-10-20`)
 })
 afterAll(() => testApp.close())
 
@@ -183,14 +183,14 @@ describe('a scheme', () => {
       ['一支部', '现有的下级'],
       ['二支部', '已经算在乙镇里'],
     ] as const) {
-      const body = changed(await work())
+      const body = buildSchemeUpdate(await readProgress())
       const { detail } = await office.refusal(contract.putScheme, { params, body: { ...body, unitIds: [...body.unitIds, idOf(name)] } })
       expect(detail).toContain(says)
     }
   })
 
   test('with weights that sum to 99.9 is saved with a fault and cannot advance', async () => {
-    const body = changed(await work(), { '1.1': { weight: 1390 } })
+    const body = buildSchemeUpdate(await readProgress(), { '1.1': { weight: 1390 } })
     await office.call(contract.putScheme, { params, body })
     const { edition, editions, faults } = await office.call(contract.putScheme, { params, body })
     expect(editions).toMatchObject([{ number: 2, byName: '王海燕', changes: [{ zh: '1.1 支部党员大会：分值 14 → 13.9' }] }, { number: 1 }])
@@ -203,41 +203,45 @@ describe('a scheme', () => {
   })
 
   test('rejects a formula of 10 MB or 501 characters', async () => {
-    const before = await work()
+    const before = await readProgress()
     const refusal = (length: number) =>
-      office.refusal(contract.putScheme, { params, body: changed(before, { '1.1': { formula: '1'.repeat(length) } }) })
+      office.refusal(contract.putScheme, { params, body: buildSchemeUpdate(before, { '1.1': { formula: '1'.repeat(length) } }) })
     expect(await refusal(10_000_000)).toMatchObject({ code: 'TOO_LARGE' })
     expect(await refusal(501)).toMatchObject({ fields: [{ path: 'body.scheme.indicators.1.formula', message: '公式最多 500 个字符' }] })
   })
 
   test('can be published only after all comments are answered and the current version is simulated', async () => {
-    const why = async () => (await office.refusal(contract.publishScheme, { params, body: { edition: (await work()).edition } })).detail
+    const publishError = async () =>
+      (await office.refusal(contract.publishScheme, { params, body: { edition: (await readProgress()).edition } })).detail
     const body = { edition: 3 }
     await office.call(contract.simulateScheme, { params, body })
-    expect(await why()).toContain('先征求')
+    expect(await publishError()).toContain('先征求')
     for (let n = 0; n < 2; n += 1) await office.call(contract.consultOnScheme, { params, body })
     expect([await tasksOf(first), await tasksOf(office), (await noticesOf(first)).length]).toEqual([['看方案'], [], 1])
-    const said = { params: await addressOfUnit(first, idOf('甲镇'), params), body: { id: randomUUID(), text: '主题党日的分值低了' } }
-    for (let n = 0; n < 2; n += 1) await first.call(contract.commentOnScheme, said)
-    const theirs = await addressOfUnit(second, idOf('乙镇'), params)
-    expect(await second.refusal(contract.commentOnScheme, { ...said, params: theirs })).toMatchObject({ code: 'ID_TAKEN' })
-    expect(await second.refusal(contract.listOwnSchemeComments, { params: { ...theirs, sessionId: said.params.sessionId } })).toMatchObject(
-      { status: 404 },
-    )
+    const commentRequest = {
+      params: await getUnitParams(first, idOf('甲镇'), params),
+      body: { id: randomUUID(), text: '主题党日的分值低了' },
+    }
+    for (let n = 0; n < 2; n += 1) await first.call(contract.commentOnScheme, commentRequest)
+    const otherUnit = await getUnitParams(second, idOf('乙镇'), params)
+    expect(await second.refusal(contract.commentOnScheme, { ...commentRequest, params: otherUnit })).toMatchObject({ code: 'ID_TAKEN' })
+    expect(
+      await second.refusal(contract.listOwnSchemeComments, { params: { ...otherUnit, sessionId: commentRequest.params.sessionId } }),
+    ).toMatchObject({ status: 404 })
     expect([await tasksOf(first), await tasksOf(office), await noticesOf(first)]).toEqual([[], ['答复意见'], []])
-    expect(await why()).toContain('还有1条意见')
-    await office.call(contract.answerSchemeComment, { params, body: { commentId: said.body.id, answer: '采纳' } })
-    expect((await first.call(contract.listOwnSchemeComments, { params: said.params })).items).toMatchObject([
+    expect(await publishError()).toContain('还有1条意见')
+    await office.call(contract.answerSchemeComment, { params, body: { commentId: commentRequest.body.id, answer: '采纳' } })
+    expect((await first.call(contract.listOwnSchemeComments, { params: commentRequest.params })).items).toMatchObject([
       { answer: '采纳', answeredBy: '王海燕' },
     ])
-    expect(await why()).toContain('还有1个单位没有回复')
+    expect(await publishError()).toContain('还有1个单位没有回复')
 
     await expect(save({ '1.3': { weight: 1600 } }), 'units see no faults').rejects.toThrow('多了2分')
     await save({ '1.3': { weight: 1600 }, '1.1': { weight: 1200 } })
     expect((await noticesOf(second)).map((notice) => notice.body.zh).join()).toContain('1.3 主题党日：分值 14 → 16')
-    await on(addDays((await work()).commentsUntil ?? '', 1))
+    await advanceToDay(addDays((await readProgress()).commentsUntil ?? '', 1))
     await expect(commentOn(second, idOf('乙镇'), params, '晚了')).rejects.toThrow('征求意见已经结束')
-    expect(await why()).toContain('这一版还没有试算')
+    expect(await publishError()).toContain('这一版还没有试算')
     await office.call(contract.simulateScheme, { params, body: { edition: 4 } })
     expect([await tasksOf(second), await tasksOf(office)]).toEqual([[], ['发布方案']])
     expect(await office.refusal(contract.publishScheme, { params, body })).toMatchObject({ code: 'STALE_VERSION' })
@@ -253,25 +257,25 @@ describe('a scheme', () => {
       assessment: { state: 'CONSULTING' },
       units: [{ hasSpoken: false }, { hasSpoken: false }],
     })
-    const { assessment, commentsUntil } = await publishAtOnce(office, params, (id) => (id === idOf('甲镇') ? first : second))
+    const { assessment, commentsUntil } = await publishDraftScheme(office, params, (id) => (id === idOf('甲镇') ? first : second))
     expect([assessment.state, (commentsUntil ?? '') > dayOf(new Date())]).toEqual(['PUBLISHED', true])
   })
 })
 
 describe('the records', () => {
-  const standing = async (who: Person, name: string) =>
-    who.call(contract.getUnitStanding, { params: await addressOfUnit(who, idOf(name), params) })
+  const readScore = async (who: Person, name: string) =>
+    who.call(contract.getUnitStanding, { params: await getUnitParams(who, idOf(name), params) })
 
   test('of a merged branch count once, for its former parent; duties not yet due are ignored', async () => {
-    expect((await standing(first, '甲镇')).measured).toMatchObject({ themeMet: 2, themeOwed: 2, '1.3': 10_000, branches: 0 })
-    const { measured, reckoning } = await standing(second, '乙镇')
+    expect((await readScore(first, '甲镇')).measured).toMatchObject({ themeMet: 2, themeOwed: 2, '1.3': 10_000, branches: 0 })
+    const { measured, reckoning } = await readScore(second, '乙镇')
     expect(measured).toMatchObject({ themeMet: 1, themeOwed: 3, '1.3': 3333, lifeOwed: 0, duesCollected: 1, duesMonths: 3 })
     expect(measured).toMatchObject({ rectificationsDone: 1, rectificationsDue: 2 })
     expect(reckoning.lines.find(({ code }) => code === '1.3')?.sentence.zh).toBe('16×33.33%＝5.33')
   })
 
   test('make an indicator not applicable when its formula divides by zero', async () => {
-    const { measured, reckoning } = await standing(second, '乙镇')
+    const { measured, reckoning } = await readScore(second, '乙镇')
     expect(measured).toMatchObject({ '1.2': null, '1.4': null })
     expect(reckoning.lines.filter(({ code }) => ['1.2', '1.4'].includes(code)).map(({ sentence }) => sentence.zh)).toEqual([
       '不适用，不计入',
@@ -280,7 +284,7 @@ describe('the records', () => {
   })
 
   test('are listed page by page, shortcomings first', async () => {
-    const at = await addressOfUnit(second, idOf('乙镇'), params)
+    const at = await getUnitParams(second, idOf('乙镇'), params)
     const one = await second.call(contract.listUnitRows, { params: at, query: { fact: 'themeOwed', limit: 2 } })
     const two = await second.call(contract.listUnitRows, { params: at, query: { fact: 'themeOwed', limit: 2, cursor: one.next ?? '' } })
     expect([one.count, two.next]).toEqual([3, null])
@@ -296,37 +300,37 @@ describe('the records', () => {
 
   test('are the same for office, expert and unit as without row-level security, and contain no member names', async () => {
     const [unit, above] = [testApp.node('乙镇'), testApp.node('县委')]
-    const read = (ctx: Parameters<typeof recordsOf>[0]) => Promise.all(facts.map(recordsOf(ctx, unit.path, year)))
-    const whole = await testApp.inside(read)
+    const read = (ctx: Parameters<typeof createFactReader>[0]) => Promise.all(facts.map(createFactReader(ctx, unit.path, year)))
+    const unscoped = await testApp.inside(read)
     for (const [role, node] of [
       ['ORG_DEPARTMENT', above],
       ['EXPERT', above],
       ['COMMITTEE_ADMIN', unit],
     ] as const) {
       const caller = onBehalfOf({ id: office.accountId }, { id: randomUUID(), role, node, from: '2020-01-01', until: null })
-      expect(await transact(testApp.app.services.pool, (ctx) => ctx.as(caller, read)), role).toEqual(whole)
+      expect(await transact(testApp.app.services.pool, (ctx) => ctx.as(caller, read)), role).toEqual(unscoped)
     }
     const names = await testApp.inside((ctx) => ctx.query(sql<{ name: string }>`select name from members.member`))
-    expect(names.filter(({ name }) => JSON.stringify(whole).includes(name))).toEqual([])
+    expect(names.filter(({ name }) => JSON.stringify(unscoped).includes(name))).toEqual([])
   })
 
   test('are frozen once the assessment has begun, and the scheme is locked', async () => {
-    const at = await addressOfUnit(second, idOf('乙镇'), params)
+    const at = await getUnitParams(second, idOf('乙镇'), params)
     await testApp.inside(async (ctx) => {
       const { assessment, session } = await getSession(ctx, testApp.node('县委'), at.sessionId)
       await ctx.query(
-        sql`update assessments.session set measured = ${JSON.stringify(await measure(ctx, assessment, session))}::jsonb where id = ${session.id}`,
+        sql`update assessments.session set measured = ${JSON.stringify(await measureUnit(ctx, assessment, session))}::jsonb where id = ${session.id}`,
       )
       await ctx.query(sql`update assessments.assessment set state = 'BEGUN'`)
     })
     await themeDayAt('二支部')
-    expect(await standing(second, '乙镇')).toMatchObject({ isFrozen: true, measured: { themeMet: 1, themeOwed: 3, '1.3': 3333 } })
+    expect(await readScore(second, '乙镇')).toMatchObject({ isFrozen: true, measured: { themeMet: 1, themeOwed: 3, '1.3': 3333 } })
     expect(await second.call(contract.listUnitRows, { params: at, query: { fact: 'themeMet' } })).toMatchObject({ count: 2 })
     await expect(save({ '4.1': { weight: 100 } })).rejects.toThrow('SCHEME_LOCKED')
   })
 
   test('of last year are used to compare the new scheme with the old, by area, even after the stored duties have expired', async () => {
-    await on(`${year + 1}-12-10`)
+    await advanceToDay(`${year + 1}-12-10`)
     expect(await tasksOf(office)).toContain('去起草')
     params = await draftScheme(office, idOf('县委'), year + 1, 'FORMER')
     expect(await tasksOf(office)).not.toContain('去起草')

@@ -9,14 +9,14 @@ import type { BodyOf } from '#contract/operation'
 import type * as contract from '#contract/appraisal/schemes'
 import { directlyBelow } from '#modules/directory/organisations'
 import { domainError, type Context, DomainError, insert, type Node, Scope, checkIdempotency, sql, update, validationError } from '#platform'
-import { dayOf, reckon, type LocalizedText } from '#rules'
-import { askForComments, stopAsking, tellUnits } from './comments.ts'
-import { recordsOf } from '../facts.ts'
-import { changesOf, faultInWords } from './validate.ts'
-import { measureBy } from '../measure.ts'
-import { type Assessment, getAssessment, whenOf } from '../read.ts'
+import { dayOf, calculateScore, type LocalizedText } from '#rules'
+import { openConsultation, retractCommentRequests, notifyUnits } from './comments.ts'
+import { createFactReader } from '../facts.ts'
+import { describeSchemeChanges, formatSchemeFault } from './validate.ts'
+import { measureWithScheme } from '../measure.ts'
+import { type Assessment, getAssessment, assessmentRuleContext } from '../read.ts'
 import { standardScheme } from './defaultScheme.ts'
-import { unitsOf, type Work, workOn } from './progress.ts'
+import { listSchemeUnits, type SchemeProgress, loadSchemeProgress } from './progress.ts'
 
 interface Unit {
   id: string
@@ -26,12 +26,12 @@ interface Unit {
 }
 
 /** The same limit as in `putScheme`. */
-const mostUnits = 200
+const maxUnits = 200
 
-const reread = async (ctx: Context, office: Node, id: string) => workOn(ctx, await getAssessment(ctx, office, id))
+const reloadProgress = async (ctx: Context, office: Node, id: string) => loadSchemeProgress(ctx, await getAssessment(ctx, office, id))
 
 /** Finds the latest published assessment before the given year. */
-const formerOf = (ctx: Context, office: Node, year: number) =>
+const findPreviousAssessment = (ctx: Context, office: Node, year: number) =>
   ctx.find(sql<Assessment>`
     select * from assessments.assessment where county = ${office.county} and organisation_id = ${office.id} and year < ${year}
       and state not in ('DRAFT', 'CONSULTING') order by year desc limit 1`)
@@ -44,7 +44,7 @@ const addUnits = (ctx: Context, county: string, assessmentId: string, units: rea
     ),
   )
 
-function keep(ctx: Context, { county, id, path, title, scheme }: Assessment, number: number, changes: readonly LocalizedText[]) {
+function insertEdition(ctx: Context, { county, id, path, title, scheme }: Assessment, number: number, changes: readonly LocalizedText[]) {
   const by = { accountId: ctx.account.id, byName: ctx.account.name, at: ctx.now }
   return ctx.query(insert('assessments.edition', { county, assessmentId: id, number, path, title, scheme, changes, ...by }))
 }
@@ -53,48 +53,56 @@ function keep(ctx: Context, { county, id, path, title, scheme }: Assessment, num
  * Creates a draft assessment whose units are the office's direct child organisations.
  * @throws DomainError INVALID, ID_TAKEN, YEAR_TAKEN, NO_FORMER
  */
-export async function draft(
+export async function createDraftAssessment(
   ctx: Context,
   office: Node,
   id: string,
   { year, from }: BodyOf<typeof contract.draftAssessment>,
-): Promise<Work> {
+): Promise<SchemeProgress> {
   const { county } = office
-  const known = await ctx.query(sql<Assessment>`
+  const existing = await ctx.query(sql<Assessment>`
     select * from assessments.assessment where county = ${county} and (id = ${id} or (organisation_id = ${office.id} and year = ${year}))`)
   if (
     checkIdempotency(
-      known.find((each) => each.id === id),
+      existing.find((each) => each.id === id),
       { organisationId: office.id },
       { year },
     ) !== undefined
   )
-    return reread(ctx, office, id)
-  if (known.length > 0)
+    return reloadProgress(ctx, office, id)
+  if (existing.length > 0)
     throw domainError('YEAR_TAKEN', `${year}年的考核已经有了，一年只考核一次。`, `${year} has its assessment; there is one a year.`)
   if (Math.abs(year - Number(dayOf(ctx.now).slice(0, 4))) > 1)
     throw validationError('INVALID', 'body.year', '只能起草去年、今年或明年的考核。', 'Draft that of last year, this year or the next.')
-  const former = from === 'FORMER' ? await formerOf(ctx, office, year) : undefined
+  const former = from === 'FORMER' ? await findPreviousAssessment(ctx, office, year) : undefined
   if (from === 'FORMER' && former === undefined)
     throw domainError('NO_FORMER', '以前没有发布过方案，请照通用方案起草。', 'No scheme was published before; begin with the standard one.')
   const title = former?.title.replace(String(former.year), String(year)) ?? `${year}年度基层党建考核`
-  const of = { organisationId: office.id, organisationName: office.name, path: office.path }
+  const organisation = { organisationId: office.id, organisationName: office.name, path: office.path }
   await ctx.query(
-    insert('assessments.assessment', { county, id, ...of, year, title, state: 'DRAFT', scheme: former?.scheme ?? standardScheme }),
+    insert('assessments.assessment', {
+      county,
+      id,
+      ...organisation,
+      year,
+      title,
+      state: 'DRAFT',
+      scheme: former?.scheme ?? standardScheme,
+    }),
   )
   const below = await ctx.query(sql<Unit>`
-    select id, short_name as name, area_code, path from (${directlyBelow([office.id])}) o where kind <> 'GROUP' order by area_code, short_name limit ${mostUnits}`)
+    select id, short_name as name, area_code, path from (${directlyBelow([office.id])}) o where kind <> 'GROUP' order by area_code, short_name limit ${maxUnits}`)
   await addUnits(ctx, county, id, below)
-  const said = former
+  const changeNote = former
     ? { zh: `照“${former.title}”起草`, en: `Drafted from “${former.title}”` }
     : { zh: '照通用方案起草', en: 'Drafted from the standard scheme' }
-  await keep(ctx, await getAssessment(ctx, office, id), 1, [said])
+  await insertEdition(ctx, await getAssessment(ctx, office, id), 1, [changeNote])
   ctx.happened('assessments.scheme.saved', office, id)
-  return reread(ctx, office, id)
+  return reloadProgress(ctx, office, id)
 }
 
 /** @throws DomainError SCHEME_LOCKED */
-function mustNotHaveBegun({ state }: Assessment): void {
+function assertNotBegun({ state }: Assessment): void {
   if (state === 'BEGUN' || state === 'CLOSED')
     throw domainError(
       'SCHEME_LOCKED',
@@ -104,21 +112,26 @@ function mustNotHaveBegun({ state }: Assessment): void {
 }
 
 /** @throws DomainError SCHEME_FAULTY, with one field error per fault */
-function mustBeSound({ assessment: { scheme }, faults }: Work): void {
-  const said = faults.map((fault) => ({ ...fault, says: faultInWords(scheme, fault) }))
-  if (said[0] === undefined) return
-  const fields = said.map(({ place, field, says }) => ({
+function assertNoFaults({ assessment: { scheme }, faults }: SchemeProgress): void {
+  const messages = faults.map((fault) => ({ ...fault, says: formatSchemeFault(scheme, fault) }))
+  if (messages[0] === undefined) return
+  const fields = messages.map(({ place, field, says }) => ({
     path: place === null ? `body.scheme.${field}` : `body.scheme.indicators.${place}.${field}`,
     message: `${says.zh} / ${says.en}`,
   }))
-  throw new DomainError('SCHEME_FAULTY', { sentence: said[0].says, fields })
+  throw new DomainError('SCHEME_FAULTY', { sentence: messages[0].says, fields })
 }
 
 /**
  * Loads the organisations to add as units. Each must be active and below the office, and no unit may contain another.
  * @throws DomainError INVALID
  */
-async function newUnits(ctx: Context, office: Node, ids: readonly string[], staying: readonly Omit<Unit, 'areaCode'>[]): Promise<Unit[]> {
+async function loadNewUnits(
+  ctx: Context,
+  office: Node,
+  ids: readonly string[],
+  staying: readonly Omit<Unit, 'areaCode'>[],
+): Promise<Unit[]> {
   const units = await ctx.query(sql<Unit>`
     select id, short_name as name, area_code, path from organisations.organisation
     where id = any(${ids}::uuid[]) and id <> ${office.id} and ${new Scope(office.path).covers(sql`path`)} and kind <> 'GROUP' and dissolved_on is null`)
@@ -146,103 +159,112 @@ async function newUnits(ctx: Context, office: Node, ids: readonly string[], stay
  * Saves the title, scheme and units as a new edition, if any of them changed.
  * @throws DomainError NOT_FOUND, INVALID, STALE_VERSION, SCHEME_LOCKED, SCHEME_FAULTY, WRONG_STATE
  */
-export async function saveScheme(ctx: Context, office: Node, id: string, input: BodyOf<typeof contract.putScheme>): Promise<Work> {
+export async function saveScheme(
+  ctx: Context,
+  office: Node,
+  id: string,
+  input: BodyOf<typeof contract.putScheme>,
+): Promise<SchemeProgress> {
   const { title, scheme, unitIds } = input
   const before = await getAssessment(ctx, office, id, { lock: true })
-  const [work, units] = await Promise.all([workOn(ctx, before), unitsOf(ctx, before)])
-  const [staying, going] = [units.filter((unit) => unitIds.includes(unit.id)), units.filter((unit) => !unitIds.includes(unit.id))]
+  const [progress, units] = await Promise.all([loadSchemeProgress(ctx, before), listSchemeUnits(ctx, before)])
+  const [staying, removedUnits] = [units.filter((unit) => unitIds.includes(unit.id)), units.filter((unit) => !unitIds.includes(unit.id))]
   const added = [...new Set(unitIds)].filter((unitId) => !staying.some((unit) => unit.id === unitId))
-  const coming = await newUnits(ctx, office, added, staying)
-  const changes = changesOf({ ...before, units }, { title, scheme, units: [...staying, ...coming] })
-  if (changes.length === 0) return work
-  mustNotHaveBegun(before)
-  if (input.edition !== work.edition) throw new DomainError('STALE_VERSION')
-  const drawn = going.find(({ isDrawn, isEnded }) => isDrawn && !isEnded)
+  const addedUnits = await loadNewUnits(ctx, office, added, staying)
+  const changes = describeSchemeChanges({ ...before, units }, { title, scheme, units: [...staying, ...addedUnits] })
+  if (changes.length === 0) return progress
+  assertNotBegun(before)
+  if (input.edition !== progress.edition) throw new DomainError('STALE_VERSION')
+  const drawn = removedUnits.find(({ isDrawn, isEnded }) => isDrawn && !isEnded)
   if (drawn !== undefined)
     throw domainError(
       'WRONG_STATE',
       `${drawn.name}已经有了专家组或场次，不能再去掉。`,
       `${drawn.name} has its panel or its time, and cannot be taken out.`,
     )
-  const [{ county, state }, edition, after] = [before, work.edition + 1, { ...before, title, scheme }]
+  const [{ county, state }, edition, after] = [before, progress.edition + 1, { ...before, title, scheme }]
   await ctx.query(
-    sql`delete from assessments.session where county = ${county} and id = any(${going.map((unit) => unit.sessionId)}::uuid[])`,
+    sql`delete from assessments.session where county = ${county} and id = any(${removedUnits.map((unit) => unit.sessionId)}::uuid[])`,
   )
-  await addUnits(ctx, county, id, coming)
+  await addUnits(ctx, county, id, addedUnits)
   await ctx.query(update('assessments.assessment', { county, id }, { title, scheme }))
-  await keep(ctx, after, edition, changes)
+  await insertEdition(ctx, after, edition, changes)
   ctx.happened('assessments.scheme.saved', office, id)
-  if (state === 'DRAFT') return reread(ctx, office, id)
-  mustBeSound(await workOn(ctx, after))
+  if (state === 'DRAFT') return reloadProgress(ctx, office, id)
+  assertNoFaults(await loadSchemeProgress(ctx, after))
   const differs = !isDeepStrictEqual(before.scheme, scheme)
-  if (coming.length > 0 || (differs && state === 'PUBLISHED')) await askForComments(ctx, after, edition)
+  if (addedUnits.length > 0 || (differs && state === 'PUBLISHED')) await openConsultation(ctx, after, edition)
   if (differs)
-    await tellUnits(ctx, after, {
+    await notifyUnits(ctx, after, {
       kind: 'assessments.changed',
       title: { zh: `“${title}”方案有修改`, en: `The scheme of “${title}” was changed` },
       body: { zh: changes.map(({ zh }) => zh).join('；'), en: changes.map(({ en }) => en).join('; ') },
       once: `assessments.changed:${edition}`,
     })
-  return reread(ctx, office, id)
+  return reloadProgress(ctx, office, id)
 }
 
 /**
  * Locks the assessment and checks that `edition` is current and has no faults.
  * @throws DomainError NOT_FOUND, SCHEME_LOCKED, STALE_VERSION, SCHEME_FAULTY
  */
-async function holdSound(ctx: Context, office: Node, id: string, edition: number) {
+async function lockValidEdition(ctx: Context, office: Node, id: string, edition: number) {
   const assessment = await getAssessment(ctx, office, id, { lock: true })
-  const work = await workOn(ctx, assessment)
-  mustNotHaveBegun(assessment)
-  if (edition !== work.edition) throw new DomainError('STALE_VERSION')
-  mustBeSound(work)
-  return { assessment, work, isThis: sql`county = ${office.county} and assessment_id = ${id} and number = ${edition}` }
+  const progress = await loadSchemeProgress(ctx, assessment)
+  assertNotBegun(assessment)
+  if (edition !== progress.edition) throw new DomainError('STALE_VERSION')
+  assertNoFaults(progress)
+  return { assessment, work: progress, isThis: sql`county = ${office.county} and assessment_id = ${id} and number = ${edition}` }
 }
 
 /** Scores the previous year's records with this edition and with the previous scheme. The totals include no panel marks. */
-export async function simulate(ctx: Context, office: Node, id: string, edition: number): Promise<Work> {
-  const { assessment, isThis } = await holdSound(ctx, office, id, edition)
-  const [year, when, former] = [assessment.year - 1, whenOf(assessment), await formerOf(ctx, office, assessment.year)]
-  const simulation: Work['simulation'] = { year, formerTitle: former?.title ?? null, units: [] }
-  for (const { sessionId, name, path } of await unitsOf(ctx, assessment)) {
-    const records = recordsOf(ctx, path, year)
-    const measured = await measureBy(assessment.scheme, records)
-    const was = former && reckon(former.scheme, await measureBy(former.scheme, records), [], when)
-    const reckoning = reckon(assessment.scheme, measured, [], when)
+export async function simulateEdition(ctx: Context, office: Node, id: string, edition: number): Promise<SchemeProgress> {
+  const { assessment, isThis } = await lockValidEdition(ctx, office, id, edition)
+  const [year, when, former] = [
+    assessment.year - 1,
+    assessmentRuleContext(assessment),
+    await findPreviousAssessment(ctx, office, assessment.year),
+  ]
+  const simulation: SchemeProgress['simulation'] = { year, formerTitle: former?.title ?? null, units: [] }
+  for (const { sessionId, name, path } of await listSchemeUnits(ctx, assessment)) {
+    const records = createFactReader(ctx, path, year)
+    const measured = await measureWithScheme(assessment.scheme, records)
+    const was = former && calculateScore(former.scheme, await measureWithScheme(former.scheme, records), [], when)
+    const reckoning = calculateScore(assessment.scheme, measured, [], when)
     simulation.units.push({ sessionId, name, measured, reckoning, former: was ? { total: was.total, band: was.band } : null })
   }
   await ctx.query(sql`update assessments.edition set simulation = ${JSON.stringify(simulation)}::jsonb where ${isThis}`)
   ctx.happened('assessments.scheme.simulated', office, id)
-  return reread(ctx, office, id)
+  return reloadProgress(ctx, office, id)
 }
 
 /** Opens the consultation on a draft. Idempotent. */
-export async function consult(ctx: Context, office: Node, id: string, edition: number): Promise<Work> {
-  const { assessment, work } = await holdSound(ctx, office, id, edition)
+export async function startConsultation(ctx: Context, office: Node, id: string, edition: number): Promise<SchemeProgress> {
+  const { assessment, work } = await lockValidEdition(ctx, office, id, edition)
   if (assessment.state !== 'DRAFT') return work
-  await askForComments(ctx, assessment, edition)
+  await openConsultation(ctx, assessment, edition)
   ctx.happened('assessments.scheme.opened', office, id)
-  return reread(ctx, office, id)
+  return reloadProgress(ctx, office, id)
 }
 
 /**
  * Publishes the scheme and notifies the units.
  * @throws DomainError WRONG_STATE, naming the step that must come first
  */
-export async function publish(ctx: Context, office: Node, id: string, edition: number): Promise<Work> {
-  const { assessment, work, isThis } = await holdSound(ctx, office, id, edition)
+export async function publishEdition(ctx: Context, office: Node, id: string, edition: number): Promise<SchemeProgress> {
+  const { assessment, work, isThis } = await lockValidEdition(ctx, office, id, edition)
   const { next } = work
   if (next === null) return work
   if (next.step !== 'PUBLISH') throw domainError('WRONG_STATE', next.says.zh, next.says.en)
   await ctx.query(update('assessments.assessment', { county: office.county, id }, { state: 'PUBLISHED' }))
   await ctx.query(sql`update assessments.edition set published_at = ${ctx.now} where ${isThis}`)
-  await stopAsking(ctx, assessment)
-  await tellUnits(ctx, assessment, {
+  await retractCommentRequests(ctx, assessment)
+  await notifyUnits(ctx, assessment, {
     kind: 'assessments.published',
     title: { zh: `“${assessment.title}”方案已发布`, en: `The scheme of “${assessment.title}” is published` },
     body: { zh: '不用准备材料。各项指标的情况随时能看。', en: 'Nothing is to be prepared. How you stand can be seen at any time.' },
     once: `assessments.published:${edition}`,
   })
   ctx.happened('assessments.scheme.published', office, id)
-  return reread(ctx, office, id)
+  return reloadProgress(ctx, office, id)
 }

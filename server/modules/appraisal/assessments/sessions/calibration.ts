@@ -5,14 +5,22 @@
 import type { z } from 'zod'
 import type { BodyOf } from '#contract/operation'
 import type { calibrateMark, Calibration, goOnWithout, standings } from '#contract/appraisal/sessions'
-import { domainError, type Context, DomainError, fewNames, insert, checkIdempotency, sql } from '#platform'
-import { whatChanged, type Given, leastScores, panelMean, reckon, standingOut } from '#rules'
-import { change, happened, isOpen, openWhenAllGave, recordStep, type Seated, type Sitting } from './lifecycle.ts'
-import { listOwnTurns, marked, mustBeMarked, seatColumns } from './marks.ts'
-import { refuseParty } from './conflictsOfInterest.ts'
-import { type Seat, scoresThatCount, seatsOf, whenOf } from '../read.ts'
+import { domainError, type Context, DomainError, formatNameList, insert, checkIdempotency, sql } from '#platform'
+import { listMarkChanges, type ScoreSubmission, minPanelScores, panelMean, calculateScore, findOutlierMarks } from '#rules'
+import {
+  updateSession,
+  recordSessionEvent,
+  areMarksRevealed,
+  revealMarksIfComplete,
+  recordStep,
+  type ExpertSession,
+  type SessionWithAssessment,
+} from './lifecycle.ts'
+import { listOwnScoreRevisions, rubricIndicators, assertRubricIndicator, seatColumns } from './marks.ts'
+import { assertCanRemoveExpert } from './conflictsOfInterest.ts'
+import { type Seat, listValidScores, listSessionSeats, assessmentRuleContext } from '../read.ts'
 
-const mostTurns = 200
+const maxRevisions = 200
 
 export type Panellist = Seat & { standing: (typeof standings)[number]; owes: boolean }
 
@@ -20,61 +28,61 @@ export type Panellist = Seat & { standing: (typeof standings)[number]; owes: boo
  * Lists the experts with their status (`standing`) and whether marks or a reason are still due (`owes`). Reveals nothing about the marks
  * before calibration.
  */
-export async function panelOf(ctx: Context, { session, assessment }: Sitting): Promise<Panellist[]> {
-  const scores = await scoresThatCount(ctx, session)
-  const far = session.state === 'CALIBRATING' ? standingOut(scores, whenOf(assessment)) : []
-  const silent = new Set(
-    scores.filter(({ reasons }, n) => far[n]?.some((code) => reasons[code] === undefined)).map((each) => each.accountId),
+export async function listPanellists(ctx: Context, { session, assessment }: SessionWithAssessment): Promise<Panellist[]> {
+  const scores = await listValidScores(ctx, session)
+  const outliers = session.state === 'CALIBRATING' ? findOutlierMarks(scores, assessmentRuleContext(assessment)) : []
+  const unexplained = new Set(
+    scores.filter(({ reasons }, n) => outliers[n]?.some((code) => reasons[code] === undefined)).map((each) => each.accountId),
   )
-  return (await seatsOf(ctx, session)).map((seat) => {
-    const gave = scores.some(({ accountId }) => accountId === seat.accountId)
-    const standing = seat.recusedAt === null ? (gave ? 'GIVEN' : seat.missed ? 'MISSED' : 'AWAITED') : 'RECUSED'
-    return { ...seat, standing, owes: standing === 'AWAITED' || (!seat.missed && silent.has(seat.accountId)) }
+  return (await listSessionSeats(ctx, session)).map((seat) => {
+    const hasSubmitted = scores.some(({ accountId }) => accountId === seat.accountId)
+    const standing = seat.recusedAt === null ? (hasSubmitted ? 'GIVEN' : seat.missed ? 'MISSED' : 'AWAITED') : 'RECUSED'
+    return { ...seat, standing, owes: standing === 'AWAITED' || (!seat.missed && unexplained.has(seat.accountId)) }
   })
 }
 
 /** Returns true if the expert may settle the marks: the chair, or any other expert if the chair is recused or no longer awaited. */
-export const settles = (seat: Seat, panel: readonly Seat[]): boolean =>
+export const canSettleMarks = (seat: Seat, panel: readonly Seat[]): boolean =>
   !seat.missed && (seat.chairs || !panel.some(({ chairs, recusedAt, missed }) => chairs && recusedAt === null && !missed))
 
 /**
  * Loads all experts' marks, or null until all have submitted. This is the only function that shows an expert's marks to other users during
  * scoring.
  */
-export async function calibrationOf(ctx: Context, sitting: Sitting): Promise<z.output<typeof Calibration> | null> {
+export async function loadCalibration(ctx: Context, sitting: SessionWithAssessment): Promise<z.output<typeof Calibration> | null> {
   const { session, assessment } = sitting
-  if (!isOpen(session)) return null
-  const when = whenOf(assessment)
-  const turns = await ctx.query(sql<Given & { accountId: string; name: string; givenAt: string }>`
+  if (!areMarksRevealed(session)) return null
+  const when = assessmentRuleContext(assessment)
+  const revisions = await ctx.query(sql<ScoreSubmission & { accountId: string; name: string; givenAt: string }>`
     select s.account_id, e.name, s.marks, s.reasons, s.given_at from assessments.score s join assessments.seat e using (county, session_id, account_id)
     where s.county = ${session.county} and s.session_id = ${session.id} and e.recused_at is null order by s.account_id, s.turn`)
-  const last = turns.filter(({ accountId }, n) => turns[n + 1]?.accountId !== accountId)
-  const far = standingOut(last, when)
-  const lines = marked(sitting).map(({ code }) => {
+  const last = revisions.filter(({ accountId }, n) => revisions[n + 1]?.accountId !== accountId)
+  const outliers = findOutlierMarks(last, when)
+  const lines = rubricIndicators(sitting).map(({ code }) => {
     const marks = last.map(({ accountId, marks: given, reasons }, n) => ({
       accountId,
       mark: given[code] ?? 0,
       reason: reasons[code] ?? '',
-      standsOut: far[n]?.includes(code) ?? false,
+      standsOut: outliers[n]?.includes(code) ?? false,
     }))
     const all = marks.map(({ mark }) => mark)
     const { mean, sentence } = panelMean(all, when)
     return { code, mean, sentence, marks }
   })
-  const changes = turns.flatMap((turn, n) => {
-    const before = turns[n - 1]
+  const changes = revisions.flatMap((turn, n) => {
+    const before = revisions[n - 1]
     const by = { name: turn.name, at: turn.givenAt }
-    return before?.accountId === turn.accountId ? whatChanged(before, turn).map((each) => ({ ...each, ...by })) : []
+    return before?.accountId === turn.accountId ? listMarkChanges(before, turn).map((each) => ({ ...each, ...by })) : []
   })
   const counting = last.map(({ marks }) => marks)
   return {
     lines,
     changes: changes.toSorted((a, b) => a.at.localeCompare(b.at)),
-    reckoning: reckon(assessment.scheme, session.measured ?? {}, counting, when),
+    reckoning: calculateScore(assessment.scheme, session.measured ?? {}, counting, when),
   }
 }
 
-function mustBeCalibrating({ session: { state } }: Sitting): void {
+function assertCalibrating({ session: { state } }: SessionWithAssessment): void {
   if (state === 'SETTLED') throw domainError('WRONG_STATE', '评分已经确定，不能再改。', 'The marks are settled and no longer change.')
   if (state !== 'CALIBRATING')
     throw domainError(
@@ -85,61 +93,65 @@ function mustBeCalibrating({ session: { state } }: Sitting): void {
 }
 
 /** Adds a revision (`turn`) of the expert's score that changes one mark or its reason. */
-export async function calibrate(ctx: Context, seated: Seated, id: string, { code, mark, reason }: BodyOf<typeof calibrateMark>) {
-  const turns = await listOwnTurns(ctx, seated)
-  const said = (turn: Given | undefined) => turn && { mark: turn.marks[code], reason: turn.reasons[code] }
+export async function reviseMark(ctx: Context, seated: ExpertSession, id: string, { code, mark, reason }: BodyOf<typeof calibrateMark>) {
+  const revisions = await listOwnScoreRevisions(ctx, seated)
+  const markOf = (turn: ScoreSubmission | undefined) => turn && { mark: turn.marks[code], reason: turn.reasons[code] }
   const taken = await ctx.find(sql`select from assessments.score where county = ${seated.session.county} and id = ${id}`)
   if (
-    checkIdempotency(taken === undefined ? undefined : (said(turns.find((turn) => turn.id === id)) ?? {}), {}, { mark, reason }) !==
+    checkIdempotency(taken === undefined ? undefined : (markOf(revisions.find((turn) => turn.id === id)) ?? {}), {}, { mark, reason }) !==
     undefined
   )
     return
-  mustBeCalibrating(seated)
-  mustBeMarked(seated, code, 'body.code')
-  const last = turns.at(-1)
+  assertCalibrating(seated)
+  assertRubricIndicator(seated, code, 'body.code')
+  const last = revisions.at(-1)
   if (last === undefined) throw new DomainError('WRONG_STATE')
   if (last.marks[code] === mark && last.reasons[code] === reason) return
-  if (turns.length >= mostTurns)
+  if (revisions.length >= maxRevisions)
     throw domainError('TOO_MANY_CHANGES', '调整次数太多，请组长确定评分。', 'Too many changes; ask the chair to settle.')
   const next = { marks: { ...last.marks, [code]: mark }, reasons: { ...last.reasons, [code]: reason } }
-  await ctx.query(insert('assessments.score', { ...seatColumns(seated), id, turn: turns.length + 1, ...next, givenAt: ctx.now }))
+  await ctx.query(insert('assessments.score', { ...seatColumns(seated), id, turn: revisions.length + 1, ...next, givenAt: ctx.now }))
   // Increment the version, so that the chair cannot settle marks they have not seen.
-  await change(ctx, seated.session, { state: 'CALIBRATING' })
-  happened(ctx, 'assessments.marks.calibrated', seated)
+  await updateSession(ctx, seated.session, { state: 'CALIBRATING' })
+  recordSessionEvent(ctx, 'assessments.marks.calibrated', seated)
 }
 
-export async function settle(ctx: Context, seated: Seated, version: number): Promise<void> {
+export async function settleSessionMarks(ctx: Context, seated: ExpertSession, version: number): Promise<void> {
   const { session, seat } = seated
-  const panel = await panelOf(ctx, seated)
-  if (!settles(seat, panel)) throw domainError('NOT_LEADING', '评分由组长确定。', 'The chair settles the marks.')
+  const panel = await listPanellists(ctx, seated)
+  if (!canSettleMarks(seat, panel)) throw domainError('NOT_LEADING', '评分由组长确定。', 'The chair settles the marks.')
   if (session.state === 'SETTLED') return
-  mustBeCalibrating(seated)
+  assertCalibrating(seated)
   if (version !== session.version)
     throw domainError('STALE_VERSION', '评分刚有变动，请看过之后再确定。', 'The marks have just changed. Look at them, then settle.')
-  const silent = panel.filter(({ owes }) => owes).map(({ name }) => name)
-  const { zh, en } = fewNames(silent)
-  if (silent.length > 0)
+  const unexplained = panel.filter(({ owes }) => owes).map(({ name }) => name)
+  const { zh, en } = formatNameList(unexplained)
+  if (unexplained.length > 0)
     throw domainError(
       'REASON_NEEDED',
       `${zh}有评分与其他专家相差较大，写明理由或调整后才能确定。`,
       `A mark of ${en} lies far from the others. It needs a reason or a change before the marks are settled.`,
     )
-  await change(ctx, session, { state: 'SETTLED' })
+  await updateSession(ctx, session, { state: 'SETTLED' })
   await recordStep(ctx, seated, { kind: 'SETTLE' })
-  happened(ctx, 'assessments.session.settled', seated)
+  recordSessionEvent(ctx, 'assessments.session.settled', seated)
 }
 
 /**
  * Lets the office stop waiting for an expert's marks, reason or settlement. Marks already submitted still count, so the office cannot use
  * this to select marks.
  */
-export async function goOn(ctx: Context, sitting: Sitting, { accountId, reason }: BodyOf<typeof goOnWithout>): Promise<void> {
+export async function continueWithoutExpert(
+  ctx: Context,
+  sitting: SessionWithAssessment,
+  { accountId, reason }: BodyOf<typeof goOnWithout>,
+): Promise<void> {
   const { session, assessment } = sitting
-  const panel = (await panelOf(ctx, sitting)).filter(({ standing }) => standing !== 'RECUSED')
+  const panel = (await listPanellists(ctx, sitting)).filter(({ standing }) => standing !== 'RECUSED')
   const expert = panel.find((each) => each.accountId === accountId)
   if (expert === undefined) throw new DomainError('NOT_FOUND')
   if (expert.missed) return
-  await refuseParty(ctx, session, accountId)
+  await assertCanRemoveExpert(ctx, session, accountId)
   if (session.state !== 'SCORING' && session.state !== 'CALIBRATING')
     throw domainError(
       'WRONG_STATE',
@@ -148,17 +160,17 @@ export async function goOn(ctx: Context, sitting: Sitting, { accountId, reason }
     )
   if (!expert.owes && !(session.state === 'CALIBRATING' && expert.chairs))
     throw domainError('WRONG_STATE', `${expert.name}该交的都已经交了。`, `Nothing is awaited from ${expert.name}.`)
-  const least = leastScores(whenOf(assessment))
-  if (panel.filter((each) => each !== expert && !each.missed).length < (expert.standing === 'GIVEN' ? 1 : least))
+  const minScores = minPanelScores(assessmentRuleContext(assessment))
+  if (panel.filter((each) => each !== expert && !each.missed).length < (expert.standing === 'GIVEN' ? 1 : minScores))
     throw domainError(
       'TOO_FEW_LEFT',
-      `至少要有${least}位专家评分。请再等一等，或另请一位专家替补。`,
-      `At least ${least} experts must give their marks. Wait, or seat a replacement.`,
+      `至少要有${minScores}位专家评分。请再等一等，或另请一位专家替补。`,
+      `At least ${minScores} experts must give their marks. Wait, or seat a replacement.`,
     )
   await ctx.query(
     sql`update assessments.seat set missed = true where county = ${session.county} and session_id = ${session.id} and account_id = ${accountId}`,
   )
   await recordStep(ctx, sitting, { kind: 'GO_ON', aboutName: expert.name, reason })
-  happened(ctx, 'assessments.expert.missed', sitting)
-  await openWhenAllGave(ctx, sitting)
+  recordSessionEvent(ctx, 'assessments.expert.missed', sitting)
+  await revealMarksIfComplete(ctx, sitting)
 }

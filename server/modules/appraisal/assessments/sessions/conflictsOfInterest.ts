@@ -3,11 +3,11 @@
  * panel.
  */
 import { holds, roleNames } from '#contract/roles'
-import { domainError, type Context, isOneOf, type RawBuilder, sql } from '#platform'
-import { belongsTo } from '../findings.ts'
+import { domainError, type Context, isContributorSql, type RawBuilder, sql } from '#platform'
+import { accountBelongsToUnit } from '../findings.ts'
 import type { Assessment, Session } from '../read.ts'
 
-const running = roleNames.filter((role) => holds(role, 'run:assessment', true))
+const organiserRoles = roleNames.filter((role) => holds(role, 'run:assessment', true))
 
 /** Returns a path and its ancestors: `a/b/` gives `a/` and `a/b/`. */
 const pathsAbove = (path: string): string[] => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index + 1))
@@ -16,28 +16,28 @@ const pathsAbove = (path: string): string[] => [...path.matchAll(/\//g)].map(({ 
  * Lists the accounts that run assessments at the office or above it.
  * @param which SQL condition on the account `a`
  */
-export async function atOfficeOrAbove(ctx: Context, { path }: Assessment, which: RawBuilder<boolean>): Promise<string[]> {
+export async function listOrganiserAccounts(ctx: Context, { path }: Assessment, which: RawBuilder<boolean>): Promise<string[]> {
   const rows = await ctx.query(sql<{ id: string }>`
     select distinct a.id from organisations.organisation o join platform.post p on p.node_id = o.id join platform.account a on a.id = p.account_id
-    where o.path = any(${pathsAbove(path)}::text[]) and p.role = any(${running}::text[]) and ${which}`)
+    where o.path = any(${pathsAbove(path)}::text[]) and p.role = any(${organiserRoles}::text[]) and ${which}`)
   return rows.map(({ id }) => id)
 }
 
 /** SQL condition: account `a` has a conflict of interest in the session. */
-export function partyTo(session: Session): RawBuilder<boolean> {
+export function hasInterestInSession(session: Session): RawBuilder<boolean> {
   const seated = sql`array(select account_id from assessments.seat where county = ${session.county} and session_id = ${session.id})`
-  return sql<boolean>`(${isOneOf({ accounts: seated })} or ${belongsTo(session)})`
+  return sql<boolean>`(${isContributorSql({ accounts: seated })} or ${accountBelongsToUnit(session)})`
 }
 
-export const isParty = async (ctx: Context, session: Session): Promise<boolean> =>
-  (await ctx.find(sql`select from platform.account a where a.id = ${ctx.account.id} and ${partyTo(session)}`)) !== undefined
+export const callerHasInterest = async (ctx: Context, session: Session): Promise<boolean> =>
+  (await ctx.find(sql`select from platform.account a where a.id = ${ctx.account.id} and ${hasInterestInSession(session)}`)) !== undefined
 
 /**
  * Checks that the caller may remove an expert from a panel. Experts may always remove themselves.
  * @throws DomainError SAME_PERSON
  */
-export async function refuseParty(ctx: Context, session: Session, expertId: string): Promise<void> {
-  if (expertId === ctx.account.id || !(await isParty(ctx, session))) return
+export async function assertCanRemoveExpert(ctx: Context, session: Session, expertId: string): Promise<void> {
+  if (expertId === ctx.account.id || !(await callerHasInterest(ctx, session))) return
   throw domainError(
     'SAME_PERSON',
     `您是${session.unitName}的人，或在它的专家组里，不能决定谁退出这个组。请专家本人或另一位同志办理。`,

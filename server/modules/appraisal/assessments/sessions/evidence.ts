@@ -6,25 +6,25 @@ import { randomBytes } from 'node:crypto'
 import type { z } from 'zod'
 import { type Fact, type FactQuery, factsIn, factWords } from '#contract/appraisal/facts'
 import type { EvidenceQuery, EvidenceRecord } from '#contract/appraisal/sessions'
-import { domainError, type Context, hashOf, idOf, insert, Scope, type LocalizedText, sql } from '#platform'
+import { domainError, type Context, hashOf, uuidFromHash, insert, Scope, type LocalizedText, sql } from '#platform'
 import { SeededRandom } from '#rules'
-import { recordsOf } from '../facts.ts'
-import { change, happened, mustLead, type Seated, type Sitting } from './lifecycle.ts'
+import { createFactReader } from '../facts.ts'
+import { updateSession, recordSessionEvent, assertSessionLeader, type ExpertSession, type SessionWithAssessment } from './lifecycle.ts'
 import { listFactRows } from '../measure.ts'
 
 /** Small enough to review in a few minutes. */
 const sampleSize = 3
-const sameOpeningMilliseconds = 600_000
+const accessWindowMilliseconds = 600_000
 
 /**
  * Logs an access for the unit to see. Pages refetch automatically, so repeats in the same ten-minute window are listed once. The audit log
  * gets every access.
  * @param key identifies the evidence
  */
-async function recordOpening(ctx: Context, { session, seat }: Seated, key: string, what: LocalizedText): Promise<void> {
+async function logAccess(ctx: Context, { session, seat }: ExpertSession, key: string, what: LocalizedText): Promise<void> {
   const { county, id: sessionId, path } = session
   const { accountId, name } = seat
-  const id = idOf(hashOf([accountId, key, Math.floor(ctx.now.getTime() / sameOpeningMilliseconds)]))
+  const id = uuidFromHash(hashOf([accountId, key, Math.floor(ctx.now.getTime() / accessWindowMilliseconds)]))
   await ctx.query(
     sql`${insert('assessments.opening', { county, sessionId, id, path, accountId, name, what, at: ctx.now })} on conflict do nothing`,
   )
@@ -32,42 +32,52 @@ async function recordOpening(ctx: Context, { session, seat }: Seated, key: strin
 }
 
 /** Lists the accesses to evidence, newest first. */
-export const listOpenings = (ctx: Context, { session: { county, id } }: Sitting) =>
+export const listEvidenceAccesses = (ctx: Context, { session: { county, id } }: SessionWithAssessment) =>
   ctx.query(sql<{ id: string; name: string; what: LocalizedText; at: string }>`
     select id, name, what, at from assessments.opening where county = ${county} and session_id = ${id} order by at desc, id`)
 
-const isRead = ({ assessment }: Sitting, fact: Fact) => assessment.scheme.indicators.some(({ formula }) => factsIn(formula).includes(fact))
-const notEvidence = () =>
+const schemeUsesFact = ({ assessment }: SessionWithAssessment, fact: Fact) =>
+  assessment.scheme.indicators.some(({ formula }) => factsIn(formula).includes(fact))
+const notEvidenceError = () =>
   domainError(
     'NOT_EVIDENCE',
     '这不在本次考核查阅的范围内。请从指标或抽查结果里打开。',
     'This is no evidence of this assessment. Open it from an indicator or from the sample.',
   )
 
-export async function openRows(ctx: Context, seated: Seated, query: z.output<typeof FactQuery>) {
-  if (!isRead(seated, query.fact)) throw notEvidence()
+export async function viewEvidenceRows(ctx: Context, seated: ExpertSession, query: z.output<typeof FactQuery>) {
+  if (!schemeUsesFact(seated, query.fact)) throw notEvidenceError()
   const rows = await listFactRows(ctx, seated.assessment, seated.session, query)
   const { zh, en } = factWords[query.fact]
-  await recordOpening(ctx, seated, query.fact, { zh: `清单：${zh}`, en: `The list of ${en}` })
+  await logAccess(ctx, seated, query.fact, { zh: `清单：${zh}`, en: `The list of ${en}` })
   return rows
 }
 
 /** A gathering is evidence only if it is in the sample, or in a row of a fact that the scheme uses. */
-async function isEvidence(ctx: Context, { session, assessment }: Sitting, gatheringId: string, fact: Fact | undefined): Promise<boolean> {
+async function isEvidence(
+  ctx: Context,
+  { session, assessment }: SessionWithAssessment,
+  gatheringId: string,
+  fact: Fact | undefined,
+): Promise<boolean> {
   if (fact === undefined) return session.sample?.rows.some(({ gatheringIds }) => gatheringIds.includes(gatheringId)) === true
-  if (!isRead({ session, assessment }, fact)) return false
-  return (await recordsOf(ctx, session.path, assessment.year)(fact)).some(({ gatheringIds }) => gatheringIds?.includes(gatheringId))
+  if (!schemeUsesFact({ session, assessment }, fact)) return false
+  return (await createFactReader(ctx, session.path, assessment.year)(fact)).some(({ gatheringIds }) => gatheringIds?.includes(gatheringId))
 }
 
-type Shown = z.output<typeof EvidenceRecord>
+type EvidenceView = z.output<typeof EvidenceRecord>
 
 /**
  * Loads a gathering's agenda, minutes and resolutions, without attendee names or individual speeches.
  * @throws DomainError NOT_EVIDENCE, NOT_FOUND
  */
-async function getRecord(ctx: Context, sitting: Sitting, { gatheringId, fact }: z.output<typeof EvidenceQuery>): Promise<Shown> {
-  if (!(await isEvidence(ctx, sitting, gatheringId, fact))) throw notEvidence()
-  const { fileIds, ...record } = await ctx.get(sql<Omit<Shown, 'pictureIds' | 'otherFiles'> & { fileIds: string[] }>`
+async function getRecord(
+  ctx: Context,
+  sitting: SessionWithAssessment,
+  { gatheringId, fact }: z.output<typeof EvidenceQuery>,
+): Promise<EvidenceView> {
+  if (!(await isEvidence(ctx, sitting, gatheringId, fact))) throw notEvidenceError()
+  const { fileIds, ...record } = await ctx.get(sql<Omit<EvidenceView, 'pictureIds' | 'otherFiles'> & { fileIds: string[] }>`
     select o.short_name as organisation_name, g.title, g.held_on, g.expected, g.present, g.minutes, g.file_ids,
       jsonb_path_query_array(g.agenda, '$[*].title') as agenda, jsonb_path_query_array(g.resolutions, '$[*].title') as resolutions
     from organisations.organisation o join meetings.gathering g on g.county = o.county and g.organisation_id = o.id
@@ -78,10 +88,14 @@ async function getRecord(ctx: Context, sitting: Sitting, { gatheringId, fact }: 
   return { ...record, pictureIds: pictures.map(({ id }) => id), otherFiles: fileIds.length - pictures.length }
 }
 
-export async function openRecord(ctx: Context, seated: Seated, query: z.output<typeof EvidenceQuery>): Promise<Shown> {
+export async function viewEvidenceRecord(
+  ctx: Context,
+  seated: ExpertSession,
+  query: z.output<typeof EvidenceQuery>,
+): Promise<EvidenceView> {
   const record = await getRecord(ctx, seated, query)
-  const which = `${record.organisationName} ${record.heldOn}`
-  await recordOpening(ctx, seated, query.gatheringId, { zh: `会议记录：${which}`, en: `The record of ${which}` })
+  const label = `${record.organisationName} ${record.heldOn}`
+  await logAccess(ctx, seated, query.gatheringId, { zh: `会议记录：${label}`, en: `The record of ${label}` })
   return record
 }
 
@@ -89,21 +103,26 @@ export async function openRecord(ctx: Context, seated: Seated, query: z.output<t
  * Checks and logs access to a picture. Other files are excluded, because a browser would download them.
  * @throws DomainError NOT_EVIDENCE
  */
-export async function openPicture(ctx: Context, seated: Seated, query: z.output<typeof EvidenceQuery>, fileId: string): Promise<void> {
+export async function viewEvidencePicture(
+  ctx: Context,
+  seated: ExpertSession,
+  query: z.output<typeof EvidenceQuery>,
+  fileId: string,
+): Promise<void> {
   const { pictureIds, organisationName, heldOn } = await getRecord(ctx, seated, query)
-  if (!pictureIds.includes(fileId)) throw notEvidence()
-  await recordOpening(ctx, seated, fileId, { zh: `照片：${organisationName} ${heldOn}`, en: `A picture of ${organisationName} ${heldOn}` })
+  if (!pictureIds.includes(fileId)) throw notEvidenceError()
+  await logAccess(ctx, seated, fileId, { zh: `照片：${organisationName} ${heldOn}`, en: `A picture of ${organisationName} ${heldOn}` })
 }
 
 /**
  * Draws a sample from the year's confirmed gatherings, sorted by ID, with a new random seed. Later calls keep the first sample.
  * @throws DomainError NOT_LEADING, WRONG_STATE, NOTHING_TO_DRAW
  */
-export async function drawSample(ctx: Context, seated: Seated): Promise<void> {
+export async function drawSample(ctx: Context, seated: ExpertSession): Promise<void> {
   const { session, assessment } = seated
   if (session.sample !== null) return
-  mustLead(seated)
-  const all = (await recordsOf(ctx, session.path, assessment.year)('gatherings'))
+  assertSessionLeader(seated)
+  const all = (await createFactReader(ctx, session.path, assessment.year)('gatherings'))
     .map(({ organisationName, day, what, lacks, gatheringIds = [] }) => ({ organisationName, day, what, lacks, gatheringIds }))
     .toSorted((a, b) => (a.gatheringIds.join() < b.gatheringIds.join() ? -1 : 1))
   if (all.length === 0)
@@ -113,6 +132,8 @@ export async function drawSample(ctx: Context, seated: Seated): Promise<void> {
       'This unit has no confirmed gathering in that year to draw from.',
     )
   const seed = randomBytes(8).toString('hex')
-  await change(ctx, session, { sample: { seed, among: all.length, rows: new SeededRandom(seed).shuffled(all).slice(0, sampleSize) } })
-  happened(ctx, 'assessments.sample.drawn', seated)
+  await updateSession(ctx, session, {
+    sample: { seed, among: all.length, rows: new SeededRandom(seed).shuffled(all).slice(0, sampleSize) },
+  })
+  recordSessionEvent(ctx, 'assessments.sample.drawn', seated)
 }

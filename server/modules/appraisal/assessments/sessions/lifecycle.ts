@@ -13,36 +13,41 @@ import { randomUUID } from 'node:crypto'
 import type { BodyOf } from '#contract/operation'
 import type { putSessionItem, putSessionStep, sessionSteps } from '#contract/appraisal/sessions'
 import { domainError, type Context, insert, type Node, checkIdempotency, type Services, sql, update, validationError } from '#platform'
-import { closeRoom, findRoom, openRoom, peopleOf, ring, sayInRoom } from '#modules/core/rooms'
-import { dayOf, leastScores } from '#rules'
-import { measure } from '../measure.ts'
-import { peopleOfUnit } from '../panels/units.ts'
+import { closeRoom, findRoom, openRoom, listRoomParticipants, ringAccounts, postRoomAnnouncement } from '#modules/core/rooms'
+import { dayOf, minPanelScores } from '#rules'
+import { measureUnit } from '../measure.ts'
+import { listUnitAccounts } from '../panels/units.ts'
 import {
   type Assessment,
   assessmentOf,
   getAssessment,
-  getSeated,
+  getExpertSession,
   isVoid,
   officeOf,
-  scoresThatCount,
+  listValidScores,
   type Seat,
-  seatsOf,
+  listSessionSeats,
   type Session,
-  whenOf,
+  assessmentRuleContext,
 } from '../read.ts'
 
-export interface Sitting {
+export interface SessionWithAssessment {
   session: Session
   assessment: Assessment
 }
-export type Seated = Sitting & { seat: Seat }
+export type ExpertSession = SessionWithAssessment & { seat: Seat }
 
 /**
  * Loads a session for one of its experts, unless the assessment is closed.
  * @throws DomainError NOT_FOUND, ASSESSMENT_CLOSED
  */
-export async function getOpenSeat(ctx: Context, office: Node, id: string, holding: { lock?: boolean } = {}): Promise<Seated> {
-  const seated = await getSeated(ctx, office, id, holding)
+export async function getOpenExpertSession(
+  ctx: Context,
+  office: Node,
+  id: string,
+  options: { lock?: boolean } = {},
+): Promise<ExpertSession> {
+  const seated = await getExpertSession(ctx, office, id, options)
   if (seated.assessment.state === 'CLOSED')
     throw domainError(
       'ASSESSMENT_CLOSED',
@@ -53,11 +58,11 @@ export async function getOpenSeat(ctx: Context, office: Node, id: string, holdin
 }
 
 /**
- * Like `getOpenSeat`, but locks the session and rejects an expert whom the office has stopped waiting for.
+ * Like `getOpenExpertSession`, but locks the session and rejects an expert whom the office has stopped waiting for.
  * @throws DomainError NOT_FOUND, ASSESSMENT_CLOSED, WENT_ON_WITHOUT
  */
-export async function getActing(ctx: Context, office: Node, id: string): Promise<Seated> {
-  const seated = await getOpenSeat(ctx, office, id, { lock: true })
+export async function lockExpertSession(ctx: Context, office: Node, id: string): Promise<ExpertSession> {
+  const seated = await getOpenExpertSession(ctx, office, id, { lock: true })
   if (seated.seat.missed)
     throw domainError(
       'WENT_ON_WITHOUT',
@@ -68,18 +73,19 @@ export async function getActing(ctx: Context, office: Node, id: string): Promise
 }
 
 export const isLive = ({ state }: Pick<Session, 'state'>): boolean => state === 'HOLDING' || state === 'INTERRUPTED'
-export const isOpen = ({ state }: Pick<Session, 'state'>): boolean => state === 'CALIBRATING' || state === 'SETTLED'
-export const leads = ({ session, seat }: Seated): boolean => !seat.missed && (seat.chairs || session.leaderId === seat.accountId)
+export const areMarksRevealed = ({ state }: Pick<Session, 'state'>): boolean => state === 'CALIBRATING' || state === 'SETTLED'
+export const isSessionLeader = ({ session, seat }: ExpertSession): boolean =>
+  !seat.missed && (seat.chairs || session.leaderId === seat.accountId)
 
 /** Returns the seconds that the session has run, excluding interruptions. */
-export const heldSecondsOf = ({ heldSeconds, runningSince }: Session, now: Date): number =>
+export const elapsedSessionSeconds = ({ heldSeconds, runningSince }: Session, now: Date): number =>
   heldSeconds + (runningSince === null ? 0 : Math.max(0, Math.round((now.getTime() - Date.parse(runningSince)) / 1000)))
 
-export const change = (ctx: Context, { county, id }: Session, to: Partial<Session>) =>
+export const updateSession = (ctx: Context, { county, id }: Session, to: Partial<Session>) =>
   ctx.query(update('assessments.session', { county, id }, to))
 
 /** Records an event and an audit row at the assessing organisation, so that they do not appear on the unit's screens. */
-export const happened = (ctx: Context, type: string, { session, assessment }: Sitting): void =>
+export const recordSessionEvent = (ctx: Context, type: string, { session, assessment }: SessionWithAssessment): void =>
   ctx.happened(type, officeOf(assessment), session.id, {
     data: { assessmentId: assessment.id, unitId: session.unitId },
   })
@@ -92,7 +98,11 @@ interface Step {
 }
 
 /** Appends a step to the session's history. The caller must have locked the session. */
-export async function recordStep(ctx: Context, { session, assessment }: Sitting, { id = randomUUID(), ...step }: Step): Promise<void> {
+export async function recordStep(
+  ctx: Context,
+  { session, assessment }: SessionWithAssessment,
+  { id = randomUUID(), ...step }: Step,
+): Promise<void> {
   const { county, id: sessionId } = session
   const { turn } = await ctx.get(
     sql<{ turn: number }>`select count(*)::int + 1 as turn from assessments.step where county = ${county} and session_id = ${sessionId}`,
@@ -101,16 +111,16 @@ export async function recordStep(ctx: Context, { session, assessment }: Sitting,
   await ctx.query(insert('assessments.step', { county, sessionId, id, path: assessment.path, turn, at: ctx.now, byName, ...step }))
 }
 
-export const notBegun = () => domainError('WRONG_STATE', '这场考核会还没有开始。', 'This session has not begun yet.')
+export const sessionNotBegunError = () => domainError('WRONG_STATE', '这场考核会还没有开始。', 'This session has not begun yet.')
 
-function mustBeLive({ session }: Sitting): void {
-  if (session.state === 'WAITING') throw notBegun()
+function assertLive({ session }: SessionWithAssessment): void {
+  if (session.state === 'WAITING') throw sessionNotBegunError()
   if (!isLive(session)) throw domainError('WRONG_STATE', '这场考核会已经结束。', 'This session has ended.')
 }
 
-export function mustLead(seated: Seated): void {
-  mustBeLive(seated)
-  if (!leads(seated))
+export function assertSessionLeader(seated: ExpertSession): void {
+  assertLive(seated)
+  if (!isSessionLeader(seated))
     throw domainError(
       'NOT_LEADING',
       '这一步由组长办。组长不在时，请先按“代为主持”。',
@@ -119,7 +129,7 @@ export function mustLead(seated: Seated): void {
 }
 
 /** The chair may begin at any time from the scheduled day. Other experts may begin only from the start time. */
-function mustBeTime({ session: { startsAt }, assessment, seat }: Seated, now: Date): void {
+function assertCanBegin({ session: { startsAt }, assessment, seat }: ExpertSession, now: Date): void {
   if (assessment.state !== 'PUBLISHED' && assessment.state !== 'BEGUN')
     throw domainError(
       'WRONG_STATE',
@@ -140,16 +150,18 @@ function mustBeTime({ session: { startsAt }, assessment, seat }: Seated, now: Da
 }
 
 /** Opens the video room, which has the session's ID. A room that a host has ended reopens when the session resumes. */
-export const openVideo = (ctx: Context, { session: { id, unitName }, assessment: { organisationId, county, title } }: Sitting) =>
-  openRoom(ctx, { id, at: { id: organisationId, county }, kind: 'session', subjectId: id, title: `${title} · ${unitName}` })
+export const openSessionRoom = (
+  ctx: Context,
+  { session: { id, unitName }, assessment: { organisationId, county, title } }: SessionWithAssessment,
+) => openRoom(ctx, { id, at: { id: organisationId, county }, kind: 'session', subjectId: id, title: `${title} · ${unitName}` })
 
-async function begin(ctx: Context, seated: Seated): Promise<void> {
+async function beginSession(ctx: Context, seated: ExpertSession): Promise<void> {
   const { session, seat } = seated
   // Reload with a lock: the scheme can change until the first session begins.
   const assessment = await getAssessment(ctx, { county: session.county, id: seated.assessment.organisationId }, session.assessmentId, {
     lock: true,
   })
-  mustBeTime({ ...seated, assessment }, ctx.now)
+  assertCanBegin({ ...seated, assessment }, ctx.now)
   if (
     (await ctx.find(sql`select from assessments.session s where county = ${session.county} and id = ${session.id} and ${isVoid}`)) !==
     undefined
@@ -162,20 +174,20 @@ async function begin(ctx: Context, seated: Seated): Promise<void> {
   await ctx.query(sql`
     update assessments.assessment set state = 'BEGUN', version = version + 1
     where county = ${assessment.county} and id = ${assessment.id} and state = 'PUBLISHED'`)
-  const measured = await measure(ctx, assessment, session)
-  await change(ctx, session, { state: 'HOLDING', measured, runningSince: ctx.now.toISOString(), leaderId: seat.accountId })
-  await openVideo(ctx, seated)
-  happened(ctx, 'assessments.session.begun', seated)
+  const measured = await measureUnit(ctx, assessment, session)
+  await updateSession(ctx, session, { state: 'HOLDING', measured, runningSince: ctx.now.toISOString(), leaderId: seat.accountId })
+  await openSessionRoom(ctx, seated)
+  recordSessionEvent(ctx, 'assessments.session.begun', seated)
 }
 
 /**
  * Applies a session step, unless the session is already in the target state. Any expert may interrupt and resume, because the chair's
  * connection may be the one that failed.
  */
-export async function takeStep(
+export async function applySessionStep(
   ctx: Context,
   services: Services,
-  seated: Seated,
+  seated: ExpertSession,
   id: string,
   { kind, reason }: BodyOf<typeof putSessionStep>,
 ): Promise<void> {
@@ -183,41 +195,41 @@ export async function takeStep(
   const before = await ctx.find(
     sql<{ kind: string }>`select kind from assessments.step where county = ${session.county} and session_id = ${session.id} and id = ${id}`,
   )
-  const isSo = {
+  const alreadyApplied = {
     BEGIN: isLive(session),
     INTERRUPT: session.state === 'INTERRUPTED',
     RESUME: session.state === 'HOLDING',
     END: !isLive(session) && session.state !== 'WAITING',
-    LEAD: leads(seated),
+    LEAD: isSessionLeader(seated),
   }
-  if (checkIdempotency(before, { kind }, {}) !== undefined || isSo[kind]) return
-  if (kind !== 'BEGIN' || session.state !== 'WAITING') mustBeLive(seated)
-  if (kind === 'END') mustLead(seated)
+  if (checkIdempotency(before, { kind }, {}) !== undefined || alreadyApplied[kind]) return
+  if (kind !== 'BEGIN' || session.state !== 'WAITING') assertLive(seated)
+  if (kind === 'END') assertSessionLeader(seated)
   await recordStep(ctx, seated, { id, kind, reason })
-  const stopped = { heldSeconds: heldSecondsOf(session, ctx.now), runningSince: null }
+  const stopped = { heldSeconds: elapsedSessionSeconds(session, ctx.now), runningSince: null }
   switch (kind) {
     case 'BEGIN':
-      return begin(ctx, seated)
+      return beginSession(ctx, seated)
     case 'INTERRUPT':
-      await change(ctx, session, { state: 'INTERRUPTED', ...stopped })
-      return happened(ctx, 'assessments.session.interrupted', seated)
+      await updateSession(ctx, session, { state: 'INTERRUPTED', ...stopped })
+      return recordSessionEvent(ctx, 'assessments.session.interrupted', seated)
     case 'RESUME':
-      await change(ctx, session, { state: 'HOLDING', runningSince: ctx.now.toISOString() })
-      await openVideo(ctx, seated)
-      return happened(ctx, 'assessments.session.resumed', seated)
+      await updateSession(ctx, session, { state: 'HOLDING', runningSince: ctx.now.toISOString() })
+      await openSessionRoom(ctx, seated)
+      return recordSessionEvent(ctx, 'assessments.session.resumed', seated)
     case 'LEAD':
-      await change(ctx, session, { leaderId: seat.accountId })
-      return happened(ctx, 'assessments.session.led', seated)
+      await updateSession(ctx, session, { leaderId: seat.accountId })
+      return recordSessionEvent(ctx, 'assessments.session.led', seated)
     case 'END':
-      await change(ctx, session, { state: 'SCORING', item: null, ...stopped })
+      await updateSession(ctx, session, { state: 'SCORING', item: null, ...stopped })
       await closeRoom(ctx, services, session.id)
-      happened(ctx, 'assessments.session.ended', seated)
-      return openWhenAllGave(ctx, { ...seated, session: { ...session, state: 'SCORING' } })
+      recordSessionEvent(ctx, 'assessments.session.ended', seated)
+      return revealMarksIfComplete(ctx, { ...seated, session: { ...session, state: 'SCORING' } })
   }
 }
 
 /** @throws DomainError INVALID */
-export function getIndicator({ assessment }: Sitting, code: string, path = 'body.code') {
+export function getIndicator({ assessment }: SessionWithAssessment, code: string, path = 'body.code') {
   const found = assessment.scheme.indicators.find((each) => each.code === code && each.kind !== 'GROUP')
   if (found === undefined) throw validationError('INVALID', path, `方案里没有指标 ${code}。`, `The scheme has no indicator ${code}.`)
   return found
@@ -227,32 +239,39 @@ export function getIndicator({ assessment }: Sitting, code: string, path = 'body
  * Sets the current agenda item. The first item ends the reading and calls the unit, unless a representative has already joined. The item is
  * also posted in the room, for participants who joined through the call.
  */
-export async function turnTo(ctx: Context, services: Services, seated: Seated, { code }: BodyOf<typeof putSessionItem>): Promise<void> {
-  mustLead(seated)
+export async function setAgendaItem(
+  ctx: Context,
+  services: Services,
+  seated: ExpertSession,
+  { code }: BodyOf<typeof putSessionItem>,
+): Promise<void> {
+  assertSessionLeader(seated)
   const { id, item, unitId, unitName } = seated.session
   const { name } = getIndicator(seated, code)
   if (item === code) return
-  await change(ctx, seated.session, { item: code })
+  await updateSession(ctx, seated.session, { item: code })
   if ((await findRoom(ctx, id))?.endedAt !== null) return
-  await sayInRoom(ctx, services, id, { zh: `现在谈：${name}`, en: `We turn to: ${name}` })
+  await postRoomAnnouncement(ctx, services, id, { zh: `现在谈：${name}`, en: `We turn to: ${name}` })
   if (item !== null) return
-  const theirs = await peopleOfUnit(ctx, unitId)
-  const hasCome = (await peopleOf(ctx, id)).some(({ accountId, here }) => here && theirs.includes(accountId ?? ''))
-  if (!hasCome) await ring(ctx, services, id, theirs, unitName)
+  const unitAccountIds = await listUnitAccounts(ctx, unitId)
+  const hasJoined = (await listRoomParticipants(ctx, id)).some(({ accountId, here }) => here && unitAccountIds.includes(accountId ?? ''))
+  if (!hasJoined) await ringAccounts(ctx, services, id, unitAccountIds, unitName)
 }
 
 /** Returns true if all awaited experts have submitted and there are enough scores. */
-async function allGave(ctx: Context, { session, assessment }: Sitting): Promise<boolean> {
-  const given = new Set((await scoresThatCount(ctx, session)).map(({ accountId }) => accountId))
-  const awaited = (await seatsOf(ctx, session)).filter((seat) => seat.recusedAt === null && !seat.missed && !given.has(seat.accountId))
-  return awaited.length === 0 && given.size >= leastScores(whenOf(assessment))
+async function allSubmitted(ctx: Context, { session, assessment }: SessionWithAssessment): Promise<boolean> {
+  const given = new Set((await listValidScores(ctx, session)).map(({ accountId }) => accountId))
+  const awaited = (await listSessionSeats(ctx, session)).filter(
+    (seat) => seat.recusedAt === null && !seat.missed && !given.has(seat.accountId),
+  )
+  return awaited.length === 0 && given.size >= minPanelScores(assessmentRuleContext(assessment))
 }
 
-export async function openWhenAllGave(ctx: Context, sitting: Sitting): Promise<void> {
-  if (sitting.session.state !== 'SCORING' || !(await allGave(ctx, sitting))) return
-  await change(ctx, sitting.session, { state: 'CALIBRATING' })
+export async function revealMarksIfComplete(ctx: Context, sitting: SessionWithAssessment): Promise<void> {
+  if (sitting.session.state !== 'SCORING' || !(await allSubmitted(ctx, sitting))) return
+  await updateSession(ctx, sitting.session, { state: 'CALIBRATING' })
   await recordStep(ctx, sitting, { kind: 'OPEN' })
-  happened(ctx, 'assessments.session.opened', sitting)
+  recordSessionEvent(ctx, 'assessments.session.opened', sitting)
 }
 
 /**
@@ -261,7 +280,7 @@ export async function openWhenAllGave(ctx: Context, sitting: Sitting): Promise<v
  * `assessments.session.reopened` if the session was SETTLED.
  * @throws DomainError ASSESSMENT_CLOSED
  */
-export async function panelChanged(ctx: Context, { county, id }: Pick<Session, 'county' | 'id'>): Promise<void> {
+export async function handlePanelChange(ctx: Context, { county, id }: Pick<Session, 'county' | 'id'>): Promise<void> {
   const session = await ctx.get(sql<Session>`select * from assessments.session where county = ${county} and id = ${id} for no key update`)
   const sitting = { session, assessment: await assessmentOf(ctx, session) }
   if (sitting.assessment.state === 'CLOSED')
@@ -270,8 +289,8 @@ export async function panelChanged(ctx: Context, { county, id }: Pick<Session, '
       '这次考核已经结束，专家组不能再变。',
       'This assessment is closed, and its panels no longer change.',
     )
-  if (!isOpen(session)) return openWhenAllGave(ctx, sitting)
-  await change(ctx, session, { state: (await allGave(ctx, sitting)) ? 'CALIBRATING' : 'SCORING' })
+  if (!areMarksRevealed(session)) return revealMarksIfComplete(ctx, sitting)
+  await updateSession(ctx, session, { state: (await allSubmitted(ctx, sitting)) ? 'CALIBRATING' : 'SCORING' })
   await recordStep(ctx, sitting, { kind: 'REOPEN' })
-  if (session.state === 'SETTLED') happened(ctx, 'assessments.session.reopened', sitting)
+  if (session.state === 'SETTLED') recordSessionEvent(ctx, 'assessments.session.reopened', sitting)
 }

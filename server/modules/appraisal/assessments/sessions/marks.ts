@@ -4,26 +4,34 @@ import { isDeepStrictEqual } from 'node:util'
 import type { BodyOf } from '#contract/operation'
 import type { giveMarks, putPad, putSessionNote } from '#contract/appraisal/sessions'
 import { domainError, type Context, insert, put, checkIdempotency, sql, validationError } from '#platform'
-import { type Given, isExtreme } from '#rules'
-import { getIndicator, happened, notBegun, openWhenAllGave, type Seated, type Sitting } from './lifecycle.ts'
+import { type ScoreSubmission, isExtremeMark } from '#rules'
+import {
+  getIndicator,
+  recordSessionEvent,
+  sessionNotBegunError,
+  revealMarksIfComplete,
+  type ExpertSession,
+  type SessionWithAssessment,
+} from './lifecycle.ts'
 
-const mostNotes = 300
+const maxNotes = 300
 
 /** The indicators that the panel marks. */
-export const marked = ({ assessment }: Sitting) => assessment.scheme.indicators.filter(({ kind }) => kind === 'RUBRIC')
+export const rubricIndicators = ({ assessment }: SessionWithAssessment) =>
+  assessment.scheme.indicators.filter(({ kind }) => kind === 'RUBRIC')
 
 /** @throws DomainError INVALID */
-export function mustBeMarked(sitting: Sitting, code: string, path: string): void {
+export function assertRubricIndicator(sitting: SessionWithAssessment, code: string, path: string): void {
   const { kind, name } = getIndicator(sitting, code, path)
   if (kind !== 'RUBRIC') throw validationError('INVALID', path, `“${name}”不由专家评分。`, `“${name}” is not marked by the panel.`)
 }
 
 /** SQL: the rows of this expert in this session. */
-export const ofSeat = ({ session, seat }: Seated) =>
+export const matchesSeat = ({ session, seat }: ExpertSession) =>
   sql`county = ${session.county} and session_id = ${session.id} and account_id = ${seat.accountId}`
 
 /** The columns that identify a row's owner and its row-level security path. */
-export const seatColumns = ({ session, assessment, seat }: Seated) => ({
+export const seatColumns = ({ session, assessment, seat }: ExpertSession) => ({
   county: session.county,
   sessionId: session.id,
   accountId: seat.accountId,
@@ -31,32 +39,37 @@ export const seatColumns = ({ session, assessment, seat }: Seated) => ({
 })
 
 /** Lists the revisions of this expert's score, oldest first. */
-export const listOwnTurns = (ctx: Context, seated: Seated) =>
-  ctx.query(sql<Given & { id: string }>`select id, marks, reasons from assessments.score where ${ofSeat(seated)} order by turn`)
+export const listOwnScoreRevisions = (ctx: Context, seated: ExpertSession) =>
+  ctx.query(
+    sql<ScoreSubmission & { id: string }>`select id, marks, reasons from assessments.score where ${matchesSeat(seated)} order by turn`,
+  )
 
-export const readPad = async (ctx: Context, seated: Seated): Promise<Given> =>
-  (await ctx.find(sql<Given>`select marks, reasons from assessments.pad where ${ofSeat(seated)}`)) ?? { marks: {}, reasons: {} }
+export const readDraftMarks = async (ctx: Context, seated: ExpertSession): Promise<ScoreSubmission> =>
+  (await ctx.find(sql<ScoreSubmission>`select marks, reasons from assessments.pad where ${matchesSeat(seated)}`)) ?? {
+    marks: {},
+    reasons: {},
+  }
 
-const alreadyGiven = () =>
+const alreadySubmittedError = () =>
   domainError(
     'ALREADY_GIVEN',
     '您已经提交了评分，提交后不能再改。等大家都交齐，可以在合议时写明理由调整。',
     'You have given your marks, and they cannot be changed. Once all have given theirs, you may change one in calibration, with a reason.',
   )
 
-function mustFit(seated: Seated, written: Record<'marks' | 'reasons', object>): void {
-  if (seated.session.state === 'WAITING') throw notBegun()
+function assertValidMarks(seated: ExpertSession, input: Record<'marks' | 'reasons', object>): void {
+  if (seated.session.state === 'WAITING') throw sessionNotBegunError()
   for (const part of ['marks', 'reasons'] as const)
-    for (const code of Object.keys(written[part])) mustBeMarked(seated, code, `body.${part}.${code}`)
+    for (const code of Object.keys(input[part])) assertRubricIndicator(seated, code, `body.${part}.${code}`)
 }
 
 const withoutEmpty = <T>(all: Readonly<Record<string, T | null>>): Record<string, T> =>
   Object.fromEntries(Object.entries(all).filter((entry): entry is [string, T] => entry[1] !== null && String(entry[1]).trim() !== ''))
 
-export async function keepPad(ctx: Context, seated: Seated, changes: BodyOf<typeof putPad>): Promise<Given> {
-  mustFit(seated, changes)
-  if ((await listOwnTurns(ctx, seated)).length > 0) throw alreadyGiven()
-  const before = await readPad(ctx, seated)
+export async function saveDraftMarks(ctx: Context, seated: ExpertSession, changes: BodyOf<typeof putPad>): Promise<ScoreSubmission> {
+  assertValidMarks(seated, changes)
+  if ((await listOwnScoreRevisions(ctx, seated)).length > 0) throw alreadySubmittedError()
+  const before = await readDraftMarks(ctx, seated)
   const pad = {
     marks: withoutEmpty({ ...before.marks, ...changes.marks }),
     reasons: withoutEmpty({ ...before.reasons, ...changes.reasons }),
@@ -66,19 +79,19 @@ export async function keepPad(ctx: Context, seated: Seated, changes: BodyOf<type
 }
 
 /** Submits the expert's marks. Resending the same marks from any device has no effect; different marks are rejected. */
-export async function give(ctx: Context, seated: Seated, body: BodyOf<typeof giveMarks>): Promise<void> {
-  mustFit(seated, body)
+export async function submitMarks(ctx: Context, seated: ExpertSession, body: BodyOf<typeof giveMarks>): Promise<void> {
+  assertValidMarks(seated, body)
   const { marks } = body
   const reasons = withoutEmpty(body.reasons)
-  const [first] = await listOwnTurns(ctx, seated)
+  const [first] = await listOwnScoreRevisions(ctx, seated)
   if (first !== undefined) {
     if (isDeepStrictEqual([first.marks, first.reasons], [{ ...marks }, reasons])) return
-    throw alreadyGiven()
+    throw alreadySubmittedError()
   }
-  for (const { code, name } of marked(seated)) {
+  for (const { code, name } of rubricIndicators(seated)) {
     const mark = marks[code]
     if (mark === undefined) throw validationError('INVALID', `body.marks.${code}`, `“${name}”还没有评分。`, `“${name}” has no mark yet.`)
-    if (isExtreme(mark) && reasons[code] === undefined)
+    if (isExtremeMark(mark) && reasons[code] === undefined)
       throw validationError(
         'REASON_NEEDED',
         `body.reasons.${code}`,
@@ -87,28 +100,33 @@ export async function give(ctx: Context, seated: Seated, body: BodyOf<typeof giv
       )
   }
   await ctx.query(insert('assessments.score', { ...seatColumns(seated), id: randomUUID(), turn: 1, marks, reasons, givenAt: ctx.now }))
-  await ctx.query(sql`delete from assessments.pad where ${ofSeat(seated)}`)
-  happened(ctx, 'assessments.marks.given', seated)
-  await openWhenAllGave(ctx, seated)
+  await ctx.query(sql`delete from assessments.pad where ${matchesSeat(seated)}`)
+  recordSessionEvent(ctx, 'assessments.marks.given', seated)
+  await revealMarksIfComplete(ctx, seated)
 }
 
-export async function takeNote(ctx: Context, seated: Seated, id: string, { code, text, at }: BodyOf<typeof putSessionNote>): Promise<void> {
-  const whose = seatColumns(seated)
+export async function addSessionNote(
+  ctx: Context,
+  seated: ExpertSession,
+  id: string,
+  { code, text, at }: BodyOf<typeof putSessionNote>,
+): Promise<void> {
+  const owner = seatColumns(seated)
   const before = await ctx.find(sql<{ accountId: string; code: string | null; text: string }>`
-    select account_id, code, text from assessments.note where county = ${whose.county} and session_id = ${whose.sessionId} and id = ${id}`)
-  if (checkIdempotency(before, { accountId: whose.accountId }, { code, text }) !== undefined) return
+    select account_id, code, text from assessments.note where county = ${owner.county} and session_id = ${owner.sessionId} and id = ${id}`)
+  if (checkIdempotency(before, { accountId: owner.accountId }, { code, text }) !== undefined) return
   if (code !== null) getIndicator(seated, code)
-  if ((await ctx.find(sql`select from assessments.note where ${ofSeat(seated)} offset ${mostNotes - 1} limit 1`)) !== undefined)
-    throw domainError('TOO_MANY_NOTES', `一场考核会最多记${mostNotes}条笔记。`, `A session takes ${mostNotes} notes of one expert at most.`)
+  if ((await ctx.find(sql`select from assessments.note where ${matchesSeat(seated)} offset ${maxNotes - 1} limit 1`)) !== undefined)
+    throw domainError('TOO_MANY_NOTES', `一场考核会最多记${maxNotes}条笔记。`, `A session takes ${maxNotes} notes of one expert at most.`)
   const begun = new Date(Math.min(at === undefined ? Infinity : Date.parse(at), ctx.now.getTime()))
-  await ctx.query(insert('assessments.note', { ...whose, id, code, text, at: begun }))
+  await ctx.query(insert('assessments.note', { ...owner, id, code, text, at: begun }))
 }
 
 /**
  * Lists the expert's own notes, oldest first.
  * @param areOpen also include the notes of other experts who are not recused
  */
-export const listNotes = (ctx: Context, { session, seat }: Seated, areOpen: boolean) =>
+export const listNotes = (ctx: Context, { session, seat }: ExpertSession, areOpen: boolean) =>
   ctx.query(sql<{ id: string; name: string; isOwn: boolean; code: string | null; text: string; at: string }>`
     select n.id, e.name, n.account_id = ${seat.accountId} as is_own, n.code, n.text, n.at
     from assessments.note n join assessments.seat e using (county, session_id, account_id)

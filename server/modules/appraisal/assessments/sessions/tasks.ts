@@ -1,24 +1,32 @@
 /** Session tasks on the Today (今天) page of experts, units and the office. */
 import { holds } from '#contract/roles'
-import { type Context, fewNames, type Node, type LocalizedText, sql, type Task } from '#platform'
-import { clockOf, dayOf, leastScores } from '#rules'
-import { panelOf, settles } from './calibration.ts'
-import { isLive, type Seated, type Sitting } from './lifecycle.ts'
-import { assessmentOf, isVoid, listHeld, type Seat, type Session, sessionsOf, whenOf } from '../read.ts'
+import { type Context, formatNameList, type Node, type LocalizedText, sql, type Task } from '#platform'
+import { formatShanghaiTime, dayOf, minPanelScores } from '#rules'
+import { listPanellists, canSettleMarks } from './calibration.ts'
+import { isLive, type ExpertSession, type SessionWithAssessment } from './lifecycle.ts'
+import {
+  assessmentOf,
+  isVoid,
+  listOfficeAssessments,
+  type Seat,
+  type Session,
+  listAssessmentSessions,
+  assessmentRuleContext,
+} from '../read.ts'
 
-type Said = Pick<Task, 'title' | 'note' | 'act'> & Partial<Pick<Task, 'due' | 'time' | 'href'>> & { what: string }
+type TaskSpec = Pick<Task, 'title' | 'note' | 'act'> & Partial<Pick<Task, 'due' | 'time' | 'href'>> & { what: string }
 
-const say = (zh: string, en: string): LocalizedText => ({ zh, en })
+const localized = (zh: string, en: string): LocalizedText => ({ zh, en })
 
-function untilStart({ startsAt }: Session, laterMinutes = 0) {
+function dueAtStart({ startsAt }: Session, laterMinutes = 0) {
   if (startsAt === null) return {}
   const moment = Date.parse(startsAt) + laterMinutes * 60_000
-  return { due: dayOf(new Date(moment)), time: clockOf(moment) }
+  return { due: dayOf(new Date(moment)), time: formatShanghaiTime(moment) }
 }
 
 /** Lists the caller's sessions in open assessments, by start time. `gave` is true once the caller has submitted marks. */
-export async function listSeated(ctx: Context, office: Node): Promise<(Seated & { gave: boolean })[]> {
-  const open = (await listHeld(ctx, office)).filter(({ state }) => state !== 'CLOSED')
+export async function listExpertSessions(ctx: Context, office: Node): Promise<(ExpertSession & { gave: boolean })[]> {
+  const open = (await listOfficeAssessments(ctx, office)).filter(({ state }) => state !== 'CLOSED')
   const rows = await ctx.query(sql<Session & Seat & { gave: boolean }>`
     select s.*, e.account_id, e.name, e.chairs, e.recused_at, e.missed,
       exists (select from assessments.score g where g.county = e.county and g.session_id = e.session_id and g.account_id = e.account_id) as gave
@@ -30,43 +38,43 @@ export async function listSeated(ctx: Context, office: Node): Promise<(Seated & 
   )
 }
 
-async function ofExpert(ctx: Context, seated: Seated & { gave: boolean }): Promise<Said | undefined> {
+async function expertTask(ctx: Context, seated: ExpertSession & { gave: boolean }): Promise<TaskSpec | undefined> {
   const { session, seat, gave } = seated
   const unit = session.unitName
   if (seat.missed || session.state === 'SETTLED') return undefined
   if (session.state === 'WAITING' || isLive(session))
     return {
       what: 'hold',
-      title: say(`考核${unit}`, `Assess ${unit}`),
+      title: localized(`考核${unit}`, `Assess ${unit}`),
       note: isLive(session)
-        ? say('考核会已经开始。', 'The session has begun.')
-        : say('议程、记录和评分表都在里面。', 'Agenda, records and your pad are inside.'),
-      act: say('进入考核会', 'Enter'),
+        ? localized('考核会已经开始。', 'The session has begun.')
+        : localized('议程、记录和评分表都在里面。', 'Agenda, records and your pad are inside.'),
+      act: localized('进入考核会', 'Enter'),
       // Once the session has begun, the task is due at its end, so it does not show as late.
-      ...untilStart(session, isLive(session) ? (session.minutes ?? 0) : 0),
+      ...dueAtStart(session, isLive(session) ? (session.minutes ?? 0) : 0),
     }
   if (!gave)
     return {
       what: 'give',
-      title: say(`给${unit}评分`, `Give your marks for ${unit}`),
-      note: say('大家都交齐之前，谁也看不到您的评分。', 'Nobody sees them before all have given theirs.'),
-      act: say('去评分', 'Give marks'),
+      title: localized(`给${unit}评分`, `Give your marks for ${unit}`),
+      note: localized('大家都交齐之前，谁也看不到您的评分。', 'Nobody sees them before all have given theirs.'),
+      act: localized('去评分', 'Give marks'),
     }
   if (session.state !== 'CALIBRATING') return undefined
-  const panel = await panelOf(ctx, seated)
+  const panel = await listPanellists(ctx, seated)
   if (panel.some(({ accountId, owes }) => owes && accountId === seat.accountId))
     return {
       what: 'explain',
-      title: say(`说明给${unit}评分的理由`, `Give a reason for a mark of ${unit}`),
-      note: say('有一项与其他专家相差较大：可以坚持，也可以调整。', 'It lies far from the others: keep it or change it.'),
-      act: say('去合议', 'Calibrate'),
+      title: localized(`说明给${unit}评分的理由`, `Give a reason for a mark of ${unit}`),
+      note: localized('有一项与其他专家相差较大：可以坚持，也可以调整。', 'It lies far from the others: keep it or change it.'),
+      act: localized('去合议', 'Calibrate'),
     }
-  if (!settles(seat, panel) || panel.some(({ owes }) => owes)) return undefined
+  if (!canSettleMarks(seat, panel) || panel.some(({ owes }) => owes)) return undefined
   return {
     what: 'settle',
-    title: say(`确定${unit}的评分`, `Settle the marks of ${unit}`),
-    note: say('评分已交齐，该说明的都已说明。', 'All have given their marks and their reasons.'),
-    act: say('去确定', 'Settle'),
+    title: localized(`确定${unit}的评分`, `Settle the marks of ${unit}`),
+    note: localized('评分已交齐，该说明的都已说明。', 'All have given their marks and their reasons.'),
+    act: localized('去确定', 'Settle'),
   }
 }
 
@@ -74,42 +82,45 @@ async function ofExpert(ctx: Context, seated: Seated & { gave: boolean }): Promi
  * A panel should end, score and settle on the session's day. Until that day is over, the office gets a task only if there are enough marks
  * to continue without the awaited experts.
  */
-async function ofOffice(ctx: Context, sitting: Sitting): Promise<Said | undefined> {
+async function officeTask(ctx: Context, sitting: SessionWithAssessment): Promise<TaskSpec | undefined> {
   const { session, assessment } = sitting
-  const [unit, act] = [session.unitName, say('去看看', 'Look')]
+  const [unit, act] = [session.unitName, localized('去看看', 'Look')]
   const isOverdue = session.startsAt !== null && dayOf(new Date(session.startsAt)) < dayOf(ctx.now)
   if (isLive(session)) {
-    const title = say(`${unit}的考核会还没有结束`, `The session of ${unit} was not ended`)
-    const note = say(
+    const title = localized(`${unit}的考核会还没有结束`, `The session of ${unit} was not ended`)
+    const note = localized(
       '请联系专家组。组长不在的，别的专家可以代为主持。',
       'Speak to its panel. If the chair is away, another expert takes the lead.',
     )
     return isOverdue ? { what: 'await', title, note, act } : undefined
   }
-  const panel = await panelOf(ctx, sitting)
+  const panel = await listPanellists(ctx, sitting)
   const owing = panel.filter(({ owes }) => owes)
   const settling =
-    isOverdue && session.state === 'CALIBRATING' ? panel.filter((seat) => seat.standing === 'GIVEN' && settles(seat, panel)) : []
+    isOverdue && session.state === 'CALIBRATING' ? panel.filter((seat) => seat.standing === 'GIVEN' && canSettleMarks(seat, panel)) : []
   const awaited = (owing.length > 0 ? owing : settling).map(({ name }) => name)
-  const areEnough = panel.filter(({ standing }) => standing === 'GIVEN').length >= leastScores(whenOf(assessment))
+  const areEnough = panel.filter(({ standing }) => standing === 'GIVEN').length >= minPanelScores(assessmentRuleContext(assessment))
   if (awaited.length === 0 || !(areEnough || isOverdue)) return undefined
-  const { zh, en } = fewNames(awaited)
-  const said = { what: 'await', title: say(`${unit}的评分还在等${zh}`, `The marks of ${unit} wait for ${en}`), act }
+  const { zh, en } = formatNameList(awaited)
+  const spec = { what: 'await', title: localized(`${unit}的评分还在等${zh}`, `The marks of ${unit} wait for ${en}`), act }
   if (areEnough)
-    return { ...said, note: say('联系不上的，可以写明原因不再等待。', 'If they cannot be reached, go on without them, with a reason.') }
-  const note = say('联系不上的，登记为不参加，由别人递补。', 'If they cannot be reached, note that they leave: another is drawn.')
-  return { ...said, note, href: `/console/panels?assessment=${assessment.id}` }
+    return {
+      ...spec,
+      note: localized('联系不上的，可以写明原因不再等待。', 'If they cannot be reached, go on without them, with a reason.'),
+    }
+  const note = localized('联系不上的，登记为不参加，由别人递补。', 'If they cannot be reached, note that they leave: another is drawn.')
+  return { ...spec, note, href: `/console/panels?assessment=${assessment.id}` }
 }
 
-async function ofUnit(ctx: Context, session: Session): Promise<Said> {
+async function unitTask(ctx: Context, session: Session): Promise<TaskSpec> {
   const { title } = await assessmentOf(ctx, session)
   return {
     what: 'join',
-    title: say(`${title}：考核会开始了`, `${title}: your session has begun`),
-    note: say('按一下就进入视频，不用准备材料。', 'One tap joins the video. There is nothing to prepare.'),
-    act: say('进入视频', 'Join'),
+    title: localized(`${title}：考核会开始了`, `${title}: your session has begun`),
+    note: localized('按一下就进入视频，不用准备材料。', 'One tap joins the video. There is nothing to prepare.'),
+    act: localized('进入视频', 'Join'),
     // The unit joins when the reading is over.
-    ...untilStart(session, session.readingMinutes),
+    ...dueAtStart(session, session.readingMinutes),
   }
 }
 
@@ -118,31 +129,33 @@ export async function sessionTasks(ctx: Context): Promise<Task[]> {
   if (post === null) return []
   const { node, role } = post
   const tasks: Task[] = []
-  const add = ({ id }: Session, href: string, said: Said | undefined) => {
-    if (said === undefined) return
-    const { what, ...rest } = said
+  const add = ({ id }: Session, href: string, spec: TaskSpec | undefined) => {
+    if (spec === undefined) return
+    const { what, ...rest } = spec
     tasks.push({ key: `session:${id}:${what}`, kind: `assessments.${what}`, href, postId: post.id, since: null, due: null, ...rest })
   }
   if (holds(role, 'score:assessment', true)) {
-    const all = await listSeated(ctx, node)
+    const all = await listExpertSessions(ctx, node)
     // Of the sessions not yet begun, show the missed ones, and the next one if its day has come.
     const due = all.filter(
       ({ session: { state, startsAt } }) => state === 'WAITING' && startsAt !== null && dayOf(new Date(startsAt)) <= dayOf(ctx.now),
     )
     const next = due.findIndex(({ session }) => Date.parse(session.startsAt ?? '') + (session.minutes ?? 0) * 60_000 > ctx.now.getTime())
-    const shown = next < 0 ? due : due.slice(0, next + 1)
-    for (const seated of all.filter((each) => each.session.state !== 'WAITING' || shown.includes(each)))
-      add(seated.session, `/sessions/${seated.session.id}`, await ofExpert(ctx, seated))
+    const visible = next < 0 ? due : due.slice(0, next + 1)
+    for (const seated of all.filter((each) => each.session.state !== 'WAITING' || visible.includes(each)))
+      add(seated.session, `/sessions/${seated.session.id}`, await expertTask(ctx, seated))
   }
   if (holds(role, 'answer:assessment', true)) {
     const own = await ctx.query(
       sql<Session>`select * from assessments.session where unit_id = ${node.id} and state in ('HOLDING', 'INTERRUPTED')`,
     )
-    for (const session of own) add(session, `/assessed/${session.id}?join=yes`, await ofUnit(ctx, session))
+    for (const session of own) add(session, `/assessed/${session.id}?join=yes`, await unitTask(ctx, session))
   }
   if (holds(role, 'run:assessment', true))
-    for (const assessment of (await listHeld(ctx, node)).filter(({ state }) => state === 'BEGUN'))
-      for (const session of (await sessionsOf(ctx, assessment)).filter(({ state }) => state !== 'WAITING' && state !== 'SETTLED'))
-        add(session, `/console/scores?assessment=${assessment.id}&session=${session.id}`, await ofOffice(ctx, { session, assessment }))
+    for (const assessment of (await listOfficeAssessments(ctx, node)).filter(({ state }) => state === 'BEGUN'))
+      for (const session of (await listAssessmentSessions(ctx, assessment)).filter(
+        ({ state }) => state !== 'WAITING' && state !== 'SETTLED',
+      ))
+        add(session, `/console/scores?assessment=${assessment.id}&session=${session.id}`, await officeTask(ctx, { session, assessment }))
   return tasks
 }

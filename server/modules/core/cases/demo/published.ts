@@ -4,7 +4,7 @@
  */
 import { demoId } from '#modules/directory/organisations'
 import { addDays } from '#rules'
-import type { Told } from './told.ts'
+import type { DemoCase } from './demoCase.ts'
 
 const border = demoId('branch', '隔界村')
 const community = demoId('village', '532301102006')
@@ -12,21 +12,21 @@ const committee = (area: string) => demoId('committee', area)
 const pass = { verdict: 'PASS' }
 
 /** Builds one passed editorial review step per reviewer, all dated `daysAgo`. */
-const read = (readers: readonly string[], daysAgo: number): Told['steps'] =>
+const reviewSteps = (reviewers: readonly string[], daysAgo: number): DemoCase['steps'] =>
   (['first', 'second', 'final'] as const).flatMap((step, n) => {
-    const [name] = readers.slice(n, n + 1)
+    const [name] = reviewers.slice(n, n + 1)
     return name === undefined ? [] : [[step, step === 'final' ? 'head' : 'staff', name, daysAgo, pass] as const]
   })
 
 const article = (
   at: string,
-  [writer = '', ...readers]: readonly string[],
+  [writer = '', ...reviewers]: readonly string[],
   daysAgo: number,
   content: { title: string; column: string; text: string; reach?: string },
-): Told => ({
+): DemoCase => ({
   procedure: 'article',
   at,
-  steps: [['open', 'staff', writer, daysAgo, { reach: 'EVERYBODY', ...content }], ...read(readers, daysAgo)],
+  steps: [['open', 'staff', writer, daysAgo, { reach: 'EVERYBODY', ...content }], ...reviewSteps(reviewers, daysAgo)],
 })
 
 /** Builds a film case. It starts twelve days earlier for each person after the maker, who delivers the film the day before the reviews. */
@@ -36,29 +36,29 @@ const film = (
   daysAgo: number,
   topic: { title: string; kind: string; languages: string[]; about: string },
   licence?: { owner: string; licence: string; days: number },
-): Told => {
-  const [maker = '', head, ...readers] = people
+): DemoCase => {
+  const [maker = '', head, ...reviewers] = people
   const began = daysAgo + 12 * (people.length - 1)
   const cut = { minutes: 15, where: `片库 ${topic.title}`, reach: 'EVERYBODY' }
   const rights =
-    ({ days, ...said }: NonNullable<typeof licence>) =>
-    (today: string) => ({ ...said, ends: addDays(today, days), agreed: true })
+    ({ days, ...fields }: NonNullable<typeof licence>) =>
+    (today: string) => ({ ...fields, ends: addDays(today, days), agreed: true })
   return {
     procedure: 'film',
     at,
     steps: [
       ['open', 'staff', maker, began, topic],
       ...(head === undefined ? [] : [['approve', 'head', head, began - 12, (today: string) => ({ readyOn: addDays(today, 12) })] as const]),
-      ...(readers.length === 0 ? [] : [['deliver', 'staff', maker, daysAgo + 1, cut] as const]),
-      ...read(readers, daysAgo),
-      ...(licence === undefined ? [] : [['release', 'staff', readers[0] ?? '', daysAgo, rights(licence)] as const]),
+      ...(reviewers.length === 0 ? [] : [['deliver', 'staff', maker, daysAgo + 1, cut] as const]),
+      ...reviewSteps(reviewers, daysAgo),
+      ...(licence === undefined ? [] : [['release', 'staff', reviewers[0] ?? '', daysAgo, rights(licence)] as const]),
     ],
   }
 }
 
-const centre = ['段晓梅', '李文山', '和丽华', '赵永昌', '李文山'] as const
+const centreStaff = ['段晓梅', '李文山', '和丽华', '赵永昌', '李文山'] as const
 
-export const published: readonly Told[] = [
+export const publicationCases: readonly DemoCase[] = [
   article(border, ['白云芬'], 0, {
     title: '雨后巡边，这三段路绕着走',
     column: 'DAILY',
@@ -97,7 +97,7 @@ export const published: readonly Told[] = [
   }),
   film(
     committee('530000000000'),
-    centre,
+    centreStaff,
     1,
     {
       title: '开好一次支部党员大会',
@@ -109,7 +109,7 @@ export const published: readonly Told[] = [
   ),
   film(
     committee('530000000000'),
-    centre,
+    centreStaff,
     2,
     {
       title: '界碑旁的党小组',
@@ -121,7 +121,7 @@ export const published: readonly Told[] = [
   ),
   film(
     committee('530000000000'),
-    centre,
+    centreStaff,
     4,
     {
       title: '议事会怎么把停车位议出来的',

@@ -3,48 +3,58 @@ import { findPlaces } from '#modules/directory/agencies'
 import { rosterOf } from '#modules/directory/members'
 import { demoId } from '#modules/directory/organisations'
 import type { Context, Services } from '#platform'
-import { filled } from '#procedures'
+import { withDerivedAnswers } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { addDays, dayOf } from '#rules'
-import { consequencesOf } from '../workflow/stepHooks.ts'
-import { burden } from './burden.ts'
-import { command, onDuty } from './command.ts'
-import { community } from './community.ts'
-import { openness } from './openness.ts'
-import { published } from './published.ts'
-import { services as served } from './services.ts'
-import { talents } from './talents.ts'
-import { type Told, toldId } from './told.ts'
-import { training } from './training.ts'
-import { visits } from './visits.ts'
-import { openWithPast, type Past } from '../open.ts'
+import { findStepHooks } from '../workflow/stepHooks.ts'
+import { reportingCases } from './reporting.ts'
+import { dispatchCases, dutyAccounts } from './dispatch.ts'
+import { communityCases } from './community.ts'
+import { disclosureCases } from './disclosures.ts'
+import { publicationCases } from './published.ts'
+import { serviceCases as served } from './services.ts'
+import { talentCases } from './talents.ts'
+import { type DemoCase, demoCaseId } from './demoCase.ts'
+import { trainingCases } from './training.ts'
+import { visitCases } from './visits.ts'
+import { createCaseWithHistory, type PastStep } from '../open.ts'
 
-const all: readonly Told[] = [...openness, ...published, ...training, ...visits, ...command, ...burden, ...talents, ...community, ...served]
+const demoCases: readonly DemoCase[] = [
+  ...disclosureCases,
+  ...publicationCases,
+  ...trainingCases,
+  ...visitCases,
+  ...dispatchCases,
+  ...reportingCases,
+  ...talentCases,
+  ...communityCases,
+  ...served,
+]
 
 export async function seed(ctx: Context, services: Services): Promise<void> {
   const today = dayOf(ctx.now)
-  const places = new Map((await findPlaces(ctx, [...new Set(all.map(({ at }) => at))])).map((place) => [place.id, place]))
-  const told = new Map<string, number>()
-  for (const { procedure, at, area, steps } of all) {
+  const places = new Map((await findPlaces(ctx, [...new Set(demoCases.map(({ at }) => at))])).map((place) => [place.id, place]))
+  const counts = new Map<string, number>()
+  for (const { procedure, at, area, steps } of demoCases) {
     const [organisation, defined] = [places.get(at), findProcedure(procedure)]
     if (organisation === undefined || defined === undefined) continue
-    const n = told.get(`${procedure} ${at}`) ?? 0
-    told.set(`${procedure} ${at}`, n + 1)
-    const id = toldId(procedure, at, n)
+    const n = counts.get(`${procedure} ${at}`) ?? 0
+    counts.set(`${procedure} ${at}`, n + 1)
+    const id = demoCaseId(procedure, at, n)
     // Link steps to the branch members' accounts, so that a demo user is not asked to review their own work.
     const members = organisation.kind === 'BRANCH' ? await rosterOf(ctx, organisation) : []
-    const accounts = new Map([...onDuty, ...members.map(({ name, memberId }) => [name, demoId('account', memberId)] as const)])
-    const rows: Past[] = []
+    const accounts = new Map([...dutyAccounts, ...members.map(({ name, memberId }) => [name, demoId('account', memberId)] as const)])
+    const rows: PastStep[] = []
     for (const [i, [step, side, name, daysAgo, answers = {}]] of steps.entries()) {
       const on = addDays(today, -daysAgo)
-      const said = typeof answers === 'function' ? answers(today, members) : answers
+      const stepAnswers = typeof answers === 'function' ? answers(today, members) : answers
       const opens =
         step === 'open'
-          ? await consequencesOf(ctx, procedure)?.opens?.(
+          ? await findStepHooks(ctx, procedure)?.opens?.(
               ctx,
               services,
               { defined, organisation, areaCode: area, atOffice: true, on },
-              said,
+              stepAnswers,
             )
           : undefined
       const form = defined.forms[(step === 'open' ? defined.opens : defined.steps[step])?.form ?? ''] ?? {}
@@ -57,9 +67,14 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
         byName: name === '' ? null : name,
         nodeId: null,
         accountId: accounts.get(name) ?? null,
-        answers: filled(form, said, on, opens ?? Object.fromEntries(Object.entries(said).filter(([key]) => form[key]?.brought))),
+        answers: withDerivedAnswers(
+          form,
+          stepAnswers,
+          on,
+          opens ?? Object.fromEntries(Object.entries(stepAnswers).filter(([key]) => form[key]?.brought)),
+        ),
       })
     }
-    await openWithPast(ctx, services, { id, organisation, procedure, areaCode: area, rows })
+    await createCaseWithHistory(ctx, services, { id, organisation, procedure, areaCode: area, rows })
   }
 }

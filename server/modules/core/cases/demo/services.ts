@@ -1,7 +1,7 @@
 /** Demo service cases at the station of 金水河村: recent applications, a result awaiting collection, and a mandate. */
 import { agencyId } from '#modules/directory/agencies'
 import { addDays, checkCharacter } from '#rules'
-import type { Told } from './told.ts'
+import type { DemoCase } from './demoCase.ts'
 
 const area = '532530102201'
 const at = agencyId(area)
@@ -12,14 +12,14 @@ function person(name: string, born: string) {
   return { name, identityNumber: `${digits}${checkCharacter(digits)}`, phone: '' }
 }
 
-const allowance = (name: string, born: string, daysAgo: number): Told['steps'] => [
+const allowance = (name: string, born: string, daysAgo: number): DemoCase['steps'] => [
   ['open', 'citizen', '', daysAgo, { applicant: person(name, born), account: '6230000000004321', delivery: 'STATION' }],
   ['accept', 'window', '', daysAgo - 1],
   ['examine', 'department', '', daysAgo - 4, { fits: true }],
   ['grant', 'head', '', daysAgo - 5, { amount: 5000 }],
 ]
 
-export const services: readonly Told[] = [
+export const serviceCases: readonly DemoCase[] = [
   {
     procedure: 'service.old-age-allowance',
     at,

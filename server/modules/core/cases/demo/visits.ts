@@ -1,15 +1,15 @@
 /** Demo visits (参观) to the exhibition halls of three counties and the province: requested, booked and completed. */
 import { demoId } from '#modules/directory/organisations'
 import { addDays } from '#rules'
-import { onRecord, type Told } from './told.ts'
+import { demoRegisterChoice, type DemoCase } from './demoCase.ts'
 
-const hall = (area: string, n: number, name: string) => onRecord('halls', demoId('committee', area), n, name)
+const hall = (area: string, n: number, name: string) => demoRegisterChoice('halls', demoId('committee', area), n, name)
 const province = hall('530000000000', 0, '省党建展示体验中心')
 const border = hall('532530000000', 1, '边境村寨展厅')
 const away = hall('530602000000', 2, '务工路上展厅')
 const city = hall('532301000000', 3, '彝乡新事展厅')
 
-interface Asked {
+interface VisitInput {
   who: string
   heads: number
   /** Days from today. */
@@ -20,10 +20,10 @@ interface Asked {
 
 const visit = (
   to: typeof province,
-  { who, heads, on, language = 'zh', contact }: Asked,
-  steps: Told['steps'],
+  { who, heads, on, language = 'zh', contact }: VisitInput,
+  steps: DemoCase['steps'],
   by?: { branch: string; name: string },
-): Told => {
+): DemoCase => {
   const [[, , , daysAgo] = ['', '', '', 0]] = steps
   const answers = (today: string) => ({ who, hall: to, day: addDays(today, on), half: 'MORNING', heads, language, ramp: false, contact })
   return {
@@ -35,7 +35,7 @@ const visit = (
 
 const meet = '展厅正门，到了打展厅电话'
 
-export const visits: readonly Told[] = [
+export const visitCases: readonly DemoCase[] = [
   visit(border, { who: '金水河镇小学五年级', heads: 36, on: 8, language: 'hni', contact: '李老师' }, []),
   visit(border, { who: '县医院新职工', heads: 25, on: 4, contact: '办公室小罗' }, [['book', 'hall', '', 1, { guide: '普云龙', meet }]]),
   visit(

@@ -2,16 +2,16 @@
  * Submission tasks (报材料). For each due date, an information request appears on 今天 of every addressed unit until the unit submits or is
  * excused.
  */
-import { findPlaces, reachOf } from '#modules/directory/agencies'
+import { findPlaces, audiencePathOf } from '#modules/directory/agencies'
 import { type Context, type Node, type Services, sql, type Task } from '#platform'
 import type { Answers } from '#procedures'
-import { addDays, dayOf, daysFrom } from '#rules'
-import { listedIn } from '../list.ts'
-import { dueFor, isAddressed } from './requests.ts'
-import { isShown } from '../publicCases.ts'
-import { definitionOf } from '../caseDetail.ts'
+import { addDays, dayOf, countDaysInclusive } from '#rules'
+import { loadListedAnswers } from '../list.ts'
+import { nthDueDate, isAddressed } from './requests.ts'
+import { isPublishedToCaller } from '../publicCases.ts'
+import { getProcedureDefinition } from '../caseDetail.ts'
 
-interface Standing {
+interface ActiveRequest {
   id: string
   county: string
   procedure: string
@@ -23,18 +23,18 @@ interface Standing {
 }
 
 /** The maximum number of active requests checked per unit. */
-const mostLooked = 200
+const maxRequests = 200
 
 /**
  * Returns the start and due date of the current reporting period. A submission counts for the nearest due date, so a slightly late one does
  * not count for the next period, and missed periods do not accumulate.
  */
-function roundOf({ firstOn, every, times }: Answers, shownOn: string, today: string): { since: string; due: string | null } {
+function currentPeriod({ firstOn, every, times }: Answers, shownOn: string, today: string): { since: string; due: string | null } {
   if (typeof firstOn !== 'string') return { since: shownOn, due: null }
   let [since, due] = [shownOn, firstOn]
   for (let n = 1; n < Number(times); n += 1) {
-    const next = dueFor(firstOn, every, n)
-    const halfway = addDays(due, Math.ceil(daysFrom(due, next) / 2))
+    const next = nthDueDate(firstOn, every, n)
+    const halfway = addDays(due, Math.ceil(countDaysInclusive(due, next) / 2))
     if (today < halfway) break
     since = halfway > shownOn ? halfway : shownOn
     due = next
@@ -46,33 +46,34 @@ function roundOf({ firstOn, every, times }: Answers, shownOn: string, today: str
  * Lists the submissions that this organisation or agency still owes, as tasks.
  * @param postId the post that gets the tasks
  */
-export async function owedBy(
+export async function listDueSubmissions(
   ctx: Context,
   keys: Pick<Services, 'secrets'>,
   { id, path }: Pick<Node, 'id' | 'path'>,
   postId: string,
 ): Promise<Task[]> {
-  const rows = await ctx.query(sql<Standing>`
+  const rows = await ctx.query(sql<ActiveRequest>`
     select k.id, k.county, k.procedure, k.version, k.received_by as "askerId", k.shown_on,
       (select max(a.opened_on) from cases.case a where a.about_id = k.id and a.procedure = 'info-answer' and a.organisation_id = ${id}) as reported_on
     from cases.case k
-    where k.procedure = 'info-request' and k.shown_below not in ('', ${reachOf(path)}) and ${isShown}
+    where k.procedure = 'info-request' and k.shown_below not in ('', ${audiencePathOf(path)}) and ${isPublishedToCaller}
       and not exists (select from cases.case a join cases.turn t on t.county = a.county and t.case_id = a.id
         where a.about_id = k.id and a.procedure = 'info-objection' and a.state = 'EXCUSED' and t.node_id = ${id})
-    order by k.shown_on desc, k.id desc limit ${mostLooked}`)
+    order by k.shown_on desc, k.id desc limit ${maxRequests}`)
   if (rows.length === 0) return []
-  const [said, askers] = await Promise.all([
-    listedIn(ctx, keys, rows, ['level', 'only', 'every', 'firstOn', 'times']),
+  const [answersByCase, requesters] = await Promise.all([
+    loadListedAnswers(ctx, keys, rows, ['level', 'only', 'every', 'firstOn', 'times']),
     findPlaces(ctx, [...new Set(rows.map(({ askerId }) => askerId))]),
   ])
-  const { code, words, area } = definitionOf('info-answer', 1)
+  const { code, words, area } = getProcedureDefinition('info-answer', 1)
   const found = await Promise.all(
     rows.map(async ({ id: requestId, askerId, shownOn, reportedOn }): Promise<Task[]> => {
-      const [answers = {}, asker] = [said.get(requestId), askers.find((each) => each.id === askerId)]
-      const { since, due } = roundOf(answers, shownOn, dayOf(ctx.now))
-      if (asker === undefined || (reportedOn !== null && reportedOn >= since) || !(await isAddressed(ctx, asker, answers, id))) return []
+      const [answers = {}, requester] = [answersByCase.get(requestId), requesters.find((each) => each.id === askerId)]
+      const { since, due } = currentPeriod(answers, shownOn, dayOf(ctx.now))
+      if (requester === undefined || (reportedOn !== null && reportedOn >= since) || !(await isAddressed(ctx, requester, answers, id)))
+        return []
       const { rest, every, dueBy } = answers as Partial<Record<string, string>>
-      const note = every === 'ONCE' ? asker.name : `${asker.name} · ${dueBy}`
+      const note = every === 'ONCE' ? requester.name : `${requester.name} · ${dueBy}`
       return [
         {
           key: `cases owed ${requestId} ${postId}`,

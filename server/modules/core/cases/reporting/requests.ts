@@ -2,28 +2,28 @@
  * Information requests to lower units (向下级要材料): recipients and due dates. Both the workload estimate and the recipients' tasks
  * (dueSubmissions.ts) use them.
  */
-import { findPlaces, reachOf } from '#modules/directory/agencies'
+import { findPlaces, audiencePathOf } from '#modules/directory/agencies'
 import { isAgency } from '#contract/roles'
 import { type Context, type Node, type RawBuilder, Scope, sql, validationError } from '#platform'
-import { type Answers, isChosen, stateOf, timeOf } from '#procedures'
+import { type Answers, isChosen, getCaseState, resolveTimeLimit } from '#procedures'
 import { addDays, addMonths, formatDay } from '#rules'
-import { leadsPlace } from '../community.ts'
+import { leadsLocalArea } from '../community.ts'
 import type { StepHooks } from '../workflow/stepHooks.ts'
-import { compared } from './duplicateRequests.ts'
-import { letLook } from '../workflow/takeStep.ts'
-import { chosenBy } from '../caseDetail.ts'
+import { matchExistingData } from './duplicateRequests.ts'
+import { grantReadAccess } from '../workflow/takeStep.ts'
+import { findSelectedCase } from '../caseDetail.ts'
 
-type Asker = Pick<Node, 'id' | 'path' | 'kind'>
+type Requester = Pick<Node, 'id' | 'path' | 'kind'>
 
 /**
  * SQL: the condition on organisation or agency `o` for each level. At prefecture and county level, a department addresses the same
  * department, and a government addresses governments.
  */
-function levelsOf(asker: Asker): Partial<Record<string, RawBuilder<unknown>>> {
-  const department = asker.path.slice(reachOf(asker.path).length)
-  const [governs, leads] = isAgency(asker)
-    ? [sql`o.kind = ${asker.kind} and o.path like ${`%/${department}`}`, sql`true`]
-    : [sql`o.kind = 'LOCAL_COMMITTEE'`, leadsPlace]
+function levelConditions(requester: Requester): Partial<Record<string, RawBuilder<unknown>>> {
+  const department = requester.path.slice(audiencePathOf(requester.path).length)
+  const [governs, leads] = isAgency(requester)
+    ? [sql`o.kind = ${requester.kind} and o.path like ${`%/${department}`}`, sql`true`]
+    : [sql`o.kind = 'LOCAL_COMMITTEE'`, leadsLocalArea]
   return {
     PREFECTURE: sql`${governs} and o.county like '%00'`,
     COUNTY: sql`${governs} and o.county not like '%00'`,
@@ -35,32 +35,32 @@ function levelsOf(asker: Asker): Partial<Record<string, RawBuilder<unknown>>> {
   }
 }
 
-const namesIn = ({ only }: Answers): string[] => (typeof only === 'string' ? only.split(/[、,，;；\s]+/).filter(Boolean) : [])
+const parseUnitNames = ({ only }: Answers): string[] => (typeof only === 'string' ? only.split(/[、,，;；\s]+/).filter(Boolean) : [])
 
 /** SQL: selects `id`, `name` and `path` of the units that must report. A request without a level addresses the direct children. */
-function addressees(asker: Asker, answers: Answers): RawBuilder<unknown> {
-  const [table, name, ended] = isAgency(asker)
+function addressees(requester: Requester, answers: Answers): RawBuilder<unknown> {
+  const [table, name, ended] = isAgency(requester)
     ? [sql`agencies.agency`, sql`o.name`, sql`o.closed_on`]
     : [sql`organisations.organisation`, sql`o.short_name`, sql`o.dissolved_on`]
-  const names = namesIn(answers)
+  const names = parseUnitNames(answers)
   return sql`
     select o.id, ${name} as name, o.path from ${table} o
-    where ${new Scope(reachOf(asker.path)).covers(sql`o.path`)} and o.id <> ${asker.id} and ${ended} is null
-      and ${levelsOf(asker)[String(answers['level'])] ?? sql`o.parent_id = ${asker.id}`}
+    where ${new Scope(audiencePathOf(requester.path)).covers(sql`o.path`)} and o.id <> ${requester.id} and ${ended} is null
+      and ${levelConditions(requester)[String(answers['level'])] ?? sql`o.parent_id = ${requester.id}`}
       and ${names.length === 0 ? sql`true` : sql`${name} ^@ any(${names}::text[])`}`
 }
 
-export const isAddressed = async (ctx: Context, asker: Asker, answers: Answers, unitId: string): Promise<boolean> =>
-  (await ctx.find(sql`select from (${addressees(asker, answers)}) a where a.id = ${unitId}`)) !== undefined
+export const isAddressed = async (ctx: Context, requester: Requester, answers: Answers, unitId: string): Promise<boolean> =>
+  (await ctx.find(sql`select from (${addressees(requester, answers)}) a where a.id = ${unitId}`)) !== undefined
 
 const monthsApart: Partial<Record<string, number>> = { MONTH: 1, QUARTER: 3, YEAR: 12 }
 
 /** Returns the n-th due date, counting from 0. */
-export const dueFor = (firstOn: string, every: unknown, n: number): string =>
+export const nthDueDate = (firstOn: string, every: unknown, n: number): string =>
   every === 'WEEK' ? addDays(firstOn, 7 * n) : addMonths(firstOn, n * (monthsApart[String(every)] ?? 0))
 
 /** Formats the schedule in Chinese, such as 每周五 or 每月5日. */
-function dueInWords(firstOn: string, every: unknown): string {
+function formatSchedule(firstOn: string, every: unknown): string {
   const date = Number(firstOn.slice(8))
   const day = date === 31 ? '最后一天' : `${date}日`
   if (every === 'WEEK') return `每周${'日一二三四五六'.charAt(new Date(firstOn).getUTCDay())}`
@@ -69,65 +69,66 @@ function dueInWords(firstOn: string, every: unknown): string {
   return `${every === 'YEAR' ? '每年' : `${firstOn.slice(0, 4)}年`}${formatDay(firstOn).zh}`
 }
 
-const amiss = (key: string, zh: string, en: string) => validationError('INVALID', `body.answers.${key}`, zh, en)
+const fieldError = (key: string, zh: string, en: string) => validationError('INVALID', `body.answers.${key}`, zh, en)
 
 /**
  * Counts and describes the addressed units.
  * @throws DomainError INVALID if there are none, or a name does not match exactly one unit
  */
-async function counted(ctx: Context, asker: Asker, said: Answers): Promise<Answers> {
-  const all = addressees(asker, said)
+async function summarizeAddressees(ctx: Context, requester: Requester, answers: Answers): Promise<Answers> {
+  const all = addressees(requester, answers)
   const [unclear] = await ctx.query(sql<{ name: string; units: number }>`
-    select n.name, count(a.id)::int as units from unnest(${namesIn(said)}::text[]) n(name) left join (${all}) a on a.name ^@ n.name
+    select n.name, count(a.id)::int as units from unnest(${parseUnitNames(answers)}::text[]) n(name) left join (${all}) a on a.name ^@ n.name
     group by n.name having count(a.id) <> 1 limit 1`)
-  if (unclear?.units === 0) throw amiss('only', `这一级里没有“${unclear.name}”。`, `There is no “${unclear.name}” at this level.`)
+  if (unclear?.units === 0) throw fieldError('only', `这一级里没有“${unclear.name}”。`, `There is no “${unclear.name}” at this level.`)
   if (unclear !== undefined)
-    throw amiss(
+    throw fieldError(
       'only',
       `这一级有${unclear.units}个“${unclear.name}”，请写全名；同名的请它们的上级去要。`,
       `${unclear.units} are called “${unclear.name}”: give the whole name, or let their own superior ask.`,
     )
   const first = await ctx.query(sql<{ name: string; units: number }>`
-    select name, count(*) over ()::int as units from (${all}) a order by path limit ${Math.max(1, namesIn(said).length)}`)
+    select name, count(*) over ()::int as units from (${all}) a order by path limit ${Math.max(1, parseUnitNames(answers).length)}`)
   const units = first[0]?.units
-  if (units === undefined) throw amiss('level', '本单位下面没有这一级，请另选。', 'There are no such units below; choose others.')
+  if (units === undefined) throw fieldError('level', '本单位下面没有这一级，请另选。', 'There are no such units below; choose others.')
   return { units, whom: `${first.map(({ name }) => name).join('、')}${units > first.length ? `等${units}个单位` : ''}` }
 }
 
-export const ofRequests: Partial<StepHooks> = {
-  isOffered: async (ctx, asker) => (await ctx.find(sql`${addressees(asker, { level: 'ANY' })} limit 1`)) !== undefined,
-  async opens(ctx, _services, { organisation, on }, said) {
-    const { firstOn, every, until } = said
+export const infoRequestHooks: Partial<StepHooks> = {
+  isOffered: async (ctx, requester) => (await ctx.find(sql`${addressees(requester, { level: 'ANY' })} limit 1`)) !== undefined,
+  async opens(ctx, _services, { organisation, on }, answers) {
+    const { firstOn, every, until } = answers
     if (organisation === null || typeof firstOn !== 'string') return {}
-    const { n, unit } = timeOf('DATA-BURDEN.longest', { on, at: organisation.county })
+    const { n, unit } = resolveTimeLimit('DATA-BURDEN.longest', { on, at: organisation.county })
     const ends = addDays(unit === 'months' ? addMonths(on, n) : addDays(on, n), -1)
-    if (firstOn > ends) throw amiss('firstOn', `最迟只能要到${ends}，以后的到时候再提。`, `${ends} at the latest; ask for later ones then.`)
+    if (firstOn > ends)
+      throw fieldError('firstOn', `最迟只能要到${ends}，以后的到时候再提。`, `${ends} at the latest; ask for later ones then.`)
     const last = String(until) < ends ? String(until) : ends
     let times = 1
-    if (every !== 'ONCE') while (dueFor(firstOn, every, times) <= last) times += 1
-    return { ...(await counted(ctx, organisation, said)), dueBy: dueInWords(firstOn, every), times }
+    if (every !== 'ONCE') while (nthDueDate(firstOn, every, times) <= last) times += 1
+    return { ...(await summarizeAddressees(ctx, organisation, answers)), dueBy: formatSchedule(firstOn, every), times }
   },
   async brings(_ctx, { life }, step) {
     const { rest } = life.answers
-    return step === 'sort' && typeof rest === 'string' ? compared(rest) : {}
+    return step === 'sort' && typeof rest === 'string' ? matchExistingData(rest) : {}
   },
 }
 
-export const ofObjections: Partial<StepHooks> = {
+export const infoObjectionHooks: Partial<StepHooks> = {
   /** The unit to excuse is the node of the objector's post. */
-  async opens(ctx, services, _at, said) {
-    if (said['own'] !== true) return {}
+  async opens(ctx, services, _at, answers) {
+    if (answers['own'] !== true) return {}
     const unit = ctx.caller.post?.node
-    const request = await chosenBy(ctx, services, said, 'request')
-    const [asker] = await findPlaces(ctx, request === undefined ? [] : [request.receivedBy])
-    if (unit && request && asker && (await isAddressed(ctx, asker, request.life.answers, unit.id)))
+    const request = await findSelectedCase(ctx, services, answers, 'request')
+    const [requester] = await findPlaces(ctx, request === undefined ? [] : [request.receivedBy])
+    if (unit && request && requester && (await isAddressed(ctx, requester, request.life.answers, unit.id)))
       return { place: { entryId: unit.id, name: unit.name, organisationId: unit.id } }
-    throw amiss('own', `这一项本来就不用${unit?.name ?? '您这里'}报。`, 'Your unit is not asked for this anyway.')
+    throw fieldError('own', `这一项本来就不用${unit?.name ?? '您这里'}报。`, 'Your unit is not asked for this anyway.')
   },
   /** Gives an excused unit read access to the objection. dueSubmissions.ts recognises excused units by this turn. */
-  async moved(ctx, _services, whole) {
-    const { place } = whole.life.answers
-    if (stateOf(whole.life) !== 'EXCUSED' || !isChosen(place)) return
-    for (const unit of await findPlaces(ctx, [place.entryId])) await letLook(ctx, whole, unit)
+  async moved(ctx, _services, detail) {
+    const { place } = detail.life.answers
+    if (getCaseState(detail.life) !== 'EXCUSED' || !isChosen(place)) return
+    for (const unit of await findPlaces(ctx, [place.entryId])) await grantReadAccess(ctx, detail, unit)
   },
 }

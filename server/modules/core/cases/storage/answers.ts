@@ -12,34 +12,34 @@ const nonceBytes = 12
 const tagBytes = 16
 
 /** Generates a case key, and its encrypted form for storage. */
-export function newKey({ secrets }: Keys): { key: Buffer; sealed: Buffer } {
+export function createCaseKey({ secrets }: Keys): { key: Buffer; sealed: Buffer } {
   const key = randomBytes(32)
   return { key, sealed: secrets.seal(key.toString('base64')) }
 }
 
 /** Decrypts a case key. Returns undefined for an erased case. */
-export const openKey = ({ secrets }: Keys, sealed: Buffer | null): Buffer | undefined =>
-  sealed === null ? undefined : Buffer.from(secrets.open(sealed), 'base64')
+export const decryptCaseKey = ({ secrets }: Keys, encrypted: Buffer | null): Buffer | undefined =>
+  encrypted === null ? undefined : Buffer.from(secrets.open(encrypted), 'base64')
 
 /** @param id the id of the row that stores the result, used as authenticated data */
-export function seal(key: Buffer, id: string, bytes: Buffer): Buffer {
+export function encryptForRow(key: Buffer, id: string, bytes: Buffer): Buffer {
   const nonce = randomBytes(nonceBytes)
   const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(Buffer.from(id))
-  const sealed = Buffer.concat([cipher.update(bytes), cipher.final()])
-  return Buffer.concat([nonce, cipher.getAuthTag(), sealed])
+  const encrypted = Buffer.concat([cipher.update(bytes), cipher.final()])
+  return Buffer.concat([nonce, cipher.getAuthTag(), encrypted])
 }
 
 /** @throws Error if the ciphertext was altered or belongs to another row */
-export function unseal(key: Buffer, id: string, sealed: Buffer): Buffer {
-  const decipher = createDecipheriv('aes-256-gcm', key, sealed.subarray(0, nonceBytes), { authTagLength: tagBytes })
-  decipher.setAAD(Buffer.from(id)).setAuthTag(sealed.subarray(nonceBytes, nonceBytes + tagBytes))
-  return Buffer.concat([decipher.update(sealed.subarray(nonceBytes + tagBytes)), decipher.final()])
+export function decryptForRow(key: Buffer, id: string, encrypted: Buffer): Buffer {
+  const decipher = createDecipheriv('aes-256-gcm', key, encrypted.subarray(0, nonceBytes), { authTagLength: tagBytes })
+  decipher.setAAD(Buffer.from(id)).setAuthTag(encrypted.subarray(nonceBytes, nonceBytes + tagBytes))
+  return Buffer.concat([decipher.update(encrypted.subarray(nonceBytes + tagBytes)), decipher.final()])
 }
 
 /** Encrypts the answers of one entry. Returns null if there are none. */
-export const sealAnswers = (key: Buffer, entryId: string, answers: Answers): Buffer | null =>
-  Object.keys(answers).length === 0 ? null : seal(key, entryId, Buffer.from(JSON.stringify(answers)))
+export const encryptAnswers = (key: Buffer, entryId: string, answers: Answers): Buffer | null =>
+  Object.keys(answers).length === 0 ? null : encryptForRow(key, entryId, Buffer.from(JSON.stringify(answers)))
 
 /** @throws Error if the ciphertext was altered or belongs to another row */
-export const openAnswers = (key: Buffer | undefined, entryId: string, sealed: Buffer | null): Answers =>
-  sealed === null || key === undefined ? {} : (JSON.parse(unseal(key, entryId, sealed).toString('utf8')) as Answers)
+export const decryptAnswers = (key: Buffer | undefined, entryId: string, encrypted: Buffer | null): Answers =>
+  encrypted === null || key === undefined ? {} : (JSON.parse(decryptForRow(key, entryId, encrypted).toString('utf8')) as Answers)

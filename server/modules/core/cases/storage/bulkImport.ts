@@ -5,12 +5,12 @@
 import { randomUUID } from 'node:crypto'
 import { type Context, type Node, type RawBuilder, type Services, sql } from '#platform'
 import type { Person } from '#procedures'
-import { newKey } from './answers.ts'
-import { withOneDot } from '../list.ts'
-import { anyNumber } from '../numbers.ts'
-import { type EntryRow, sealPacked } from './packed.ts'
+import { createCaseKey } from './answers.ts'
+import { normalizePersonName } from '../list.ts'
+import { randomCaseNumber } from '../numbers.ts'
+import { type EntryRow, packEntries } from './packed.ts'
 
-export interface Closed {
+export interface ImportedCase {
   /** The case's number in the previous system. */
   former: string
   procedure: string
@@ -28,33 +28,36 @@ export interface Closed {
  * Disables cached plans for this transaction. An office may go from no cases to 50,000 in a minute. A plan cached for the empty table would
  * scan the whole county for each foreign key check, until PostgreSQL updates its statistics.
  */
-const planAnew = (ctx: Context) => ctx.query(sql`set local plan_cache_mode = force_custom_plan`)
+const forceCustomPlans = (ctx: Context) => ctx.query(sql`set local plan_cache_mode = force_custom_plan`)
 
 /**
  * Inserts closed cases that belong only to this office.
  * @param aboutId the id of the import, by which they can be deleted again
  */
-export async function bringIn(
+export async function importClosedCases(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
   office: Pick<Node, 'id' | 'path'>,
   aboutId: string,
-  closed: readonly Closed[],
+  closed: readonly ImportedCase[],
 ): Promise<void> {
   const { secrets } = services
-  const all = closed.map((one) => ({ ...one, ...newKey(services), id: randomUUID(), county: one.areaCode.slice(0, 6) }))
-  type One = (typeof all)[number]
-  const columns = (some: readonly One[], ...each: [type: string, value: (one: One) => unknown][]): RawBuilder<unknown> => sql`
-    unnest(${some.map(({ county }) => county)}::text[], ${some.map(({ id }) => id)}::uuid[],
-      ${sql.join(each.map(([type, value]) => sql`${some.map(value)}::${sql.raw(type)}[]`))})`
-  await planAnew(ctx)
+  const all = closed.map((one) => ({ ...one, ...createCaseKey(services), id: randomUUID(), county: one.areaCode.slice(0, 6) }))
+  type PreparedCase = (typeof all)[number]
+  const columns = (
+    batch: readonly PreparedCase[],
+    ...each: [type: string, value: (one: PreparedCase) => unknown][]
+  ): RawBuilder<unknown> => sql`
+    unnest(${batch.map(({ county }) => county)}::text[], ${batch.map(({ id }) => id)}::uuid[],
+      ${sql.join(each.map(([type, value]) => sql`${batch.map(value)}::${sql.raw(type)}[]`))})`
+  await forceCustomPlans(ctx)
   // Retry the cases whose random number was already taken.
-  for (let left = all; left.length > 0;) {
+  for (let remaining = all; remaining.length > 0;) {
     const written = await ctx.query(sql<{ id: string }>`
       insert into cases.case (county, id, number, former, procedure, version, state, area_code, opened_on, closed_on, entries, key_sealed, received_by, about_id, packed)
       select c.*, ${office.id}, ${aboutId}, true from ${columns(
-        left,
-        ['text', ({ county, openedOn }) => anyNumber(county, openedOn)],
+        remaining,
+        ['text', ({ county, openedOn }) => randomCaseNumber(county, openedOn)],
         ['text', ({ former }) => former],
         ['text', ({ procedure }) => procedure],
         ['int', ({ version }) => version],
@@ -66,7 +69,7 @@ export async function bringIn(
         ['bytea', ({ sealed }) => sealed],
       )} c on conflict (county, number) do nothing returning id`)
     const numbered = new Set(written.map(({ id }) => id))
-    left = left.filter(({ id }) => !numbered.has(id))
+    remaining = remaining.filter(({ id }) => !numbered.has(id))
   }
   // Insert the turns first: row-level security needs them to allow the other inserts.
   await ctx.query(sql`
@@ -79,12 +82,12 @@ export async function bringIn(
       select c.*, 'applicant' from ${columns(
         all,
         ['date', ({ openedOn }) => openedOn],
-        ['text', ({ applicant }) => withOneDot(applicant.name)],
+        ['text', ({ applicant }) => normalizePersonName(applicant.name)],
         ['bytea', ({ applicant: { identityNumber } }) => (identityNumber === '' ? null : secrets.seal(identityNumber))],
         ['bytea', ({ applicant: { identityNumber } }) => (identityNumber === '' ? null : secrets.lookup('identity', identityNumber))],
       )} c`),
     ctx.query(sql`
-      insert into cases.packed (county, case_id, entries) select * from ${columns(all, ['bytea', ({ key, id, rows }) => sealPacked(key, id, rows)])}`),
+      insert into cases.packed (county, case_id, entries) select * from ${columns(all, ['bytea', ({ key, id, rows }) => packEntries(key, id, rows)])}`),
   ])
 }
 
@@ -92,43 +95,43 @@ export async function bringIn(
  * Compares each case with this office's case of the same former number. Gives undefined where there is none. The applicant of an erased
  * case is not compared.
  */
-export async function alreadyIn(
+export async function compareWithImported(
   ctx: Context,
   { secrets }: Pick<Services, 'secrets'>,
   office: Pick<Node, 'id'>,
-  closed: readonly Omit<Closed, 'rows'>[],
+  closed: readonly Omit<ImportedCase, 'rows'>[],
 ): Promise<('same' | 'other' | undefined)[]> {
-  await planAnew(ctx)
-  const held = await ctx.query(sql<Omit<Closed, 'rows' | 'applicant'> & { name: string | null; identityHash: Buffer | null }>`
+  await forceCustomPlans(ctx)
+  const storedCases = await ctx.query(sql<Omit<ImportedCase, 'rows' | 'applicant'> & { name: string | null; identityHash: Buffer | null }>`
     select k.former, k.procedure, k.area_code, k.opened_on, k.closed_on, k.state, c.name, c.identity_hash
     from unnest(${closed.map(({ former }) => former)}::text[]) f
     cross join lateral (select * from cases.case where former = f and received_by = ${office.id} limit 1) k
     left join lateral (select * from cases.concerned where county = k.county and case_id = k.id limit 1) c on true`)
-  const byFormer = new Map(held.map((one) => [one.former, one]))
+  const byFormer = new Map(storedCases.map((one) => [one.former, one]))
   return closed.map(({ applicant: { name, identityNumber }, ...one }) => {
-    const before = byFormer.get(one.former)
-    if (before === undefined) return undefined
-    const { identityHash } = before
+    const existing = byFormer.get(one.former)
+    if (existing === undefined) return undefined
+    const { identityHash } = existing
     const isNumber =
       identityHash === null ? identityNumber === '' : secrets.lookups('identity', identityNumber).some((hash) => hash.equals(identityHash))
-    const isPerson = before.name === null || (before.name === withOneDot(name) && isNumber)
+    const isPerson = existing.name === null || (existing.name === normalizePersonName(name) && isNumber)
     const facts = ['procedure', 'areaCode', 'openedOn', 'closedOn', 'state'] as const
-    return isPerson && facts.every((fact) => before[fact] === one[fact]) ? 'same' : 'other'
+    return isPerson && facts.every((fact) => existing[fact] === one[fact]) ? 'same' : 'other'
   })
 }
 
 /**
- * Deletes up to `most` cases of an import.
+ * Deletes up to `limit` cases of an import.
  * @returns the number of deleted cases
  */
-export async function takeAway(ctx: Context, office: Pick<Node, 'id'>, aboutId: string, most: number): Promise<number> {
-  await planAnew(ctx)
-  const some = await ctx.query(sql<{ county: string; id: string }>`
-    select county, id from cases.case where about_id = ${aboutId} and received_by = ${office.id} and former is not null limit ${most} for update`)
-  const those = sql`(select * from unnest(${some.map(({ county }) => county)}::text[], ${some.map(({ id }) => id)}::uuid[]))`
+export async function deleteImportedCases(ctx: Context, office: Pick<Node, 'id'>, aboutId: string, limit: number): Promise<number> {
+  await forceCustomPlans(ctx)
+  const batch = await ctx.query(sql<{ county: string; id: string }>`
+    select county, id from cases.case where about_id = ${aboutId} and received_by = ${office.id} and former is not null limit ${limit} for update`)
+  const batchKeys = sql`(select * from unnest(${batch.map(({ county }) => county)}::text[], ${batch.map(({ id }) => id)}::uuid[]))`
   // Delete the turns last, or row-level security would hide the other rows. Erased cases are unpacked, so they have entries.
   for (const table of ['cases.concerned', 'cases.packed', 'cases.entry', 'cases.turn'])
-    await ctx.query(sql`delete from ${sql.table(table)} where (county, case_id) in ${those}`)
-  await ctx.query(sql`delete from cases.case where (county, id) in ${those}`)
-  return some.length
+    await ctx.query(sql`delete from ${sql.table(table)} where (county, case_id) in ${batchKeys}`)
+  await ctx.query(sql`delete from cases.case where (county, id) in ${batchKeys}`)
+  return batch.length
 }

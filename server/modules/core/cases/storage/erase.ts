@@ -3,12 +3,12 @@
  * dates remain.
  */
 import { backupDays } from '#modules/core/exchange'
-import { type Context, deleteFiles, ofRecords, type Services, sql } from '#platform'
-import { filesIn } from '#procedures'
+import { type Context, deleteFiles, claimedFileOwner, type Services, sql } from '#platform'
+import { getAttachedFiles } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
-import { openKey } from './answers.ts'
-import { consequencesOf } from '../workflow/stepHooks.ts'
-import { unpack } from './packed.ts'
+import { decryptCaseKey } from './answers.ts'
+import { findStepHooks } from '../workflow/stepHooks.ts'
+import { unpackCase } from './packed.ts'
 import { readCaseDetail, type CaseDetail } from '../caseDetail.ts'
 
 /**
@@ -22,7 +22,7 @@ export async function eraseCase(
 ): Promise<string> {
   const { applicantId, keySealed, gone } = await ctx.get(sql<{ applicantId: string; keySealed: Buffer | null; gone: string }>`
     select applicant_id, key_sealed, (platform.today() + ${backupDays}::int)::text as gone from cases.case where county = ${county} and id = ${id} and closed_on is not null for update`)
-  await unpack(ctx, { county, id, key: openKey(services, keySealed) })
+  await unpackCase(ctx, { county, id, key: decryptCaseKey(services, keySealed) })
   await ctx.query(
     sql`update cases.case set key_sealed = null, secret_sealed = null, secret_hash = null, applicant_id = null where county = ${county} and id = ${id}`,
   )
@@ -33,19 +33,19 @@ export async function eraseCase(
   await ctx.query(sql`update cases.turn set person_id = null, hands = '{}' where county = ${county} and case_id = ${id}`)
   await ctx.query(sql`delete from cases.concerned where county = ${county} and case_id = ${id}`)
   // Attachments are deleted together with the answers.
-  const files = new Set(rows.flatMap(({ answers }) => filesIn(answers).map(({ fileId }) => fileId)))
+  const files = new Set(rows.flatMap(({ answers }) => getAttachedFiles(answers).map(({ fileId }) => fileId)))
   // Keep files that are also attached to another case of this applicant, at any office. Those cases must be decrypted to check.
   const others = await ctx.query(sql<{ county: string; id: string }>`
     select county, id from cases.case where applicant_id = ${applicantId} and id <> ${id} and key_sealed is not null`)
   for (const other of files.size === 0 ? [] : others) {
-    const whole = await ctx.as({ ...ctx.caller, record: other.id }, (part) =>
-      readCaseDetail(part, services, sql`k.county = ${other.county} and k.id = ${other.id}`),
+    const detail = await ctx.as({ ...ctx.caller, record: other.id }, (recordCtx) =>
+      readCaseDetail(recordCtx, services, sql`k.county = ${other.county} and k.id = ${other.id}`),
     )
-    for (const { answers } of whole.rows) for (const { fileId } of filesIn(answers)) files.delete(fileId)
+    for (const { answers } of detail.rows) for (const { fileId } of getAttachedFiles(answers)) files.delete(fileId)
   }
   // An anonymous reporter may delete only anonymous uploads. A worker's photo may also be used in other records.
-  const whose = findProcedure(procedure)?.sealed === true ? sql`account_id = ${ofRecords}` : sql`true`
-  await deleteFiles(ctx, sql`id = any(${[...files]}::uuid[]) and ${whose}`)
+  const ownerFilter = findProcedure(procedure)?.sealed === true ? sql`account_id = ${claimedFileOwner}` : sql`true`
+  await deleteFiles(ctx, sql`id = any(${[...files]}::uuid[]) and ${ownerFilter}`)
   // Lock the person, because another of their cases may be opened or erased concurrently.
   await ctx.query(sql`select from persons.person where id = ${applicantId} for update`)
   // An unverified identity number came from the person's cases, so remove it with the last one.
@@ -57,7 +57,7 @@ export async function eraseCase(
     delete from persons.person p where p.id = ${applicantId}
       and not exists (select from platform.account where person_id = p.id)
       and not exists (select from cases.case k where k.applicant_id = p.id)`)
-  await consequencesOf(ctx, procedure)?.erased?.(ctx, { county, id }, services)
+  await findStepHooks(ctx, procedure)?.erased?.(ctx, { county, id }, services)
   ctx.audit({ operation: 'cases.eraseCase', county, subjectId: applicantId, rows: 1 })
   return gone
 }

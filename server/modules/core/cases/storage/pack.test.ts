@@ -7,11 +7,11 @@ import { createTestApp, type TestApp, type Person } from '#test-app'
 import { agencyId } from '#modules/directory/agencies'
 import { type RawBuilder, sql, transact } from '#platform'
 import { checkCharacter, dayOf } from '#rules'
-import { fillOffices } from '../../../../test/offices.ts'
+import { seedOffices } from '../../../../test/offices.ts'
 import { runJobToEnd } from '../../../../test/passTime.ts'
-import { listedIn } from '../list.ts'
+import { loadListedAnswers } from '../list.ts'
 import { measures } from '../measures.ts'
-import { move } from '../workflow/applyStep.ts'
+import { applyStep } from '../workflow/applyStep.ts'
 import { readCaseDetail } from '../caseDetail.ts'
 
 const [county, town, village, otherVillage] = ['532530000000', '532530102000', '532530102201', '532530102202']
@@ -27,17 +27,17 @@ const posts = {
   police: ['CASE_OFFICER', agencyId(county, 'POLICE')],
   province: ['AGENCY_HEAD', agencyId('530000000000')],
 } as const
-type Who = keyof typeof posts
+type Officer = keyof typeof posts
 
 const secret = 'K7P29QXM4T'
 const ids = { paid: randomUUID(), card: randomUUID(), item: randomUUID(), recent: randomUUID(), open: randomUUID() }
-const people = {} as Record<Who, Person>
+const people = {} as Record<Officer, Person>
 let testApp: TestApp
 let resident: Person
 let neighbour: Person
 let number: string
 
-const personCalled = (name: string, n: number) => {
+const makePerson = (name: string, n: number) => {
   const digits = `5300001900010200${n}`
   return { name, identityNumber: `${digits}${checkCharacter(digits)}`, phone: `1980000000${n}` }
 }
@@ -45,17 +45,17 @@ const subsidy = (name: string, n: number) => ({
   procedure: 'disability-subsidy',
   version: 1,
   areaCode: village,
-  answers: { person: personCalled(name, n), kinds: ['LIVING'], grade: '1', lowIncome: true, account: '6230000000001234' },
+  answers: { person: makePerson(name, n), kinds: ['LIVING'], grade: '1', lowIncome: true, account: '6230000000001234' },
 })
 const card = (name: string, n: number, areaCode: string) => ({
   procedure: 'senior-card',
   version: 1,
   areaCode,
-  answers: { person: personCalled(name, n) },
+  answers: { person: makePerson(name, n) },
 })
-const at = (who: Who, caseId: string) => ({ organisationId: posts[who][1], caseId })
-const takes = (who: Who, caseId: string, step: string, answers = {}, entryId: string = randomUUID()) =>
-  people[who].call(contract.takeStep, { params: { ...at(who, caseId), entryId }, body: { step, answers, seen: 99 } })
+const caseParams = (who: Officer, caseId: string) => ({ organisationId: posts[who][1], caseId })
+const takeStepAs = (who: Officer, caseId: string, step: string, answers = {}, entryId: string = randomUUID()) =>
+  people[who].call(contract.takeStep, { params: { ...caseParams(who, caseId), entryId }, body: { step, answers, seen: 99 } })
 
 /** Updates the dates of cases and rebuilds the rollups. */
 const backdate = (how: RawBuilder<unknown>) =>
@@ -67,60 +67,60 @@ const backdate = (how: RawBuilder<unknown>) =>
 
 beforeAll(async () => {
   testApp = await createTestApp()
-  await fillOffices(testApp)
+  await seedOffices(testApp)
   for (const [who, [role, id]] of Object.entries(posts)) {
     const node = await testApp.inside((ctx) => testApp.app.services.hierarchy.find(ctx, id))
-    people[who as Who] = await testApp.signIn(role, node ?? who, { name: who })
+    people[who as Officer] = await testApp.signIn(role, node ?? who, { name: who })
   }
   resident = await testApp.signIn('MEMBER', '甲村党支部', { name: '李阿香' })
   neighbour = await testApp.signIn('MEMBER', '甲村党支部', { name: '王邻居' })
   await resident.call(contract.openMyCase, { params: { caseId: ids.paid }, body: subsidy('李阿香', 1) })
-  await takes('town', ids.paid, 'accept')
-  await takes('town', ids.paid, 'plan', { visitOn: dayOf(new Date()) })
-  await takes('town', ids.paid, 'visit', { found: '情况属实', fits: true })
-  await takes('federation', ids.paid, 'opine')
-  await takes('civil', ids.paid, 'opine', { view: '同意' })
-  await takes('head', ids.paid, 'grant', { monthly: 10000 })
-  await takes('finance', ids.paid, 'pay')
+  await takeStepAs('town', ids.paid, 'accept')
+  await takeStepAs('town', ids.paid, 'plan', { visitOn: dayOf(new Date()) })
+  await takeStepAs('town', ids.paid, 'visit', { found: '情况属实', fits: true })
+  await takeStepAs('federation', ids.paid, 'opine')
+  await takeStepAs('civil', ids.paid, 'opine', { view: '同意' })
+  await takeStepAs('head', ids.paid, 'grant', { monthly: 10000 })
+  await takeStepAs('finance', ids.paid, 'pay')
   const body = { ...card('盘阿婆', 2, village), secret }
-  ;({ number } = await people.station.call(contract.openCase, { params: at('station', ids.card), body }))
-  await people.town.call(contract.openCase, { params: at('town', ids.recent), body: card('李老根', 3, otherVillage) })
-  await people.station.call(contract.openCase, { params: at('station', ids.open), body: subsidy('李小妹', 4) })
-  const answers = { applicant: personCalled('白阿妹', 5), purpose: '孩子入学' }
+  ;({ number } = await people.station.call(contract.openCase, { params: caseParams('station', ids.card), body }))
+  await people.town.call(contract.openCase, { params: caseParams('town', ids.recent), body: card('李老根', 3, otherVillage) })
+  await people.station.call(contract.openCase, { params: caseParams('station', ids.open), body: subsidy('李小妹', 4) })
+  const answers = { applicant: makePerson('白阿妹', 5), purpose: '孩子入学' }
   const item = { procedure: 'service.residence-proof', version: 1, areaCode: village, answers }
-  await people.station.call(contract.openCase, { params: at('station', ids.item), body: item })
-  await takes('station', ids.item, 'issue')
+  await people.station.call(contract.openCase, { params: caseParams('station', ids.item), body: item })
+  await takeStepAs('station', ids.item, 'issue')
   await testApp.catchUp()
   await backdate(sql`opened_on = opened_on - 100, closed_on = closed_on - case when id = ${ids.recent} then 89 else 90 end`)
 })
 afterAll(() => testApp.close())
 
 /** Counts a case's rows in each table. */
-const rowsOf = (id: string) =>
+const countRows = (id: string) =>
   testApp.inside((ctx) =>
     ctx.get(sql<Record<string, number>>`
       select ${sql.join(['entry', 'packed', 'turn', 'concerned'].map((name) => sql`(select count(*) from ${sql.table(`cases.${name}`)} where case_id = ${id}) as ${sql.ref(name)}`))}`),
   )
 
 /** Reads the cases in every way and as every user. Records each response body, or the status of an error. */
-async function everythingRead(): Promise<Record<string, unknown>> {
+async function snapshotResponses(): Promise<Record<string, unknown>> {
   const read: Record<string, unknown> = {}
-  const note = async (name: string, asked: Promise<{ status: number; body: unknown }>) => {
-    const { status, body } = await asked
+  const note = async (name: string, response: Promise<{ status: number; body: unknown }>) => {
+    const { status, body } = await response
     read[name] = status === 200 ? body : status
   }
-  const { identityNumber, phone } = personCalled('', 2)
+  const { identityNumber, phone } = makePerson('', 2)
   const queries = [
     { view: 'all' },
     { view: 'all', area: town },
     ...['李', '盘阿婆', number, identityNumber, phone].map((q) => ({ q })),
   ] as const
-  for (const who of Object.keys(posts) as Who[]) {
+  for (const who of Object.keys(posts) as Officer[]) {
     const params = { organisationId: posts[who][1] }
     for (const query of queries) await note(`${who} ${JSON.stringify(query)}`, people[who].ask(contract.listCases, { params, query }))
     for (const name of ['paid', 'card', 'item'] as const) {
-      await note(`${who} ${name}`, people[who].ask(contract.getCase, { params: at(who, ids[name]) }))
-      await note(`${who} ${name} numbers`, people[who].ask(contract.revealCase, { params: at(who, ids[name]), purpose: '核对' }))
+      await note(`${who} ${name}`, people[who].ask(contract.getCase, { params: caseParams(who, ids[name]) }))
+      await note(`${who} ${name} numbers`, people[who].ask(contract.revealCase, { params: caseParams(who, ids[name]), purpose: '核对' }))
     }
   }
   for (const [name, person] of Object.entries({ resident, neighbour })) {
@@ -132,15 +132,15 @@ async function everythingRead(): Promise<Record<string, unknown>> {
   await note('sent again', resident.ask(contract.openMyCase, { params: { caseId: ids.paid }, body: subsidy('李阿香', 1) }))
   await testApp.inside(async (ctx) => {
     const paid = { id: ids.paid, county: '532530', procedure: 'disability-subsidy', version: 1 }
-    read['listed'] = (await listedIn(ctx, testApp.app.services, [paid], ['grade', 'monthly'])).get(ids.paid)
+    read['listed'] = (await loadListedAnswers(ctx, testApp.app.services, [paid], ['grade', 'monthly'])).get(ids.paid)
     read['whole'] = (await readCaseDetail(ctx, testApp.app.services, sql`k.id = ${ids.paid}`)).rows
-    for (const kept of measures) read[kept.span] = await ctx.query(sql`${kept.rows(undefined, '2000-01-01')} order by 2, 3, 4`)
+    for (const measure of measures) read[measure.span] = await ctx.query(sql`${measure.rows(undefined, '2000-01-01')} order by 2, 3, 4`)
   })
   return read
 }
 
 test('a case is packed into one row 90 days after closing, and all responses stay the same', async () => {
-  const before = await everythingRead()
+  const before = await snapshotResponses()
   expect(before).toMatchObject({
     'finance paid': { state: 'PAID' },
     'station card': { state: 'ISSUED' },
@@ -152,23 +152,23 @@ test('a case is packed into one row 90 days after closing, and all responses sta
     'station paid': 404,
     neighbour: 404,
   })
-  expect(await rowsOf(ids.paid)).toEqual({ entry: 8, packed: 0, turn: 9, concerned: 1 })
+  expect(await countRows(ids.paid)).toEqual({ entry: 8, packed: 0, turn: 9, concerned: 1 })
   await runJobToEnd(testApp.app, 'cases.pack')
   // The applicant and four offices.
-  expect(await rowsOf(ids.paid)).toEqual({ entry: 0, packed: 1, turn: 5, concerned: 1 })
-  expect(await Promise.all([ids.card, ids.item, ids.recent, ids.open].map(rowsOf))).toMatchObject([
+  expect(await countRows(ids.paid)).toEqual({ entry: 0, packed: 1, turn: 5, concerned: 1 })
+  expect(await Promise.all([ids.card, ids.item, ids.recent, ids.open].map(countRows))).toMatchObject([
     { packed: 1 },
     { packed: 1 },
     { packed: 0 },
     { packed: 0 },
   ])
-  expect(await everythingRead()).toEqual(before)
+  expect(await snapshotResponses()).toEqual(before)
   const entryId = (before[secret] as { entries: { id: string }[] }).entries.at(-1)?.id ?? ''
   expect((await testApp.stranger.ask(getFollowedPaper, { params: { number, entryId }, secret })).status).toBe(200)
 })
 
 test('an office can filter its cases by village, township, county and prefecture', async () => {
-  const found = async (who: Who, area: string, view: 'all' | 'waiting' = 'all') => {
+  const found = async (who: Officer, area: string, view: 'all' | 'waiting' = 'all') => {
     const { items } = await people[who].call(contract.listCases, { params: { organisationId: posts[who][1] }, query: { view, area } })
     return items.map(({ name }) => name).toSorted()
   }
@@ -181,7 +181,7 @@ test('an office can filter its cases by village, township, county and prefecture
 })
 
 test('searching for a very common name returns the same pages as for a rare one', async () => {
-  const pages = async (who: Who) => {
+  const pages = async (who: Officer) => {
     const names: string[] = []
     for (let cursor: string | null | undefined; cursor !== null;) {
       const query: { q: string; limit: number; cursor?: string } = { q: '李', limit: 1, ...(cursor && { cursor }) }
@@ -223,22 +223,22 @@ test('a packed case is unpacked when it changes, and is packed again later', asy
   const read = () => resident.call(contract.getMyCase, { params: { caseId: ids.paid } })
   const before = await read()
   await testApp.inside(async (ctx) => {
-    await move(ctx, testApp.app.services, await readCaseDetail(ctx, testApp.app.services, sql`k.id = ${ids.paid}`, true), null)
+    await applyStep(ctx, testApp.app.services, await readCaseDetail(ctx, testApp.app.services, sql`k.id = ${ids.paid}`, true), null)
   })
   await backdate(sql`closed_on = closed_on - 90 where id = ${ids.paid}`)
-  expect(await rowsOf(ids.paid)).toMatchObject({ entry: 8, packed: 0 })
+  expect(await countRows(ids.paid)).toMatchObject({ entry: 8, packed: 0 })
   expect(await read()).toEqual(before)
   await runJobToEnd(testApp.app, 'cases.pack')
-  expect(await rowsOf(ids.paid)).toMatchObject({ entry: 0, packed: 1 })
+  expect(await countRows(ids.paid)).toMatchObject({ entry: 0, packed: 1 })
 })
 
 test('erasing a packed case leaves only steps and dates, even if another case has reused an entry id', async () => {
-  const params = at('chief', ids.paid)
+  const params = caseParams('chief', ids.paid)
   const before = await people.chief.call(contract.getCase, { params })
-  await takes('town', ids.open, 'accept', {}, before.entries[1]?.id)
+  await takeStepAs('town', ids.open, 'accept', {}, before.entries[1]?.id)
   await people.chief.call(contract.eraseCase, { params, purpose: '本人要求删除' })
   await runJobToEnd(testApp.app, 'cases.pack')
-  expect(await rowsOf(ids.paid)).toMatchObject({ entry: 8, packed: 0, concerned: 0 })
+  expect(await countRows(ids.paid)).toMatchObject({ entry: 8, packed: 0, concerned: 0 })
   const left = await people.chief.call(contract.getCase, { params })
   expect(left).toMatchObject({ personal: 'erased', entries: before.entries.map(({ step, at: moment }) => ({ step, at: moment })) })
   const traces = sql`select from cases.entry where case_id = ${ids.paid} and (answers is not null or (account_id is not null and node_id is null))`

@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto'
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { type Context, sql } from '#platform'
 import type { Answers } from '#procedures'
-import { openAnswers, seal, sealAnswers, unseal } from './answers.ts'
+import { decryptAnswers, encryptForRow, encryptAnswers, decryptForRow } from './answers.ts'
 
 export interface EntryRow {
   id: string
@@ -32,16 +32,16 @@ const dictionary = Buffer.from(
 /** A small window compresses half a kilobyte just as well, and setting up a large one takes longer than the compression. */
 const options = { dictionary, windowBits: 12, memLevel: 4, chunkSize: 2048 }
 
-const listed = ({ id, step, side, nodeId, accountId, byName, on, at, state, answers }: EntryRow) =>
+const toTuple = ({ id, step, side, nodeId, accountId, byName, on, at, state, answers }: EntryRow) =>
   [id, step, side, nodeId, accountId, byName, on, at ?? '', state, answers] as const
 
 /** Compresses and encrypts entries for `cases.packed`. */
-export const sealPacked = (key: Buffer, caseId: string, rows: readonly EntryRow[]): Buffer =>
-  seal(key, caseId, deflateRawSync(JSON.stringify(rows.map(listed)), options))
+export const packEntries = (key: Buffer, caseId: string, rows: readonly EntryRow[]): Buffer =>
+  encryptForRow(key, caseId, deflateRawSync(JSON.stringify(rows.map(toTuple)), options))
 
 /** @throws Error if the ciphertext was altered or belongs to another case */
-function openPacked(key: Buffer, caseId: string, sealed: Buffer): EntryRow[] {
-  const rows = JSON.parse(inflateRawSync(unseal(key, caseId, sealed), options).toString('utf8')) as ReturnType<typeof listed>[]
+function unpackEntries(key: Buffer, caseId: string, sealed: Buffer): EntryRow[] {
+  const rows = JSON.parse(inflateRawSync(decryptForRow(key, caseId, sealed), options).toString('utf8')) as ReturnType<typeof toTuple>[]
   return rows.map(([id, step, side, nodeId, accountId, byName, on, at, state, answers]) => {
     return { id, step, side, nodeId, accountId, byName, on, at, state, answers }
   })
@@ -51,36 +51,39 @@ function openPacked(key: Buffer, caseId: string, sealed: Buffer): EntryRow[] {
  * SQL: all entries, plus one row per packed case with an empty step and the case's id. One statement reads both tables, so a case is never
  * missed while it is being packed.
  */
-export const timeLines = sql`(
+export const timelineRows = sql`(
   select county, case_id, place, id, step, side, node_id, account_id, by_name, on_day, at, state, answers from cases.entry
   union all select county, case_id, 0, case_id, '', '', null, null, null, null, null, '', entries from cases.packed)`
 
-/** A row of `timeLines` before decryption. */
-export type Kept<Row> = Row & { sealed: Buffer | null }
+/** A row of `timelineRows` before decryption. */
+export type EncryptedRow<Row> = Row & { sealed: Buffer | null }
 
-/** Decrypts a row of `timeLines` into one entry, or into all entries of a packed case. */
-export function openKept<Row extends Kept<Pick<EntryRow, 'id' | 'step'>>>(
+/** Decrypts a row of `timelineRows` into one entry, or into all entries of a packed case. */
+export function decryptTimelineRow<Row extends EncryptedRow<Pick<EntryRow, 'id' | 'step'>>>(
   key: Buffer | undefined,
   { sealed, ...row }: Row,
 ): (EntryRow | (Omit<Row, 'sealed'> & Pick<EntryRow, 'answers'>))[] {
-  if (row.step !== '') return [{ ...row, answers: openAnswers(key, row.id, sealed) }]
-  return key === undefined || sealed === null ? [] : openPacked(key, row.id, sealed)
+  if (row.step !== '') return [{ ...row, answers: decryptAnswers(key, row.id, sealed) }]
+  return key === undefined || sealed === null ? [] : unpackEntries(key, row.id, sealed)
 }
 
 /** Restores the entry rows of a packed case. Does nothing if the case is not packed. */
-export async function unpack(ctx: Context, { county, id, key }: { county: string; id: string; key: Buffer | undefined }): Promise<void> {
+export async function unpackCase(
+  ctx: Context,
+  { county, id, key }: { county: string; id: string; key: Buffer | undefined },
+): Promise<void> {
   if (key === undefined) return
   const packed = await ctx.find(
     sql<{ sealed: Buffer }>`delete from cases.packed where county = ${county} and case_id = ${id} returning entries as sealed`,
   )
   if (packed === undefined) return
   await ctx.query(sql`update cases.case set packed = false where county = ${county} and id = ${id}`)
-  for (const [n, row] of openPacked(key, id, packed.sealed).entries()) {
+  for (const [n, row] of unpackEntries(key, id, packed.sealed).entries()) {
     const put = (entryId: string) =>
       ctx.query(sql`
         insert into cases.entry (county, id, case_id, place, step, side, node_id, account_id, by_name, on_day, at, state, answers)
         values (${county}, ${entryId}, ${id}, ${n + 1}, ${row.step}, ${row.side}, ${row.nodeId}, ${row.accountId}, ${row.byName}, ${row.on}, ${row.at}, ${row.state},
-          ${sealAnswers(key, entryId, row.answers)}) on conflict (county, id) do nothing returning id`)
+          ${encryptAnswers(key, entryId, row.answers)}) on conflict (county, id) do nothing returning id`)
     // Clients choose entry ids. If another case has taken this id since packing, use a new one, so that erasure is not blocked.
     if ((await put(row.id)).length === 0) await put(randomUUID())
   }

@@ -1,37 +1,45 @@
 /** Applies a step: stores its entry and updates the case's state, turns and deadlines. */
 import { randomUUID } from 'node:crypto'
-import { reachOf } from '#modules/directory/agencies'
+import { audiencePathOf } from '#modules/directory/agencies'
 import { type Context, type Services, sql } from '#platform'
 import {
   after,
   type Answers,
-  childIn,
-  chosenIn,
-  clocksOf,
-  dueHere,
-  momentHere,
-  filled,
+  getChildAnswer,
+  getChosenRecords,
+  calculateCaseClocks,
+  getEarliestDueDate,
+  getEarliestDueTime,
+  withDerivedAnswers,
   isChosen,
   isOfOrganisation,
-  machineSide,
-  machineStep,
-  membersIn,
+  getMachineSide,
+  findDueMachineStep,
+  getMemberAnswers,
   partsOf,
-  peopleIn,
-  refusalOf,
-  sinceHere,
-  stateOf,
+  getPersonAnswers,
+  validateStep,
+  entriesInCurrentState,
+  getCaseState,
 } from '#procedures'
 import { replaceName } from '#modules/directory/registers'
 import { addDays, dayOf } from '#rules'
-import { sealAnswers } from '../storage/answers.ts'
-import { consequencesOf } from './stepHooks.ts'
-import { withOneDot } from '../list.ts'
-import { setDues, setTurns } from './assignments.ts'
-import { unpack } from '../storage/packed.ts'
-import { broughtBy, chosenBy, type EntryRow, latest, officesOf, type CaseDetail, whoseIn } from '../caseDetail.ts'
+import { encryptAnswers } from '../storage/answers.ts'
+import { findStepHooks } from './stepHooks.ts'
+import { normalizePersonName } from '../list.ts'
+import { updateTurnDeadlines, syncTurns } from './assignments.ts'
+import { unpackCase } from '../storage/packed.ts'
+import {
+  copyFromSelectedCase,
+  findSelectedCase,
+  type EntryRow,
+  latestAnswers,
+  resolveOffices,
+  type CaseDetail,
+  listOwnerSides,
+} from '../caseDetail.ts'
 
-export interface Taken {
+export interface StepInput {
   entryId: string
   step: string
   side: string
@@ -45,95 +53,112 @@ export interface Taken {
 }
 
 /** Returns the acting account, or null if the caller uses a receipt secret, even when a user is signed in on that device. */
-const whoActs = ({ caller }: Context): string | null => (caller.record === undefined ? (caller.account?.id ?? null) : null)
+const actingAccountId = ({ caller }: Context): string | null => (caller.record === undefined ? (caller.account?.id ?? null) : null)
 
 /**
  * Applies a validated step and any automatic steps that follow it, stores them, and assigns the next turns.
- * @param taken null to run only automatic steps, after a timeout or on opening
- * @param opens true for a new case, which has no pending turns yet
+ * @param input null to run only automatic steps, after a timeout or on opening
+ * @param isNew true for a new case, which has no pending turns yet
  * @returns the updated case
  */
-export async function move(ctx: Context, services: Services, whole: CaseDetail, taken: Taken | null, opens = false): Promise<CaseDetail> {
-  const { defined } = whole
+export async function applyStep(
+  ctx: Context,
+  services: Services,
+  detail: CaseDetail,
+  input: StepInput | null,
+  isNew = false,
+): Promise<CaseDetail> {
+  const { defined } = detail
   const today = dayOf(ctx.now)
   const added: EntryRow[] = []
-  let { life } = whole
-  const known = isOfOrganisation(defined)
-  const follows = consequencesOf(ctx, defined.code)
-  const enter = async ({ step, side, entryId, nodeId, answers: sent, brought = {}, handOf }: Taken) => {
-    const accountId = defined.sides[side] === 'machine' ? null : (handOf ?? whoActs(ctx))
+  let { life } = detail
+  const recordsNames = isOfOrganisation(defined)
+  const hooks = findStepHooks(ctx, defined.code)
+  const enter = async ({ step, side, entryId, nodeId, answers: sent, brought = {}, handOf }: StepInput) => {
+    const accountId = defined.sides[side] === 'machine' ? null : (handOf ?? actingAccountId(ctx))
     const form = defined.forms[defined.steps[step]?.form ?? '']
-    const said = filled(form ?? {}, sent, today, brought)
+    const formAnswers = withDerivedAnswers(form ?? {}, sent, today, brought)
     const answers = {
-      ...said,
-      ...(await follows?.brings?.(ctx, { ...whole, life, rows: [...whole.rows, ...added] }, step, said, services)),
+      ...formAnswers,
+      ...(await hooks?.brings?.(ctx, { ...detail, life, rows: [...detail.rows, ...added] }, step, formAnswers, services)),
     }
     life = after(defined, life, { step, side, who: accountId ?? '', on: today, at: ctx.now.toISOString() }, answers)
-    const byName = known && accountId !== null ? ctx.account.name : null
-    added.push({ id: entryId, step, side, nodeId, accountId, byName, on: today, at: ctx.now.toISOString(), state: stateOf(life), answers })
+    const byName = recordsNames && accountId !== null ? ctx.account.name : null
+    added.push({
+      id: entryId,
+      step,
+      side,
+      nodeId,
+      accountId,
+      byName,
+      on: today,
+      at: ctx.now.toISOString(),
+      state: getCaseState(life),
+      answers,
+    })
   }
-  if (taken !== null) await enter(taken)
-  for (let step = machineStep(defined, life, today); step !== undefined; step = machineStep(defined, life, today))
-    await enter(await byMachine(ctx, services, { defined, life }, step))
-  const rows = [...whole.rows, ...added]
-  const answers = latest(defined, rows)
+  if (input !== null) await enter(input)
+  for (let step = findDueMachineStep(defined, life, today); step !== undefined; step = findDueMachineStep(defined, life, today))
+    await enter(await buildAutomaticStep(ctx, services, { defined, life }, step))
+  const rows = [...detail.rows, ...added]
+  const answers = latestAnswers(defined, rows)
   const next = {
-    ...whole,
+    ...detail,
     rows,
     life: { ...life, answers },
-    offices: taken !== null && whoseIn(defined).length > 0 ? await officesOf(ctx, defined, whole, answers) : whole.offices,
-    closedOn: defined.states[stateOf(life)]?.end === undefined ? null : (whole.closedOn ?? rows.at(-1)?.on ?? today),
+    offices: input !== null && listOwnerSides(defined).length > 0 ? await resolveOffices(ctx, defined, detail, answers) : detail.offices,
+    closedOn: defined.states[getCaseState(life)]?.end === undefined ? null : (detail.closedOn ?? rows.at(-1)?.on ?? today),
   }
-  if (whole.closedOn !== null) await unpack(ctx, whole)
+  if (detail.closedOn !== null) await unpackCase(ctx, detail)
   // Insert the entries first, so that a reused id is reported as such and not hidden by a later statement's error.
-  await addEntries(ctx, whole, whole.rows.length, added)
+  await addEntries(ctx, detail, detail.rows.length, added)
   await Promise.all([
-    setTurns(ctx, next, today, opens ? undefined : whole),
-    setPlace(ctx, next),
-    ...(taken === null ? [] : [forgetGone(ctx, whole, next), setConcerned(ctx, services, next, added[0]?.answers ?? {})]),
+    syncTurns(ctx, next, today, isNew ? undefined : detail),
+    updateCaseRow(ctx, next),
+    ...(input === null ? [] : [deleteRemovedPeople(ctx, detail, next), saveConcernedPeople(ctx, services, next, added[0]?.answers ?? {})]),
   ])
-  tellMoved(ctx, next)
-  await follows?.moved?.(ctx, services, next, added)
-  await moveAbout(ctx, services, next, taken?.step)
-  const signed = partsOf(defined.steps[taken?.step ?? '']?.signs ?? '')
+  emitCaseMoved(ctx, next)
+  await hooks?.moved?.(ctx, services, next, added)
+  await applyToRelatedCase(ctx, services, next, input?.step)
+  const signed = partsOf(defined.steps[input?.step ?? '']?.signs ?? '')
   const entry = next.life.answers[signed.field]
   if (isChosen(entry)) await replaceName(ctx, entry.entryId, signed.name, rows[0]?.byName ?? '', ctx.account.name)
   return next
 }
 
 /** Takes the step that this decision triggers in the related case (`moves` in the definition). */
-async function moveAbout(ctx: Context, services: Services, { defined, life }: CaseDetail, taken = ''): Promise<void> {
-  const { field, name } = partsOf(defined.steps[taken]?.moves ?? '')
-  const about = await chosenBy(ctx, services, life.answers, field, true)
-  if (about !== undefined) await moveByItself(ctx, services, about, name)
+async function applyToRelatedCase(ctx: Context, services: Services, { defined, life }: CaseDetail, stepName = ''): Promise<void> {
+  const { field, name } = partsOf(defined.steps[stepName]?.moves ?? '')
+  const related = await findSelectedCase(ctx, services, life.answers, field, true)
+  if (related !== undefined) await applyAutomaticStep(ctx, services, related, name)
 }
 
 /** Takes an automatic step. Does nothing if the step is not allowed now. */
-export async function moveByItself(
+export async function applyAutomaticStep(
   ctx: Context,
   services: Services,
-  whole: CaseDetail,
+  detail: CaseDetail,
   step: string,
   entryId: string = randomUUID(),
   brought: Answers = {},
 ): Promise<void> {
-  const { defined, life } = whole
-  const side = machineSide(defined, step)
-  if (refusalOf(defined, life, { step, side, who: '', on: dayOf(ctx.now) }) !== undefined) return
-  await move(ctx, services, whole, { ...(await byMachine(ctx, services, whole, step)), entryId, brought })
+  const { defined, life } = detail
+  const side = getMachineSide(defined, step)
+  if (validateStep(defined, life, { step, side, who: '', on: dayOf(ctx.now) }) !== undefined) return
+  await applyStep(ctx, services, detail, { ...(await buildAutomaticStep(ctx, services, detail, step)), entryId, brought })
 }
 
-const byMachine = async (
+const buildAutomaticStep = async (
   ctx: Context,
   services: Services,
   { defined, life }: Pick<CaseDetail, 'defined' | 'life'>,
   step: string,
-): Promise<Taken> => ({
+): Promise<StepInput> => ({
   entryId: randomUUID(),
   step,
-  side: machineSide(defined, step),
+  side: getMachineSide(defined, step),
   nodeId: null,
-  answers: await broughtBy(ctx, services, defined, step, life.answers),
+  answers: await copyFromSelectedCase(ctx, services, defined, step, life.answers),
 })
 
 /**
@@ -152,68 +177,76 @@ export async function addEntries(
     select ${county}, e.id, e.case_id, e.place, e.step, e.side, e.node_id, e.account_id, e.by_name, e.on_day, coalesce(e.at, platform.now()), e.state, e.answers from unnest(${added.map((e) => e.id)}::uuid[], ${added.map(() => id)}::uuid[],
       ${added.map((_, i) => before + i + 1)}::int[], ${added.map((e) => e.step)}::text[], ${added.map((e) => e.side)}::text[],
       ${added.map((e) => e.nodeId)}::uuid[], ${added.map((e) => e.accountId)}::uuid[], ${added.map((e) => e.byName)}::text[], ${added.map((e) => e.on)}::date[],
-      ${added.map((e) => e.at ?? null)}::timestamptz[], ${added.map((e) => e.state)}::text[], ${added.map((e) => (key === undefined ? null : sealAnswers(key, e.id, e.answers)))}::bytea[])
+      ${added.map((e) => e.at ?? null)}::timestamptz[], ${added.map((e) => e.state)}::text[], ${added.map((e) => (key === undefined ? null : encryptAnswers(key, e.id, e.answers)))}::bytea[])
       as e(id, case_id, place, step, side, node_id, account_id, by_name, on_day, at, state, answers)`)
 }
 
 /** Emits `cases.case.moved`, which triggers the notifications. */
-export function tellMoved(ctx: Context, { county, id, procedure, receivedBy, offices, rows, life }: CaseDetail): void {
+export function emitCaseMoved(ctx: Context, { county, id, procedure, receivedBy, offices, rows, life }: CaseDetail): void {
   const from = [...offices.values()].find((office) => office.id === receivedBy)
-  const data = { procedure, step: rows.at(-1)?.step, state: stateOf(life) }
+  const data = { procedure, step: rows.at(-1)?.step, state: getCaseState(life) }
   ctx.emit({ type: 'cases.case.moved', county, nodeId: receivedBy, path: from?.path ?? '', subjectId: id, data })
 }
 
 /** Recomputes a case's deadlines with the current working-day calendar. */
-export async function reckonAgain(ctx: Context, whole: CaseDetail): Promise<void> {
-  await setDues(ctx, whole)
-  await setPlace(ctx, whole)
+export async function recomputeCaseDeadlines(ctx: Context, detail: CaseDetail): Promise<void> {
+  await updateTurnDeadlines(ctx, detail)
+  await updateCaseRow(ctx, detail)
 }
 
 /** Updates the case row: state, deadline, visibility, and the date of the next timeout check. */
-function setPlace(ctx: Context, { defined, county, id, life, rows, closedOn, receivedBy, offices }: CaseDetail): Promise<unknown> {
-  const [promised] = clocksOf(defined, life)
-  const here = dueHere(defined, life)
-  const due = promised === undefined ? here : promised.due
+function updateCaseRow(ctx: Context, { defined, county, id, life, rows, closedOn, receivedBy, offices }: CaseDetail): Promise<unknown> {
+  const [promised] = calculateCaseClocks(defined, life)
+  const stateDue = getEarliestDueDate(defined, life)
+  const due = promised === undefined ? stateDue : promised.due
   const filed = life.answers[defined.filed ?? '']
-  const { shown, end } = defined.states[stateOf(life)] ?? {}
+  const { shown, end } = defined.states[getCaseState(life)] ?? {}
   const trips = end === 'done' ? defined.trips : undefined
   const from = [...offices.values()].find((office) => office.id === receivedBy)
-  const below = shown === undefined ? null : shown === 'everybody' ? '' : from === undefined ? null : reachOf(from.path)
-  const dueAt = momentHere(defined, life) ?? null
+  const below = shown === undefined ? null : shown === 'everybody' ? '' : from === undefined ? null : audiencePathOf(from.path)
+  const dueAt = getEarliestDueTime(defined, life) ?? null
   const hasPassed = dueAt !== null && dueAt <= ctx.now
   const late = closedOn === null && due !== null && (due.day < dayOf(ctx.now) || (promised === undefined && hasPassed))
   return ctx.query(sql`
     update cases.case set due_at = ${dueAt}::timestamptz,
-      state = ${stateOf(life)}, entries = ${rows.length}, closed_on = ${closedOn}, due_on = ${due?.day ?? null}, late = ${late},
-      look_on = ${closedOn !== null || here === null ? null : addDays(here.day, 1)},
+      state = ${getCaseState(life)}, entries = ${rows.length}, closed_on = ${closedOn}, due_on = ${due?.day ?? null}, late = ${late},
+      look_on = ${closedOn !== null || stateDue === null ? null : addDays(stateDue.day, 1)},
       trips_before = ${trips?.before ?? null}, trips_now = ${trips?.now ?? null},
-      filed = ${typeof filed === 'string' ? filed : null}, about_id = ${chosenIn(life.answers)[0]?.[1].entryId ?? null},
-      shown_on = case when ${below}::text is null then null else ${sinceHere(life)[0]?.on ?? dayOf(ctx.now)}::date end, shown_below = ${below}
+      filed = ${typeof filed === 'string' ? filed : null}, about_id = ${getChosenRecords(life.answers)[0]?.[1].entryId ?? null},
+      shown_on = case when ${below}::text is null then null else ${entriesInCurrentState(life)[0]?.on ?? dayOf(ctx.now)}::date end, shown_below = ${below}
     where county = ${county} and id = ${id}`)
 }
 
 /** Removes from `cases.concerned` the people whom a correction removed from the answers. */
-async function forgetGone(ctx: Context, { county, id, life }: CaseDetail, next: CaseDetail): Promise<void> {
-  const gone = [...peopleIn(life.answers), ...childIn(life.answers)].flatMap(([field]) => (field in next.life.answers ? [] : [field]))
+async function deleteRemovedPeople(ctx: Context, { county, id, life }: CaseDetail, next: CaseDetail): Promise<void> {
+  const gone = [...getPersonAnswers(life.answers), ...getChildAnswer(life.answers)].flatMap(([field]) =>
+    field in next.life.answers ? [] : [field],
+  )
   if (gone.length > 0)
     await ctx.query(sql`delete from cases.concerned where county = ${county} and case_id = ${id} and field = any(${gone}::text[])`)
 }
 
 /** Stores the people named in the answers in `cases.concerned`, replacing earlier values. */
-export async function setConcerned(
+export async function saveConcernedPeople(
   ctx: Context,
   { secrets }: Pick<Services, 'secrets'>,
   { county, id, openedOn }: Pick<CaseDetail, 'county' | 'id' | 'openedOn'>,
   answers: Answers,
 ): Promise<void> {
-  const sealed = (kind: 'identity' | 'phone', text: string) =>
+  const encrypt = (kind: 'identity' | 'phone', text: string) =>
     text === '' ? { text: null, hash: null } : { text: secrets.seal(text), hash: secrets.lookup(kind, text) }
   const nothing = { text: null, hash: null }
   const concerned = [
-    ...[...peopleIn(answers), ...childIn(answers)].map(([field, { name, identityNumber, phone }]) => {
-      return { field, name: withOneDot(name), memberId: null, identity: sealed('identity', identityNumber), phone: sealed('phone', phone) }
+    ...[...getPersonAnswers(answers), ...getChildAnswer(answers)].map(([field, { name, identityNumber, phone }]) => {
+      return {
+        field,
+        name: normalizePersonName(name),
+        memberId: null,
+        identity: encrypt('identity', identityNumber),
+        phone: encrypt('phone', phone),
+      }
     }),
-    ...membersIn(answers).map(([field, { name, memberId }]) => ({ field, name, memberId, identity: nothing, phone: nothing })),
+    ...getMemberAnswers(answers).map(([field, { name, memberId }]) => ({ field, name, memberId, identity: nothing, phone: nothing })),
   ]
   if (concerned.length === 0) return
   await ctx.query(sql`

@@ -17,12 +17,12 @@ import {
   type Procedure,
   waysOf,
 } from '#procedures'
-import { consequencesOf } from './stepHooks.ts'
+import { findStepHooks } from './stepHooks.ts'
 import type { CaseDetail } from '../caseDetail.ts'
 
-type Defined = Procedure<CompiledCondition>
+type Definition = Procedure<CompiledCondition>
 
-export interface Reader {
+export interface CaseReader {
   /** The sides this reader may act for. */
   sides: readonly string[]
   /** The reader is the applicant. */
@@ -34,7 +34,7 @@ export interface Reader {
 }
 
 /** Finds the member whom the answers name for this side. */
-export function memberOn(
+export function findMemberOnSide(
   { defined, life }: Pick<CaseDetail, 'defined'> & { life: Pick<CaseDetail['life'], 'answers'> },
   name: string,
 ): Member | undefined {
@@ -43,13 +43,13 @@ export function memberOn(
   return isMember(named) ? named : undefined
 }
 
-const sidesWhere = ({ defined }: Pick<CaseDetail, 'defined'>, stands: (name: string) => boolean): string[] =>
-  Object.keys(defined.sides).filter(stands)
+const sidesWhere = ({ defined }: Pick<CaseDetail, 'defined'>, predicate: (name: string) => boolean): string[] =>
+  Object.keys(defined.sides).filter(predicate)
 
 /** Builds the reader for the applicant, who is signed in or uses the receipt secret. */
-export const asApplicant = (whole: Pick<CaseDetail, 'defined'>): Reader => ({
+export const applicantReader = (detail: Pick<CaseDetail, 'defined'>): CaseReader => ({
   own: true,
-  sides: sidesWhere(whole, (name) => whole.defined.sides[name] === 'applicant'),
+  sides: sidesWhere(detail, (name) => detail.defined.sides[name] === 'applicant'),
 })
 
 /** Switches the caller to their member post at the home branch, if any. Members handle their own cases in that post. */
@@ -59,36 +59,36 @@ export function asMember(caller: Caller): Caller {
 }
 
 /** Builds the reader for the caller as a private person: the applicant or a named member. */
-export function asOneself({ account }: Context, whole: CaseDetail): Reader {
-  const own = whole.applicantId !== null && whole.applicantId === account.personId
-  const named = sidesWhere(whole, (name) => account.subjectId !== null && memberOn(whole, name)?.memberId === account.subjectId)
-  return { own, sides: [...(own ? asApplicant(whole).sides : []), ...named] }
+export function personalReader({ account }: Context, detail: CaseDetail): CaseReader {
+  const own = detail.applicantId !== null && detail.applicantId === account.personId
+  const named = sidesWhere(detail, (name) => account.subjectId !== null && findMemberOnSide(detail, name)?.memberId === account.subjectId)
+  return { own, sides: [...(own ? applicantReader(detail).sides : []), ...named] }
 }
 
 /**
  * Builds the reader for the caller's post at an office.
- * @param raised the sides that were escalated to this office
+ * @param escalatedSides the sides that were escalated to this office
  * @param counters the ids of this office and of its predecessors
  */
-export function asOffice(
+export function officeReader(
   { post }: Context,
-  whole: CaseDetail,
+  detail: CaseDetail,
   node: Pick<Node, 'id'>,
-  raised: readonly string[],
+  escalatedSides: readonly string[],
   counters: readonly string[] = [node.id],
-): Reader {
-  const { defined, offices, rows, organisationId } = whole
+): CaseReader {
+  const { defined, offices, rows, organisationId } = detail
   const may = (permission: Parameters<typeof holds>[1]) => holds(post.role, permission, post.node.id === node.id)
-  const stands = sidesWhere(whole, (name) => {
+  const sides = sidesWhere(detail, (name) => {
     const side = defined.sides[name]
-    if (isOffice(side)) return (offices.get(name)?.id === node.id || raised.includes(name)) && may(permissionOf(side))
+    if (isOffice(side)) return (offices.get(name)?.id === node.id || escalatedSides.includes(name)) && may(permissionOf(side))
     // The counter that took the case keeps acting for the applicant. A branch acts for members without a phone.
     if (side === 'applicant') return counters.includes(rows[0]?.nodeId ?? '')
     return side !== 'machine' && organisationId === node.id && may('take:case')
   })
   return {
     own: false,
-    sides: stands,
+    sides,
     keeps: defined.confided === undefined && may('erase:case') && [...offices.values()][0]?.id === node.id,
   }
 }
@@ -98,7 +98,7 @@ export function asOffice(
  * organisation, the post needs the permission of a side or of `readers`. A party superior cannot read confidential (`sealed`) or voluntary
  * cases of lower nodes.
  */
-export const mayRead = ({ post }: Context, defined: Defined, node: Pick<Node, 'id'>): boolean =>
+export const mayReadProcedure = ({ post }: Context, defined: Definition, node: Pick<Node, 'id'>): boolean =>
   (post.node.id === node.id || (defined.voluntary !== true && (defined.sealed !== true || isAgency(post.node)))) &&
   (defined.confided !== undefined
     ? post.node.id === node.id && node.id === agencyId(`${post.node.county}000000`, defined.confided)
@@ -109,14 +109,14 @@ export const mayRead = ({ post }: Context, defined: Defined, node: Pick<Node, 'i
       ))
 
 /** Checks whether any text answer contains the name, ignoring everything but letters. A name shorter than two letters never matches. */
-export const namesAnybody = (answers: Answers, name: string): boolean => {
+export const answersMentionName = (answers: Answers, name: string): boolean => {
   const plain = (text: string) => text.replaceAll(/[^\p{L}]/gu, '').toLowerCase()
   const letters = plain(name)
   return letters.length > 1 && Object.values(answers).some((answer) => typeof answer === 'string' && plain(answer).includes(letters))
 }
 
 /** Returns the ids of all members named in any entry, including answers that were later replaced. */
-const everNamed = ({ rows }: Pick<CaseDetail, 'rows'>): string[] =>
+const allNamedMemberIds = ({ rows }: Pick<CaseDetail, 'rows'>): string[] =>
   rows.flatMap(({ answers }) =>
     Object.values(answers)
       .flat()
@@ -124,7 +124,7 @@ const everNamed = ({ rows }: Pick<CaseDetail, 'rows'>): string[] =>
   )
 
 /** Checks whether the step decides the case, directly or through a later timeout. People named in the case may not take such a step. */
-export const isDecision = ({ states, steps }: Defined, step: string): boolean => {
+export const isDecision = ({ states, steps }: Definition, step: string): boolean => {
   const leadsTo = (name: string) => waysOf(steps[name] ?? { to: [] }, '').flatMap((state) => states[state] ?? [])
   const follows = leadsTo(step).flatMap(({ otherwise }) => list(otherwise ?? []).flatMap(leadsTo))
   return (
@@ -134,43 +134,43 @@ export const isDecision = ({ states, steps }: Defined, step: string): boolean =>
 }
 
 /** Returns the accounts that the procedure's module has excluded from the case, at opening or in a later step. */
-const keptApart = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): readonly string[] =>
+const excludedAccountIds = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): readonly string[] =>
   rows.flatMap(({ answers }) => (answers[defined.apart ?? ''] as string[] | undefined) ?? [])
 
 /** Returns the id of the member whose personal file this case belongs to, if any. */
-export const filedAbout = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): string | undefined =>
+export const fileSubjectId = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): string | undefined =>
   [rows[0]?.answers[defined.fileOf ?? '']].find(isMember)?.memberId
 
 /** Checks whether the caller is excluded from the case, by its stored list or by the procedure's `isApart` hook. */
-export const isKeptFrom = async (ctx: Context, whole: CaseDetail): Promise<boolean> =>
-  keptApart(whole).includes(ctx.account.id) || ((await consequencesOf(ctx, whole.procedure)?.isApart?.(ctx, whole)) ?? false)
+export const isExcludedFromCase = async (ctx: Context, detail: CaseDetail): Promise<boolean> =>
+  excludedAccountIds(detail).includes(ctx.account.id) || ((await findStepHooks(ctx, detail.procedure)?.isApart?.(ctx, detail)) ?? false)
 
 /**
  * Returns the ids of people with a conflict of interest: the applicant, the file's subject, excluded accounts and, for a decision, every
  * named member.
  */
-export const ownersOf = (
+export const interestedPartyIds = (
   { defined, rows, applicantId }: Pick<CaseDetail, 'defined' | 'rows' | 'applicantId'>,
   decides: boolean,
 ): string[] =>
   [
     applicantId,
-    filedAbout({ defined, rows }) ?? null,
-    ...keptApart({ defined, rows }),
+    fileSubjectId({ defined, rows }) ?? null,
+    ...excludedAccountIds({ defined, rows }),
     ...rows.slice(0, 1).map(({ nodeId, accountId }) => (nodeId === null ? accountId : null)),
-    ...(decides ? everNamed({ rows }) : []),
+    ...(decides ? allNamedMemberIds({ rows }) : []),
   ].filter((id) => id !== null)
 
 /** Returns the accounts that have recused themselves. */
-export const recusedIn = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): string[] =>
+export const recusedAccountIds = ({ defined, rows }: Pick<CaseDetail, 'defined' | 'rows'>): string[] =>
   rows.flatMap(({ step, accountId }) => (defined.steps[step]?.recuses === true ? (accountId ?? []) : []))
 
 /** Returns the ids of people barred from all of these steps, by a conflict of interest, a recusal, or an earlier step in `notWhoDid`. */
-export function handsIn(whole: Pick<CaseDetail, 'defined' | 'rows' | 'applicantId'>, steps: readonly string[]): string[] {
-  const { defined, rows } = whole
+export function listBarredIds(detail: Pick<CaseDetail, 'defined' | 'rows' | 'applicantId'>, steps: readonly string[]): string[] {
+  const { defined, rows } = detail
   const [first = [], ...others] = steps.map((step) => [
-    ...ownersOf(whole, isDecision(defined, step)),
-    ...recusedIn(whole),
+    ...interestedPartyIds(detail, isDecision(defined, step)),
+    ...recusedAccountIds(detail),
     ...rows.flatMap((row) =>
       row.accountId !== null && defined.steps[step]?.notWhoDid?.includes(row.step) === true ? [row.accountId] : [],
     ),
@@ -178,24 +178,24 @@ export function handsIn(whole: Pick<CaseDetail, 'defined' | 'rows' | 'applicantI
   return [...new Set(first)].filter((id) => others.every((each) => each.includes(id)))
 }
 
-export const handsOf = (hands: readonly string[]): Contributors => ({ accounts: hands, subjects: hands })
+export const toContributors = (barredIds: readonly string[]): Contributors => ({ accounts: barredIds, subjects: barredIds })
 
 /**
  * Finds the office to assign this side to: its own, or the nearest superior with an eligible person if all its own staff are barred.
  * @param late true if the deadline has passed, so only superiors are considered
  */
-export async function placeFor(
+export async function findEligibleOffice(
   ctx: Context,
   { defined, offices }: Pick<CaseDetail, 'defined' | 'offices'>,
   name: string,
-  hands: readonly string[],
+  barredIds: readonly string[],
   late = false,
 ): Promise<Office | undefined> {
   const side = defined.sides[name]
   const office = offices.get(name)
-  if (office === undefined || !isOffice(side) || (hands.length === 0 && !late)) return office
+  if (office === undefined || !isOffice(side) || (barredIds.length === 0 && !late)) return office
   const above = await agenciesAbove(ctx, office.path)
-  const [other] = await listAlternateApprovers(ctx, { ...office, above, ended: late }, permissionOf(side), handsOf(hands))
+  const [other] = await listAlternateApprovers(ctx, { ...office, above, ended: late }, permissionOf(side), toContributors(barredIds))
   if (other === undefined) return late ? undefined : office
   return other.organisationId === office.id ? office : (await findPlaces(ctx, [other.organisationId]))[0]
 }

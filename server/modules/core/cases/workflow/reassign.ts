@@ -1,10 +1,10 @@
 /** Moves a closed agency's turns to its successor: pending ones, with unchanged deadlines, and completed ones. */
 import { type Context, type Projection, type RawBuilder, sql } from '#platform'
 
-/** @param which SQL condition on the closed agency `g` */
-async function handOver(ctx: Context, which: RawBuilder<unknown>): Promise<void> {
+/** @param condition SQL condition on the closed agency `g` */
+async function reassignToSuccessor(ctx: Context, condition: RawBuilder<unknown>): Promise<void> {
   const closed = await ctx.query(sql<{ id: string; into: string; path: string }>`
-    select g.id, s.id as "into", s.path from agencies.agency g join agencies.agency s on s.id = g.successor_id where ${which}`)
+    select g.id, s.id as "into", s.path from agencies.agency g join agencies.agency s on s.id = g.successor_id where ${condition}`)
   for (const { id, into, path } of closed) {
     const waiting = await ctx.query(sql<{ county: string; caseId: string }>`
       with moved as (
@@ -19,14 +19,14 @@ async function handOver(ctx: Context, which: RawBuilder<unknown>): Promise<void>
   }
 }
 
-export const followClosings: Projection = {
+export const agencyClosedProjection: Projection = {
   name: 'cases.followClosings',
   listens: ['agencies.agency.closed'],
-  apply: (ctx, events) => handOver(ctx, sql`g.id = any(${events.map(({ nodeId }) => nodeId)}::uuid[])`),
+  apply: (ctx, events) => reassignToSuccessor(ctx, sql`g.id = any(${events.map(({ nodeId }) => nodeId)}::uuid[])`),
   // Turns are updated in place, and replaying the events changes nothing.
   async reset() {},
 }
 
 /** Moves the turns that were assigned to an agency while it was being closed. */
-export const handOverRest = (ctx: Context): Promise<void> =>
-  handOver(ctx, sql`exists (select from cases.turn t where t.node_id = g.id and t.done_on is null)`)
+export const reassignRemainingTurns = (ctx: Context): Promise<void> =>
+  reassignToSuccessor(ctx, sql`exists (select from cases.turn t where t.node_id = g.id and t.done_on is null)`)

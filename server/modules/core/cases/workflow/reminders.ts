@@ -1,13 +1,13 @@
 /** Reminds assigned members before a deadline, on the days that the procedure's rule sets. */
-import { accountsOf, type Context, type Job, mayDisturb, type Notice, notify, type Services, sql } from '#platform'
-import { calledIn, dueHere, sourceOf, stateOf } from '#procedures'
-import { dayOf, daysFrom } from '#rules'
-import { remindOn } from './assignments.ts'
+import { findAccountsBySubject, type Context, type Job, isOutsideQuietHours, type Notice, notify, type Services, sql } from '#platform'
+import { getCaseTitle, getEarliestDueDate, citeTimeLimit, getCaseState } from '#procedures'
+import { dayOf, countDaysInclusive } from '#rules'
+import { nextReminderDate } from './assignments.ts'
 import { readCaseDetail } from '../caseDetail.ts'
 
-const atOnce = 200
+const batchSize = 200
 
-export const remind = (services: Services): Job => ({
+export const caseRemindersJob = (services: Services): Job => ({
   name: 'cases.remind',
   // 09:20 and 14:20 in Asia/Shanghai. The second run covers a server that missed the first.
   cron: '20 1,6 * * *',
@@ -20,25 +20,27 @@ export const remind = (services: Services): Job => ({
  * @returns `'again'` if there may be another batch
  */
 export async function remindMembers(ctx: Context, services: Pick<Services, 'secrets'>): Promise<void | 'again'> {
-  if (!mayDisturb(ctx.now)) return
+  if (!isOutsideQuietHours(ctx.now)) return
   const today = dayOf(ctx.now)
   const due = await ctx.query(sql<{ county: string; id: string; caseId: string; personId: string | null }>`
-    select county, id, case_id, person_id from cases.turn where done_on is null and remind_on <= ${today} limit ${atOnce} for update skip locked`)
-  const accounts = await accountsOf(
+    select county, id, case_id, person_id from cases.turn where done_on is null and remind_on <= ${today} limit ${batchSize} for update skip locked`)
+  const accounts = await findAccountsBySubject(
     ctx,
     due.flatMap(({ personId }) => personId ?? []),
   )
   const notices: Notice[] = []
   for (const { county, id, caseId, personId } of due) {
-    const whole = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${caseId}`)
-    const { defined, life } = whole
-    await ctx.query(sql`update cases.turn set remind_on = ${remindOn(whole, today, today)}::date where county = ${county} and id = ${id}`)
+    const detail = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${caseId}`)
+    const { defined, life } = detail
+    await ctx.query(
+      sql`update cases.turn set remind_on = ${nextReminderDate(detail, today, today)}::date where county = ${county} and id = ${id}`,
+    )
     const accountId = accounts.get(personId ?? '')
-    const until = dueHere(defined, life)?.day
-    const { remind: rule } = defined.states[stateOf(life)] ?? {}
+    const until = getEarliestDueDate(defined, life)?.day
+    const { remind: rule } = defined.states[getCaseState(life)] ?? {}
     if (accountId === undefined || until === undefined || rule === undefined || until < today) continue
-    const title = calledIn(defined, life.answers)
-    const source = sourceOf(rule)
+    const title = getCaseTitle(defined, life.answers)
+    const source = citeTimeLimit(rule)
     notices.push({
       accountId,
       kind: 'cases.due',
@@ -46,9 +48,9 @@ export async function remindMembers(ctx: Context, services: Pick<Services, 'secr
       body: { zh: '点开就能办。', en: 'Open it and go on.' },
       because: { zh: `现在等您办理。依据：${source.zh}`, en: `It waits for you. Source: ${source.en}` },
       href: `/cases/${caseId}`,
-      once: `cases.due:${caseId}:${until}:${daysFrom(today, until)}`,
+      once: `cases.due:${caseId}:${until}:${countDaysInclusive(today, until)}`,
     })
   }
   await notify(ctx, notices)
-  if (due.length === atOnce) return 'again'
+  if (due.length === batchSize) return 'again'
 }

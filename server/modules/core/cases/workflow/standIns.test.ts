@@ -15,7 +15,7 @@ import { sql } from '#platform'
 import { county, type CountyApp, openCountyApp } from '../../../../test/county.ts'
 import { type Desk, deskAt } from '../../../../test/offices.ts'
 import { runJobToEnd } from '../../../../test/passTime.ts'
-import { asReport, report } from '../../../../test/reporting.ts'
+import { reportRequest, submitTestReport } from '../../../../test/reporting.ts'
 
 let testApp: TestApp, township: CountyApp['township'], village: CountyApp['village']
 let admin: Person, resident: Person, bureau: Desk
@@ -48,7 +48,7 @@ const application = (more: { areaCode?: string; procedure?: string } = {}) => ({
   },
 })
 const read = (caseId: string) => resident.call(getMyCase, { params: { caseId } })
-const holders = async (caseId: string) => (await read(caseId)).waitsFor.map(({ name }) => name.zh)
+const assigneeNames = async (caseId: string) => (await read(caseId)).waitsFor.map(({ name }) => name.zh)
 const staffingTasks = async () => (await admin.call(listMyTasks)).items.filter(({ kind }) => kind === 'cases.unstaffed')
 const moveStranded = () => runJobToEnd(testApp.app, 'cases.moveStranded')
 
@@ -73,7 +73,7 @@ test('with no staff anywhere a case waits and administrators get a task, then it
   bureau = await deskAt(testApp, '王办事', county, 'ANY')
   await moveStranded()
   expect(await staffingTasks()).toEqual([])
-  expect(await holders(id)).toEqual(['长沙县政务服务管理局'])
+  expect(await assigneeNames(id)).toEqual(['长沙县政务服务管理局'])
   expect((await read(id)).notice?.zh).toBe(`本环节由长沙县政务服务管理局代${centre}办理。`)
   expect(await admin.call(getServiceReadiness, { params })).toMatchObject({ reportsHaveReceiver: true, applicationsHaveReceiver: true })
 
@@ -82,7 +82,7 @@ test('with no staff anywhere a case waits and administrators get a task, then it
 
   const civil = await deskAt(testApp, '杨民政', county, 'CIVIL_AFFAIRS')
   await bureau.take(id, 'accept')
-  expect(await holders(id)).toEqual(['长沙县民政局'])
+  expect(await assigneeNames(id)).toEqual(['长沙县民政局'])
 
   const { waitsFor: before } = await read(id)
   await testApp.inside((ctx) => testApp.app.services.identity.endPost(ctx, civil.person.postId))
@@ -100,7 +100,7 @@ test('with no staff anywhere a case waits and administrators get a task, then it
 })
 
 test('a report for a department without staff is given to the next staffed office', async () => {
-  const { id, follow } = await report(testApp.stranger, { areaCode: village.code })
+  const { id, follow } = await submitTestReport(testApp.stranger, { areaCode: village.code })
   await bureau.take(id, 'dispatch', { category: 'E0102', ownership: 'PUBLIC', to: 'URBAN' })
   const { items } = await bureau.person.call(listReports, { params: { organisationId: bureau.organisationId }, query: { view: 'waiting' } })
   expect(items).toMatchObject([{ id, unitName: '长沙县政务服务管理局' }])
@@ -108,7 +108,7 @@ test('a report for a department without staff is given to the next staffed offic
 })
 
 test('a complaint about an official never goes to a stand-in, and one about the only discipline office is refused', async () => {
-  const { id } = await report(testApp.stranger, { areaCode: village.code, category: 'PERSON', what: '村干部收了钱' })
+  const { id } = await submitTestReport(testApp.stranger, { areaCode: village.code, category: 'PERSON', what: '村干部收了钱' })
   await moveStranded()
   const turns = await testApp.inside((ctx) =>
     ctx.query(sql`select distinct node_id from cases.turn where case_id = ${id} and node_id is not null`),
@@ -116,7 +116,7 @@ test('a complaint about an official never goes to a stand-in, and one about the 
   expect(turns).toEqual([{ nodeId: agencyId(county, 'DISCIPLINE') }])
   const refusal = await testApp.stranger.refusal(
     putReport,
-    asReport({ areaCode: village.code, category: 'PERSON', what: '县纪委的人收了钱' }),
+    reportRequest({ areaCode: village.code, category: 'PERSON', what: '县纪委的人收了钱' }),
   )
   expect(refusal.detail).toContain('12388')
 })
@@ -129,15 +129,15 @@ test('the county government substitutes for the missing prefecture, but does not
 
 test('reports and applications from outside the served area are refused with the reason', async () => {
   const reason = expect.stringContaining('不在本平台的服务范围（长沙县）内')
-  const refused = (more: Parameters<typeof asReport>[0]) =>
-    testApp.stranger.refusal(putReport, asReport({ areaCode: village.code, ...more }))
+  const refused = (more: Parameters<typeof reportRequest>[0]) =>
+    testApp.stranger.refusal(putReport, reportRequest({ areaCode: village.code, ...more }))
   expect(await resident.refusal(openMyCase, application({ areaCode: '430181001000' }))).toMatchObject({ code: 'NO_OFFICE', detail: reason })
   expect(await refused({ areaCode: '430181001000' })).toMatchObject({ detail: reason, fields: [{ path: 'body.areaCode' }] })
   expect(await refused({ spot: [102.7, 25] }), 'Kunming').toMatchObject({ detail: reason, fields: [{ path: 'body.spot' }] })
 
   await admin.call(putServedBounds, { params, body: { west: 112.8, east: 113.7, south: 27.8, north: 28.8 } })
   expect((await refused({ spot: [110.5, 29.1] })).detail, 'elsewhere in Hunan').toEqual(reason)
-  await report(testApp.stranger, { areaCode: village.code, spot: [113.08, 28.25] })
+  await submitTestReport(testApp.stranger, { areaCode: village.code, spot: [113.08, 28.25] })
 
   const head = await deskAt(testApp, '李局长', county, 'ANY', 'AGENCY_HEAD')
   const partner = {

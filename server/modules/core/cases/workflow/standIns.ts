@@ -7,7 +7,7 @@ import { type Context, type Job, sql, type Task } from '#platform'
  * SQL: `from` and `where` for the open turns `t` that no post at their agency `g` can take, unless another office is handling the same
  * side.
  */
-const stranded = sql`
+const strandedTurns = sql`
   from agencies.agency g join cases.turn t on t.node_id = g.id and t.done_on is null
   where not ${isStaffed(sql`g.id`, sql`'decide:case'`)} and not ${isStaffed(sql`g.id`, sql`t.may`)}
     and not exists (
@@ -16,7 +16,7 @@ const stranded = sql`
 
 const batchSize = 200
 
-interface Movable {
+interface MovableTurn {
   county: string
   id: string
   caseId: string
@@ -25,7 +25,7 @@ interface Movable {
 }
 
 /** Ends a turn and opens the same one, with the same deadline, at the receiver. */
-async function moveTurn(ctx: Context, { county, id, caseId, originId, receiver }: Movable): Promise<void> {
+async function moveTurn(ctx: Context, { county, id, caseId, originId, receiver }: MovableTurn): Promise<void> {
   // A step that is being taken holds this lock, and may end the turn.
   await ctx.query(sql`select from cases.case where county = ${county} and id = ${caseId} for update`)
   await ctx.query(sql`
@@ -39,16 +39,16 @@ async function moveTurn(ctx: Context, { county, id, caseId, originId, receiver }
 }
 
 /** Every five minutes, because posts also begin and end by date, without an event. */
-export const moveStranded: Job = {
+export const moveStrandedJob: Job = {
   name: 'cases.moveStranded',
   cron: '*/5 * * * *',
   async steps(within) {
     const origin = sql`coalesce(s.stands_in_for, s.node_id)`
     const hands = sql`s.hands`
     const movable = await within((ctx) =>
-      ctx.query(sql<Movable>`
+      ctx.query(sql<MovableTurn>`
         select s.county, s.id, s.case_id, ${origin} as origin_id, to_json(r) as receiver
-        from (select t.* ${stranded}) s cross join lateral (${receiverOf(origin, sql`s.may`, { accounts: hands, subjects: hands })}) r
+        from (select t.* ${strandedTurns}) s cross join lateral (${receiverOf(origin, sql`s.may`, { accounts: hands, subjects: hands })}) r
         limit ${batchSize}`),
     )
     for (const turn of movable) await within((ctx) => moveTurn(ctx, turn))
@@ -61,7 +61,7 @@ export async function staffingTasks(ctx: Context): Promise<Task[]> {
   const { post } = ctx.caller
   if (post === null || !isTopAdministrator(post)) return []
   const offices = await ctx.query(sql<{ name: string; count: number; since: string }>`
-    select g.name, count(distinct t.case_id)::int as count, min(t.since)::text as since ${stranded} group by g.id order by count desc, g.path`)
+    select g.name, count(distinct t.case_id)::int as count, min(t.since)::text as since ${strandedTurns} group by g.id order by count desc, g.path`)
   if (offices.length === 0) return []
   const names = offices.slice(0, 3).map(({ name }) => name)
   return [
@@ -86,4 +86,4 @@ export async function staffingTasks(ctx: Context): Promise<Task[]> {
 }
 
 /** SQL: the ids of the agencies with pending cases that none of their staff can handle. */
-export const agenciesWithStranded = sql`select g.id ${stranded}`
+export const agenciesWithStranded = sql`select g.id ${strandedTurns}`

@@ -3,7 +3,7 @@ import { type Context, defineHook, type Node, type Services } from '#platform'
 import { type Answers, kindOf } from '#procedures'
 import type { EntryRow, CaseDetail } from '../caseDetail.ts'
 
-interface Opened {
+interface OpeningContext {
   defined: CaseDetail['defined']
   /** The organisation that owns the case, if any. */
   organisation: Node | null
@@ -18,28 +18,28 @@ export interface StepHooks {
   /** Returns false if the opening hook would reject this node regardless of the answers. */
   isOffered?(ctx: Context, at: Node): Promise<boolean>
   /** Runs before a case is opened. Returns the server-filled (`brought`) answers of the opening form. */
-  opens?(ctx: Context, services: Services, at: Opened, said: Answers): Promise<Answers>
+  opens?(ctx: Context, services: Services, at: OpeningContext, answers: Answers): Promise<Answers>
   /** Returns true if the caller must be excluded from the case, even though the stored exclusion list predates their post. */
-  isApart?(ctx: Context, whole: CaseDetail): Promise<boolean>
+  isApart?(ctx: Context, detail: CaseDetail): Promise<boolean>
   /**
    * Runs before a step. Returns the server-filled (`brought`) answers of its form.
-   * @param said the answers to the other fields
+   * @param answers the answers to the other fields
    */
-  brings(ctx: Context, whole: CaseDetail, step: string, said: Answers, services: Services): Promise<Answers>
+  brings(ctx: Context, detail: CaseDetail, step: string, answers: Answers, services: Services): Promise<Answers>
   /**
    * Runs after steps are stored.
    * @param added the new entries, not including the opening
    */
-  moved(ctx: Context, services: Services, whole: CaseDetail, added: readonly EntryRow[]): Promise<void>
+  moved(ctx: Context, services: Services, detail: CaseDetail, added: readonly EntryRow[]): Promise<void>
   /**
    * Runs when an office reads the case, or downloads the PDF titled `paper`.
    * @returns the page footer that identifies this copy
    */
-  seen?(ctx: Context, services: Services, whole: CaseDetail, paper?: string): Promise<string>
-  erased(ctx: Context, whole: Pick<CaseDetail, 'county' | 'id'>, keys: Pick<Services, 'secrets'>): Promise<void>
+  seen?(ctx: Context, services: Services, detail: CaseDetail, paper?: string): Promise<string>
+  erased(ctx: Context, detail: Pick<CaseDetail, 'county' | 'id'>, keys: Pick<Services, 'secrets'>): Promise<void>
 }
 
 /** Step hooks, keyed by procedure kind. */
 export const caseStepsHook = defineHook<Partial<StepHooks>>('cases.steps')
 
-export const consequencesOf = (ctx: Context, code: string): Partial<StepHooks> | undefined => ctx.hooks.find(caseStepsHook, kindOf(code))
+export const findStepHooks = (ctx: Context, code: string): Partial<StepHooks> | undefined => ctx.hooks.find(caseStepsHook, kindOf(code))

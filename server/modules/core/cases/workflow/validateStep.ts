@@ -1,28 +1,28 @@
 /** Validates a step: its answers, the state of the case, and the user who takes it. */
 import { agenciesAbove } from '#modules/directory/agencies'
-import { another } from '#modules/directory/organisations'
+import { withAlternateApprovers } from '#modules/directory/organisations'
 import { nameDots } from '#modules/directory/members'
-import { type Context, DomainError, type Contributors, isOneOf, type LocalizedText, sql, validationError } from '#platform'
+import { type Context, DomainError, type Contributors, isContributorSql, type LocalizedText, sql, validationError } from '#platform'
 import {
   findViolation,
-  asked as askedIn,
+  getVisibleFields as askedIn,
   type Answers,
   type CompiledCondition,
-  chosenIn,
-  dueAfter,
+  getChosenRecords,
+  calculateDueDate,
   type Form,
-  given,
+  pickVisibleAnswers,
   isOffice,
   type Procedure,
-  refusalOf,
-  timeInWords,
-  timeOf,
+  validateStep,
+  formatTimeLimit,
+  resolveTimeLimit,
 } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
 import { dayOf, nationalDefault } from '#rules'
-import { handsIn, handsOf, isDecision, ownersOf, recusedIn } from './parties.ts'
-import { type EntryRow, lifeOf, type CaseDetail } from '../caseDetail.ts'
-import type { Taken } from './applyStep.ts'
+import { listBarredIds, toContributors, isDecision, interestedPartyIds, recusedAccountIds } from './parties.ts'
+import { type EntryRow, toCaseHistory, type CaseDetail } from '../caseDetail.ts'
+import type { StepInput } from './applyStep.ts'
 
 /**
  * Validates the answers to a form.
@@ -31,7 +31,7 @@ import type { Taken } from './applyStep.ts'
  * @param before the answers to earlier forms
  * @throws DomainError INVALID naming the invalid field
  */
-export function refuseAmiss(
+export function assertValidAnswers(
   defined: Procedure<CompiledCondition>,
   side: string,
   form: Form<CompiledCondition>,
@@ -39,85 +39,88 @@ export function refuseAmiss(
   today?: string,
   before?: Answers,
 ): void {
-  const fault = findViolation(form, answers, { today, byOffice: isOffice(defined.sides[side]) }, before) ?? tooFar(form, answers, today)
+  const fault =
+    findViolation(form, answers, { today, byOffice: isOffice(defined.sides[side]) }, before) ?? findOutOfRangeDate(form, answers, today)
   if (fault !== undefined) throw validationError('INVALID', `body.answers.${fault.key}`, fault.sentence.zh, fault.sentence.en)
 }
 
 /** @throws DomainError INVALID if the answers include a field that only a counter clerk may fill in */
-export function refuseAwayFromCounter(form: Form<CompiledCondition>, answers: Answers): void {
-  const key = Object.keys(given(form, answers)).find((one) => form[one]?.atCounter === true)
+export function assertNoCounterOnlyFields(form: Form<CompiledCondition>, answers: Answers): void {
+  const key = Object.keys(pickVisibleAnswers(form, answers)).find((one) => form[one]?.atCounter === true)
   if (key !== undefined)
     throw validationError('INVALID', `body.answers.${key}`, '这一项只在窗口填写，请去掉。', 'Only a counter answers this; leave it out.')
 }
 
 /** Finds a date that is further from today than its rule allows. Checked on the server, because clients do not have the rules. */
-function tooFar(form: Form<CompiledCondition>, answers: Answers, today: string | undefined): ReturnType<typeof findViolation> {
+function findOutOfRangeDate(form: Form<CompiledCondition>, answers: Answers, today: string | undefined): ReturnType<typeof findViolation> {
   for (const [key, { within }] of askedIn(form, answers)) {
     const day = answers[key]
     if (within === undefined || today === undefined || typeof day !== 'string') continue
-    const time = timeOf(within, { ...nationalDefault, on: today })
+    const time = resolveTimeLimit(within, { ...nationalDefault, on: today })
     const [first, last] = day < today ? [day, today] : [today, day]
-    if (last <= (dueAfter(first, time, [], nationalDefault.at)?.day ?? last)) continue
-    const { zh, en } = timeInWords(time)
+    if (last <= (calculateDueDate(first, time, [], nationalDefault.at)?.day ?? last)) continue
+    const { zh, en } = formatTimeLimit(time)
     return { key, sentence: { zh: `离今天超过${zh}了，请核对年份`, en: `This is more than ${en} from today; check the year` } }
   }
   return undefined
 }
 
 /** Attributes to the caller the entries made by other accounts of the same person (guards.ts). */
-async function asOnePerson(ctx: Context, rows: readonly EntryRow[]): Promise<EntryRow[]> {
+async function mergeCallerAccounts(ctx: Context, rows: readonly EntryRow[]): Promise<EntryRow[]> {
   const { id } = ctx.account
   const others = [...new Set(rows.flatMap(({ accountId }) => (accountId === null || accountId === id ? [] : [accountId])))]
   if (others.length === 0) return [...rows]
   const me: Contributors = { accounts: [id] }
   const same = await ctx.query(
-    sql<{ id: string }>`select a.id from platform.account a where a.id = any(${others}::uuid[]) and ${isOneOf(me)}`,
+    sql<{ id: string }>`select a.id from platform.account a where a.id = any(${others}::uuid[]) and ${isContributorSql(me)}`,
   )
   return rows.map((row) => (same.some((one) => one.id === row.accountId) ? { ...row, accountId: id } : row))
 }
 
 /** Characters that are ignored when comparing names. */
-const beside = ` \t\u3000\u00a0。-_,，、${nameDots}`
+const ignoredNameCharacters = ` \t\u3000\u00a0。-_,，、${nameDots}`
 
 /**
  * Checks that the caller is neither the applicant nor, by identity number, a subject of the case. For a decision a matching name is enough,
  * because the caller's identity number may be unverified.
  * @throws DomainError SAME_PERSON
  */
-export async function refuseOwn(
+export async function assertNotOwnCase(
   ctx: Context,
-  whole: CaseDetail,
+  detail: CaseDetail,
   decides: boolean,
-  act: Pick<Taken, 'step' | 'side'> = { step: '', side: '' },
+  act: Pick<StepInput, 'step' | 'side'> = { step: '', side: '' },
 ): Promise<void> {
   // Also check the related cases, such as the caller's own application that an objection is about.
-  const about = [whole.id, ...chosenIn(whole.life.answers).map(([, { entryId }]) => entryId)]
+  const caseIds = [detail.id, ...getChosenRecords(detail.life.answers).map(([, { entryId }]) => entryId)]
   const { personId, subjectId, name } = ctx.account
-  const isNamed = sql`(c.member_id = ${subjectId} or ((c.member_id is null or ${subjectId}::uuid is null) and translate(c.name, ${beside}, '') = translate(${name}, ${beside}, '')))`
+  const isNamed = sql`(c.member_id = ${subjectId} or ((c.member_id is null or ${subjectId}::uuid is null) and translate(c.name, ${ignoredNameCharacters}, '') = translate(${name}, ${ignoredNameCharacters}, '')))`
   const own = sql`(c.identity_hash = (select identity_hash from persons.person where id = ${personId}) or (${decides} and ${isNamed}))`
   const { isOwn } = await ctx.get(sql<{ isOwn: boolean }>`
-    select exists (select from platform.account a where a.id = ${ctx.account.id} and ${isOneOf(handsOf(ownersOf(whole, decides)))})
+    select exists (select from platform.account a where a.id = ${ctx.account.id} and ${isContributorSql(toContributors(interestedPartyIds(detail, decides)))})
       or exists (select from cases.case k join cases.concerned c on c.county = k.county and c.case_id = k.id
-        where k.id = any(${about}::uuid[]) and ${own}) as is_own`)
+        where k.id = any(${caseIds}::uuid[]) and ${own}) as is_own`)
   if (isOwn)
-    throw await samePerson(ctx, whole, act, {
+    throw await samePersonError(ctx, detail, act, {
       zh: '这是您本人的办件，须由另一个人办理。',
       en: 'This case is your own; another person handles it.',
     })
 }
 
 /** Builds a SAME_PERSON error that names the users who may act instead, if known. */
-async function samePerson(
+async function samePersonError(
   ctx: Context,
-  whole: CaseDetail,
-  { step, side: name }: Pick<Taken, 'step' | 'side'>,
+  detail: CaseDetail,
+  { step, side: name }: Pick<StepInput, 'step' | 'side'>,
   why: LocalizedText,
 ): Promise<DomainError> {
-  const [office, side] = [whole.offices.get(name), whole.defined.sides[name]]
-  const asked = office !== undefined && isOffice(side) && 'may' in side
+  const [office, side] = [detail.offices.get(name), detail.defined.sides[name]]
+  const hasPermissionSide = office !== undefined && isOffice(side) && 'may' in side
   const place = office && { ...office, above: await agenciesAbove(ctx, office.path) }
   const others =
-    asked && place ? await another(ctx, place, side.may, handsOf([...handsIn(whole, [step]), ctx.account.id])).instead?.() : undefined
+    hasPermissionSide && place
+      ? await withAlternateApprovers(ctx, place, side.may, toContributors([...listBarredIds(detail, [step]), ctx.account.id])).instead?.()
+      : undefined
   return new DomainError('SAME_PERSON', { sentence: { zh: `${why.zh}${others?.zh ?? ''}`, en: `${why.en} ${others?.en ?? ''}`.trim() } })
 }
 
@@ -125,26 +128,30 @@ async function samePerson(
  * Checks that the caller may take this step now.
  * @throws DomainError WRONG_STATE or SAME_PERSON with the reason, ENDED if the case was erased
  */
-export async function refuse(ctx: Context, whole: CaseDetail, { step, side }: Pick<Taken, 'step' | 'side'>): Promise<void> {
-  if (whole.keySealed === null) throw new DomainError('ENDED')
-  const { each, notWhoDid, unless, recuses } = whole.defined.steps[step] ?? {}
-  if (unless !== undefined) await refuseWhileOpen(ctx, whole, unless)
-  const apart = notWhoDid !== undefined || each === true || recusedIn(whole).length > 0
-  if (isOffice(whole.defined.sides[side]) && recuses !== true) await refuseOwn(ctx, whole, isDecision(whole.defined, step), { step, side })
+export async function assertStepAllowed(ctx: Context, detail: CaseDetail, { step, side }: Pick<StepInput, 'step' | 'side'>): Promise<void> {
+  if (detail.keySealed === null) throw new DomainError('ENDED')
+  const { each, notWhoDid, unless, recuses } = detail.defined.steps[step] ?? {}
+  if (unless !== undefined) await assertNoOpenRelatedCases(ctx, detail, unless)
+  const separatesDuties = notWhoDid !== undefined || each === true || recusedAccountIds(detail).length > 0
+  if (isOffice(detail.defined.sides[side]) && recuses !== true)
+    await assertNotOwnCase(ctx, detail, isDecision(detail.defined, step), { step, side })
   const who = ctx.caller.account?.id ?? ''
-  const life = apart && who !== '' ? lifeOf(whole.defined, await asOnePerson(ctx, whole.rows), whole.county) : whole.life
+  const life =
+    separatesDuties && who !== '' ? toCaseHistory(detail.defined, await mergeCallerAccounts(ctx, detail.rows), detail.county) : detail.life
   const act = { step, side, who, on: dayOf(ctx.now), at: ctx.now.toISOString() }
-  const sentence = refusalOf(whole.defined, life, act)
-  if (sentence === undefined) return
-  const bySomebodyElse = apart && refusalOf(whole.defined, life, { ...act, who: '' }) === undefined
-  throw bySomebodyElse ? await samePerson(ctx, whole, { step, side }, sentence) : new DomainError('WRONG_STATE', { sentence })
+  const message = validateStep(detail.defined, life, act)
+  if (message === undefined) return
+  const allowedForOthers = separatesDuties && validateStep(detail.defined, life, { ...act, who: '' }) === undefined
+  throw allowedForOthers
+    ? await samePersonError(ctx, detail, { step, side }, message)
+    : new DomainError('WRONG_STATE', { sentence: message })
 }
 
 /** @throws DomainError WRONG_STATE if an open case of the given procedure refers to this case */
-async function refuseWhileOpen(ctx: Context, { id }: CaseDetail, procedure: string): Promise<void> {
+async function assertNoOpenRelatedCases(ctx: Context, { id }: CaseDetail, procedure: string): Promise<void> {
   const others = await ctx.query(sql`select from cases.case where about_id = ${id} and procedure = ${procedure} and closed_on is null`)
   const { zh, en } = findProcedure(procedure)?.words ?? { zh: '', en: '' }
   if (others.length === 0) return
-  const sentence = { zh: `还有${others.length}件“${zh}”没有办结，先办完再定。`, en: `“${en}”: ${others.length} must be answered first.` }
-  throw new DomainError('WRONG_STATE', { sentence })
+  const message = { zh: `还有${others.length}件“${zh}”没有办结，先办完再定。`, en: `“${en}”: ${others.length} must be answered first.` }
+  throw new DomainError('WRONG_STATE', { sentence: message })
 }

@@ -2,31 +2,36 @@
  * Applies the plans of a roster import with set-based SQL. Writes the same affiliations, ledger rows, tallies, events and audit rows as
  * `write`.
  */
-import { spellPerson } from '#modules/directory/areas'
+import { personNameToPinyin } from '#modules/directory/areas'
 import { type Context, hashOf, insert, relation, type Secrets, type Services, sql } from '#platform'
 import { dayOf, maskPhone } from '#rules'
 import type { MonthOnly } from '../monthOnly.ts'
-import { sealPersonal } from '../personal.ts'
-import { isInFile, isMember } from '../standing.ts'
+import { encryptPersonalNumbers } from '../personalNumbers.ts'
+import { hasActiveRecord, isMember } from '../membership.ts'
 import { recountBranches } from '../tallies.ts'
 import type { PlainFields, Plan } from './plan.ts'
 import type { StoredMember } from './stored.ts'
 
 /** The part of a record that an import may change. */
-export type Snapshot = PlainFields & Pick<StoredMember, 'monthOnly' | 'phoneBy' | 'contentHash'>
+export type MemberSnapshot = PlainFields & Pick<StoredMember, 'monthOnly' | 'phoneBy' | 'contentHash'>
 
 export interface MemberUndo {
   id: string
   /** Absent for a member whom the import added. */
-  before?: Snapshot & { hadAccount: boolean }
+  before?: MemberSnapshot & { hadAccount: boolean }
 }
 
-type Place = Pick<StoredMember, 'id' | 'county' | 'organisationId' | 'path'>
+type MemberLocation = Pick<StoredMember, 'id' | 'county' | 'organisationId' | 'path'>
 
 /** A marker stored as `content_hash`. Any later change replaces it, so undo can detect whether the record has changed since the import. */
-export const stampOf = (importId: string, memberId: string): string => hashOf([importId, memberId]).toString('hex')
+export const importStampOf = (importId: string, memberId: string): string => hashOf([importId, memberId]).toString('hex')
 
-export function record(ctx: Context, type: string, operation: string, { id, county, organisationId, path }: Place): void {
+export function recordMemberEvent(
+  ctx: Context,
+  type: string,
+  operation: string,
+  { id, county, organisationId, path }: MemberLocation,
+): void {
   ctx.emit({ type: `members.member.${type}`, county, nodeId: organisationId, path, subjectId: id })
   ctx.audit({ operation, county, subjectId: id, rows: 1 })
 }
@@ -47,10 +52,10 @@ async function addMembers(ctx: Context, secrets: Secrets, importId: string, plan
     const member = {
       ...place,
       ...columns,
-      ...spellPerson(fields.name),
-      ...sealPersonal(secrets, identityNumber, phone),
+      ...personNameToPinyin(fields.name),
+      ...encryptPersonalNumbers(secrets, identityNumber, phone),
       monthOnly: { ...monthOnly, ...(isJoinMonth && { branchSince: since }) } satisfies MonthOnly,
-      contentHash: Buffer.from(stampOf(importId, id), 'hex'),
+      contentHash: Buffer.from(importStampOf(importId, id), 'hex'),
     }
     const key = { county: branch.county, memberId: id, organisationId: branch.id }
     return {
@@ -72,7 +77,7 @@ async function addMembers(ctx: Context, secrets: Secrets, importId: string, plan
       select min(a.valid_from) from members.affiliation a where a.county = n.county and a.organisation_id = n.organisation_id and not a.said) > n.valid_from, false)
     from ${relation(
       'members.affiliation',
-      rows.filter(({ member }) => isInFile(member)).map(({ stay }) => stay),
+      rows.filter(({ member }) => hasActiveRecord(member)).map(({ stay }) => stay),
     )} n`)
   const entries = rows.filter(({ member }) => isMember(member)).map(({ entry }) => ({ ...entry, kind: 'REGISTERED', gain: 1 }))
   await ctx.query(insert('members.change', entries))
@@ -80,15 +85,15 @@ async function addMembers(ctx: Context, secrets: Secrets, importId: string, plan
     ctx,
     rows.map(({ member }) => member),
   )
-  for (const { member } of rows) record(ctx, 'registered', 'members.putMember', member)
+  for (const { member } of rows) recordMemberEvent(ctx, 'registered', 'members.putMember', member)
 }
 
 /** Updates the personal details of stored members. These fields affect no tally. */
-export async function updateMembers(ctx: Context, secrets: Secrets, members: readonly (Place & Snapshot)[]): Promise<void> {
+export async function updateMembers(ctx: Context, secrets: Secrets, members: readonly (MemberLocation & MemberSnapshot)[]): Promise<void> {
   if (members.length === 0) return
   const rows = members.map(({ phone, contentHash, ...member }) => ({
     ...member,
-    ...spellPerson(member.name),
+    ...personNameToPinyin(member.name),
     phoneSealed: phone === null ? null : secrets.seal(phone),
     phoneHash: phone === null ? null : secrets.lookup('phone', phone),
     phoneMasked: maskPhone(phone),
@@ -101,10 +106,10 @@ export async function updateMembers(ctx: Context, secrets: Secrets, members: rea
       content_hash = n.content_hash, version = m.version + 1
     from ${relation('members.member', rows)} n
     where m.id = any(${members.map(({ id }) => id)}::uuid[]) and m.id = n.id and m.county = n.county`)
-  for (const member of members) record(ctx, 'changed', 'members.putMember', member)
+  for (const member of members) recordMemberEvent(ctx, 'changed', 'members.putMember', member)
 }
 
-function snapshotOf(stored: StoredMember): Snapshot {
+function snapshotOf(stored: StoredMember): MemberSnapshot {
   const { name, gender, ethnicity, bornOn, education, work, phone, landline, address, monthOnly, phoneBy, contentHash } = stored
   return { name, gender, ethnicity, bornOn, education, work, phone, landline, address, monthOnly, phoneBy, contentHash }
 }
@@ -130,7 +135,17 @@ export async function applyImport(
     const { stored, changes, monthOnly } = plan
     const { id, county, organisationId, path } = stored
     const phoneBy = 'phone' in changes && !stored.hasAccount ? ctx.account.id : stored.phoneBy
-    return { id, county, organisationId, path, ...snapshotOf(stored), ...changes, monthOnly, phoneBy, contentHash: stampOf(importId, id) }
+    return {
+      id,
+      county,
+      organisationId,
+      path,
+      ...snapshotOf(stored),
+      ...changes,
+      monthOnly,
+      phoneBy,
+      contentHash: importStampOf(importId, id),
+    }
   })
   await updateMembers(ctx, secrets, changed)
   return plans.map((plan) => {

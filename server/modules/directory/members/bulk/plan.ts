@@ -7,9 +7,9 @@ import { seatsOf, superiorsOf } from '#modules/directory/organisations'
 import { type Context, DomainError, inLanguage, type Node, type LocalizedText, type Services } from '#platform'
 import { checkIdentityNumber, dayOf, maskIdentity, maskPhone } from '#rules'
 import { checkDates } from '../dates.ts'
-import { plain } from '../list.ts'
+import { normalizeMemberName } from '../list.ts'
 import { listMonthOnly, type MonthOnly, toMonthOnly } from '../monthOnly.ts'
-import { holdsMembers, holdsNone } from '../write.ts'
+import { holdsMembers, noDirectMembersError } from '../write.ts'
 import { findRegisteredElsewhere, listCandidates, listUsedPhones, type MemberFields, type StoredMember } from './stored.ts'
 
 /**
@@ -43,7 +43,7 @@ const fieldError = (field: string, message: LocalizedText | string) => error(fie
 const isMonth = (date: string | null | undefined): boolean => date?.length === 7
 const firstDay = (date: string): string => (isMonth(date) ? `${date}-01` : date)
 const isDate = (field: string): field is MemberDate => (memberDates as readonly string[]).includes(field)
-const stated = (values: Partial<RosterValues>) =>
+const nonEmptyEntries = (values: Partial<RosterValues>) =>
   Object.entries(values).filter((entry): entry is [keyof RosterValues, string] => typeof entry[1] === 'string' && entry[1] !== '')
 
 function findDateErrors(fields: Parameters<typeof checkDates>[0], today: string): RowProblem[] {
@@ -56,7 +56,7 @@ function findDateErrors(fields: Parameters<typeof checkDates>[0], today: string)
   }
 }
 
-const blank = {
+const newMemberDefaults = {
   joinedOn: null,
   fullMemberOn: null,
   phone: null,
@@ -74,10 +74,10 @@ function planAddition({ values, branch, defaults = {} }: RosterEntry, today: str
   if (!verdict.ok) return failed(error('identityNumber', verdict.reason.zh, verdict.reason.en))
   if (branch === null) return failed(error('branch', '请填写所在党支部。', 'Enter the member’s branch.'))
   if ('severity' in branch) return failed(branch)
-  if (!holdsMembers(branch.kind)) return failed({ severity: 'error', field: 'branch', message: holdsNone(branch.name).sentence })
-  const given = [...new Map([...stated(defaults), ...stated(values)])]
+  if (!holdsMembers(branch.kind)) return failed({ severity: 'error', field: 'branch', message: noDirectMembersError(branch.name).sentence })
+  const given = [...new Map([...nonEmptyEntries(defaults), ...nonEmptyEntries(values)])]
   const parsed = MemberInput.safeParse({
-    ...blank,
+    ...newMemberDefaults,
     ...Object.fromEntries(given.map(([field, value]) => [field, isDate(field) ? firstDay(value) : value])),
   })
   if (!parsed.success) {
@@ -105,16 +105,16 @@ function differs(stored: StoredMember, field: Exclude<keyof RosterValues, 'branc
   if (isDate(field))
     return isMonth(value) ? !current.startsWith(value) : current !== value || (field === 'bornOn' && stored.monthOnly.bornOn === value)
   if (field === 'phone') return value !== current && value !== maskPhone(current)
-  return field === 'name' ? plain(value) !== plain(current) : comparable(value) !== comparable(current)
+  return field === 'name' ? normalizeMemberName(value) !== normalizeMemberName(current) : comparable(value) !== comparable(current)
 }
 
-const needsPaper = (field: string) =>
+const notImportableWarning = (field: string) =>
   warning(
     field,
     '与已登记的信息不同，此项不能通过导入修改，请在党员信息中办理。',
     'This differs from the record and is not changed by an import. Change it in the member’s record.',
   )
-const needsSuperior = (field: string) =>
+const needsApprovalWarning = (field: string) =>
   warning(
     field,
     '此人已开通账号或担任班子职务，此项须经上级同意才能修改，本次未修改。请在党员信息中办理。',
@@ -123,7 +123,9 @@ const needsSuperior = (field: string) =>
 
 function planChange({ values, branch }: RosterEntry, stored: StoredMember, isSeated: boolean, today: string): Plan {
   const differing = new Map(
-    stated(values).filter(([field, value]) => field !== 'identityNumber' && field !== 'branchSince' && differs(stored, field, value)),
+    nonEmptyEntries(values).filter(
+      ([field, value]) => field !== 'identityNumber' && field !== 'branchSince' && differs(stored, field, value),
+    ),
   )
   if (differing.has('name') && differing.has('bornOn'))
     return failed(
@@ -133,7 +135,7 @@ function planChange({ values, branch }: RosterEntry, stored: StoredMember, isSea
         `This number is that of ${stored.name}; neither name nor birthday fits. Check whether a column has slipped.`,
       ),
     )
-  const problems = [...standingItems, 'flowDestination' as const].filter((field) => differing.has(field)).map(needsPaper)
+  const problems = [...standingItems, 'flowDestination' as const].filter((field) => differing.has(field)).map(notImportableWarning)
   if (branch !== null && ('severity' in branch || branch.id !== stored.organisationId))
     problems.push(
       warning(
@@ -151,7 +153,7 @@ function planChange({ values, branch }: RosterEntry, stored: StoredMember, isSea
     if (value === undefined) continue
     if (field === 'phone' && value.includes('*'))
       problems.push(warning(field, '手机号不完整，本次未修改。', 'The mobile number is masked and was not changed.'))
-    else if (isProtected(field)) problems.push(needsSuperior(field))
+    else if (isProtected(field)) problems.push(needsApprovalWarning(field))
     else if (MemberInput.shape[field].safeParse(field === 'bornOn' ? firstDay(value) : value).success)
       changes[field] = field === 'bornOn' ? firstDay(value) : value
     else return failed(error(field, '此项过长或格式不正确，请核对。', 'This is too long or malformed.'))
@@ -177,7 +179,7 @@ function findByMask(namesakes: readonly StoredMember[], values: RosterValues): S
 }
 
 /** Returns the member IDs of all committee members of these members' branches and their ancestors. */
-async function listSeated(ctx: Context, members: readonly StoredMember[]): Promise<Set<string>> {
+async function listCommitteeMemberIds(ctx: Context, members: readonly StoredMember[]): Promise<Set<string>> {
   if (members.length === 0) return new Set()
   const superiors = await superiorsOf(ctx, [...new Set(members.map(({ path }) => path))])
   const ids = new Set([...members.map(({ organisationId }) => organisationId), ...[...superiors.values()].map(({ id }) => id)])
@@ -204,12 +206,12 @@ export async function planImport(
     forUpdate,
   )
   const byNumber = new Map(candidates.map((member) => [member.identityNumber, member]))
-  const byName = Map.groupBy(candidates, ({ name }) => plain(name))
+  const byName = Map.groupBy(candidates, ({ name }) => normalizeMemberName(name))
   const rows = entries.map((entry) => {
-    const namesakes = byName.get(plain(entry.values.name)) ?? []
+    const namesakes = byName.get(normalizeMemberName(entry.values.name)) ?? []
     return { entry, namesakes, stored: byNumber.get(entry.values.identityNumber) ?? findByMask(namesakes, entry.values) }
   })
-  const seated = await listSeated(
+  const seated = await listCommitteeMemberIds(
     ctx,
     rows.flatMap(({ stored }) => stored ?? []),
   )

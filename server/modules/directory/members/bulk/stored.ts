@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { MemberInput } from '#contract/directory/members'
 import { holds } from '#contract/roles'
 import { rateLimit, type Context, DomainError, assertWithinRateLimit, type Secrets, sql } from '#platform'
-import { plain } from '../list.ts'
+import { normalizeMemberName } from '../list.ts'
 import type { MonthOnly } from '../monthOnly.ts'
 
 export type MemberFields = Omit<z.output<typeof MemberInput>, 'sharesPhone' | 'reason' | 'version' | 'monthOnlyDates'>
@@ -50,7 +50,7 @@ export async function listCandidates(
       select f.id from unnest(${hashes.flat()}::bytea[]) hash,
         lateral (select id from members.member where identity_hash = hash offset 0) f
       union
-      select f.id from unnest(${rows.map(({ name }) => plain(name))}::text[], ${rows.map(({ bornOn }) => bornOn)}::date[], ${masks}::text[]) r(name, born_on, mask),
+      select f.id from unnest(${rows.map(({ name }) => normalizeMemberName(name))}::text[], ${rows.map(({ bornOn }) => bornOn)}::date[], ${masks}::text[]) r(name, born_on, mask),
         lateral (select id from members.member where plain = r.name and (born_on = r.born_on or identity_masked = r.mask) offset 0) f) found,
       lateral (select * from members.member where id = found.id offset 0 ${forUpdate ? sql`for update` : sql``}) m,
       lateral (select count(*), count(*) filter (where phone_hash = m.phone_hash) as with_phone

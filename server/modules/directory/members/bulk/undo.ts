@@ -3,9 +3,9 @@ import type { Words } from '#contract/vocabulary'
 import { superiorPaths } from '#modules/directory/organisations'
 import { type Context, type Services, sql } from '#platform'
 import { recountBranches } from '../tallies.ts'
-import { type MemberUndo, record, stampOf, updateMembers } from './apply.ts'
+import { type MemberUndo, recordMemberEvent, importStampOf, updateMembers } from './apply.ts'
 
-interface Current {
+interface CurrentMember {
   id: string
   county: string
   organisationId: string
@@ -23,8 +23,8 @@ const reasons = {
   used: { zh: '该党员已有组织生活、党费等记录，已保留。', en: 'Meetings, dues or other records refer to this member, who is kept.' },
 }
 
-async function lockMembers(ctx: Context, rows: readonly MemberUndo[]): Promise<Map<string, Current>> {
-  const members = await ctx.query(sql<Current>`
+async function lockMembers(ctx: Context, rows: readonly MemberUndo[]): Promise<Map<string, CurrentMember>> {
+  const members = await ctx.query(sql<CurrentMember>`
     select m.id, m.county, m.organisation_id, m.path, encode(m.content_hash, 'hex') as stamp,
       (select count(*) from members.change c where c.county = m.county and c.member_id = m.id and c.kind <> 'REGISTERED')
         + (select count(*) from members.rest r where r.county = m.county and r.member_id = m.id) > 0 as has_history,
@@ -52,7 +52,7 @@ export async function findUndoObstacles(ctx: Context, importId: string, rows: re
   return rows.map(({ id, before }) => {
     const member = members.get(id)
     if (member === undefined) return reasons.gone
-    if (member.stamp !== stampOf(importId, id) || (before === undefined && member.hasHistory)) return reasons.changed
+    if (member.stamp !== importStampOf(importId, id) || (before === undefined && member.hasHistory)) return reasons.changed
     if (member.hasSignedIn && before?.hadAccount !== true) return reasons.account
     return before === undefined && used.has(id) ? reasons.used : null
   })
@@ -78,6 +78,6 @@ export async function undoImport(ctx: Context, { secrets }: Services, rows: read
   await ctx.query(sql`delete from members.affiliation where ${inCounties} and member_id = ${ids}`)
   await ctx.query(sql`delete from members.member where id = ${ids}`)
   await recountBranches(ctx, removed)
-  for (const member of removed) record(ctx, 'removed', 'members.member.removed', member)
+  for (const member of removed) recordMemberEvent(ctx, 'removed', 'members.member.removed', member)
   return new Map(added.filter(({ hasAccount }) => hasAccount).map(({ id }) => [id, reasons.account]))
 }

@@ -1,22 +1,22 @@
 /** Seeds the demo's members, committees and member counts with bulk statements. */
-import { demoId, findNode, findTerm, type Kind, listNodes, type SeatHeld, setSeats } from '#modules/directory/organisations'
-import { spellPerson } from '#modules/directory/areas'
+import { demoId, findNode, findTerm, type Kind, listNodes, type CommitteeSeat, setSeats } from '#modules/directory/organisations'
+import { personNameToPinyin } from '#modules/directory/areas'
 import { type Context, insert, type Node, type Services, sql } from '#platform'
 import { dayOf, nationalDefault, rule } from '#rules'
-import { type DemoMember, membersOf } from './people.ts'
-import { sealPersonal } from '../personal.ts'
-import { isInFile } from '../standing.ts'
-import { tallied } from '../tallies.ts'
+import { type DemoMember, generateBranchMembers } from './people.ts'
+import { encryptPersonalNumbers } from '../personalNumbers.ts'
+import { hasActiveRecord } from '../membership.ts'
+import { tallyAggregates } from '../tallies.ts'
 
-const holders: readonly Kind[] = ['BRANCH', 'FLOATING_ORG']
+const kindsWithMembers: readonly Kind[] = ['BRANCH', 'FLOATING_ORG']
 /** Members written with one statement. */
-const atOnce = 1500
+const batchSize = 1500
 
 const latest = (one: string, other: string) => (one > other ? one : other)
 
 const isFull = ({ stage, membership }: DemoMember) => stage === 'FULL' && membership === 'NORMAL'
 /** Only the first members of a branch, up to this number, get committee seats. */
-const mostSeats = 5
+const maxSeats = 5
 
 type Branch = Node & { establishedOn: string; members: DemoMember[] }
 
@@ -24,41 +24,41 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
   const province = await findNode(ctx, demoId('committee', '530000000000'))
   if (province === undefined) throw new Error('the organisations of the demo come before its members')
   const today = dayOf(ctx.now)
-  let known = 0
-  const branches = (await listNodes(ctx, province.path, holders)).map((node): Branch => {
-    const members = membersOf(node, known, today)
-    known += members.length
+  let memberCount = 0
+  const branches = (await listNodes(ctx, province.path, kindsWithMembers)).map((node): Branch => {
+    const members = generateBranchMembers(node, memberCount, today)
+    memberCount += members.length
     return { ...node, members }
   })
   await addMembers(ctx, services, branches)
   await countAll(ctx)
   const committees = await listNodes(ctx, province.path, ['LOCAL_COMMITTEE', 'GRASSROOTS_COMMITTEE'])
   const highways = await listNodes(ctx, (await findNode(ctx, demoId('highways')))?.path ?? '', ['GENERAL_BRANCH'])
-  await fillSeats(ctx, [...branches, ...ledFromBelow([...committees.slice(1), ...highways], branches)], today)
+  await fillSeats(ctx, [...branches, ...pickCommitteeLeaders([...committees.slice(1), ...highways], branches)], today)
 }
 
 /** Encrypts the next batch while PostgreSQL writes the previous one. */
 async function addMembers(ctx: Context, { secrets }: Services, branches: readonly Branch[]): Promise<void> {
   const people = branches.flatMap((branch) => branch.members.map((member) => ({ branch, member })))
   let writing: Promise<unknown> = Promise.resolve()
-  for (let from = 0; from < people.length; from += atOnce) {
-    const part = people.slice(from, from + atOnce)
-    const rows = part.map(({ branch: { county, id: organisationId, path }, member }) => {
+  for (let from = 0; from < people.length; from += batchSize) {
+    const batch = people.slice(from, from + batchSize)
+    const rows = batch.map(({ branch: { county, id: organisationId, path }, member }) => {
       const { identityNumber, phone, branchSince: _since, ...columns } = member
-      const sealed = { ...spellPerson(member.name), ...sealPersonal(secrets, identityNumber, phone) }
+      const sealed = { ...personNameToPinyin(member.name), ...encryptPersonalNumbers(secrets, identityNumber, phone) }
       // No request created these rows, so the idempotency hash is empty.
       return { county, organisationId, path, ...columns, ...sealed, contentHash: '' }
     })
-    const stays = part.map(({ branch: { county, id: organisationId }, member }) => ({
+    const affiliations = batch.map(({ branch: { county, id: organisationId }, member }) => ({
       county,
       memberId: member.id,
       organisationId,
       validFrom: member.branchSince,
-      validTo: isInFile(member) ? null : latest(member.branchSince, member.lostContactSince ?? ''),
+      validTo: hasActiveRecord(member) ? null : latest(member.branchSince, member.lostContactSince ?? ''),
       said: true,
     }))
     await writing
-    writing = Promise.all([ctx.query(insert('members.member', rows)), ctx.query(insert('members.affiliation', stays))])
+    writing = Promise.all([ctx.query(insert('members.member', rows)), ctx.query(insert('members.affiliation', affiliations))])
   }
   await writing
 }
@@ -67,14 +67,14 @@ async function addMembers(ctx: Context, { secrets }: Services, branches: readonl
 async function countAll(ctx: Context): Promise<void> {
   await ctx.query(sql`
     insert into members.tally (county, organisation_id, path, all_members, full_members, floating)
-    select county, organisation_id, path, ${tallied} from members.member group by county, organisation_id, path`)
+    select county, organisation_id, path, ${tallyAggregates} from members.member group by county, organisation_id, path`)
 }
 
 /** Picks a leader for each committee above branch level from members without another seat, so that superiors have a contact to call. */
-function ledFromBelow(committees: readonly Node[], branches: readonly Branch[]): Pick<Branch, 'id' | 'members'>[] {
+function pickCommitteeLeaders(committees: readonly Node[], branches: readonly Branch[]): Pick<Branch, 'id' | 'members'>[] {
   const free = new Set(
     branches.flatMap(({ path, members }) =>
-      members.filter((member, n) => n >= mostSeats && isFull(member) && member.phone !== null).map((member) => ({ path, member })),
+      members.filter((member, n) => n >= maxSeats && isFull(member) && member.phone !== null).map((member) => ({ path, member })),
     ),
   )
   return committees.flatMap(({ id, path }) => {
@@ -98,10 +98,10 @@ async function fillSeats(ctx: Context, branches: readonly Pick<Branch, 'id' | 'm
 /**
  * Builds a committee of three or five if there are enough full members (ORG-COMMITTEE-MIN); otherwise only a secretary (ORG-NO-COMMITTEE).
  */
-function seatsFor(members: readonly DemoMember[], from: string): SeatHeld[] {
+function seatsFor(members: readonly DemoMember[], from: string): CommitteeSeat[] {
   const full = members.filter(isFull)
   const { min, seats } = rule('ORG-COMMITTEE-MIN', nationalDefault).params as { min: number; seats: { min: number; max: number } }
-  const roles: readonly SeatHeld['role'][] =
+  const roles: readonly CommitteeSeat['role'][] =
     full.length < min
       ? ['书记']
       : full.length < 3 * seats.max

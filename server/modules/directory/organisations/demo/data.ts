@@ -1,7 +1,7 @@
 /** The organisations of the demo: a whole province down to the townships, and one county of every prefecture down to the branches. */
 import { hash } from 'node:crypto'
 import type { Kind } from '../kinds.ts'
-import { idOf } from '#platform'
+import { uuidFromHash } from '#platform'
 import type { NewOrganisation } from '../add.ts'
 import { pathUnder } from '../paths.ts'
 
@@ -14,33 +14,33 @@ import { pathUnder } from '../paths.ts'
  */
 export function demoId(...names: string[]): string {
   const hashed = hash('sha256', names.join('\0'), 'buffer')
-  return idOf(hashed, '89ab'[((hashed[8] ?? 0) >> 4) & 3])
+  return uuidFromHash(hashed, '89ab'[((hashed[8] ?? 0) >> 4) & 3])
 }
 
-export interface Place {
+export interface DemoArea {
   code: string
   name: string
   shortName: string
   parentCode: string | null
 }
 
-export interface Places {
-  province: Place[]
-  prefectures: Place[]
-  counties: Place[]
-  townships: Place[]
-  villages: Place[]
+export interface DemoAreas {
+  province: DemoArea[]
+  prefectures: DemoArea[]
+  counties: DemoArea[]
+  townships: DemoArea[]
+  villages: DemoArea[]
 }
 
 /** 金平县、昭阳区、西山区、楚雄市: the counties in which every village is seeded. */
 const countiesInFull: readonly string[] = ['532530', '530602', '530112', '532301']
 /** The number of villages per township that get a branch in a partly seeded county. */
-const villagesShown = 2
+const villagesPerTownship = 2
 const kunming = '530100000000'
 const yirenTown = '532301102006'
 const jinshuihe = '532530102201'
 
-const cn = ['一', '二', '三']
+const chineseNumerals = ['一', '二', '三']
 /** Returns a deterministic number less than `below` for a code. */
 const pick = (code: string, below: number) => hash('sha256', code, 'buffer').readUInt32BE(0) % below
 
@@ -54,17 +54,17 @@ const endings: Partial<Record<Kind, readonly [seal: string, everyDay: string]>> 
   FLOATING_ORG: ['支部委员会', '党支部'],
 }
 
-type Planted = Pick<NewOrganisation, 'id' | 'kind' | 'parentId' | 'areaCode' | 'sector'> &
+type OrganisationSpec = Pick<NewOrganisation, 'id' | 'kind' | 'parentId' | 'areaCode' | 'sector'> &
   Partial<NewOrganisation> & {
     /** The stems before the ending: for the official name, the list name and the short name. */
     called: readonly [seal: string, name: string, short: string]
   }
 
-class Forest {
+class TreeBuilder {
   readonly rows: NewOrganisation[] = []
   readonly #paths = new Map<string, string>()
 
-  add({ called: [seal, name, short], ...row }: Planted): string {
+  add({ called: [seal, name, short], ...row }: OrganisationSpec): string {
     const superior = row.parentId === null ? '' : this.#paths.get(row.parentId)
     if (superior === undefined) throw new Error(`${name} comes before its superior`)
     const path = pathUnder(superior, row.id)
@@ -77,7 +77,7 @@ class Forest {
       unitSituation: 'SAME_AS_SUPERIOR',
       units: [],
       county: row.areaCode.slice(0, 6),
-      establishedOn: established(row.kind, row.id),
+      establishedOn: foundingDay(row.kind, row.id),
       ...row,
       path,
     })
@@ -86,7 +86,7 @@ class Forest {
 }
 
 /** Picks a plausible founding day: committees are older than branches. */
-function established(kind: Kind, id: string): string {
+function foundingDay(kind: Kind, id: string): string {
   const eras: Partial<Record<Kind, number>> = {
     LOCAL_COMMITTEE: 1950,
     GRASSROOTS_COMMITTEE: 1958,
@@ -99,75 +99,82 @@ function established(kind: Kind, id: string): string {
 }
 
 /** Builds the demo's organisations, parents before children. */
-export function demoOrganisations(places: Places): NewOrganisation[] {
-  const forest = new Forest()
-  for (const { code, name, shortName, parentCode } of [...places.province, ...places.prefectures, ...places.counties]) {
+export function demoOrganisations(areas: DemoAreas): NewOrganisation[] {
+  const tree = new TreeBuilder()
+  for (const { code, name, shortName, parentCode } of [...areas.province, ...areas.prefectures, ...areas.counties]) {
     const parentId = parentCode === null ? null : demoId('committee', parentCode)
     const called = [name, `中共${shortName}`, shortName] as const
-    forest.add({ id: demoId('committee', code), parentId, kind: 'LOCAL_COMMITTEE', areaCode: code, sector: 'GOV', called })
+    tree.add({ id: demoId('committee', code), parentId, kind: 'LOCAL_COMMITTEE', areaCode: code, sector: 'GOV', called })
   }
-  const countyOf = new Map(places.counties.map((county) => [county.code, county]))
-  const villagesOf = Map.groupBy(places.villages, (village) => village.parentCode)
-  const inPart = countiesInPart(places)
-  for (const township of places.townships) {
+  const countyOf = new Map(areas.counties.map((county) => [county.code, county]))
+  const villagesOf = Map.groupBy(areas.villages, (village) => village.parentCode)
+  const inPart = partlySeededCounties(areas)
+  for (const township of areas.townships) {
     const county = countyOf.get(township.parentCode ?? '')
     if (county === undefined) continue
-    const inWords = { seal: county.name + township.name, short: township.shortName }
+    const townshipNames = { seal: county.name + township.name, short: township.shortName }
     // Towns and townships have a committee, streets and development zones a work committee.
-    const works = /(街道|区)$/.test(township.name)
-    const committee = forest.add({
+    const hasWorkCommittee = /(街道|区)$/.test(township.name)
+    const committee = tree.add({
       id: demoId('committee', township.code),
       parentId: demoId('committee', county.code),
-      kind: works ? 'WORK_COMMITTEE' : 'GRASSROOTS_COMMITTEE',
+      kind: hasWorkCommittee ? 'WORK_COMMITTEE' : 'GRASSROOTS_COMMITTEE',
       areaCode: township.code,
-      sector: works ? 'COMMUNITY' : 'GOV',
-      called: [inWords.seal, county.shortName + township.shortName, township.shortName],
+      sector: hasWorkCommittee ? 'COMMUNITY' : 'GOV',
+      called: [townshipNames.seal, county.shortName + township.shortName, township.shortName],
     })
     const villages = villagesOf.get(township.code) ?? []
-    const isWhole = countiesInFull.includes(township.code.slice(0, 6))
-    if (!isWhole && !inPart.has(township.code.slice(0, 6))) continue
-    for (const village of isWhole ? villages : villages.slice(0, villagesShown)) addVillage(forest, village, committee, inWords, isWhole)
+    const isFullySeeded = countiesInFull.includes(township.code.slice(0, 6))
+    if (!isFullySeeded && !inPart.has(township.code.slice(0, 6))) continue
+    for (const village of isFullySeeded ? villages : villages.slice(0, villagesPerTownship))
+      addVillage(tree, village, committee, townshipNames, isFullySeeded)
   }
-  addHighways(forest, places)
-  addFloating(forest)
-  return forest.rows
+  addHighways(tree, areas)
+  addFloating(tree)
+  return tree.rows
 }
 
 /** The partly seeded counties: the first county of each prefecture that has no fully seeded one. */
-function countiesInPart({ prefectures, counties }: Places): Set<string> {
-  const shown = prefectures.flatMap(({ code }) => {
+function partlySeededCounties({ prefectures, counties }: DemoAreas): Set<string> {
+  const chosen = prefectures.flatMap(({ code }) => {
     const below = counties.filter((county) => county.parentCode === code).map((county) => county.code.slice(0, 6))
     return below.some((county) => countiesInFull.includes(county)) ? [] : below.slice(0, 1)
   })
-  return new Set(shown)
+  return new Set(chosen)
 }
 
 /** Most villages have a general branch with two or three branches, every fifth a single branch; one community has a committee. */
-function addVillage(forest: Forest, village: Place, township: string, above: { seal: string; short: string }, isWhole: boolean): void {
+function addVillage(
+  tree: TreeBuilder,
+  village: DemoArea,
+  township: string,
+  above: { seal: string; short: string },
+  isFullySeeded: boolean,
+): void {
   const { code: areaCode, shortName: stem } = village
   const sector = stem.endsWith('社区') ? 'COMMUNITY' : 'RURAL'
   const called = (name: string) => [above.seal + name, above.short + name, name] as const
-  const isSingle = !isWhole || (areaCode !== yirenTown && areaCode !== jinshuihe && pick(areaCode, 5) === 0)
+  const isSingle = !isFullySeeded || (areaCode !== yirenTown && areaCode !== jinshuihe && pick(areaCode, 5) === 0)
   const kind = isSingle ? 'BRANCH' : areaCode === yirenTown ? 'GRASSROOTS_COMMITTEE' : 'GENERAL_BRANCH'
-  const id = forest.add({ id: demoId('village', areaCode), parentId: township, kind, areaCode, sector, called: called(stem) })
+  const id = tree.add({ id: demoId('village', areaCode), parentId: township, kind, areaCode, sector, called: called(stem) })
   if (isSingle) return
   branchNames(village).forEach((name, i) => {
     const branch = name === '隔界村' ? demoId('branch', name) : demoId('branch', areaCode, String(i + 1))
-    forest.add({ id: branch, parentId: id, kind: 'BRANCH', areaCode, sector, called: called(name) })
+    tree.add({ id: branch, parentId: id, kind: 'BRANCH', areaCode, sector, called: called(name) })
   })
 }
 
-function branchNames({ code, shortName: stem }: Place): string[] {
+function branchNames({ code, shortName: stem }: DemoArea): string[] {
   if (code === yirenTown) return ['商户', '东区', '西区', '北区', '物业'].map((part) => `彝人古镇${part}`)
-  const numbered = cn.slice(0, 2 + pick(code, 2)).map((number) => `${stem}第${number}`)
+  const numbered = chineseNumerals.slice(0, 2 + pick(code, 2)).map((number) => `${stem}第${number}`)
   return code === jinshuihe ? ['隔界村', ...numbered.slice(0, 2)] : numbered
 }
 
 /** 云南省公路局: a committee directly under the province, a general branch in each prefecture, branches in some of its counties. */
-function addHighways(forest: Forest, { province: [yunnan], prefectures, counties }: Places): void {
+function addHighways(tree: TreeBuilder, { province: [yunnan], prefectures, counties }: DemoAreas): void {
   if (yunnan === undefined) return
   const sector = 'OTHER_INST'
-  const bureau = forest.add({
+  const bureau = tree.add({
     id: demoId('highways'),
     parentId: demoId('committee', yunnan.code),
     kind: 'GRASSROOTS_COMMITTEE',
@@ -180,10 +187,10 @@ function addHighways(forest: Forest, { province: [yunnan], prefectures, counties
   for (const { code, shortName } of prefectures) {
     const office = `${shortName.replace(/[州市]$/, '')}公路局`
     const called = [office, `省公路局${office}`, office] as const
-    const general = forest.add({ id: demoId('highways', code), parentId: bureau, kind: 'GENERAL_BRANCH', areaCode: code, sector, called })
+    const general = tree.add({ id: demoId('highways', code), parentId: bureau, kind: 'GENERAL_BRANCH', areaCode: code, sector, called })
     for (const county of counties.filter(({ parentCode }) => parentCode === code).slice(0, 2 + pick(code, 3))) {
       const name = `${county.shortName.replace(/[县市区]$/, '')}公路分局`
-      forest.add({
+      tree.add({
         id: demoId('highways', county.code),
         parentId: general,
         kind: 'BRANCH',
@@ -196,9 +203,9 @@ function addHighways(forest: Forest, { province: [yunnan], prefectures, counties
 }
 
 /** 昆明流动党员管理工委 and two organisations of members who work away from home. */
-function addFloating(forest: Forest): void {
+function addFloating(tree: TreeBuilder): void {
   const sector = 'SOCIAL_ORG'
-  const parentId = forest.add({
+  const parentId = tree.add({
     id: demoId('floating', 'committee'),
     parentId: demoId('committee', kunming),
     kind: 'WORK_COMMITTEE',
@@ -213,6 +220,6 @@ function addFloating(forest: Forest): void {
   ] as const) {
     const name = `${home}驻昆明流动党员`
     const called = [name, name, `${short}驻昆流动党员`] as const
-    forest.add({ id: demoId('branch', id), parentId, kind: 'FLOATING_ORG', areaCode: '530112000000', sector, called, establishedOn })
+    tree.add({ id: demoId('branch', id), parentId, kind: 'FLOATING_ORG', areaCode: '530112000000', sector, called, establishedOn })
   }
 }

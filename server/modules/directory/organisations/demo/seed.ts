@@ -1,23 +1,23 @@
 /** Seeds the demo's organisations and their terms with bulk statements. */
 import { createHash } from 'node:crypto'
-import { listLevel } from '#modules/directory/areas'
+import { listAreasOfLevel } from '#modules/directory/areas'
 import { type Context, insert } from '#platform'
 import { addMonths, addYears, dayOf } from '#rules'
 import { addOrganisations, type NewOrganisation, recountAll } from '../add.ts'
 import { demoOrganisations } from './data.ts'
-import { kinds } from '../kinds.ts'
+import { kindRules } from '../kinds.ts'
 import { termYears } from '../terms.ts'
 
 /** Each demo term began at least a month ago and has at least this many months left, so few are due and none is overdue. */
-const monthsLeftAtLeast = 2
+const minMonthsLeft = 2
 
 export async function seed(ctx: Context): Promise<void> {
   const [province, prefectures, counties, townships, villages] = await Promise.all([
-    listLevel(ctx, 'PROVINCE'),
-    listLevel(ctx, 'PREFECTURE'),
-    listLevel(ctx, 'COUNTY'),
-    listLevel(ctx, 'TOWNSHIP'),
-    listLevel(ctx, 'VILLAGE'),
+    listAreasOfLevel(ctx, 'PROVINCE'),
+    listAreasOfLevel(ctx, 'PREFECTURE'),
+    listAreasOfLevel(ctx, 'COUNTY'),
+    listAreasOfLevel(ctx, 'TOWNSHIP'),
+    listAreasOfLevel(ctx, 'VILLAGE'),
   ])
   const rows = demoOrganisations({ province, prefectures, counties, townships, villages })
   await addOrganisations(ctx, rows)
@@ -29,10 +29,10 @@ export async function seed(ctx: Context): Promise<void> {
 async function addTerms(ctx: Context, rows: readonly NewOrganisation[]): Promise<void> {
   const today = dayOf(ctx.now)
   const terms = rows
-    .filter((row) => kinds[row.kind].elects)
+    .filter((row) => kindRules[row.kind].elects)
     .map((row) => {
       const years = termYears(row.kind, row.sector, { on: today, at: row.county })
-      const monthsAgo = 1 + (createHash('sha256').update(`${row.id} term`).digest().readUInt32BE(0) % (years * 12 - monthsLeftAtLeast))
+      const monthsAgo = 1 + (createHash('sha256').update(`${row.id} term`).digest().readUInt32BE(0) % (years * 12 - minMonthsLeft))
       const begins = addMonths(today, -monthsAgo)
       const startOn = begins > row.establishedOn ? begins : row.establishedOn
       return {

@@ -1,5 +1,5 @@
 /** Grids of the demo, in 彝人古镇社区 and 金水河村. Boundaries and people are invented. */
-import { type Answers, groundIn } from '#procedures'
+import { type Answers, parseCoordinates } from '#procedures'
 
 const table = `
 532301102006 | 古镇西网格 | 普秀兰 | 101.512,25.06 101.5195,25.06 101.519,25.0565 101.5172,25.0552 101.517,25.0532 101.512,25.0538
@@ -19,6 +19,6 @@ export const demoGrids = table
     const matters = '环境卫生、设施损坏和安全隐患的上报，邻里纠纷调解，探望独居老人'
     return [
       village,
-      { name, worker, phone: `0870-000020${n}`, supervision: '0870-0000299', matters, outline: groundIn('outline', corners) },
+      { name, worker, phone: `0870-000020${n}`, supervision: '0870-0000299', matters, outline: parseCoordinates('outline', corners) },
     ]
   })

@@ -6,7 +6,7 @@ import type { Answers } from '#procedures'
 import { findRegister } from '#procedures/definitions'
 import { addDays, formatDay, dayOf } from '#rules'
 import { demoGrids } from './data.ts'
-import { write } from '../write.ts'
+import { writeEntryVersions } from '../write.ts'
 
 /** 金水河镇, 东瓜镇, and 北闸街道 of 昭阳区. */
 const townships = ['532530102000', '532301102000', '530602004000']
@@ -51,10 +51,10 @@ const resources: readonly [of: string, name: string, kind: string, times: string
 const onDuty = ['罗小琴', '杨卫东', '普文英', '赵国强', '李建明']
 const leaders = ['陶副镇长', '黄副书记']
 
-const byDemo = { id: null, name: '演示数据' }
+const demoAuthor = { id: null, name: '演示数据' }
 
 /** Adds a station's or centre's public details, as the second version of its entry. */
-async function describe(ctx: Context, services: Pick<Services, 'forget'>, place: Node): Promise<void> {
+async function seedStationDetails(ctx: Context, services: Pick<Services, 'forget'>, place: Node): Promise<void> {
   const { id, county, name } = place
   const register = findRegister('stations')
   const before = { county, id, version: 0, organisationId: id, name, answers: { name }, until: null, gone: false, batchId: null }
@@ -69,17 +69,18 @@ async function describe(ctx: Context, services: Pick<Services, 'forget'>, place:
     offers: ['AGENT', 'HOME', 'PRINT', 'KIOSK'],
     places: 10,
   }
-  if (register !== undefined) await write(ctx, services, register, [{ id, place, answers, until: null, before }], null, byDemo)
+  if (register !== undefined)
+    await writeEntryVersions(ctx, services, register, [{ id, place, answers, until: null, before }], null, demoAuthor)
 }
 
 export async function seed(ctx: Context, services: Pick<Services, 'forget'>): Promise<void> {
   const committee = (code: string) => demoId('committee', code)
-  const put = async (code: string, entries: readonly (readonly [place: Node | undefined, answers: Answers, until?: string])[]) => {
+  const seedRegister = async (code: string, entries: readonly (readonly [place: Node | undefined, answers: Answers, until?: string])[]) => {
     const register = findRegister(code)
-    const known = entries.flatMap(([place, answers, until = null], n) =>
+    const placed = entries.flatMap(([place, answers, until = null], n) =>
       place === undefined ? [] : { id: demoId('entry', code, place.id, `${n}`), place, answers, until },
     )
-    if (register !== undefined && known.length > 0) await write(ctx, services, register, known, null, byDemo)
+    if (register !== undefined && placed.length > 0) await writeEntryVersions(ctx, services, register, placed, null, demoAuthor)
   }
   const province = committee('530000000000')
   const schools = [...townships, ...new Set(teachers.map(([code]) => code))].map(committee)
@@ -100,7 +101,7 @@ export async function seed(ctx: Context, services: Pick<Services, 'forget'>): Pr
       )
     ).map((node) => [node.id, node]),
   )
-  await put(
+  await seedRegister(
     'shifts',
     townships.flatMap((code) =>
       Array.from({ length: 7 }, (_, n) => {
@@ -114,7 +115,7 @@ export async function seed(ctx: Context, services: Pick<Services, 'forget'>): Pr
       }),
     ),
   )
-  await put(
+  await seedRegister(
     'rooms',
     organisations.map((place, n) => [
       place,
@@ -127,11 +128,11 @@ export async function seed(ctx: Context, services: Pick<Services, 'forget'>): Pr
       },
     ]),
   )
-  await put(
+  await seedRegister(
     'rooms',
     schools.map((id) => [places.get(id), { name: '党校教室', address: '党校二楼', seats: 60, has: ['SCREEN', 'SOUND', 'RAMP'] }]),
   )
-  await put(
+  await seedRegister(
     'equipment',
     stations.flatMap((place, n) => [
       [place, { name: '自助服务终端', kind: 'TERMINAL', works: n % 7 === 3 ? 'REPAIR' : 'YES' }] as const,
@@ -139,38 +140,38 @@ export async function seed(ctx: Context, services: Pick<Services, 'forget'>): Pr
     ]),
   )
   for (const place of [...offices.values(), ...stations.filter(({ id }) => id === agencyId('532530102201'))])
-    await describe(ctx, services, place)
-  await put(
+    await seedStationDetails(ctx, services, place)
+  await seedRegister(
     'stock',
     [...offices.values()].flatMap((place) => [
       [place, { name: 'A4纸', amount: 12, least: 4, unit: '包' }] as const,
       [place, { name: '墨粉', amount: 2, least: 1, unit: '盒' }] as const,
     ]),
   )
-  await put(
+  await seedRegister(
     'grids',
     demoGrids.map(([village, answers]) => [stations.find(({ id }) => id === agencyId(village)), answers]),
   )
-  await put(
+  await seedRegister(
     'teachers',
     teachers.map(([code, name, kind, unit, teaches, languages]) => [places.get(committee(code)), { name, kind, unit, teaches, languages }]),
   )
-  await put(
+  await seedRegister(
     'resources',
     resources.map(([id, name, kind, times]) => [places.get(id), { name, kind, times }]),
   )
-  await put(
+  await seedRegister(
     'experts',
     experts.map(([name, unit, field, avoids]) => [places.get(province), { name, unit, field, avoids }]),
   )
-  await put(
+  await seedRegister(
     'halls',
     halls.map(([code, name, address, heads, languages]) => [
       places.get(committee(code)),
       { name, address, hours: '周二到周日 9:00—17:00', heads, languages, ramp: true },
     ]),
   )
-  await put(
+  await seedRegister(
     'exhibits',
     exhibits.map(([name, place, from, text]) => [places.get(province), { name, place, ...(from === '' ? {} : { from }), text }]),
   )

@@ -1,6 +1,6 @@
 /** Demo data: three passports in the office's custody, and one appointment awaiting inspection. */
 import { addFact, demoOffice } from '#modules/intranet/cadres'
-import { openWithPast } from '#modules/core/cases'
+import { createCaseWithHistory } from '#modules/core/cases'
 import { demoId } from '#modules/directory/organisations'
 import type { Context, Services } from '#platform'
 import { addDays, addYears, dayOf } from '#rules'
@@ -34,5 +34,5 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
     { ...by, id: demoId('appointment', 'open'), step: 'open', on: movedOn, answers: motion },
     { ...by, id: demoId('appointment', 'recommend'), step: 'recommend', on: recommendedOn, answers: recommended },
   ]
-  await openWithPast(ctx, services, { id: demoId('appointment'), organisation: office, procedure: 'cadre-appointment', rows })
+  await createCaseWithHistory(ctx, services, { id: demoId('appointment'), organisation: office, procedure: 'cadre-appointment', rows })
 }

@@ -10,12 +10,12 @@ import {
   type Node,
   checkIdempotency,
   sql,
-  type TasksOf,
+  type TaskSource,
   update,
   validationError,
 } from '#platform'
-import { dayOf, reckonAge } from '#rules'
-import { at, factsOf, getFile, isNear, keepWording } from '../file.ts'
+import { dayOf, verifyAge } from '#rules'
+import { officeColumns, listCadreFacts, getFile, isOwnOrKinFile, saveFactHistory } from '../file.ts'
 import type { Paper } from './papers.ts'
 
 type Age = ReturnsOf<typeof getArchive>['ages'][number]
@@ -25,14 +25,18 @@ type Ruling = NonNullable<Age['ruling']> & { cadreId: string; age: Age['age']; c
  * Loads the data of these files in one batch.
  * @returns a function that computes the three ages of one file
  */
-async function reckoning(ctx: Context, office: Node, cadreIds: readonly string[]) {
-  const ofThem = sql`county = ${office.county} and cadre_id = any(${cadreIds}::uuid[])`
+async function loadAgeCalculator(ctx: Context, office: Node, cadreIds: readonly string[]) {
+  const inFiles = sql`county = ${office.county} and cadre_id = any(${cadreIds}::uuid[])`
   const papers = await ctx.query(sql<Pick<Paper, 'title' | 'formedOn' | 'states'> & { cadreId: string }>`
-    select cadre_id, title, formed_on, states from cadres.paper where ${ofThem} and states <> '{}' and not struck order by formed_on, id`)
+    select cadre_id, title, formed_on, states from cadres.paper where ${inFiles} and states <> '{}' and not struck order by formed_on, id`)
   const rulings = await ctx.query(sql<Ruling>`
     select cadre_id, age, day, reason, considered, by_name, (at at time zone 'Asia/Shanghai')::date as "on" from cadres.ruling
-    where ${ofThem} order by at, id`)
-  const [papersBy, rulingsBy, factsBy] = [byFile(papers), byFile(rulings), byFile(await factsOf(ctx, office, ['PARTICULARS'], cadreIds))]
+    where ${inFiles} order by at, id`)
+  const [papersBy, rulingsBy, factsBy] = [
+    groupByFile(papers),
+    groupByFile(rulings),
+    groupByFile(await listCadreFacts(ctx, office, ['PARTICULARS'], cadreIds)),
+  ]
   return (cadreId: string) =>
     ages.map((age) => {
       const fact = factsBy.get(cadreId)?.at(-1)
@@ -44,18 +48,18 @@ async function reckoning(ctx: Context, office: Node, cadreIds: readonly string[]
       const considered = [...new Set(statements.map(({ says }) => says))].join(' ')
       const ruling = rulingsBy.get(cadreId)?.findLast((one) => one.age === age) ?? null
       const isDecided = ruling?.considered === considered && ruling.day === recorded
-      return { age, ...reckonAge(recorded, statements, isDecided, dayOf(ctx.now)), ruling, considered, fact }
+      return { age, ...verifyAge(recorded, statements, isDecided, dayOf(ctx.now)), ruling, considered, fact }
     })
 }
 
-function byFile<Row extends { cadreId: string }>(rows: readonly Row[]): Map<string, Row[]> {
+function groupByFile<Row extends { cadreId: string }>(rows: readonly Row[]): Map<string, Row[]> {
   const found = new Map<string, Row[]>()
   for (const row of rows) found.set(row.cadreId, [...(found.get(row.cadreId) ?? []), row])
   return found
 }
 
-export async function agesOf(ctx: Context, office: Node, cadreId: string): Promise<Age[]> {
-  const all = (await reckoning(ctx, office, [cadreId]))(cadreId)
+export async function listAges(ctx: Context, office: Node, cadreId: string): Promise<Age[]> {
+  const all = (await loadAgeCalculator(ctx, office, [cadreId]))(cadreId)
   return all.map(({ considered: _considered, fact: _fact, ruling, ...age }) => ({
     ...age,
     ruling: ruling && { day: ruling.day, reason: ruling.reason, byName: ruling.byName, on: ruling.on },
@@ -72,29 +76,29 @@ export async function decideAge(ctx: Context, { node, params, body }: Call<typeo
   await getFile(ctx, node, cadreId, true)
   const before = await ctx.find(sql<Ruling>`select cadre_id, age, day, reason from cadres.ruling where county = ${county} and id = ${id}`)
   if (checkIdempotency(before, { cadreId }, body) !== undefined) return
-  const { state, considered, fact } = (await reckoning(ctx, node, [cadreId]))(cadreId).find(({ age }) => age === body.age) ?? {}
+  const { state, considered, fact } = (await loadAgeCalculator(ctx, node, [cadreId]))(cadreId).find(({ age }) => age === body.age) ?? {}
   if (state !== 'CONFLICT' && state !== 'DECIDED')
     throw domainError('NO_CONFLICT', '这一项的记载没有不一致，不用认定。', 'The papers do not differ on this: there is nothing to decide.')
   if (fact === undefined) throw domainError('NO_CONFLICT', '请先登记基本情况，再来认定。', 'Write down the particulars first, then decide.')
   if (body.day > dayOf(ctx.now)) throw validationError('INVALID', 'body.day', '认定的日期不能晚于今天。', 'The day cannot lie after today.')
   const byName = ctx.account.name
-  await ctx.query(insert('cadres.ruling', { ...at(node), ...body, id, cadreId, considered, byName }))
+  await ctx.query(insert('cadres.ruling', { ...officeColumns(node), ...body, id, cadreId, considered, byName }))
   if (fact.answers[body.age] !== body.day) {
-    await keepWording(ctx, node, fact.id)
+    await saveFactHistory(ctx, node, fact.id)
     await ctx.query(update('cadres.fact', { county, id: fact.id }, { answers: { ...fact.answers, [body.age]: body.day }, byName }))
   }
   ctx.happened('cadres.age.decided', node, cadreId)
 }
 
 /** Tasks for a head: one for each conflicting date in a file. */
-export const toDecide: TasksOf = async (ctx) => {
+export const ageConflictTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'decide:personnel', true)) return []
   const files = await ctx.query(sql<{ id: string }>`
-    select f.id from cadres.file f where f.node_id = ${post.node.id} and not ${isNear(ctx)}
+    select f.id from cadres.file f where f.node_id = ${post.node.id} and not ${isOwnOrKinFile(ctx)}
       and f.id in (select cadre_id from cadres.paper where node_id = ${post.node.id} and states <> '{}') order by f.id`)
   if (files.length === 0) return []
-  const agesIn = await reckoning(
+  const agesIn = await loadAgeCalculator(
     ctx,
     post.node,
     files.map(({ id }) => id),

@@ -26,7 +26,7 @@ export type Paper = z.output<typeof contract.Paper>
 const columns = sql`id, class, title, formed_on, pages, is_copy, source, fact_id, states, version`
 
 /** Lists a file's documents in catalogue order. */
-export const papersOf = (ctx: Context, { county }: Node, cadreId: string): Promise<Paper[]> =>
+export const listPapers = (ctx: Context, { county }: Node, cadreId: string): Promise<Paper[]> =>
   ctx.query(sql<Paper>`
     select ${columns}, s.scanned, s.first_unscanned from cadres.paper p, lateral (
       select count(s.page)::int as scanned, min(n) filter (where s.page is null) as first_unscanned
@@ -36,15 +36,15 @@ export const papersOf = (ctx: Context, { county }: Node, cadreId: string): Promi
 
 export async function putPaper(ctx: Context, { node, params, body }: Call<typeof contract.putPaper>): Promise<void> {
   const { cadreId, paperId: id } = params
-  const { version, ...said } = body
+  const { version, ...input } = body
   const { county } = node
   await getFile(ctx, node, cadreId, true)
   const before = await ctx.find(sql<Paper & { cadreId: string; struck: boolean }>`
     select ${columns}, cadre_id, struck from cadres.paper where county = ${county} and id = ${id} for update`)
-  if (checkIdempotency(before, { cadreId, struck: false }, said, version) !== undefined) return
-  if (said.formedOn > dayOf(ctx.now))
+  if (checkIdempotency(before, { cadreId, struck: false }, input, version) !== undefined) return
+  if (input.formedOn > dayOf(ctx.now))
     throw validationError('INVALID', 'body.formedOn', '材料形成时间不能晚于今天。', 'A paper cannot have been formed after today.')
-  const later = Object.entries(said.states).find(([, says]) => says > said.formedOn)
+  const later = Object.entries(input.states).find(([, statedDate]) => statedDate > input.formedOn)
   if (later !== undefined)
     throw validationError(
       'INVALID',
@@ -52,8 +52,8 @@ export async function putPaper(ctx: Context, { node, params, body }: Call<typeof
       '材料记载的时间不能晚于材料形成的时间。',
       'A paper cannot state a day after it was formed.',
     )
-  const isOwnFact = sql`select from cadres.fact where county = ${county} and id = ${said.factId} and cadre_id = ${cadreId}`
-  if (said.factId !== null && said.factId !== before?.factId && (await ctx.find(isOwnFact)) === undefined)
+  const isOwnFact = sql`select from cadres.fact where county = ${county} and id = ${input.factId} and cadre_id = ${cadreId}`
+  if (input.factId !== null && input.factId !== before?.factId && (await ctx.find(isOwnFact)) === undefined)
     throw validationError(
       'INVALID',
       'body.factId',
@@ -62,8 +62,8 @@ export async function putPaper(ctx: Context, { node, params, body }: Call<typeof
     )
   // Only a head may change these dates. Otherwise an officer could edit a conflict away, or make another document the earliest.
   const stated = Object.entries(before?.states ?? {})
-  const isRestated = stated.some(([age, says]) => said.states[age as keyof Paper['states']] !== says)
-  if (stated.length > 0 && (isRestated || before?.formedOn !== said.formedOn) && !holds(ctx.post.role, 'decide:personnel', true))
+  const isRestated = stated.some(([age, statedDate]) => input.states[age as keyof Paper['states']] !== statedDate)
+  if (stated.length > 0 && (isRestated || before?.formedOn !== input.formedOn) && !holds(ctx.post.role, 'decide:personnel', true))
     throw domainError(
       'DECIDED',
       '这份材料是“三龄”的依据，它记载的时间和形成时间请负责人更正。',
@@ -71,14 +71,14 @@ export async function putPaper(ctx: Context, { node, params, body }: Call<typeof
     )
   const { last } = await ctx.get(sql<{ last: number }>`
     select coalesce(max(page), 0) as last from cadres.scan where county = ${county} and paper_id = ${id}`)
-  if (said.pages < last)
+  if (input.pages < last)
     throw validationError(
       'INVALID',
       'body.pages',
       `已经扫描到第 ${last} 页，页数不能更少。`,
       `Page ${last} is scanned: it cannot have fewer.`,
     )
-  await ctx.query(save('cadres.paper', before, { county, id }, said, { nodeId: node.id, path: node.path, cadreId }))
+  await ctx.query(save('cadres.paper', before, { county, id }, input, { nodeId: node.id, path: node.path, cadreId }))
   ctx.happened('cadres.paper.saved', node, cadreId)
 }
 
@@ -91,13 +91,13 @@ export async function strikePaper(ctx: Context, { node, params }: Call<typeof co
   if (struck !== undefined) ctx.happened('cadres.paper.struck', node, params.cadreId)
 }
 
-type AtPage = Pick<Call<typeof contract.putScan>, 'node' | 'params' | 'query'>
+type PageRequest = Pick<Call<typeof contract.putScan>, 'node' | 'params' | 'query'>
 
 /**
  * Returns the file id of a page's scan, or null if it is not scanned.
  * @throws DomainError NOT_FOUND, or INVALID if the document has no such page
  */
-export async function findScan(ctx: Context, { node, params, query: { page } }: AtPage): Promise<string | null> {
+export async function findScan(ctx: Context, { node, params, query: { page } }: PageRequest): Promise<string | null> {
   const { pages, fileId } = await ctx.get(sql<{ pages: number; fileId: string | null }>`
     select p.pages, s.file_id from cadres.paper p left join cadres.scan s on s.county = p.county and s.paper_id = p.id and s.page = ${page}
     where p.county = ${node.county} and p.id = ${params.paperId} and p.cadre_id = ${params.cadreId} and not p.struck`)
@@ -114,8 +114,8 @@ export async function findScan(ctx: Context, { node, params, query: { page } }: 
 /** Stores a page's scan, replacing any earlier one. Uploading the same image again changes nothing. */
 export async function putScan({ files }: Services, call: Call<typeof contract.putScan>, within: RunInTransaction): Promise<void> {
   const { node, params, query } = call
-  const held = async (ctx: Context, lock = false) => (await getFile(ctx, node, params.cadreId, lock), findScan(ctx, call))
-  await within(held)
+  const findCurrentScan = async (ctx: Context, lock = false) => (await getFile(ctx, node, params.cadreId, lock), findScan(ctx, call))
+  await within(findCurrentScan)
   const bytes: unknown = call.body
   if (!Buffer.isBuffer(bytes) || !/^(\xFF\xD8\xFF|\x89PNG|RIFF....WEBP)/s.test(bytes.toString('latin1', 0, 12)))
     throw new DomainError('FILE_TYPE_REFUSED', {
@@ -124,7 +124,7 @@ export async function putScan({ files }: Services, call: Call<typeof contract.pu
     })
   const prepared = await files.prepare(bytes)
   await within(async (ctx) => {
-    const before = await held(ctx, true)
+    const before = await findCurrentScan(ctx, true)
     if (before !== null && (await files.openHeld(ctx, before)).sha256 === prepared.sha256) return
     const fileId = randomUUID()
     await files.keepMade(ctx, { ...prepared, id: fileId, name: `${params.paperId}-${query.page}` })

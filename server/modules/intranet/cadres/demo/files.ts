@@ -5,7 +5,7 @@ import { randomUUID } from 'node:crypto'
 import { demoId } from '#modules/directory/organisations'
 import { type Context, insert, type Node } from '#platform'
 import { dayOf } from '#rules'
-import { addFact, at, type NewFact, putFile } from '../file.ts'
+import { addFact, officeColumns, type NewFact, putFile } from '../file.ts'
 
 /** Each unit's staff, starting with the head: name, sex, age, position. */
 const staff: Record<string, string> = {
@@ -108,7 +108,7 @@ export async function seedFiles(ctx: Context, office: Node): Promise<void> {
   await ctx.query(
     insert(
       'cadres.paper',
-      papers.map((paper) => ({ ...at(office), ...paper, id: randomUUID(), cadreId, isCopy: false, source: '' })),
+      papers.map((paper) => ({ ...officeColumns(office), ...paper, id: randomUUID(), cadreId, isCopy: false, source: '' })),
     ),
   )
 }

@@ -2,7 +2,7 @@
 import type { Role } from '#contract/roles'
 import { demoId, findNode } from '#modules/directory/organisations'
 import { type Context, insert, type Node, type Services } from '#platform'
-import { at } from '../file.ts'
+import { officeColumns } from '../file.ts'
 import { seedFiles } from './files.ts'
 
 const [county, province] = [demoId('committee', '532530000000'), demoId('committee', '530000000000')]
@@ -64,15 +64,15 @@ export async function seed(ctx: Context, { identity }: Services): Promise<void> 
     place: n + 1,
   }))
   await ctx.query(insert('identity.demo_person', offered))
-  const here = at(await demoOffice(ctx))
+  const ownerColumns = officeColumns(await demoOffice(ctx))
   const rows = units.map(([name, kind, establishment, areaCode]) => {
-    return { ...here, id: demoId('unit', name), name, kind, level: 'TOWNSHIP_CHIEF', establishment, areaCode }
+    return { ...ownerColumns, id: demoId('unit', name), name, kind, level: 'TOWNSHIP_CHIEF', establishment, areaCode }
   })
   await ctx.query(insert('cadres.unit', rows))
   const positions = units.flatMap(([unit, , , , [chief, deputy]]) => {
-    const of = (name: string, level: string, places: number, reportsTo: string | null, leads = true) => {
+    const position = (name: string, level: string, places: number, reportsTo: string | null, leads = true) => {
       return {
-        ...here,
+        ...ownerColumns,
         id: demoId('position', unit, name),
         unitId: demoId('unit', unit),
         name,
@@ -84,7 +84,11 @@ export async function seed(ctx: Context, { identity }: Services): Promise<void> 
       }
     }
     const head = demoId('position', unit, chief)
-    return [of(chief, 'TOWNSHIP_CHIEF', 1, null), of(deputy, 'TOWNSHIP_DEPUTY', 3, head), of('财务人员', 'STAFF', 2, head, false)]
+    return [
+      position(chief, 'TOWNSHIP_CHIEF', 1, null),
+      position(deputy, 'TOWNSHIP_DEPUTY', 3, head),
+      position('财务人员', 'STAFF', 2, head, false),
+    ]
   })
   await ctx.query(insert('cadres.position', positions))
   await seedFiles(ctx, await demoOffice(ctx))

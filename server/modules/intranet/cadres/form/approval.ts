@@ -4,9 +4,9 @@ import type { Purpose } from '#contract/intranet/personnel'
 import { excel } from '#modules/portal/papers'
 import { type Context, type Node, type Services, sql } from '#platform'
 import { dayOf } from '#rules'
-import { lookAtAll } from '../auditedReadAll.ts'
+import { readRequiredSections } from '../auditedReadAll.ts'
 import { formAsExcel } from './excel.ts'
-import { formOf, type Proposal, withUnits } from './fromFacts.ts'
+import { buildApprovalForm, type Proposal, registrationsAsOffices } from './fromFacts.ts'
 import { formAsLrmx } from './lrmx.ts'
 import { formAsPdf } from './pdf.ts'
 import { findPortrait } from './portrait.ts'
@@ -22,7 +22,7 @@ const formats = {
  * @returns a function for `handlePaper` that renders the form, and may throw FORM_TOO_FULL
  * @throws DomainError NOT_FOUND, OWN_FILE, NOT_FOR_PURPOSE
  */
-export async function approvalForm(
+export async function exportApprovalForm(
   ctx: Context,
   services: Pick<Services, 'secrets'>,
   office: Node,
@@ -30,11 +30,11 @@ export async function approvalForm(
   proposal: Proposal = {},
 ) {
   const only = ['BASIC', 'CAREER', 'EDUCATION', 'CONDUCT', 'FAMILY'] as const
-  const file = await lookAtAll(ctx, services, office, cadreId, purpose, { only, paper: `干部任免审批表（${format}）` })
+  const file = await readRequiredSections(ctx, services, office, cadreId, purpose, { only, paper: `干部任免审批表（${format}）` })
   const photo = await findPortrait(ctx, office, cadreId)
   const units = await ctx.query(sql<{ id: string; name: string }>`select id, name from cadres.unit where node_id = ${office.id}`)
   const form = {
-    ...formOf({ ...file, facts: withUnits(file.facts, units) }, dayOf(ctx.now), ctx.account.name, proposal),
+    ...buildApprovalForm({ ...file, facts: registrationsAsOffices(file.facts, units) }, dayOf(ctx.now), ctx.account.name, proposal),
     ...(photo && { photo }),
   }
   const [write, mediaType] = formats[format]

@@ -66,7 +66,8 @@ export interface Relative {
 export const isMonth = (text: string): boolean => /^(19|20)\d\d-(0[1-9]|1[0-2])$/.test(text)
 
 /** Formats a month in the official style, 1975.03. Returns other text unchanged. */
-export const dotted = (month: string): string => (isMonth(month) ? month.replace('-', '.') : month)
+export const formatDottedMonth = (month: string): string => (isMonth(month) ? month.replace('-', '.') : month)
 
 /** Formats a period as 1998.07--2003.05, or as 2021.06-- if it is ongoing. */
-export const periodOf = ({ from, until }: CareerLine): string => (from === '' ? '' : `${dotted(from)}--${dotted(until)}`)
+export const formatCareerPeriod = ({ from, until }: CareerLine): string =>
+  from === '' ? '' : `${formatDottedMonth(from)}--${formatDottedMonth(until)}`

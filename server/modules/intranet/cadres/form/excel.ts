@@ -6,30 +6,30 @@ import exceljs from 'exceljs'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { assertNoTransaction } from '#platform'
 import type { ApprovalForm } from './content.ts'
-import { type Area, layOut, photoArea, side } from './layout.ts'
+import { type Area, layOutForm, photoArea, formSize } from './layout.ts'
 
-const edgesOf = (places: number[]) => [...new Set(places)].toSorted((a, b) => a - b)
+const edgesOf = (positions: number[]) => [...new Set(positions)].toSorted((a, b) => a - b)
 /** Excel measures column widths in digits of the workbook's font. One digit is seven pixels. */
 const pointsInDigit = 5.25
 /** Rounds to whole pixels. Spreadsheet programs round each row down, which would lose a line of text over thirty rows. */
-const onPixel = (points: number) => Math.round(points / 0.75) * 0.75
+const roundToPixel = (points: number) => Math.round(points / 0.75) * 0.75
 const thin = { style: 'thin' } as const
 
 /** @throws FORM_TOO_FULL */
 export async function formAsExcel(form: ApprovalForm, watermark: string): Promise<Buffer> {
   assertNoTransaction('a paper')
-  const sides = layOut(form, watermark)
-  const below = <A extends Area>(areas: A[], n: number) => areas.map((area) => ({ ...area, y: area.y + n * side.height }))
-  const boxes = sides.flatMap((one, n) => below(one.boxes, n))
-  const frames = sides.flatMap((one, n) => below(one.frames, n))
+  const sides = layOutForm(form, watermark)
+  const offsetToPage = <A extends Area>(areas: A[], n: number) => areas.map((area) => ({ ...area, y: area.y + n * formSize.height }))
+  const boxes = sides.flatMap((one, n) => offsetToPage(one.boxes, n))
+  const frames = sides.flatMap((one, n) => offsetToPage(one.frames, n))
   const xs = edgesOf([...boxes, ...frames].flatMap(({ x, width }) => [x, x + width]))
   const ys = edgesOf([...boxes, ...frames].flatMap(({ y, height }) => [y, y + height]))
   const cellsOf = ({ x, y, width, height }: Area) =>
     [ys.indexOf(y) + 1, xs.indexOf(x) + 1, ys.indexOf(y + height), xs.indexOf(x + width)] as const
 
-  const book = new exceljs.Workbook()
-  book.creator = 'Yigongli'
-  const sheet = book.addWorksheet('干部任免审批表', {
+  const workbook = new exceljs.Workbook()
+  workbook.creator = 'Yigongli'
+  const sheet = workbook.addWorksheet('干部任免审批表', {
     views: [{ showGridLines: false }],
     pageSetup: {
       paperSize: 9,
@@ -43,8 +43,8 @@ export async function formAsExcel(form: ApprovalForm, watermark: string): Promis
     },
   })
   for (const [i, x] of xs.slice(1).entries()) sheet.getColumn(i + 1).width = (x - (xs[i] ?? 0)) / pointsInDigit
-  for (const [i, y] of ys.slice(1).entries()) sheet.getRow(i + 1).height = onPixel(y) - onPixel(ys[i] ?? 0)
-  sheet.getRow(ys.indexOf(side.height)).addPageBreak()
+  for (const [i, y] of ys.slice(1).entries()) sheet.getRow(i + 1).height = roundToPixel(y) - roundToPixel(ys[i] ?? 0)
+  sheet.getRow(ys.indexOf(formSize.height)).addPageBreak()
 
   for (const box of boxes) {
     const [top, left, bottom, right] = cellsOf(box)
@@ -74,16 +74,16 @@ export async function formAsExcel(form: ApprovalForm, watermark: string): Promis
     const [top, left] = cellsOf(photoArea)
     // Offsets are in English Metric Units (12,700 per point). The photo is 35 × 49 mm minus a margin, centred in its cell.
     const tl = { nativeCol: left - 1, nativeColOff: 4 * 12_700, nativeRow: top - 1, nativeRowOff: 8 * 12_700 }
-    sheet.addImage(book.addImage({ base64: form.photo.toString('base64'), extension: 'jpeg' }), {
+    sheet.addImage(workbook.addImage({ base64: form.photo.toString('base64'), extension: 'jpeg' }), {
       tl: tl as unknown as { col: number; row: number },
       ext: { width: 123, height: 171 },
     })
   }
-  return withOwnFont(new Uint8Array(await book.xlsx.writeBuffer()))
+  return replaceDefaultFont(new Uint8Array(await workbook.xlsx.writeBuffer()))
 }
 
 /** Replaces ExcelJS's default font, Calibri. Where Calibri is missing, columns become a third wider and the form prints too small. */
-function withOwnFont(excel: Uint8Array): Buffer {
+function replaceDefaultFont(excel: Uint8Array): Buffer {
   const parts = unzipSync(excel)
   const styles = strFromU8(parts['xl/styles.xml'] ?? new Uint8Array())
   const font = '<font><sz val="10"/><name val="宋体"/><charset val="134"/></font>'

@@ -1,22 +1,22 @@
 import exceljs from 'exceljs'
 import { describe, expect, test } from 'vitest'
-import { fieldsAmiss, fullForm, portrait, usualForm, watermark } from '../../../../test/approvalForm.ts'
+import { findMisplacedFields, fullForm, createPortrait, typicalForm, watermark } from '../../../../test/approvalForm.ts'
 import { readPdf } from '../../../../test/pdf.ts'
 import { formAsExcel } from './excel.ts'
-import { layOut } from './layout.ts'
+import { layOutForm } from './layout.ts'
 import { formAsLrmx, readLrmx } from './lrmx.ts'
 import { formAsPdf } from './pdf.ts'
-import { factsIn } from './toFacts.ts'
+import { extractFacts } from './toFacts.ts'
 
-const bare = (text: string) => text.replaceAll(/\s/g, '')
+const stripSpaces = (text: string) => text.replaceAll(/\s/g, '')
 
 describe('the printable form', () => {
   test('the Excel file has every field in order, uses A4, and never turns text into a formula', async () => {
     const book = new exceljs.Workbook()
-    await book.xlsx.load((await formAsExcel({ ...usualForm, reason: '=1+1' }, watermark)) as unknown as exceljs.Buffer)
+    await book.xlsx.load((await formAsExcel({ ...typicalForm, reason: '=1+1' }, watermark)) as unknown as exceljs.Buffer)
     const texts: unknown[] = []
     book.worksheets[0]?.eachRow((row) => row.eachCell((cell) => void (cell.master === cell && texts.push(cell.value))))
-    expect(fieldsAmiss(bare(texts.join('')))).toEqual([])
+    expect(findMisplacedFields(stripSpaces(texts.join('')))).toEqual([])
     expect(texts).toEqual(expect.arrayContaining(['1975.03\n（51岁）', '2021.06--', '=1+1', '48', watermark]))
     // No age is shown for a deceased relative.
     expect(texts).not.toContain('78')
@@ -24,10 +24,11 @@ describe('the printable form', () => {
   })
 
   test('the PDF of the fullest form has two pages, every field in order and every career line', async () => {
-    const { text, pages } = readPdf(await formAsPdf({ ...fullForm, photo: await portrait() }, watermark))
+    const { text, pages } = readPdf(await formAsPdf({ ...fullForm, photo: await createPortrait() }, watermark))
     expect(pages).toBe(2)
-    expect(fieldsAmiss(text)).toEqual([])
-    for (const said of [...fullForm.career.map((line) => line.text), fullForm.rewards, watermark]) expect(text).toContain(bare(said))
+    expect(findMisplacedFields(text)).toEqual([])
+    for (const expected of [...fullForm.career.map((line) => line.text), fullForm.rewards, watermark])
+      expect(text).toContain(stripSpaces(expected))
   })
 
   test.each([
@@ -35,7 +36,7 @@ describe('the printable form', () => {
     ['任免理由', { reason: fullForm.reason.repeat(4) }],
     ['家庭主要成员及重要社会关系', { kin: [...fullForm.kin, ...fullForm.kin] }],
   ])('content that does not fit is rejected with the field name: %s', (field, more) => {
-    expect(() => layOut({ ...fullForm, ...more }, watermark)).toThrow(
+    expect(() => layOutForm({ ...fullForm, ...more }, watermark)).toThrow(
       expect.objectContaining({ code: 'FORM_TOO_FULL', sentence: expect.objectContaining({ zh: expect.stringContaining(field) }) }),
     )
   })
@@ -44,7 +45,7 @@ describe('the printable form', () => {
 describe('.lrmx', () => {
   const read = (xml: string | Buffer) => readLrmx(Buffer.from(xml), '2026-01-05')
 
-  test.each([usualForm, { ...fullForm, approval: '', administration: '', reason: '<b>甲 & "乙"</b> &amp; 007' }])(
+  test.each([typicalForm, { ...fullForm, approval: '', administration: '', reason: '<b>甲 & "乙"</b> &amp; 007' }])(
     'round-trips unchanged: $name',
     async (form) => {
       expect(await read(formAsLrmx(form, `${watermark} --> <x>`))).toEqual(form)
@@ -53,12 +54,12 @@ describe('.lrmx', () => {
 
   test('drops characters that Excel cannot store, and impossible years', async () => {
     expect((await read('<Person><XingMing>王芳\uFFFF</XingMing></Person>')).name).toBe('王芳')
-    const { facts } = factsIn({ ...usualForm, assessments: '0000年度考核优秀', rewards: '0000年1月经县委批准获嘉奖' }, '2026-01-05')
+    const { facts } = extractFacts({ ...typicalForm, assessments: '0000年度考核优秀', rewards: '0000年1月经县委批准获嘉奖' }, '2026-01-05')
     expect(facts.filter(({ kind }) => kind === 'ASSESSMENT' || kind === 'REWARD')).toEqual([])
   })
 
   test('keeps the photo', async () => {
-    const { photo } = await read(formAsLrmx({ ...usualForm, photo: await portrait() }, watermark))
+    const { photo } = await read(formAsLrmx({ ...typicalForm, photo: await createPortrait() }, watermark))
     expect(photo?.toString('hex', 0, 3)).toBe('ffd8ff')
   })
 
@@ -88,7 +89,7 @@ describe('.lrmx', () => {
     ['an oversized career', `<Person><XingMing>甲</XingMing><JianLi>${'2001.01--科员\n'.repeat(5000)}</JianLi></Person>`, '太长'],
     ['two names', '<Person><XingMing>甲</XingMing><XingMing>乙</XingMing></Person>', 'XingMing'],
     ['an SVG photo', `<Person><XingMing>甲</XingMing><ZhaoPian>${btoa('<svg/>')}</ZhaoPian></Person>`, '照片'],
-  ])('rejects %s', async (_, xml, said) => {
-    await expect(read(xml)).rejects.toMatchObject({ status: 400, sentence: { zh: expect.stringContaining(said) } })
+  ])('rejects %s', async (_, xml, expected) => {
+    await expect(read(xml)).rejects.toMatchObject({ status: 400, sentence: { zh: expect.stringContaining(expected) } })
   })
 })

@@ -3,18 +3,18 @@ import Builder from 'fast-xml-builder'
 import { XMLParser, XMLValidator } from 'fast-xml-parser'
 import { validationError } from '#platform'
 import { isDay } from '#rules'
-import { plainName } from '../relatives.ts'
-import { type ApprovalForm, type CareerLine, isMonth, periodOf, type Schooling } from './content.ts'
-import { asPortrait } from './portrait.ts'
+import { normalizeCadreName } from '../relatives.ts'
+import { type ApprovalForm, type CareerLine, isMonth, formatCareerPeriod, type Schooling } from './content.ts'
+import { encodePortrait } from './portrait.ts'
 
 /** Apart from the photo, a form has only a few thousand characters. */
-const mostBytes = 8 * 1024 * 1024
-const mostElements = 1000
-const longestText = 10_000
+const maxBytes = 8 * 1024 * 1024
+const maxElements = 1000
+const maxTextLength = 10_000
 
-const packed = (month: string) => (isMonth(month) ? month.replace('-', '') : month)
+const compactMonth = (month: string) => (isMonth(month) ? month.replace('-', '') : month)
 
-const schoolingAs = (name: string, { education, degree, school, degreeSchool }: Schooling) => ({
+const schoolingElements = (name: string, { education, degree, school, degreeSchool }: Schooling) => ({
   [`${name}_XueLi`]: education,
   [`${name}_XueWei`]: degree,
   [`${name}_XueLi_BiYeYuanXiaoXi`]: school,
@@ -30,21 +30,21 @@ export function formAsLrmx(form: ApprovalForm, watermark: string): Buffer {
   const Person = {
     XingMing: form.name,
     XingBie: form.sex,
-    ChuShengNianYue: packed(form.bornIn),
+    ChuShengNianYue: compactMonth(form.bornIn),
     MinZu: form.ethnicity,
     JiGuan: form.nativePlace,
     ChuShengDi: form.birthplace,
-    RuDangShiJian: packed(form.joinedPartyIn),
-    CanJiaGongZuoShiJian: packed(form.beganWorkIn),
+    RuDangShiJian: compactMonth(form.joinedPartyIn),
+    CanJiaGongZuoShiJian: compactMonth(form.beganWorkIn),
     JianKangZhuangKuang: form.health,
     ZhuanYeJiShuZhiWu: form.professionalTitle,
     ShuXiZhuanYeYouHeZhuanChang: form.speciality,
-    ...schoolingAs('QuanRiZhiJiaoYu', form.fullTime),
-    ...schoolingAs('ZaiZhiJiaoYu', form.inService),
+    ...schoolingElements('QuanRiZhiJiaoYu', form.fullTime),
+    ...schoolingElements('ZaiZhiJiaoYu', form.inService),
     XianRenZhiWu: form.holds,
     NiRenZhiWu: form.toHold,
     NiMianZhiWu: form.toLeave,
-    JianLi: form.career.map((line) => `${periodOf(line).padEnd(16)}  ${line.text}`).join('\n'),
+    JianLi: form.career.map((line) => `${formatCareerPeriod(line).padEnd(16)}  ${line.text}`).join('\n'),
     JiangChengQingKuang: form.rewards,
     NianDuKaoHeJieGuo: form.assessments,
     RenMianLiYou: form.reason,
@@ -52,7 +52,7 @@ export function formAsLrmx(form: ApprovalForm, watermark: string): Buffer {
       Item: form.kin.map((one) => ({
         ChengWei: one.relation,
         XingMing: one.name,
-        ChuShengRiQi: packed(one.bornIn),
+        ChuShengRiQi: compactMonth(one.bornIn),
         ZhengZhiMianMao: one.politics,
         GongZuoDanWeiJiZhiWu: one.work,
       })),
@@ -70,7 +70,7 @@ export function formAsLrmx(form: ApprovalForm, watermark: string): Buffer {
   return Buffer.from(xml.replaceAll(/(?!\n)[\p{Cc}\p{Noncharacter_Code_Point}]/gu, ' '))
 }
 
-const unreadable = (zh: string, en: string) =>
+const unreadableError = (zh: string, en: string) =>
   validationError(
     'LRMX_UNREADABLE',
     'body',
@@ -88,7 +88,7 @@ function decode(bytes: Buffer): string {
       // Try the next encoding.
     }
   }
-  throw unreadable('文件的文字编码认不出来。', 'The file is in no known encoding.')
+  throw unreadableError('文件的文字编码认不出来。', 'The file is in no known encoding.')
 }
 
 type Elements = Record<string, unknown>
@@ -96,9 +96,9 @@ const elementsOf = (value: unknown): Elements => (typeof value === 'object' && v
 
 function textOf(within: Elements, name: string): string {
   const value = within[name] ?? ''
-  if (typeof value !== 'string') throw unreadable(`文件里的 ${name} 不是一段文字。`, `${name} in the file is not one text.`)
-  if (name !== 'ZhaoPian' && value.length > longestText)
-    throw unreadable(`文件里的 ${name} 太长，请精简。`, `${name} in the file is too long.`)
+  if (typeof value !== 'string') throw unreadableError(`文件里的 ${name} 不是一段文字。`, `${name} in the file is not one text.`)
+  if (name !== 'ZhaoPian' && value.length > maxTextLength)
+    throw unreadableError(`文件里的 ${name} 太长，请精简。`, `${name} in the file is too long.`)
   return value
     .replaceAll(/\r\n?/g, '\n')
     .replaceAll(/(?!\n)[\p{Cc}\p{Noncharacter_Code_Point}]/gu, ' ')
@@ -106,27 +106,27 @@ function textOf(within: Elements, name: string): string {
 }
 
 /** Parses 197503, 19750312, 1975.3 or 1975年3月 as `1975-03`. Returns other text unchanged. */
-function monthOf(text: string): string {
+function parseMonth(text: string): string {
   const [, year, month = ''] = /^(\d{4})[-./年]?(\d{1,2})(?:[-./月]?\d{1,2}日?|月)?$/.exec(text) ?? []
   const read = `${year}-${month.padStart(2, '0')}`
   return isMonth(read) ? read : text
 }
 
-function careerLineOf(line: string): CareerLine {
+function parseCareerLine(line: string): CareerLine {
   const [, first = '', last = '', text = ''] = /^(\d{4}\.\d{1,2})\s*[-—–－~～]+\s*(?:(\d{4}\.\d{1,2})|至?今)?(.*)$/.exec(line) ?? []
-  const [from, until] = [monthOf(first), monthOf(last)]
+  const [from, until] = [parseMonth(first), parseMonth(last)]
   return isMonth(from) && (until === '' || isMonth(until)) ? { from, until, text: text.trim() } : { from: '', until: '', text: line }
 }
 
 function parse(bytes: Buffer): Elements {
-  if (bytes.length > mostBytes)
-    throw unreadable('文件超过 8 MB，请换一张小一些的照片。', 'The file is larger than 8 MB; use a smaller photo.')
+  if (bytes.length > maxBytes)
+    throw unreadableError('文件超过 8 MB，请换一张小一些的照片。', 'The file is larger than 8 MB; use a smaller photo.')
   const xml = decode(bytes)
   // Entities can be declared only in a DOCTYPE, so rejecting it prevents external entities and entity expansion.
   if (/<!(DOCTYPE|ENTITY)/i.test(xml))
-    throw unreadable('文件带有任免审批表不该有的声明（DOCTYPE）。', 'The file has a DOCTYPE, which no form has.')
-  const broken = unreadable('这不是完整的 .lrmx 文件。', 'This is not a whole .lrmx file.')
-  if (xml.split('<', 2 * mostElements + 1).length > 2 * mostElements || XMLValidator.validate(xml) !== true) throw broken
+    throw unreadableError('文件带有任免审批表不该有的声明（DOCTYPE）。', 'The file has a DOCTYPE, which no form has.')
+  const broken = unreadableError('这不是完整的 .lrmx 文件。', 'This is not a whole .lrmx file.')
+  if (xml.split('<', 2 * maxElements + 1).length > 2 * maxElements || XMLValidator.validate(xml) !== true) throw broken
   try {
     const parser = new XMLParser({ parseTagValue: false, htmlEntities: true, isArray: (name) => name === 'Item' })
     return elementsOf(elementsOf(parser.parse(xml))['Person'])
@@ -143,7 +143,7 @@ function parse(bytes: Buffer): Elements {
 export async function readLrmx(bytes: Buffer, today: string): Promise<ApprovalForm> {
   const person = parse(bytes)
   const text = (name: string) => textOf(person, name)
-  if (text('XingMing') === '') throw unreadable('文件里没有姓名。', 'The file names nobody.')
+  if (text('XingMing') === '') throw unreadableError('文件里没有姓名。', 'The file names nobody.')
   const schooling = (name: string) => ({
     education: text(`${name}_XueLi`),
     degree: text(`${name}_XueWei`),
@@ -153,14 +153,14 @@ export async function readLrmx(bytes: Buffer, today: string): Promise<ApprovalFo
   const items = elementsOf(person['JiaTingChengYuan'])['Item']
   const filledOn = text('TianBiaoShiJian').replace(/^(\d{4})\D?(\d\d)\D?(\d\d)$/, '$1-$2-$3')
   return {
-    name: plainName(text('XingMing')),
+    name: normalizeCadreName(text('XingMing')),
     sex: text('XingBie'),
-    bornIn: monthOf(text('ChuShengNianYue')),
+    bornIn: parseMonth(text('ChuShengNianYue')),
     ethnicity: text('MinZu'),
     nativePlace: text('JiGuan'),
     birthplace: text('ChuShengDi'),
-    joinedPartyIn: monthOf(text('RuDangShiJian')),
-    beganWorkIn: monthOf(text('CanJiaGongZuoShiJian')),
+    joinedPartyIn: parseMonth(text('RuDangShiJian')),
+    beganWorkIn: parseMonth(text('CanJiaGongZuoShiJian')),
     health: text('JianKangZhuangKuang'),
     professionalTitle: text('ZhuanYeJiShuZhiWu'),
     speciality: text('ShuXiZhuanYeYouHeZhuanChang'),
@@ -173,15 +173,15 @@ export async function readLrmx(bytes: Buffer, today: string): Promise<ApprovalFo
       .split('\n')
       .map((line) => line.trim())
       .filter(Boolean)
-      .map(careerLineOf),
+      .map(parseCareerLine),
     rewards: text('JiangChengQingKuang'),
     assessments: text('NianDuKaoHeJieGuo'),
     reason: text('RenMianLiYou'),
     kin: (Array.isArray(items) ? items.map(elementsOf) : [])
       .map((one) => ({
         relation: textOf(one, 'ChengWei'),
-        name: plainName(textOf(one, 'XingMing')),
-        bornIn: monthOf(textOf(one, 'ChuShengRiQi')),
+        name: normalizeCadreName(textOf(one, 'XingMing')),
+        bornIn: parseMonth(textOf(one, 'ChuShengRiQi')),
         politics: textOf(one, 'ZhengZhiMianMao'),
         work: textOf(one, 'GongZuoDanWeiJiZhiWu'),
       }))
@@ -192,6 +192,6 @@ export async function readLrmx(bytes: Buffer, today: string): Promise<ApprovalFo
     administration: '',
     filledBy: text('TianBiaoRen'),
     filledOn: isDay(filledOn) ? filledOn : today,
-    ...(text('ZhaoPian') === '' ? {} : { photo: await asPortrait(Buffer.from(text('ZhaoPian'), 'base64')) }),
+    ...(text('ZhaoPian') === '' ? {} : { photo: await encodePortrait(Buffer.from(text('ZhaoPian'), 'base64')) }),
   }
 }

@@ -7,9 +7,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { fieldsAmiss, fullForm, portrait, usualForm, watermark } from '../../../../test/approvalForm.ts'
+import { findMisplacedFields, fullForm, createPortrait, typicalForm, watermark } from '../../../../test/approvalForm.ts'
 import { formAsExcel } from './excel.ts'
-import { type Box, layOut } from './layout.ts'
+import { type Box, layOutForm } from './layout.ts'
 
 const profile = mkdtempSync(join(tmpdir(), 'office-'))
 afterAll(() => rmSync(profile, { recursive: true }))
@@ -22,7 +22,7 @@ writeFileSync(
 /** The output is kept here for inspection. */
 const folder = 'test-results/office'
 
-const bare = (text: string) => text.replaceAll(/\s/g, '')
+const stripSpaces = (text: string) => text.replaceAll(/\s/g, '')
 
 /** Converts a workbook to PDF, and returns each page's size and its words with their positions. */
 function print(name: string, excel: Buffer) {
@@ -67,25 +67,25 @@ function scaleOf(axis: 'x' | 'y', labels: readonly string[], boxes: Box[], words
   return (printed: number) => a.laid + ((printed - a.printed) * (b.laid - a.laid)) / (b.printed - a.printed)
 }
 
-const marks = [
+const referenceLabels = [
   { x: ['民族', '健康状况'], y: ['性别', '拟免职务'] },
   { x: ['奖惩', '政治面貌'], y: ['奖惩', '呈报'] },
 ] as const
 
 test.each([
-  ['usual', usualForm],
+  ['usual', typicalForm],
   ['full', fullForm],
 ])('the %s form prints on two A4 pages, with every field in order and each text inside its cell', async (name, content) => {
-  const form = { ...content, photo: await portrait() }
+  const form = { ...content, photo: await createPortrait() }
   const pages = print(name, await formAsExcel(form, watermark))
   expect(pages.map(({ size }) => size)).toEqual([
     [595, 842],
     [595, 842],
   ])
   let read = ''
-  for (const [n, { boxes }] of layOut(form, watermark).entries()) {
+  for (const [n, { boxes }] of layOutForm(form, watermark).entries()) {
     const words = pages[n]?.words ?? []
-    const [toX, toY] = [scaleOf('x', marks[n]?.x ?? [], boxes, words), scaleOf('y', marks[n]?.y ?? [], boxes, words)]
+    const [toX, toY] = [scaleOf('x', referenceLabels[n]?.x ?? [], boxes, words), scaleOf('y', referenceLabels[n]?.y ?? [], boxes, words)]
     // Glyphs are one font size tall. The rest of the line height is blank.
     const isWithin = ({ x, y }: Word, box: Box) =>
       toX(x[0]) >= box.x - 1 &&
@@ -98,9 +98,9 @@ test.each([
         .toSorted((a, b) => (Math.abs(middle(a.y) - middle(b.y)) > 3 ? middle(a.y) - middle(b.y) : a.x[0] - b.x[0]))
         .map(({ text }) => text)
         .join('')
-      expect.soft(bare(inside)).toBe(bare(box.text))
-      read += bare(inside)
+      expect.soft(stripSpaces(inside)).toBe(stripSpaces(box.text))
+      read += stripSpaces(inside)
     }
   }
-  expect(fieldsAmiss(read)).toEqual([])
+  expect(findMisplacedFields(read)).toEqual([])
 })

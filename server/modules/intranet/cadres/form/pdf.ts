@@ -5,16 +5,16 @@ import PDFDocument from 'pdfkit'
 import { fonts, naturalWidth, Pen } from '#modules/portal/papers'
 import { assertNoTransaction } from '#platform'
 import type { ApprovalForm } from './content.ts'
-import { type Box, layOut, lead, padding, photoArea, side } from './layout.ts'
+import { type Box, layOutForm, lineHeight, padding, photoArea, formSize } from './layout.ts'
 
 const page = { width: 595.28, height: 841.89 } as const
 
 /** @throws FORM_TOO_FULL */
 export async function formAsPdf(form: ApprovalForm, watermark: string): Promise<Buffer> {
   assertNoTransaction('a paper')
-  const letters = await fonts()
+  const fontSet = await fonts()
   // A character missing from all fonts is printed as replacement text, which needs more space.
-  const sides = layOut(form, watermark, letters.spelt)
+  const pages = layOutForm(form, watermark, fontSet.spelt)
   const doc = new PDFDocument({
     size: [page.width, page.height],
     margin: 0,
@@ -22,11 +22,11 @@ export async function formAsPdf(form: ApprovalForm, watermark: string): Promise<
     lang: 'zh-CN',
     info: { Title: '干部任免审批表', Producer: 'Yigongli', Creator: 'Yigongli' },
   })
-  const pen = new Pen(doc, letters)
-  for (const [n, { boxes, frames }] of sides.entries()) {
-    doc.addPage().translate((page.width - side.width) / 2, (page.height - side.height) / 2)
+  const pen = new Pen(doc, fontSet)
+  for (const [n, { boxes, frames }] of pages.entries()) {
+    doc.addPage().translate((page.width - formSize.width) / 2, (page.height - formSize.height) / 2)
     for (const { x, y, width, height } of frames) pen.rectangle(x, y, width, height)
-    for (const box of boxes) write(pen, box)
+    for (const box of boxes) drawBox(pen, box)
     if (n === 0 && form.photo !== undefined)
       doc.image(form.photo, photoArea.x + padding, photoArea.y + padding, {
         fit: [photoArea.width - 2 * padding, photoArea.height - 2 * padding],
@@ -36,26 +36,27 @@ export async function formAsPdf(form: ApprovalForm, watermark: string): Promise<
     doc
       .save()
       .fillOpacity(0.08)
-      .rotate(-30, { origin: [side.width / 2, side.height / 2] })
-    for (const y of [120, 340, 560]) write(pen, { x: 0, y, width: side.width, height: 76, text: watermark, size: 18, align: 'center' })
+      .rotate(-30, { origin: [formSize.width / 2, formSize.height / 2] })
+    for (const y of [120, 340, 560])
+      drawBox(pen, { x: 0, y, width: formSize.width, height: 76, text: watermark, size: 18, align: 'center' })
     doc.restore()
   }
   doc.end()
   return buffer(doc)
 }
 
-function write(pen: Pen, { x, y, width, height, text, size, align, bold = false }: Box): void {
-  const room = width - 2 * padding
-  const lines = text.split('\n').flatMap((line) => pen.lines([{ text: line, bold }], size, room))
-  const top = y + (height - lines.length * size * lead) / 2
+function drawBox(pen: Pen, { x, y, width, height, text, size, align, bold = false }: Box): void {
+  const availableWidth = width - 2 * padding
+  const lines = text.split('\n').flatMap((line) => pen.lines([{ text: line, bold }], size, availableWidth))
+  const top = y + (height - lines.length * size * lineHeight) / 2
   for (const [i, line] of lines.entries()) {
-    const slack = room - naturalWidth(line, pen.measure(size))
+    const slack = availableWidth - naturalWidth(line, pen.measure(size))
     pen.draw(
       { ...line, spacing: 0 },
       x + padding + { left: 0, center: slack / 2, right: slack }[align],
       size,
-      size * lead,
-      top + i * size * lead,
+      size * lineHeight,
+      top + i * size * lineHeight,
     )
   }
 }

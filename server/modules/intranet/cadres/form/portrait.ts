@@ -6,25 +6,25 @@ import { type Context, type Node, assertNoTransaction, put, sql, validationError
  * Re-encodes a photo as a 35 × 49 mm JPEG at 300 dpi, which drops everything but the pixels. Only JPEG and PNG input is decoded.
  * @throws DomainError FILE_NOT_READABLE
  */
-export async function asPortrait(bytes: unknown): Promise<Buffer> {
+export async function encodePortrait(bytes: unknown): Promise<Buffer> {
   assertNoTransaction('a picture')
-  const refused = validationError(
+  const unreadable = validationError(
     'FILE_NOT_READABLE',
     'body',
     '照片打不开，请用完整的 JPG 或 PNG 图片。',
     'The photo cannot be opened: use a whole JPG or PNG picture.',
   )
-  if (!Buffer.isBuffer(bytes) || !/^(ffd8ff|89504e47)/.test(bytes.toString('hex', 0, 4))) throw refused
+  if (!Buffer.isBuffer(bytes) || !/^(ffd8ff|89504e47)/.test(bytes.toString('hex', 0, 4))) throw unreadable
   return sharp(bytes, { limitInputPixels: 40_000_000 })
     .autoOrient()
     .resize(413, 579, { fit: 'cover' })
     .flatten({ background: '#ffffff' })
     .jpeg()
     .toBuffer()
-    .catch(() => Promise.reject(refused))
+    .catch(() => Promise.reject(unreadable))
 }
 
-export const keepPortrait = (ctx: Context, { county, path }: Node, cadreId: string, jpeg: Buffer): Promise<unknown> =>
+export const savePortrait = (ctx: Context, { county, path }: Node, cadreId: string, jpeg: Buffer): Promise<unknown> =>
   ctx.query(put('cadres.portrait', ['county', 'cadreId'], { county, cadreId, path, jpeg }))
 
 export const findPortrait = async (ctx: Context, { county }: Node, cadreId: string): Promise<Buffer | undefined> =>

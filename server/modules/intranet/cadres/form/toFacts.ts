@@ -4,21 +4,21 @@
 import type { importLrmx } from '#contract/intranet/dossier'
 import type { ReturnsOf } from '#contract/operation'
 import { type FactKind, factKinds } from '#contract/intranet/personnel'
-import { amissIn, type Answers, given } from '#procedures'
+import { validateAnswer, type Answers, pickVisibleAnswers } from '#procedures'
 import { factForms } from '#procedures/intranet'
 import { isDay } from '#rules'
-import { type ApprovalForm, isMonth, periodOf } from './content.ts'
+import { type ApprovalForm, isMonth, formatCareerPeriod } from './content.ts'
 
-type Read = ReturnsOf<typeof importLrmx>
+type ImportResult = ReturnsOf<typeof importLrmx>
 
-const dayIn = (month: string) => (isMonth(month) && month >= '1900' && month < '2200' ? `${month}-01` : '')
+const firstDayOf = (month: string) => (isMonth(month) && month >= '1900' && month < '2200' ? `${month}-01` : '')
 /** Returns an option's code from its Chinese label. 汉 also matches 汉族. */
-const codeOf = (kind: FactKind, key: string, word: string) =>
-  Object.entries(factForms[kind][key]?.options ?? {}).find(([, { zh }]) => zh === word || zh === `${word}族`)?.[0] ?? word
+const codeOf = (kind: FactKind, key: string, label: string) =>
+  Object.entries(factForms[kind][key]?.options ?? {}).find(([, { zh }]) => zh === label || zh === `${label}族`)?.[0] ?? label
 
-class Reading {
-  readonly facts: Read['facts'] = []
-  readonly notes: Read['notes'] = []
+class FactCollector {
+  readonly facts: ImportResult['facts'] = []
+  readonly notes: ImportResult['notes'] = []
   readonly today: string
 
   constructor(today: string) {
@@ -35,61 +35,61 @@ class Reading {
    */
   take(kind: FactKind, text: string, answers: Answers, from = this.today, until: string | null = null): void {
     const fault = Object.entries(factForms[kind])
-      .map(([key, field]) => amissIn(key, field, answers, { today: this.today }))
+      .map(([key, field]) => validateAnswer(key, field, answers, { today: this.today }))
       .find(Boolean)
     if (fault !== undefined || !isDay(from) || (until !== null && until < from)) this.leave(text, fault)
-    else this.facts.push({ kind, from, until, answers: given(factForms[kind], answers) })
+    else this.facts.push({ kind, from, until, answers: pickVisibleAnswers(factForms[kind], answers) })
   }
 
   /** Converts a month to its first day. Other text produces a note. */
   day(month: string): string {
-    if (month !== '' && dayIn(month) === '') this.leave(month)
-    return dayIn(month)
+    if (month !== '' && firstDayOf(month) === '') this.leave(month)
+    return firstDayOf(month)
   }
 }
 
-export function factsIn(form: ApprovalForm, today: string): Read {
-  const read = new Reading(today)
-  read.take('PARTICULARS', factKinds.words.PARTICULARS.zh, {
-    bornOn: read.day(form.bornIn),
+export function extractFacts(form: ApprovalForm, today: string): ImportResult {
+  const collector = new FactCollector(today)
+  collector.take('PARTICULARS', factKinds.words.PARTICULARS.zh, {
+    bornOn: collector.day(form.bornIn),
     ethnicity: codeOf('PARTICULARS', 'ethnicity', form.ethnicity),
     nativePlace: form.nativePlace,
     birthPlace: form.birthplace,
-    joinedOn: read.day(form.joinedPartyIn),
-    workingSince: read.day(form.beganWorkIn),
+    joinedOn: collector.day(form.joinedPartyIn),
+    workingSince: collector.day(form.beganWorkIn),
     health: form.health,
     title: form.professionalTitle,
     expertise: form.speciality,
   })
-  readCareer(read, form)
-  for (const { bornIn, ...one } of form.kin) read.take('KIN', `${one.relation} ${one.name}`, { ...one, bornOn: read.day(bornIn) })
-  for (const text of partsOf(form.assessments, /[。；;，,\n]/)) {
+  readCareer(collector, form)
+  for (const { bornIn, ...one } of form.kin) collector.take('KIN', `${one.relation} ${one.name}`, { ...one, bornOn: collector.day(bornIn) })
+  for (const text of splitItems(form.assessments, /[。；;，,\n]/)) {
     const [, year, outcome = ''] = /^((?:19|20)\d\d)年?度?(?:年度)?(?:考核)?(?:结果)?为?(\S+)$/.exec(text) ?? []
-    read.take('ASSESSMENT', text, { of: 'YEAR', year, outcome: codeOf('ASSESSMENT', 'outcome', outcome) }, `${year}-12-31`)
+    collector.take('ASSESSMENT', text, { of: 'YEAR', year, outcome: codeOf('ASSESSMENT', 'outcome', outcome) }, `${year}-12-31`)
   }
-  for (const text of partsOf(form.rewards, /[。；;\n]/)) {
+  for (const text of splitItems(form.rewards, /[。；;\n]/)) {
     const [, year, month = '', by, what = ''] =
       /^((?:19|20)\d\d)年(\d\d?)月，?[经被](.{1,60}?)(?:批准，?(?:获|受|授予)?|评为|授予)(.+)$/.exec(text) ?? []
     const from = `${year}-${month.padStart(2, '0')}-01`
     if (/处分|警告|记大?过|降级|撤/.test(what))
-      read.take('SANCTION', text, { by, sanction: codeOf('SANCTION', 'sanction', what.replace(/处分$/, '')) }, from)
-    else read.take('REWARD', text, { by, name: what }, from)
+      collector.take('SANCTION', text, { by, sanction: codeOf('SANCTION', 'sanction', what.replace(/处分$/, '')) }, from)
+    else collector.take('REWARD', text, { by, name: what }, from)
   }
   const assumed = {
     zh: '表上只有年月，日期都记为当月 1 日；表上没有职务层次和职级，任职都先记为“非领导职务”。导入后请对照档案更正。',
     en: 'The form knows only months, so each day is the first; it knows no levels or grades, so each office is “no leading office”. Correct them from the archive.',
   }
-  return { name: form.name, facts: read.facts, notes: [assumed, ...read.notes] }
+  return { name: form.name, facts: collector.facts, notes: [assumed, ...collector.notes] }
 }
 
-const partsOf = (text: string, between: RegExp) =>
+const splitItems = (text: string, between: RegExp) =>
   text
     .split(between)
     .map((part) => part.trim())
     .filter((part) => part !== '' && part !== '无')
 
 /** Education takes its dates from the career line that names its school. The other lines become offices. */
-function readCareer(read: Reading, form: ApprovalForm): void {
+function readCareer(collector: FactCollector, form: ApprovalForm): void {
   const lines = new Set(form.career)
   for (const [way, { education, degree, school, degreeSchool }] of [
     ['FULL_TIME', form.fullTime],
@@ -98,21 +98,21 @@ function readCareer(read: Reading, form: ApprovalForm): void {
     if (education + degree + school === '') continue
     const line = form.career.findLast(({ text }) => school !== '' && text.includes(school) && text.includes('学习'))
     const [from = '', until = ''] =
-      (line ? periodOf(line) + line.text : '').match(/\d{4}\.\d\d/g)?.map((one) => dayIn(one.replace('.', '-'))) ?? []
+      (line ? formatCareerPeriod(line) + line.text : '').match(/\d{4}\.\d\d/g)?.map((one) => firstDayOf(one.replace('.', '-'))) ?? []
     if (line !== undefined) lines.delete(line)
     if (from === '')
-      read.notes.push({
+      collector.notes.push({
         zh: `简历里找不到“${school}”的起止时间，先记为今天。`,
         en: `The career gives no days for “${school}”: it stands under today.`,
       })
-    read.take('EDUCATION', `${education} ${school}`, { way, education, degree, school }, from || read.today, until || null)
-    if (degreeSchool !== '' && degreeSchool !== school) read.leave(`${degree} ${degreeSchool}`)
+    collector.take('EDUCATION', `${education} ${school}`, { way, education, degree, school }, from || collector.today, until || null)
+    if (degreeSchool !== '' && degreeSchool !== school) collector.leave(`${degree} ${degreeSchool}`)
   }
   for (const line of lines) {
-    const text = `${periodOf(line)} ${line.text}`.trim()
-    if (line.text.endsWith('学习')) read.leave(text)
-    else read.take('OFFICE', text, { title: line.text, level: 'STAFF' }, dayIn(line.from), dayIn(line.until) || null)
+    const text = `${formatCareerPeriod(line)} ${line.text}`.trim()
+    if (line.text.endsWith('学习')) collector.leave(text)
+    else collector.take('OFFICE', text, { title: line.text, level: 'STAFF' }, firstDayOf(line.from), firstDayOf(line.until) || null)
   }
-  const isHeld = (part: string) => form.career.some(({ from, until, text }) => from !== '' && until === '' && text.includes(part))
-  for (const part of partsOf(form.holds, /，/)) if (!isHeld(part)) read.leave(part)
+  const isCurrentOffice = (part: string) => form.career.some(({ from, until, text }) => from !== '' && until === '' && text.includes(part))
+  for (const part of splitItems(form.holds, /，/)) if (!isCurrentOffice(part)) collector.leave(part)
 }

@@ -5,7 +5,7 @@ import type { Context } from '#platform'
 import { addMonths, dayOf } from '#rules'
 import type { Grade } from '#rules/grades'
 
-const letters: Readonly<Record<string, string>> = { E: 'EXCELLENT', C: 'COMPETENT', B: 'BASIC', N: 'UNDETERMINED' }
+const outcomeByLetter: Readonly<Record<string, string>> = { E: 'EXCELLENT', C: 'COMPETENT', B: 'BASIC', N: 'UNDETERMINED' }
 
 /** A null grade marks a recruit. `years` has the assessment outcomes of the last three years, oldest first. */
 type Row = readonly [
@@ -56,8 +56,9 @@ export async function seed(ctx: Context): Promise<void> {
       add('REGISTRATION', since, { way: 'RECRUITED' }, demoId('unit', unit))
       if (grade !== null) add('GRADE', ago(months), { grade })
       for (const [back, letter] of `CC${years}`.split('').entries()) {
-        const [of, outcome] = [year - 5 + back, letters[letter]]
-        if (outcome !== undefined && since <= `${of}-12-31`) add('ASSESSMENT', `${of}-12-31`, { of: 'YEAR', year: String(of), outcome })
+        const [assessedYear, outcome] = [year - 5 + back, outcomeByLetter[letter]]
+        if (outcome !== undefined && since <= `${assessedYear}-12-31`)
+          add('ASSESSMENT', `${assessedYear}-12-31`, { of: 'YEAR', year: String(assessedYear), outcome })
       }
     }
   await addFact(ctx, office, facts)

@@ -2,7 +2,7 @@
 import { demoId, findNode } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
 import { dayOf, yearEnd } from '#rules'
-import { lock } from '../lock.ts'
+import { lockStatisticsYear } from '../lock.ts'
 
 /** The number of past years that the statistics page offers. */
 const yearsBack = 6
@@ -17,5 +17,5 @@ export async function seed(ctx: Context): Promise<void> {
     where c.day > ${yearEnd(year - yearsBack)} and not exists (select from members.change k where k.county = a.county and k.member_id = a.member_id)`)
   await ctx.query(sql`analyze members.change`)
   const county = await findNode(ctx, demoId('committee', '532530000000'))
-  if (county !== undefined) await lock(ctx, county, year - 1, '县委组织部')
+  if (county !== undefined) await lockStatisticsYear(ctx, county, year - 1, '县委组织部')
 }

@@ -4,24 +4,24 @@
  */
 import { createHash, randomUUID } from 'node:crypto'
 import { segmentKinds } from '#contract/party-life/meetings'
-import { listAway } from '#modules/directory/members'
-import { heldSegments } from '#modules/party-life/meetings'
+import { listAwayMembers } from '#modules/directory/members'
+import { listConfirmedSegments } from '#modules/party-life/meetings'
 import { demoId, findNode, seatsOf, superiorsOf, ancestorsOf } from '#modules/directory/organisations'
 import { type Context, insert, type Node, type Services } from '#platform'
 import { addDays, addMonths, addYears, dayOf, type FloatAction, floatClocks, type FloatSide, type FloatState, passValidUntil } from '#rules'
-import { addKey } from '../keys.ts'
+import { createIssuerKey } from '../keys.ts'
 
 /** 隔界村 gets no registrations, so that all its members are expected at its gatherings. */
 const village = demoId('branch', '隔界村')
-const homeOfTheFloating = demoId('branch', '530602104206', '1')
+const featuredHomeBranchId = demoId('branch', '530602104206', '1')
 const town = demoId('committee', '530602104000')
 const borderTown = demoId('committee', '532530102000')
 const kunming = demoId('floating', 'committee')
-const ofZhaotong = demoId('branch', '昭通驻昆流动党员')
-const ofJinping = demoId('branch', '昆明流动党员')
+const zhaotongBranchId = demoId('branch', '昭通驻昆流动党员')
+const jinpingBranchId = demoId('branch', '昆明流动党员')
 
 /** Area codes of the destinations in the members' files. */
-const places: Record<string, string> = {
+const destinationCodes: Record<string, string> = {
   昆明市西山区: '530112',
   昆明市官渡区: '530111',
   玉溪市红塔区: '530402',
@@ -30,49 +30,53 @@ const places: Record<string, string> = {
   浙江省义乌市: '330782',
 }
 
-/** Returns a deterministic pseudo-random integer below `most`, derived from `words`. */
-const chance = (most: number, ...words: string[]): number => createHash('sha256').update(words.join(' ')).digest().readUInt32BE() % most
+/** Returns a deterministic pseudo-random integer below `limit`, derived from `seeds`. */
+const seededInt = (limit: number, ...seeds: string[]): number =>
+  createHash('sha256').update(seeds.join(' ')).digest().readUInt32BE() % limit
 
-type Person = Awaited<ReturnType<typeof listAway>>[number]
+type Person = Awaited<ReturnType<typeof listAwayMembers>>[number]
 /** Tables in foreign-key order. */
-const planting = ['floating.registration', 'floating.entry', 'floating.pass', 'floating.participation'] as const
-type Planted = Record<(typeof planting)[number], Readonly<Record<string, unknown>>[]>
+const seedTables = ['floating.registration', 'floating.entry', 'floating.pass', 'floating.participation'] as const
+type SeedRows = Record<(typeof seedTables)[number], Readonly<Record<string, unknown>>[]>
 
-interface Place {
+interface HostContext {
   /** The committee for floating members that hosts the member. */
   host: Node
   /** The branch where the member takes part. */
   branch: Node
   /** That branch's confirmed gatherings. */
-  held: Awaited<ReturnType<typeof heldAt>>
+  held: Awaited<ReturnType<typeof listRecentGatherings>>
   issuer: { id: string; name: string } | undefined
   contact: { memberId: string; name: string } | undefined
 }
 
 export async function seed(ctx: Context, { secrets }: Services): Promise<void> {
   const [host, zhaotong, jinping, ...committees] = await Promise.all(
-    [kunming, ofZhaotong, ofJinping, town, borderTown].map((id) => findNode(ctx, id)),
+    [kunming, zhaotongBranchId, jinpingBranchId, town, borderTown].map((id) => findNode(ctx, id)),
   )
   if (host === undefined || zhaotong === undefined || jinping === undefined) return
-  for (const committee of committees) if (committee !== undefined) await addKey(ctx, secrets, committee, randomUUID())
-  await ctx.query(insert('floating.host_place', welcoming(host, zhaotong, jinping)))
-  const people = (await listAway(ctx)).filter(({ organisationId }) => organisationId !== village)
+  for (const committee of committees) if (committee !== undefined) await createIssuerKey(ctx, secrets, committee, randomUUID())
+  await ctx.query(insert('floating.host_place', buildHostPlaces(host, zhaotong, jinping)))
+  const people = (await listAwayMembers(ctx)).filter(({ organisationId }) => organisationId !== village)
   const superiors = await superiorsOf(ctx, [...new Set(people.map(({ path }) => path))])
   const seats = await seatsOf(ctx, [...new Set(people.map(({ organisationId }) => organisationId))])
   const today = dayOf(ctx.now)
-  const [heldAtZhaotong, heldAtJinping] = [await heldAt(ctx, zhaotong, today), await heldAt(ctx, jinping, today)]
-  const planted = people.map((person, n) => {
+  const [heldAtZhaotong, heldAtJinping] = [
+    await listRecentGatherings(ctx, zhaotong, today),
+    await listRecentGatherings(ctx, jinping, today),
+  ]
+  const seedRows = people.map((person, n) => {
     const { path, organisationId, memberId } = person
     const [branch, held] = person.county.startsWith('5325') ? [jinping, heldAtJinping] : [zhaotong, heldAtZhaotong]
     const issuer = ancestorsOf(path, superiors).findLast(({ kind }) => kind === 'GRASSROOTS_COMMITTEE')
     const contact = seats.find((seat) => seat.organisationId === organisationId && seat.role === '书记' && seat.memberId !== memberId)
-    return plant(person, { host, branch, held, issuer, contact }, n, today)
+    return buildAbsenceRows(person, { host, branch, held, issuer, contact }, n, today)
   })
-  for (const table of planting) {
+  for (const table of seedTables) {
     await ctx.query(
       insert(
         table,
-        planted.flatMap((rows) => rows[table]),
+        seedRows.flatMap((rows) => rows[table]),
       ),
     )
   }
@@ -82,7 +86,7 @@ const latest = (one: string, other: string) => (one > other ? one : other)
 
 /** Picks a registration state. Most members in Kunming have a host; the others have not reported in yet, and a few have moved. */
 function stateOf(memberId: string, areaCode: string): FloatState {
-  const of = chance(100, memberId, 'state')
+  const roll = seededInt(100, memberId, 'state')
   const shares: [below: number, state: FloatState][] = areaCode.startsWith('5301')
     ? [
         [62, 'PARTICIPATING'],
@@ -95,11 +99,11 @@ function stateOf(memberId: string, areaCode: string): FloatState {
         [70, 'PASS_ISSUED'],
         [78, 'MOVED'],
       ]
-  return shares.find(([below]) => of < below)?.[1] ?? 'REGISTERED_OUT'
+  return shares.find(([below]) => roll < below)?.[1] ?? 'REGISTERED_OUT'
 }
 
 /** Builds the host places in Kunming. */
-const welcoming = (host: Node, zhaotong: Node, jinping: Node) =>
+const buildHostPlaces = (host: Node, zhaotong: Node, jinping: Node) =>
   [
     {
       node: host,
@@ -128,28 +132,28 @@ const reasons = ['WORK', 'WORK', 'WORK', 'BUSINESS', 'FAMILY', 'JOB_SEEKING'] as
 const units = ['建筑公司', '物流园', '电子厂', '餐饮店', '服装厂', '家政公司']
 
 /** Builds the rows for one absence: registration, history, pass and participations. */
-function plant(person: Person, { host, branch, held, issuer, contact }: Place, n: number, today: string): Planted {
+function buildAbsenceRows(person: Person, { host, branch, held, issuer, contact }: HostContext, n: number, today: string): SeedRows {
   const { county, memberId, name, phoneMasked, organisationId, path, destination } = person
-  const areaCode = places[destination] ?? '530112'
-  const isTold = organisationId === homeOfTheFloating && name === '张绍明'
-  const outOn = isTold ? addYears(today, -10) : addDays(today, -90 - chance(600, memberId, 'out'))
-  const meant = isTold ? 'PARTICIPATING' : stateOf(memberId, areaCode)
-  const isHosted = ['REPORTED_IN', 'ASSIGNED', 'PARTICIPATING'].includes(meant)
-  const isOnTheWay = meant === 'PASS_ISSUED' || meant === 'MOVED'
+  const areaCode = destinationCodes[destination] ?? '530112'
+  const isFeatured = organisationId === featuredHomeBranchId && name === '张绍明'
+  const outOn = isFeatured ? addYears(today, -10) : addDays(today, -90 - seededInt(600, memberId, 'out'))
+  const targetState = isFeatured ? 'PARTICIPATING' : stateOf(memberId, areaCode)
+  const isHosted = ['REPORTED_IN', 'ASSIGNED', 'PARTICIPATING'].includes(targetState)
+  const isOnTheWay = targetState === 'PASS_ISSUED' || targetState === 'MOVED'
   const issuedOn =
-    meant === 'REGISTERED_OUT'
+    targetState === 'REGISTERED_OUT'
       ? null
-      : latest(addDays(outOn, 5), isOnTheWay ? addDays(today, -chance(45, memberId, 'issued')) : addMonths(today, -11))
-  const reportedOn = isHosted && issuedOn !== null ? addDays(issuedOn, 9 + chance(20, memberId, 'in')) : null
-  const isAssigned = isHosted && meant !== 'REPORTED_IN'
+      : latest(addDays(outOn, 5), isOnTheWay ? addDays(today, -seededInt(45, memberId, 'issued')) : addMonths(today, -11))
+  const reportedOn = isHosted && issuedOn !== null ? addDays(issuedOn, 9 + seededInt(20, memberId, 'in')) : null
+  const isAssigned = isHosted && targetState !== 'REPORTED_IN'
   const id = demoId('registration', memberId)
-  const whose = { county, registrationId: id }
-  const parts = held
-    .filter(({ on }) => meant === 'PARTICIPATING' && reportedOn !== null && on >= reportedOn)
+  const registrationKey = { county, registrationId: id }
+  const participations = held
+    .filter(({ on }) => targetState === 'PARTICIPATING' && reportedOn !== null && on >= reportedOn)
     .map(({ gatheringId, on, kinds }) => {
-      const of = chance(10, memberId, gatheringId)
+      const roll = seededInt(10, memberId, gatheringId)
       return {
-        ...whose,
+        ...registrationKey,
         id: randomUUID(),
         memberId,
         name,
@@ -163,32 +167,32 @@ function plant(person: Person, { host, branch, held, issuer, contact }: Place, n
         title: kinds.map((kind) => segmentKinds.words[kind].zh).join('、'),
         kinds,
         onDay: on,
-        attendance: of < 8 ? 'PRESENT' : of < 9 ? 'LEAVE' : 'ABSENT',
+        attendance: roll < 8 ? 'PRESENT' : roll < 9 ? 'LEAVE' : 'ABSENT',
         recordedBy: '赵文',
       }
     })
-  const lastTookPartOn = parts.findLast(({ attendance }) => attendance === 'PRESENT')?.onDay ?? null
+  const lastTookPartOn = participations.findLast(({ attendance }) => attendance === 'PRESENT')?.onDay ?? null
   const facts = {
     county,
     // A member stays ASSIGNED until their first attendance.
-    state: meant === 'PARTICIPATING' && lastTookPartOn === null ? ('ASSIGNED' as const) : meant,
+    state: targetState === 'PARTICIPATING' && lastTookPartOn === null ? ('ASSIGNED' as const) : targetState,
     outOn,
     expectedBackOn: null,
     areaCode,
-    fixed: chance(3, memberId, 'fixed') > 0,
+    fixed: seededInt(3, memberId, 'fixed') > 0,
     issuedOn,
     validUntil: issuedOn && passValidUntil(issuedOn, county),
-    movedOn: meant === 'MOVED' ? issuedOn : null,
+    movedOn: targetState === 'MOVED' ? issuedOn : null,
     reportedOn,
-    lastContactOn: latest(outOn, addDays(today, -chance(230, memberId, 'contact'))),
+    lastContactOn: latest(outOn, addDays(today, -seededInt(230, memberId, 'contact'))),
     lastReportOn: null,
     lastTookPartOn,
     lostSince: null,
   }
   // Newly registered members have no contact person yet.
-  const named = meant === 'REGISTERED_OUT' ? undefined : contact
+  const contactPerson = targetState === 'REGISTERED_OUT' ? undefined : contact
   const step = (action: FloatAction, side: FloatSide, byName: string, onDay: string | null) =>
-    onDay === null ? [] : [{ ...whose, id: randomUUID(), action, onDay, side, byName, contentHash: Buffer.alloc(0) }]
+    onDay === null ? [] : [{ ...registrationKey, id: randomUUID(), action, onDay, side, byName, contentHash: Buffer.alloc(0) }]
   return {
     'floating.registration': [
       {
@@ -199,16 +203,16 @@ function plant(person: Person, { host, branch, held, issuer, contact }: Place, n
         phoneMasked,
         organisationId,
         path,
-        reason: reasons[chance(reasons.length, memberId, 'why')] ?? 'WORK',
+        reason: reasons[seededInt(reasons.length, memberId, 'why')] ?? 'WORK',
         place: areaCode.startsWith('53') ? '' : destination,
-        unit: units[chance(units.length, memberId, 'unit')] ?? '',
+        unit: units[seededInt(units.length, memberId, 'unit')] ?? '',
         hostCounty: reportedOn && host.county,
         hostId: reportedOn && host.id,
         hostPath: reportedOn && host.path,
         branchId: isAssigned ? branch.id : null,
         branchPath: isAssigned ? branch.path : null,
-        contactId: named?.memberId ?? null,
-        contactName: named?.name ?? '',
+        contactId: contactPerson?.memberId ?? null,
+        contactName: contactPerson?.name ?? '',
         clocks: Object.fromEntries(floatClocks(facts, today).map(({ ruleId, dueOn }) => [ruleId, dueOn])),
         contentHash: Buffer.alloc(0),
       },
@@ -223,7 +227,7 @@ function plant(person: Person, { host, branch, held, issuer, contact }: Place, n
         ? []
         : [
             {
-              ...whose,
+              ...registrationKey,
               id: demoId('pass', memberId),
               number: `${county}-${String(n).padStart(4, '0')}-${String((n * 7919 + 1234) % 10_000).padStart(4, '0')}`,
               memberId,
@@ -235,17 +239,17 @@ function plant(person: Person, { host, branch, held, issuer, contact }: Place, n
               coSignedOn: reportedOn,
             },
           ],
-    'floating.participation': parts,
+    'floating.participation': participations,
   }
 }
 
 /** Lists a branch's confirmed gatherings of the last year with their dates and valid kinds. Omits committee meetings. */
-async function heldAt(ctx: Context, branch: Node, today: string) {
-  const segments = await heldSegments(ctx, branch.county, [branch.id], addMonths(today, -12), today)
+async function listRecentGatherings(ctx: Context, branch: Node, today: string) {
+  const segments = await listConfirmedSegments(ctx, branch.county, [branch.id], addMonths(today, -12), today)
   const counting = segments.filter(({ valid, kind }) => valid && kind !== 'COMMITTEE_MEETING')
-  return [...Map.groupBy(counting, ({ gatheringId }) => gatheringId)].map(([gatheringId, of]) => ({
+  return [...Map.groupBy(counting, ({ gatheringId }) => gatheringId)].map(([gatheringId, group]) => ({
     gatheringId,
-    on: of[0]?.heldOn ?? today,
-    kinds: of.map(({ kind }) => kind),
+    on: group[0]?.heldOn ?? today,
+    kinds: group.map(({ kind }) => kind),
   }))
 }

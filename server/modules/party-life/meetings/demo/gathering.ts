@@ -29,7 +29,7 @@ export interface DemoBranch {
   committee: readonly DemoPerson[]
 }
 
-export interface Answer {
+export interface DemoAttendance {
   person: DemoPerson
   state: (typeof attendanceStates)[number]
   reason: (typeof leaveReasons)[number] | null
@@ -49,7 +49,7 @@ export interface DemoGathering {
   state: State
   lateReason: string
   cancelReason: string
-  roll: readonly Answer[]
+  roll: readonly DemoAttendance[]
   agenda: readonly { id: string; title: string; note: string }[]
   speeches: readonly { memberId: string; gist: string; itemId: string | null; proposal: boolean }[]
   resolutions: readonly z.output<typeof Resolution>[]

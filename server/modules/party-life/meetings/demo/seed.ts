@@ -1,36 +1,36 @@
 /** Seeds fourteen months of demo gatherings. `calendar.ts` generates them, and they are inserted in bulk. */
-import { rostersWithin } from '#modules/directory/members'
+import { listRostersInScope } from '#modules/directory/members'
 import { demoId, findNode, type Kind as OrganisationKind, listNodes, seatsOf } from '#modules/directory/organisations'
 import { type Context, Scope, sql } from '#platform'
 import { addDays, dayOf, SeededRandom } from '#rules'
-import { gatheringsOf, type Ways } from './calendar.ts'
+import { generateGatherings, type BranchProfile } from './calendar.ts'
 import type { DemoBranch, DemoGathering } from './gathering.ts'
 import { villageGatherings } from './village.ts'
-import { writeGatherings } from './writing.ts'
+import { writeGatherings } from './bulkInsert.ts'
 
-const holders: readonly OrganisationKind[] = ['BRANCH', 'FLOATING_ORG']
+const branchKinds: readonly OrganisationKind[] = ['BRANCH', 'FLOATING_ORG']
 const village = demoId('branch', '隔界村')
 /** A branch near the village that has a gathering in progress when the demo is created. */
 const neighbour = demoId('branch', '532530102201', '2')
 /** Home branch of the member who works in Kunming. It gets attendance rows for the whole period. */
-const homeOfTheFloating = demoId('branch', '530602104206', '1')
+const featuredHomeBranchId = demoId('branch', '530602104206', '1')
 /** Other branches get attendance rows for this many recent days only. Older gatherings have only counts. */
-const namedDays = 31
-const branchesAtOnce = 120
+const attendanceDays = 31
+const branchesPerBatch = 120
 
 export async function seed(ctx: Context): Promise<void> {
   const branches = await demoBranches(ctx)
   const borderTown = (await findNode(ctx, demoId('committee', '532530102000')))?.path ?? ''
   const highways = (await findNode(ctx, demoId('highways')))?.path ?? '-'
-  const namedFrom = addDays(dayOf(ctx.now), -namedDays)
-  const isNamed = ({ branch, start }: DemoGathering) =>
-    branch.path.startsWith(borderTown) || branch.id === homeOfTheFloating || start.slice(0, 10) >= namedFrom
+  const attendanceFrom = addDays(dayOf(ctx.now), -attendanceDays)
+  const hasAttendanceRows = ({ branch, start }: DemoGathering) =>
+    branch.path.startsWith(borderTown) || branch.id === featuredHomeBranchId || start.slice(0, 10) >= attendanceFrom
   let writing: Promise<unknown> = Promise.resolve()
-  for (let from = 0; from < branches.length; from += branchesAtOnce) {
-    const part = branches.slice(from, from + branchesAtOnce)
-    const gatherings = part.flatMap((branch) => historyOf(branch, ctx.now, waysOf(branch, highways, ctx.now)))
+  for (let from = 0; from < branches.length; from += branchesPerBatch) {
+    const batch = branches.slice(from, from + branchesPerBatch)
+    const gatherings = batch.flatMap((branch) => historyOf(branch, ctx.now, highwayProfileOf(branch, highways, ctx.now)))
     await writing
-    writing = writeGatherings(ctx, part, gatherings, isNamed)
+    writing = writeGatherings(ctx, batch, gatherings, hasAttendanceRows)
   }
   await writing
   await addAmendment(ctx)
@@ -40,20 +40,22 @@ export async function seed(ctx: Context): Promise<void> {
  * Returns the profile of a highway office's branch. The bureau assesses these offices, so their records start in January of last year and
  * vary in quality.
  */
-function waysOf({ path }: DemoBranch, highways: string, now: Date): Ways | undefined {
+function highwayProfileOf({ path }: DemoBranch, highways: string, now: Date): BranchProfile | undefined {
   if (!path.startsWith(highways)) return undefined
   const office = new SeededRandom(path.slice(0, path.indexOf('/', highways.length)))
   return { months: 11 + Number(dayOf(now).slice(5, 7)), missed: office.of([0, 20, 50, 90, 150, 300]), late: office.of([0, 15, 60]) }
 }
 
-function historyOf(branch: DemoBranch, now: Date, ways: Ways | undefined): DemoGathering[] {
+function historyOf(branch: DemoBranch, now: Date, profile: BranchProfile | undefined): DemoGathering[] {
   if (branch.id === village) return villageGatherings(branch, now)
-  const history = gatheringsOf(branch, now, ways)
-  return branch.id === neighbour ? [...history.filter(({ state }) => state !== 'IN_PROGRESS'), goingOn(branch, now)] : history
+  const history = generateGatherings(branch, now, profile)
+  return branch.id === neighbour
+    ? [...history.filter(({ state }) => state !== 'IN_PROGRESS'), buildGatheringInProgress(branch, now)]
+    : history
 }
 
 /** Builds a gathering that started 25 minutes before the demo is created. */
-function goingOn(branch: DemoBranch, now: Date): DemoGathering {
+function buildGatheringInProgress(branch: DemoBranch, now: Date): DemoGathering {
   const start = new Date(now.getTime() - 25 * 60_000).toISOString()
   return {
     branch,
@@ -82,8 +84,8 @@ function goingOn(branch: DemoBranch, now: Date): DemoGathering {
 async function demoBranches(ctx: Context): Promise<DemoBranch[]> {
   const province = await findNode(ctx, demoId('committee', '530000000000'))
   if (province === undefined) throw new Error('the organisations of the demo come before its meetings')
-  const nodes = await listNodes(ctx, province.path, holders)
-  const rosters = await rostersWithin(ctx, new Scope(province.path))
+  const nodes = await listNodes(ctx, province.path, branchKinds)
+  const rosters = await listRostersInScope(ctx, new Scope(province.path))
   const seats = Map.groupBy(
     await seatsOf(
       ctx,
@@ -93,12 +95,13 @@ async function demoBranches(ctx: Context): Promise<DemoBranch[]> {
   )
   return nodes.flatMap(({ id, county, path, name, establishedOn }): DemoBranch[] => {
     const people = rosters.get(id) ?? []
-    const held = seats.get(id) ?? []
-    const seated = (role: string) => people.find((person) => held.some((seat) => seat.role === role && seat.memberId === person.memberId))
+    const branchSeats = seats.get(id) ?? []
+    const seated = (role: string) =>
+      people.find((person) => branchSeats.some((seat) => seat.role === role && seat.memberId === person.memberId))
     const secretary = seated('书记') ?? people[0]
     const recorder = seated('组织委员') ?? people.find((person) => person !== secretary)
     if (secretary === undefined || recorder === undefined) return []
-    const committee = held.length < 3 ? [] : people.filter((person) => held.some((seat) => seat.memberId === person.memberId))
+    const committee = branchSeats.length < 3 ? [] : people.filter((person) => branchSeats.some((seat) => seat.memberId === person.memberId))
     return [{ id, county, path, name, establishedOn, people, secretary, recorder, committee }]
   })
 }

@@ -26,14 +26,14 @@ export const themes: readonly Topic[] = [
 export const lectures: readonly string[] = ['（书记讲党课）', '（驻村第一书记讲党课）', '（老党员讲党课）', '（镇党委委员讲党课）']
 
 /** By quarter. */
-export const generals: readonly Topic[] = [
+export const generalMeetingTopics: readonly Topic[] = [
   topic('支部党员大会：通报上年工作，讨论全年计划', '支部委员会报告上年工作和党费收缴情况，讨论并通过全年组织生活计划。'),
   topic('支部党员大会：讨论发展党员计划和为民实事', '讨论本年度发展党员计划，确定今年为民办的实事和责任人。'),
   topic('支部党员大会：通报上半年工作', '通报上半年组织生活和党费收缴情况，讨论群众反映的道路、饮水问题。'),
   topic('支部党员大会：通报第三季度工作，听取党员意见', '通报第三季度工作，讨论冬季护林和年终总结安排，听取党员意见。'),
 ]
 
-export const committees: readonly Topic[] = [
+export const committeeMeetingTopics: readonly Topic[] = [
   topic('支委会：研究本月主题党日安排', '确定本月主题党日的内容、时间和分工。'),
   topic('支委会：研究困难党员关怀和入户走访', '梳理困难党员情况，确定走访名单和联系人。'),
   topic('支委会：研究入党积极分子培养', '听取培养联系人汇报，讨论积极分子一季度表现。'),
@@ -41,7 +41,7 @@ export const committees: readonly Topic[] = [
   topic('支委会：研究党费收缴和党务公开', '核对党费收缴情况，确定党务公开内容。'),
 ]
 
-export const yearly: Topic = topic(
+export const yearlyReviewTopic: Topic = topic(
   '组织生活会和民主评议党员',
   '会前学习、谈心谈话、征求意见；会上书记代表支委会对照检查，党员逐一开展批评与自我批评，进行民主测评，支委会提出评定意见并列出整改清单。',
 )

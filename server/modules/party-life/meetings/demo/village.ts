@@ -1,9 +1,9 @@
 /** Builds the gatherings of 隔界村 from its own detailed texts. This quarter's general meeting has not been held yet. */
 import { demoId } from '#modules/directory/organisations'
-import { addDays, addMonths, dayOf, headsOf, judgeVote } from '#rules'
+import { addDays, addMonths, dayOf, countRoster, evaluateVote } from '#rules'
 import { monthsBack } from './calendar.ts'
-import type { Answer, DemoBranch, DemoGathering, Kind } from './gathering.ts'
-import { type Told, villageCommittees, villageGenerals, villageThemes, villageYearly } from './village.words.ts'
+import type { DemoAttendance, DemoBranch, DemoGathering, Kind } from './gathering.ts'
+import { type GatheringScript, villageCommitteeMeetings, villageGeneralMeetings, villageThemes, villageYearly } from './villageTexts.ts'
 
 const [evening, night] = ['19:30', '20:30']
 
@@ -15,97 +15,125 @@ export function villageGatherings(branch: DemoBranch, now: Date): DemoGathering[
   const thisMonth = `${today.slice(0, 7)}-01`
   const firstMonth = addMonths(thisMonth, -monthsBack)
   const months = Array.from({ length: monthsBack + 1 }, (_, m) => addMonths(firstMonth, m))
-  const held = months.flatMap((month, m) => [
+  const past = months.flatMap((month, m) => [
     ...(month === thisMonth
       ? []
-      : [tell(branch, ['COMMITTEE_MEETING'], taken(villageCommittees, m), at(month, 5, night), m === 9 ? 'late' : 'held')]),
-    ...(month === `${upcoming.slice(0, 7)}-01` ? [] : [tell(branch, themeKinds(month), themeOf(month), at(month, 20, evening), 'held')]),
-    ...generals(branch, month, today),
+      : [
+          buildGathering(
+            branch,
+            ['COMMITTEE_MEETING'],
+            pickScript(villageCommitteeMeetings, m),
+            startTime(month, 5, night),
+            m === 9 ? 'late' : 'held',
+          ),
+        ]),
+    ...(month === `${upcoming.slice(0, 7)}-01`
+      ? []
+      : [buildGathering(branch, themeKinds(month), themeOf(month), startTime(month, 20, evening), 'held')]),
+    ...buildGeneralMeetings(branch, month, today),
     ...(month.slice(5, 7) === '12' && month < thisMonth
-      ? [tell(branch, ['ORG_LIFE_MEETING', 'DEMOCRATIC_REVIEW'], taken(villageYearly), at(month, 10, evening), 'held')]
+      ? [
+          buildGathering(
+            branch,
+            ['ORG_LIFE_MEETING', 'DEMOCRATIC_REVIEW'],
+            pickScript(villageYearly),
+            startTime(month, 10, evening),
+            'held',
+          ),
+        ]
       : []),
   ])
   return [
-    ...held.filter((gathering) => gathering.start.slice(0, 10) < yesterday),
-    tell(branch, ['COMMITTEE_MEETING'], taken(villageCommittees), `${yesterday}T${night}:00+08:00`, 'toConfirm'),
-    tell(branch, themeKinds(upcoming), themeOf(upcoming), `${upcoming}T${evening}:00+08:00`, 'ahead'),
+    ...past.filter((gathering) => gathering.start.slice(0, 10) < yesterday),
+    buildGathering(branch, ['COMMITTEE_MEETING'], pickScript(villageCommitteeMeetings), `${yesterday}T${night}:00+08:00`, 'toConfirm'),
+    buildGathering(branch, themeKinds(upcoming), themeOf(upcoming), `${upcoming}T${evening}:00+08:00`, 'ahead'),
   ]
 }
 
-const at = (month: string, day: number, time: string) => `${addDays(month, day - 1)}T${time}:00+08:00`
-function taken(list: readonly Told[], n = 0): Told {
-  const told = list[n % list.length]
-  if (told === undefined) throw new Error('the list of demo gathering texts is empty')
-  return told
+const startTime = (month: string, day: number, time: string) => `${addDays(month, day - 1)}T${time}:00+08:00`
+function pickScript(list: readonly GatheringScript[], n = 0): GatheringScript {
+  const script = list[n % list.length]
+  if (script === undefined) throw new Error('the list of demo gathering texts is empty')
+  return script
 }
-const themeOf = (day: string) => taken(villageThemes, Number(day.slice(5, 7)) - 1)
+const themeOf = (day: string) => pickScript(villageThemes, Number(day.slice(5, 7)) - 1)
 const themeKinds = (day: string): readonly Kind[] =>
   ['04', '07'].includes(day.slice(5, 7)) ? ['THEME_DAY', 'PARTY_LECTURE'] : ['THEME_DAY']
 const quarterOf = (day: string) => Math.floor((Number(day.slice(5, 7)) - 1) / 3)
 
 /** Builds the general meeting in the middle month of each past quarter. The latest one misses the quorum and is repeated a week later. */
-function generals(branch: DemoBranch, month: string, today: string): DemoGathering[] {
+function buildGeneralMeetings(branch: DemoBranch, month: string, today: string): DemoGathering[] {
   const thisQuarter = `${today.slice(0, 4)}-${String(quarterOf(today) * 3 + 1).padStart(2, '0')}-01`
   if (Number(month.slice(5, 7)) % 3 !== 2 || month >= thisQuarter) return []
-  const told = taken(villageGenerals, quarterOf(month))
-  const again = month >= addMonths(thisQuarter, -3)
+  const script = pickScript(villageGeneralMeetings, quarterOf(month))
+  const isRepeated = month >= addMonths(thisQuarter, -3)
   return [
-    ...(again
+    ...(isRepeated
       ? [
-          tell(
+          buildGathering(
             branch,
             ['GENERAL_MEETING'],
-            { ...told, minutes: '暴雨后多数党员在清理塌方，到会人数不够，不表决，改期再开。' },
-            at(month, 12, evening),
+            { ...script, minutes: '暴雨后多数党员在清理塌方，到会人数不够，不表决，改期再开。' },
+            startTime(month, 12, evening),
             'few',
           ),
         ]
       : []),
-    tell(branch, ['GENERAL_MEETING'], told, at(month, again ? 19 : 12, evening), 'held'),
+    buildGathering(branch, ['GENERAL_MEETING'], script, startTime(month, isRepeated ? 19 : 12, evening), 'held'),
   ]
 }
 
-type Way = 'held' | 'late' | 'few' | 'toConfirm' | 'ahead'
+type Scenario = 'held' | 'late' | 'few' | 'toConfirm' | 'ahead'
 
-function tell(branch: DemoBranch, kinds: readonly Kind[], told: Told, start: string, way: Way): DemoGathering {
+function buildGathering(
+  branch: DemoBranch,
+  kinds: readonly Kind[],
+  script: GatheringScript,
+  start: string,
+  scenario: Scenario,
+): DemoGathering {
   const person = (name: string) => branch.people.find((one) => one.name === name)
   const expected = kinds.includes('COMMITTEE_MEETING') ? branch.committee : branch.people
-  const roll = expected.map((one, n): Answer => {
-    const reason = told.away.find(([name]) => name === one.name)?.[1]
-    if (way === 'ahead') return { person: one, state: 'EXPECTED', reason: null }
+  const roll = expected.map((one, n): DemoAttendance => {
+    const reason = script.away.find(([name]) => name === one.name)?.[1]
+    if (scenario === 'ahead') return { person: one, state: 'EXPECTED', reason: null }
     const leads = [branch.secretary.name, branch.recorder.name].includes(one.name)
-    if (way === 'few' && !leads && n >= Math.floor((expected.length - 1) / 2) - 2)
+    if (scenario === 'few' && !leads && n >= Math.floor((expected.length - 1) / 2) - 2)
       return { person: one, state: 'LEAVE', reason: 'WORK_DUTY' }
     if (reason !== undefined) return { person: one, state: 'LEAVE', reason }
-    return { person: one, state: told.online.includes(one.name) ? 'PRESENT_ONLINE' : 'PRESENT_ONSITE', reason: null }
+    return { person: one, state: script.online.includes(one.name) ? 'PRESENT_ONLINE' : 'PRESENT_ONSITE', reason: null }
   })
   const who = kinds.includes('COMMITTEE_MEETING') ? 'BRANCH_COMMITTEE' : 'MEMBERS'
   const deciders = { on: start.slice(0, 10), at: branch.county, who } as const
-  const counted = headsOf(roll.map(({ person: { hasVote }, state }) => ({ state, hasVote, expected: true })))
+  const counted = countRoster(roll.map(({ person: { hasVote }, state }) => ({ state, hasVote, expected: true })))
   const id = (what: string) => demoId('village', branch.id, start, what)
-  const agenda = told.agenda.map(([title, note], n) => ({ id: id(`agenda ${n}`), title, note: way === 'ahead' ? '' : note }))
+  const agenda = script.agenda.map(([title, note], n) => ({ id: id(`agenda ${n}`), title, note: scenario === 'ahead' ? '' : note }))
   const resolved =
-    way === 'held' && told.resolved !== undefined && agenda[0] !== undefined ? [{ title: told.resolved, itemId: agenda[0].id }] : []
+    scenario === 'held' && script.resolved !== undefined && agenda[0] !== undefined
+      ? [{ title: script.resolved, itemId: agenda[0].id }]
+      : []
   return {
     branch,
     kinds,
-    title: told.title,
-    minutes: way === 'ahead' ? '' : told.minutes,
+    title: script.title,
+    minutes: scenario === 'ahead' ? '' : script.minutes,
     start,
     lasts: kinds.includes('COMMITTEE_MEETING') ? 50 : 110,
     mode: kinds.includes('THEME_DAY') ? 'HYBRID' : 'ONSITE',
     place: '隔界村党员活动室',
-    state: way === 'ahead' ? 'NOTIFIED' : way === 'toConfirm' ? 'DRAFT_MINUTES' : 'ARCHIVED',
-    lateReason: way === 'late' ? '连续暴雨断电断网，纸质记录，通电后补录' : '',
+    state: scenario === 'ahead' ? 'NOTIFIED' : scenario === 'toConfirm' ? 'DRAFT_MINUTES' : 'ARCHIVED',
+    lateReason: scenario === 'late' ? '连续暴雨断电断网，纸质记录，通电后补录' : '',
     cancelReason: '',
     roll,
     agenda,
     speeches:
-      way === 'ahead' || way === 'few' ? [] : told.gists.flatMap(([name, gist]) => speechOf(person(name), gist, agenda[0]?.id ?? null)),
+      scenario === 'ahead' || scenario === 'few'
+        ? []
+        : script.gists.flatMap(([name, gist]) => speechOf(person(name), gist, agenda[0]?.id ?? null)),
     resolutions: resolved.map(({ title, itemId }) => {
       const cast = { kind: 'ORDINARY', ballot: 'HANDS', agree: counted.presentVoting, against: 0, abstain: 0 } as const
       const vote = { ...cast, itemId, title, writtenOpinions: 0, papers: null }
-      return { ...vote, ...judgeVote(vote, counted, deciders) }
+      return { ...vote, ...evaluateVote(vote, counted, deciders) }
     }),
   }
 }

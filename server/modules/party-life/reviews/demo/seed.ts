@@ -1,11 +1,11 @@
 /** Demo data: 隔界村 has closed last year's review and is preparing this year's. Also adds pledges, talks and rectification items. */
-import { openWithPast, type Past } from '#modules/core/cases'
-import { heldSegments } from '#modules/party-life/meetings'
+import { createCaseWithHistory, type PastStep } from '#modules/core/cases'
+import { listConfirmedSegments } from '#modules/party-life/meetings'
 import { type RosterMember, rosterOf } from '#modules/directory/members'
 import { demoId, findNode, seatsOf } from '#modules/directory/organisations'
 import { type Context, insert, type Node, type Services } from '#platform'
 import { addDays, dayOf, versionOf } from '#rules'
-import { assessments, closed, onProbation, opinions, promises, underWay } from './texts.ts'
+import { assessments, closedRectifications, probationaryOpinion, opinions, pledges, openRectifications } from './texts.ts'
 import { type Grade, noVotes, type Votes } from '../read.ts'
 
 /** Number of members who voted by phone last year. */
@@ -34,11 +34,11 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
   const year = today.slice(0, 4)
   const committee = new Set(seats.flatMap(({ memberId }) => (memberId === null ? [] : [memberId])))
   const village = { branch, members, secretary, recorder, committee, today, year, lastYear: String(Number(year) - 1) }
-  await closedReview(ctx, village, (text) => secrets.seal(text))
-  await reviewInPreparation(ctx, village)
-  await talks(ctx, village)
-  await rectifications(ctx, village, services)
-  await makePromises(ctx, village, services)
+  await seedClosedReview(ctx, village, (text) => secrets.seal(text))
+  await seedReviewInPreparation(ctx, village)
+  await seedTalks(ctx, village)
+  await seedRectifications(ctx, village, services)
+  await seedPledges(ctx, village, services)
 }
 
 /** Picks a grade: 优秀 for at most a third, 基本合格 for the last member, and 合格 for the rest. */
@@ -49,28 +49,28 @@ function gradeOf(member: RosterMember, n: number, members: readonly RosterMember
 }
 
 /** Distributes `cast` votes so that most match the grade. */
-function votes(grade: Grade | null, cast: number): Votes {
+function buildVotes(grade: Grade | null, cast: number): Votes {
   if (grade === null) return noVotes()
   const other = grade === 'EXCELLENT' ? 'QUALIFIED' : 'EXCELLENT'
   const some = Math.floor(cast / 4)
   return { ...noVotes(), [grade]: cast - some, [other]: some }
 }
 
-async function closedReview(
+async function seedClosedReview(
   ctx: Context,
   { branch, members, secretary, lastYear }: Village,
   seal: (text: string) => Buffer,
 ): Promise<void> {
-  const held = await heldSegments(ctx, branch.county, [branch.id], `${lastYear}-01-01`, `${lastYear}-12-31`)
-  const meeting = held.find(({ kind }) => kind === 'ORG_LIFE_MEETING')
+  const segments = await listConfirmedSegments(ctx, branch.county, [branch.id], `${lastYear}-01-01`, `${lastYear}-12-31`)
+  const meeting = segments.find(({ kind }) => kind === 'ORG_LIFE_MEETING')
   const on = meeting?.heldOn ?? `${lastYear}-12-10`
   const prepared = Object.fromEntries(
     ['STUDY', 'TALKS', 'OPINIONS', 'SELF_CHECK'].map((step, n) => [step, { doneOn: addDays(on, -20 + n * 5), note: '' }]),
   )
-  const of = { county: branch.county, organisationId: branch.id, year: lastYear, path: branch.path }
+  const key = { county: branch.county, organisationId: branch.id, year: lastYear, path: branch.path }
   await ctx.query(
     insert('reviews.review', {
-      ...of,
+      ...key,
       state: 'CLOSED',
       gatheringId: meeting?.gatheringId ?? null,
       preparation: prepared,
@@ -86,7 +86,7 @@ async function closedReview(
     const { memberId, name, probationary } = member
     const grade = gradeOf(member, n, members)
     return {
-      ...of,
+      ...key,
       memberId,
       name,
       probationary,
@@ -94,31 +94,31 @@ async function closedReview(
       assessmentSealed: seal(
         JSON.stringify({ text: assessments[n % assessments.length] ?? '', ownGrade: grade === null ? null : 'QUALIFIED' }),
       ),
-      opinionSealed: seal(grade === null ? onProbation : opinions[grade]),
-      phones: votes(grade, phoneVoters),
-      paper: votes(grade, members.length - phoneVoters),
-      masses: votes(grade, 12),
+      opinionSealed: seal(grade === null ? probationaryOpinion : opinions[grade]),
+      phones: buildVotes(grade, phoneVoters),
+      paper: buildVotes(grade, members.length - phoneVoters),
+      masses: buildVotes(grade, 12),
     }
   })
   await ctx.query(insert('reviews.person', people))
   await ctx.query(
     insert(
       'reviews.voter',
-      members.slice(0, phoneVoters).map(({ memberId }) => ({ ...of, memberId })),
+      members.slice(0, phoneVoters).map(({ memberId }) => ({ ...key, memberId })),
     ),
   )
 }
 
-async function reviewInPreparation(ctx: Context, { branch, members, today, year }: Village): Promise<void> {
+async function seedReviewInPreparation(ctx: Context, { branch, members, today, year }: Village): Promise<void> {
   const preparation = { STUDY: { doneOn: addDays(today, -6), note: '集中学习党章和支部工作条例，外出党员用手机学。' } }
-  const of = { county: branch.county, organisationId: branch.id, year, path: branch.path }
-  await ctx.query(insert('reviews.review', { ...of, state: 'PREPARING', preparation, people: members.length }))
-  const people = members.map(({ memberId, name, probationary }) => ({ ...of, memberId, name, probationary }))
+  const key = { county: branch.county, organisationId: branch.id, year, path: branch.path }
+  await ctx.query(insert('reviews.review', { ...key, state: 'PREPARING', preparation, people: members.length }))
+  const people = members.map(({ memberId, name, probationary }) => ({ ...key, memberId, name, probationary }))
   await ctx.query(insert('reviews.person', people))
 }
 
 /** Seeds talks among committee members, between them and most members, and between some members. */
-async function talks(ctx: Context, { branch, members, committee, today, year }: Village): Promise<void> {
+async function seedTalks(ctx: Context, { branch, members, committee, today, year }: Village): Promise<void> {
   const leaders = members.filter(({ memberId }) => committee.has(memberId))
   const others = members.filter(({ memberId }) => !committee.has(memberId))
   const pairs = [
@@ -132,7 +132,7 @@ async function talks(ctx: Context, { branch, members, committee, today, year }: 
       return n % 2 === 0 && other !== undefined ? [[one, other] as const] : []
     }),
   ]
-  const held = pairs.map(([a, b], n) => {
+  const rows = pairs.map(([a, b], n) => {
     const [one, other] = a.memberId < b.memberId ? [a, b] : [b, a]
     const day = addDays(today, -4 - n * 3)
     return {
@@ -147,14 +147,14 @@ async function talks(ctx: Context, { branch, members, committee, today, year }: 
       otherName: other.name,
     }
   })
-  await ctx.query(insert('reviews.talk', held))
+  await ctx.query(insert('reviews.talk', rows))
 }
 
 /** Returns a builder for the past steps of a case. Its argument makes the step ids unique per case. */
 const pastStep =
-  (of: string) =>
-  (step: string, side: string, on: string, byName: string, answers: Past['answers']): Past => ({
-    id: demoId('step', step, of),
+  (key: string) =>
+  (step: string, side: string, on: string, byName: string, answers: PastStep['answers']): PastStep => ({
+    id: demoId('step', step, key),
     step,
     side,
     on,
@@ -164,24 +164,24 @@ const pastStep =
     answers,
   })
 
-const named = ({ memberId, name }: RosterMember) => ({ memberId, name })
+const memberRef = ({ memberId, name }: RosterMember) => ({ memberId, name })
 
 /** Seeds last year's rectification items: two verified, one in progress and one awaiting verification. */
-async function rectifications(
+async function seedRectifications(
   ctx: Context,
   { branch, members, secretary, recorder, today, lastYear }: Village,
   services: Services,
 ): Promise<void> {
   const ownerOf = (n: number) => members[(n * 3 + 2) % members.length] ?? recorder
   const items = [
-    ...closed.map((item, n) => ({
+    ...closedRectifications.map((item, n) => ({
       ...item,
       note: null,
       owner: ownerOf(n),
       dueOn: addDays(today, -120 + n * 30),
       doneOn: addDays(today, -130 + n * 30),
     })),
-    ...underWay.map((item, n) => ({
+    ...openRectifications.map((item, n) => ({
       ...item,
       verified: null,
       owner: ownerOf(n + 2),
@@ -191,28 +191,38 @@ async function rectifications(
   ]
   for (const { problem, measure, owner, dueOn, doneOn, note, done, verified } of items) {
     const step = pastStep(problem)
-    const item = { year: lastYear, problem, measure, owner: named(owner), dueOn }
+    const item = { year: lastYear, problem, measure, owner: memberRef(owner), dueOn }
     const rows = [
       step('open', 'branch', addDays(doneOn, -30), recorder.name, item),
       ...(note === null ? [] : [step('follow', 'branch', addDays(today, -3), recorder.name, { note })]),
       ...(done === null ? [] : [step('finish', 'owner', doneOn, owner.name, { done })]),
       ...(verified === null ? [] : [step('verify', 'verifier', addDays(dueOn, 2), secretary.name, { verdict: verified })]),
     ]
-    await openWithPast(ctx, services, { id: demoId('rectification', problem), organisation: branch, procedure: 'rectification', rows })
+    await createCaseWithHistory(ctx, services, {
+      id: demoId('rectification', problem),
+      organisation: branch,
+      procedure: 'rectification',
+      rows,
+    })
   }
 }
 
 /** Seeds this year's pledges. The first is already fulfilled. */
-async function makePromises(ctx: Context, { branch, members, year, today }: Village, services: Services): Promise<void> {
-  for (const [n, member] of members.slice(0, promises.length).entries()) {
-    const text = promises[n]
+async function seedPledges(ctx: Context, { branch, members, year, today }: Village, services: Services): Promise<void> {
+  for (const [n, member] of members.slice(0, pledges.length).entries()) {
+    const text = pledges[n]
     const step = pastStep(text ?? '')
     const rows = [
-      step('open', 'member', `${year}-01-01`, member.name, { member: named(member), text, dueOn: `${year}-12-31` }),
+      step('open', 'member', `${year}-01-01`, member.name, { member: memberRef(member), text, dueOn: `${year}-12-31` }),
       ...(n === 0
         ? [step('close', 'member', addDays(today, -10), member.name, { closing: '采收时出工六天，两户的草果都按时收完。' })]
         : []),
     ]
-    await openWithPast(ctx, services, { id: demoId('promise', member.memberId, year), organisation: branch, procedure: 'promise', rows })
+    await createCaseWithHistory(ctx, services, {
+      id: demoId('promise', member.memberId, year),
+      organisation: branch,
+      procedure: 'promise',
+      rows,
+    })
   }
 }

@@ -13,9 +13,9 @@ export const opinions = {
   UNQUALIFIED: '',
 } as const
 
-export const onProbation = '预备期内表现积极，群众反映好。请继续严格要求自己，按期提出转正申请。'
+export const probationaryOpinion = '预备期内表现积极，群众反映好。请继续严格要求自己，按期提出转正申请。'
 
-export const closed = [
+export const closedRectifications = [
   {
     problem: '巡边排班表贴出晚，雨天临时换人没有通知到户',
     measure: '每月25日前贴出下月排班，换人由组织委员逐户电话通知',
@@ -30,7 +30,7 @@ export const closed = [
   },
 ] as const
 
-export const underWay = [
+export const openRectifications = [
   {
     problem: '上寨饮水管冬天常冻裂，群众反映半年没有回音',
     measure: '联系水务站换保温管，每半月在公示栏写一次进展',
@@ -47,7 +47,7 @@ export const underWay = [
   },
 ] as const
 
-export const promises = [
+export const pledges = [
   '帮助上寨两户邻居管好草果，采收时出工五天',
   '每月到界碑段义务巡护两次，带一名年轻人同去',
   '每季度给村民讲一次惠农政策，用傣语、哈尼语各讲一遍',

@@ -1,14 +1,14 @@
 /** Demo data: a few study packs with content, and the collective study of 金水河镇 since the start of last year. */
 import type { z } from 'zod'
 import type { Part, StudyItem } from '#contract/party-life/study'
-import { type HeldSegment, heldSegments } from '#modules/party-life/meetings'
+import { type ConfirmedSegment, listConfirmedSegments } from '#modules/party-life/meetings'
 import { demoId, findNode, type Kind as OrganisationKind, listNodes } from '#modules/directory/organisations'
 import { type Context, insert, type Services } from '#platform'
 import { addDays, addYears, dayOf } from '#rules'
-import { booklet } from './booklet.ts'
-import { bells } from './sound.ts'
+import { buildBookletPdf } from './booklet.ts'
+import { generateBellsWav } from './sound.ts'
 import { borderText, fraudText, lawText } from './texts.ts'
-import { recountAll } from '../learned.ts'
+import { recomputeAllCredits } from '../credits.ts'
 
 type Parts = z.output<typeof Part>[]
 type Items = z.output<typeof StudyItem>[]
@@ -17,12 +17,12 @@ const borderTown = demoId('committee', '532530102000')
 /** The town's administrator, who owns the files. */
 const publisher = demoId('account', '19900000031')
 const packId = (name: string) => demoId('pack', name)
-const branches: readonly OrganisationKind[] = ['BRANCH']
+const branchKinds: readonly OrganisationKind[] = ['BRANCH']
 
 export async function seed(ctx: Context, services: Services): Promise<void> {
   await addPacks(ctx, services)
   await addCollective(ctx)
-  await recountAll(ctx)
+  await recomputeAllCredits(ctx)
 }
 
 const article = (name: string, title: string, text: string): Parts[number] => ({
@@ -37,7 +37,13 @@ const article = (name: string, title: string, text: string): Parts[number] => ({
 })
 
 async function addPacks(ctx: Context, { files }: Services): Promise<void> {
-  const filed = async (name: string, kind: Parts[number]['kind'], title: string, file: string, content: Buffer): Promise<Parts[number]> => {
+  const filePart = async (
+    name: string,
+    kind: Parts[number]['kind'],
+    title: string,
+    file: string,
+    content: Buffer,
+  ): Promise<Parts[number]> => {
     const {
       id: fileId,
       mediaType,
@@ -56,8 +62,8 @@ async function addPacks(ctx: Context, { files }: Services): Promise<void> {
       before: 12,
       parts: [
         article('border', '守边护林，每天走一遍', borderText),
-        await filed('bells', 'AUDIO', '休息时听：五声钟（演示音频）', '五声钟.wav', bells()),
-        await filed('booklet', 'BOOKLET', '带在身上的一页纸', '守边护林.pdf', await booklet('守边护林，每天走一遍', borderText)),
+        await filePart('bells', 'AUDIO', '休息时听：五声钟（演示音频）', '五声钟.wav', generateBellsWav()),
+        await filePart('booklet', 'BOOKLET', '带在身上的一页纸', '守边护林.pdf', await buildBookletPdf('守边护林，每天走一遍', borderText)),
       ],
     },
     {
@@ -91,7 +97,7 @@ async function addPacks(ctx: Context, { files }: Services): Promise<void> {
 }
 
 /** Study topics for each kind of gathering, used in rotation. */
-const studied: Partial<Record<HeldSegment['kind'], readonly { title: string; pack?: string; minutes: number }[]>> = {
+const topicsByKind: Partial<Record<ConfirmedSegment['kind'], readonly { title: string; pack?: string; minutes: number }[]>> = {
   THEME_DAY: [
     { title: '守边护林，每天走一遍', pack: 'border', minutes: 60 },
     { title: '集体朗读并讨论：身边的边境管理规定', minutes: 90 },
@@ -104,27 +110,27 @@ const studied: Partial<Record<HeldSegment['kind'], readonly { title: string; pac
 async function addCollective(ctx: Context): Promise<void> {
   const town = await findNode(ctx, borderTown)
   if (town === undefined) return
-  const nodes = await listNodes(ctx, town.path, branches)
+  const nodes = await listNodes(ctx, town.path, branchKinds)
   const today = dayOf(ctx.now)
   const from = `${addYears(today, -1).slice(0, 4)}-01-01`
-  const held = await heldSegments(
+  const confirmedSegments = await listConfirmedSegments(
     ctx,
     town.county,
     nodes.map(({ id }) => id),
     from,
     today,
   )
-  const plans = [...Map.groupBy(held, ({ gatheringId }) => gatheringId)].flatMap(([gatheringId, segments], place) => {
-    const items = segments.flatMap((segment) => itemOf(segment, place) ?? [])
+  const plans = [...Map.groupBy(confirmedSegments, ({ gatheringId }) => gatheringId)].flatMap(([gatheringId, segments], index) => {
+    const items = segments.flatMap((segment) => itemOf(segment, index) ?? [])
     const organisationId = segments[0]?.organisationId
     return items.length === 0 || organisationId === undefined ? [] : [{ county: town.county, gatheringId, organisationId, items }]
   })
   await ctx.query(insert('study.collective', plans))
 }
 
-function itemOf(segment: HeldSegment, place: number): Items[number] | undefined {
-  const choices = studied[segment.kind] ?? []
-  const choice = choices[place % Math.max(1, choices.length)]
+function itemOf(segment: ConfirmedSegment, index: number): Items[number] | undefined {
+  const choices = topicsByKind[segment.kind] ?? []
+  const choice = choices[index % Math.max(1, choices.length)]
   if (choice === undefined) return undefined
   const { title, pack, minutes } = choice
   return { id: demoId('item', segment.id), packId: pack === undefined ? null : packId(pack), title, minutes, form: 'COLLECTIVE' }

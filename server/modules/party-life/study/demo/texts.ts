@@ -1,8 +1,8 @@
 /** Texts of the demo packs. They are invented, are labelled as such, and quote no official document. */
 
-const marked = '（这是演示内容，由本项目编写，不是正式学习材料。）'
+const demoDisclaimer = '（这是演示内容，由本项目编写，不是正式学习材料。）'
 
-export const borderText = `${marked}
+export const borderText = `${demoDisclaimer}
 
 ## 为什么每天都要走一遍
 界碑在那里，人也要在那里。一条小溪，旱季踩着石头就能过，雨季一夜涨到腰。路会变，桩会歪，草会长，只有常走的人看得出来。
@@ -20,7 +20,7 @@ export const borderText = `${marked}
 ## 回来以后
 当天说，不过夜。急事打电话，不急的写三句话：在哪里，看到什么，怎么办的。`
 
-export const lawText = `${marked}
+export const lawText = `${demoDisclaimer}
 
 ## 开好一次会，先把人数算清
 应到会有表决权的人，是正式党员减去被暂停权利的人。预备党员来听、来说，不计入表决。
@@ -33,7 +33,7 @@ export const lawText = `${marked}
 ## 记录给谁看
 给没来的人看，给一年以后的自己看。所以写人话：谁说了什么，定了什么，谁去办，什么时候办完。`
 
-export const fraudText = `${marked}
+export const fraudText = `${demoDisclaimer}
 
 ## 三句话记住
 不认识的人先要钱，多半是骗。

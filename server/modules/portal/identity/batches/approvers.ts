@@ -1,8 +1,8 @@
 /** Who approves a post batch, and their task. */
 import { agenciesAbove, findPlaces } from '#modules/directory/agencies'
 import { holds } from '#contract/roles'
-import { type Other, superiorsOf, ancestorsOf, listAlternateApprovers } from '#modules/directory/organisations'
-import { type Context, DomainError, type Node, sql, type Task, type TasksOf } from '#platform'
+import { type AlternateApprover, superiorsOf, ancestorsOf, listAlternateApprovers } from '#modules/directory/organisations'
+import { type Context, DomainError, type Node, sql, type Task, type TaskSource } from '#platform'
 import { dayOf } from '#rules'
 
 export const batchHref = (batchId: string): string => `/console/post-batches?batch=${batchId}`
@@ -18,13 +18,13 @@ export async function getBatchNode(ctx: Context, { nodeId }: { nodeId: string })
 }
 
 /** The holders of `agree:post` other than the proposer at the nearest level that has any. Those further up may approve too, but are not asked. */
-export async function listApprovers(ctx: Context, node: Node, proposerId: string): Promise<Other[]> {
+export async function listApprovers(ctx: Context, node: Node, proposerId: string): Promise<AlternateApprover[]> {
   const agencies = await agenciesAbove(ctx, node.path)
   const organisations = ancestorsOf(node.path, await superiorsOf(ctx, [node.path])).toReversed()
   return listAlternateApprovers(ctx, { ...node, above: [...(agencies ?? []), ...organisations] }, 'agree:post', { accounts: [proposerId] })
 }
 
-export const approvalTasks: TasksOf = async (ctx) => {
+export const approvalTasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'agree:post')) return []
   const batches = await ctx.query(sql<{ id: string; nodeId: string; proposerId: string; proposerName: string; createdAt: string }>`

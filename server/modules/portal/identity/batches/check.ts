@@ -5,7 +5,7 @@ import type { Words } from '#contract/vocabulary'
 import { listMemberLinks, type MemberLink } from '#modules/directory/members'
 import { isTopAdministrator } from '#modules/directory/organisations'
 import { type Context, type Node, type Post, type Services, sql } from '#platform'
-import { findPlaceError, findSeparationError } from '../posts.ts'
+import { findRoleNodeError, findSeparationError } from '../posts.ts'
 
 export interface PostProposal {
   node: Node
@@ -96,13 +96,13 @@ async function loadHolders(ctx: Context, { secrets }: Services, hashes: readonly
 
 /**
  * Checks proposals in order: an accepted row counts for the rows after it. Writes nothing.
- * @param refuse a further rule of the caller, who is either the proposer or the approver
+ * @param findProblem a further rule of the caller, who is either the proposer or the approver
  */
 export async function checkProposals(
   ctx: Context,
   services: Services,
   proposals: readonly PostProposal[],
-  refuse: (proposal: PostProposal, holder: Holder) => Words | undefined,
+  findProblem: (proposal: PostProposal, holder: Holder) => Words | undefined,
   earlier: readonly EarlierProposal[] = [],
 ): Promise<CheckedProposal[]> {
   if (proposals.length === 0) return []
@@ -128,7 +128,7 @@ export async function checkProposals(
 
     if (services.zone !== 'intranet' && innerRoles.includes(role)) return result('failed', messages.intranet)
     if (node.ended) return result('failed', messages.ended)
-    const placeError = findPlaceError(node, role)
+    const placeError = findRoleNodeError(node, role)
     if (placeError !== undefined) return result('failed', placeError)
     if (memberId !== null && member === undefined) return result('failed', messages.noMember)
     const before = earlierByPhone.get(phone) ?? []
@@ -139,7 +139,7 @@ export async function checkProposals(
     const isSame = (post: { role: Role; nodeId: string }) => post.role === role && post.nodeId === node.id
     if (holder.posts.some(isSame) || pending.some(isSame)) return result('unchanged')
     if (before.some((other) => isSame(other) && other.name === name)) return result('unchanged', messages.excluded)
-    const problem = refuse(proposal, holder) ?? findSeparationError([...holder.posts, ...pending], role)
+    const problem = findProblem(proposal, holder) ?? findSeparationError([...holder.posts, ...pending], role)
     if (problem !== undefined) return result('failed', problem)
 
     holder.posts.push({ role, nodeId: node.id })

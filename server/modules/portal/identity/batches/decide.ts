@@ -3,12 +3,12 @@ import type { BodyOf } from '#contract/operation'
 import type { decidePostBatch } from '#contract/portal/postBatches'
 import { addJob, domainError, type Context, type Services, sql, retractNotifications, notifyAll, validationError } from '#platform'
 import { approvalNoticeKey, batchHref, getBatchNode, isInScope } from './approvers.ts'
-import { grantPortion, type StoredProposal } from './grant.ts'
+import { grantProposals, type StoredProposal } from './grant.ts'
 import { isProposer } from './read.ts'
 import { smsJobName } from './sms.ts'
 
 /** Proposals granted per round of queries; it bounds memory and the size of a statement. */
-const portionSize = 1000
+const chunkSize = 1000
 
 async function approve(ctx: Context, services: Services, batchId: string, excludedIds: readonly string[]): Promise<number> {
   const excluded = await ctx.query(sql`
@@ -25,10 +25,10 @@ async function approve(ctx: Context, services: Services, batchId: string, exclud
   for (let position = 0; ;) {
     const rows = await ctx.query(sql<StoredProposal & { position: number }>`
       select id, position, node_id, role, name, phone_sealed, member_id from identity.post_proposal
-      where batch_id = ${batchId} and position > ${position} and state = 'PENDING' order by position limit ${portionSize}`)
+      where batch_id = ${batchId} and position > ${position} and state = 'PENDING' order by position limit ${chunkSize}`)
     const last = rows.at(-1)
     if (last === undefined) break
-    granted += await grantPortion(ctx, services, rows)
+    granted += await grantProposals(ctx, services, rows)
     position = last.position
   }
   await addJob(ctx, smsJobName, {}, { key: smsJobName })

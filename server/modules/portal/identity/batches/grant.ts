@@ -1,13 +1,13 @@
 /** Turns approved proposals into accounts and posts, set-based. `ctx` acts as the approver. */
 import { randomUUID } from 'node:crypto'
 import type { Role } from '#contract/roles'
-import { welcomeGuests } from '#modules/party-life/floating'
+import { grantGuestPosts } from '#modules/party-life/floating'
 import { type Context, insert, advisoryLock, type Node, notify, relation, type Services, sql, retractNotifications } from '#platform'
 import { dayOf } from '#rules'
 import { roleNameAt } from '../posts.ts'
-import { succeedKey } from '../successors.ts'
+import { vacancyNoticeKey } from '../successors.ts'
 import { type CheckedProposal, checkProposals, type Holder, type PostProposal } from './check.ts'
-import { namesCaller } from './read.ts'
+import { refersToCaller } from './read.ts'
 
 export interface StoredProposal {
   id: string
@@ -20,7 +20,7 @@ export interface StoredProposal {
 
 type Row = StoredProposal & PostProposal & CheckedProposal
 
-const ownRow = {
+const selfApprovalMessage = {
   zh: '审批人不能审批本人（或同名人员）的岗位。请重新导入该行并由其他管理员审批，或由安全管理员单独授予。',
   en: 'An approver cannot approve a post for themselves or a namesake. Import the row again for another approver, or have it granted singly.',
 }
@@ -52,14 +52,14 @@ async function saveAccounts(ctx: Context, services: Services, granted: readonly 
     .filter(({ holder }) => !holder.posts.some(({ role }) => role === 'MEMBER'))
     .map(({ holder, member }) => ({ id: randomUUID(), accountId: holder.id, role: 'MEMBER', nodeId: member.organisationId, ...later }))
   await ctx.query(insert('platform.post', memberships))
-  await welcomeGuests(
+  await grantGuestPosts(
     ctx,
     services,
     links.map(({ subjectId }) => subjectId),
   )
 }
 
-function noticeOf(ctx: Context, { id, holder, role, node }: Row) {
+function grantNotification(ctx: Context, { id, holder, role, node }: Row) {
   const { zh, en } = roleNameAt(role, node)
   return {
     accountId: holder.id,
@@ -73,19 +73,19 @@ function noticeOf(ctx: Context, { id, holder, role, node }: Row) {
 }
 
 /** Checks the proposals against today's data, grants those that pass and stores each result. @returns how many were granted */
-export async function grantPortion(ctx: Context, services: Services, stored: readonly StoredProposal[]): Promise<number> {
+export async function grantProposals(ctx: Context, services: Services, stored: readonly StoredProposal[]): Promise<number> {
   // Two batches approved at once could otherwise give one person two posts that exclude each other.
   await advisoryLock(ctx, 'identity.grantPortion')
   const nodes = await services.hierarchy.findAll(ctx, new Set(stored.map(({ nodeId }) => nodeId)))
   // Undoing an import of organisations or agencies may have removed the node.
   const removed: Node = { ...ctx.post.node, ended: true }
   const proposals = stored.map((row) => ({ ...row, node: nodes.get(row.nodeId) ?? removed, phone: services.secrets.open(row.phoneSealed) }))
-  function refuse({ node, name, memberId }: PostProposal, holder: Holder) {
+  function findProblem({ node, name, memberId }: PostProposal, holder: Holder) {
     if (!ctx.scope.contains(node.path)) return outsideScope
     const person = { isCallersAccount: holder.id === ctx.account.id, name, memberId: memberId ?? holder.subjectId }
-    return namesCaller(ctx, person) ? ownRow : undefined
+    return refersToCaller(ctx, person) ? selfApprovalMessage : undefined
   }
-  const checked = await checkProposals(ctx, services, proposals, refuse)
+  const checked = await checkProposals(ctx, services, proposals, findProblem)
   const rows = proposals.flatMap((proposal, index): Row[] => (checked[index] === undefined ? [] : [{ ...proposal, ...checked[index] }]))
   const granted = rows.filter(({ outcome }) => outcome === 'added')
 
@@ -114,11 +114,11 @@ export async function grantPortion(ctx: Context, services: Services, stored: rea
   for (const { node, holder } of granted) ctx.audit({ operation: 'identity.grantPost', county: node.county, subjectId: holder.id, rows: 1 })
   await notify(
     ctx,
-    granted.map((row) => noticeOf(ctx, row)),
+    granted.map((row) => grantNotification(ctx, row)),
   )
   await retractNotifications(
     ctx,
-    granted.filter(({ role }) => role === 'BRANCH_SECRETARY').map(({ nodeId }) => succeedKey(nodeId)),
+    granted.filter(({ role }) => role === 'BRANCH_SECRETARY').map(({ nodeId }) => vacancyNoticeKey(nodeId)),
   )
   return granted.length
 }

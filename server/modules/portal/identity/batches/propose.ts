@@ -13,7 +13,7 @@ import {
   type ProposalResult,
 } from './check.ts'
 
-const toOneself = {
+const selfProposalMessage = {
   zh: '不能为本人提交岗位，请由其他管理员办理。',
   en: 'You cannot propose a post for yourself. Ask another administrator.',
 }
@@ -28,9 +28,9 @@ async function check(ctx: Context, services: Services, proposals: readonly PostP
     where p.phone_hash = any(${proposals.flatMap(({ phone }) => secrets.lookups('phone', phone))}::bytea[])
       and p.state in ('PENDING', 'EXCLUDED') and (b.state <> 'DRAFT' or b.id = ${batchId})`)
   const earlier = rows.map(({ phoneSealed, ...row }) => ({ ...row, phone: secrets.open(phoneSealed) }))
-  const refuse = (proposal: PostProposal, holder: Holder) =>
-    findProposerProblem(ctx.post, proposal) ?? (holder.id === ctx.account.id ? toOneself : undefined)
-  return checkProposals(ctx, services, proposals, refuse, earlier)
+  const findProblem = (proposal: PostProposal, holder: Holder) =>
+    findProposerProblem(ctx.post, proposal) ?? (holder.id === ctx.account.id ? selfProposalMessage : undefined)
+  return checkProposals(ctx, services, proposals, findProblem, earlier)
 }
 
 const toResult = ({ outcome, message }: CheckedProposal): ProposalResult => ({ outcome, message })

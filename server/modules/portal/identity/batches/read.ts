@@ -3,7 +3,7 @@ import type { z } from 'zod'
 import type { QueryOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/portal/postBatches'
 import { holds } from '#contract/roles'
-import { afterCursor, type Context, isOneOf, keyOfMoment, pageBy, pageOf, type Services, sql, invalidCursor } from '#platform'
+import { afterCursor, type Context, isContributorSql, timestampKey, pageBy, pageOf, type Services, sql, invalidCursor } from '#platform'
 import { maskPhone } from '#rules'
 import { roleNameAt } from '../posts.ts'
 import { getBatchNode, isInScope, listApprovers } from './approvers.ts'
@@ -18,10 +18,13 @@ const nodeName = (table: 'b' | 'p') => sql<string>`coalesce(
 
 /** SQL: the caller proposed the batch `b`, from this account or another of theirs. */
 export const isProposer = (ctx: Context) =>
-  sql<boolean>`exists (select from platform.account a where a.id = ${ctx.account.id} and ${isOneOf({ accounts: sql`array[b.proposer_id]` })})`
+  sql<boolean>`exists (select from platform.account a where a.id = ${ctx.account.id} and ${isContributorSql({ accounts: sql`array[b.proposer_id]` })})`
 
-/** Checks whether a row refers to the caller. As in `isOneOf`, the same name counts unless the two have different member records. */
-export function namesCaller({ account }: Context, person: { isCallersAccount: boolean; name: string; memberId: string | null }): boolean {
+/** Checks whether a row refers to the caller. As in `isContributorSql`, the same name counts unless the two have different member records. */
+export function refersToCaller(
+  { account }: Context,
+  person: { isCallersAccount: boolean; name: string; memberId: string | null },
+): boolean {
   if (person.isCallersAccount) return true
   return person.memberId !== null && account.subjectId !== null ? person.memberId === account.subjectId : person.name === account.name
 }
@@ -38,7 +41,7 @@ export const getBatch = (ctx: Context, id: string): Promise<Batch> =>
 
 export async function listBatches(ctx: Context, { q, state, cursor, limit }: QueryOf<typeof contract.listPostBatches>) {
   const rows = await ctx.query(sql<Batch & { key: string }>`
-    select ${batchColumns(ctx)}, ${keyOfMoment(sql`b.created_at`)} as key from identity.post_batch b
+    select ${batchColumns(ctx)}, ${timestampKey(sql`b.created_at`)} as key from identity.post_batch b
     where ${isInScope(ctx)} and ${afterCursor(cursor, { at: sql`b.created_at`, id: sql`b.id` })}
       and ${state === undefined ? sql`true` : sql`b.state = ${state}`}
       and ${q === undefined ? sql`true` : sql`strpos(concat_ws(' ', b.title, b.proposer_name, ${nodeName('b')}), ${q}) > 0`}
@@ -80,7 +83,7 @@ export async function listProposals(
         phoneMasked: maskPhone(phone),
         organisationName: node?.name ?? '',
         roleName: roleNameAt(row.role, node ?? batchNode),
-        isOwn: namesCaller(ctx, { isCallersAccount: phone === ownPhone, name: row.name, memberId }),
+        isOwn: refersToCaller(ctx, { isCallersAccount: phone === ownPhone, name: row.name, memberId }),
       }
     }),
   }

@@ -7,7 +7,7 @@ import { demoId } from '#modules/directory/organisations'
  * Each block is a scenario title, then its users in order of appearance: `phone | name | post label | description | role and node | front
  * end`. The last two are optional. The node is given as `demoId` arguments or as an agency. Users with a role default to the console.
  */
-const tales = `
+const scenarios = `
 边境村里开一次党员大会
 19900000001 | 李阿普 | 隔界村党支部 · 书记 | 本季度的支部党员大会还没开：安排、通知、主持，最后确认记录。还有一篇资讯等着审。
 19900000004 | 盘文亮 | 隔界村党支部 · 党员、护边员 | 在巡边路上收到通知，线上参会或请假，回到有信号的地方自动补传。
@@ -87,7 +87,7 @@ const tales = `
 19900000043 | 吴凯 | 省级平台 · 审计管理员 | 查谁看过什么、为了什么，记录改不了。 | AUDITOR committee 530000000000
 `
 
-export interface Told {
+export interface DemoUser {
   tale: string
   phone: string
   name: string
@@ -97,20 +97,20 @@ export interface Told {
   office: { role: Role; nodeId: string } | undefined
 }
 
-function officeOf(words: string): Told['office'] {
-  const [role, ...place] = words.split(' ')
-  const [first, area = '', matter] = place
-  return { role: role as Role, nodeId: first === 'agency' ? agencyId(area, matter) : demoId(...place) }
+function parsePost(text: string): DemoUser['office'] {
+  const [role, ...nodeParts] = text.split(' ')
+  const [first, area = '', matter] = nodeParts
+  return { role: role as Role, nodeId: first === 'agency' ? agencyId(area, matter) : demoId(...nodeParts) }
 }
 
-export const told: readonly Told[] = tales
+export const demoUsers: readonly DemoUser[] = scenarios
   .trim()
   .split('\n\n')
   .flatMap((part) => {
     const [tale = '', ...people] = part.split('\n')
     return people.map((line) => {
       const [phone = '', name = '', post = '', story = '', office, face = office === undefined ? 'mobile' : 'console'] = line.split(' | ')
-      return { tale, phone, name, post, story, face, office: office === undefined ? undefined : officeOf(office) }
+      return { tale, phone, name, post, story, face, office: office === undefined ? undefined : parsePost(office) }
     })
   })
 
@@ -118,7 +118,7 @@ export const told: readonly Told[] = tales
  * Users listed after the highway bureau's administrator: one office's secretary, and members to invite as experts. Their names are
  * generated with the other demo members.
  */
-export const ofHighways: readonly (Pick<Told, 'story' | 'face'> & { office: string; role: Role })[] = (
+export const highwayDemoUsers: readonly (Pick<DemoUser, 'story' | 'face'> & { office: string; role: Role })[] = (
   [
     ['530600000000', 'BRANCH_SECRETARY', 'mobile', '对方案提意见，用手机连线，逐项看结果；有异议就申诉，由省委组织部复核。'],
     ['530100000000', 'MEMBER', 'console', '受邀当专家：看记录，连线，独立评分，再合议。'],
@@ -129,8 +129,8 @@ export const ofHighways: readonly (Pick<Told, 'story' | 'face'> & { office: stri
 ).map(([area, role, face, story]) => ({ office: demoId('highways', area), role, face, story }))
 
 /** A branch outside 金水河镇. Only the members that the scenarios need get an account. */
-const homeOfTheFloating = demoId('branch', '530602104206', '1')
-export const storyTellers: readonly { branch: string; phone: string }[] = [
-  { branch: homeOfTheFloating, phone: '19900000021' },
-  { branch: homeOfTheFloating, phone: '19900000027' },
+const floatingHomeBranch = demoId('branch', '530602104206', '1')
+export const scenarioMembers: readonly { branch: string; phone: string }[] = [
+  { branch: floatingHomeBranch, phone: '19900000021' },
+  { branch: floatingHomeBranch, phone: '19900000027' },
 ]

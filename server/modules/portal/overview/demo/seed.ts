@@ -1,14 +1,14 @@
 /** Demo data has no events, so this fills the rollups from the records and adds the latest gatherings to the feed. */
-import { lastConfirmed } from '#modules/party-life/meetings'
+import { listRecentlyConfirmed } from '#modules/party-life/meetings'
 import type { Context } from '#platform'
 import { recordHappenings } from '../activityFeed.ts'
-import { fill } from '../rollups.ts'
+import { rebuildRollups } from '../rollups.ts'
 
-const told = 100
+const feedSize = 100
 
 export async function seed(ctx: Context): Promise<void> {
-  await fill(ctx)
-  const confirmed = await lastConfirmed(ctx, told)
+  await rebuildRollups(ctx)
+  const confirmed = await listRecentlyConfirmed(ctx, feedSize)
   await recordHappenings(
     ctx,
     confirmed.map(({ id, county, organisationId, path, confirmedAt, expected, present }) => ({

@@ -1,10 +1,10 @@
 /** The experts' desk (专家席), and the page that lists the user's own assessment assignments. */
 import { getDesk, listMyAssessing } from '#contract/appraisal/panels'
-import { Desk, deskMilliseconds } from '../../../../shared/appraisal/assessments/panels/Desk.tsx'
-import { Diary } from '../../../../shared/appraisal/assessments/panels/Diary.tsx'
+import { MonitoringDesk, deskPollMilliseconds } from '../../../../shared/appraisal/assessments/panels/MonitoringDesk.tsx'
+import { MyAssessmentSchedule } from '../../../../shared/appraisal/assessments/panels/MyAssessmentSchedule.tsx'
 import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
 import { useOperation } from '../../../../shared/query.ts'
-import { type Chosen, WithAssessment } from '../Chosen.tsx'
+import { type SelectedAssessment, WithAssessment } from '../WithAssessment.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 
 export function DeskPage() {
@@ -14,12 +14,14 @@ export function DeskPage() {
       {t('panels.desk.onScreen')}
     </a>
   )
-  return <WithAssessment tools={toScreen}>{({ params }) => <Now params={params} />}</WithAssessment>
+  return <WithAssessment tools={toScreen}>{({ params }) => <LiveDesk params={params} />}</WithAssessment>
 }
 
-function Now({ params }: Pick<Chosen, 'params'>) {
-  const request = useOperation(getDesk, { params }, { refetchInterval: deskMilliseconds })
-  return <QueryBoundary asked={request}>{(desk) => <Desk params={params} desk={desk} />}</QueryBoundary>
+function LiveDesk({ params }: Pick<SelectedAssessment, 'params'>) {
+  const request = useOperation(getDesk, { params }, { refetchInterval: deskPollMilliseconds })
+  return <QueryBoundary asked={request}>{(desk) => <MonitoringDesk params={params} desk={desk} />}</QueryBoundary>
 }
 
-export const DiaryPage = () => <QueryBoundary asked={useOperation(listMyAssessing, {})}>{(mine) => <Diary {...mine} />}</QueryBoundary>
+export const DiaryPage = () => (
+  <QueryBoundary asked={useOperation(listMyAssessing, {})}>{(assignments) => <MyAssessmentSchedule {...assignments} />}</QueryBoundary>
+)

@@ -3,25 +3,25 @@ import { Button } from 'antd'
 import { useState } from 'react'
 import type { BodyOf } from '#contract/operation'
 import { conflictGrounds, expertFields, inviteExperts, listExpertEntries, putConflict, putExpert } from '#contract/appraisal/panels'
-import { AwayTimes } from '../../../../shared/appraisal/assessments/panels/parts.tsx'
+import { UnavailableTimes } from '../../../../shared/appraisal/assessments/panels/parts.tsx'
 import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
-import { Ask } from '../../../ui/field/Ask.tsx'
-import { Choice } from '../../../ui/field/Choice.tsx'
+import { ConfirmPanel } from '../../../ui/field/ConfirmPanel.tsx'
+import { NativeSelect } from '../../../ui/field/NativeSelect.tsx'
 import { Field, FormError } from '../../../ui/field/Field.tsx'
 import { PersonField } from '../../../ui/field/PersonField.tsx'
-import { SomeOf } from '../../../ui/field/SomeOf.tsx'
-import type { Held, Props } from './held.tsx'
+import { CheckboxChips } from '../../../ui/field/CheckboxChips.tsx'
+import type { PanelsData, PanelsProps } from './WithPanels.tsx'
 
-type Known = (typeof expertFields)[number]
+type ExpertField = (typeof expertFields)[number]
 
-export function useFieldOptions() {
+export function useExpertFieldOptions() {
   const t = useT()
   return expertFields.map((value) => ({ value, name: t(expertFields.words[value]) }))
 }
 
 /** Invites experts. Experts from the register keep their registered fields. Other members get the fields selected here. */
-export function Inviting({ params, held, onDone }: Props & { onDone: () => void }) {
+export function InviteExpertsForm({ params, held, onDone }: PanelsProps & { onDone: () => void }) {
   const t = useT()
   const { run, busy, problem } = useAction(inviteExperts)
   const listed = useOperation(listExpertEntries, { params }).data?.items ?? []
@@ -30,8 +30,8 @@ export function Inviting({ params, held, onDone }: Props & { onDone: () => void 
   )
   const [chosen, setChosen] = useState<string[]>([])
   const [members, setMembers] = useState<{ id: string; name: string }[]>([])
-  const [fields, setFields] = useState<Known[]>(['PARTY'])
-  const options = useFieldOptions()
+  const [fields, setFields] = useState<ExpertField[]>(['PARTY'])
+  const options = useExpertFieldOptions()
   const experts = [
     ...entries.filter(({ memberId }) => chosen.includes(memberId)).map((entry) => ({ memberId: entry.memberId, fields: entry.fields })),
     ...members.filter(({ id }) => !chosen.includes(id)).map(({ id }) => ({ memberId: id, fields })),
@@ -39,7 +39,7 @@ export function Inviting({ params, held, onDone }: Props & { onDone: () => void 
   return (
     <div className="stack">
       {entries.length > 0 && (
-        <SomeOf
+        <CheckboxChips
           label={t('panels.pool.fromRegister')}
           chosen={chosen}
           options={entries.map(({ memberId, name, about }) => ({ value: memberId, name: `${name} · ${about}` }))}
@@ -67,7 +67,7 @@ export function Inviting({ params, held, onDone }: Props & { onDone: () => void 
               </Button>
             ))}
           </div>
-          <SomeOf label={t('panels.pool.fields')} chosen={fields} options={options} onChange={setFields} />
+          <CheckboxChips label={t('panels.pool.fields')} chosen={fields} options={options} onChange={setFields} />
         </>
       )}
       <p className="quiet">{t('panels.pool.means')}</p>
@@ -84,38 +84,46 @@ export function Inviting({ params, held, onDone }: Props & { onDone: () => void 
   )
 }
 
-export function ExpertRecord({ params, held, expert }: Props & { expert: Held['experts'][number] }) {
+export function ExpertDetail({ params, held, expert }: PanelsProps & { expert: PanelsData['experts'][number] }) {
   const t = useT()
   const { accountId, name, about, state, fields, away, conflicts } = expert
-  const [noting, declaring] = [useAction(putExpert), useAction(putConflict)]
-  const [said, setSaid] = useState<{ zh: string; en: string }[]>([])
+  const [updateAction, conflictAction] = [useAction(putExpert), useAction(putConflict)]
+  const [messages, setMessages] = useState<{ zh: string; en: string }[]>([])
   const [unitId, setUnitId] = useState<string>()
   const [ground, setGround] = useState<(typeof conflictGrounds)[number]>('KIN')
   const [leaving, setLeaving] = useState(false)
-  function followed({ sentences }: { sentences: typeof said }) {
-    setSaid(sentences)
+  function onSaved({ sentences }: { sentences: typeof messages }) {
+    setMessages(sentences)
     setUnitId(undefined)
     setLeaving(false)
   }
-  const note = (body: BodyOf<typeof putExpert>) => void noting.run({ params: { ...params, accountId }, body }).then(followed, () => {})
+  const updateExpert = (body: BodyOf<typeof putExpert>) =>
+    void updateAction.run({ params: { ...params, accountId }, body }).then(onSaved, () => {})
   const nameOf = (id: string) => held.units.find((unit) => unit.unitId === id)?.name ?? ''
   const seated = held.units
     .filter(({ seats }) => seats.some((seat) => seat.accountId === accountId && !seat.recused))
     .map((unit) => unit.unitId)
   // Also offer units where the expert has a seat despite a known conflict, so that the expert can be recused.
-  const open = held.units.map((unit) => unit.unitId).filter((id) => seated.includes(id) || !conflicts.some((each) => each.unitId === id))
+  const selectableUnitIds = held.units
+    .map((unit) => unit.unitId)
+    .filter((id) => seated.includes(id) || !conflicts.some((each) => each.unitId === id))
   return (
     <div className="stack">
       <p className="quiet">{about}</p>
       {seated.length > 0 && <p>{t('panels.pool.assesses', { units: seated.map(nameOf).join(t('panels.and')) })}</p>}
       <div role="status">
-        {said.map((sentence) => (
+        {messages.map((sentence) => (
           <p key={sentence.zh} className="inset">
             {t(sentence)}
           </p>
         ))}
       </div>
-      <SomeOf label={t('panels.pool.fields')} chosen={fields} options={useFieldOptions()} onChange={(next) => note({ fields: next })} />
+      <CheckboxChips
+        label={t('panels.pool.fields')}
+        chosen={fields}
+        options={useExpertFieldOptions()}
+        onChange={(next) => updateExpert({ fields: next })}
+      />
       <h3>{t('panels.conflicts.title')}</h3>
       {conflicts.map((each) => (
         <p key={each.unitId}>
@@ -129,16 +137,16 @@ export function ExpertRecord({ params, held, expert }: Props & { expert: Held['e
         </p>
       ))}
       <div className="buttons">
-        <Choice
+        <NativeSelect
           aria-label={t('panels.conflicts.add')}
           none={t('panels.conflicts.add')}
           value={unitId ?? ''}
-          options={open}
+          options={selectableUnitIds}
           nameOf={nameOf}
           onChoose={setUnitId}
         />
         {unitId && (
-          <Choice
+          <NativeSelect
             aria-label={t('panels.conflicts.ground')}
             value={ground}
             options={conflictGrounds}
@@ -147,34 +155,39 @@ export function ExpertRecord({ params, held, expert }: Props & { expert: Held['e
         )}
       </div>
       {unitId && (
-        <Ask
+        <ConfirmPanel
           label={t('panels.conflicts.act')}
           act={t('panels.conflicts.act')}
           keep={t('panels.back')}
-          busy={declaring.busy}
-          onAct={() => void declaring.run({ params: { ...params, accountId, unitId }, body: { ground } }).then(followed, () => {})}
+          busy={conflictAction.busy}
+          onAct={() => void conflictAction.run({ params: { ...params, accountId, unitId }, body: { ground } }).then(onSaved, () => {})}
           onKeep={() => setUnitId(undefined)}
         >
           <p>{t(seated.includes(unitId) ? 'panels.conflicts.seated' : 'panels.conflicts.means', { name, unit: nameOf(unitId) })}</p>
-        </Ask>
+        </ConfirmPanel>
       )}
       <h3>{t('panels.away.title')}</h3>
-      <AwayTimes away={away} days={held.frame?.days ?? []} busy={noting.busy} onAway={(next) => note({ away: next })} />
-      <FormError problem={noting.problem ?? declaring.problem} />
+      <UnavailableTimes
+        away={away}
+        days={held.frame?.days ?? []}
+        busy={updateAction.busy}
+        onAway={(next) => updateExpert({ away: next })}
+      />
+      <FormError problem={updateAction.problem ?? conflictAction.problem} />
       {leaving ? (
-        <Ask
+        <ConfirmPanel
           label={t('panels.pool.leaves')}
           act={t('panels.pool.leaves')}
           keep={t('panels.back')}
-          busy={noting.busy}
-          onAct={() => note({ takesPart: false })}
+          busy={updateAction.busy}
+          onAct={() => updateExpert({ takesPart: false })}
           onKeep={() => setLeaving(false)}
         >
           <p>{t('panels.diary.leaveMeans')}</p>
-        </Ask>
+        </ConfirmPanel>
       ) : (
         <div className="buttons">
-          {state !== 'ACCEPTED' && <Button onClick={() => note({ takesPart: true })}>{t('panels.pool.accepts')}</Button>}
+          {state !== 'ACCEPTED' && <Button onClick={() => updateExpert({ takesPart: true })}>{t('panels.pool.accepts')}</Button>}
           {state !== 'LEFT' && <Button onClick={() => setLeaving(true)}>{t('panels.pool.leaves')}</Button>}
         </div>
       )}

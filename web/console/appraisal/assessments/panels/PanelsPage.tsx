@@ -5,52 +5,52 @@ import { Link } from 'wouter'
 import { expertFields, expertStates, fillSeats, putDraw } from '#contract/appraisal/panels'
 import { newId } from '../../../../shared/device.ts'
 import { translate } from '../../../../shared/i18n.ts'
-import { Draws } from '../../../../shared/appraisal/assessments/panels/parts.tsx'
+import { DrawHistory } from '../../../../shared/appraisal/assessments/panels/parts.tsx'
 import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { FormError } from '../../../ui/field/Field.tsx'
 import { Form } from '../../../ui/field/Form.tsx'
-import { SomeOf } from '../../../ui/field/SomeOf.tsx'
-import { useAddress } from '../../../ui/address.ts'
-import { useUndo } from '../../../ui/undo.tsx'
+import { CheckboxChips } from '../../../ui/field/CheckboxChips.tsx'
+import { useUrlState } from '../../../ui/urls.ts'
+import { useToast } from '../../../ui/toast.tsx'
 import { SplitView } from '../../../ui/list/SplitView.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import { Rows } from '../../../ui/list/Rows.tsx'
-import { ExpertRecord, Inviting, useFieldOptions } from './Expert.tsx'
-import { type Props, WithPanels } from './held.tsx'
+import { DataTable } from '../../../ui/list/DataTable.tsx'
+import { ExpertDetail, InviteExpertsForm, useExpertFieldOptions } from './Expert.tsx'
+import { type PanelsProps, WithPanels } from './WithPanels.tsx'
 
-export const PanelsPage = () => <WithPanels>{(props) => <Whole {...props} />}</WithPanels>
+export const PanelsPage = () => <WithPanels>{(props) => <PanelsContent {...props} />}</WithPanels>
 
 const tones = { INVITED: 'wait', ACCEPTED: 'ok', LEFT: 'calm' } as const
 
-const answerOf = ({ state }: { state: keyof typeof tones }) => (
+const invitationBadge = ({ state }: { state: keyof typeof tones }) => (
   <StatusBadge tone={tones[state]}>{translate(expertStates.words[state])}</StatusBadge>
 )
 
-function Whole(props: Props) {
+function PanelsContent(props: PanelsProps) {
   const { held, assessment } = props
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const open = (expert: string | undefined) => address.set({ expert })
   const expert = held.experts.find(({ accountId }) => accountId === address.get('expert'))
   const pool = held.experts.filter(({ state }) => state !== 'LEFT')
   const nameOf = (unitId: string) => held.units.find((unit) => unit.unitId === unitId)?.name
-  const inviting = { key: 'new', title: t('panels.pool.invite'), body: <Inviting {...props} onDone={() => open(undefined)} /> }
+  const inviting = { key: 'new', title: t('panels.pool.invite'), body: <InviteExpertsForm {...props} onDone={() => open(undefined)} /> }
   return (
     <SplitView
       onClose={() => open(undefined)}
       record={
         expert
-          ? { key: expert.accountId, title: expert.name, body: <ExpertRecord {...props} expert={expert} /> }
+          ? { key: expert.accountId, title: expert.name, body: <ExpertDetail {...props} expert={expert} /> }
           : address.get('expert') === 'new'
             ? inviting
             : null
       }
       list={
         <div className="stack panels-page">
-          {held.experts.length > 0 && <Drawing {...props} onOpen={open} />}
+          {held.experts.length > 0 && <DrawSection {...props} onOpen={open} />}
           <div className="apart">
             <h2>{t('panels.pool.title', { all: pool.length, accepted: pool.filter(({ state }) => state === 'ACCEPTED').length })}</h2>
             {assessment.state !== 'CLOSED' && (
@@ -62,7 +62,7 @@ function Whole(props: Props) {
           {held.experts.length === 0 ? (
             <Empty text={t('panels.pool.none')} />
           ) : (
-            <Rows
+            <DataTable
               label={t('panels.pool.label')}
               rows={held.experts}
               idOf={({ accountId }) => accountId}
@@ -85,7 +85,7 @@ function Whole(props: Props) {
                 {
                   key: 'state',
                   title: t('panels.pool.answer'),
-                  cell: answerOf,
+                  cell: invitationBadge,
                 },
               ]}
             />
@@ -96,18 +96,18 @@ function Whole(props: Props) {
   )
 }
 
-function Drawing({ onOpen, ...props }: Props & { onOpen: (accountId: string) => void }) {
+function DrawSection({ onOpen, ...props }: PanelsProps & { onOpen: (accountId: string) => void }) {
   const { held, params, assessment } = props
   const t = useT()
-  const tell = useUndo()
+  const toast = useToast()
   const filling = useAction(fillSeats)
-  const [again, setAgain] = useState(false)
+  const [isRedrawing, setRedrawing] = useState(false)
   const { units, draws, replacements } = held
-  if (draws.length === 0 || again) return <DrawForm {...props} {...(again && { onLeave: () => setAgain(false) })} />
+  if (draws.length === 0 || isRedrawing) return <DrawForm {...props} {...(isRedrawing && { onLeave: () => setRedrawing(false) })} />
   const panels = [...new Set(units.map(({ panel }) => panel ?? 0))].toSorted((a, b) => a - b)
   const fill = () =>
     filling.run({ params, body: {} }).then(
-      ({ sentences }) => tell(sentences.map((each) => t(each)).join(' ')),
+      ({ sentences }) => toast(sentences.map((each) => t(each)).join(' ')),
       () => {},
     )
   return (
@@ -128,18 +128,18 @@ function Drawing({ onOpen, ...props }: Props & { onOpen: (accountId: string) => 
             <Link className="button small" href={`/schedule?assessment=${assessment.id}`}>
               {t('panels.draw.next')}
             </Link>
-            <Button onClick={() => setAgain(true)}>{t('panels.draw.again')}</Button>
+            <Button onClick={() => setRedrawing(true)}>{t('panels.draw.again')}</Button>
           </>
         )}
       </div>
       <FormError problem={filling.problem} />
-      <Draws draws={draws} />
+      <DrawHistory draws={draws} />
     </>
   )
 }
 
 /** Shows a panel's members and, for each unit, the experts who left and their replacements. */
-function PanelCard({ held, panel, onOpen }: Pick<Props, 'held'> & { panel: number; onOpen: (accountId: string) => void }) {
+function PanelCard({ held, panel, onOpen }: Pick<PanelsProps, 'held'> & { panel: number; onOpen: (accountId: string) => void }) {
   const t = useT()
   const units = held.units.filter((unit) => (unit.panel ?? 0) === panel)
   const expertOf = (id: string | null) => held.experts.find(({ accountId }) => accountId === id)
@@ -184,7 +184,7 @@ function PanelCard({ held, panel, onOpen }: Pick<Props, 'held'> & { panel: numbe
   )
 }
 
-function DrawForm({ params, held, onLeave }: Props & { onLeave?: () => void }) {
+function DrawForm({ params, held, onLeave }: PanelsProps & { onLeave?: () => void }) {
   const t = useT()
   const [drawId] = useState(newId)
   const action = useAction(putDraw)
@@ -197,7 +197,7 @@ function DrawForm({ params, held, onLeave }: Props & { onLeave?: () => void }) {
     fields: expertFields.filter((field) => held.seats.includes(field)),
     reason: '',
   })
-  const silent = pool.filter(({ state }) => state === 'INVITED').length
+  const unansweredCount = pool.filter(({ state }) => state === 'INVITED').length
   return (
     <section className="card panels-form">
       <h2>{t('panels.draw.title', { units: held.units.length })}</h2>
@@ -213,11 +213,11 @@ function DrawForm({ params, held, onLeave }: Props & { onLeave?: () => void }) {
         onSend={(body) => action.run({ params: { ...params, drawId }, body })}
         {...(onLeave && { onLeave, onDone: onLeave })}
       >
-        <SomeOf
+        <CheckboxChips
           label={t('panels.draw.fields')}
-          hint={[t('panels.draw.how'), silent > 0 ? t('panels.draw.silent', { count: silent }) : ''].join(' ')}
+          hint={[t('panels.draw.how'), unansweredCount > 0 ? t('panels.draw.silent', { count: unansweredCount }) : ''].join(' ')}
           chosen={draft.value.fields}
-          options={useFieldOptions()}
+          options={useExpertFieldOptions()}
           onChange={(fields) => draft.change({ fields })}
         />
       </Form>

@@ -7,42 +7,42 @@ import { useState } from 'react'
 import { Link } from 'wouter'
 import { sessionStates } from '#contract/appraisal/assessments'
 import { announceSchedule, getSchedulePaper, moveSessions, putSchedule, putUnitAway } from '#contract/appraisal/panels'
-import { clashes, scheduleAround, startsOf } from '#rules'
+import { findScheduleClashes, buildScheduleContext, listSessionStarts } from '#rules'
 import { callForFile } from '../../../../shared/client.ts'
-import { dayOf, showDay, timeOf } from '../../../../shared/dates.ts'
+import { dayOf, formatDate, timeOf } from '../../../../shared/dates.ts'
 import { useLanguage } from '../../../../shared/i18n.ts'
-import { AwayTimes, Hours } from '../../../../shared/appraisal/assessments/panels/parts.tsx'
+import { UnavailableTimes, ExpertHoursChart } from '../../../../shared/appraisal/assessments/panels/parts.tsx'
 import { useT } from '../../../../shared/appraisal/assessments/panels/translations.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
-import { useFile } from '../../../../shared/download.ts'
+import { useFileDownload } from '../../../../shared/download.ts'
 import { Field, FormError } from '../../../ui/field/Field.tsx'
 import { MomentField } from '../../../ui/field/MomentField.tsx'
-import { useAddress } from '../../../ui/address.ts'
-import { useUndo } from '../../../ui/undo.tsx'
+import { useUrlState } from '../../../ui/urls.ts'
+import { useToast } from '../../../ui/toast.tsx'
 import { SplitView } from '../../../ui/list/SplitView.tsx'
-import { formerOf, FrameForm } from './FrameForm.tsx'
-import { type Held, type Props, type Unit, WithPanels } from './held.tsx'
+import { formerMethodsOf, ScheduleConstraintsForm } from './ScheduleConstraintsForm.tsx'
+import { type PanelsData, type PanelsProps, type PanelUnit, WithPanels } from './WithPanels.tsx'
 
-type Planned = Props & { frame: NonNullable<Held['frame']> }
+type ScheduledProps = PanelsProps & { frame: NonNullable<PanelsData['frame']> }
 interface Move {
   unitId: string
   room: number
   start: string
 }
 
-export const SchedulePage = () => <WithPanels>{(props) => <Whole {...props} />}</WithPanels>
+export const SchedulePage = () => <WithPanels>{(props) => <ScheduleContent {...props} />}</WithPanels>
 
-const placeOf = ({ unitId, planned }: Unit): Move[] => (planned ? [{ unitId, ...planned }] : [])
-const isTold = ({ planned, announced }: Unit) => planned?.start === announced?.start && planned?.room === announced?.room
+const plannedSlotOf = ({ unitId, planned }: PanelUnit): Move[] => (planned ? [{ unitId, ...planned }] : [])
+const isAnnounced = ({ planned, announced }: PanelUnit) => planned?.start === announced?.start && planned?.room === announced?.room
 
-function Whole(props: Props) {
+function ScheduleContent(props: PanelsProps) {
   const { held, params, assessment } = props
   const t = useT()
-  const tell = useUndo()
-  const address = useAddress()
+  const toast = useToast()
+  const address = useUrlState()
   const moving = useAction(moveSessions)
-  const [framing, setFraming] = useState(false)
+  const [isEditingConstraints, setEditingConstraints] = useState(false)
   const { frame, units, hours } = held
   if (units.length === 0 || units.some(({ panel }) => panel === null))
     return (
@@ -50,31 +50,31 @@ function Whole(props: Props) {
         <Link href={`/panels?assessment=${assessment.id}`}>{t('panels.draw.act')}</Link>
       </Empty>
     )
-  if (frame === null || framing || units.some(({ planned }) => planned === null))
-    return <FrameForm {...props} onDone={() => setFraming(false)} />
+  if (frame === null || isEditingConstraints || units.some(({ planned }) => planned === null))
+    return <ScheduleConstraintsForm {...props} onDone={() => setEditingConstraints(false)} />
   const chosen = units.find(({ unitId }) => unitId === address.get('unit'))
   const choose = (unit: string | undefined) => address.set({ unit })
   const send = (moves: Move[]) => moving.run({ params, body: { moves } })
   function move(moves: Move[]) {
-    const before = units.filter(({ unitId }) => moves.some((each) => each.unitId === unitId)).flatMap(placeOf)
+    const before = units.filter(({ unitId }) => moves.some((each) => each.unitId === unitId)).flatMap(plannedSlotOf)
     send(moves).then(
-      () => tell(t('panels.schedule.moved'), () => void send(before).catch(() => {})),
+      () => toast(t('panels.schedule.moved'), () => void send(before).catch(() => {})),
       () => {},
     )
   }
   return (
     <SplitView
       onClose={() => choose(undefined)}
-      record={chosen ? { key: chosen.unitId, title: chosen.name, body: <UnitRecord {...props} unit={chosen} onMove={move} /> } : null}
+      record={chosen ? { key: chosen.unitId, title: chosen.name, body: <UnitDetail {...props} unit={chosen} onMove={move} /> } : null}
       list={
         <div className="stack panels-page">
-          <Acts {...props} frame={frame} onFrame={() => setFraming(true)} />
+          <ScheduleActions {...props} frame={frame} onFrame={() => setEditingConstraints(true)} />
           <FormError problem={moving.problem} />
-          <Grid {...props} frame={frame} chosen={chosen} onChoose={choose} onMove={move} />
+          <ScheduleGrid {...props} frame={frame} chosen={chosen} onChoose={choose} onMove={move} />
           {hours && (
             <section className="card">
               <h2>{t('panels.hours.title')}</h2>
-              <Hours hours={hours} />
+              <ExpertHoursChart hours={hours} />
             </section>
           )}
         </div>
@@ -83,30 +83,30 @@ function Whole(props: Props) {
   )
 }
 
-function Acts({ params, held, frame, assessment, onFrame }: Planned & { onFrame: () => void }) {
+function ScheduleActions({ params, held, frame, assessment, onFrame }: ScheduledProps & { onFrame: () => void }) {
   const t = useT()
-  const tell = useUndo()
+  const toast = useToast()
   const [announcing, solving] = [useAction(announceSchedule), useAction(putSchedule)]
-  const { take, taking, problem } = useFile<true>(() => callForFile(getSchedulePaper, { params }))
+  const { take, taking, problem } = useFileDownload<true>(() => callForFile(getSchedulePaper, { params }))
   const { units } = held
-  const untold = units.filter((unit) => !isTold(unit)).length
+  const unannouncedCount = units.filter((unit) => !isAnnounced(unit)).length
   const isFirst = units.every(({ announced }) => announced === null)
   const announce = () =>
     announcing.run({ params, body: {} }).then(
-      ({ sessions }) => tell(t('panels.schedule.announced', { count: sessions })),
+      ({ sessions }) => toast(t('panels.schedule.announced', { count: sessions })),
       () => {},
     )
-  const mend = () =>
-    solving.run({ params, body: { frame, former: formerOf(held) } }).then(
-      ({ obstacle }) => tell(t(obstacle?.sentence ?? 'panels.schedule.mended')),
+  const resolveClashes = () =>
+    solving.run({ params, body: { frame, former: formerMethodsOf(held) } }).then(
+      ({ obstacle }) => toast(t(obstacle?.sentence ?? 'panels.schedule.mended')),
       () => {},
     )
   return (
     <>
       <div className="buttons">
-        {untold > 0 && (
+        {unannouncedCount > 0 && (
           <Button type="primary" loading={announcing.busy} disabled={held.clashes.length > 0} onClick={() => void announce()}>
-            {t(isFirst ? 'panels.schedule.announce' : 'panels.schedule.announceChanges', { count: untold })}
+            {t(isFirst ? 'panels.schedule.announce' : 'panels.schedule.announceChanges', { count: unannouncedCount })}
           </Button>
         )}
         {assessment.state !== 'CLOSED' && <Button onClick={onFrame}>{t('panels.schedule.frame')}</Button>}
@@ -128,7 +128,7 @@ function Acts({ params, held, frame, assessment, onFrame }: Planned & { onFrame:
               <li key={sentence.zh + unitIds.join()}>{t(sentence)}</li>
             ))}
           </ul>
-          <Button loading={solving.busy} onClick={() => void mend()}>
+          <Button loading={solving.busy} onClick={() => void resolveClashes()}>
             {t('panels.schedule.mend')}
           </Button>
         </div>
@@ -137,41 +137,45 @@ function Acts({ params, held, frame, assessment, onFrame }: Planned & { onFrame:
   )
 }
 
-type GridProps = Planned & { chosen: Unit | undefined; onChoose: (unitId: string | undefined) => void; onMove: (moves: Move[]) => void }
+type GridProps = ScheduledProps & {
+  chosen: PanelUnit | undefined
+  onChoose: (unitId: string | undefined) => void
+  onMove: (moves: Move[]) => void
+}
 
-function Grid({ held, frame, chosen, onChoose, onMove }: GridProps) {
+function ScheduleGrid({ held, frame, chosen, onChoose, onMove }: GridProps) {
   const t = useT()
   const language = useLanguage()
   const { units, experts, county } = held
-  const placed = units.flatMap(placeOf)
+  const placed = units.flatMap(plannedSlotOf)
   const starts = [
-    ...new Set([...startsOf(frame, county).map((start) => new Date(start).toISOString()), ...placed.map(({ start }) => start)]),
+    ...new Set([...listSessionStarts(frame, county).map((start) => new Date(start).toISOString()), ...placed.map(({ start }) => start)]),
   ].toSorted()
   const rooms = Array.from({ length: Math.max(frame.rooms, ...placed.map(({ room }) => room)) }, (_, n) => n + 1)
-  const around = scheduleAround(frame, county, units, experts)
+  const around = buildScheduleContext(frame, county, units, experts)
 
   /** Returns the moves that put the selected session in this slot, and the first clash they would cause. */
-  function tryAt(room: number, start: string, there: readonly Unit[]) {
-    if (chosen?.state !== 'WAITING' || !chosen.planned || there.some((unit) => unit === chosen || unit.state !== 'WAITING'))
+  function previewMove(room: number, start: string, unitsInSlot: readonly PanelUnit[]) {
+    if (chosen?.state !== 'WAITING' || !chosen.planned || unitsInSlot.some((unit) => unit === chosen || unit.state !== 'WAITING'))
       return undefined
     const from = chosen.planned
-    const moves = [{ unitId: chosen.unitId, room, start }, ...there.slice(0, 1).map(({ unitId }) => ({ unitId, ...from }))]
-    const then = placed.map((each) => moves.find(({ unitId }) => unitId === each.unitId) ?? each)
-    const found = clashes(
+    const moves = [{ unitId: chosen.unitId, room, start }, ...unitsInSlot.slice(0, 1).map(({ unitId }) => ({ unitId, ...from }))]
+    const afterMove = placed.map((each) => moves.find(({ unitId }) => unitId === each.unitId) ?? each)
+    const found = findScheduleClashes(
       around,
-      then.map((each) => ({ ...each, start: Date.parse(each.start) })),
+      afterMove.map((each) => ({ ...each, start: Date.parse(each.start) })),
     )
     return { moves, clash: found.find(({ unitIds }) => moves.some(({ unitId }) => unitIds.includes(unitId))) }
   }
 
   function cell(room: number, start: string) {
-    const there = units.filter(({ planned }) => planned?.room === room && planned.start === start)
-    const tried = tryAt(room, start, there)
+    const unitsInSlot = units.filter(({ planned }) => planned?.room === room && planned.start === start)
+    const preview = previewMove(room, start, unitsInSlot)
     return (
       <td key={room}>
-        {there.map((unit) => {
+        {unitsInSlot.map((unit) => {
           const clashing = held.clashes.some(({ unitIds }) => unitIds.includes(unit.unitId))
-          const stands = clashing ? 'clashes' : unit.announced && !isTold(unit) ? 'changed' : unit.confirmed ? 'comes' : undefined
+          const status = clashing ? 'clashes' : unit.announced && !isAnnounced(unit) ? 'changed' : unit.confirmed ? 'comes' : undefined
           return (
             <button
               key={unit.unitId}
@@ -185,24 +189,24 @@ function Grid({ held, frame, chosen, onChoose, onMove }: GridProps) {
               <small>
                 {t('panels.panel', { panel: unit.panel })}
                 {unit.state === 'WAITING'
-                  ? stands && ` · ${t(`panels.schedule.stands.${stands}`)}`
+                  ? status && ` · ${t(`panels.schedule.stands.${status}`)}`
                   : ` · ${t(sessionStates.words[unit.state])}`}
               </small>
             </button>
           )
         })}
-        {tried && (
+        {preview && (
           <button
             type="button"
             className="slot-try"
-            data-tone={tried.clash ? 'late' : 'accent'}
-            title={tried.clash && t(tried.clash.sentence)}
-            onClick={() => onMove(tried.moves)}
+            data-tone={preview.clash ? 'late' : 'accent'}
+            title={preview.clash && t(preview.clash.sentence)}
+            onClick={() => onMove(preview.moves)}
           >
             {t(
-              tried.clash
-                ? `panels.schedule.would.${tried.clash.what}`
-                : there.length > 0
+              preview.clash
+                ? `panels.schedule.would.${preview.clash.what}`
+                : unitsInSlot.length > 0
                   ? 'panels.schedule.swap'
                   : 'panels.schedule.here',
             )}
@@ -218,7 +222,7 @@ function Grid({ held, frame, chosen, onChoose, onMove }: GridProps) {
 
   return [...new Set(starts.map((start) => dayOf(new Date(start))))].map((day) => (
     <table key={day} className="slots">
-      <caption>{showDay(day, language)}</caption>
+      <caption>{formatDate(day, language)}</caption>
       <thead>
         <tr>
           <th>{t('panels.schedule.time')}</th>
@@ -241,7 +245,7 @@ function Grid({ held, frame, chosen, onChoose, onMove }: GridProps) {
   ))
 }
 
-function UnitRecord({ params, held, unit, onMove }: Props & { unit: Unit; onMove: (moves: Move[]) => void }) {
+function UnitDetail({ params, held, unit, onMove }: PanelsProps & { unit: PanelUnit; onMove: (moves: Move[]) => void }) {
   const t = useT()
   const { run, busy, problem } = useAction(putUnitAway)
   const { unitId, panel, seats, planned, away, state } = unit
@@ -257,7 +261,7 @@ function UnitRecord({ params, held, unit, onMove }: Props & { unit: Unit; onMove
             <MomentField value={planned.start} onMoment={(start) => onMove([{ unitId, room: planned.room, start }])} />
           </Field>
           <h3>{t('panels.away.title')}</h3>
-          <AwayTimes
+          <UnavailableTimes
             away={away}
             days={held.frame?.days ?? []}
             busy={busy}

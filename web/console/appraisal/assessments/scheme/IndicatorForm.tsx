@@ -2,16 +2,16 @@
 import { Button, Input } from 'antd'
 import { bands, indicatorKinds } from '#contract/appraisal/assessments'
 import { useT } from '../../../../shared/i18n.ts'
-import { Choice } from '../../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../../ui/field/NativeSelect.tsx'
 import { Field } from '../../../ui/field/Field.tsx'
 import { LongText } from '../../../ui/field/LongText.tsx'
-import { asKind, type Fault, type Indicator } from './edit.ts'
-import { Formula } from './Formula.tsx'
-import { Hundredths } from './Hundredths.tsx'
+import { changeIndicatorKind, type Fault, type Indicator } from './edit.ts'
+import { FormulaField } from './FormulaField.tsx'
+import { PointsField } from './PointsField.tsx'
 
 type Level = NonNullable<Indicator['rubric']>[number]
 
-function Rubric({ levels, onChange }: { levels: readonly Level[]; onChange: (levels: Level[]) => void }) {
+function RubricEditor({ levels, onChange }: { levels: readonly Level[]; onChange: (levels: Level[]) => void }) {
   const t = useT()
   const change = (n: number, part: Partial<Level>) => onChange(levels.map((level, m) => (m === n ? { ...level, ...part } : level)))
   return (
@@ -20,7 +20,7 @@ function Rubric({ levels, onChange }: { levels: readonly Level[]; onChange: (lev
       {levels.map(({ from, words }, n) => (
         // oxlint-disable-next-line react/no-array-index-key -- every field is editable, so only the index is stable
         <div key={n} className="rubric-level">
-          <Hundredths
+          <PointsField
             aria-label={t('schemes.edit.levelFrom', { n: n + 1 })}
             value={from}
             onChange={(typed) => change(n, { from: typed })}
@@ -55,7 +55,7 @@ export function IndicatorForm({ indicator, faults, onChange, onRemove }: Props) 
   const { code, name, kind, about = '', rubric = [], atMost = 'POOR' } = indicator
   const change = (part: Partial<Indicator>) => onChange({ ...indicator, ...part })
   const faultOf = (field: string) => faults.find((fault) => fault.field === field)
-  const wrong = (field: string) => faults.filter((fault) => fault.field === field).map(({ says }) => t(says))[0]
+  const errorOf = (field: string) => faults.filter((fault) => fault.field === field).map(({ says }) => t(says))[0]
   return (
     <section className="card" aria-label={t('schemes.edit.chosen')}>
       <div className="apart">
@@ -67,22 +67,22 @@ export function IndicatorForm({ indicator, faults, onChange, onRemove }: Props) 
         </button>
       </div>
       <div className="scheme-fields">
-        <Field label={t('schemes.edit.name')} wrong={wrong('name')}>
+        <Field label={t('schemes.edit.name')} wrong={errorOf('name')}>
           <Input autoComplete="off" maxLength={60} value={name} onChange={({ target }) => change({ name: target.value })} />
         </Field>
         {kind !== 'GROUP' && (
           <Field label={t('schemes.edit.kind')}>
-            <Choice
+            <NativeSelect
               value={kind}
               options={indicatorKinds.filter((each) => each !== 'GROUP')}
               nameOf={(each) => t(indicatorKinds.words[each])}
-              onChoose={(chosen = kind) => onChange(asKind(indicator, chosen))}
+              onChoose={(chosen = kind) => onChange(changeIndicatorKind(indicator, chosen))}
             />
           </Field>
         )}
         {kind === 'VETO' && (
           <Field label={t('schemes.edit.atMost')}>
-            <Choice
+            <NativeSelect
               value={atMost}
               options={bands.slice(1)}
               nameOf={(each) => t(bands.words[each])}
@@ -92,11 +92,11 @@ export function IndicatorForm({ indicator, faults, onChange, onRemove }: Props) 
         )}
       </div>
       {kind !== 'GROUP' && (
-        <Field label={t('schemes.edit.about')} wrong={wrong('about')}>
+        <Field label={t('schemes.edit.about')} wrong={errorOf('about')}>
           <LongText lines={1} maxLength={300} value={about} onText={(text) => change({ about: text === '' ? undefined : text })} />
         </Field>
       )}
-      {kind === 'RUBRIC' && <Rubric levels={rubric} onChange={(levels) => change({ rubric: levels })} />}
+      {kind === 'RUBRIC' && <RubricEditor levels={rubric} onChange={(levels) => change({ rubric: levels })} />}
       {faults
         .filter(({ field }) => !['name', 'about', 'formula'].includes(field))
         .map(({ says }) => (
@@ -105,7 +105,7 @@ export function IndicatorForm({ indicator, faults, onChange, onRemove }: Props) 
           </p>
         ))}
       {kind !== 'GROUP' && kind !== 'RUBRIC' && (
-        <Formula indicator={indicator} fault={faultOf('formula')} onChange={(formula) => change({ formula })} />
+        <FormulaField indicator={indicator} fault={faultOf('formula')} onChange={(formula) => change({ formula })} />
       )}
     </section>
   )

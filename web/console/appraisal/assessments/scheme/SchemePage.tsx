@@ -12,42 +12,42 @@ import {
   schemeSteps,
   simulateScheme,
 } from '#contract/appraisal/schemes'
-import { Meter } from '../../../../shared/appraisal/assessments/assessed/Meter.tsx'
+import { DuplicateEntryMeter } from '../../../../shared/appraisal/assessments/assessed/DuplicateEntryMeter.tsx'
 import { call } from '../../../../shared/client.ts'
 import { newId } from '../../../../shared/device.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
-import { Choice } from '../../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../../ui/field/NativeSelect.tsx'
 import { type Draft, useDraft } from '../../../ui/field/draft.ts'
 import { FormError } from '../../../ui/field/Field.tsx'
-import { useSaveKey } from '../../../ui/field/first.ts'
+import { useSaveKey } from '../../../ui/field/keyboard.ts'
 import { useToday } from '../../../ui/field/today.ts'
-import { useAddress } from '../../../ui/address.ts'
+import { useUrlState } from '../../../ui/urls.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
-import { Links } from '../../../ui/Links.tsx'
-import { useUndo } from '../../../ui/undo.tsx'
-import { type Chosen, WithAssessment } from '../Chosen.tsx'
-import { type Typed, useFaults, type Work } from './edit.ts'
-import { Editor } from './Editor.tsx'
-import { Comments, Editions, Units } from './parts.tsx'
-import { Simulated } from './Simulated.tsx'
+import { TabLinks } from '../../../ui/TabLinks.tsx'
+import { useToast } from '../../../ui/toast.tsx'
+import { type SelectedAssessment, WithAssessment } from '../WithAssessment.tsx'
+import { type SchemeInput, useSchemeFaults, type SchemeDetail } from './edit.ts'
+import { SchemeEditor } from './SchemeEditor.tsx'
+import { CommentsTab, EditionsTab, UnitsTab } from './tabs.tsx'
+import { SimulationResults } from './SimulationResults.tsx'
 import './scheme.css'
 
-const parts = ['indicators', 'units', 'simulation', 'comments', 'editions'] as const
+const tabs = ['indicators', 'units', 'simulation', 'comments', 'editions'] as const
 
 /** Creates a draft assessment. The form starts expanded if the current year has none. */
-function Begin() {
-  const [t, address] = [useT(), useAddress()]
+function NewAssessmentForm() {
+  const [t, address] = [useT(), useUrlState()]
   const organisationId = useSession().post?.organisationId ?? ''
   const items = useOperation(listAssessments, { params: { organisationId } }).data?.items ?? []
   const now = Number(useToday().slice(0, 4))
-  const free = [now, now + 1, now - 1].filter((each) => items.every(({ year }) => year !== each))
+  const availableYears = [now, now + 1, now - 1].filter((each) => items.every(({ year }) => year !== each))
   const [wanted, setWanted] = useState<number>()
   const { run, busy, problem } = useAction(draftAssessment)
-  const year = free.find((each) => each === (wanted ?? now))
-  if (free.length === 0) return null
-  if (year === undefined) return <Button onClick={() => setWanted(free[0])}>{t('schemes.begin.another')}</Button>
+  const year = availableYears.find((each) => each === (wanted ?? now))
+  if (availableYears.length === 0) return null
+  if (year === undefined) return <Button onClick={() => setWanted(availableYears[0])}>{t('schemes.begin.another')}</Button>
   const hasFormer = items.some((each) => each.year < year && each.state !== 'DRAFT' && each.state !== 'CONSULTING')
   const begin = (from: 'FORMER' | 'STANDARD') =>
     void run({ params: { organisationId, assessmentId: newId() }, body: { year, from } }).then(
@@ -56,10 +56,10 @@ function Begin() {
     )
   return (
     <div className="buttons">
-      <Choice
+      <NativeSelect
         aria-label={t('schemes.begin.which')}
         value={String(year)}
-        options={free.map(String)}
+        options={availableYears.map(String)}
         nameOf={(each) => t('schemes.begin.year', { year: each })}
         onChoose={(each) => setWanted(Number(each))}
       />
@@ -77,17 +77,17 @@ function Begin() {
 }
 
 interface Props {
-  work: Work
-  params: Chosen['params']
+  work: SchemeDetail
+  params: SelectedAssessment['params']
 }
 
 const steps = { SIMULATE: simulateScheme, CONSULT: consultOnScheme, PUBLISH: publishScheme }
 
-function Next({ work: { next, edition, assessment }, params }: Props) {
-  const [t, address] = [useT(), useAddress()]
+function NextStep({ work: { next, edition, assessment }, params }: Props) {
+  const [t, address] = [useT(), useUrlState()]
   const { run, busy, problem } = useAsyncAction((step: keyof typeof steps) => call(steps[step], { params, body: { edition } }))
   const step = next?.step
-  const show = (part: (typeof parts)[number]) => address.set({ part })
+  const show = (part: (typeof tabs)[number]) => address.set({ part })
   return (
     <div className="card scheme-next">
       <div className="apart">
@@ -115,14 +115,16 @@ function Next({ work: { next, edition, assessment }, params }: Props) {
 }
 
 /** Offers to save or discard changes. Warns if another user has saved a newer version, which stays in the version history. */
-function Unsaved({ work, draft, save }: { work: Work; draft: Draft<Typed>; save: ReturnType<typeof useSave> }) {
-  const [t, tell] = [useT(), useUndo()]
+function UnsavedChanges({ work, draft, save }: { work: SchemeDetail; draft: Draft<SchemeInput>; save: ReturnType<typeof useSave> }) {
+  const [t, toast] = [useT(), useToast()]
   const [{ value }, [newest]] = [draft, work.editions]
-  const said = work.assessment.state === 'DRAFT' ? 'draft' : work.assessment.state === 'PUBLISHED' ? 'published' : 'seen'
+  const messageKey = work.assessment.state === 'DRAFT' ? 'draft' : work.assessment.state === 'PUBLISHED' ? 'published' : 'seen'
   return (
     <div className="card scheme-next wait-edge">
       <div className="apart">
-        <p role="status">{value.edition === work.edition ? t(`schemes.unsaved.${said}`) : t('schemes.unsaved.newer', { ...newest })}</p>
+        <p role="status">
+          {value.edition === work.edition ? t(`schemes.unsaved.${messageKey}`) : t('schemes.unsaved.newer', { ...newest })}
+        </p>
         <div className="buttons">
           <Button type="primary" loading={save.busy} onClick={save.run}>
             {t('schemes.unsaved.save', { number: work.edition + 1 })}
@@ -130,7 +132,7 @@ function Unsaved({ work, draft, save }: { work: Work; draft: Draft<Typed>; save:
           <Button
             onClick={() => {
               draft.clear()
-              tell(t('console.draft.dropped'), () => draft.set(value))
+              toast(t('console.draft.dropped'), () => draft.set(value))
             }}
           >
             {t('schemes.unsaved.drop')}
@@ -142,7 +144,7 @@ function Unsaved({ work, draft, save }: { work: Work; draft: Draft<Typed>; save:
   )
 }
 
-function useSave({ work, params }: Props, draft: Draft<Typed>) {
+function useSave({ work, params }: Props, draft: Draft<SchemeInput>) {
   const { run, busy, problem } = useAction(putScheme)
   const sent = draft.value
   const save = () =>
@@ -153,65 +155,70 @@ function useSave({ work, params }: Props, draft: Draft<Typed>) {
   return { run: save, busy, problem }
 }
 
-function Scheme({ work, params }: Props) {
-  const [t, address] = [useT(), useAddress()]
+function SchemeTabs({ work, params }: Props) {
+  const [t, address] = [useT(), useUrlState()]
   const { assessment, edition, units, comments } = work
   const { title, scheme, state } = assessment
   const isLocked = state === 'BEGUN' || state === 'CLOSED'
   const unitIds = units.filter(({ isChosen }) => isChosen).map(({ id }) => id)
-  const draft = useDraft<Typed>(`scheme.${assessment.id}`, { title, scheme, unitIds, edition })
-  const faults = useFaults(params, draft.value.scheme, draft.changed ? undefined : work.faults)
+  const draft = useDraft<SchemeInput>(`scheme.${assessment.id}`, { title, scheme, unitIds, edition })
+  const faults = useSchemeFaults(params, draft.value.scheme, draft.changed ? undefined : work.faults)
   const save = useSave({ work, params }, draft)
-  const whole = useRef<HTMLDivElement>(null)
-  useSaveKey(whole, save.run)
+  const rootRef = useRef<HTMLDivElement>(null)
+  useSaveKey(rootRef, save.run)
   const waiting = comments.filter(({ text, answer }) => text !== null && answer === null).length
-  const part = parts.find((each) => each === address.get('part')) ?? 'indicators'
-  const links = parts.map((key) => ({
+  const part = tabs.find((each) => each === address.get('part')) ?? 'indicators'
+  const links = tabs.map((key) => ({
     key,
     href: `/scheme?assessment=${assessment.id}&part=${key}`,
     name: `${t(`schemes.parts.${key}`)}${key === 'comments' && waiting > 0 ? ` (${waiting})` : ''}`,
     current: key === part,
   }))
-  const reopen = (was: Partial<Typed>) => {
-    draft.change(was)
+  const reopen = (earlier: Partial<SchemeInput>) => {
+    draft.change(earlier)
     address.set({ part: 'indicators' })
   }
   return (
-    <div className="stack" ref={whole}>
-      {draft.changed ? <Unsaved work={work} draft={draft} save={save} /> : <Next work={work} params={params} />}
+    <div className="stack" ref={rootRef}>
+      {draft.changed ? <UnsavedChanges work={work} draft={draft} save={save} /> : <NextStep work={work} params={params} />}
       <div className="apart">
-        <Links className="views" label={t('schemes.parts.label')} links={links} />
+        <TabLinks className="views" label={t('schemes.parts.label')} links={links} />
         <span className="quiet">{t('schemes.editions.number', { number: edition })}</span>
       </div>
       {part === 'indicators' && (
-        <Editor scheme={draft.value.scheme} faults={faults} isLocked={isLocked} onChange={(typed) => draft.change({ scheme: typed })} />
+        <SchemeEditor
+          scheme={draft.value.scheme}
+          faults={faults}
+          isLocked={isLocked}
+          onChange={(typed) => draft.change({ scheme: typed })}
+        />
       )}
-      {part === 'units' && <Units work={work} draft={draft} isLocked={isLocked} />}
-      {part === 'simulation' && <Simulated work={work} params={params} />}
-      {part === 'comments' && <Comments work={work} params={params} />}
-      {part === 'editions' && <Editions work={work} params={params} onOpen={isLocked ? undefined : reopen} />}
-      <Meter meter={work.meter} />
+      {part === 'units' && <UnitsTab work={work} draft={draft} isLocked={isLocked} />}
+      {part === 'simulation' && <SimulationResults work={work} params={params} />}
+      {part === 'comments' && <CommentsTab work={work} params={params} />}
+      {part === 'editions' && <EditionsTab work={work} params={params} onOpen={isLocked ? undefined : reopen} />}
+      <DuplicateEntryMeter meter={work.meter} />
     </div>
   )
 }
 
-function Loaded({ params }: Chosen) {
+function SchemeLoader({ params }: SelectedAssessment) {
   // Poll, because comments may arrive or a colleague may save while the page is open.
   const request = useOperation(getScheme, { params }, { refetchInterval: 10_000 })
-  return <QueryBoundary asked={request}>{(work) => <Scheme work={work} params={params} />}</QueryBoundary>
+  return <QueryBoundary asked={request}>{(work) => <SchemeTabs work={work} params={params} />}</QueryBoundary>
 }
 
 export function SchemePage() {
   return (
     <WithAssessment
-      first={<Begin />}
+      first={<NewAssessmentForm />}
       tools={
         <div className="toolbar-end">
-          <Begin />
+          <NewAssessmentForm />
         </div>
       }
     >
-      {(chosen) => <Loaded {...chosen} />}
+      {(chosen) => <SchemeLoader {...chosen} />}
     </WithAssessment>
   )
 }

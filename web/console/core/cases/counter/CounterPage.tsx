@@ -5,38 +5,38 @@ import type { Answers } from '#procedures'
 import { addTranslations, useT } from '../../../../shared/i18n.ts'
 import en from '../../../../shared/core/cases/i18n/counter.en.json'
 import zh from '../../../../shared/core/cases/i18n/counter.zh.json'
-import { draftOf, keepDraft } from '../../../../shared/offline/drafts.ts'
-import { useKeeping } from '../../../../shared/offline/useSync.ts'
+import { loadDraft, saveDraft } from '../../../../shared/offline/drafts.ts'
+import { useOfflineSync } from '../../../../shared/offline/useSync.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Failed, Loading } from '../../../../shared/states.tsx'
-import { CaseRecord } from '../CaseRecord.tsx'
-import { useFirst } from '../../../ui/field/first.ts'
-import { useAddress } from '../../../ui/address.ts'
-import { useUndo } from '../../../ui/undo.tsx'
-import { Applying, type Filling } from './Applying.tsx'
-import { FindCase, FindItem } from './Finding.tsx'
-import { becomeCounter } from './keeping.ts'
-import { type Kit, offeredOf } from './kit.ts'
-import { knownIn, remember, whoSaid } from './person.ts'
+import { CaseDetailPane } from '../CaseDetailPane.tsx'
+import { useAutoFocus } from '../../../ui/field/keyboard.ts'
+import { useUrlState } from '../../../ui/urls.ts'
+import { useToast } from '../../../ui/toast.tsx'
+import { ApplicationForm, type ApplicationDraft } from './ApplicationForm.tsx'
+import { CaseSearch, ItemSearch } from './searches.tsx'
+import { enableOfflineMode } from './offlineMode.ts'
+import { type CounterCatalogue, toCounterItem } from './catalogue.ts'
+import { reusableAnswers, mergeVisitAnswers, visitorOf } from './person.ts'
 import { Receipt } from './Receipt.tsx'
-import { openingIn, type Taken } from './slips.ts'
-import { TakenHere } from './TakenHere.tsx'
-import { type Desk, useDesk } from './useDesk.ts'
+import { toOpenCaseInput, type TrackedSlip } from './slips.ts'
+import { CounterSidebar } from './CounterSidebar.tsx'
+import { type CounterState, useCounter } from './useCounter.ts'
 import './counter.css'
 
 addTranslations({ counter: zh }, { counter: en })
-becomeCounter()
+enableOfflineMode()
 
 export function CounterPage() {
   const { me, post } = useSession()
-  useKeeping()
-  const desk = useDesk(me.accountId, post?.organisationId ?? '')
-  if (desk.kit !== undefined && desk.store !== undefined) return <Window desk={desk} kit={desk.kit} accountId={me.accountId} />
+  useOfflineSync()
+  const desk = useCounter(me.accountId, post?.organisationId ?? '')
+  if (desk.kit !== undefined && desk.store !== undefined) return <CounterWorkspace desk={desk} kit={desk.kit} accountId={me.accountId} />
   return desk.problem === undefined ? <Loading /> : <Failed problem={desk.problem} retry={() => location.reload()} />
 }
 
-type View = { is: 'items' | 'cases' } | { is: 'form'; filling: Filling } | { is: 'receipt' | 'case'; caseId: string }
+type View = { is: 'items' | 'cases' } | { is: 'form'; filling: ApplicationDraft } | { is: 'receipt' | 'case'; caseId: string }
 
 /** The current visitor's answers so far, and their home area. */
 interface Visit {
@@ -44,55 +44,55 @@ interface Visit {
   areaCode?: string | undefined
 }
 
-const nobody: Visit = { said: {} }
+const emptyVisit: Visit = { said: {} }
 
-function Window({ desk, kit, accountId }: { desk: Desk; kit: Kit; accountId: string }) {
+function CounterWorkspace({ desk, kit, accountId }: { desk: CounterState; kit: CounterCatalogue; accountId: string }) {
   const t = useT()
-  const tell = useUndo()
-  const address = useAddress()
-  const draft = `counter ${kit.office.id}`
-  const [visit, setVisit] = useState(nobody)
+  const toast = useToast()
+  const address = useUrlState()
+  const draftKey = `counter ${kit.office.id}`
+  const [visit, setVisit] = useState(emptyVisit)
   /** Used as a React key, so that each view starts with fresh state. */
-  const [turn, setTurn] = useState(0)
+  const [viewKey, setViewKey] = useState(0)
   const begin = (code: string): View => {
-    const answers = knownIn(kit.offered.find((one) => one.code === code)?.form ?? {}, visit.said)
+    const answers = reusableAnswers(kit.offered.find((one) => one.code === code)?.form ?? {}, visit.said)
     const [own] = kit.places
     const near = own?.code === kit.office.areaCode ? own.code : undefined
-    const isSaid = visit.areaCode !== undefined || (near !== undefined && kit.places.length === 1)
+    const isAreaKnown = visit.areaCode !== undefined || (near !== undefined && kit.places.length === 1)
     return {
       is: 'form',
-      filling: { code, answers, areaCode: visit.areaCode ?? near, known: [...Object.keys(answers), ...(isSaid ? ['areaCode'] : [])] },
+      filling: { code, answers, areaCode: visit.areaCode ?? near, known: [...Object.keys(answers), ...(isAreaKnown ? ['areaCode'] : [])] },
     }
   }
   const [view, setView] = useState((): View => {
-    const [code, filling] = [address.get('item'), draftOf(accountId, draft) as Filling | null]
+    const [code, filling] = [address.get('item'), loadDraft(accountId, draftKey) as ApplicationDraft | null]
     return code !== undefined ? begin(code) : filling === null ? { is: 'items' } : { is: 'form', filling }
   })
-  useEffect(() => keepDraft(accountId, draft, view.is === 'form' ? view.filling : null), [accountId, draft, view])
+  useEffect(() => saveDraft(accountId, draftKey, view.is === 'form' ? view.filling : null), [accountId, draftKey, view])
   useEffect(() => void (address.get('item') !== undefined && address.set({ item: undefined })))
 
   function show(next: View) {
-    setTurn((n) => n + 1)
+    setViewKey((n) => n + 1)
     setView(next)
   }
   /** Switches the view. Offers undo if this discards a partly completed form. */
   function leaveFor(next: View) {
     if (view.is === 'form' && Object.keys(view.filling.answers).some((key) => !view.filling.known.includes(key)))
-      tell(t('console.draft.dropped'), () => show(view))
+      toast(t('console.draft.dropped'), () => show(view))
     show(next)
   }
-  function showTaken({ caseId, refused }: Taken) {
+  function showTaken({ caseId, refused }: TrackedSlip) {
     if (refused === undefined) return leaveFor({ is: 'receipt', caseId })
-    const { procedure: code, answers, areaCode } = openingIn(refused.act).body
+    const { procedure: code, answers, areaCode } = toOpenCaseInput(refused.act).body
     leaveFor({ is: 'form', filling: { code, answers, areaCode, known: [], corrects: caseId } })
   }
-  const person = whoSaid(visit.said)
+  const person = visitorOf(visit.said)
   const shortcuts = [
     {
       key: 'F2',
       name: t('counter.next'),
       run: () => {
-        setVisit(nobody)
+        setVisit(emptyVisit)
         leaveFor({ is: 'items' })
       },
     },
@@ -114,9 +114,9 @@ function Window({ desk, kit, accountId }: { desk: Desk; kit: Kit; accountId: str
   })
 
   const code = view.is === 'form' ? view.filling.code : ''
-  const kept = kit.offered.find((one) => one.code === code)
-  const other = useOperation(getProcedure, { params: { code } }, { enabled: view.is === 'form' && kept === undefined })
-  const offered = kept ?? (other.data && offeredOf(kit.office, other.data))
+  const cachedItem = kit.offered.find((one) => one.code === code)
+  const other = useOperation(getProcedure, { params: { code } }, { enabled: view.is === 'form' && cachedItem === undefined })
+  const offered = cachedItem ?? (other.data && toCounterItem(kit.office, other.data))
   const taken = view.is === 'receipt' ? desk.taken.find(({ caseId }) => caseId === view.caseId) : undefined
   const toCase = (caseId: string) => show({ is: 'case', caseId })
   return (
@@ -129,11 +129,11 @@ function Window({ desk, kit, accountId }: { desk: Desk; kit: Kit; accountId: str
         ))}
       </div>
       <div className="columns uneven">
-        <div key={turn} className="card counter-window">
+        <div key={viewKey} className="card counter-window">
           {view.is === 'items' && person !== undefined && <p className="note">{t('counter.serving', { name: person.name })}</p>}
-          {view.is === 'items' && <FindItem kit={kit} reached={desk.reached} onItem={(chosen) => show(begin(chosen))} />}
+          {view.is === 'items' && <ItemSearch kit={kit} reached={desk.reached} onItem={(chosen) => show(begin(chosen))} />}
           {view.is === 'cases' && (
-            <FindCase
+            <CaseSearch
               desk={desk}
               organisationId={kit.office.id}
               onCase={toCase}
@@ -142,7 +142,7 @@ function Window({ desk, kit, accountId }: { desk: Desk; kit: Kit; accountId: str
           )}
           {view.is === 'form' && offered === undefined && (other.error ? <Failed problem={other.error} /> : <Loading />)}
           {view.is === 'form' && offered !== undefined && (
-            <Applying
+            <ApplicationForm
               desk={desk}
               kit={kit}
               offered={offered}
@@ -150,30 +150,30 @@ function Window({ desk, kit, accountId }: { desk: Desk; kit: Kit; accountId: str
               onFilling={(change) => setView((now) => (now.is === 'form' ? { is: 'form', filling: change(now.filling) } : now))}
               onLeave={() => leaveFor({ is: 'items' })}
               onTaken={({ params, body }) => {
-                setVisit({ said: remember(visit.said, offered.form, body.answers), areaCode: body.areaCode })
+                setVisit({ said: mergeVisitAnswers(visit.said, offered.form, body.answers), areaCode: body.areaCode })
                 show({ is: 'receipt', caseId: params.caseId })
               }}
             />
           )}
           {taken !== undefined && <Receipt desk={desk} kit={kit} taken={taken} onCase={toCase} />}
-          {view.is === 'case' && <OneCase organisationId={kit.office.id} caseId={view.caseId} />}
+          {view.is === 'case' && <CaseView organisationId={kit.office.id} caseId={view.caseId} />}
         </div>
-        <TakenHere desk={desk} onTaken={showTaken} />
+        <CounterSidebar desk={desk} onTaken={showTaken} />
       </div>
     </div>
   )
 }
 
 /** Shows a case and focuses its heading, so that Tab continues to its steps and documents. */
-function OneCase(props: { organisationId: string; caseId: string }) {
+function CaseView(props: { organisationId: string; caseId: string }) {
   const t = useT()
-  const title = useFirst<HTMLHeadingElement>()
+  const title = useAutoFocus<HTMLHeadingElement>()
   return (
     <section aria-label={t('console.cases.one')}>
       <h2 ref={title} className="title" tabIndex={-1}>
         {t('console.cases.one')}
       </h2>
-      <CaseRecord {...props} />
+      <CaseDetailPane {...props} />
     </section>
   )
 }

@@ -2,16 +2,16 @@
 import { Input, type InputProps } from 'antd'
 import { type KeyboardEvent, type ReactElement, type SyntheticEvent, useId, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { type CompiledCondition, type Field, longestOf, type Person } from '#procedures'
-import { shownAs, typed } from '../../../../shared/core/cases/typed.ts'
+import { type CompiledCondition, type Field, getMaxTextLength, type Person } from '#procedures'
+import { formatFieldInput, parseFieldInput } from '../../../../shared/core/cases/fieldInput.ts'
 import type { FieldOption, ValueProps } from '../../../../shared/form/fields.ts'
 import { emptyPerson } from '../../../../shared/form/person.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { readDay } from '../../../ui/field/days.ts'
+import { parseTypedDay } from '../../../ui/field/days.ts'
 import { useToday } from '../../../ui/field/today.ts'
 import { PersonInputs } from '../PersonInputs.tsx'
-import { cardIn } from './person.ts'
-import { moveOn } from './stops.ts'
+import { parseIdCard } from './person.ts'
+import { focusNextStop } from './focusStops.ts'
 
 interface NumberedOptionsProps extends ValueProps {
   label: string
@@ -34,7 +34,7 @@ export function NumberedOptions({ label, options, multiple, value, onChange }: N
     const { currentTarget: input } = event
     // Render first: the answer may show or hide the next field.
     flushSync(() => select(option.value))
-    if (!multiple) moveOn(input.form, input)
+    if (!multiple) focusNextStop(input.form, input)
   }
   return (
     <div className="counter-options" role={multiple ? 'group' : 'radiogroup'} aria-label={label} data-stop="">
@@ -60,20 +60,20 @@ export function LineInput({ field, value, onChange, ...aria }: ValueProps & { fi
   const { type, long } = field
   const t = useT()
   const today = useToday()
-  const [text, setText] = useState(shownAs(type, value))
+  const [text, setText] = useState(formatFieldInput(type, value))
   return (
     <Input
       {...aria}
       data-stop=""
       data-short={type === 'text' ? undefined : ''}
       autoComplete="off"
-      maxLength={longestOf({ long })}
+      maxLength={getMaxTextLength({ long })}
       placeholder={type === 'day' ? today.replaceAll('-', '') : type === 'money' ? t('counter.yuan') : undefined}
       value={text}
-      onBlur={() => type === 'day' && setText(shownAs(type, value))}
+      onBlur={() => type === 'day' && setText(formatFieldInput(type, value))}
       onChange={({ target }) => {
         setText(target.value)
-        onChange(type === 'day' ? (readDay(target.value, today) ?? target.value) : typed(type, target.value))
+        onChange(type === 'day' ? (parseTypedDay(target.value, today) ?? target.value) : parseFieldInput(type, target.value))
       }}
     />
   )
@@ -85,7 +85,7 @@ export function IdCardInputs({ label, value, onChange }: ValueProps & { label: s
   const group = useRef<HTMLDivElement>(null)
   const person = (value ?? emptyPerson) as Person
   function readCard(text: string, event: SyntheticEvent): void {
-    const card = cardIn(text)
+    const card = parseIdCard(text)
     if (card === undefined) return
     event.preventDefault()
     onChange({ ...person, name: '', ...card })

@@ -1,8 +1,8 @@
 /** A search field with a result list. Arrow keys highlight a result and Enter selects it. */
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react'
-import { useFirst } from '../../../ui/field/first.ts'
+import { useAutoFocus } from '../../../ui/field/keyboard.ts'
 
-export interface Found {
+export interface PickerResult {
   key: string
   name: string
   note: ReactNode
@@ -14,7 +14,7 @@ interface PickerProps {
   hint: string
   typed: string
   onType: (typed: string) => void
-  found: readonly Found[]
+  found: readonly PickerResult[]
   /** True while results are loading. Enter on an empty list then waits for them. */
   late?: boolean
   /** Text shown when there are no results. */
@@ -23,19 +23,19 @@ interface PickerProps {
 
 export function Picker({ label, hint, typed, onType, found, late = false, none }: PickerProps) {
   const id = useId()
-  const field = useFirst<HTMLInputElement>()
-  const [at, setAt] = useState(0)
+  const field = useAutoFocus<HTMLInputElement>()
+  const [activeIndex, setActiveIndex] = useState(0)
   const entered = useRef(false)
-  const chosen = Math.min(at, found.length - 1)
-  function take(asked: boolean) {
-    entered.current = asked && late && found.length === 0
-    if (asked) found[chosen]?.take()
+  const chosen = Math.min(activeIndex, found.length - 1)
+  function take(isEnterPressed: boolean) {
+    entered.current = isEnterPressed && late && found.length === 0
+    if (isEnterPressed) found[chosen]?.take()
   }
   useEffect(() => take(entered.current))
   function onKey(event: KeyboardEvent) {
     if (event.nativeEvent.isComposing) return
-    if (event.key === 'ArrowDown') setAt(Math.min(chosen + 1, found.length - 1))
-    else if (event.key === 'ArrowUp') setAt(Math.max(chosen - 1, 0))
+    if (event.key === 'ArrowDown') setActiveIndex(Math.min(chosen + 1, found.length - 1))
+    else if (event.key === 'ArrowUp') setActiveIndex(Math.max(chosen - 1, 0))
     else if (event.key === 'Enter') take(true)
     else return
     event.preventDefault()
@@ -56,7 +56,7 @@ export function Picker({ label, hint, typed, onType, found, late = false, none }
         value={typed}
         onKeyDown={onKey}
         onChange={({ target }) => {
-          setAt(0)
+          setActiveIndex(0)
           take(false)
           onType(target.value)
         }}

@@ -6,22 +6,22 @@ import { Button } from 'antd'
 import { useEffect, useState } from 'react'
 import { getCase, numberInParts } from '#contract/core/cases'
 import type { Answers } from '#procedures'
-import { CodePicture } from '../../../../shared/CodePicture.tsx'
-import { showDay } from '../../../../shared/dates.ts'
+import { QrCodeImage } from '../../../../shared/QrCodeImage.tsx'
+import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { platformOrigin } from '../../../../shared/origin.ts'
 import { useOperation, useAsyncAction } from '../../../../shared/query.ts'
-import { useFirst } from '../../../ui/field/first.ts'
-import { Facts } from '../../../ui/list/Facts.tsx'
-import type { Kit } from './kit.ts'
-import { Questions } from './Questions.tsx'
-import type { Taken } from './slips.ts'
-import { dayHere, type Desk } from './useDesk.ts'
+import { useAutoFocus } from '../../../ui/field/keyboard.ts'
+import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
+import type { CounterCatalogue } from './catalogue.ts'
+import { CounterForm } from './CounterForm.tsx'
+import type { TrackedSlip } from './slips.ts'
+import { serverDayOf, type CounterState } from './useCounter.ts'
 
 interface ReceiptProps {
-  desk: Desk
-  kit: Kit
-  taken: Taken
+  desk: CounterState
+  kit: CounterCatalogue
+  taken: TrackedSlip
   onCase: (caseId: string) => void
 }
 
@@ -32,15 +32,15 @@ export function Receipt({ desk, kit: { office, places, offered }, taken, onCase 
   const { caseId, secret, stands, told } = taken
   const enabled = desk.reached && stands !== 'waiting'
   const request = useOperation(getCase, { params: { organisationId: office.id, caseId } }, { enabled, staleTime: 0 })
-  const whole = enabled ? request.data : undefined
-  const number = taken.number ?? whole?.number
+  const caseDetail = enabled ? request.data : undefined
+  const number = taken.number ?? caseDetail?.number
   const { spot } = offered.find(({ code }) => code === taken.code) ?? {}
-  const isOpen = whole?.steps.some(({ step }) => step === spot?.step) ?? true
+  const isOpen = caseDetail?.steps.some(({ step }) => step === spot?.step) ?? true
   const mayEnd =
     spot !== undefined && (taken.ended !== true || stands === 'refused') && isOpen && places.some(({ code }) => code === taken.areaCode)
   const [answers, setAnswers] = useState<Answers>({})
   const ending = useAsyncAction((said: Answers) => desk.end(taken, spot?.step ?? '', said))
-  const print = useFirst<HTMLButtonElement>(mayEnd)
+  const print = useAutoFocus<HTMLButtonElement>(mayEnd)
   // Print only the receipt.
   useEffect(() => {
     document.documentElement.dataset['print'] = 'receipt'
@@ -53,25 +53,25 @@ export function Receipt({ desk, kit: { office, places, offered }, taken, onCase 
           <p>{office.name}</p>
           <h2>{t('console.cases.receipt')}</h2>
         </header>
-        <Facts
+        <DescriptionList
           facts={[
             [t('console.cases.what'), localize(taken.words)],
             taken.name !== '' && [t('console.cases.name'), taken.name],
             [t('console.cases.number'), number === undefined ? t('counter.noNumber') : <b key="number">{numberInParts(number)}</b>],
             [t('console.cases.secret'), <b key="secret">{secret.replace(/^(.{4})(.{3})/, '$1-$2-')}</b>],
-            [t('counter.receivedOn'), showDay(dayHere(Date.parse(taken.at)), language)],
+            [t('counter.receivedOn'), formatDate(serverDayOf(Date.parse(taken.at)), language)],
             ...taken.lines,
             taken.promised !== null &&
               taken.ended !== true &&
-              !whole?.end && [t('console.cases.promised'), t('counter.within', { time: localize(taken.promised) })],
+              !caseDetail?.end && [t('console.cases.promised'), t('counter.within', { time: localize(taken.promised) })],
             [
               t('console.cases.state'),
-              whole ? localize(whole.stateWords) : t(taken.ended && stands !== 'refused' ? 'counter.ended' : 'counter.received'),
+              caseDetail ? localize(caseDetail.stateWords) : t(taken.ended && stands !== 'refused' ? 'counter.ended' : 'counter.received'),
             ],
             office.phone !== '' && [t('counter.phone'), office.phone],
           ]}
         />
-        {number !== undefined && <CodePicture text={`${platformOrigin()}/follow#${number}.${secret}`} label={t('console.cases.code')} />}
+        {number !== undefined && <QrCodeImage text={`${platformOrigin()}/follow#${number}.${secret}`} label={t('console.cases.code')} />}
         <p className="quiet">
           {t('console.cases.takeHome', { address: `${new URL(platformOrigin()).host}/follow` })}{' '}
           {stands === 'waiting' && t('counter.later')}
@@ -86,17 +86,17 @@ export function Receipt({ desk, kit: { office, places, offered }, taken, onCase 
             </button>
           </p>
         ))}
-        {whole !== undefined && whole.alike.length > 0 && (
-          <p className="late">{t('console.cases.alike', { numbers: whole.alike.map(numberInParts).join('、') })}</p>
+        {caseDetail !== undefined && caseDetail.alike.length > 0 && (
+          <p className="late">{t('console.cases.alike', { numbers: caseDetail.alike.map(numberInParts).join('、') })}</p>
         )}
         <div className="buttons">
           <Button ref={mayEnd ? undefined : print} type={mayEnd ? 'default' : 'primary'} onClick={() => window.print()}>
             {t('console.cases.print')} <kbd aria-hidden>{mayEnd ? 'Ctrl P' : 'Enter'}</kbd>
           </Button>
-          {whole !== undefined && <Button onClick={() => onCase(whole.id)}>{t('counter.toCase')}</Button>}
+          {caseDetail !== undefined && <Button onClick={() => onCase(caseDetail.id)}>{t('counter.toCase')}</Button>}
         </div>
         {mayEnd && (
-          <Questions
+          <CounterForm
             code={taken.code}
             form={spot.form}
             answers={answers}

@@ -1,34 +1,34 @@
 /** Scanned pages with their order and size. They are stored encrypted on this computer and uploaded just before their case. */
 import { useEffect, useId, useState } from 'react'
 import { putFile } from '#contract/portal/files'
-import { type Attached, mostOf } from '#procedures'
+import { type Attached, attachmentLimits } from '#procedures'
 import { call, Problem } from '../../../../shared/client.ts'
 import { newId } from '../../../../shared/device.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { storeOf } from '../../../../shared/offline/offline.ts'
+import { openAccountStore } from '../../../../shared/offline/offline.ts'
 import { useSession } from '../../../../shared/session.tsx'
-import { showSize } from '../../../../shared/formatBytes.ts'
+import { formatBytes } from '../../../../shared/formatBytes.ts'
 
 /** In pixels: an A4 page at 200 dpi. */
 const longestEdge = 2339
 /** The server's upload limit (contract/portal/files.ts). */
-const mostBytes = 20 * 1024 * 1024
+const maxBytes = 20 * 1024 * 1024
 
 /**
  * Converts an image to a JPEG just large enough to read. Returns a PDF unchanged.
  * @throws if the file is neither an image nor a PDF within the size limit
  */
-async function pageOf(file: File): Promise<Blob> {
-  if ((await file.slice(0, 5).text()) === '%PDF-' && file.size <= mostBytes) return new Blob([file], { type: 'application/pdf' })
+async function prepareScan(file: File): Promise<Blob> {
+  if ((await file.slice(0, 5).text()) === '%PDF-' && file.size <= maxBytes) return new Blob([file], { type: 'application/pdf' })
   const image = await createImageBitmap(file)
   const scale = Math.min(1, longestEdge / Math.max(image.width, image.height))
   const canvas = new OffscreenCanvas(Math.ceil(image.width * scale), Math.ceil(image.height * scale))
-  const pen = canvas.getContext('2d')
-  if (pen === null) throw new Error('no canvas')
+  const context = canvas.getContext('2d')
+  if (context === null) throw new Error('no canvas')
   // Fill with white, because JPEG turns transparent pixels black.
-  pen.fillStyle = '#fff'
-  pen.fillRect(0, 0, canvas.width, canvas.height)
-  pen.drawImage(image, 0, 0, canvas.width, canvas.height)
+  context.fillStyle = '#fff'
+  context.fillRect(0, 0, canvas.width, canvas.height)
+  context.drawImage(image, 0, 0, canvas.width, canvas.height)
   image.close()
   return canvas.convertToBlob({ type: 'image/jpeg', quality: 0.8 })
 }
@@ -46,28 +46,28 @@ export function Scans({ label, hint, files, onFiles }: ScansProps) {
   const { accountId } = useSession().me
   const [sizes, setSizes] = useState<ReadonlyMap<string, number>>(new Map())
   const [failed, setFailed] = useState<string[]>([])
-  const [far, setFar] = useState<{ done: number; of: number }>()
-  const reading = far !== undefined
+  const [progress, setProgress] = useState<{ done: number; of: number }>()
+  const reading = progress !== undefined
   useEffect(() => {
     const unknown = files.filter(({ fileId }) => !sizes.has(fileId))
     if (unknown.length === 0) return
     // An uploaded file is no longer stored locally, so its size is unknown.
-    void storeOf(accountId)
+    void openAccountStore(accountId)
       .then((store) => Promise.all(unknown.map(async ({ fileId }) => [fileId, (await store?.file(fileId))?.size ?? 0] as const)))
       .then((found) => setSizes((before) => new Map([...before, ...found])))
   }, [accountId, files, sizes])
   async function add(chosen: File[]) {
     if (reading) return
-    if (files.length + chosen.length > mostOf.pages) return setFailed([t('counter.scans.most', { most: mostOf.pages })])
+    if (files.length + chosen.length > attachmentLimits.pages) return setFailed([t('counter.scans.most', { most: attachmentLimits.pages })])
     setFailed([])
-    setFar({ done: 0, of: chosen.length })
-    const store = await storeOf(accountId)
+    setProgress({ done: 0, of: chosen.length })
+    const store = await openAccountStore(accountId)
     const added: Attached[] = []
     // Scanners number their files, so sort numerically: 2 before 10.
     for (const [done, file] of chosen.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })).entries()) {
-      setFar({ done, of: chosen.length })
+      setProgress({ done, of: chosen.length })
       try {
-        const [page, fileId, name] = [await pageOf(file), newId(), file.name.slice(-120)]
+        const [page, fileId, name] = [await prepareScan(file), newId(), file.name.slice(-120)]
         await (store?.keepFile(fileId, page) ?? call(putFile, { params: { fileId }, query: { name }, body: page }))
         added.push({ fileId, name, mediaType: page.type })
       } catch (error) {
@@ -77,20 +77,20 @@ export function Scans({ label, hint, files, onFiles }: ScansProps) {
           setFailed([t('counter.scans.full', { count: chosen.length })])
           break
         }
-        const why = error instanceof Problem ? error.message : t('counter.scans.unreadable')
-        setFailed((before) => [...before, `${file.name}: ${why}`])
+        const message = error instanceof Problem ? error.message : t('counter.scans.unreadable')
+        setFailed((before) => [...before, `${file.name}: ${message}`])
       }
     }
     onFiles([...files, ...added])
-    setFar(undefined)
+    setProgress(undefined)
   }
-  const remove = (gone: Attached) => {
-    onFiles(files.filter((file) => file !== gone))
-    void storeOf(accountId).then((store) => store?.forgetFile(gone.fileId))
+  const remove = (removed: Attached) => {
+    onFiles(files.filter((file) => file !== removed))
+    void openAccountStore(accountId).then((store) => store?.forgetFile(removed.fileId))
   }
   const sizeOf = (some: readonly Attached[]) => {
     const bytes = some.reduce((sum, { fileId }) => sum + (sizes.get(fileId) ?? 0), 0)
-    return bytes === 0 ? '' : showSize(bytes)
+    return bytes === 0 ? '' : formatBytes(bytes)
   }
   return (
     <div className="counter-scans" role="group" aria-label={label} aria-busy={reading}>
@@ -111,7 +111,7 @@ export function Scans({ label, hint, files, onFiles }: ScansProps) {
         />
         <span className="quiet" role="status">
           {reading
-            ? t('counter.scans.reading', far)
+            ? t('counter.scans.reading', progress)
             : files.length > 0
               ? t('counter.scans.sum', { count: files.length, size: sizeOf(files) })
               : hint}

@@ -2,33 +2,33 @@
 import { newId } from '../../../../shared/device.ts'
 
 /** The part of the signed-in user's encrypted store that gets and sets strings. */
-export interface Drawer {
+export interface StringStore {
   word(name: string): Promise<string | undefined>
   keepWord(name: string, value: string): Promise<void>
 }
 
 /** `count` consecutive numbers, starting at `first`. */
-export interface Range {
+export interface NumberRange {
   first: string
   count: number
 }
 
 /** Enough for three days at a busy counter. */
-const enough = { ahead: 200, count: 100 }
+const leaseDefaults = { ahead: 200, count: 100 }
 
 /** Returns the YYMM part of a range's case numbers. */
-const monthOf = ({ first }: Range): string => first.slice(6, 10)
-const sum = (ranges: readonly Range[]): number => ranges.reduce((all, { count }) => all + count, 0)
+const monthOf = ({ first }: NumberRange): string => first.slice(6, 10)
+const sum = (ranges: readonly NumberRange[]): number => ranges.reduce((all, { count }) => all + count, 0)
 
-export class Numbers {
-  readonly #drawer: Drawer
+export class CaseNumberPool {
+  readonly #drawer: StringStore
   readonly #name: string
   /** Idempotency key of the next lease, reused if the response is lost. Each tab has its own. */
   #leaseId = newId()
   #topping: Promise<void> | undefined
 
-  constructor(drawer: Drawer, officeId: string) {
-    this.#drawer = drawer
+  constructor(store: StringStore, officeId: string) {
+    this.#drawer = store
     this.#name = `numbers ${officeId}`
   }
 
@@ -54,10 +54,10 @@ export class Numbers {
    * @param today YYYY-MM-DD
    * @throws any error from `lease`
    */
-  topUp(lease: (leaseId: string, count: number) => Promise<Range>, today: string, { ahead, count } = enough): Promise<void> {
+  topUp(lease: (leaseId: string, count: number) => Promise<NumberRange>, today: string, { ahead, count } = leaseDefaults): Promise<void> {
     const topping = async () => {
       let month = today.slice(2, 4) + today.slice(5, 7)
-      const ofMonth = (ranges: readonly Range[]) => ranges.filter((range) => monthOf(range) === month)
+      const ofMonth = (ranges: readonly NumberRange[]) => ranges.filter((range) => monthOf(range) === month)
       while (sum(ofMonth(await this.#read())) < ahead) {
         const range = await lease(this.#leaseId, count)
         this.#leaseId = newId()
@@ -69,18 +69,18 @@ export class Numbers {
     return this.#topping
   }
 
-  async #read(): Promise<Range[]> {
-    return JSON.parse((await this.#drawer.word(this.#name)) ?? '[]') as Range[]
+  async #read(): Promise<NumberRange[]> {
+    return JSON.parse((await this.#drawer.word(this.#name)) ?? '[]') as NumberRange[]
   }
 
   /**
    * Updates the ranges under a lock that all tabs share.
    * @returns the previous ranges
    */
-  async #change(to: (ranges: Range[]) => Range[]): Promise<Range[]> {
+  async #change(update: (ranges: NumberRange[]) => NumberRange[]): Promise<NumberRange[]> {
     return navigator.locks.request(`yigongli.${this.#name}`, async () => {
       const ranges = await this.#read()
-      await this.#drawer.keepWord(this.#name, JSON.stringify(to(ranges)))
+      await this.#drawer.keepWord(this.#name, JSON.stringify(update(ranges)))
       return ranges
     })
   }

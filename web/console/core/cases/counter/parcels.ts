@@ -5,12 +5,12 @@
 import { CompactEncrypt, compactDecrypt, type JWK } from 'jose'
 import type { putParcel } from '#contract/node'
 import type { BodyOf } from '#contract/operation'
-import { type Answers, filesIn } from '#procedures'
+import { type Answers, getAttachedFiles } from '#procedures'
 import { newId } from '../../../../shared/device.ts'
-import type { Waiting } from '../../../../shared/offline/exchange.ts'
-import { type DeviceKey, seal, sealFile } from '../../../../shared/package/seal.ts'
+import type { PendingCommand } from '../../../../shared/offline/syncProtocol.ts'
+import { type DeviceKey, encryptPackage, encryptPackageFile } from '../../../../shared/package/encryption.ts'
 
-export interface Note {
+export interface ParcelNote {
   caseId: string
   /** The clerk's name. `at` is the time on the clerk's computer. */
   by: string
@@ -20,7 +20,7 @@ export interface Note {
   name?: string
 }
 
-export interface Keys {
+export interface ParcelKeys {
   accountId: string
   device: DeviceKey
   platform: JWK & { kid: string }
@@ -31,9 +31,9 @@ export interface Keys {
 const bytesOf = (key: string) => Uint8Array.from(atob(key), (character) => character.charCodeAt(0))
 
 /** @returns undefined if the note was encrypted with another key */
-export async function readNote(sealed: string, key: string): Promise<Note | undefined> {
+export async function readNote(sealed: string, key: string): Promise<ParcelNote | undefined> {
   try {
-    return JSON.parse(new TextDecoder().decode((await compactDecrypt(sealed, bytesOf(key))).plaintext)) as Note
+    return JSON.parse(new TextDecoder().decode((await compactDecrypt(sealed, bytesOf(key))).plaintext)) as ParcelNote
   } catch {
     return undefined
   }
@@ -41,18 +41,18 @@ export async function readNote(sealed: string, key: string): Promise<Note | unde
 
 /** Yields parcels for a command's locally stored scans, then for the command. Encrypts one at a time, because scans are large. */
 export async function* parcelsOf(
-  act: Waiting,
-  note: Note,
-  { accountId, device, platform, counter }: Keys,
+  command: PendingCommand,
+  note: ParcelNote,
+  { accountId, device, platform, counter }: ParcelKeys,
   fileOf: (fileId: string) => Promise<Blob | undefined>,
 ): AsyncGenerator<[parcelId: string, body: BodyOf<typeof putParcel>]> {
-  for (const { fileId, name } of filesIn((act.body as { answers?: Answers } | undefined)?.answers ?? {})) {
+  for (const { fileId, name } of getAttachedFiles((command.body as { answers?: Answers } | undefined)?.answers ?? {})) {
     const file = await fileOf(fileId)
     if (file !== undefined)
-      yield [fileId, { packageId: null, sealed: await sealFile({ fileId, name }, file, device, platform), note: null }]
+      yield [fileId, { packageId: null, sealed: await encryptPackageFile({ fileId, name }, file, device, platform), note: null }]
   }
   const packageId = newId()
-  const sealed = await seal({ packageId, accountId, madeAt: new Date().toISOString(), acts: [act] }, device, platform)
+  const sealed = await encryptPackage({ packageId, accountId, madeAt: new Date().toISOString(), acts: [command] }, device, platform)
   const written = new CompactEncrypt(new TextEncoder().encode(JSON.stringify(note))).setProtectedHeader({ alg: 'dir', enc: 'A256GCM' })
-  yield [act.id, { packageId, sealed, note: await written.encrypt(bytesOf(counter)) }]
+  yield [command.id, { packageId, sealed, note: await written.encrypt(bytesOf(counter)) }]
 }

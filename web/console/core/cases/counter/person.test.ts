@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { cardIn } from './person.ts'
+import { parseIdCard } from './person.ts'
 
 test.each([
   ['李阿香 530000190001020016', { name: '李阿香', identityNumber: '530000190001020016' }],
@@ -7,4 +7,4 @@ test.each([
   ['姓名：李阿香\t性别：女\t19000102\t公民身份号码：530000190001020016', { name: '李阿香', identityNumber: '530000190001020016' }],
   ['530000190001020016', { identityNumber: '530000190001020016' }],
   ['李阿香 6230000000001234567', undefined],
-])('parses the ID card text %s', (text, card) => expect(cardIn(text)).toEqual(card))
+])('parses the ID card text %s', (text, card) => expect(parseIdCard(text)).toEqual(card))

@@ -1,11 +1,11 @@
 /** Reuses a visitor's answers across forms, so that the clerk asks each question only once. */
-import { amissIn, type Answers, asked, type CompiledCondition, type Form, isPerson, type Person } from '#procedures'
+import { validateAnswer, type Answers, getVisibleFields, type CompiledCondition, type Form, isPerson, type Person } from '#procedures'
 
 /**
  * Extracts the name and identity number from card reader output or pasted text, such as `李阿香 女 哈尼 5300…`. Returns undefined if there
  * is no number.
  */
-export function cardIn(text: string): Partial<Person> | undefined {
+export function parseIdCard(text: string): Partial<Person> | undefined {
   const [identityNumber] = /(?<!\d)\d{17}[\dX](?!\d)/i.exec(text) ?? []
   if (identityNumber === undefined) return undefined
   const [name] = /\p{L}[\p{L}·•]*/u.exec(text.replace(identityNumber, ' ').replaceAll(/\p{L}+[:：]/gu, ' ')) ?? []
@@ -13,30 +13,32 @@ export function cardIn(text: string): Partial<Person> | undefined {
 }
 
 /** The applicant is stored under this key, whichever key the form uses. */
-const applicant = ''
-export const applicantIn = (form: Form<CompiledCondition>) => Object.keys(form).find((key) => form[key]?.type === 'person')
+const applicantKey = ''
+export const findApplicantKey = (form: Form<CompiledCondition>) => Object.keys(form).find((key) => form[key]?.type === 'person')
 
-export const isOther = (one: unknown, other: unknown): boolean =>
+export const isDifferentPerson = (one: unknown, other: unknown): boolean =>
   isPerson(one) && isPerson(other) && one.identityNumber !== other.identityNumber
 
 /** Adds a form's answers to those of the current visit. The same key means the same question in every service item. */
-export function remember(before: Answers, form: Form<CompiledCondition>, answers: Answers): Answers {
-  const said = isOther(answers[applicantIn(form) ?? applicant], before[applicant]) ? {} : before
-  const { [applicantIn(form) ?? applicant]: person = said[applicant], ...others } = answers
+export function mergeVisitAnswers(before: Answers, form: Form<CompiledCondition>, answers: Answers): Answers {
+  const visitAnswers = isDifferentPerson(answers[findApplicantKey(form) ?? applicantKey], before[applicantKey]) ? {} : before
+  const { [findApplicantKey(form) ?? applicantKey]: person = visitAnswers[applicantKey], ...others } = answers
   // Record blank answers too, so that these questions are not asked again.
-  const open = Object.fromEntries(asked(form, answers).map(([key]) => [key, undefined]))
-  return { ...said, ...open, ...others, [applicant]: person }
+  const blanks = Object.fromEntries(getVisibleFields(form, answers).map(([key]) => [key, undefined]))
+  return { ...visitAnswers, ...blanks, ...others, [applicantKey]: person }
 }
 
-export const whoSaid = ({ [applicant]: person }: Answers): Person | undefined => (isPerson(person) ? person : undefined)
+export const visitorOf = ({ [applicantKey]: person }: Answers): Person | undefined => (isPerson(person) ? person : undefined)
 
 /** Returns the answers to prefill in the visitor's next form. Documents and declarations belong to one application and are never reused. */
-export function knownIn(form: Form<CompiledCondition>, said: Answers): Answers {
+export function reusableAnswers(form: Form<CompiledCondition>, visitAnswers: Answers): Answers {
   const known = Object.entries(form).flatMap(([key, field]): [string, unknown][] => {
-    const name = key === applicantIn(form) ? applicant : key
-    const value = said[name]
-    const isOfOne = field.type === 'files' || (field.type === 'some of' && field.optional === true) || key === 'promise'
-    return !(name in said) || isOfOne || amissIn(key, field, { ...said, [key]: value }) !== undefined ? [] : [[key, value]]
+    const name = key === findApplicantKey(form) ? applicantKey : key
+    const value = visitAnswers[name]
+    const isPerApplication = field.type === 'files' || (field.type === 'some of' && field.optional === true) || key === 'promise'
+    return !(name in visitAnswers) || isPerApplication || validateAnswer(key, field, { ...visitAnswers, [key]: value }) !== undefined
+      ? []
+      : [[key, value]]
   })
   return Object.fromEntries(known)
 }

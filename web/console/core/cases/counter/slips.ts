@@ -3,15 +3,15 @@
  * name.
  */
 import { openCase } from '#contract/core/cases'
-import { peopleIn } from '#procedures'
-import { answersInWords } from '../../../../shared/core/cases/said.ts'
-import type { Told, Waiting } from '../../../../shared/offline/exchange.ts'
-import type { Sync } from '../../../../shared/offline/syncState.ts'
-import type { Offered } from './kit.ts'
-import type { Drawer } from './numbers.ts'
-import type { Opening } from './taking.ts'
+import { getPersonAnswers } from '#procedures'
+import { formatCaseAnswers } from '../../../../shared/core/cases/caseAnswers.ts'
+import type { CommandNotice, PendingCommand } from '../../../../shared/offline/syncProtocol.ts'
+import type { SyncState } from '../../../../shared/offline/syncState.ts'
+import type { CounterItem } from './catalogue.ts'
+import type { StringStore } from './numbers.ts'
+import type { OpenCaseInput } from './commands.ts'
 
-export interface Slip extends Pick<Offered, 'code' | 'words' | 'promised'> {
+export interface Slip extends Pick<CounterItem, 'code' | 'words' | 'promised'> {
   caseId: string
   /** Undefined if this computer had no case numbers left. */
   number?: string | undefined
@@ -27,47 +27,63 @@ export interface Slip extends Pick<Offered, 'code' | 'words' | 'promised'> {
 }
 
 /** Enough for a week at a busy counter. */
-const mostKept = 300
+const maxSlips = 300
 
-export function slipOf({ params, body }: Opening, offered: Offered | undefined): Slip {
+export function slipOf({ params, body }: OpenCaseInput, offered: CounterItem | undefined): Slip {
   const { procedure: code, number, secret = '', deviceAt: at = '', areaCode = '', answers } = body
   const { words = { zh: code, en: code }, promised = null, form = {} } = offered ?? {}
   const onPaper = Object.fromEntries(Object.entries(form).filter(([key, { atCounter }]) => atCounter === true || key === 'lacking'))
-  const lines = answersInWords(onPaper, answers, ({ zh }) => zh)
-  return { caseId: params.caseId, code, words, promised, number, secret, at, areaCode, name: peopleIn(answers)[0]?.[1].name ?? '', lines }
+  const lines = formatCaseAnswers(onPaper, answers, ({ zh }) => zh)
+  return {
+    caseId: params.caseId,
+    code,
+    words,
+    promised,
+    number,
+    secret,
+    at,
+    areaCode,
+    name: getPersonAnswers(answers)[0]?.[1].name ?? '',
+    lines,
+  }
 }
 
-export const readSlips = async (drawer: Drawer, officeId: string): Promise<Slip[]> =>
-  JSON.parse((await drawer.word(`slips ${officeId}`)) ?? '[]') as Slip[]
+export const readSlips = async (store: StringStore, officeId: string): Promise<Slip[]> =>
+  JSON.parse((await store.word(`slips ${officeId}`)) ?? '[]') as Slip[]
 
 /**
  * @param slip undefined deletes the slip of an abandoned case
  * @returns all slips, newest first
  */
-export async function keepSlip(drawer: Drawer, officeId: string, caseId: string, slip: Slip | undefined): Promise<Slip[]> {
+export async function saveSlip(store: StringStore, officeId: string, caseId: string, slip: Slip | undefined): Promise<Slip[]> {
   return navigator.locks.request('yigongli.slips', async () => {
-    const others = (await readSlips(drawer, officeId)).filter((one) => one.caseId !== caseId)
-    const all = [...(slip === undefined ? [] : [slip]), ...others].slice(0, mostKept)
-    await drawer.keepWord(`slips ${officeId}`, JSON.stringify(all))
+    const others = (await readSlips(store, officeId)).filter((one) => one.caseId !== caseId)
+    const all = [...(slip === undefined ? [] : [slip]), ...others].slice(0, maxSlips)
+    await store.keepWord(`slips ${officeId}`, JSON.stringify(all))
     return all
   })
 }
 
-export interface Taken extends Slip {
+export interface TrackedSlip extends Slip {
   stands: 'waiting' | 'refused' | 'merged' | 'arrived'
   /** The server's results for this case's commands that the clerk has not dismissed. */
-  told: Told[]
+  told: CommandNotice[]
   /** The command that opened the case, if the server rejected it. */
-  refused: Told | undefined
+  refused: CommandNotice | undefined
 }
 
-export const openingIn = ({ params, body }: Waiting): Opening => ({ params, body }) as Opening
+export const toOpenCaseInput = ({ params, body }: PendingCommand): OpenCaseInput => ({ params, body }) as OpenCaseInput
 
 /** Returns every slip with its sync status, rejected ones first. Includes queued applications that have no slip yet. */
-export function takenOf(slips: readonly Slip[], { waiting, told }: Sync, officeId: string, offered: readonly Offered[]): Taken[] {
-  const unslipped = [...waiting, ...told.map(({ act }) => act)]
+export function trackSlips(
+  slips: readonly Slip[],
+  { waiting, told }: SyncState,
+  officeId: string,
+  offered: readonly CounterItem[],
+): TrackedSlip[] {
+  const missingSlips = [...waiting, ...told.map(({ act }) => act)]
     .filter(({ operation, params }) => operation === openCase.id && params['organisationId'] === officeId)
-    .map(openingIn)
+    .map(toOpenCaseInput)
     .filter(({ params }) => !slips.some(({ caseId }) => caseId === params.caseId))
     .map((opening) =>
       slipOf(
@@ -75,12 +91,12 @@ export function takenOf(slips: readonly Slip[], { waiting, told }: Sync, officeI
         offered.find(({ code }) => code === opening.body.procedure),
       ),
     )
-  const all = [...unslipped, ...slips].map((slip): Taken => {
-    const own = told.filter(({ act }) => act.params['caseId'] === slip.caseId)
-    const refusals = own.filter(({ receipt }) => receipt.outcome === 'REFUSED')
+  const all = [...missingSlips, ...slips].map((slip): TrackedSlip => {
+    const results = told.filter(({ act }) => act.params['caseId'] === slip.caseId)
+    const refusals = results.filter(({ receipt }) => receipt.outcome === 'REFUSED')
     const waits = waiting.some(({ params }) => params['caseId'] === slip.caseId)
-    const stands = refusals.length > 0 ? 'refused' : waits ? 'waiting' : own.length > 0 ? 'merged' : 'arrived'
-    return { ...slip, stands, told: own, refused: refusals.find(({ act }) => act.operation === openCase.id) }
+    const stands = refusals.length > 0 ? 'refused' : waits ? 'waiting' : results.length > 0 ? 'merged' : 'arrived'
+    return { ...slip, stands, told: results, refused: refusals.find(({ act }) => act.operation === openCase.id) }
   })
   return all.toSorted((a, b) => Number(b.stands === 'refused') - Number(a.stands === 'refused') || b.at.localeCompare(a.at))
 }

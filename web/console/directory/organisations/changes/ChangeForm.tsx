@@ -6,20 +6,20 @@ import type { Problem } from '../../../../shared/client.ts'
 import { dayOf } from '../../../../shared/dates.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
-import { Choice } from '../../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../../ui/field/NativeSelect.tsx'
 import { DayField } from '../../../ui/field/DayField.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { Field, FormError } from '../../../ui/field/Field.tsx'
-import { useFirst } from '../../../ui/field/first.ts'
-import { useUndo } from '../../../ui/undo.tsx'
+import { useAutoFocus } from '../../../ui/field/keyboard.ts'
+import { useToast } from '../../../ui/toast.tsx'
 import type { Organisation } from '../organisation/organisation.ts'
 import { LongText } from '../../../ui/field/LongText.tsx'
-import { blankDocument, type ChangeKind, documentOf, endsOneBelow, type Typed } from './document.ts'
+import { blankDocument, type ChangeKind, buildChangeDocument, targetsSubordinate, type ChangeFormValues } from './document.ts'
 import { KindFields } from './KindFields.tsx'
 import { PreviewPart } from './PreviewPart.tsx'
-import { TakeEffect } from './TakeEffect.tsx'
+import { ApplyChangeButton } from './ApplyChangeButton.tsx'
 
-const restMilliseconds = 300
+const debounceMilliseconds = 300
 
 interface ChangeFormProps {
   organisation: Organisation
@@ -30,36 +30,37 @@ interface ChangeFormProps {
   onClose: () => void
 }
 
-export function ChangeForm({ organisation, kind: beginsWith = 'CREATE', onDone, onClose }: ChangeFormProps) {
+export function ChangeForm({ organisation, kind: initialKind = 'CREATE', onDone, onClose }: ChangeFormProps) {
   const t = useT()
-  const toast = useUndo()
-  const [blank] = useState(() => blankDocument(organisation, dayOf(new Date()), beginsWith))
-  const draft = useDraft<Typed>(`change.${organisation.id}`, blank)
-  const typed = draft.value
-  const first = useFirst<HTMLSelectElement>()
-  const rested = useRested(typed)
-  const asksWhich = endsOneBelow(typed, organisation)
+  const toast = useToast()
+  const [blank] = useState(() => blankDocument(organisation, dayOf(new Date()), initialKind))
+  const draft = useDraft<ChangeFormValues>(`change.${organisation.id}`, blank)
+  const values = draft.value
+  const first = useAutoFocus<HTMLSelectElement>()
+  const debounced = useDebouncedValues(values)
+  const needsChild = targetsSubordinate(values, organisation)
   const ending = useOperation(
     getOrganisation,
-    { params: { organisationId: typed.endingId ?? '' }, query: {} },
-    { enabled: asksWhich && typed.endingId !== null },
+    { params: { organisationId: values.endingId ?? '' }, query: {} },
+    { enabled: needsChild && values.endingId !== null },
   ).data
-  const subjectOf = (of: Typed) => (endsOneBelow(of, organisation) ? (of.endingId === ending?.id ? ending : undefined) : organisation)
-  const subject = subjectOf(typed)
-  const looked = subjectOf(rested)
-  const body = looked === undefined ? null : documentOf(rested, looked, true)
-  const params = { organisationId: looked?.id ?? '' }
+  const subjectOf = (of: ChangeFormValues) =>
+    targetsSubordinate(of, organisation) ? (of.endingId === ending?.id ? ending : undefined) : organisation
+  const subject = subjectOf(values)
+  const previewSubject = subjectOf(debounced)
+  const body = previewSubject === undefined ? null : buildChangeDocument(debounced, previewSubject, true)
+  const params = { organisationId: previewSubject?.id ?? '' }
   const previewing = useOperation(previewChange, { params, body: body ?? ({} as never) }, { enabled: body !== null, keep: true })
   const preview = body === null ? undefined : previewing.data
   const putting = useAction(putChange)
   const problem = putting.problem ?? (body === null ? null : previewing.error)
-  const wrong = (name: string) => problem?.of(`body.${name}`)
-  const ready = subject === undefined ? null : documentOf(typed, subject)
+  const errorOf = (name: string) => problem?.of(`body.${name}`)
+  const ready = subject === undefined ? null : buildChangeDocument(values, subject)
 
   async function put() {
     if (ready === null || subject === undefined || first.current?.form?.reportValidity() === false) return
     try {
-      await putting.run({ params: { organisationId: subject.id, changeId: typed.changeId }, body: ready })
+      await putting.run({ params: { organisationId: subject.id, changeId: values.changeId }, body: ready })
     } catch (error) {
       // The request is saved and waits for a second approver, so the draft is no longer needed.
       if ((error as Problem).code === 'AGREEMENT_NEEDED') draft.clear()
@@ -67,12 +68,12 @@ export function ChangeForm({ organisation, kind: beginsWith = 'CREATE', onDone, 
     }
     draft.clear()
     toast(t('console.change.done', { no: ready.documentNo }))
-    onDone(typed.changeId, subject.id)
+    onDone(values.changeId, subject.id)
   }
 
   function drop() {
     draft.clear()
-    if (draft.changed) toast(t('console.draft.dropped'), () => draft.set(typed))
+    if (draft.changed) toast(t('console.draft.dropped'), () => draft.set(values))
   }
 
   if (putting.problem?.code === 'AGREEMENT_NEEDED') {
@@ -90,25 +91,25 @@ export function ChangeForm({ organisation, kind: beginsWith = 'CREATE', onDone, 
           <legend>{t('console.change.paper')}</legend>
           <Field
             label={t('console.change.kind')}
-            hint={asksWhich ? t('console.change.oneBelow', { name: organisation.shortName }) : t(`console.changeHint.${typed.kind}`)}
+            hint={needsChild ? t('console.change.oneBelow', { name: organisation.shortName }) : t(`console.changeHint.${values.kind}`)}
             wide
           >
-            <Choice ref={first} value={typed.kind} options={changeKinds} onChoose={(each) => each && draft.change({ kind: each })} />
+            <NativeSelect ref={first} value={values.kind} options={changeKinds} onChoose={(each) => each && draft.change({ kind: each })} />
           </Field>
-          <Field label={t('console.change.documentNo')} hint={t('console.change.documentHint')} wrong={wrong('documentNo')} wide>
-            <Input value={typed.documentNo} maxLength={60} onChange={(event) => draft.change({ documentNo: event.target.value })} />
+          <Field label={t('console.change.documentNo')} hint={t('console.change.documentHint')} wrong={errorOf('documentNo')} wide>
+            <Input value={values.documentNo} maxLength={60} onChange={(event) => draft.change({ documentNo: event.target.value })} />
           </Field>
-          <Field label={t('console.change.decidedOn')} wrong={wrong('decidedOn')}>
-            <DayField value={typed.decidedOn} onDay={(day) => day !== null && draft.change({ decidedOn: day })} />
+          <Field label={t('console.change.decidedOn')} wrong={errorOf('decidedOn')}>
+            <DayField value={values.decidedOn} onDay={(day) => day !== null && draft.change({ decidedOn: day })} />
           </Field>
-          <Field label={t('console.change.effectiveOn')} wrong={wrong('effectiveOn')}>
-            <DayField value={typed.effectiveOn} onDay={(day) => day !== null && draft.change({ effectiveOn: day })} />
+          <Field label={t('console.change.effectiveOn')} wrong={errorOf('effectiveOn')}>
+            <DayField value={values.effectiveOn} onDay={(day) => day !== null && draft.change({ effectiveOn: day })} />
           </Field>
         </fieldset>
-        <KindFields organisation={organisation} typed={typed} change={draft.change} wrong={wrong} />
+        <KindFields organisation={organisation} typed={values} change={draft.change} wrong={errorOf} />
         <fieldset>
-          <Field label={t('console.change.noteField')} wrong={wrong('note')} wide>
-            <LongText lines={2} value={typed.note} maxLength={400} onText={(text) => draft.change({ note: text })} />
+          <Field label={t('console.change.noteField')} wrong={errorOf('note')} wide>
+            <LongText lines={2} value={values.note} maxLength={400} onText={(text) => draft.change({ note: text })} />
           </Field>
         </fieldset>
         {draft.changed && (
@@ -123,10 +124,10 @@ export function ChangeForm({ organisation, kind: beginsWith = 'CREATE', onDone, 
       <div className="change-preview inset" aria-live="polite">
         <PreviewPart preview={preview} waiting={body === null} />
         <FormError problem={problem} except={['body.']} />
-        <TakeEffect
+        <ApplyChangeButton
           organisation={subject ?? organisation}
           ready={ready !== null && preview !== undefined && preview.blockers.length === 0}
-          noNumber={typed.documentNo.trim() === ''}
+          noNumber={values.documentNo.trim() === ''}
           takesTwo={preview?.takesTwo === true}
           members={preview?.membersAffected ?? 0}
           organisations={preview?.organisationsAffected ?? 0}
@@ -139,11 +140,11 @@ export function ChangeForm({ organisation, kind: beginsWith = 'CREATE', onDone, 
 }
 
 /** Returns the form values once the user pauses typing. */
-function useRested(typed: Typed): Typed {
-  const [rested, setRested] = useState(typed)
+function useDebouncedValues(values: ChangeFormValues): ChangeFormValues {
+  const [debounced, setDebounced] = useState(values)
   useEffect(() => {
-    const timer = setTimeout(() => setRested(typed), restMilliseconds)
+    const timer = setTimeout(() => setDebounced(values), debounceMilliseconds)
     return () => clearTimeout(timer)
-  }, [typed])
-  return rested
+  }, [values])
+  return debounced
 }

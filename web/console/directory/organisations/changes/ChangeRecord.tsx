@@ -1,11 +1,11 @@
 import { Link } from 'wouter'
 import type { z } from 'zod'
 import { changeKinds, type ChangeRecord as Shape, getOrganisation, seatRoles } from '#contract/directory/organisations'
-import { showDay, showMoment } from '../../../../shared/dates.ts'
+import { formatDate, formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
-import { pathTo } from '../../../ui/address.ts'
-import { Facts } from '../../../ui/list/Facts.tsx'
+import { pathTo } from '../../../ui/urls.ts'
+import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 
 export type ChangeRow = z.output<typeof Shape>
 
@@ -14,7 +14,7 @@ export function ChangeRecord({ record }: { record: ChangeRow }) {
   const t = useT()
   const language = useLanguage()
   return (
-    <Facts
+    <DescriptionList
       facts={[
         [t('console.change.kind'), t(changeKinds.words[record.change.kind])],
         [
@@ -23,29 +23,29 @@ export function ChangeRecord({ record }: { record: ChangeRow }) {
             {record.organisationName}
           </Link>,
         ],
-        ...said(record.change, t),
-        [t('console.change.decidedOn'), showDay(record.decidedOn, language)],
-        [t('console.change.effectiveOn'), showDay(record.effectiveOn, language)],
+        ...describeChange(record.change, t),
+        [t('console.change.decidedOn'), formatDate(record.decidedOn, language)],
+        [t('console.change.effectiveOn'), formatDate(record.effectiveOn, language)],
         [t('console.change.noteField'), record.note],
         [t('console.change.byName'), record.byName],
-        [t('console.change.at'), showMoment(record.at, language)],
+        [t('console.change.at'), formatDateTime(record.at, language)],
       ]}
     />
   )
 }
 
 /** Returns the label and value rows that are specific to the kind of change. */
-function said(change: ChangeRow['change'], t: ReturnType<typeof useT>): (readonly [string, React.ReactNode])[] {
+function describeChange(change: ChangeRow['change'], t: ReturnType<typeof useT>): (readonly [string, React.ReactNode])[] {
   switch (change.kind) {
     case 'CREATE':
     case 'SPLIT':
-      return [[t('console.change.newOrganisation'), <Named key="new" id={change.newId} name={change.shortName} />]]
+      return [[t('console.change.newOrganisation'), <OrganisationLink key="new" id={change.newId} name={change.shortName} />]]
     case 'RENAME':
       return [[t('console.change.newName'), change.name]]
     case 'MOVE':
-      return [[t('console.change.newParent'), <Named key="parent" id={change.newParentId} />]]
+      return [[t('console.change.newParent'), <OrganisationLink key="parent" id={change.newParentId} />]]
     case 'MERGE':
-      return [[t('console.change.into'), <Named key="into" id={change.into} />]]
+      return [[t('console.change.into'), <OrganisationLink key="into" id={change.into} />]]
     case 'EXCEPTION':
       return [
         [t('console.change.rule'), change.ruleId],
@@ -63,9 +63,9 @@ function said(change: ChangeRow['change'], t: ReturnType<typeof useT>): (readonl
 }
 
 /** Links to an organisation. If it is outside the user's scope, shows `name` or a placeholder instead. */
-function Named({ id, name }: { id: string; name?: string }) {
+function OrganisationLink({ id, name }: { id: string; name?: string }) {
   const t = useT()
   const request = useOperation(getOrganisation, { params: { organisationId: id }, query: {} })
-  const shown = request.data?.shortName ?? name ?? t(request.error ? 'console.change.outside' : 'shared.loading')
-  return request.data ? <Link href={pathTo(id)}>{shown}</Link> : <>{shown}</>
+  const label = request.data?.shortName ?? name ?? t(request.error ? 'console.change.outside' : 'shared.loading')
+  return request.data ? <Link href={pathTo(id)}>{label}</Link> : <>{label}</>
 }

@@ -1,14 +1,14 @@
 import { Link, useLocation } from 'wouter'
 import { agreementStates, listAgreements } from '#contract/portal/agreements'
 import { changeKinds, listChanges, putChange } from '#contract/directory/organisations'
-import { showMoment } from '../../../../shared/dates.ts'
+import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
-import { pathTo } from '../../../ui/address.ts'
+import { pathTo } from '../../../ui/urls.ts'
 import { pageTitle } from '../../../ui/navigation.ts'
 import { usePermission } from '../../../ui/permissions.ts'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../../ui/list/Rows.tsx'
+import type { Column } from '../../../ui/list/DataTable.tsx'
 import type { Organisation } from '../organisation/organisation.ts'
 import { ChangeForm } from './ChangeForm.tsx'
 import { type ChangeRow, ChangeRecord } from './ChangeRecord.tsx'
@@ -21,7 +21,7 @@ import { ListPage } from '../../../ui/list/ListPage.tsx'
 export function ChangesPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const may = usePermission()
-  const [, go] = useLocation()
+  const [, navigate] = useLocation()
   const request = usePagedOperation(listChanges, { params: { organisationId: organisation.id }, query: { limit: 100 } })
   const columns = useChangeColumns()
   return (
@@ -47,7 +47,7 @@ export function ChangesPage({ organisation }: { organisation: Organisation }) {
               kind={changeKinds.find((each) => each === kind)}
               // Open the new document under the organisation that it changes.
               onDone={(id, subjectId) =>
-                subjectId === organisation.id ? open('change', id) : go(`${pathTo(subjectId, 'changes')}?change=${id}`)
+                subjectId === organisation.id ? open('change', id) : navigate(`${pathTo(subjectId, 'changes')}?change=${id}`)
               }
               onClose={() => open()}
             />
@@ -55,13 +55,13 @@ export function ChangesPage({ organisation }: { organisation: Organisation }) {
         }),
       }}
     >
-      <Waiting organisationId={organisation.id} />
+      <PendingApprovals organisationId={organisation.id} />
     </ListPage>
   )
 }
 
 /** Lists documents that wait for a second approver. Both the requester and the approvers see them. */
-function Waiting({ organisationId }: { organisationId: string }) {
+function PendingApprovals({ organisationId }: { organisationId: string }) {
   const t = useT()
   const localize = useLocalize()
   const { mine = [], others = [] } = useOperation(listAgreements, {}).data ?? {}
@@ -86,6 +86,6 @@ function useChangeColumns(): Column<ChangeRow>[] {
     { key: 'decided', title: t('console.change.decidedOn'), cell: (row) => row.decidedOn, spare: true },
     { key: 'effective', title: t('console.change.effectiveOn'), cell: (row) => row.effectiveOn },
     { key: 'by', title: t('console.change.byName'), cell: (row) => row.byName, spare: true },
-    { key: 'at', title: t('console.change.at'), cell: (row) => showMoment(row.at, language), spare: true },
+    { key: 'at', title: t('console.change.at'), cell: (row) => formatDateTime(row.at, language), spare: true },
   ]
 }

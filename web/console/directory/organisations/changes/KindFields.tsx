@@ -1,14 +1,14 @@
 import { getRule } from '#contract/directory/provisions'
 import { useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
-import { Choice } from '../../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../../ui/field/NativeSelect.tsx'
 import { Field } from '../../../ui/field/Field.tsx'
 import { OrganisationField } from '../../../ui/field/OrganisationField.tsx'
 import { PersonField } from '../../../ui/field/PersonField.tsx'
 import type { Organisation } from '../organisation/organisation.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
-import { endsOneBelow, type KindFieldsProps } from './document.ts'
-import { NameFields, NewFields } from './NewFields.tsx'
+import { targetsSubordinate, type KindFieldsProps } from './document.ts'
+import { NameFields, NewOrganisationFields } from './NewOrganisationFields.tsx'
 import { TermFields } from './TermFields.tsx'
 
 /** Renders the fields for the selected kind of change. */
@@ -21,7 +21,7 @@ export function KindFields(props: KindFieldsProps) {
         <fieldset>
           <legend>{t('console.change.newOrganisation')}</legend>
           <NameFields {...props} />
-          <NewFields {...props} />
+          <NewOrganisationFields {...props} />
         </fieldset>
       )
     case 'RENAME':
@@ -35,7 +35,7 @@ export function KindFields(props: KindFieldsProps) {
     case 'MERGE':
       return (
         <fieldset>
-          <Ending {...props} />
+          <EndingOrganisationField {...props} />
           <Field
             label={t(typed.kind === 'MOVE' ? 'console.change.newParent' : 'console.change.into')}
             wrong={wrong('change.newParentId') ?? wrong('change.into')}
@@ -50,7 +50,7 @@ export function KindFields(props: KindFieldsProps) {
         <fieldset>
           <legend>{t('console.change.newOrganisation')}</legend>
           <NameFields {...props} />
-          <Leaving {...props} />
+          <MovingMembersField {...props} />
         </fieldset>
       )
     case 'EXCEPTION':
@@ -79,16 +79,16 @@ export function KindFields(props: KindFieldsProps) {
     case 'DISSOLVE':
       return (
         <fieldset>
-          <Ending {...props} />
+          <EndingOrganisationField {...props} />
         </fieldset>
       )
   }
 }
 
 /** Selects the subordinate organisation to merge or dissolve. Renders nothing if there are no subordinates. */
-function Ending({ organisation, typed, change }: KindFieldsProps) {
+function EndingOrganisationField({ organisation, typed, change }: KindFieldsProps) {
   const t = useT()
-  if (!endsOneBelow(typed, organisation)) return null
+  if (!targetsSubordinate(typed, organisation)) return null
   return (
     <Field label={t(typed.kind === 'MERGE' ? 'console.change.merged' : 'console.change.dissolved')} wide>
       <OrganisationField value={typed.endingId} except={organisation.id} onOrganisation={(endingId) => change({ endingId })} />
@@ -97,7 +97,7 @@ function Ending({ organisation, typed, change }: KindFieldsProps) {
 }
 
 /** Selects the members who move to the new organisation, one at a time. */
-function Leaving({ organisation, typed, change, wrong }: KindFieldsProps) {
+function MovingMembersField({ organisation, typed, change, wrong }: KindFieldsProps) {
   const t = useT()
   return (
     <>
@@ -139,7 +139,7 @@ function RuleChoice({ organisation, ruleId, onRule, ...rest }: RuleChoiceProps) 
   const rule = useOperation(getRule, { params: { ruleId } }, { enabled: ruleId !== '' }).data
   const ids = organisation.findings.map((finding) => finding.ruleId)
   return (
-    <Choice
+    <NativeSelect
       {...rest}
       value={ruleId}
       none={t('console.change.chooseRule')}

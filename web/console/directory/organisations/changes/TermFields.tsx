@@ -2,7 +2,7 @@ import { Button } from 'antd'
 import type { z } from 'zod'
 import { type Seat, seatRoles, seatSources } from '#contract/directory/organisations'
 import { useT } from '../../../../shared/i18n.ts'
-import { Choice } from '../../../ui/field/Choice.tsx'
+import { NativeSelect } from '../../../ui/field/NativeSelect.tsx'
 import { DayField } from '../../../ui/field/DayField.tsx'
 import { Field } from '../../../ui/field/Field.tsx'
 import { NumberField } from '../../../ui/field/NumberField.tsx'
@@ -36,7 +36,7 @@ export function TermFields({ organisation, typed: { term, effectiveOn }, change,
         // Unsaved seats have no id.
         // oxlint-disable-next-line react/no-array-index-key
         <div className="line seat-line" key={at} data-wide="" role="group" aria-label={t('console.term.seatNumber', { number: at + 1 })}>
-          <Choice
+          <NativeSelect
             aria-label={t('console.term.role')}
             value={seat.role}
             options={seatRoles}
@@ -50,7 +50,7 @@ export function TermFields({ organisation, typed: { term, effectiveOn }, change,
             onPerson={(person) => setSeat(at, { memberId: person?.id ?? '', name: person?.name ?? '' })}
           />
           <DayField aria-label={t('console.term.from')} value={seat.from} onDay={(from) => from !== null && setSeat(at, { from })} />
-          <Choice
+          <NativeSelect
             aria-label={t('console.term.source')}
             value={seat.source}
             options={seatSources}

@@ -6,10 +6,10 @@ import type { Person } from '../../../ui/field/PersonField.tsx'
 import { type Organisation, readFounding } from '../organisation/organisation.ts'
 
 export type ChangeKind = (typeof changeKinds)[number]
-export type Document = Input<typeof putChange>['body']
+export type ChangeDocumentBody = Input<typeof putChange>['body']
 
 /** The form state. It has the fields of all kinds, so that switching the kind loses no input. */
-export interface Typed {
+export interface ChangeFormValues {
   changeId: string
   kind: ChangeKind
   documentNo: string
@@ -42,7 +42,7 @@ export interface Typed {
  * Returns the initial form values for an organisation.
  * @param today `YYYY-MM-DD`
  */
-export function blankDocument(organisation: Organisation, today: string, kind: ChangeKind): Typed {
+export function blankDocument(organisation: Organisation, today: string, kind: ChangeKind): ChangeFormValues {
   return {
     changeId: newId(),
     kind,
@@ -72,26 +72,26 @@ export function blankDocument(organisation: Organisation, today: string, kind: C
  * Checks whether the user must select a subordinate to merge or dissolve. A user on a township's page never means the township itself: its
  * superior decides that.
  */
-export const endsOneBelow = ({ kind }: Pick<Typed, 'kind'>, { children }: Pick<Organisation, 'children'>): boolean =>
+export const targetsSubordinate = ({ kind }: Pick<ChangeFormValues, 'kind'>, { children }: Pick<Organisation, 'children'>): boolean =>
   children > 0 && (kind === 'MERGE' || kind === 'DISSOLVE')
 
 /** Returns the typed short name, or else the first 40 characters of the full name. */
-export const shortNameOf = ({ name, shortName }: Pick<Typed, 'name' | 'shortName'>): string =>
+export const shortNameOf = ({ name, shortName }: Pick<ChangeFormValues, 'name' | 'shortName'>): string =>
   shortName.trim() === '' ? name.trim().slice(0, 40) : shortName
 
 /** Builds the change of the selected kind. Returns null if a required field is empty. */
-function changeOf(typed: Typed, organisationId: string): Document['change'] | null {
-  const { kind, name, otherId } = typed
-  const shortName = shortNameOf(typed)
-  const named = name.trim() !== ''
+function changeOf(values: ChangeFormValues, organisationId: string): ChangeDocumentBody['change'] | null {
+  const { kind, name, otherId } = values
+  const shortName = shortNameOf(values)
+  const hasName = name.trim() !== ''
   switch (kind) {
     case 'CREATE': {
-      const { newId: id, organisationKind, sector, units, contactName, contactPhone } = typed
+      const { newId: id, organisationKind, sector, units, contactName, contactPhone } = values
       const optional = {
-        ...(typeof typed.areaCode === 'string' ? { areaCode: typed.areaCode } : {}),
-        ...(typed.existsAlready === true ? { establishedOn: readFounding(typed.establishedOn ?? '') } : {}),
+        ...(typeof values.areaCode === 'string' ? { areaCode: values.areaCode } : {}),
+        ...(values.existsAlready === true ? { establishedOn: readFounding(values.establishedOn ?? '') } : {}),
       }
-      return named
+      return hasName
         ? {
             kind,
             newId: id,
@@ -108,23 +108,23 @@ function changeOf(typed: Typed, organisationId: string): Document['change'] | nu
         : null
     }
     case 'RENAME':
-      return named ? { kind, name, shortName } : null
+      return hasName ? { kind, name, shortName } : null
     case 'MOVE':
       return otherId === null ? null : { kind, newParentId: otherId }
     case 'MERGE':
       return otherId === null ? null : { kind, into: otherId }
     case 'SPLIT':
-      return named && typed.people.length > 0
-        ? { kind, newId: typed.newId, name, shortName, memberIds: typed.people.map(({ id }) => id) }
+      return hasName && values.people.length > 0
+        ? { kind, newId: values.newId, name, shortName, memberIds: values.people.map(({ id }) => id) }
         : null
     case 'DISSOLVE':
       return { kind }
     case 'EXCEPTION':
-      return typed.ruleId === '' || typed.reason.trim() === ''
+      return values.ruleId === '' || values.reason.trim() === ''
         ? null
-        : { kind, ruleId: typed.ruleId, reason: typed.reason, until: typed.until }
+        : { kind, ruleId: values.ruleId, reason: values.reason, until: values.until }
     case 'TERM': {
-      const { term } = typed
+      const { term } = values
       return term.nominalEndOn === '' || term.seats.some((seat) => seat.memberId === '') ? null : { kind, term }
     }
   }
@@ -134,17 +134,17 @@ function changeOf(typed: Typed, organisationId: string): Document['change'] | nu
  * Builds the request body. Returns null if a required field is empty.
  * @param draft uses a placeholder for a missing document number, so that the preview works without one
  */
-export function documentOf(typed: Typed, organisation: Organisation, draft = false): Document | null {
-  const change = changeOf(typed, organisation.id)
-  const documentNo = typed.documentNo.trim() === '' && draft ? '—' : typed.documentNo.trim()
+export function buildChangeDocument(values: ChangeFormValues, organisation: Organisation, draft = false): ChangeDocumentBody | null {
+  const change = changeOf(values, organisation.id)
+  const documentNo = values.documentNo.trim() === '' && draft ? '—' : values.documentNo.trim()
   if (change === null || documentNo === '') return null
-  const { decidedOn, effectiveOn, note } = typed
+  const { decidedOn, effectiveOn, note } = values
   return { documentNo, decidedOn, effectiveOn, note, version: organisation.version, change }
 }
 
 export interface KindFieldsProps {
   organisation: Organisation
-  typed: Typed
-  change: (part: Partial<Typed>) => void
+  typed: ChangeFormValues
+  change: (part: Partial<ChangeFormValues>) => void
   wrong: (name: string) => string | undefined
 }

@@ -2,13 +2,13 @@ import { Button, Space } from 'antd'
 import { useState } from 'react'
 import { getArea } from '#contract/directory/areas'
 import { organisationKinds, sectors, unitSituations } from '#contract/directory/organisations'
-import { showDay } from '../../../../shared/dates.ts'
+import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { usePermission } from '../../../ui/permissions.ts'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
-import { Facts } from '../../../ui/list/Facts.tsx'
+import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 import { BasicsForm } from './BasicsForm.tsx'
 import { foundingText, isBranch, type Organisation } from './organisation.ts'
 import { Particulars } from './Particulars.tsx'
@@ -24,17 +24,18 @@ export function Basics({ organisation, isToday }: BasicsProps) {
   const t = useT()
   const language = useLanguage()
   const may = usePermission()
-  const isOutside = useSession().me.zone !== 'intranet'
+  const isExtranet = useSession().me.zone !== 'intranet'
   const [correctingId, setCorrectingId] = useState<string | null>(null)
-  const area = useOperation(getArea, { params: { code: organisation.areaCode } }, { enabled: isOutside }).data
+  const area = useOperation(getArea, { params: { code: organisation.areaCode } }, { enabled: isExtranet }).data
   const areaName = area && [...area.trail.slice(-2).map(({ name }) => name), area.shortName].join(' › ')
-  const founded = organisation.establishedPrecision === 'DAY' ? showDay(organisation.establishedOn, language) : foundingText(organisation)
+  const founded =
+    organisation.establishedPrecision === 'DAY' ? formatDate(organisation.establishedOn, language) : foundingText(organisation)
   const mayCorrect =
-    isOutside && isToday && organisation.dissolvedOn === null && organisation.kind !== 'GROUP' && may('change:organisation')
+    isExtranet && isToday && organisation.dissolvedOn === null && organisation.kind !== 'GROUP' && may('change:organisation')
   return (
     <section aria-labelledby="basics">
       <h2 id="basics">{t('console.organisation.basics')}</h2>
-      <Facts
+      <DescriptionList
         facts={[
           [t('console.organisation.nameFull'), organisation.nameFull],
           [t('console.organisation.kind'), t(organisationKinds.words[organisation.kind])],
@@ -49,7 +50,7 @@ export function Basics({ organisation, isToday }: BasicsProps) {
           areaName !== undefined && [t('basics.area'), areaName],
           [t('console.organisation.areaCode'), organisation.areaCode],
           [t('console.organisation.establishedOn'), founded || t('basics.unknown')],
-          organisation.dissolvedOn !== null && [t('console.organisation.dissolvedOn'), showDay(organisation.dissolvedOn, language)],
+          organisation.dissolvedOn !== null && [t('console.organisation.dissolvedOn'), formatDate(organisation.dissolvedOn, language)],
         ]}
       />
       {mayCorrect &&

@@ -5,13 +5,13 @@ import { useAction } from '../../../../shared/query.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { AreaField } from '../../../party-life/floating/AreaField.tsx'
-import { useUndo } from '../../../ui/undo.tsx'
+import { useToast } from '../../../ui/toast.tsx'
 import { foundingText, type Organisation, readFounding } from './organisation.ts'
 import './translations.ts'
 
 export function BasicsForm({ organisation, onClose }: { organisation: Organisation; onClose: () => void }) {
   const t = useT()
-  const tell = useUndo()
+  const toast = useToast()
   const saving = useAction(putBasics)
   const { id, areaCode, sector, version } = organisation
   const draft = useDraft(`basics.${id}`, { areaCode, includeBelow: true, sector, establishedOn: foundingText(organisation) })
@@ -38,7 +38,7 @@ export function BasicsForm({ organisation, onClose }: { organisation: Organisati
       }
       onDone={({ corrected }) => {
         onClose()
-        tell(t('basics.corrected', { count: corrected }))
+        toast(t('basics.corrected', { count: corrected }))
       }}
       act={t('console.save')}
       onLeave={onClose}

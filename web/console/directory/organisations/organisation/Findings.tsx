@@ -1,7 +1,7 @@
 import { severities } from '#contract/directory/organisations'
 import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import { Why } from '../../../ui/list/Why.tsx'
+import { RuleExplanation } from '../../../ui/list/RuleExplanation.tsx'
 import type { Organisation } from './organisation.ts'
 
 /** Lists the thresholds that the organisation does not meet, each with its rule. Marks exceptions that the superior has approved. */
@@ -23,7 +23,7 @@ export function Findings({ findings }: Pick<Organisation, 'findings'>) {
                 {t(finding.excepted ? 'console.organisation.excepted' : severities.words[finding.severity])}
               </StatusBadge>
               <p>{localize(finding.sentence)}</p>
-              <Why ruleId={finding.ruleId} />
+              <RuleExplanation ruleId={finding.ruleId} />
             </li>
           ))}
         </ul>

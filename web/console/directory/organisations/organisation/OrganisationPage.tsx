@@ -1,14 +1,14 @@
 import { Suspense } from 'react'
 import { getOrganisation } from '#contract/directory/organisations'
-import { showDay } from '../../../../shared/dates.ts'
+import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
-import { CallButton } from '../../../../shared/core/rooms/late.ts'
+import { CallButton } from '../../../../shared/core/rooms/lazy.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { DayField } from '../../../ui/field/DayField.tsx'
 import { useToday } from '../../../ui/field/today.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
-import { useAddress } from '../../../ui/address.ts'
+import { useUrlState } from '../../../ui/urls.ts'
 import { usePermission } from '../../../ui/permissions.ts'
 import { Basics } from './Basics.tsx'
 import { Findings } from './Findings.tsx'
@@ -21,9 +21,9 @@ import { TermSeats } from './TermSeats.tsx'
 export function OrganisationPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const language = useLanguage()
-  const address = useAddress()
+  const address = useUrlState()
   const may = usePermission()
-  const isOutside = useSession().me.zone !== 'intranet'
+  const isExtranet = useSession().me.zone !== 'intranet'
   const today = useToday()
   const chosen = address.get('asOf')
   // Ignore future dates.
@@ -47,13 +47,13 @@ export function OrganisationPage({ organisation }: { organisation: Organisation 
         />
         {asOf !== undefined && (
           <>
-            <span className="wait">{t('console.organisation.past', { day: showDay(asOf, language) })}</span>
+            <span className="wait">{t('console.organisation.past', { day: formatDate(asOf, language) })}</span>
             <button type="button" className="link" onClick={() => address.set({ asOf: undefined })}>
               {t('console.organisation.backToToday')}
             </button>
           </>
         )}
-        {isOutside && organisation.dissolvedOn === null && (
+        {isExtranet && organisation.dissolvedOn === null && (
           <span className="toolbar-end">
             <Suspense>
               <CallButton key={organisation.id} organisationId={organisation.id} />
@@ -62,20 +62,20 @@ export function OrganisationPage({ organisation }: { organisation: Organisation 
         )}
       </div>
       {asOf !== undefined && asOf < organisation.establishedOn ? (
-        <p className="note">{t('console.organisation.notYet', { day: showDay(organisation.establishedOn, language) })}</p>
+        <p className="note">{t('console.organisation.notYet', { day: formatDate(organisation.establishedOn, language) })}</p>
       ) : (
         <QueryBoundary asked={request}>
-          {(shown) => (
+          {(snapshot) => (
             <div className="columns cards">
-              <Basics organisation={shown} isToday={asOf === undefined} />
+              <Basics organisation={snapshot} isToday={asOf === undefined} />
               <div className="stack cards">
-                {asOf === undefined && shown.dissolvedOn === null && <Findings findings={shown.findings} />}
-                <TermSeats organisation={shown} />
-                {asOf === undefined && shown.dissolvedOn === null && may('end:post') && (
-                  <PostsPart key={shown.id} organisationId={shown.id} />
+                {asOf === undefined && snapshot.dissolvedOn === null && <Findings findings={snapshot.findings} />}
+                <TermSeats organisation={snapshot} />
+                {asOf === undefined && snapshot.dissolvedOn === null && may('end:post') && (
+                  <PostsPart key={snapshot.id} organisationId={snapshot.id} />
                 )}
-                {isOutside && asOf === undefined && may('read:duty') && (isBranch(shown) || shown.children > 0) && (
-                  <Exports organisationId={shown.id} below={!isBranch(shown)} />
+                {isExtranet && asOf === undefined && may('read:duty') && (isBranch(snapshot) || snapshot.children > 0) && (
+                  <Exports organisationId={snapshot.id} below={!isBranch(snapshot)} />
                 )}
               </div>
             </div>

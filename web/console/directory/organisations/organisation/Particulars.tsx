@@ -7,11 +7,11 @@ import { useAction } from '../../../../shared/query.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { usePermission } from '../../../ui/permissions.ts'
-import { useUndo } from '../../../ui/undo.tsx'
-import { Facts } from '../../../ui/list/Facts.tsx'
+import { useToast } from '../../../ui/toast.tsx'
+import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 import type { Organisation } from './organisation.ts'
 
-type Answers = Record<Particular, string>
+type ParticularValues = Record<Particular, string>
 
 interface ParticularsProps {
   organisation: Organisation
@@ -22,24 +22,24 @@ export function Particulars({ organisation, isToday }: ParticularsProps) {
   const t = useT()
   const language = useLanguage()
   const may = usePermission()
-  const tell = useUndo()
+  const toast = useToast()
   const saving = useAction(putParticulars)
   /** The values when the form was opened, or null while it is closed. */
-  const [before, setBefore] = useState<Answers | null>(null)
+  const [before, setBefore] = useState<ParticularValues | null>(null)
   const { id, version, dissolvedOn } = organisation
-  const now = Object.fromEntries(particulars.map((name) => [name, organisation.particulars[name] ?? ''])) as Answers
-  const draft = useDraft(`particulars.${id}`, now)
+  const current = Object.fromEntries(particulars.map((name) => [name, organisation.particulars[name] ?? ''])) as ParticularValues
+  const draft = useDraft(`particulars.${id}`, current)
   const mayCorrect = isToday && dissolvedOn === null && may('correct:organisation')
-  const wordOf = (name: Particular) => t(particulars.words[name])
+  const labelOf = (name: Particular) => t(particulars.words[name])
   /** Sends only the changed fields, so that another user's edits to other fields are kept. */
-  const save = (from: Answers, to: Answers, seen: number) => {
+  const save = (from: ParticularValues, to: ParticularValues, seenVersion: number) => {
     const changes = Object.fromEntries(particulars.flatMap((name) => (to[name] === from[name] ? [] : [[name, to[name]]])))
-    return saving.run({ params: { organisationId: id }, body: { ...changes, version: seen } })
+    return saving.run({ params: { organisationId: id }, body: { ...changes, version: seenVersion } })
   }
 
   if (before !== null) {
-    const asks: Questions<Answers> = Object.fromEntries(
-      particulars.map((name) => [name, { type: 'text', label: wordOf(name), longest: particularFields[name].longest, wide: true }]),
+    const asks: Questions<ParticularValues> = Object.fromEntries(
+      particulars.map((name) => [name, { type: 'text', label: labelOf(name), longest: particularFields[name].longest, wide: true }]),
     )
     return (
       <Form
@@ -51,21 +51,23 @@ export function Particulars({ organisation, isToday }: ParticularsProps) {
         onSend={(typed) => save(before, typed, version)}
         onDone={(saved, typed) => {
           setBefore(null)
-          tell(t('console.organisation.corrected'), () => void save(typed, before, saved.version).catch(() => {}))
+          toast(t('console.organisation.corrected'), () => void save(typed, before, saved.version).catch(() => {}))
         }}
         act={t('console.save')}
         onLeave={() => setBefore(null)}
       />
     )
   }
-  const missing = particulars.filter((name) => now[name] === '')
+  const missing = particulars.filter((name) => current[name] === '')
   return (
     <>
-      {missing.length < particulars.length && <Facts facts={particulars.map((name) => now[name] !== '' && [wordOf(name), now[name]])} />}
+      {missing.length < particulars.length && (
+        <DescriptionList facts={particulars.map((name) => current[name] !== '' && [labelOf(name), current[name]])} />
+      )}
       {mayCorrect && (
         <p className="quiet">
-          {missing.length > 0 && t('console.organisation.notKnown', { names: new Intl.ListFormat(language).format(missing.map(wordOf)) })}{' '}
-          <button type="button" className="link" onClick={() => setBefore(now)}>
+          {missing.length > 0 && t('console.organisation.notKnown', { names: new Intl.ListFormat(language).format(missing.map(labelOf)) })}{' '}
+          <button type="button" className="link" onClick={() => setBefore(current)}>
             {t('console.organisation.correct')}
           </button>
         </p>

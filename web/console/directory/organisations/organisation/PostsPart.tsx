@@ -1,13 +1,13 @@
 /** Lists the posts (岗位) at an organisation and lets its administrators end them. */
 import { Fragment, useState } from 'react'
 import { listPosts } from '#contract/portal/posts'
-import { showDay } from '../../../../shared/dates.ts'
+import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../../shared/query.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { EndPost } from '../../../portal/identity/posts/EndPost.tsx'
-import { Secretary } from './Secretary.tsx'
+import { SecretaryPostRequest } from './SecretaryPostRequest.tsx'
 
 export function PostsPart({ organisationId }: { organisationId: string }) {
   const t = useT()
@@ -22,7 +22,7 @@ export function PostsPart({ organisationId }: { organisationId: string }) {
     <section aria-labelledby="posts">
       <h2 id="posts">{t('console.posts.here')}</h2>
       <p className="quiet">{t('console.posts.hereNote')}</p>
-      {secretary && <Secretary organisationId={organisationId} secretary={secretary} />}
+      {secretary && <SecretaryPostRequest organisationId={organisationId} secretary={secretary} />}
       <QueryBoundary asked={request}>
         {({ items }) =>
           items.length === 0 ? (
@@ -46,7 +46,7 @@ export function PostsPart({ organisationId }: { organisationId: string }) {
                     <tr>
                       <td>{localize(post.roleName)}</td>
                       <td>{post.personName}</td>
-                      <td>{showDay(post.from, language)}</td>
+                      <td>{formatDate(post.from, language)}</td>
                       <td>
                         {post.mayEnd && (
                           <button

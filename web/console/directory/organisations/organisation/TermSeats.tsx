@@ -1,7 +1,7 @@
 import { seatRoles, seatSources } from '#contract/directory/organisations'
-import { showDay } from '../../../../shared/dates.ts'
+import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
-import { Facts } from '../../../ui/list/Facts.tsx'
+import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 import type { Organisation } from './organisation.ts'
 
 /** Shows the term of office and its seat holders. */
@@ -15,12 +15,12 @@ export function TermSeats({ organisation: { term } }: { organisation: Organisati
         <p className="quiet">{t('console.term.none')}</p>
       ) : (
         <>
-          <Facts
+          <DescriptionList
             facts={[
               [t('console.term.seq'), t('console.term.seqNumber', { seq: term.seq })],
-              [t('console.term.startOn'), showDay(term.startOn, language)],
-              [t('console.term.endOn'), showDay(term.nominalEndOn, language)],
-              term.extendedTo !== null && [t('console.term.extendedTo'), showDay(term.extendedTo, language)],
+              [t('console.term.startOn'), formatDate(term.startOn, language)],
+              [t('console.term.endOn'), formatDate(term.nominalEndOn, language)],
+              term.extendedTo !== null && [t('console.term.extendedTo'), formatDate(term.extendedTo, language)],
             ]}
           />
           {term.seats.length > 0 && (
@@ -38,7 +38,7 @@ export function TermSeats({ organisation: { term } }: { organisation: Organisati
                   <tr key={`${seat.role}${seat.memberId}`}>
                     <td>{t(seatRoles.words[seat.role])}</td>
                     <td>{seat.name}</td>
-                    <td>{showDay(seat.from, language)}</td>
+                    <td>{formatDate(seat.from, language)}</td>
                     <td>{t(seatSources.words[seat.source])}</td>
                   </tr>
                 ))}

@@ -3,10 +3,10 @@ import type { Organisation as Shape } from '#contract/directory/organisations'
 
 export type Organisation = z.output<typeof Shape>
 
-const branches: readonly Organisation['kind'][] = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
+const branchKinds: readonly Organisation['kind'][] = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG']
 
 /** Checks whether the organisation has its own members and holds gatherings. */
-export const isBranch = ({ kind }: Organisation): boolean => branches.includes(kind)
+export const isBranch = ({ kind }: Organisation): boolean => branchKinds.includes(kind)
 
 /** The founding date as far as it is known: YYYY-MM-DD, YYYY-MM, YYYY or ''. */
 export const foundingText = ({ establishedOn, establishedPrecision }: Organisation): string =>

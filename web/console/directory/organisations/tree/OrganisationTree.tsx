@@ -6,12 +6,12 @@ import { useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { SearchField } from '../../../ui/field/SearchField.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
-import { pathTo } from '../../../ui/address.ts'
+import { pathTo } from '../../../ui/urls.ts'
 import { pageAt } from '../../../ui/navigation.ts'
 import { ImportButton, useMayImport } from '../../../administration/imports/ImportButton.tsx'
 import '../organisation/translations.ts'
-import { Found } from './Found.tsx'
-import { moveIn, pointIn } from './keys.ts'
+import { TreeSearchResults } from './TreeSearchResults.tsx'
+import { handleTreeKey, handleTreeClick } from './keys.ts'
 import { TreeItem } from './TreeItem.tsx'
 
 /**
@@ -23,7 +23,7 @@ export function OrganisationTree({ rootId, selectedId }: { rootId: string; selec
   const mayImport = useMayImport()
   const [q, setQ] = useState('')
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set([rootId]))
-  const [path, go] = useLocation()
+  const [path, navigate] = useLocation()
   const root = useOperation(getOrganisation, { params: { organisationId: rootId }, query: {} })
   const selected = useOperation(getOrganisation, { params: { organisationId: selectedId }, query: {} }, { enabled: selectedId !== '' })
   const trail = selected.data?.trail
@@ -40,7 +40,7 @@ export function OrganisationTree({ rootId, selectedId }: { rootId: string; selec
       else next.delete(id)
       return next
     })
-  const choose = (id: string) => go(pathTo(id, path.startsWith('/o/') ? pageAt(path) : 'organisation'))
+  const choose = (id: string) => navigate(pathTo(id, path.startsWith('/o/') ? pageAt(path) : 'organisation'))
 
   return (
     <>
@@ -48,7 +48,7 @@ export function OrganisationTree({ rootId, selectedId }: { rootId: string; selec
         <SearchField label={t('console.tree.search')} value={q} onSearch={setQ} maxLength={60} />
       </div>
       {q.trim() !== '' ? (
-        <Found
+        <TreeSearchResults
           q={q}
           onChoose={(id) => {
             setQ('')
@@ -62,8 +62,8 @@ export function OrganisationTree({ rootId, selectedId }: { rootId: string; selec
               role="tree"
               className="tree"
               aria-label={t('console.tree.title')}
-              onKeyDown={(event) => moveIn(event, open, toggle, choose)}
-              onClick={(event) => pointIn(event, toggle, choose)}
+              onKeyDown={(event) => handleTreeKey(event, open, toggle, choose)}
+              onClick={(event) => handleTreeClick(event, toggle, choose)}
             >
               <TreeItem organisation={organisation} level={1} open={open} selectedId={selectedId} />
             </ul>

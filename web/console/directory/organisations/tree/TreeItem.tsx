@@ -40,12 +40,12 @@ export function TreeItem({ organisation, level, open, selectedId }: TreeItemProp
         </span>
         {children > 0 && <span className="tree-count">{below === children ? below : `${children} / ${below}`}</span>}
       </div>
-      {isOpen && <Below id={id} level={level + 1} open={open} selectedId={selectedId} />}
+      {isOpen && <ChildItems id={id} level={level + 1} open={open} selectedId={selectedId} />}
     </li>
   )
 }
 
-function Below({ id, level, ...rest }: Omit<TreeItemProps, 'organisation'> & { id: string }) {
+function ChildItems({ id, level, ...rest }: Omit<TreeItemProps, 'organisation'> & { id: string }) {
   const t = useT()
   const request = useOperation(listChildOrganisations, { params: { organisationId: id }, query: {} })
   if (request.data === undefined) {

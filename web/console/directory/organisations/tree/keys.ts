@@ -2,7 +2,7 @@
 import type { KeyboardEvent, MouseEvent } from 'react'
 
 /** Handles keys. Up and Down move, Right expands or goes to the first child, Left collapses or goes to the parent, and Enter selects. */
-export function moveIn(
+export function handleTreeKey(
   event: KeyboardEvent<HTMLUListElement>,
   open: ReadonlySet<string>,
   toggle: (id: string, to?: boolean) => void,
@@ -12,15 +12,15 @@ export function moveIn(
   const id = item?.dataset['id']
   if (item === null || id === undefined || event.altKey || event.ctrlKey || event.metaKey) return
   const all = [...event.currentTarget.querySelectorAll<HTMLElement>('[role="treeitem"]')]
-  const at = all.indexOf(item)
+  const index = all.indexOf(item)
   const isOpen = open.has(id)
-  const hasBelow = item.hasAttribute('aria-expanded')
+  const hasChildren = item.hasAttribute('aria-expanded')
   switch (event.key) {
     case 'ArrowDown':
-      all[at + 1]?.focus()
+      all[index + 1]?.focus()
       break
     case 'ArrowUp':
-      all[at - 1]?.focus()
+      all[index - 1]?.focus()
       break
     case 'Home':
       all[0]?.focus()
@@ -29,11 +29,11 @@ export function moveIn(
       all.at(-1)?.focus()
       break
     case 'ArrowRight':
-      if (hasBelow && !isOpen) toggle(id, true)
-      else if (hasBelow) all[at + 1]?.focus()
+      if (hasChildren && !isOpen) toggle(id, true)
+      else if (hasChildren) all[index + 1]?.focus()
       break
     case 'ArrowLeft':
-      if (hasBelow && isOpen) toggle(id, false)
+      if (hasChildren && isOpen) toggle(id, false)
       else item.parentElement?.closest<HTMLElement>('[role="treeitem"]')?.focus()
       break
     case 'Enter':
@@ -47,7 +47,7 @@ export function moveIn(
 }
 
 /** Handles clicks. The caret expands or collapses the item. The rest of the row selects it. */
-export function pointIn(event: MouseEvent, toggle: (id: string) => void, choose: (id: string) => void): void {
+export function handleTreeClick(event: MouseEvent, toggle: (id: string) => void, choose: (id: string) => void): void {
   const target = event.target as HTMLElement
   const id = target.closest('.tree-row') && target.closest<HTMLElement>('[role="treeitem"]')?.dataset['id']
   if (!id) return

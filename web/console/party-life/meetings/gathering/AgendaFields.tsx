@@ -1,36 +1,36 @@
 import { Button, Input } from 'antd'
 import { type KeyboardEvent, useRef } from 'react'
 import { useT } from '../../../../shared/i18n.ts'
-import type { Planning } from '../../../../shared/party-life/meetings/plan.ts'
+import type { PlanFormState } from '../../../../shared/party-life/meetings/plan.ts'
 import { newItem } from '../../../../shared/party-life/meetings/record.ts'
-import { useUndo } from '../../../ui/undo.tsx'
+import { useToast } from '../../../ui/toast.tsx'
 
 /** Edits the agenda, one line per item. Enter adds an item, and Alt with an arrow key moves one. */
-export function AgendaFields({ planning: { plan, agenda, wrong } }: { planning: Planning }) {
+export function AgendaFields({ planning: { plan, agenda, wrong } }: { planning: PlanFormState }) {
   const t = useT()
-  const toast = useUndo()
+  const toast = useToast()
   const list = useRef<HTMLOListElement>(null)
-  const focus = (at: number) => requestAnimationFrame(() => list.current?.querySelectorAll('input')[at]?.focus())
+  const focus = (index: number) => requestAnimationFrame(() => list.current?.querySelectorAll('input')[index]?.focus())
 
-  function add(at: number) {
-    agenda.add(newItem(), at)
-    focus(at)
+  function add(index: number) {
+    agenda.add(newItem(), index)
+    focus(index)
   }
 
-  function remove(at: number) {
-    const item = plan.agenda[at]
+  function remove(index: number) {
+    const item = plan.agenda[index]
     if (item === undefined) return
     agenda.remove(item)
     if (item.title !== '') toast(t('console.agenda.removed'), () => agenda.put(plan.agenda))
-    focus(Math.max(at - 1, 0))
+    focus(Math.max(index - 1, 0))
   }
 
-  function onKey(event: KeyboardEvent, at: number) {
-    const item = plan.agenda[at]
-    const to = event.altKey ? { ArrowUp: at - 1, ArrowDown: at + 1 }[event.key] : undefined
+  function onKey(event: KeyboardEvent, index: number) {
+    const item = plan.agenda[index]
+    const to = event.altKey ? { ArrowUp: index - 1, ArrowDown: index + 1 }[event.key] : undefined
     if (event.ctrlKey || event.metaKey || item === undefined) return
-    if (event.key === 'Enter') add(at + 1)
-    else if (event.key === 'Backspace' && item.title === '') remove(at)
+    if (event.key === 'Enter') add(index + 1)
+    else if (event.key === 'Backspace' && item.title === '') remove(index)
     else if (to !== undefined && plan.agenda[to] !== undefined) {
       agenda.move(item, to)
       focus(to)
@@ -45,20 +45,20 @@ export function AgendaFields({ planning: { plan, agenda, wrong } }: { planning: 
         <span className="quiet">{t('console.agenda.keys')}</span>
       </header>
       <ol ref={list}>
-        {plan.agenda.map((item, at) => (
+        {plan.agenda.map((item, index) => (
           <li key={item.id}>
             <Input
-              aria-label={t('console.agenda.item', { number: at + 1 })}
-              aria-invalid={wrong(`agenda.${at}`) !== undefined}
+              aria-label={t('console.agenda.item', { number: index + 1 })}
+              aria-invalid={wrong(`agenda.${index}`) !== undefined}
               value={item.title}
               maxLength={120}
               onChange={(event) => agenda.set(item, { title: event.target.value })}
-              onKeyDown={(event) => onKey(event, at)}
+              onKeyDown={(event) => onKey(event, index)}
             />
-            <Button aria-label={t('console.removeNamed', { name: item.title })} onClick={() => remove(at)}>
+            <Button aria-label={t('console.removeNamed', { name: item.title })} onClick={() => remove(index)}>
               {t('console.remove')}
             </Button>
-            {wrong(`agenda.${at}`) !== undefined && <p className="wrong">{wrong(`agenda.${at}`)}</p>}
+            {wrong(`agenda.${index}`) !== undefined && <p className="wrong">{wrong(`agenda.${index}`)}</p>}
           </li>
         ))}
       </ol>

@@ -1,28 +1,28 @@
 import { Button, Input } from 'antd'
 import { useT } from '../../../../shared/i18n.ts'
-import { newItem, type Recording } from '../../../../shared/party-life/meetings/record.ts'
+import { newItem, type RecordFormState } from '../../../../shared/party-life/meetings/record.ts'
 import { LongText } from '../../../ui/field/LongText.tsx'
-import { useUndo } from '../../../ui/undo.tsx'
+import { useToast } from '../../../ui/toast.tsx'
 import { useRoll } from './roll.tsx'
 import { VoteFields } from './VoteFields.tsx'
 
 /** Edits the notes and votes of each agenda item. */
-export function AgendaMinutes({ recording }: { recording: Recording }) {
+export function AgendaMinutes({ recording }: { recording: RecordFormState }) {
   const t = useT()
-  const toast = useUndo()
+  const toast = useToast()
   const { gathering, record, change, items, votes, wrong } = recording
   const { agenda, speeches } = record
   const { rows } = useRoll(gathering)
-  const called = { ...gathering, roster: rows }
+  const withCurrentRoster = { ...gathering, roster: rows }
   return (
     <div className="agenda-minutes stack">
-      {agenda.map((item, at) => (
-        <section key={item.id} aria-label={t('console.agenda.item', { number: at + 1 })}>
+      {agenda.map((item, index) => (
+        <section key={item.id} aria-label={t('console.agenda.item', { number: index + 1 })}>
           <div className="line">
-            <span className="number">{at + 1}</span>
+            <span className="number">{index + 1}</span>
             <Input
-              aria-label={t('console.agenda.item', { number: at + 1 })}
-              aria-invalid={wrong(`agenda.${at}`) !== undefined}
+              aria-label={t('console.agenda.item', { number: index + 1 })}
+              aria-invalid={wrong(`agenda.${index}`) !== undefined}
               value={item.title}
               maxLength={120}
               onChange={(event) => items.set(item, { title: event.target.value })}
@@ -38,7 +38,7 @@ export function AgendaMinutes({ recording }: { recording: Recording }) {
             </Button>
           </div>
           <LongText
-            aria-label={t('console.agenda.note', { number: at + 1 })}
+            aria-label={t('console.agenda.note', { number: index + 1 })}
             placeholder={t('console.agenda.notePlaceholder')}
             lines={2}
             value={item.note}
@@ -50,7 +50,7 @@ export function AgendaMinutes({ recording }: { recording: Recording }) {
               vote.itemId === item.id && (
                 <VoteFields
                   key={vote.key}
-                  gathering={called}
+                  gathering={withCurrentRoster}
                   vote={vote}
                   wrong={(name) => wrong(`resolutions.${n}.${name}`)}
                   onChange={(part) => votes.set(vote, part)}

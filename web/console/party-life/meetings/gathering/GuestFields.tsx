@@ -1,13 +1,13 @@
 import { Button, Input } from 'antd'
 import { capacities } from '#contract/party-life/meetings'
 import { useT } from '../../../../shared/i18n.ts'
-import { type Planned, useGuests } from '../../../../shared/party-life/meetings/plan.ts'
+import { type PlanValues, useGuests } from '../../../../shared/party-life/meetings/plan.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
 
 interface GuestFieldsProps {
   branchId: string
-  guests: Planned['guests']
-  onGuests: (guests: Planned['guests']) => void
+  guests: PlanValues['guests']
+  onGuests: (guests: PlanValues['guests']) => void
 }
 
 /** Edits the invited guests. */

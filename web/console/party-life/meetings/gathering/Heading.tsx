@@ -1,7 +1,7 @@
 import { gatheringModes, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
-import { showMoment } from '../../../../shared/dates.ts'
+import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
-import { useVerdict, verdictsToShow } from '../../../../shared/party-life/meetings/verdicts.ts'
+import { useVerdictStyle, verdictsToShow } from '../../../../shared/party-life/meetings/verdicts.ts'
 import { stateTones } from '../gatherings/rows.ts'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import { useRoll } from './roll.tsx'
@@ -12,7 +12,7 @@ export function Heading({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const look = useVerdict()
+  const describeVerdict = useVerdictStyle()
   const { rows, waiting } = useRoll(gathering)
   const expected = rows.filter((row) => row.expected)
   const present = expected.filter((row) => row.state.startsWith('PRESENT'))
@@ -25,7 +25,7 @@ export function Heading({ gathering }: { gathering: Gathering }) {
         {gathering.lateEntry && <span className="tag">{t('console.gathering.late')}</span>}
       </div>
       <p className="quiet">
-        {gathering.organisationName} · {showMoment(gathering.actualStart ?? gathering.plannedStart, language)}
+        {gathering.organisationName} · {formatDateTime(gathering.actualStart ?? gathering.plannedStart, language)}
         {gathering.place !== '' && ` · ${gathering.place}`} · {t(gatheringModes.words[gathering.mode])}
       </p>
       {rows.length > 0 && (
@@ -35,8 +35,8 @@ export function Heading({ gathering }: { gathering: Gathering }) {
             <ul>
               {verdicts.map((verdict) => (
                 <li key={verdict.segmentId}>
-                  <StatusBadge tone={look(verdict).tone}>
-                    {t(segmentKinds.words[verdict.kind])} {look(verdict).word}
+                  <StatusBadge tone={describeVerdict(verdict).tone}>
+                    {t(segmentKinds.words[verdict.kind])} {describeVerdict(verdict).word}
                   </StatusBadge>
                   <span>{localize(verdict.sentence)}</span>
                 </li>

@@ -5,32 +5,32 @@ import { ballots, resolutionKinds } from '#contract/party-life/meetings'
 import { same } from '#contract/portal/merge'
 import { putRecord } from '#contract/party-life/record'
 import { proposedEnd } from '#rules'
-import { type Gathering, useReadAgain, useStep } from '../../../../shared/party-life/meetings/gathering.ts'
+import { type Gathering, useRefetchGathering, useGatheringMutation } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT, translate } from '../../../../shared/i18n.ts'
-import { type Recorded, useOnRecord, useRecording, writtenOn } from '../../../../shared/party-life/meetings/record.ts'
+import { type RecordValues, useSavedRecord, useRecordForm, snapshotRecord } from '../../../../shared/party-life/meetings/record.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { FormError } from '../../../ui/field/Field.tsx'
-import { useSaveKey } from '../../../ui/field/first.ts'
+import { useSaveKey } from '../../../ui/field/keyboard.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
-import { useUndo } from '../../../ui/undo.tsx'
+import { useToast } from '../../../ui/toast.tsx'
 import { AgendaMinutes } from './AgendaMinutes.tsx'
-import { Files } from '../../../ui/field/Files.tsx'
+import { AttachmentsField } from '../../../ui/field/AttachmentsField.tsx'
 import { Speeches } from './Speeches.tsx'
-import { type Lines, Stale } from './Stale.tsx'
+import { type FieldTexts, GatheringConflict } from './GatheringConflict.tsx'
 
 const endOf = ({ actualStart, plannedStart, plannedEnd }: Gathering, now: string) =>
   proposedEnd(actualStart ?? plannedStart, plannedEnd, now)
 
 export function Minutes({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const toast = useUndo()
+  const toast = useToast()
   const form = useRef<HTMLFormElement>(null)
-  const onRecord = useOnRecord(gathering, endOf)
-  const draft = useDraft<Recorded>(`record.${gathering.id}`, onRecord)
-  const putting = useStep(gathering)
-  const readAgain = useReadAgain()
+  const stored = useSavedRecord(gathering, endOf)
+  const draft = useDraft<RecordValues>(`record.${gathering.id}`, stored)
+  const putting = useGatheringMutation(gathering)
+  const readAgain = useRefetchGathering()
   const { problem } = putting
-  const recording = useRecording(gathering, draft, problem)
+  const recording = useRecordForm(gathering, draft, problem)
   const { record, change, asks, wrong, isOvertaken } = recording
   useEffect(() => {
     if (problem) form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
@@ -38,9 +38,9 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
 
   async function save() {
     if (form.current?.reportValidity() === false) return
-    const now = await readAgain(gathering)
-    if (!same(record.upon, writtenOn(now))) return
-    await putting.run(putRecord, { body: recording.body(now) })
+    const latest = await readAgain(gathering)
+    if (!same(record.upon, snapshotRecord(latest))) return
+    await putting.run(putRecord, { body: recording.body(latest) })
     draft.clear()
     toast(t('console.minutes.saved'))
   }
@@ -58,9 +58,9 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
         <h3>{t('console.minutes.title')}</h3>
       </header>
       {isOvertaken && (
-        <Stale
-          mine={linesOf(record, gathering)}
-          theirs={linesOf(onRecord, gathering)}
+        <GatheringConflict
+          mine={toFieldTexts(record, gathering)}
+          theirs={toFieldTexts(stored, gathering)}
           onKeepMine={recording.keepMine}
           onTake={() => draft.clear()}
         />
@@ -85,7 +85,7 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
         change={change}
         wrong={wrong}
       />
-      <Files title={t('console.files.title')} files={record.files} onFiles={(files) => change({ files })} />
+      <AttachmentsField title={t('console.files.title')} files={record.files} onFiles={(files) => change({ files })} />
       <FormError problem={problem} except={['body.']} />
       <div className="buttons sticky">
         <Button
@@ -114,7 +114,7 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
 }
 
 /** Formats each field as text for the conflict view. */
-function linesOf(record: Recorded, { roster }: Gathering): Lines<Recorded['upon']> {
+function toFieldTexts(record: RecordValues, { roster }: Gathering): FieldTexts<RecordValues['upon']> {
   const { day, from, until, hostId, agenda, speeches, minutes, votes, files, lateReason } = record
   const nameOf = (id: string) => roster.find(({ memberId }) => memberId === id)?.name ?? ''
   return {

@@ -8,20 +8,27 @@ import { getOrganisation } from '#contract/directory/organisations'
 import { isCommittee } from '#contract/roles'
 import { planned } from '#contract/portal/sync'
 import { dayOf } from '../../../../shared/dates.ts'
-import { type Gathering, useReadAgain, useStep } from '../../../../shared/party-life/meetings/gathering.ts'
+import { type Gathering, useRefetchGathering, useGatheringMutation } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT, translate } from '../../../../shared/i18n.ts'
-import { type Kind, newPlan, type Planned, type Planning, planOf, usePlanning } from '../../../../shared/party-life/meetings/plan.ts'
-import { nameIn } from '../../../../shared/questions.ts'
+import {
+  type Kind,
+  newPlan,
+  type PlanValues,
+  type PlanFormState,
+  toPlanValues,
+  usePlanForm,
+} from '../../../../shared/party-life/meetings/plan.ts'
+import { optionLabel } from '../../../../shared/questions.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { FormError } from '../../../ui/field/Field.tsx'
-import { useSaveKey } from '../../../ui/field/first.ts'
-import { pathToGathering } from '../../../ui/address.ts'
-import { useUndo } from '../../../ui/undo.tsx'
+import { useSaveKey } from '../../../ui/field/keyboard.ts'
+import { pathToGathering } from '../../../ui/urls.ts'
+import { useToast } from '../../../ui/toast.tsx'
 import { AgendaFields } from './AgendaFields.tsx'
 import { PlanFields } from './PlanFields.tsx'
 import { SameMonth } from './SameMonth.tsx'
-import { type Lines, Stale } from './Stale.tsx'
+import { type FieldTexts, GatheringConflict } from './GatheringConflict.tsx'
 
 interface NewPlanProps {
   selectedId: string
@@ -34,44 +41,51 @@ interface NewPlanProps {
 
 export function NewPlan({ selectedId, branchId, day, kind, title }: NewPlanProps) {
   const t = useT()
-  const [, go] = useLocation()
+  const [, navigate] = useLocation()
   const [blank] = useState(() => ({ ...newPlan(day ?? dayOf(new Date()), kind === undefined ? [] : [kind]), title: title ?? null }))
   return (
     <>
       <header className="gathering-head">
         <h2>{t('console.plan.new')}</h2>
       </header>
-      <PlanForm branchId={branchId} saved={blank} onSaved={(gathering) => go(pathToGathering(selectedId, gathering), { replace: true })} />
+      <PlanForm
+        branchId={branchId}
+        saved={blank}
+        onSaved={(gathering) => navigate(pathToGathering(selectedId, gathering), { replace: true })}
+      />
     </>
   )
 }
 
 export function Plan({ gathering }: { gathering: Gathering }) {
-  return <PlanForm branchId={gathering.organisationId} before={gathering} saved={planOf(gathering)} onSaved={() => {}} />
+  return <PlanForm branchId={gathering.organisationId} before={gathering} saved={toPlanValues(gathering)} onSaved={() => {}} />
 }
 
 interface PlanFormProps {
   branchId: string
   /** Undefined for a new gathering. */
   before?: Gathering
-  saved: Planned
+  saved: PlanValues
   onSaved: (gathering: Gathering) => void
 }
 
 function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanFormProps) {
   const t = useT()
-  const toast = useUndo()
+  const toast = useToast()
   const form = useRef<HTMLFormElement>(null)
-  const upon = before && planned(before)
-  const draft = useDraft<Planned & { upon: typeof upon }>(`plan.${before?.id ?? `new.${organisationId}`}`, { ...saved, upon })
-  const putting = useStep({ organisationId, id: draft.value.id })
-  const readAgain = useReadAgain()
+  const baseline = before && planned(before)
+  const draft = useDraft<PlanValues & { upon: typeof baseline }>(`plan.${before?.id ?? `new.${organisationId}`}`, {
+    ...saved,
+    upon: baseline,
+  })
+  const putting = useGatheringMutation({ organisationId, id: draft.value.id })
+  const readAgain = useRefetchGathering()
   const organisation = useOperation(getOrganisation, { params: { organisationId }, query: {} }).data
   const aboveBranches = organisation !== undefined && isCommittee(organisation)
-  const planning = usePlanning({ organisationId, aboveBranches }, draft, putting.problem)
+  const planning = usePlanForm({ organisationId, aboveBranches }, draft, putting.problem)
   const { plan, kinds } = planning
   /** True if another user has changed the plan. Saving is blocked until the user resolves the conflict. */
-  const isOvertaken = before !== undefined && draft.changed && !same(draft.value.upon, upon)
+  const hasConflict = before !== undefined && draft.changed && !same(draft.value.upon, baseline)
   useEffect(() => {
     if (putting.problem) form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
   }, [putting.problem])
@@ -84,9 +98,9 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
 
   async function save() {
     if (form.current?.reportValidity() === false) return
-    const now = before && (await readAgain(before))
-    if (now && !same(draft.value.upon, planned(now))) return
-    const gathering = await putting.run(putGathering, { body: { ...planning.body(), version: now?.version } })
+    const latest = before && (await readAgain(before))
+    if (latest && !same(draft.value.upon, planned(latest))) return
+    const gathering = await putting.run(putGathering, { body: { ...planning.body(), version: latest?.version } })
     draft.clear()
     toast(t('console.plan.saved'))
     onSaved(gathering)
@@ -102,11 +116,11 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
 
   return (
     <form ref={form} className="plan" noValidate onSubmit={(event) => event.preventDefault()} aria-label={t('console.plan.title')}>
-      {isOvertaken && (
-        <Stale
-          mine={linesOf(plan, planning)}
-          theirs={linesOf(saved, planning)}
-          onKeepMine={() => draft.change({ upon })}
+      {hasConflict && (
+        <GatheringConflict
+          mine={toFieldTexts(plan, planning)}
+          theirs={toFieldTexts(saved, planning)}
+          onKeepMine={() => draft.change({ upon: baseline })}
           onTake={() => draft.clear()}
         />
       )}
@@ -128,7 +142,7 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
         <Button
           type={before === undefined || draft.changed ? 'primary' : 'default'}
           loading={putting.busy}
-          disabled={isOvertaken || kinds.length === 0}
+          disabled={hasConflict || kinds.length === 0}
           onClick={() => void save().catch(() => {})}
         >
           {t('console.plan.save')} <kbd>Ctrl ⏎</kbd>
@@ -147,12 +161,12 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
 }
 
 /** Formats each field as text for the conflict view. */
-function linesOf(plan: Planned, { asks }: Planning): Lines<ReturnType<typeof planned>> {
+function toFieldTexts(plan: PlanValues, { asks }: PlanFormState): FieldTexts<ReturnType<typeof planned>> {
   const { title, segments, groupId, mode, place, day, from, until, hostName, agenda, guests } = plan
   return {
     title: title ?? '',
     segments: segments.map(({ kind }) => translate(segmentKinds.words[kind])).join('\n'),
-    groupId: asks.groupId ? nameIn(asks.groupId, groupId) : '',
+    groupId: asks.groupId ? optionLabel(asks.groupId, groupId) : '',
     mode: translate(gatheringModes.words[mode]),
     place,
     plannedStart: `${day} ${from}`,

@@ -2,20 +2,20 @@ import { Link } from 'wouter'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { getOrganisation } from '#contract/directory/organisations'
 import { useT } from '../../../../shared/i18n.ts'
-import type { Planned, Planning } from '../../../../shared/party-life/meetings/plan.ts'
+import type { PlanValues, PlanFormState } from '../../../../shared/party-life/meetings/plan.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { PersonField } from '../../../ui/field/PersonField.tsx'
-import { SomeOf } from '../../../ui/field/SomeOf.tsx'
-import { pathTo } from '../../../ui/address.ts'
+import { CheckboxChips } from '../../../ui/field/CheckboxChips.tsx'
+import { pathTo } from '../../../ui/urls.ts'
 import { usePermission } from '../../../ui/permissions.ts'
 import { isBranch } from '../../../directory/organisations/organisation/organisation.ts'
 import { GuestFields } from './GuestFields.tsx'
 
 interface PlanFieldsProps {
   branchId: string
-  planning: Planning
-  change: (part: Partial<Planned>) => void
+  planning: PlanFormState
+  change: (part: Partial<PlanValues>) => void
 }
 
 export function PlanFields({ branchId, planning, change }: PlanFieldsProps) {
@@ -25,7 +25,7 @@ export function PlanFields({ branchId, planning, change }: PlanFieldsProps) {
   const { plan, kinds, asks, wrong } = planning
   return (
     <fieldset>
-      <SomeOf
+      <CheckboxChips
         label={t('console.gathering.kinds')}
         hint={t(planning.aboveBranches ? 'console.plan.ofCommittee' : 'console.plan.kindsHint')}
         wrong={wrong('segments')}

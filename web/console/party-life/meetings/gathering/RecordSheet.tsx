@@ -1,13 +1,13 @@
 /** Read-only record of a gathering, printable on A4: attendance, discussion, resolutions and amendments. */
 import { attendanceStates, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
-import { showMoment, showTime } from '../../../../shared/dates.ts'
+import { formatDateTime, formatTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
-import { Papers } from '../../../../shared/Papers.tsx'
-import { usePutOff } from '../../../../shared/party-life/meetings/postponement.ts'
-import { Names } from '../../../../shared/party-life/meetings/rollParts.tsx'
-import { Facts } from '../../../ui/list/Facts.tsx'
+import { GatheringAttachments } from '../../../../shared/GatheringAttachments.tsx'
+import { usePostponementNote } from '../../../../shared/party-life/meetings/postponement.ts'
+import { NameList } from '../../../../shared/party-life/meetings/rollFilter.tsx'
+import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import { Amended } from './Amended.tsx'
+import { WithAmendments } from './WithAmendments.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 
 export function RecordSheet({ gathering }: { gathering: Gathering }) {
@@ -16,10 +16,10 @@ export function RecordSheet({ gathering }: { gathering: Gathering }) {
   const names = (states: string[]) => {
     const rows = gathering.roster.filter((row) => states.includes(row.state))
     const named = rows.map((row) => (row.leaveReason === null ? row.name : `${row.name}（${t(leaveReasons.words[row.leaveReason])}）`))
-    return named.length > 0 && <Names names={named} />
+    return named.length > 0 && <NameList names={named} />
   }
   const { actualStart, actualEnd } = gathering
-  const putOff = usePutOff(gathering)
+  const putOff = usePostponementNote(gathering)
   return (
     <article className="sheet card" aria-label={t('console.sheet.title')}>
       {gathering.altered && (
@@ -27,18 +27,18 @@ export function RecordSheet({ gathering }: { gathering: Gathering }) {
           {t('shared.altered')}
         </p>
       )}
-      <Amended gathering={gathering} field="title">
+      <WithAmendments gathering={gathering} field="title">
         <h3 className="title">{gathering.title}</h3>
-      </Amended>
-      <Amended gathering={gathering} field="place">
-        <Facts
+      </WithAmendments>
+      <WithAmendments gathering={gathering} field="place">
+        <DescriptionList
           facts={[
             [t('console.gathering.kinds'), gathering.segments.map(({ kind }) => t(segmentKinds.words[kind])).join('、')],
             [
               t('console.gathering.at'),
               actualStart === null
-                ? showMoment(gathering.plannedStart, language)
-                : `${showMoment(actualStart, language)}${actualEnd === null ? '' : ` – ${showTime(actualEnd, language)}`}`,
+                ? formatDateTime(gathering.plannedStart, language)
+                : `${formatDateTime(actualStart, language)}${actualEnd === null ? '' : ` – ${formatTime(actualEnd, language)}`}`,
             ],
             [t('console.gathering.place'), gathering.place],
             [t('console.plan.host'), gathering.hostName],
@@ -54,8 +54,8 @@ export function RecordSheet({ gathering }: { gathering: Gathering }) {
             [t(attendanceStates.words.ABSENT), names(['ABSENT', 'EXPECTED'])],
           ]}
         />
-      </Amended>
-      <Amended gathering={gathering} />
+      </WithAmendments>
+      <WithAmendments gathering={gathering} />
       <Agenda gathering={gathering} />
       {gathering.speeches.length > 0 && (
         <section>
@@ -68,22 +68,22 @@ export function RecordSheet({ gathering }: { gathering: Gathering }) {
           ))}
         </section>
       )}
-      <Amended gathering={gathering} field="minutes">
+      <WithAmendments gathering={gathering} field="minutes">
         {gathering.minutes !== '' && (
           <section>
             <h4>{t('console.minutes.text')}</h4>
             <p className="prose">{gathering.minutes}</p>
           </section>
         )}
-      </Amended>
-      <Papers gathering={gathering} />
+      </WithAmendments>
+      <GatheringAttachments gathering={gathering} />
       {gathering.signatures.length > 0 && (
         <section>
           <h4>{t('console.sign.title')}</h4>
-          <Facts
+          <DescriptionList
             facts={gathering.signatures.map(({ as, name, at }) => [
               t(as === 'HOST' ? 'console.plan.host' : 'shared.record.recorder'),
-              `${name} · ${showMoment(at, language)}`,
+              `${name} · ${formatDateTime(at, language)}`,
             ])}
           />
         </section>

@@ -1,59 +1,60 @@
 import { Button } from 'antd'
 import { type KeyboardEvent, Suspense, useEffect, useRef, useState } from 'react'
 import { useT } from '../../../../shared/i18n.ts'
-import { isOnTheWay, restOf } from '../../../../shared/party-life/meetings/rollCall.ts'
-import { useRollParts } from '../../../../shared/party-life/meetings/rollParts.tsx'
-import { Proposed } from '../../../../shared/core/rooms/late.ts'
+import { isRemoteContributor, remainingToMark } from '../../../../shared/party-life/meetings/rollCall.ts'
+import { useRollFilter } from '../../../../shared/party-life/meetings/rollFilter.tsx'
+import { SuggestedAttendance } from '../../../../shared/core/rooms/lazy.ts'
 import { Empty } from '../../../../shared/states.tsx'
-import { useUndo } from '../../../ui/undo.tsx'
+import { useToast } from '../../../ui/toast.tsx'
 import { type RollRow, useRoll, useRollCall } from './roll.tsx'
 import { RollLine } from './RollLine.tsx'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 
 /** Attendance state for each digit key. 0 clears the mark. */
-const keys: Record<string, RollRow['state']> = { 1: 'PRESENT_ONSITE', 2: 'PRESENT_ONLINE', 3: 'LEAVE', 4: 'ABSENT', 0: 'EXPECTED' }
+const stateByKey: Record<string, RollRow['state']> = { 1: 'PRESENT_ONSITE', 2: 'PRESENT_ONLINE', 3: 'LEAVE', 4: 'ABSENT', 0: 'EXPECTED' }
 
 /** Takes the roll call (点名). A digit marks the row and moves to the next. Arrow keys only move. */
 export function RollCall({ gathering }: { gathering: Gathering }) {
   const t = useT()
-  const toast = useUndo()
+  const toast = useToast()
   const body = useRef<HTMLTableSectionElement>(null)
   const { rows, waiting } = useRoll(gathering)
-  const { shown, finder } = useRollParts(rows)
+  const { shown, finder } = useRollFilter(rows)
   const { mark, problem, again } = useRollCall(gathering)
   const [activeId, setActiveId] = useState(rows[0]?.memberId)
   // If the active row is filtered out, the first row becomes the tab stop.
   const active = shown.find((row) => row.memberId === activeId)
-  const unmarked = restOf(gathering, rows)
+  const unmarked = remainingToMark(gathering, rows)
 
   // If nothing has the focus, as just after starting the gathering, focus the first row.
   useEffect(() => {
     if (document.activeElement === document.body) body.current?.querySelector('tr')?.focus({ preventScroll: true })
   }, [])
 
-  function focus(at: number) {
-    const row = shown[Math.min(Math.max(at, 0), shown.length - 1)]
+  function focus(index: number) {
+    const row = shown[Math.min(Math.max(index, 0), shown.length - 1)]
     if (row === undefined) return
     setActiveId(row.memberId)
     body.current?.querySelector<HTMLElement>(`tr[data-id="${row.memberId}"]`)?.focus()
   }
 
   function onKey(event: KeyboardEvent<HTMLTableElement>) {
-    const line = (event.target as HTMLElement).closest<HTMLElement>('tr')
-    const at = shown.findIndex((row) => row.memberId === line?.dataset['id'])
-    const row = shown[at]
+    const rowElement = (event.target as HTMLElement).closest<HTMLElement>('tr')
+    const index = shown.findIndex((row) => row.memberId === rowElement?.dataset['id'])
+    const row = shown[index]
     if (row === undefined || event.ctrlKey || event.metaKey || event.altKey) return
     const inReason = event.target instanceof HTMLSelectElement
-    const state = inReason ? undefined : keys[event.key]
+    const state = inReason ? undefined : stateByKey[event.key]
     if (state !== undefined) {
       mark([row], state)
       // Leave needs a reason, so focus that field, unless the user has already moved on. Enter then goes to the next row.
-      if (state === 'LEAVE') requestAnimationFrame(() => document.activeElement === line && line?.querySelector('select')?.focus())
-      else focus(at + 1)
-    } else if (event.key === 'Enter') focus(at + 1)
+      if (state === 'LEAVE')
+        requestAnimationFrame(() => document.activeElement === rowElement && rowElement?.querySelector('select')?.focus())
+      else focus(index + 1)
+    } else if (event.key === 'Enter') focus(index + 1)
     else if (inReason) return
-    else if (event.key === 'ArrowDown') focus(at + 1)
-    else if (event.key === 'ArrowUp') focus(at - 1)
+    else if (event.key === 'ArrowDown') focus(index + 1)
+    else if (event.key === 'ArrowUp') focus(index - 1)
     else if (event.key === 'Home') focus(0)
     else if (event.key === 'End') focus(shown.length - 1)
     else return
@@ -87,7 +88,7 @@ export function RollCall({ gathering }: { gathering: Gathering }) {
       )}
       <Suspense>
         {gathering.mode !== 'ONSITE' && (
-          <Proposed gathering={gathering} rows={rows} markOnline={(those) => mark(those, 'PRESENT_ONLINE')} />
+          <SuggestedAttendance gathering={gathering} rows={rows} markOnline={(those) => mark(those, 'PRESENT_ONLINE')} />
         )}
       </Suspense>
       {finder}
@@ -109,7 +110,7 @@ export function RollCall({ gathering }: { gathering: Gathering }) {
               <RollLine
                 key={row.memberId}
                 row={row}
-                onTheWay={isOnTheWay(gathering, row)}
+                onTheWay={isRemoteContributor(gathering, row)}
                 active={row.memberId === (active ?? shown[0])?.memberId}
                 onActive={() => setActiveId(row.memberId)}
                 onMark={(state, reason) => mark([row], state, reason)}

@@ -1,8 +1,8 @@
 import { attendanceStates, capacities, leaveReasons, rollMarkers } from '#contract/party-life/meetings'
-import { showTime } from '../../../../shared/dates.ts'
+import { formatTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
-import { Choice } from '../../../ui/field/Choice.tsx'
-import { markable, type RollRow } from './roll.tsx'
+import { NativeSelect } from '../../../ui/field/NativeSelect.tsx'
+import { markableStates, type RollRow } from './roll.tsx'
 
 interface RollLineProps {
   row: RollRow
@@ -32,7 +32,7 @@ export function RollLine({ row, onTheWay, active, onActive, onMark }: RollLinePr
       <td>{t(row.hasVote ? 'console.yes' : 'console.no')}</td>
       <td>
         <span className="marks">
-          {markable.map((state, n) => (
+          {markableStates.map((state, n) => (
             <button
               className="chip"
               key={state}
@@ -46,7 +46,7 @@ export function RollLine({ row, onTheWay, active, onActive, onMark }: RollLinePr
             </button>
           ))}
           {row.state === 'LEAVE' && (
-            <Choice
+            <NativeSelect
               aria-label={t('console.roll.reasonOf', { name: row.name })}
               value={row.leaveReason ?? 'OTHER'}
               options={leaveReasons}
@@ -59,7 +59,7 @@ export function RollLine({ row, onTheWay, active, onActive, onMark }: RollLinePr
       <td className="quiet">
         {onTheWay && t('shared.roll.onTheWay')}
         {row.confirmedBy !== null && t(rollMarkers.words[row.confirmedBy])}{' '}
-        {row.confirmedAt !== null && showTime(row.confirmedAt, language)}
+        {row.confirmedAt !== null && formatTime(row.confirmedAt, language)}
       </td>
     </tr>
   )

@@ -2,8 +2,8 @@ import { FullscreenOutlined } from '@ant-design/icons'
 import { Button } from 'antd'
 import { useRef, useState } from 'react'
 import { getSignInCode } from '#contract/party-life/attendance'
-import { CodePicture } from '../../../../shared/CodePicture.tsx'
-import { inHalves } from '../../../../shared/digits.ts'
+import { QrCodeImage } from '../../../../shared/QrCodeImage.tsx'
+import { formatSixDigits } from '../../../../shared/digits.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
@@ -11,7 +11,7 @@ import type { Gathering } from '../../../../shared/party-life/meetings/gathering
 import { platformOrigin } from '../../../../shared/origin.ts'
 
 /** Refreshes the code well before it expires. */
-const freshMilliseconds = 10_000
+const refreshMilliseconds = 10_000
 
 /** Shows the rotating QR code that members scan to sign in. No location is recorded. */
 export function SignInCode({ gathering }: { gathering: Gathering }) {
@@ -21,7 +21,7 @@ export function SignInCode({ gathering }: { gathering: Gathering }) {
     <section className="code" aria-labelledby="code">
       <h3 id="code">{t('console.code.title')}</h3>
       {open ? (
-        <Code gathering={gathering} onHide={() => setOpen(false)} />
+        <RotatingCode gathering={gathering} onHide={() => setOpen(false)} />
       ) : (
         <>
           <p className="quiet">{t('console.code.note')}</p>
@@ -32,25 +32,25 @@ export function SignInCode({ gathering }: { gathering: Gathering }) {
   )
 }
 
-function Code({ gathering, onHide }: { gathering: Gathering; onHide: () => void }) {
+function RotatingCode({ gathering, onHide }: { gathering: Gathering; onHide: () => void }) {
   const t = useT()
-  const wall = useRef<HTMLDivElement>(null)
+  const displayRef = useRef<HTMLDivElement>(null)
   const params = { organisationId: gathering.organisationId, gatheringId: gathering.id }
-  const request = useOperation(getSignInCode, { params }, { refetchInterval: freshMilliseconds })
+  const request = useOperation(getSignInCode, { params }, { refetchInterval: refreshMilliseconds })
   return (
     <QueryBoundary asked={request}>
       {(code) => (
         <>
-          <div className="code-wall" ref={wall}>
+          <div className="code-wall" ref={displayRef}>
             <b>{gathering.title}</b>
-            <CodePicture text={new URL(code.url, platformOrigin()).href} label={t('console.code.title')} />
+            <QrCodeImage text={new URL(code.url, platformOrigin()).href} label={t('console.code.title')} />
             <span>{t('console.code.scan')}</span>
             <span>
-              {t('console.code.orType')} <b className="digits">{inHalves(code.digits)}</b>
+              {t('console.code.orType')} <b className="digits">{formatSixDigits(code.digits)}</b>
             </span>
           </div>
           <div className="buttons">
-            <Button icon={<FullscreenOutlined aria-hidden />} onClick={() => void wall.current?.requestFullscreen()}>
+            <Button icon={<FullscreenOutlined aria-hidden />} onClick={() => void displayRef.current?.requestFullscreen()}>
               {t('console.code.enlarge')}
             </Button>
             <Button onClick={onHide}>{t('console.code.hide')}</Button>

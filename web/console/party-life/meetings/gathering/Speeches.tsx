@@ -1,25 +1,25 @@
 import { Button } from 'antd'
 import { useT } from '../../../../shared/i18n.ts'
-import { newSpeech, type Recording } from '../../../../shared/party-life/meetings/record.ts'
-import { Choice } from '../../../ui/field/Choice.tsx'
+import { newSpeech, type RecordFormState } from '../../../../shared/party-life/meetings/record.ts'
+import { NativeSelect } from '../../../ui/field/NativeSelect.tsx'
 import { LongText } from '../../../ui/field/LongText.tsx'
-import { useUndo } from '../../../ui/undo.tsx'
+import { useToast } from '../../../ui/toast.tsx'
 
 /** Edits the speeches: one line each, with the speaker and a summary. */
-export function Speeches({ recording: { gathering, record, change, speeches, wrong: wrongIn } }: { recording: Recording }) {
+export function Speeches({ recording: { gathering, record, change, speeches, wrong: errorOf } }: { recording: RecordFormState }) {
   const t = useT()
-  const toast = useUndo()
+  const toast = useToast()
   return (
     <section className="speeches" aria-labelledby="speeches">
       <h4 id="speeches">{t('console.speech.title')}</h4>
-      {record.speeches.map((speech, at) => {
-        const said = wrongIn(`speeches.${at}`)
-        const wrong = said !== undefined && speech.memberId === '' ? t('shared.record.choose') : said
+      {record.speeches.map((speech, index) => {
+        const serverError = errorOf(`speeches.${index}`)
+        const error = serverError !== undefined && speech.memberId === '' ? t('shared.record.choose') : serverError
         return (
           <div className="line" key={speech.key}>
-            <Choice
-              aria-label={t('console.speech.who', { number: at + 1 })}
-              aria-invalid={wrong !== undefined}
+            <NativeSelect
+              aria-label={t('console.speech.who', { number: index + 1 })}
+              aria-invalid={error !== undefined}
               none={t('console.speech.choose')}
               value={speech.memberId}
               options={gathering.roster.map((row) => row.memberId)}
@@ -27,7 +27,7 @@ export function Speeches({ recording: { gathering, record, change, speeches, wro
               onChoose={(memberId = '') => speeches.set(speech, { memberId })}
             />
             <LongText
-              aria-label={t('console.speech.gist', { number: at + 1 })}
+              aria-label={t('console.speech.gist', { number: index + 1 })}
               lines={1}
               value={speech.gist}
               maxLength={2000}
@@ -41,7 +41,7 @@ export function Speeches({ recording: { gathering, record, change, speeches, wro
             >
               {t('console.remove')}
             </Button>
-            {wrong !== undefined && <p className="wrong">{wrong}</p>}
+            {error !== undefined && <p className="wrong">{error}</p>}
           </div>
         )
       })}

@@ -4,7 +4,7 @@ import { useT } from '../../../../shared/i18n.ts'
 import { useVote, type Vote } from '../../../../shared/party-life/meetings/votes.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import { Why } from '../../../ui/list/Why.tsx'
+import { RuleExplanation } from '../../../ui/list/RuleExplanation.tsx'
 
 interface VoteFieldsProps {
   /** Its roster includes unsaved attendance marks. */
@@ -33,7 +33,7 @@ export function VoteFields({ gathering, vote, wrong, onChange, onRemove }: VoteF
           <>
             <StatusBadge tone={passed ? 'ok' : 'late'}>{word}</StatusBadge>
             <span>{sum}</span>
-            <Why ruleId={ruleId} />
+            <RuleExplanation ruleId={ruleId} />
           </>
         ) : (
           <span className="wrong">{amiss}</span>

@@ -7,40 +7,40 @@ import { useCallback, useEffect, useSyncExternalStore } from 'react'
 import { putAttendance } from '#contract/party-life/attendance'
 import { attendanceStates } from '#contract/party-life/meetings'
 import type { Problem } from '../../../../shared/client.ts'
-import { onForget } from '../../../ui/field/draft.ts'
-import { type Gathering, useStep } from '../../../../shared/party-life/meetings/gathering.ts'
+import { onDraftsCleared } from '../../../ui/field/draft.ts'
+import { type Gathering, useGatheringMutation } from '../../../../shared/party-life/meetings/gathering.ts'
 
 export type RollRow = Gathering['roster'][number]
 type Mark = Pick<RollRow, 'state' | 'leaveReason'> & { deviceAt: string }
 type Marks = Readonly<Record<string, Mark>>
 
 const batchMilliseconds = 200
-const nothing: Marks = {}
-const nameOf = (gatheringId: string) => `yigongli.draft.roll.${gatheringId}`
+const noMarks: Marks = {}
+const storageKeyOf = (gatheringId: string) => `yigongli.draft.roll.${gatheringId}`
 
 /** Unsaved marks by gathering id. The heading and the list share them. */
-const held = new Map<string, Marks>()
+const pendingMarks = new Map<string, Marks>()
 const listeners = new Set<() => void>()
-onForget(() => held.clear())
+onDraftsCleared(() => pendingMarks.clear())
 
 function marksOf(gatheringId: string): Marks {
-  const known = held.get(gatheringId)
-  if (known !== undefined) return known
-  let kept: Marks = nothing
+  const cached = pendingMarks.get(gatheringId)
+  if (cached !== undefined) return cached
+  let stored: Marks = noMarks
   try {
-    kept = (JSON.parse(sessionStorage.getItem(nameOf(gatheringId)) ?? 'null') as Marks | null) ?? nothing
+    stored = (JSON.parse(sessionStorage.getItem(storageKeyOf(gatheringId)) ?? 'null') as Marks | null) ?? noMarks
   } catch {
     // Storage is unavailable or unreadable, so start with no marks.
   }
-  held.set(gatheringId, kept)
-  return kept
+  pendingMarks.set(gatheringId, stored)
+  return stored
 }
 
-function hold(gatheringId: string, marks: Marks): void {
-  held.set(gatheringId, marks)
+function setPendingMarks(gatheringId: string, marks: Marks): void {
+  pendingMarks.set(gatheringId, marks)
   try {
-    if (Object.keys(marks).length === 0) sessionStorage.removeItem(nameOf(gatheringId))
-    else sessionStorage.setItem(nameOf(gatheringId), JSON.stringify(marks))
+    if (Object.keys(marks).length === 0) sessionStorage.removeItem(storageKeyOf(gatheringId))
+    else sessionStorage.setItem(storageKeyOf(gatheringId), JSON.stringify(marks))
   } catch {
     // Storage is unavailable, but the marks are still in memory.
   }
@@ -58,19 +58,19 @@ export function useRoll(gathering: Gathering): { rows: RollRow[]; waiting: numbe
   return { rows: gathering.roster.map((row) => ({ ...row, ...marks[row.memberId] })), waiting: Object.keys(marks).length }
 }
 
-interface RollCalling {
+interface RollCallActions {
   mark: (rows: readonly RollRow[], state: RollRow['state'], leaveReason?: RollRow['leaveReason']) => void
   problem: Problem | null
   again: () => void
 }
 
 /** The states that the recorder can set, in the order of their digit keys. */
-export const markable = attendanceStates.filter((state) => state !== 'EXPECTED' && state !== 'EXCUSED_LONG_TERM')
+export const markableStates = attendanceStates.filter((state) => state !== 'EXPECTED' && state !== 'EXCUSED_LONG_TERM')
 
 /** Records attendance. `mark` shows and queues marks, `problem` is the last batch's error, and `again` retries it. */
-export function useRollCall(gathering: Gathering): RollCalling {
+export function useRollCall(gathering: Gathering): RollCallActions {
   const queries = useQueryClient()
-  const action = useStep(gathering)
+  const action = useGatheringMutation(gathering)
   const { busy, problem, reset } = action
   const marks = useSyncExternalStore(subscribe, () => marksOf(gathering.id))
   const send = useCallback(async () => {
@@ -80,11 +80,14 @@ export function useRollCall(gathering: Gathering): RollCalling {
     await queries.cancelQueries({ queryKey: ['meetings.getGathering'] })
     await action.run(putAttendance, { body: { rows } })
     // Keep marks that changed during the request for the next batch.
-    hold(gathering.id, Object.fromEntries(Object.entries(marksOf(gathering.id)).filter(([memberId, mark]) => sent[memberId] !== mark)))
+    setPendingMarks(
+      gathering.id,
+      Object.fromEntries(Object.entries(marksOf(gathering.id)).filter(([memberId, mark]) => sent[memberId] !== mark)),
+    )
     // oxlint-disable-next-line react/exhaustive-deps
   }, [gathering.id])
   useEffect(() => {
-    if (busy || problem !== null || marks === nothing || Object.keys(marks).length === 0) return undefined
+    if (busy || problem !== null || marks === noMarks || Object.keys(marks).length === 0) return undefined
     const timer = setTimeout(() => void send().catch(() => {}), batchMilliseconds)
     return () => clearTimeout(timer)
   }, [marks, busy, problem, send])
@@ -96,7 +99,7 @@ export function useRollCall(gathering: Gathering): RollCalling {
   return {
     mark(rows, state, leaveReason = null) {
       const deviceAt = new Date().toISOString()
-      hold(gathering.id, {
+      setPendingMarks(gathering.id, {
         ...marksOf(gathering.id),
         ...Object.fromEntries(rows.map((row) => [row.memberId, { state, leaveReason, deviceAt }])),
       })

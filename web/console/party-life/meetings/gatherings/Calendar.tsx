@@ -7,20 +7,20 @@ import { usePagedOperation } from '../../../../shared/query.ts'
 import { monthAfter, weeksOf } from '../../../ui/field/days.ts'
 import { useToday } from '../../../ui/field/today.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
-import { useAddress } from '../../../ui/address.ts'
+import { useUrlState } from '../../../ui/urls.ts'
 import { SplitView } from '../../../ui/list/SplitView.tsx'
 import type { Organisation } from '../../../directory/organisations/organisation/organisation.ts'
 import { DayPane } from './DayPane.tsx'
-import type { Filter } from './rows.ts'
+import type { GatheringFilter } from './rows.ts'
 import { Month } from './Month.tsx'
 
 const pageSize = 200
 /** Limit on the pages loaded per month. With more gatherings, the user must select a day or a subordinate organisation. */
-const mostPages = 5
+const maxPages = 5
 
 interface CalendarProps {
   organisation: Organisation
-  filter: Filter
+  filter: GatheringFilter
   /** Plans a gathering on a day. Undefined if the post lacks the permission. */
   onPlan: ((day: string) => void) | undefined
 }
@@ -28,7 +28,7 @@ interface CalendarProps {
 /** Shows a month of gatherings. The selected day opens in the detail pane. */
 export function Calendar({ organisation, filter, onPlan }: CalendarProps) {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const today = useToday()
   const day = address.get('day')
   const month = address.get('month') ?? (day ?? today).slice(0, 7)
@@ -38,7 +38,7 @@ export function Calendar({ organisation, filter, onPlan }: CalendarProps) {
   const { hasNextPage, isFetching, fetchNextPage } = found
   const pages = found.data?.pages.length ?? 0
   useEffect(() => {
-    if (hasNextPage && !isFetching && pages < mostPages) void fetchNextPage()
+    if (hasNextPage && !isFetching && pages < maxPages) void fetchNextPage()
   }, [hasNextPage, isFetching, pages, fetchNextPage])
   const show = (to: string) => address.set({ month: to, day: undefined })
   const list = (
@@ -53,7 +53,7 @@ export function Calendar({ organisation, filter, onPlan }: CalendarProps) {
       <QueryBoundary asked={found}>
         {({ items }) => (
           <>
-            {hasNextPage && pages >= mostPages && <p className="note">{t('console.calendar.tooMany', { most: pageSize * mostPages })}</p>}
+            {hasNextPage && pages >= maxPages && <p className="note">{t('console.calendar.tooMany', { most: pageSize * maxPages })}</p>}
             <Month
               month={month}
               gatherings={items}

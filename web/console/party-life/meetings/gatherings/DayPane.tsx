@@ -1,18 +1,18 @@
 import { Button } from 'antd'
 import { Link } from 'wouter'
 import { gatheringStates, listGatherings, segmentKinds } from '#contract/party-life/meetings'
-import { showDay, showTime } from '../../../../shared/dates.ts'
+import { formatDate, formatTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../../shared/query.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
-import { pathToGathering } from '../../../ui/address.ts'
+import { pathToGathering } from '../../../ui/urls.ts'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 import type { Organisation } from '../../../directory/organisations/organisation/organisation.ts'
-import { type Filter, type Row, stateTones } from './rows.ts'
+import { type GatheringFilter, type GatheringListRow, stateTones } from './rows.ts'
 
 interface DayPaneProps {
   organisation: Organisation
-  filter: Filter
+  filter: GatheringFilter
   day: string
   onPlan: ((day: string) => void) | undefined
 }
@@ -32,11 +32,11 @@ export function DayPane({ organisation, filter, day, onPlan }: DayPaneProps) {
       )}
       <QueryBoundary asked={found}>
         {({ items }) => {
-          if (items.length === 0) return <p className="quiet">{t('console.calendar.nothing', { day: showDay(day, language) })}</p>
+          if (items.length === 0) return <p className="quiet">{t('console.calendar.nothing', { day: formatDate(day, language) })}</p>
           return (
             <ul className="stack day">
               {items.toReversed().map((row) => (
-                <OfDay key={row.id} row={row} selectedId={organisation.id} />
+                <GatheringItem key={row.id} row={row} selectedId={organisation.id} />
               ))}
             </ul>
           )
@@ -47,13 +47,13 @@ export function DayPane({ organisation, filter, day, onPlan }: DayPaneProps) {
   )
 }
 
-function OfDay({ row, selectedId }: { row: Row; selectedId: string }) {
+function GatheringItem({ row, selectedId }: { row: GatheringListRow; selectedId: string }) {
   const t = useT()
   const language = useLanguage()
   return (
     <li>
       <Link href={pathToGathering(selectedId, row)}>
-        <time>{showTime(row.plannedStart, language)}</time> <b>{row.title}</b>
+        <time>{formatTime(row.plannedStart, language)}</time> <b>{row.title}</b>
       </Link>
       <p>{row.segments.map(({ kind }) => t(segmentKinds.words[kind])).join(' · ')}</p>
       <p className="quiet">

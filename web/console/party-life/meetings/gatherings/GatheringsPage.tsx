@@ -3,26 +3,26 @@ import { gatheringStates, listGatherings, segmentKinds } from '#contract/party-l
 import { isCommittee } from '#contract/roles'
 import { dynamicKey, useT } from '../../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../../shared/query.ts'
-import { pathTo, pathToGathering, useAddress, useKeptFilters } from '../../../ui/address.ts'
+import { pathTo, pathToGathering, useUrlState, useRememberFilters } from '../../../ui/urls.ts'
 import { pageTitle } from '../../../ui/navigation.ts'
 import { usePermission } from '../../../ui/permissions.ts'
-import { Listing } from '../../../ui/list/Listing.tsx'
-import { Tools } from '../../../ui/list/ListPage.tsx'
+import { QueryTable } from '../../../ui/list/QueryTable.tsx'
+import { ListToolbar } from '../../../ui/list/ListPage.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
 import type { Organisation } from '../../../directory/organisations/organisation/organisation.ts'
 import { Calendar } from './Calendar.tsx'
 import { useGatheringColumns } from './columns.tsx'
 
 /** Kinds of organisation that hold their own gatherings, in addition to committees. */
-const holders = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GENERAL_BRANCH']
+const kindsWithGatherings = ['BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG', 'GENERAL_BRANCH']
 
 /** Shows gatherings (会议和活动) as a month calendar or a filtered list. */
 export function GatheringsPage({ organisation }: { organisation: Organisation }) {
   const t = useT()
   const may = usePermission()
-  const [, go] = useLocation()
-  useKeptFilters(pathTo(organisation.id, 'gatherings'))
-  const listed = useAddress().get('view') === 'list'
+  const [, navigate] = useLocation()
+  useRememberFilters(pathTo(organisation.id, 'gatherings'))
+  const isListView = useUrlState().get('view') === 'list'
   const filters = useFilters({
     view: {
       type: 'one of',
@@ -46,7 +46,7 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
       none: t('console.gatherings.anyState'),
       options: gatheringStates,
     },
-    ...(listed && {
+    ...(isListView && {
       from: { type: 'day', label: t('console.from') },
       until: { type: 'day', label: t('console.until') },
     }),
@@ -55,23 +55,23 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
   const request = usePagedOperation(
     listGatherings,
     { params: { organisationId: organisation.id }, query: { ...chosen, limit: 100 } },
-    { enabled: listed },
+    { enabled: isListView },
   )
   const columns = useGatheringColumns(organisation.children > 0)
-  const mayPlan = may('write:gathering', organisation.id) && (holders.includes(organisation.kind) || isCommittee(organisation))
+  const mayPlan = may('write:gathering', organisation.id) && (kindsWithGatherings.includes(organisation.kind) || isCommittee(organisation))
   const plan = (day?: string) =>
-    go(`${pathTo(organisation.id, 'gatherings')}/${organisation.id}/new${day === undefined ? '' : `?day=${day}`}`)
+    navigate(`${pathTo(organisation.id, 'gatherings')}/${organisation.id}/new${day === undefined ? '' : `?day=${day}`}`)
   return (
     <div className="page">
-      <Tools asked={request} filters={filters} main={mayPlan && { words: t('console.gatherings.plan'), onAct: () => plan() }} />
-      {listed ? (
-        <Listing
+      <ListToolbar asked={request} filters={filters} main={mayPlan && { words: t('console.gatherings.plan'), onAct: () => plan() }} />
+      {isListView ? (
+        <QueryTable
           asked={request}
           empty={t(`console.gatherings.${filters.narrowed ? 'noneFound' : mayPlan ? 'empty' : 'emptyReader'}`)}
           label={t(pageTitle('gatherings'))}
           columns={columns}
           idOf={(row) => row.id}
-          onOpen={(row) => go(pathToGathering(organisation.id, row))}
+          onOpen={(row) => navigate(pathToGathering(organisation.id, row))}
         />
       ) : (
         <Calendar organisation={organisation} filter={chosen} onPlan={mayPlan ? plan : undefined} />

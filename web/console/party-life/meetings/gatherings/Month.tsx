@@ -1,17 +1,17 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
-import { dayOf, showTime } from '../../../../shared/dates.ts'
+import { dayOf, formatTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useToday } from '../../../ui/field/today.ts'
 import { dayAfter, monthAfter, weeksOf } from '../../../ui/field/days.ts'
-import { type Row, stateTones } from './rows.ts'
+import { type GatheringListRow, stateTones } from './rows.ts'
 
 /** Gatherings listed per day. Any others appear as a count. */
-const linesInDay = 3
+const maxItemsPerDay = 3
 const weekdays = [1, 2, 3, 4, 5, 6, 7] as const
 
 interface MonthProps {
   month: string
-  gatherings: readonly Row[]
+  gatherings: readonly GatheringListRow[]
   chosen: string | undefined
   /** Whether to show each gathering's organisation. */
   named: boolean
@@ -83,13 +83,13 @@ export function Month({ month, gatherings, chosen, named, onMonth, onDay, onPlan
                   onClick={() => onDay(day)}
                 >
                   <span className="month-day">{Number(day.slice(8))}</span>
-                  {rows.slice(0, linesInDay).map((row) => (
+                  {rows.slice(0, maxItemsPerDay).map((row) => (
                     <span className="month-line" key={row.id} data-tone={stateTones[row.state]} data-state={row.state}>
-                      <time>{showTime(row.plannedStart, language)}</time> {named ? `${row.organisationName} ${row.title}` : row.title}
+                      <time>{formatTime(row.plannedStart, language)}</time> {named ? `${row.organisationName} ${row.title}` : row.title}
                     </span>
                   ))}
-                  {rows.length > linesInDay && (
-                    <span className="month-rest">{t('console.calendar.rest', { count: rows.length - linesInDay })}</span>
+                  {rows.length > maxItemsPerDay && (
+                    <span className="month-rest">{t('console.calendar.rest', { count: rows.length - maxItemsPerDay })}</span>
                   )}
                 </td>
               )

@@ -1,23 +1,28 @@
 import { gatheringStates, segmentKinds } from '#contract/party-life/meetings'
-import { showMoment } from '../../../../shared/dates.ts'
+import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../../ui/list/Rows.tsx'
-import { type Row, stateTones } from './rows.ts'
+import type { Column } from '../../../ui/list/DataTable.tsx'
+import { type GatheringListRow, stateTones } from './rows.ts'
 
-/** @param named adds the organisation column, for a list that covers several organisations */
-export function useGatheringColumns(named: boolean): Column<Row>[] {
+/** @param showsOrganisation adds the organisation column, for a list that covers several organisations */
+export function useGatheringColumns(showsOrganisation: boolean): Column<GatheringListRow>[] {
   const t = useT()
   const language = useLanguage()
-  const columns: (Column<Row> | false)[] = [
-    { key: 'at', title: t('console.gathering.at'), cell: (row) => showMoment(row.plannedStart, language) },
+  const columns: (Column<GatheringListRow> | false)[] = [
+    { key: 'at', title: t('console.gathering.at'), cell: (row) => formatDateTime(row.plannedStart, language) },
     { key: 'title', title: t('console.gathering.title'), cell: (row) => <b>{row.title}</b> },
     {
       key: 'kinds',
       title: t('console.gathering.kinds'),
       cell: (row) => row.segments.map(({ kind }) => t(segmentKinds.words[kind])).join(' · '),
     },
-    named && { key: 'organisation', title: t('console.gathering.organisation'), cell: (row) => row.organisationName, spare: true },
+    showsOrganisation && {
+      key: 'organisation',
+      title: t('console.gathering.organisation'),
+      cell: (row) => row.organisationName,
+      spare: true,
+    },
     { key: 'place', title: t('console.gathering.place'), cell: (row) => row.place || '—', spare: true },
     {
       key: 'state',

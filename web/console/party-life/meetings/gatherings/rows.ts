@@ -3,9 +3,9 @@ import type { z } from 'zod'
 import type { GatheringRow, gatheringStates, segmentKinds } from '#contract/party-life/meetings'
 import type { Tone } from '../../../ui/list/StatusBadge.tsx'
 
-export type Row = z.output<typeof GatheringRow>
+export type GatheringListRow = z.output<typeof GatheringRow>
 
-export const stateTones: Record<Row['state'], Tone> = {
+export const stateTones: Record<GatheringListRow['state'], Tone> = {
   PLANNED: 'calm',
   NOTIFIED: 'accent',
   IN_PROGRESS: 'accent',
@@ -16,7 +16,7 @@ export const stateTones: Record<Row['state'], Tone> = {
   POSTPONED: 'wait',
 }
 
-export interface Filter {
+export interface GatheringFilter {
   q?: string
   kind?: (typeof segmentKinds)[number]
   state?: (typeof gatheringStates)[number]

@@ -1,18 +1,18 @@
 import { Button } from 'antd'
 import { listSessions, revokeSession } from '#contract/portal/identity'
-import { showDay, showMoment } from '../../../../shared/dates.ts'
+import { formatDate, formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { FormError } from '../../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
-import { useUndo } from '../../../ui/undo.tsx'
+import { useToast } from '../../../ui/toast.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
 
 /** Lists the user's signed-in devices and lets the user sign out the other ones. */
 export function Devices() {
   const t = useT()
-  const toast = useUndo()
+  const toast = useToast()
   const language = useLanguage()
   const request = useOperation(listSessions, {})
   const revoking = useAction(revokeSession)
@@ -35,8 +35,8 @@ export function Devices() {
               {items.map((session) => (
                 <tr key={session.id}>
                   <td>{session.deviceName || t('console.devices.unnamed')}</td>
-                  <td>{showMoment(session.createdAt, language)}</td>
-                  <td>{showDay(session.usedOn, language)}</td>
+                  <td>{formatDateTime(session.createdAt, language)}</td>
+                  <td>{formatDate(session.usedOn, language)}</td>
                   <td>
                     {session.current ? (
                       <StatusBadge tone="ok">{t('console.devices.this')}</StatusBadge>

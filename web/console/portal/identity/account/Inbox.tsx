@@ -1,6 +1,6 @@
 import { Button, Switch } from 'antd'
 import { getNotificationChoices, listNotifications, putNotificationChoices, readNotification } from '#contract/portal/notifications'
-import { showMoment } from '../../../../shared/dates.ts'
+import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
@@ -15,10 +15,10 @@ export function Inbox() {
   const language = useLanguage()
   const request = usePagedOperation(listNotifications, { query: { limit: 50 } })
   const reading = useAction(readNotification)
-  const read = (notificationId: string) => void reading.run({ params: { notificationId } }).catch(() => {})
+  const markRead = (notificationId: string) => void reading.run({ params: { notificationId } }).catch(() => {})
   return (
     <>
-      <Digest />
+      <DigestSetting />
       <QueryBoundary asked={request}>
         {({ items }) => {
           if (items.length === 0) return <Empty text={t('console.inbox.empty')} />
@@ -29,16 +29,16 @@ export function Inbox() {
                   <li key={item.id} data-unread={item.readAt === null ? '' : undefined}>
                     <div>
                       <b>
-                        <PlaceLink href={item.href} onClick={() => item.readAt === null && read(item.id)}>
+                        <PlaceLink href={item.href} onClick={() => item.readAt === null && markRead(item.id)}>
                           {localize(item.title)}
                         </PlaceLink>
                       </b>
-                      <time dateTime={item.at}>{showMoment(item.at, language)}</time>
+                      <time dateTime={item.at}>{formatDateTime(item.at, language)}</time>
                     </div>
                     <p>{localize(item.body)}</p>
                     <p className="quiet">{localize(item.because)}</p>
                     {item.readAt === null && (
-                      <button type="button" className="link" onClick={() => read(item.id)}>
+                      <button type="button" className="link" onClick={() => markRead(item.id)}>
                         {t('console.inbox.read')}
                       </button>
                     )}
@@ -55,7 +55,7 @@ export function Inbox() {
 }
 
 /** Switches between one daily digest and separate messages. */
-function Digest() {
+function DigestSetting() {
   const t = useT()
   const choices = useOperation(getNotificationChoices, {}).data
   const putting = useAction(putNotificationChoices)

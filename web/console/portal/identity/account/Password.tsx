@@ -6,11 +6,11 @@ import { useSession } from '../../../../shared/session.tsx'
 import { FormError } from '../../../ui/field/Field.tsx'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
-import { useUndo } from '../../../ui/undo.tsx'
+import { useToast } from '../../../ui/toast.tsx'
 
 export function Password() {
   const t = useT()
-  const toast = useUndo()
+  const toast = useToast()
   const { me } = useSession()
   const draft = useDraft('password', { password: '' }, ['password'])
   const setting = useAction(setPassword)

@@ -1,17 +1,17 @@
 import { Button } from 'antd'
 import { getEntry } from '#contract/portal/audit'
-import { showDay, showExactly } from '../../../../shared/dates.ts'
+import { formatDate, formatTimestamp } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
-import type { Address } from '../../../ui/address.ts'
-import { Facts } from '../../../ui/list/Facts.tsx'
+import type { UrlState } from '../../../ui/urls.ts'
+import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 
 interface EntryPaneProps {
   transaction: string
   entryId: string
   /** Filters the list to the same person, subject or operation. */
-  onNarrow: Address['set']
+  onNarrow: UrlState['set']
 }
 
 /** Shows one audit entry: the action, the actor, the actor's post with its dates, and the subject. */
@@ -27,17 +27,17 @@ export function EntryPane({ transaction, entryId, onNarrow }: EntryPaneProps) {
           <p className="member-name">
             <b>{localize(entry.what)}</b>
           </p>
-          <Facts
+          <DescriptionList
             facts={[
-              [t('console.looked.at'), showExactly(entry.at)],
+              [t('console.looked.at'), formatTimestamp(entry.at)],
               [t('console.looked.who'), entry.actorName],
               [t('console.looked.post'), entry.roleName === null ? '' : localize(entry.roleName)],
               [t('console.audit.organisation'), entry.organisationName],
               entry.post !== null && [
                 t('console.audit.held'),
                 entry.post.until === null
-                  ? t('console.audit.since', { day: showDay(entry.post.from, language) })
-                  : `${showDay(entry.post.from, language)} – ${showDay(entry.post.until, language)}`,
+                  ? t('console.audit.since', { day: formatDate(entry.post.from, language) })
+                  : `${formatDate(entry.post.from, language)} – ${formatDate(entry.post.until, language)}`,
               ],
               entry.post !== null && [t('console.audit.grantedBy'), entry.post.grantedByName],
               [t('console.looked.purpose'), entry.purpose],

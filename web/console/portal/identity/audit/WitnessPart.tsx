@@ -7,13 +7,13 @@ import { Button } from 'antd'
 import { Link } from 'wouter'
 import type { z } from 'zod'
 import { auditFaults, type AuditReport, type AuditWitness, getWitness, verifyAudit } from '#contract/portal/audit'
-import { showMoment } from '../../../../shared/dates.ts'
+import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { Empty } from '../../../../shared/states.tsx'
 import { FormError } from '../../../ui/field/Field.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
-import { Facts } from '../../../ui/list/Facts.tsx'
+import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 import { StatusBadge, type Tone } from '../../../ui/list/StatusBadge.tsx'
 import { pageTitle, pathOf } from '../../../ui/navigation.ts'
 
@@ -21,23 +21,23 @@ type Witness = z.output<typeof AuditWitness>
 type Report = z.output<typeof AuditReport>
 
 /** Kinds of finding whose audit rows still exist and can be linked. */
-const stillThere: readonly Report['findings'][number]['what'][] = ['ROW_CHANGED', 'ROW_INSERTED', 'NOT_WITNESSED']
-const followMilliseconds = 1000
-const lookMilliseconds = 30_000
+const linkableFindings: readonly Report['findings'][number]['what'][] = ['ROW_CHANGED', 'ROW_INSERTED', 'NOT_WITNESSED']
+const fastPollMilliseconds = 1000
+const pollMilliseconds = 30_000
 const tones: Record<Witness['state'], Tone> = { HERE: 'ok', AWAY: 'bad', NONE: 'bad' }
 
 export function WitnessPart() {
-  const request = useOperation(getWitness, {}, { refetchInterval: lookMilliseconds })
+  const request = useOperation(getWitness, {}, { refetchInterval: pollMilliseconds })
   // Poll faster while a verification is running.
-  useOperation(getWitness, {}, { refetchInterval: followMilliseconds, enabled: (request.data?.verifying ?? null) !== null })
+  useOperation(getWitness, {}, { refetchInterval: fastPollMilliseconds, enabled: (request.data?.verifying ?? null) !== null })
   return (
     <div className="page">
-      <QueryBoundary asked={request}>{(witness) => <State witness={witness} />}</QueryBoundary>
+      <QueryBoundary asked={request}>{(witness) => <WitnessStatus witness={witness} />}</QueryBoundary>
     </div>
   )
 }
 
-function State({ witness }: { witness: Witness }) {
+function WitnessStatus({ witness }: { witness: Witness }) {
   const t = useT()
   const { run, busy, problem } = useAction(verifyAudit)
   const { state, why, verifying, end, reports } = witness
@@ -75,15 +75,15 @@ function State({ witness }: { witness: Witness }) {
         {reports.length === 0 ? (
           <Empty text={t('console.audit.noReports')} />
         ) : (
-          reports.map((report) => <Found key={report.at} report={report} />)
+          reports.map((report) => <VerificationReport key={report.at} report={report} />)
         )}
       </section>
-      {end !== null && <Paper end={end} />}
+      {end !== null && <PrintableCheckpoint end={end} />}
     </div>
   )
 }
 
-function Found({ report }: { report: Report }) {
+function VerificationReport({ report }: { report: Report }) {
   const t = useT()
   const language = useLanguage()
   const { at, checked, explained, findings } = report
@@ -93,7 +93,7 @@ function Found({ report }: { report: Report }) {
         <StatusBadge tone={findings.length === 0 ? 'ok' : 'bad'}>
           <span>
             {t(findings.length === 0 ? 'console.audit.sound' : 'console.audit.unsound', {
-              at: showMoment(at, language),
+              at: formatDateTime(at, language),
               checked,
               count: findings.length,
             })}
@@ -117,8 +117,8 @@ function Found({ report }: { report: Report }) {
             ))}
             {finding.rows.map((row) => (
               <li key={row.id}>
-                {showMoment(row.at, language)}{' '}
-                {stillThere.includes(finding.what) ? (
+                {formatDateTime(row.at, language)}{' '}
+                {linkableFindings.includes(finding.what) ? (
                   <Link href={`${pathOf('entries', '')}?members=1&entry=${row.transaction}~${row.id}`}>
                     <code>{row.id}</code>
                   </Link>
@@ -135,13 +135,13 @@ function Found({ report }: { report: Report }) {
 }
 
 /** Shows the signed checkpoint. A printed copy can later prove that the journal before this point was changed. */
-function Paper({ end }: { end: NonNullable<Witness['end']> }) {
+function PrintableCheckpoint({ end }: { end: NonNullable<Witness['end']> }) {
   const t = useT()
   return (
     <section aria-label={t('console.audit.paper')}>
       <h2>{t('console.audit.paper')}</h2>
       <p className="quiet">{t('console.audit.paperNote')}</p>
-      <Facts
+      <DescriptionList
         facts={[
           [t('console.audit.endNumber'), end.number],
           [t('console.audit.endHash'), <code key="hash">{end.hash}</code>],

@@ -3,16 +3,16 @@ import { Alert, Button, Checkbox, Descriptions } from 'antd'
 import { useState } from 'react'
 import type { z } from 'zod'
 import { listPostProposals, postBatchStates, type PostProposal, postProposalStates } from '#contract/portal/postBatches'
-import { showMoment } from '../../../../shared/dates.ts'
+import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
-import { useAddress } from '../../../ui/address.ts'
+import { useUrlState } from '../../../ui/urls.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
-import { Listing } from '../../../ui/list/Listing.tsx'
-import { Tools } from '../../../ui/list/ListPage.tsx'
+import { QueryTable } from '../../../ui/list/QueryTable.tsx'
+import { ListToolbar } from '../../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../../ui/list/Rows.tsx'
+import type { Column } from '../../../ui/list/DataTable.tsx'
 import { Decision } from './Decision.tsx'
 import { stateTones } from './translations.ts'
 
@@ -59,7 +59,7 @@ function useExclusionColumn(excludedIds: string[], setExcludedIds: (ids: string[
 export function BatchDetail({ batchId }: { batchId: string }) {
   const t = useT()
   const language = useLanguage()
-  const address = useAddress()
+  const address = useUrlState()
   const columns = useProposalColumns()
   const [excludedIds, setExcludedIds] = useState<string[]>([])
   const filters = useFilters({
@@ -84,7 +84,7 @@ export function BatchDetail({ batchId }: { batchId: string }) {
               items={[
                 { label: t('postBatches.organisation'), children: batch.organisationName },
                 { label: t('postBatches.proposer'), children: batch.proposerName },
-                { label: t('postBatches.createdAt'), children: showMoment(batch.createdAt, language) },
+                { label: t('postBatches.createdAt'), children: formatDateTime(batch.createdAt, language) },
                 {
                   label: t('postBatches.state'),
                   children: <StatusBadge tone={stateTones[batch.state]}>{t(postBatchStates.words[batch.state])}</StatusBadge>,
@@ -101,8 +101,8 @@ export function BatchDetail({ batchId }: { batchId: string }) {
             )}
             {batch.reason !== '' && <Alert type="error" showIcon title={t('postBatches.rejectedFor', { reason: batch.reason })} />}
             {batch.mayDecide && <Decision batch={batch} excludedIds={excludedIds} />}
-            <Tools asked={proposals} filters={filters} />
-            <Listing
+            <ListToolbar asked={proposals} filters={filters} />
+            <QueryTable
               label={t('postBatches.proposals')}
               asked={proposals}
               empty={t('postBatches.noneFound')}

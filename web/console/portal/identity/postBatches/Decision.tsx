@@ -5,7 +5,7 @@ import type { z } from 'zod'
 import { decidePostBatch, type PostBatch } from '#contract/portal/postBatches'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
-import { Ask } from '../../../ui/field/Ask.tsx'
+import { ConfirmPanel } from '../../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../../ui/field/Field.tsx'
 
 export function Decision({ batch, excludedIds }: { batch: z.output<typeof PostBatch>; excludedIds: string[] }) {
@@ -36,7 +36,7 @@ export function Decision({ batch, excludedIds }: { batch: z.output<typeof PostBa
       </Space>
     )
   return (
-    <Ask
+    <ConfirmPanel
       label={t(approved ? 'postBatches.approve' : 'postBatches.reject')}
       act={t(approved ? 'postBatches.confirmApproval' : 'postBatches.confirmRejection')}
       keep={t('postBatches.cancel')}
@@ -54,6 +54,6 @@ export function Decision({ batch, excludedIds }: { batch: z.output<typeof PostBa
         </Form>
       )}
       <FormError problem={deciding.problem} />
-    </Ask>
+    </ConfirmPanel>
   )
 }

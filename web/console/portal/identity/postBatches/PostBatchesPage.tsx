@@ -1,23 +1,23 @@
 /** Post batches (批量授岗): the list of batches in scope, or the batch named in the URL. */
 import type { z } from 'zod'
 import { listPostBatches, type PostBatch, postBatchStates } from '#contract/portal/postBatches'
-import { showMoment } from '../../../../shared/dates.ts'
+import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
-import { useAddress } from '../../../ui/address.ts'
+import { useUrlState } from '../../../ui/urls.ts'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
 import { SplitView } from '../../../ui/list/SplitView.tsx'
 import { useFilters } from '../../../ui/list/filters.tsx'
-import { Listing } from '../../../ui/list/Listing.tsx'
-import { Tools } from '../../../ui/list/ListPage.tsx'
+import { QueryTable } from '../../../ui/list/QueryTable.tsx'
+import { ListToolbar } from '../../../ui/list/ListPage.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../../ui/list/Rows.tsx'
+import type { Column } from '../../../ui/list/DataTable.tsx'
 import { BatchDetail } from './BatchDetail.tsx'
 import { stateTones } from './translations.ts'
 
 export function PostBatchesPage() {
-  const batchId = useAddress().get('batch')
+  const batchId = useUrlState().get('batch')
   const list = batchId === undefined ? <BatchList /> : <BatchDetail key={batchId} batchId={batchId} />
   return <SplitView list={list} record={null} onClose={() => {}} />
 }
@@ -35,7 +35,7 @@ function useBatchColumns(open: (batchId: string) => void): Column<z.output<typeo
       cell: (batch) => batch.counts.reduce((sum, { count }) => sum + count, 0),
     },
     { key: 'proposer', title: t('postBatches.proposer'), cell: (batch) => batch.proposerName },
-    { key: 'at', title: t('postBatches.createdAt'), spare: true, cell: (batch) => showMoment(batch.createdAt, language) },
+    { key: 'at', title: t('postBatches.createdAt'), spare: true, cell: (batch) => formatDateTime(batch.createdAt, language) },
     {
       key: 'state',
       title: t('postBatches.state'),
@@ -55,7 +55,7 @@ function useBatchColumns(open: (batchId: string) => void): Column<z.output<typeo
 
 function BatchList() {
   const t = useT()
-  const address = useAddress()
+  const address = useUrlState()
   const { post } = useSession()
   const filters = useFilters({
     q: { type: 'text', label: t('postBatches.searchBatches') },
@@ -66,8 +66,8 @@ function BatchList() {
   const columns = useBatchColumns(open)
   return (
     <div className="stack">
-      <Tools asked={batches} filters={filters} acts={<ImportButton kind="posts" organisationId={post?.organisationId ?? ''} />} />
-      <Listing
+      <ListToolbar asked={batches} filters={filters} acts={<ImportButton kind="posts" organisationId={post?.organisationId ?? ''} />} />
+      <QueryTable
         label={t('postBatches.batches')}
         asked={batches}
         empty={t(filters.narrowed ? 'postBatches.noneFound' : 'postBatches.empty')}

@@ -2,15 +2,15 @@ import type { z } from 'zod'
 import { endPost, type HeldPost } from '#contract/portal/posts'
 import { dynamicKey, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
-import { Ask } from '../../../ui/field/Ask.tsx'
+import { ConfirmPanel } from '../../../ui/field/ConfirmPanel.tsx'
 import { FormError } from '../../../ui/field/Field.tsx'
-import { useUndo } from '../../../ui/undo.tsx'
+import { useToast } from '../../../ui/toast.tsx'
 import '../translations.ts'
 
-export type Held = z.output<typeof HeldPost>
+export type PostAssignment = z.output<typeof HeldPost>
 
 interface EndPostProps {
-  post: Held
+  post: PostAssignment
   onEnded: () => void
   onLeave: () => void
 }
@@ -22,19 +22,19 @@ interface EndPostProps {
 export function EndPost({ post, onEnded, onLeave }: EndPostProps) {
   const t = useT()
   const localize = useLocalize()
-  const tell = useUndo()
+  const toast = useToast()
   const ending = useAction(endPost)
   const names = { name: post.personName, role: localize(post.roleName), place: post.organisationName }
 
   async function end() {
     await ending.run({ params: { organisationId: post.organisationId, postId: post.id } })
-    tell(t('console.posts.ended', names))
+    toast(t('console.posts.ended', names))
     onEnded()
   }
 
   if (ending.problem?.code === 'AGREEMENT_NEEDED') return <FormError problem={ending.problem} />
   return (
-    <Ask
+    <ConfirmPanel
       label={t('console.posts.end')}
       act={t('console.posts.confirm')}
       keep={t('console.posts.keep')}
@@ -49,6 +49,6 @@ export function EndPost({ post, onEnded, onLeave }: EndPostProps) {
       {post.role === 'BRANCH_SECRETARY' && <p>{t('console.posts.lastOne', names)}</p>}
       <p>{t(post.takesTwo ? 'console.posts.afterAgreement' : 'console.posts.atOnce')}</p>
       <FormError problem={ending.problem} />
-    </Ask>
+    </ConfirmPanel>
   )
 }

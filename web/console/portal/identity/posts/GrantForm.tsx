@@ -11,10 +11,10 @@ import { useSession } from '../../../../shared/session.tsx'
 import { useDraft } from '../../../ui/field/draft.ts'
 import { Form } from '../../../ui/field/Form.tsx'
 import { useToday } from '../../../ui/field/today.ts'
-import { useUndo } from '../../../ui/undo.tsx'
-import type { Held } from './EndPost.tsx'
+import { useToast } from '../../../ui/toast.tsx'
+import type { PostAssignment } from './EndPost.tsx'
 
-interface Typed {
+interface GrantValues {
   /** Id of a post that the person already holds here. Empty if the user types a name and phone number. */
   holderOf: string
   name: string
@@ -27,7 +27,7 @@ interface Typed {
 interface GrantFormProps {
   place: { id: string; name: string }
   /** Existing posts at this organisation, whose holders can be selected. */
-  people: readonly Held[]
+  people: readonly PostAssignment[]
   postId: string
   onDone: () => void
   /** Starts another grant with a new id. */
@@ -38,11 +38,13 @@ export function GrantForm({ place, people, postId, onDone, onAnother }: GrantFor
   const t = useT()
   const localize = useLocalize()
   const { me } = useSession()
-  const tell = useUndo()
+  const toast = useToast()
   const granting = useAction(grantPost)
-  const draft = useDraft<Typed>(`post.${postId}`, { holderOf: '', name: '', phone: '', role: '', from: useToday(), until: null }, ['phone'])
+  const draft = useDraft<GrantValues>(`post.${postId}`, { holderOf: '', name: '', phone: '', role: '', from: useToday(), until: null }, [
+    'phone',
+  ])
   const { holderOf, role, from, phone } = draft.value
-  const known = new Map(people.map((post) => [`${post.personName} ${post.phoneMasked}`, post.id]))
+  const postIdByPerson = new Map(people.map((post) => [`${post.personName} ${post.phoneMasked}`, post.id]))
   const chosen = people.find(({ id }) => id === holderOf)
   const name = chosen?.personName ?? draft.value.name
 
@@ -50,12 +52,12 @@ export function GrantForm({ place, people, postId, onDone, onAnother }: GrantFor
     <Form
       draft={draft}
       asks={{
-        holderOf: known.size > 0 && {
+        holderOf: postIdByPerson.size > 0 && {
           type: 'one of',
           label: t('console.posts.who'),
           none: t('console.posts.typed'),
-          options: [...known.values()],
-          nameOf: (id) => [...known].find(([, postOf]) => postOf === id)?.[0] ?? '',
+          options: [...postIdByPerson.values()],
+          nameOf: (id) => [...postIdByPerson].find(([, postOf]) => postOf === id)?.[0] ?? '',
         },
         name: chosen === undefined && { type: 'text', label: t('console.posts.name'), longest: 40 },
         phone: chosen === undefined && { type: 'digits', label: t('console.posts.phone'), hint: t('console.posts.phoneOwn'), longest: 11 },
@@ -78,7 +80,7 @@ export function GrantForm({ place, people, postId, onDone, onAnother }: GrantFor
         await granting.run({ params: { organisationId: place.id, postId }, body: { ...holder, role, from, until } })
       }}
       onDone={() => {
-        if (role !== '') tell(t('console.posts.granted', { name, role: localize(roles[role]), place: place.name }))
+        if (role !== '') toast(t('console.posts.granted', { name, role: localize(roles[role]), place: place.name }))
         onDone()
       }}
       act={t('console.posts.grant')}

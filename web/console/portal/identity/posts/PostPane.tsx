@@ -1,12 +1,12 @@
 import { Button } from 'antd'
 import { useState } from 'react'
-import { showDay } from '../../../../shared/dates.ts'
+import { formatDate } from '../../../../shared/dates.ts'
 import { dynamicKey, useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
-import { Facts } from '../../../ui/list/Facts.tsx'
-import { EndPost, type Held } from './EndPost.tsx'
+import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
+import { EndPost, type PostAssignment } from './EndPost.tsx'
 
 /** Shows a post's holder and permissions, with a button to end it. */
-export function PostPane({ post, onEnded }: { post: Held; onEnded: () => void }) {
+export function PostPane({ post, onEnded }: { post: PostAssignment; onEnded: () => void }) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
@@ -16,12 +16,12 @@ export function PostPane({ post, onEnded }: { post: Held; onEnded: () => void })
       <p className="member-name">
         <b>{post.personName}</b> <span className="tag">{localize(post.roleName)}</span>
       </p>
-      <Facts
+      <DescriptionList
         facts={[
           [t('console.posts.place'), post.organisationName],
           [t('console.posts.phone'), post.phoneMasked],
-          [t('console.from'), showDay(post.from, language)],
-          [t('console.until'), post.until === null ? t('console.posts.open') : showDay(post.until, language)],
+          [t('console.from'), formatDate(post.from, language)],
+          [t('console.until'), post.until === null ? t('console.posts.open') : formatDate(post.until, language)],
           [t('console.posts.may'), t(dynamicKey(`console.posts.can.${post.role}`))],
         ]}
       />

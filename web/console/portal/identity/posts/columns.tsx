@@ -1,15 +1,15 @@
-import { showDay } from '../../../../shared/dates.ts'
+import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
-import type { Column } from '../../../ui/list/Rows.tsx'
-import type { Held } from './EndPost.tsx'
+import type { Column } from '../../../ui/list/DataTable.tsx'
+import type { PostAssignment } from './EndPost.tsx'
 
 /** @param first the column that distinguishes the rows: 'person' for an organisation's posts, 'place' for a person's posts */
-export function usePostColumns(first: 'person' | 'place'): Column<Held>[] {
+export function usePostColumns(first: 'person' | 'place'): Column<PostAssignment>[] {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const person: Column<Held> = { key: 'name', title: t('console.posts.name'), cell: (row) => <b>{row.personName}</b> }
-  const place: Column<Held> = { key: 'place', title: t('console.posts.place'), cell: (row) => row.organisationName }
+  const person: Column<PostAssignment> = { key: 'name', title: t('console.posts.name'), cell: (row) => <b>{row.personName}</b> }
+  const place: Column<PostAssignment> = { key: 'place', title: t('console.posts.place'), cell: (row) => row.organisationName }
   return [
     ...(first === 'person' ? [person] : []),
     {
@@ -19,11 +19,11 @@ export function usePostColumns(first: 'person' | 'place'): Column<Held>[] {
     },
     ...(first === 'place' ? [place, person] : []),
     { key: 'phone', title: t('console.posts.phone'), cell: (row) => row.phoneMasked, spare: true },
-    { key: 'from', title: t('console.from'), cell: (row) => showDay(row.from, language) },
+    { key: 'from', title: t('console.from'), cell: (row) => formatDate(row.from, language) },
     {
       key: 'until',
       title: t('console.until'),
-      cell: (row) => (row.until === null ? t('console.posts.open') : showDay(row.until, language)),
+      cell: (row) => (row.until === null ? t('console.posts.open') : formatDate(row.until, language)),
       spare: true,
     },
   ]

@@ -7,18 +7,18 @@ import { callForFile } from '../../../../shared/client.ts'
 import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation, usePagedOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
-import { useFile } from '../../../../shared/download.ts'
+import { useFileDownload } from '../../../../shared/download.ts'
 import { FormError } from '../../../ui/field/Field.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
 import { usePermission } from '../../../ui/permissions.ts'
 import { ListPage } from '../../../ui/list/ListPage.tsx'
 import { useItemColumns, useItemFilters } from './itemList.tsx'
-import { ItemRecord, LifeRecord } from './ItemRecord.tsx'
-import { ItemSheet } from './ItemSheet.tsx'
+import { ItemRecord, LifeEventDetail } from './ItemRecord.tsx'
+import { ItemWorkbookImport } from './ItemWorkbookImport.tsx'
 import './translations.ts'
 
 /** Returns the post's agency id if that agency manages the catalogue and the user is its head. */
-function useKeeper(): string | undefined {
+function useManagingAgencyId(): string | undefined {
   const { post } = useSession()
   const isHead = usePermission()('change:agency')
   const keeperId = useOperation(getServedArea, {}, { enabled: isHead }).data?.catalogueKeeperId
@@ -28,12 +28,12 @@ function useKeeper(): string | undefined {
 export function CataloguePage() {
   const t = useT()
   const localize = useLocalize()
-  const keeperId = useKeeper()
+  const keeperId = useManagingAgencyId()
   const agencyId = useSession().post?.organisationId ?? ''
   const columns = useItemColumns()
   const filters = useItemFilters()
   const request = usePagedOperation(listItems, { query: { ...filters.chosen, view: 'all', limit: 100 } })
-  const book = useFile(() => callForFile(getCatalogueBook, { params: { agencyId }, query: filters.chosen }))
+  const workbook = useFileDownload(() => callForFile(getCatalogueBook, { params: { agencyId }, query: filters.chosen }))
   return (
     <ListPage
       label={t(pageTitle('catalogue'))}
@@ -46,7 +46,7 @@ export function CataloguePage() {
       renderActs={(open) => (
         <>
           {keeperId !== undefined && <Button onClick={() => open('sheet', 'yes')}>{t('console.registers.sheetIn')}</Button>}
-          <Button loading={book.taking !== undefined} onClick={() => book.take('book')}>
+          <Button loading={workbook.taking !== undefined} onClick={() => workbook.take('book')}>
             {t('console.registers.sheetOut')}
           </Button>
         </>
@@ -57,17 +57,17 @@ export function CataloguePage() {
           return {
             title: name === undefined ? t(pageTitle('catalogue')) : localize(name),
             body: code.startsWith('life.') ? (
-              <LifeRecord code={code} onOpen={(part) => open('item', part)} />
+              <LifeEventDetail code={code} onOpen={(part) => open('item', part)} />
             ) : (
               <ItemRecord code={code} keeperId={keeperId} />
             ),
           }
         },
         sheet: () =>
-          keeperId !== undefined && { title: t('console.registers.sheetIn'), wide: true, body: <ItemSheet agencyId={keeperId} /> },
+          keeperId !== undefined && { title: t('console.registers.sheetIn'), wide: true, body: <ItemWorkbookImport agencyId={keeperId} /> },
       }}
     >
-      <FormError problem={book.problem} />
+      <FormError problem={workbook.problem} />
     </ListPage>
   )
 }

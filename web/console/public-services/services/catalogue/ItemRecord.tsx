@@ -11,11 +11,11 @@ import { useOperation } from '../../../../shared/query.ts'
 import { useToday } from '../../../ui/field/today.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { usePermission } from '../../../ui/permissions.ts'
-import { Facts } from '../../../ui/list/Facts.tsx'
+import { DescriptionList } from '../../../ui/list/DescriptionList.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import { Amending } from './Amending.tsx'
+import { CatalogueAmendmentForm } from './CatalogueAmendmentForm.tsx'
 
-type Whole = ReturnsOf<typeof getItemRecord>
+type ItemDetail = ReturnsOf<typeof getItemRecord>
 
 /** @param keeperId the agency for which the user may amend the catalogue, if any */
 export function ItemRecord({ code, keeperId }: { code: string; keeperId: string | undefined }) {
@@ -23,11 +23,11 @@ export function ItemRecord({ code, keeperId }: { code: string; keeperId: string 
   const request = useOperation(getItemRecord, { params: { code } })
   return (
     <QueryBoundary asked={request}>
-      {(whole) => (
+      {(item) => (
         <>
-          {whole.begun && <Ways code={code} isOffered={whole.status === 'IN_USE'} />}
-          <Facts facts={whole.elements.map(({ head, says }) => [localize(head), localize(says)] as const)} />
-          {whole.lists
+          {item.begun && <ItemLinks code={code} isOffered={item.status === 'IN_USE'} />}
+          <DescriptionList facts={item.elements.map(({ head, says }) => [localize(head), localize(says)] as const)} />
+          {item.lists
             .filter(({ entries }) => entries.length > 0)
             .map(({ head, entries }) => (
               <section key={head.zh} aria-label={localize(head)}>
@@ -42,8 +42,8 @@ export function ItemRecord({ code, keeperId }: { code: string; keeperId: string 
                 </ul>
               </section>
             ))}
-          <Versions {...whole} />
-          {keeperId !== undefined && <Status agencyId={keeperId} rows={whole.rows} />}
+          <Versions {...item} />
+          {keeperId !== undefined && <StatusActions agencyId={keeperId} rows={item.rows} />}
         </>
       )}
     </QueryBoundary>
@@ -51,7 +51,7 @@ export function ItemRecord({ code, keeperId }: { code: string; keeperId: string 
 }
 
 /** Shows a life-event bundle (一件事). It has no details of its own and changes when its items change. */
-export function LifeRecord({ code, onOpen }: { code: string; onOpen: (code: string) => void }) {
+export function LifeEventDetail({ code, onOpen }: { code: string; onOpen: (code: string) => void }) {
   const t = useT()
   const localize = useLocalize()
   const request = useOperation(getItem, { params: { code }, query: {} })
@@ -59,7 +59,7 @@ export function LifeRecord({ code, onOpen }: { code: string; onOpen: (code: stri
     <QueryBoundary asked={request}>
       {({ about, parts, status }) => (
         <>
-          <Ways code={code} isOffered={status === 'IN_USE'} />
+          <ItemLinks code={code} isOffered={status === 'IN_USE'} />
           <p>{localize(about)}</p>
           <section aria-label={t('catalogue.parts')}>
             <h3>{t('catalogue.parts')}</h3>
@@ -79,7 +79,7 @@ export function LifeRecord({ code, onOpen }: { code: string; onOpen: (code: stri
   )
 }
 
-function Ways({ code, isOffered }: { code: string; isOffered: boolean }) {
+function ItemLinks({ code, isOffered }: { code: string; isOffered: boolean }) {
   const t = useT()
   const handlesCases = usePermission()('handle:case')
   return (
@@ -92,7 +92,7 @@ function Ways({ code, isOffered }: { code: string; isOffered: boolean }) {
   )
 }
 
-function Versions({ version: shown, versions }: Whole) {
+function Versions({ version: currentVersion, versions }: ItemDetail) {
   const today = useToday()
   const t = useT()
   const localize = useLocalize()
@@ -101,13 +101,14 @@ function Versions({ version: shown, versions }: Whole) {
       <h3>{t('catalogue.versions')}</h3>
       <ul className="plain catalogue-entries">
         {versions.map(({ version, from, source, difference }, n) => {
-          const stands = versions[n - 1]?.from === from ? 'replaced' : from > today ? 'ahead' : version === shown ? 'holds' : 'past'
+          const versionStatus =
+            versions[n - 1]?.from === from ? 'replaced' : from > today ? 'ahead' : version === currentVersion ? 'holds' : 'past'
           return (
             <li key={version}>
               <p className="apart">
                 <b>{t('catalogue.version', { version, day: from })}</b>
-                <StatusBadge tone={stands === 'holds' ? 'ok' : stands === 'ahead' ? 'wait' : 'calm'}>
-                  {t(`catalogue.stands.${stands}`)}
+                <StatusBadge tone={versionStatus === 'holds' ? 'ok' : versionStatus === 'ahead' ? 'wait' : 'calm'}>
+                  {t(`catalogue.stands.${versionStatus}`)}
                 </StatusBadge>
               </p>
               <ul className="points">
@@ -125,12 +126,14 @@ function Versions({ version: shown, versions }: Whole) {
 }
 
 /** Changes an item's status by creating a version that differs only in status. */
-function Status({ agencyId, rows }: { agencyId: string; rows: Whole['rows'] }) {
+function StatusActions({ agencyId, rows }: { agencyId: string; rows: ItemDetail['rows'] }) {
   const t = useT()
   const [next, setNext] = useState<(typeof itemStatuses)[number]>()
   if (next !== undefined) {
     const changed = rows.map((row) => (row.part === 'item' ? { ...row, cells: { ...row.cells, status: next } } : row))
-    return <Amending agencyId={agencyId} items={[changed]} act={t(`catalogue.to.${next}`)} onLeave={() => setNext(undefined)} />
+    return (
+      <CatalogueAmendmentForm agencyId={agencyId} items={[changed]} act={t(`catalogue.to.${next}`)} onLeave={() => setNext(undefined)} />
+    )
   }
   return (
     <div className="buttons">

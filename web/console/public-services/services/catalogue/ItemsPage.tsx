@@ -14,7 +14,7 @@ import { ListPage } from '../../../ui/list/ListPage.tsx'
 import { pageTitle } from '../../../ui/navigation.ts'
 import { useItemColumns, useItemFilters } from './itemList.tsx'
 import { ItemForm } from './ItemForm.tsx'
-import { ItemRecord, LifeRecord } from './ItemRecord.tsx'
+import { ItemRecord, LifeEventDetail } from './ItemRecord.tsx'
 import '../../../directory/agencies/manage/translations.ts'
 import './translations.ts'
 
@@ -51,7 +51,7 @@ export function ItemsPage() {
         item(code, open) {
           const row = items.data?.items.find((each) => each.code === code)
           const title = row === undefined ? t(pageTitle('items')) : localize(row.name)
-          if (code.startsWith('life.')) return { title, body: <LifeRecord code={code} onOpen={(part) => open('item', part)} /> }
+          if (code.startsWith('life.')) return { title, body: <LifeEventDetail code={code} onOpen={(part) => open('item', part)} /> }
           const body = (
             <>
               {row?.example !== true && (

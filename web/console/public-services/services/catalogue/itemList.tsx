@@ -6,7 +6,7 @@ import { categories, itemLevels, itemStatuses, itemTypes } from '#procedures/ser
 import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useFilters } from '../../../ui/list/filters.tsx'
 import { StatusBadge } from '../../../ui/list/StatusBadge.tsx'
-import type { Column } from '../../../ui/list/Rows.tsx'
+import type { Column } from '../../../ui/list/DataTable.tsx'
 
 type Row = ReturnsOf<typeof listItems>['items'][number]
 
@@ -23,7 +23,7 @@ export function useItemFilters() {
 export function useItemColumns(): Column<Row>[] {
   const t = useT()
   const localize = useLocalize()
-  const called = ({ words }: Vocabulary, value: string | null) => t(words[value ?? ''] ?? { zh: '—', en: '—' })
+  const labelOf = ({ words }: Vocabulary, value: string | null) => t(words[value ?? ''] ?? { zh: '—', en: '—' })
   return [
     {
       key: 'name',
@@ -34,9 +34,9 @@ export function useItemColumns(): Column<Row>[] {
         </>
       ),
     },
-    { key: 'category', title: t('catalogue.category'), cell: ({ category }) => called(categories, category), spare: true },
-    { key: 'type', title: t('catalogue.type'), cell: ({ type }) => (type === null ? t('catalogue.life') : called(itemTypes, type)) },
-    { key: 'level', title: t('catalogue.level'), cell: ({ level }) => called(itemLevels, level), spare: true },
+    { key: 'category', title: t('catalogue.category'), cell: ({ category }) => labelOf(categories, category), spare: true },
+    { key: 'type', title: t('catalogue.type'), cell: ({ type }) => (type === null ? t('catalogue.life') : labelOf(itemTypes, type)) },
+    { key: 'level', title: t('catalogue.level'), cell: ({ level }) => labelOf(itemLevels, level), spare: true },
     {
       key: 'kind',
       title: t('catalogue.kind'),
@@ -49,7 +49,7 @@ export function useItemColumns(): Column<Row>[] {
       title: t('catalogue.status'),
       cell: ({ status }) => (
         <StatusBadge tone={status === 'IN_USE' ? 'ok' : status === 'CANCELLED' ? 'calm' : 'wait'}>
-          {status === 'AHEAD' ? t('catalogue.stands.ahead') : called(itemStatuses, status)}
+          {status === 'AHEAD' ? t('catalogue.stands.ahead') : labelOf(itemStatuses, status)}
         </StatusBadge>
       ),
     },

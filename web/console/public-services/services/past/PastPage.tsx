@@ -2,7 +2,7 @@
 import { useT } from '../../../../shared/i18n.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { ImportButton } from '../../../administration/imports/ImportButton.tsx'
-import { Sheets } from './Sheets.tsx'
+import { PastImports } from './PastImports.tsx'
 import './translations.ts'
 
 export function PastPage() {
@@ -14,7 +14,7 @@ export function PastPage() {
       <div className="buttons">
         <ImportButton kind="past-cases" organisationId={organisationId} />
       </div>
-      <Sheets organisationId={organisationId} />
+      <PastImports organisationId={organisationId} />
     </div>
   )
 }

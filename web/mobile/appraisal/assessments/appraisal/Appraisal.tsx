@@ -4,8 +4,8 @@ import type { z } from 'zod'
 import { getMyAppraisal, type MyAppraisal, putMyWords } from '#contract/appraisal/appraisals'
 import { bands } from '#contract/appraisal/assessments'
 import { boxOfAppraisal } from '#contract/party-life/ballots'
-import { FromRecords, VotesShown } from '../../../../shared/appraisal/assessments/appraisal/parts.tsx'
-import { showDay } from '../../../../shared/dates.ts'
+import { ReportFacts, AppraisalVotes } from '../../../../shared/appraisal/assessments/appraisal/parts.tsx'
+import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
@@ -15,45 +15,45 @@ import { Choice } from '../../../ui/Choice.tsx'
 import { Facts } from '../../../ui/Facts.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { useSealedWord } from '../../../ui/sealedWord.ts'
-import { Sure } from '../../../ui/Sure.tsx'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
-import { castBallot, handIn } from '../../../party-life/reviews/ballot.ts'
+import { useEncryptedValue } from '../../../ui/useEncryptedValue.ts'
+import { ConfirmSheet } from '../../../ui/ConfirmSheet.tsx'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import { castBallot, submitStoredBallots } from '../../../party-life/reviews/ballot.ts'
 
-interface Address {
+interface AppraisalParams {
   organisationId: string
   year: string
 }
-type Mine = z.output<typeof MyAppraisal>
-type Report = NonNullable<Mine['report']>
-type Chosen = (typeof bands)[number] | 'ABSTAIN'
+type MyAppraisalData = z.output<typeof MyAppraisal>
+type Report = NonNullable<MyAppraisalData['report']>
+type BallotChoice = (typeof bands)[number] | 'ABSTAIN'
 
-export function Appraisal(params: Address) {
+export function Appraisal(params: AppraisalParams) {
   const t = useT()
   const language = useLanguage()
   const request = useOperation(getMyAppraisal, { params })
   return (
     <Page title={t('appraisal.title')} back="/">
       <QueryBoundary asked={request}>
-        {(mine) => (
+        {(appraisal) => (
           <>
             <section className="card">
               <Facts
                 rows={[
-                  [t('appraisal.heldBy'), mine.organisationName],
-                  [t('appraisal.meetsOn'), showDay(mine.meetsOn, language)],
-                  [t('appraisal.focus'), mine.focus],
+                  [t('appraisal.heldBy'), appraisal.organisationName],
+                  [t('appraisal.meetsOn'), formatDate(appraisal.meetsOn, language)],
+                  [t('appraisal.focus'), appraisal.focus],
                 ]}
               />
             </section>
-            {mine.report ? (
-              <Own params={params} report={mine.report} isOpen={mine.state === 'BEFORE'} />
-            ) : mine.ballot === 'OPEN' ? (
-              <Ballot params={params} heard={mine.heard} />
-            ) : mine.ballot === 'CAST' ? (
-              <Cast />
+            {appraisal.report ? (
+              <OwnReport params={params} report={appraisal.report} isOpen={appraisal.state === 'BEFORE'} />
+            ) : appraisal.ballot === 'OPEN' ? (
+              <Ballot params={params} heard={appraisal.heard} />
+            ) : appraisal.ballot === 'CAST' ? (
+              <BallotCastNotice />
             ) : (
-              <Empty text={t(mine.state === 'BEFORE' ? 'appraisal.notYet' : 'appraisal.over')} />
+              <Empty text={t(appraisal.state === 'BEFORE' ? 'appraisal.notYet' : 'appraisal.over')} />
             )}
           </>
         )}
@@ -62,16 +62,16 @@ export function Appraisal(params: Address) {
   )
 }
 
-function Own({ params, report, isOpen }: { params: Address; report: Report; isOpen: boolean }) {
+function OwnReport({ params, report, isOpen }: { params: AppraisalParams; report: Report; isOpen: boolean }) {
   const t = useT()
-  const draft = useSealedWord<string>(`appraisal ${params.organisationId} ${params.year}`)
+  const draft = useEncryptedValue<string>(`appraisal ${params.organisationId} ${params.year}`)
   return (
     <>
       {report.band !== null && (
         <section className="card">
           <h2>{t('appraisal.bandIs', { band: t(bands.words[report.band]) })}</h2>
           <p className="appraisal-words">{report.comment}</p>
-          <VotesShown votes={report.votes} />
+          <AppraisalVotes votes={report.votes} />
         </section>
       )}
       {isOpen && report.remark !== '' && (
@@ -88,26 +88,26 @@ function Own({ params, report, isOpen }: { params: Address; report: Report; isOp
       ) : draft.value === undefined ? (
         <Loading />
       ) : (
-        <Words params={params} sent={report.words} before={draft.value ?? report.words} keep={draft.keep} />
+        <ReportForm params={params} sent={report.words} before={draft.value ?? report.words} keep={draft.keep} />
       )}
       {report.facts.length > 0 && (
         <section className="card">
-          <FromRecords facts={report.facts} open />
+          <ReportFacts facts={report.facts} open />
         </section>
       )}
     </>
   )
 }
 
-interface WordsProps {
-  params: Address
+interface ReportFormProps {
+  params: AppraisalParams
   sent: string
   before: string
   /** Saves the unsent draft, encrypted, on this device. Pass null after sending. */
   keep: (words: string | null) => void
 }
 
-function Words({ params, sent, before, keep }: WordsProps) {
+function ReportForm({ params, sent, before, keep }: ReportFormProps) {
   const t = useT()
   const [words, setWords] = useState(before)
   const { run, busy, problem } = useAction(putMyWords)
@@ -147,15 +147,15 @@ function Words({ params, sent, before, keep }: WordsProps) {
 }
 
 /** Ballot form. A meeting lasts hours, so the choices are stored encrypted on the device until the ballot is cast. */
-function Ballot({ params, heard }: { params: Address; heard: Mine['heard'] }) {
+function Ballot({ params, heard }: { params: AppraisalParams; heard: MyAppraisalData['heard'] }) {
   const t = useT()
   const { accountId } = useSession().me
-  const marked = useSealedWord<Record<string, Chosen>>(`marks ${params.organisationId} ${params.year}`)
-  const [now, setNow] = useState<Record<string, Chosen>>()
-  const [asking, setAsking] = useState(false)
+  const storedChoices = useEncryptedValue<Record<string, BallotChoice>>(`marks ${params.organisationId} ${params.year}`)
+  const [currentChoices, setCurrentChoices] = useState<Record<string, BallotChoice>>()
+  const [isConfirming, setConfirming] = useState(false)
   const { run, busy, problem } = useAsyncAction(castBallot)
-  if (marked.value === undefined) return <Loading />
-  const chosen = now ?? marked.value ?? {}
+  if (storedChoices.value === undefined) return <Loading />
+  const chosen = currentChoices ?? storedChoices.value ?? {}
   const rows = heard.flatMap(({ memberId }) => {
     const grade = chosen[memberId] ?? 'ABSTAIN'
     return grade === 'ABSTAIN' ? [] : [{ memberId, grade }]
@@ -166,14 +166,14 @@ function Ballot({ params, heard }: { params: Address; heard: Mine['heard'] }) {
   ]
   const box = { organisationId: params.organisationId, year: boxOfAppraisal(params.year) }
 
-  function mark(memberId: string, band: Chosen) {
-    setNow({ ...chosen, [memberId]: band })
-    marked.keep({ ...chosen, [memberId]: band })
+  function mark(memberId: string, band: BallotChoice) {
+    setCurrentChoices({ ...chosen, [memberId]: band })
+    storedChoices.keep({ ...chosen, [memberId]: band })
   }
 
   async function cast() {
     await run({ accountId, ...box, rows, people: heard.length })
-    marked.keep(null)
+    storedChoices.keep(null)
   }
 
   return (
@@ -185,41 +185,41 @@ function Ballot({ params, heard }: { params: Address; heard: Mine['heard'] }) {
             {name} · {unitName}
           </h2>
           {words !== '' && <p className="appraisal-words">{words}</p>}
-          <FromRecords facts={facts} />
-          <Choice<Chosen>
+          <ReportFacts facts={facts} />
+          <Choice<BallotChoice>
             label={name}
             quiet
-            value={chosen[memberId] ?? ('' as Chosen)}
+            value={chosen[memberId] ?? ('' as BallotChoice)}
             options={options}
             onChange={(band) => mark(memberId, band)}
           />
         </section>
       ))}
-      <button type="button" className="button wide" disabled={busy} onClick={() => setAsking(true)}>
+      <button type="button" className="button wide" disabled={busy} onClick={() => setConfirming(true)}>
         {t('appraisal.cast')}
       </button>
-      {asking && (
-        <Sure
+      {isConfirming && (
+        <ConfirmSheet
           title={t('appraisal.sure')}
           act={t('appraisal.cast')}
           back={t('appraisal.back')}
           busy={busy}
           problem={problem}
           onAct={() => void cast().catch(() => {})}
-          onClose={() => setAsking(false)}
+          onClose={() => setConfirming(false)}
         >
           <p>{t('appraisal.final', { rated: rows.length, abstained: heard.length - rows.length })}</p>
-        </Sure>
+        </ConfirmSheet>
       )}
     </>
   )
 }
 
 /** Confirms that the ballot was cast, and resubmits it if the ballot box was lost in the meantime. */
-function Cast() {
+function BallotCastNotice() {
   const t = useT()
   const { accountId } = useSession().me
-  const { run } = useAsyncAction(handIn)
+  const { run } = useAsyncAction(submitStoredBallots)
   // oxlint-disable-next-line react/exhaustive-deps -- once, when it is opened
   useEffect(() => void run(accountId).catch(() => {}), [accountId])
   return <Empty text={t('appraisal.inBox')} />

@@ -1,11 +1,11 @@
 /** The latest news on the home page. */
-import { showDay } from '../../../../shared/dates.ts'
+import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useSession } from '../../../../shared/session.tsx'
-import { Rows } from '../../../ui/Rows.tsx'
+import { LinkList } from '../../../ui/LinkList.tsx'
 import { useNews } from './news.ts'
 
-const mostHere = 3
+const maxItems = 3
 
 export function NewsCard() {
   const t = useT()
@@ -17,14 +17,14 @@ export function NewsCard() {
   return (
     <section aria-labelledby="news">
       <h2 id="news">{t('mobile.news.title')}</h2>
-      <Rows
+      <LinkList
         rows={[
-          ...items.slice(0, mostHere).map(({ id, name, organisationName, on }) => ({
+          ...items.slice(0, maxItems).map(({ id, name, organisationName, on }) => ({
             href: `/news/${id}`,
             name,
-            note: [organisationName, showDay(on, language)].join(' · '),
+            note: [organisationName, formatDate(on, language)].join(' · '),
           })),
-          ...(items.length > mostHere
+          ...(items.length > maxItems
             ? [{ href: `/news${county === undefined ? '' : `?in=${county}`}`, name: t('mobile.news.more') }]
             : []),
         ]}

@@ -4,10 +4,10 @@ import { getProcedure } from '#contract/core/procedures'
 import { getShown, getShownFile } from '#contract/core/publicCases'
 import type { Answers, CompiledCondition, Form } from '#procedures'
 import { Attachments } from '../../../../shared/core/cases/Attachments.tsx'
-import { answersInWords, formOf } from '../../../../shared/core/cases/said.ts'
-import { Voices } from '../../../../shared/core/cases/Voices.tsx'
+import { formatCaseAnswers, formOf } from '../../../../shared/core/cases/caseAnswers.ts'
+import { PublicComments } from '../../../../shared/core/cases/PublicComments.tsx'
 import { callForFile } from '../../../../shared/client.ts'
-import { showDay } from '../../../../shared/dates.ts'
+import { formatDate } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
@@ -17,39 +17,39 @@ import { Article } from '../../../party-life/study/Article.tsx'
 import '../../../party-life/study/study.css'
 
 /** Text longer than this many characters is shown as an article instead of a table row. */
-const longText = 40
+const articleLengthThreshold = 40
 
 export function NewsPage({ id }: { id: string }) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
   const request = useOperation(getShown, { params: { caseId: id } })
-  const shown = request.data
+  const item = request.data
   const guide = useOperation(
     getProcedure,
-    { params: { code: shown?.procedure ?? '' }, query: { version: shown?.version ?? 1 } },
-    { enabled: shown !== undefined && shown.text === undefined },
+    { params: { code: item?.procedure ?? '' }, query: { version: item?.version ?? 1 } },
+    { enabled: item !== undefined && item.text === undefined },
   ).data
 
-  const forms = Object.entries(shown?.forms ?? {}).map(([name, answers]) => [guide ? formOf(guide, name) : {}, answers] as const)
-  const texts = forms.flatMap(([form, answers]) => longIn(form, answers))
+  const forms = Object.entries(item?.forms ?? {}).map(([name, answers]) => [guide ? formOf(guide, name) : {}, answers] as const)
+  const texts = forms.flatMap(([form, answers]) => findLongTexts(form, answers))
   return (
-    <Page title={shown?.name ?? t('mobile.news.title')} back="/news">
+    <Page title={item?.name ?? t('mobile.news.title')} back="/news">
       <QueryBoundary asked={request}>
-        {({ organisationName, on, until, words, state, leads, name, text: whole }) => (
+        {({ organisationName, on, until, words, state, leads, name, text: fullText }) => (
           <>
             <p className="quiet">
               {[
                 organisationName,
-                showDay(on, language),
+                formatDate(on, language),
                 localize(words),
                 localize(state),
-                until === null ? '' : t('mobile.news.until', { day: showDay(until, language) }),
+                until === null ? '' : t('mobile.news.until', { day: formatDate(until, language) }),
               ]
                 .filter(Boolean)
                 .join(' · ')}
             </p>
-            {whole !== undefined && <Article part={{ title: localize(words), text: whole }} />}
+            {fullText !== undefined && <Article part={{ title: localize(words), text: fullText }} />}
             {texts.map(([title, text]) => (
               <Article key={title} part={{ title, text }} />
             ))}
@@ -62,11 +62,11 @@ export function NewsPage({ id }: { id: string }) {
             ))}
             <Facts
               rows={forms
-                .flatMap(([form, answers]) => answersInWords(form, answers, localize))
+                .flatMap(([form, answers]) => formatCaseAnswers(form, answers, localize))
                 .filter(([, answer]) => answer !== name && !texts.some(([, text]) => text === answer))}
             />
-            <Voices about={id} className="card" />
-            {leads.flatMap(({ procedure, words: called, own, begins }) =>
+            <PublicComments about={id} className="card" />
+            {leads.flatMap(({ procedure, words: label, own, begins }) =>
               own || begins
                 ? [
                     <Link
@@ -74,7 +74,7 @@ export function NewsPage({ id }: { id: string }) {
                       href={`/services/${procedure}/apply?${own ? '' : 'of=&'}about=${id}`}
                       className="button outline wide"
                     >
-                      {localize(called)}
+                      {localize(label)}
                     </Link>,
                   ]
                 : [],
@@ -85,10 +85,12 @@ export function NewsPage({ id }: { id: string }) {
     </Page>
   )
 
-  function longIn(form: Form<CompiledCondition>, answers: Answers): [title: string, text: string][] {
+  function findLongTexts(form: Form<CompiledCondition>, answers: Answers): [title: string, text: string][] {
     return Object.entries(form).flatMap(([key, { type, short, words }]): [string, string][] => {
       const value = answers[key]
-      return type === 'text' && typeof value === 'string' && value.length > longText ? [[localize(short ?? words), value]] : []
+      return type === 'text' && typeof value === 'string' && value.length > articleLengthThreshold
+        ? [[localize(short ?? words), value]]
+        : []
     })
   }
 }

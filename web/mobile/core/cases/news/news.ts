@@ -2,8 +2,8 @@
 import { listShown } from '#contract/core/publicCases'
 import { useOperation } from '../../../../shared/query.ts'
 
-const mostShown = 20
+const maxItems = 20
 
 /** Loads the latest published items of a county, or of all counties if none is given. */
 export const useNews = (county: string | undefined) =>
-  useOperation(listShown, { query: { limit: mostShown, ...(county === undefined ? {} : { county }) } })
+  useOperation(listShown, { query: { limit: maxItems, ...(county === undefined ? {} : { county }) } })

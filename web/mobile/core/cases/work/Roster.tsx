@@ -3,7 +3,7 @@ import { Suspense } from 'react'
 import { listEntries } from '#contract/directory/registers'
 import { useT } from '../../../../shared/i18n.ts'
 import { usePagedOperation } from '../../../../shared/query.ts'
-import { CallButton } from '../../../../shared/core/rooms/late.ts'
+import { CallButton } from '../../../../shared/core/rooms/lazy.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Empty } from '../../../../shared/states.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
@@ -26,14 +26,14 @@ export function Roster() {
             <Empty text={t('mobile.desk.noRoster')} />
           ) : (
             <ul className="rows card">
-              {items.map(({ id, answers, organisationId: whose, organisationName }) => {
+              {items.map(({ id, answers, organisationId: shiftOrganisationId, organisationName }) => {
                 const { name, who, deputy, leader, phone, above } = answers as Partial<Record<string, string>>
                 return (
                   <li key={id}>
                     <a href={`tel:${phone}`}>
                       <span>
                         {[name, who].join(' · ')}
-                        {whose !== organisationId && <small>{organisationName}</small>}
+                        {shiftOrganisationId !== organisationId && <small>{organisationName}</small>}
                         <small>
                           {[t('mobile.desk.leader', { name: leader }), deputy && t('mobile.desk.deputy', { name: deputy }), phone]
                             .filter(Boolean)
@@ -44,7 +44,7 @@ export function Roster() {
                       <b className="ok">{t('mobile.desk.ring')}</b>
                     </a>
                     <Suspense>
-                      <CallButton organisationId={whose} shiftId={id} />
+                      <CallButton organisationId={shiftOrganisationId} shiftId={id} />
                     </Suspense>
                   </li>
                 )

@@ -5,7 +5,7 @@ import { Link } from 'wouter'
 import { getMyFloating, passStates } from '#contract/party-life/floating'
 import { contentOf, type Outcome, verify } from '#pass'
 import { Problem } from '../../../../shared/client.ts'
-import { showDay } from '../../../../shared/dates.ts'
+import { formatDate } from '../../../../shared/dates.ts'
 import { dynamicKey, useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useLargeText } from '../../../../shared/appearance.ts'
 import { useSync } from '../../../../shared/offline/useSync.ts'
@@ -13,20 +13,20 @@ import { useTrust } from '../../../../shared/party-life/floating/trust.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Empty, Failed, Loading } from '../../../../shared/states.tsx'
-import type { Registration } from '../words.ts'
+import type { Registration } from '../model.ts'
 import { addDays, today } from '../../../ui/days.ts'
 import { Facts } from '../../../ui/Facts.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { ReadAloud } from '../../../ui/ReadAloud.tsx'
-import { BottomSheet } from '../../../ui/Sheet.tsx'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
-import { nextNameOf } from '../words.ts'
-import { type Holder, platformNow, useBinding, useCopy } from './copy.ts'
-import { bytesOf, ShownCode } from './ShownCode.tsx'
-import { TwinSheet } from './TwinSheet.tsx'
+import { BottomSheet } from '../../../ui/BottomSheet.tsx'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import { getNextStepKey } from '../model.ts'
+import { type PassHolder, platformNow, useBindPass, usePassCopy } from './copy.ts'
+import { decodePassText, PassQrCode } from './PassQrCode.tsx'
+import { SdJwtSheet } from './SdJwtSheet.tsx'
 import './pass.css'
 
-type PassOf = NonNullable<Registration['pass']>
+type PassInfo = NonNullable<Registration['pass']>
 
 /** Show a renewal reminder when the pass expires within this many days. */
 const renewDays = 45
@@ -34,39 +34,40 @@ const renewDays = 45
 export function Pass() {
   const t = useT()
   const { me } = useSession()
-  const my = useOperation(getMyFloating, {}, { enabled: me.member !== null })
-  const copy = useCopy()
-  const pass = my.data?.registration?.pass ?? undefined
+  const floating = useOperation(getMyFloating, {}, { enabled: me.member !== null })
+  const copy = usePassCopy()
+  const pass = floating.data?.registration?.pass ?? undefined
   return (
     <Page title={t('mobile.pass.title')} back="/me">
       {me.member === null ? (
         <Empty text={t('mobile.floating.noMember')} />
-      ) : copy.isLoading || (my.data === undefined && my.error === null) ? (
+      ) : copy.isLoading || (floating.data === undefined && floating.error === null) ? (
         <Loading />
       ) : pass !== undefined && pass.state !== 'ACTIVE' ? (
-        <Resting pass={pass} />
-      ) : hasCopy(copy.data) && (my.data === undefined || pass !== undefined) ? (
-        <Bound holder={copy.data} copy={copy.data.kept.copy} pass={pass} />
-      ) : my.data === undefined ? (
-        my.error !== null && <Failed problem={my.error} retry={() => void my.refetch()} />
+        <InactivePass pass={pass} />
+      ) : hasCopy(copy.data) && (floating.data === undefined || pass !== undefined) ? (
+        <BoundPass holder={copy.data} copy={copy.data.kept.copy} pass={pass} />
+      ) : floating.data === undefined ? (
+        floating.error !== null && <Failed problem={floating.error} retry={() => void floating.refetch()} />
       ) : pass === undefined ? (
-        <Without registration={my.data.registration} />
+        <NoPass registration={floating.data.registration} />
       ) : (
-        <Unbound pass={pass} canKeep={!copy.isError} />
+        <UnboundPass pass={pass} canKeep={!copy.isError} />
       )}
     </Page>
   )
 }
 
-type CopyOf = NonNullable<Holder['kept']['copy']>
-type Held = Holder & { kept: { copy: CopyOf } }
+type StoredCopy = NonNullable<PassHolder['kept']['copy']>
+type HolderWithCopy = PassHolder & { kept: { copy: StoredCopy } }
 
-const hasCopy = (holder: Holder | null | undefined): holder is Held => holder?.kept.copy !== null && holder?.kept.copy !== undefined
+const hasCopy = (holder: PassHolder | null | undefined): holder is HolderWithCopy =>
+  holder?.kept.copy !== null && holder?.kept.copy !== undefined
 
 /** Explains how to get a pass. */
-function Without({ registration }: { registration: Registration | null }) {
+function NoPass({ registration }: { registration: Registration | null }) {
   const t = useT()
-  const next = registration === null ? null : nextNameOf(registration)
+  const next = registration === null ? null : getNextStepKey(registration)
   const about = next === 'CERTIFICATE' || next === 'LETTER' ? (`mobile.floating.next.${next}` as const) : 'mobile.pass.notIssued'
   return (
     <Empty text={t(next === null ? 'mobile.pass.none' : about)}>
@@ -78,22 +79,22 @@ function Without({ registration }: { registration: Registration | null }) {
 }
 
 /** Explains a suspended, revoked or ended pass and what to do next. Shows no QR code, because it would be rejected. */
-function Resting({ pass }: { pass: PassOf }) {
+function InactivePass({ pass }: { pass: PassInfo }) {
   const t = useT()
   const language = useLanguage()
-  const elder = useLargeText()
+  const isLargeText = useLargeText()
   const title = t(passStates.words[pass.state])
   const next = t(dynamicKey(`mobile.pass.then.${pass.state}`), { issuer: pass.issuerName })
   return (
     <section className="card late-edge">
       <p className="lead">{title}</p>
       <p>{next}</p>
-      {elder && <ReadAloud text={[title, next].join('。')} />}
+      {isLargeText && <ReadAloud text={[title, next].join('。')} />}
       <Facts
         rows={[
           [t('mobile.pass.reason'), pass.reason],
           [t('mobile.pass.issuer'), pass.issuerName],
-          [t('mobile.pass.until'), showDay(pass.validUntil, language)],
+          [t('mobile.pass.until'), formatDate(pass.validUntil, language)],
         ]}
       />
     </section>
@@ -101,8 +102,8 @@ function Resting({ pass }: { pass: PassOf }) {
 }
 
 /** Binds the pass to this device and tracks the loading and error state. */
-function useBind() {
-  const bind = useBinding()
+function useBindAction() {
+  const bind = useBindPass()
   const [busy, setBusy] = useState(false)
   const [problem, setProblem] = useState<Problem | null>(null)
   async function run(issuerName: string) {
@@ -120,10 +121,10 @@ function useBind() {
   return { run, busy, problem }
 }
 
-function Unbound({ pass, canKeep }: { pass: PassOf; canKeep: boolean }) {
+function UnboundPass({ pass, canKeep }: { pass: PassInfo; canKeep: boolean }) {
   const t = useT()
   const language = useLanguage()
-  const { run, busy, problem } = useBind()
+  const { run, busy, problem } = useBindAction()
   return (
     <>
       <section className="card">
@@ -131,7 +132,7 @@ function Unbound({ pass, canKeep }: { pass: PassOf; canKeep: boolean }) {
         <Facts
           rows={[
             [t('mobile.pass.issuer'), pass.issuerName],
-            [t('mobile.pass.until'), showDay(pass.validUntil, language)],
+            [t('mobile.pass.until'), formatDate(pass.validUntil, language)],
           ]}
         />
         <p>{t('mobile.pass.bindAbout')}</p>
@@ -146,30 +147,30 @@ function Unbound({ pass, canKeep }: { pass: PassOf; canKeep: boolean }) {
       <button type="button" className="button wide" disabled={busy || !canKeep} onClick={() => void run(pass.issuerName)}>
         {t('mobile.pass.bind')}
       </button>
-      <Private />
+      <PrivacyNote />
     </>
   )
 }
 
-function Private() {
+function PrivacyNote() {
   const t = useT()
   return <p className="note">{t('mobile.pass.private')}</p>
 }
 
-interface BoundProps {
-  holder: Held
-  copy: CopyOf
+interface BoundPassProps {
+  holder: HolderWithCopy
+  copy: StoredCopy
   /** The pass according to the server; undefined when offline. */
-  pass: PassOf | undefined
+  pass: PassInfo | undefined
 }
 
-type Trouble = 'REPLACED' | 'ELSEWHERE' | 'EXPIRED' | 'ISSUER'
+type CopyProblem = 'REPLACED' | 'ELSEWHERE' | 'EXPIRED' | 'ISSUER'
 
 /**
  * Maps verification outcomes to problems that the holder must fix. A valid copy without a holder proof gives `COPY`, which is not a
  * problem.
  */
-const troubles: Partial<Record<Outcome, Trouble>> = {
+const copyProblemByOutcome: Partial<Record<Outcome, CopyProblem>> = {
   REVOKED: 'ELSEWHERE',
   EXPIRED: 'EXPIRED',
   ISSUER_WITHDRAWN: 'ISSUER',
@@ -177,7 +178,7 @@ const troubles: Partial<Record<Outcome, Trouble>> = {
 }
 
 /** Verifies the stored copy with the same trust lists that hosts use, so the member learns of a problem before reaching the door. */
-function useTrouble(copy: CopyOf, pass: PassOf | undefined): Trouble | undefined {
+function useCopyProblem(copy: StoredCopy, pass: PassInfo | undefined): CopyProblem | undefined {
   const { trust } = useTrust()
   const found = useQuery({
     queryKey: ['pass.trouble', copy.id, trust?.asOf?.getTime() ?? 0],
@@ -187,69 +188,71 @@ function useTrouble(copy: CopyOf, pass: PassOf | undefined): Trouble | undefined
     retry: false,
   })
   if (copy.validUntil < today()) return 'EXPIRED'
-  const trouble = found.data === undefined || found.data === null ? undefined : troubles[found.data]
-  return pass !== undefined && pass.id !== copy.passId ? 'REPLACED' : trouble
+  const copyProblem = found.data === undefined || found.data === null ? undefined : copyProblemByOutcome[found.data]
+  return pass !== undefined && pass.id !== copy.passId ? 'REPLACED' : copyProblem
 }
 
-function Bound({ holder, copy, pass }: BoundProps) {
+function BoundPass({ holder, copy, pass }: BoundPassProps) {
   const t = useT()
   const language = useLanguage()
-  const elder = useLargeText()
+  const isLargeText = useLargeText()
   const { reached } = useSync()
   const [open, setOpen] = useState<'twin' | 'phone'>()
-  const { run, busy, problem } = useBind()
-  const { name, branch } = contentOf(bytesOf(copy.text))
+  const { run, busy, problem } = useBindAction()
+  const { name, branch } = contentOf(decodePassText(copy.text))
   const issuerName = pass?.issuerName ?? copy.issuerName
-  const trouble = useTrouble(copy, pass)
-  const soon = addDays(today(), renewDays) >= copy.validUntil
+  const copyProblem = useCopyProblem(copy, pass)
+  const expiresSoon = addDays(today(), renewDays) >= copy.validUntil
   return (
     <>
       <section className="pass-card" aria-label={t('mobile.pass.title')}>
-        {trouble === undefined || trouble === 'REPLACED' ? (
-          <ShownCode text={copy.text} privateKey={holder.privateKey} label={t('mobile.pass.picture')} />
+        {copyProblem === undefined || copyProblem === 'REPLACED' ? (
+          <PassQrCode text={copy.text} privateKey={holder.privateKey} label={t('mobile.pass.picture')} />
         ) : (
-          <p className="lead">{t(`mobile.pass.trouble.${trouble}`)}</p>
+          <p className="lead">{t(`mobile.pass.trouble.${copyProblem}`)}</p>
         )}
         <p className="pass-name">{name}</p>
         <p>{branch}</p>
       </section>
       <ErrorMessage problem={problem} />
-      {trouble !== undefined && (
+      {copyProblem !== undefined && (
         <section className="card late-edge">
-          {trouble === 'REPLACED' && <p className="lead">{t('mobile.pass.trouble.REPLACED')}</p>}
-          <p>{t(`mobile.pass.troubleThen.${trouble}`)}</p>
-          {(trouble !== 'EXPIRED' || (pass !== undefined && pass.validUntil >= today())) && (
+          {copyProblem === 'REPLACED' && <p className="lead">{t('mobile.pass.trouble.REPLACED')}</p>}
+          <p>{t(`mobile.pass.troubleThen.${copyProblem}`)}</p>
+          {(copyProblem !== 'EXPIRED' || (pass !== undefined && pass.validUntil >= today())) && (
             <button type="button" className="button wide" disabled={busy || !reached} onClick={() => void run(issuerName)}>
               {t('mobile.pass.phone.again')}
             </button>
           )}
         </section>
       )}
-      {trouble === undefined && soon && <p className="wait">{t('mobile.pass.renewSoon', { day: showDay(copy.validUntil, language) })}</p>}
+      {copyProblem === undefined && expiresSoon && (
+        <p className="wait">{t('mobile.pass.renewSoon', { day: formatDate(copy.validUntil, language) })}</p>
+      )}
       <section className="card">
         <Facts
           rows={[
             [t('mobile.pass.stateIs'), pass === undefined ? '' : t(passStates.words[pass.state])],
             [t('mobile.pass.issuer'), issuerName],
             [t('mobile.pass.coSigned'), pass?.coSignedByName ?? ''],
-            [t('mobile.pass.until'), showDay(copy.validUntil, language)],
+            [t('mobile.pass.until'), formatDate(copy.validUntil, language)],
           ]}
         />
-        {elder && <ReadAloud text={[t('mobile.pass.how'), t('mobile.pass.private')].join('\n')} />}
+        {isLargeText && <ReadAloud text={[t('mobile.pass.how'), t('mobile.pass.private')].join('\n')} />}
         <p className="note">{t('mobile.pass.how')}</p>
       </section>
       <div className="acts">
         <button type="button" className="button outline" aria-haspopup="dialog" onClick={() => setOpen('phone')}>
           {t('mobile.pass.phone.open')}
         </button>
-        {!elder && (
+        {!isLargeText && (
           <button type="button" className="button outline" aria-haspopup="dialog" onClick={() => setOpen('twin')}>
             {t('mobile.pass.twin.open')}
           </button>
         )}
       </div>
-      <Private />
-      {open === 'twin' && <TwinSheet twin={copy.twin} onClose={() => setOpen(undefined)} />}
+      <PrivacyNote />
+      {open === 'twin' && <SdJwtSheet twin={copy.twin} onClose={() => setOpen(undefined)} />}
       {open === 'phone' && (
         <BottomSheet title={t('mobile.pass.phone.open')} onClose={() => setOpen(undefined)}>
           <p>{t('mobile.pass.phone.about')}</p>

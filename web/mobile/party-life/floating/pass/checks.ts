@@ -4,9 +4,9 @@
  */
 import { putDoorCheck } from '#contract/party-life/passes'
 import type { Verdict } from '#pass'
-import type { Waiting } from '../../../../shared/offline/exchange.ts'
+import type { PendingCommand } from '../../../../shared/offline/syncProtocol.ts'
 
-export interface Check {
+export interface LocalDoorCheck {
   id: string
   /** Undefined if the pass was not signed by a trusted issuer. */
   copyId: string | undefined
@@ -17,24 +17,24 @@ export interface Check {
   at: string
 }
 
-const made = new Map<string, readonly Check[]>()
+const checksByGathering = new Map<string, readonly LocalDoorCheck[]>()
 
 /** Returns a gathering's checks, newest first. */
-export const checksOf = (gatheringId: string): readonly Check[] => made.get(gatheringId) ?? []
+export const getLocalChecks = (gatheringId: string): readonly LocalDoorCheck[] => checksByGathering.get(gatheringId) ?? []
 
 /** Adds a check, replacing any with the same ID. */
-export function keepCheck(gatheringId: string, check: Check): void {
-  made.set(gatheringId, [check, ...checksOf(gatheringId).filter(({ id }) => id !== check.id)])
+export function saveCheck(gatheringId: string, check: LocalDoorCheck): void {
+  checksByGathering.set(gatheringId, [check, ...getLocalChecks(gatheringId).filter(({ id }) => id !== check.id)])
 }
 
-export function dropCheck(gatheringId: string, checkId: string): void {
-  made.set(
+export function removeCheck(gatheringId: string, checkId: string): void {
+  checksByGathering.set(
     gatheringId,
-    checksOf(gatheringId).filter(({ id }) => id !== checkId),
+    getLocalChecks(gatheringId).filter(({ id }) => id !== checkId),
   )
 }
 
-interface Sent {
+interface DoorCheckBody {
   presented: string
   deviceAt: string
   admitted: boolean
@@ -42,13 +42,13 @@ interface Sent {
 }
 
 /** Returns a gathering's checks that are still in the outbox. */
-export const waitingOf = (waiting: readonly Waiting[], gatheringId: string): (Sent & { id: string })[] =>
+export const getQueuedChecks = (waiting: readonly PendingCommand[], gatheringId: string): (DoorCheckBody & { id: string })[] =>
   waiting
     .filter(({ operation, params }) => operation === putDoorCheck.id && params['gatheringId'] === gatheringId)
-    .map(({ params, body }) => ({ ...(body as Sent), id: params['checkId'] ?? '' }))
+    .map(({ params, body }) => ({ ...(body as DoorCheckBody), id: params['checkId'] ?? '' }))
 
 /** Extracts the holder's details from a verdict. */
-export const whoIn = ({ pass }: Verdict): Pick<Check, 'copyId' | 'name' | 'branch'> => ({
+export const getHolderDetails = ({ pass }: Verdict): Pick<LocalDoorCheck, 'copyId' | 'name' | 'branch'> => ({
   copyId: pass?.copyId,
   name: pass?.name ?? '',
   branch: pass?.branch ?? '',

@@ -7,14 +7,14 @@ import type { z } from 'zod'
 import { bindPass, type PassCopy as PassCopyShape } from '#contract/party-life/passes'
 import { call, Problem } from '../../../../shared/client.ts'
 import { newId } from '../../../../shared/device.ts'
-import { syncNow } from '../../../../shared/offline/syncState.ts'
-import { passes } from '../../../../shared/offline/transport.ts'
-import { SealedStore } from '../../../../shared/offline/encryptedStore.ts'
+import { getSyncState } from '../../../../shared/offline/syncState.ts'
+import { isRetryableProblem } from '../../../../shared/offline/transport.ts'
+import { EncryptedStore } from '../../../../shared/offline/encryptedStore.ts'
 import { useSession } from '../../../../shared/session.tsx'
 
 type PassCopy = z.output<typeof PassCopyShape>
 
-interface Kept {
+interface StoredPass {
   /** Coordinates of the public key. */
   x: string
   y: string
@@ -23,28 +23,28 @@ interface Kept {
   copy: (PassCopy & { issuerName: string }) | null
 }
 
-export interface Holder {
+export interface PassHolder {
   privateKey: CryptoKey
-  kept: Kept
+  kept: StoredPass
 }
 
 const queryKey = (accountId: string) => ['pass', accountId]
 
 /** Loads the key and pass copy from this device. The data is null if there is no key. */
-export function useCopy() {
+export function usePassCopy() {
   const { accountId } = useSession().me
   return useQuery({
     queryKey: queryKey(accountId),
-    queryFn: () => SealedStore.with(accountId, async (store) => (await holderIn(store)) ?? null),
+    queryFn: () => EncryptedStore.with(accountId, async (store) => (await loadHolder(store)) ?? null),
     networkMode: 'always',
     staleTime: 0,
     retry: false,
   })
 }
 
-const holderIn = async (store: SealedStore) => (await store.pass()) as Holder | undefined
+const loadHolder = async (store: EncryptedStore) => (await store.pass()) as PassHolder | undefined
 
-async function newHolder(): Promise<Holder> {
+async function newHolder(): Promise<PassHolder> {
   // Non-extractable: no code, including this page, can read the private key.
   const { privateKey, publicKey } = await crypto.subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, false, ['sign', 'verify'])
   const { x = '', y = '' } = await crypto.subtle.exportKey('jwk', publicKey)
@@ -55,8 +55,8 @@ async function newHolder(): Promise<Holder> {
  * Binds the pass to this device, which revokes the copy on the previous device.
  * @throws Problem
  */
-async function bind(store: SealedStore, issuerName: string): Promise<void> {
-  const { privateKey, kept } = (await holderIn(store)) ?? (await newHolder())
+async function bind(store: EncryptedStore, issuerName: string): Promise<void> {
+  const { privateKey, kept } = (await loadHolder(store)) ?? (await newHolder())
   const copyId = kept.asked ?? newId()
   await store.keepPass(privateKey, { ...kept, asked: copyId })
   try {
@@ -64,20 +64,20 @@ async function bind(store: SealedStore, issuerName: string): Promise<void> {
     await store.keepPass(privateKey, { ...kept, asked: null, copy: { ...copy, issuerName } })
   } catch (error) {
     // After a rejection, the next attempt needs a new ID. After a network error the request may have arrived, so keep the ID.
-    if (error instanceof Problem && !passes(error)) await store.keepPass(privateKey, { ...kept, asked: null })
+    if (error instanceof Problem && !isRetryableProblem(error)) await store.keepPass(privateKey, { ...kept, asked: null })
     throw error
   }
 }
 
 /** Returns a function that binds the pass to this device and reloads it. */
-export function useBinding(): (issuerName: string) => Promise<void> {
+export function useBindPass(): (issuerName: string) => Promise<void> {
   const { accountId } = useSession().me
   const queries = useQueryClient()
   return async (issuerName) => {
-    await SealedStore.with(accountId, (store) => bind(store, issuerName))
+    await EncryptedStore.with(accountId, (store) => bind(store, issuerName))
     await queries.invalidateQueries({ queryKey: queryKey(accountId) })
   }
 }
 
 /** Returns the estimated server time. A holder proof is valid for only 30 seconds, so a wrong device clock would break it. */
-export const platformNow = (): Date => new Date(Date.now() + (syncNow().offsetMs ?? 0))
+export const platformNow = (): Date => new Date(Date.now() + (getSyncState().offsetMs ?? 0))

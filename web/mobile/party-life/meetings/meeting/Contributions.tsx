@@ -1,9 +1,9 @@
 /** Lists contributions that members sent remotely, with the recorder's decision on each. */
 import { useContributions } from '../../../../shared/party-life/meetings/contributions.ts'
-import { showMoment } from '../../../../shared/dates.ts'
+import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
-import { Voice } from '../../../../shared/party-life/meetings/Voice.tsx'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
+import { VoiceNotePlayer } from '../../../../shared/party-life/meetings/VoiceNotePlayer.tsx'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import type { Gathering } from './gathering.ts'
 
 /** If a contribution arrived more than this long after it was made offline, also show the arrival time. */
@@ -21,13 +21,13 @@ export function Contributions({ gathering }: { gathering: Gathering }) {
       {contributions.map(({ id, name, text, voice, deviceAt, receivedAt, decided, choices }) => (
         <div key={id} className="card said">
           <p className="quiet">
-            <b>{name}</b> · {showMoment(deviceAt, language)}
+            <b>{name}</b> · {formatDateTime(deviceAt, language)}
             {Date.parse(receivedAt) - Date.parse(deviceAt) > lateMilliseconds && (
-              <> · {t('mobile.way.arrived', { time: showMoment(receivedAt, language) })}</>
+              <> · {t('mobile.way.arrived', { time: formatDateTime(receivedAt, language) })}</>
             )}
           </p>
           {text !== '' && <p className="prose">{text}</p>}
-          {voice && <Voice of={voice} name={name} />}
+          {voice && <VoiceNotePlayer of={voice} name={name} />}
           <p className="quiet">{decided}</p>
           {choices.length > 0 && (
             <div className="card-acts">

@@ -6,10 +6,10 @@ import { exemptionReasons, listExemptions, putExemption, putHomeVisit } from '#c
 import { leaveReasons } from '#contract/party-life/meetings'
 import { listMembers } from '#contract/directory/members'
 import type { ReturnsOf } from '#contract/operation'
-import { showDay } from '../../../../shared/dates.ts'
+import { formatDate } from '../../../../shared/dates.ts'
 import { newId } from '../../../../shared/device.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
-import { among, useAnswers } from '../../../../shared/questions.ts'
+import { optionsFrom, useFormValues } from '../../../../shared/questions.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Empty } from '../../../../shared/states.tsx'
@@ -17,33 +17,33 @@ import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { thisYear, today } from '../../../ui/days.ts'
 import { FormSheet } from '../../../ui/FormSheet.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
-import { type Refused, useRefused } from '../../../portal/sync/useRefused.ts'
-import { may } from './gathering.ts'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import { type RejectedCommand, useRejectedCommand } from '../../../portal/sync/useRejectedCommand.ts'
+import { postHasPermission } from './gathering.ts'
 
-type Item = ReturnsOf<typeof listExemptions>['items'][number]
+type Exemption = ReturnsOf<typeof listExemptions>['items'][number]
 
 export function Exemptions() {
   const t = useT()
   const localize = useLocalize()
   const { post } = useSession()
   const organisationId = post?.organisationId ?? ''
-  const writes = may(post, 'write:gathering')
-  const request = useOperation(listExemptions, { params: { organisationId } }, { enabled: writes })
+  const canWrite = postHasPermission(post, 'write:gathering')
+  const request = useOperation(listExemptions, { params: { organisationId } }, { enabled: canWrite })
   const items = request.data?.items ?? []
-  const refused = useRefused(putExemption, { organisationId })
-  const visit = useRefused(putHomeVisit, { organisationId })
+  const rejected = useRejectedCommand(putExemption, { organisationId })
+  const visit = useRejectedCommand(putHomeVisit, { organisationId })
   // Reopen the form of a rejected command until the user closes it.
   const [wanted, setAdding] = useState<boolean>()
-  const adding = wanted ?? (refused !== undefined && refused.body.version === undefined)
-  const [visited, setVisiting] = useState<Item | null>()
+  const adding = wanted ?? (rejected !== undefined && rejected.body.version === undefined)
+  const [visited, setVisiting] = useState<Exemption | null>()
   const visiting = visited === undefined ? items.find(({ id }) => id === visit?.params.exemptionId) : visited
   return (
     <Page
       title={t('mobile.exempt.title')}
       back="/meetings"
       foot={
-        writes && (
+        canWrite && (
           <div className="acts">
             <button type="button" className="button" aria-haspopup="dialog" onClick={() => setAdding(true)}>
               {t('mobile.exempt.add')}
@@ -52,13 +52,13 @@ export function Exemptions() {
         )
       }
     >
-      {writes ? (
+      {canWrite ? (
         <QueryBoundary asked={request}>
           {({ items: all, means }) => (
             <>
               {all.length === 0 && <Empty text={t('mobile.exempt.empty')} />}
               {all.map((item) => (
-                <Person key={item.id} item={item} organisationId={organisationId} onVisit={() => setVisiting(item)} />
+                <ExemptionCard key={item.id} item={item} organisationId={organisationId} onVisit={() => setVisiting(item)} />
               ))}
               {means.map(({ ruleId, sentence }) => (
                 <p key={ruleId} className="note">
@@ -71,13 +71,13 @@ export function Exemptions() {
       ) : (
         <Empty text={t('mobile.plan.notYours')} />
       )}
-      {adding && <Add organisationId={organisationId} known={items} refused={refused} onClose={() => setAdding(false)} />}
-      {visiting && <Visit organisationId={organisationId} item={visiting} refused={visit} onClose={() => setVisiting(null)} />}
+      {adding && <AddExemptionSheet organisationId={organisationId} known={items} refused={rejected} onClose={() => setAdding(false)} />}
+      {visiting && <HomeVisitSheet organisationId={organisationId} item={visiting} refused={visit} onClose={() => setVisiting(null)} />}
     </Page>
   )
 }
 
-function Person({ item, organisationId, onVisit }: { item: Item; organisationId: string; onVisit: () => void }) {
+function ExemptionCard({ item, organisationId, onVisit }: { item: Exemption; organisationId: string; onVisit: () => void }) {
   const t = useT()
   const language = useLanguage()
   const { run, busy, problem } = useAction(putExemption)
@@ -95,13 +95,13 @@ function Person({ item, organisationId, onVisit }: { item: Item; organisationId:
       <p className="quiet">
         {item.endedOn === null
           ? t('mobile.exempt.year', { year, name: item.setByName })
-          : t('mobile.exempt.ended', { day: showDay(item.endedOn, language) })}
+          : t('mobile.exempt.ended', { day: formatDate(item.endedOn, language) })}
       </p>
       {item.visits.length > 0 && (
         <ul>
           {item.visits.map((visit) => (
             <li key={visit.id}>
-              {t('mobile.exempt.visited', { day: showDay(visit.on, language), visitors: visit.visitors, brought: visit.brought })}
+              {t('mobile.exempt.visited', { day: formatDate(visit.on, language), visitors: visit.visitors, brought: visit.brought })}
             </li>
           ))}
         </ul>
@@ -121,24 +121,24 @@ function Person({ item, organisationId, onVisit }: { item: Item; organisationId:
   )
 }
 
-interface AddProps {
+interface AddExemptionSheetProps {
   organisationId: string
-  known: readonly Item[]
+  known: readonly Exemption[]
   /** A rejected submission that prefills the form. */
-  refused: Refused<typeof putExemption> | undefined
+  refused: RejectedCommand<typeof putExemption> | undefined
   onClose: () => void
 }
 
-function Add({ organisationId, known, refused, onClose }: AddProps) {
+function AddExemptionSheet({ organisationId, known, refused, onClose }: AddExemptionSheetProps) {
   const t = useT()
   const { me } = useSession()
   const people = useOperation(listMembers, { params: { organisationId }, query: { limit: 200 } }).data?.items ?? []
   const [exemptionId] = useState(() => refused?.params.exemptionId ?? newId())
-  const answers = useAnswers({ memberId: refused?.body.memberId ?? '', reason: refused?.body.reason ?? 'AGE_OR_DISABILITY' })
+  const answers = useFormValues({ memberId: refused?.body.memberId ?? '', reason: refused?.body.reason ?? 'AGE_OR_DISABILITY' })
   const { run, busy, problem } = useAction(putExemption)
   // Users cannot exempt themselves.
-  const taken = new Set([me.member?.memberId, ...known.filter(({ endedOn }) => endedOn === null).map(({ memberId }) => memberId)])
-  const free = people.filter(({ id }) => !taken.has(id))
+  const excludedIds = new Set([me.member?.memberId, ...known.filter(({ endedOn }) => endedOn === null).map(({ memberId }) => memberId)])
+  const candidates = people.filter(({ id }) => !excludedIds.has(id))
   return (
     <FormSheet
       title={t('mobile.exempt.add')}
@@ -148,13 +148,13 @@ function Add({ organisationId, known, refused, onClose }: AddProps) {
           type: 'one of',
           label: t('mobile.exempt.who'),
           none: t('mobile.exempt.choose'),
-          ...among(free.map(({ id, name }) => [id, name])),
+          ...optionsFrom(candidates.map(({ id, name }) => [id, name])),
         },
         reason: {
           type: 'one of',
           label: t('mobile.exempt.why'),
           spread: true,
-          ...among(exemptionReasons.map((reason) => [reason, t(leaveReasons.words[reason])])),
+          ...optionsFrom(exemptionReasons.map((reason) => [reason, t(leaveReasons.words[reason])])),
         },
       }}
       act={t('mobile.exempt.doAdd', { year: thisYear() })}
@@ -167,20 +167,20 @@ function Add({ organisationId, known, refused, onClose }: AddProps) {
   )
 }
 
-interface VisitProps {
+interface HomeVisitSheetProps {
   organisationId: string
-  item: Item
+  item: Exemption
   /** A rejected submission that prefills the form. */
-  refused: Refused<typeof putHomeVisit> | undefined
+  refused: RejectedCommand<typeof putHomeVisit> | undefined
   onClose: () => void
 }
 
-function Visit({ organisationId, item, refused: last, onClose }: VisitProps) {
+function HomeVisitSheet({ organisationId, item, refused: last, onClose }: HomeVisitSheetProps) {
   const t = useT()
   const { me } = useSession()
-  const refused = last?.params.exemptionId === item.id ? last : undefined
-  const [visitId] = useState(() => refused?.params.visitId ?? newId())
-  const answers = useAnswers({ on: today(), visitors: me.name, brought: '', ...refused?.body })
+  const rejected = last?.params.exemptionId === item.id ? last : undefined
+  const [visitId] = useState(() => rejected?.params.visitId ?? newId())
+  const answers = useFormValues({ on: today(), visitors: me.name, brought: '', ...rejected?.body })
   const { run, busy, problem } = useAction(putHomeVisit)
   return (
     <FormSheet
@@ -193,7 +193,7 @@ function Visit({ organisationId, item, refused: last, onClose }: VisitProps) {
       }}
       act={t('mobile.exempt.doVisit')}
       busy={busy}
-      problem={problem ?? refused?.problem ?? null}
+      problem={problem ?? rejected?.problem ?? null}
       onSend={() => run({ params: { organisationId, exemptionId: item.id, visitId }, body: answers.value })}
       onClose={onClose}
     />

@@ -5,14 +5,14 @@ import { askLeave } from '#contract/party-life/attendance'
 import { leaveReasons } from '#contract/party-life/meetings'
 import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { useAnswers } from '../../../../shared/questions.ts'
+import { useFormValues } from '../../../../shared/questions.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
-import { useRefused } from '../../../portal/sync/useRefused.ts'
-import { type GatheringPath, pathOf } from './gathering.ts'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import { useRejectedCommand } from '../../../portal/sync/useRejectedCommand.ts'
+import { type GatheringPath, gatheringHref } from './gathering.ts'
 import { WithGathering } from './WithGathering.tsx'
 
 export function Leave(path: GatheringPath) {
@@ -29,17 +29,17 @@ function LeaveForm({ gathering }: { gathering: Gathering }) {
   const { me } = useSession()
   const [, navigate] = useLocation()
   const { organisationId, id: gatheringId } = gathering
-  const refused = useRefused(askLeave, { gatheringId })
-  const asking = useAction(askLeave)
-  const problem = asking.problem ?? refused?.problem ?? null
-  const answers = useAnswers({ reason: refused?.body.reason ?? 'WORK_DUTY', note: refused?.body.note ?? '' })
-  const back = pathOf(gathering)
+  const rejected = useRejectedCommand(askLeave, { gatheringId })
+  const leaveRequest = useAction(askLeave)
+  const problem = leaveRequest.problem ?? rejected?.problem ?? null
+  const answers = useFormValues({ reason: rejected?.body.reason ?? 'WORK_DUTY', note: rejected?.body.note ?? '' })
+  const back = gatheringHref(gathering)
   const memberId = me.member?.memberId
 
   function submit(event: FormEvent) {
     event.preventDefault()
     if (memberId === undefined) return
-    asking.run({ params: { organisationId, gatheringId, memberId }, body: answers.value }).then(
+    leaveRequest.run({ params: { organisationId, gatheringId, memberId }, body: answers.value }).then(
       () => navigate(back, { replace: true }),
       () => {},
     )
@@ -60,7 +60,7 @@ function LeaveForm({ gathering }: { gathering: Gathering }) {
           />
         </section>
         <ErrorMessage problem={problem} except={['body.note']} />
-        <button type="submit" className="button wide" disabled={asking.busy}>
+        <button type="submit" className="button wide" disabled={leaveRequest.busy}>
           {t('mobile.leave.send')}
         </button>
       </form>

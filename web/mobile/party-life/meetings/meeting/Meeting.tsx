@@ -2,30 +2,30 @@
 import { lazy, Suspense, useState } from 'react'
 import { Link, useLocation } from 'wouter'
 import { attendanceStates, capacities, gatheringModes, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
-import { isAhead, isSettled } from '#rules'
-import { Answers } from '../../../../shared/party-life/meetings/Answers.tsx'
-import { showMoment, showTime } from '../../../../shared/dates.ts'
-import { collectsAt } from '../../../../shared/membership/dues/collectsAt.ts'
+import { isGatheringUpcoming, isGatheringConfirmed } from '#rules'
+import { AttendanceReplies } from '../../../../shared/party-life/meetings/AttendanceReplies.tsx'
+import { formatDateTime, formatTime } from '../../../../shared/dates.ts'
+import { canCollectDuesAt } from '../../../../shared/membership/dues/canCollectDuesAt.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useLargeText } from '../../../../shared/appearance.ts'
-import { Names } from '../../../../shared/party-life/meetings/rollParts.tsx'
-import { ByVideo } from '../../../../shared/core/rooms/late.ts'
+import { NameList } from '../../../../shared/party-life/meetings/rollFilter.tsx'
+import { GatheringVideo } from '../../../../shared/core/rooms/lazy.ts'
 import { useSession } from '../../../../shared/session.tsx'
-import { usePutOff } from '../../../../shared/party-life/meetings/postponement.ts'
-import { useVerdict, verdictsToShow } from '../../../../shared/party-life/meetings/verdicts.ts'
+import { usePostponementNote } from '../../../../shared/party-life/meetings/postponement.ts'
+import { useVerdictStyle, verdictsToShow } from '../../../../shared/party-life/meetings/verdicts.ts'
 import { Facts } from '../../../ui/Facts.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { ReadAloud } from '../../../ui/ReadAloud.tsx'
-import { Why } from '../../../ui/Why.tsx'
-import { TakeAway } from '../../../portal/papers/TakeAway.tsx'
-import { Acts } from './Acts.tsx'
+import { RuleSheet } from '../../../ui/RuleSheet.tsx'
+import { GatheringDocuments } from '../../../portal/papers/GatheringDocuments.tsx'
+import { GatheringActions } from './GatheringActions.tsx'
 import { Contributions } from './Contributions.tsx'
-import { Fulfilled } from './Fulfilled.tsx'
-import { type Gathering, type GatheringPath, isPresent, may, pathOf } from './gathering.ts'
-import { Mine } from './Mine.tsx'
+import { FulfilledDuties } from './FulfilledDuties.tsx'
+import { type Gathering, type GatheringPath, isPresent, postHasPermission, gatheringHref } from './gathering.ts'
+import { MyAttendanceStatus } from './MyAttendanceStatus.tsx'
 import { Signatures } from './Signing.tsx'
-import { StateWord } from './StateWord.tsx'
+import { GatheringStateLabel } from './GatheringStateLabel.tsx'
 import { WithGathering } from './WithGathering.tsx'
 
 const StudyOfGathering = lazy(async () => ({ default: (await import('../../study/StudyOfGathering.tsx')).StudyOfGathering }))
@@ -34,21 +34,21 @@ export function Meeting(path: GatheringPath) {
   const t = useT()
   return (
     <WithGathering {...path} title={t('mobile.meeting.title')} back="/meetings">
-      {(gathering) => <Whole gathering={gathering} />}
+      {(gathering) => <MeetingDetail gathering={gathering} />}
     </WithGathering>
   )
 }
 
-function Whole({ gathering }: { gathering: Gathering }) {
+function MeetingDetail({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const { me, post } = useSession()
-  const [, go] = useLocation()
+  const [, navigate] = useLocation()
   const { organisationId, id: gatheringId } = gathering
-  const my = gathering.roster.find(({ memberId }) => memberId === me.member?.memberId)
+  const myAttendance = gathering.roster.find(({ memberId }) => memberId === me.member?.memberId)
   return (
-    <Page title={gathering.title} back="/meetings" foot={<Acts gathering={gathering} my={my} />}>
+    <Page title={gathering.title} back="/meetings" foot={<GatheringActions gathering={gathering} my={myAttendance} />}>
       <p className="meeting-state">
-        <StateWord id={gathering.id} state={gathering.state} late={gathering.lateEntry} />
+        <GatheringStateLabel id={gathering.id} state={gathering.state} late={gathering.lateEntry} />
         {gathering.segments.map(({ id, kind }) => (
           <span key={id} className="tag">
             {t(segmentKinds.words[kind])}
@@ -60,25 +60,27 @@ function Whole({ gathering }: { gathering: Gathering }) {
           {t('shared.altered')}
         </section>
       )}
-      <Suspense>{gathering.mode !== 'ONSITE' && <ByVideo gathering={gathering} join={() => go(`${pathOf(gathering)}/video`)} />}</Suspense>
+      <Suspense>
+        {gathering.mode !== 'ONSITE' && <GatheringVideo gathering={gathering} join={() => navigate(`${gatheringHref(gathering)}/video`)} />}
+      </Suspense>
       <Verdicts gathering={gathering} />
-      {my !== undefined && gathering.state !== 'CANCELLED' && (
+      {myAttendance !== undefined && gathering.state !== 'CANCELLED' && (
         <p className="card apart my-line">
           <span>{t('mobile.meeting.me')}</span>
           <b>
-            <Mine my={my} />
+            <MyAttendanceStatus my={myAttendance} />
           </b>
         </p>
       )}
-      {isSettled(gathering.state) && may(post, 'read:duty') && <Fulfilled gathering={gathering} />}
+      {isGatheringConfirmed(gathering.state) && postHasPermission(post, 'read:duty') && <FulfilledDuties gathering={gathering} />}
       <Notice gathering={gathering} />
       {gathering.may.includes('callRoll') && (
-        <Link href={`${pathOf(gathering)}/door`} className="year-link">
+        <Link href={`${gatheringHref(gathering)}/door`} className="year-link">
           {t('mobile.door.title')}
           <Icon name="forward" />
         </Link>
       )}
-      {collectsAt(post, gathering) && (
+      {canCollectDuesAt(post, gathering) && (
         <Link href={`/dues/book?part=collect&gathering=${gatheringId}`} className="year-link">
           {t('shared.collectDues')}
           <Icon name="forward" />
@@ -90,18 +92,18 @@ function Whole({ gathering }: { gathering: Gathering }) {
           <StudyOfGathering organisationId={organisationId} gatheringId={gatheringId} />
         </Suspense>
       )}
-      {isAhead(gathering.state) && <Answers className="card" heading="h2" roster={gathering.roster} />}
-      {may(post, 'write:gathering', organisationId) || gathering.may.includes('confirm') ? (
+      {isGatheringUpcoming(gathering.state) && <AttendanceReplies className="card" heading="h2" roster={gathering.roster} />}
+      {postHasPermission(post, 'write:gathering', organisationId) || gathering.may.includes('confirm') ? (
         <Roster gathering={gathering} />
       ) : (
-        <Heads gathering={gathering} />
+        <AttendanceCounts gathering={gathering} />
       )}
       <Resolutions gathering={gathering} />
       <Minutes gathering={gathering} />
       <Contributions gathering={gathering} />
       <Signatures gathering={gathering} />
       <Amendments gathering={gathering} />
-      <TakeAway gathering={gathering} />
+      <GatheringDocuments gathering={gathering} />
     </Page>
   )
 }
@@ -109,10 +111,10 @@ function Whole({ gathering }: { gathering: Gathering }) {
 function Notice({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const language = useLanguage()
-  const elder = useLargeText()
+  const isLargeText = useLargeText()
   const from = gathering.actualStart ?? gathering.plannedStart
   const until = gathering.actualEnd ?? gathering.plannedEnd
-  const when = `${showMoment(from, language)}${until === null ? '' : ` – ${showTime(until, language)}`}`
+  const when = `${formatDateTime(from, language)}${until === null ? '' : ` – ${formatTime(until, language)}`}`
   const hosting = gathering.roster.find(({ memberId }) => memberId === gathering.hostId)
   const rows = [
     [t('mobile.meeting.when'), when],
@@ -124,12 +126,14 @@ function Notice({ gathering }: { gathering: Gathering }) {
     [t('shared.record.confirmer'), gathering.confirmedByName],
     [t('shared.record.lateReason'), gathering.lateReason],
     [t('mobile.meeting.cancelReason'), gathering.cancelReason],
-    [t('shared.putOff'), usePutOff(gathering)],
+    [t('shared.putOff'), usePostponementNote(gathering)],
   ] as const
   return (
     <section className="card">
       <Facts rows={rows} />
-      {elder && <ReadAloud text={[gathering.title, ...rows.filter(([, value]) => value !== '').map((row) => row.join(' '))].join('，')} />}
+      {isLargeText && (
+        <ReadAloud text={[gathering.title, ...rows.filter(([, value]) => value !== '').map((row) => row.join(' '))].join('，')} />
+      )}
     </section>
   )
 }
@@ -138,22 +142,22 @@ function Notice({ gathering }: { gathering: Gathering }) {
 function Verdicts({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const localize = useLocalize()
-  const look = useVerdict()
-  const [asking, setAsking] = useState<Gathering['verdicts'][number]>()
+  const formatVerdict = useVerdictStyle()
+  const [explained, setExplained] = useState<Gathering['verdicts'][number]>()
   const verdicts = verdictsToShow(gathering)
   if (verdicts.length === 0) return null
   return (
     <>
       <ul className="verdicts">
         {verdicts.map((verdict) => (
-          <li key={verdict.segmentId} className={`card ${look(verdict).tone}-edge`}>
+          <li key={verdict.segmentId} className={`card ${formatVerdict(verdict).tone}-edge`}>
             <div className="apart">
               <b>
-                <i aria-hidden="true">{look(verdict).sign} </i>
-                {t('mobile.meeting.verdict', { kind: t(segmentKinds.words[verdict.kind]), valid: look(verdict).word })}
+                <i aria-hidden="true">{formatVerdict(verdict).sign} </i>
+                {t('mobile.meeting.verdict', { kind: t(segmentKinds.words[verdict.kind]), valid: formatVerdict(verdict).word })}
               </b>
               {verdict.ruleId !== null && (
-                <button type="button" className="text" onClick={() => setAsking(verdict)}>
+                <button type="button" className="text" onClick={() => setExplained(verdict)}>
                   {t('mobile.duty.why')}
                 </button>
               )}
@@ -162,8 +166,8 @@ function Verdicts({ gathering }: { gathering: Gathering }) {
           </li>
         ))}
       </ul>
-      {asking !== undefined && asking.ruleId !== null && (
-        <Why ruleId={asking.ruleId} sentence={asking.sentence} onClose={() => setAsking(undefined)} />
+      {explained !== undefined && explained.ruleId !== null && (
+        <RuleSheet ruleId={explained.ruleId} sentence={explained.sentence} onClose={() => setExplained(undefined)} />
       )}
     </>
   )
@@ -191,7 +195,7 @@ function Agenda({ gathering }: { gathering: Gathering }) {
 }
 
 /** Ordinary members see only attendance counts, not other members' reasons for leave. */
-function Heads({ gathering }: { gathering: Gathering }) {
+function AttendanceCounts({ gathering }: { gathering: Gathering }) {
   const t = useT()
   if (gathering.verdicts.length === 0) return null
   return <p className="quiet">{t('mobile.meetings.counted', { present: gathering.present, expected: gathering.expected })}</p>
@@ -201,7 +205,7 @@ function Roster({ gathering }: { gathering: Gathering }) {
   const t = useT()
   if (gathering.roster.length === 0) return null
   const states = ['PRESENT_ONSITE', 'PRESENT_ONLINE', 'LEAVE', 'ABSENT', 'EXCUSED_LONG_TERM', 'EXPECTED'] as const
-  const called = gathering.roster.some(({ state }) => isPresent(state))
+  const rollCallStarted = gathering.roster.some(({ state }) => isPresent(state))
   return (
     <section aria-labelledby="roster">
       <h2 id="roster">{t('mobile.meeting.roster')}</h2>
@@ -212,10 +216,10 @@ function Roster({ gathering }: { gathering: Gathering }) {
           return (
             <div key={state}>
               <dt>
-                {t(state === 'EXPECTED' && called ? 'shared.roll.notCalled' : attendanceStates.words[state])} {people.length}
+                {t(state === 'EXPECTED' && rollCallStarted ? 'shared.roll.notCalled' : attendanceStates.words[state])} {people.length}
               </dt>
               <dd>
-                <Names names={people.map((row) => rosterName(row, t))} />
+                <NameList names={people.map((row) => rosterName(row, t))} />
               </dd>
             </div>
           )
@@ -297,7 +301,7 @@ function Amendments({ gathering }: { gathering: Gathering }) {
       {gathering.amendments.map((amendment) => (
         <div key={amendment.id} className="card">
           <p className="quiet">
-            {showMoment(amendment.at, language)} · {amendment.byName} · {localize(amendment.words.what)}
+            {formatDateTime(amendment.at, language)} · {amendment.byName} · {localize(amendment.words.what)}
           </p>
           <p>
             <del>{localize(amendment.words.old)}</del> <ins>{localize(amendment.words.new)}</ins>

@@ -4,19 +4,19 @@ import { useQueryClient } from '@tanstack/react-query'
 import { putContribution } from '#contract/party-life/attendance'
 import { getGathering } from '#contract/party-life/meetings'
 import type { Problem } from '../../../../shared/client.ts'
-import { showMoment } from '../../../../shared/dates.ts'
+import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { ReadAloud } from '../../../ui/ReadAloud.tsx'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
-import { useRefused } from '../../../portal/sync/useRefused.ts'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import { useRejectedCommand } from '../../../portal/sync/useRejectedCommand.ts'
 import { Contributions } from './Contributions.tsx'
 import { useDraft } from './draft.ts'
-import { type Gathering, type GatheringPath, pathOf } from './gathering.ts'
-import { useNotes } from './notes.ts'
+import { type Gathering, type GatheringPath, gatheringHref } from './gathering.ts'
+import { useContributionQueue } from './useContributionQueue.ts'
 import { useVoice } from './useVoice.ts'
 import { WithGathering } from './WithGathering.tsx'
 
@@ -25,22 +25,25 @@ export function Patrol(path: GatheringPath) {
   return (
     <WithGathering {...path} title={t('mobile.way.page')}>
       {(gathering) => (
-        <Page title={t('mobile.way.page')} back={pathOf(gathering)}>
-          <Whole gathering={gathering} />
+        <Page title={t('mobile.way.page')} back={gatheringHref(gathering)}>
+          <PatrolContent gathering={gathering} />
         </Page>
       )}
     </WithGathering>
   )
 }
 
-function Whole({ gathering }: { gathering: Gathering }) {
+function PatrolContent({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const language = useLanguage()
   const { me } = useSession()
   const items = gathering.agenda.map(({ title }, n) => `${n + 1}. ${title}`)
   const notes = gathering.agenda.map(({ note }) => note).filter((note) => note !== '')
-  const agenda = [gathering.title, showMoment(gathering.plannedStart, language), gathering.place, t('mobile.meeting.agenda'), ...items]
-  const mine = { ...gathering, contributions: gathering.contributions.filter(({ memberId }) => memberId === me.member?.memberId) }
+  const agenda = [gathering.title, formatDateTime(gathering.plannedStart, language), gathering.place, t('mobile.meeting.agenda'), ...items]
+  const withMyContributions = {
+    ...gathering,
+    contributions: gathering.contributions.filter(({ memberId }) => memberId === me.member?.memberId),
+  }
   return (
     <>
       <section className="card" aria-labelledby="agenda">
@@ -69,43 +72,43 @@ function Whole({ gathering }: { gathering: Gathering }) {
           ))}
         </section>
       )}
-      <Say gathering={gathering} owner={me.accountId} />
-      <Contributions gathering={mine} />
+      <ContributionForm gathering={gathering} owner={me.accountId} />
+      <Contributions gathering={withMyContributions} />
     </>
   )
 }
 
-interface Words {
+interface ContributionDraft {
   text: string
 }
-const nothing: Words = { text: '' }
+const emptyDraft: ContributionDraft = { text: '' }
 
-function Say({ gathering, owner }: { gathering: Gathering; owner: string }) {
+function ContributionForm({ gathering, owner }: { gathering: Gathering; owner: string }) {
   const t = useT()
   const queries = useQueryClient()
   const { organisationId, id: gatheringId } = gathering
   const path = useMemo(() => ({ organisationId, gatheringId }), [organisationId, gatheringId])
-  const notes = useNotes(
+  const notes = useContributionQueue(
     path,
     owner,
     useCallback(() => void queries.invalidateQueries({ queryKey: [getGathering.id] }), [queries]),
   )
   const voice = useVoice()
-  const came = useRefused(putContribution, { gatheringId })
-  const draft = useDraft(`way.${gatheringId}`, owner, nothing, came && { text: came.body.text ?? '' })
+  const rejected = useRejectedCommand(putContribution, { gatheringId })
+  const draft = useDraft(`way.${gatheringId}`, owner, emptyDraft, rejected && { text: rejected.body.text ?? '' })
   const [busy, setBusy] = useState(false)
-  const [refused, setRefused] = useState<Problem | null>(null)
+  const [submitError, setSubmitError] = useState<Problem | null>(null)
   const recording = voice.state === 'recording'
 
   async function send() {
     setBusy(true)
-    setRefused(null)
+    setSubmitError(null)
     try {
-      await notes.say(draft.value.text.trim(), voice.voice?.blob ?? null, came?.params.contributionId)
+      await notes.say(draft.value.text.trim(), voice.voice?.blob ?? null, rejected?.params.contributionId)
       draft.clear()
       voice.drop()
     } catch (error) {
-      setRefused(error as Problem)
+      setSubmitError(error as Problem)
     } finally {
       setBusy(false)
     }
@@ -146,7 +149,7 @@ function Say({ gathering, owner }: { gathering: Gathering; owner: string }) {
           />
         )}
       </Field>
-      <ErrorMessage problem={refused ?? came?.problem ?? (notes.problem?.code === 'OFFLINE' ? null : notes.problem)} />
+      <ErrorMessage problem={submitError ?? rejected?.problem ?? (notes.problem?.code === 'OFFLINE' ? null : notes.problem)} />
       <button
         type="button"
         className="button wide"

@@ -1,13 +1,13 @@
 /** Fields for one agenda item in the record: discussion, speeches, proposals and votes. */
 import { cut } from '#contract/characters'
 import { useT } from '../../../../shared/i18n.ts'
-import { among } from '../../../../shared/questions.ts'
-import { type Item, newSpeech, type Recording } from '../../../../shared/party-life/meetings/record.ts'
+import { optionsFrom } from '../../../../shared/questions.ts'
+import { type Item, newSpeech, type RecordFormState } from '../../../../shared/party-life/meetings/record.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
 import { VoteFields } from './VoteFields.tsx'
 
-export function RecordItem({ item, n, recording }: { item: Item; n: number; recording: Recording }) {
+export function RecordItem({ item, n, recording }: { item: Item; n: number; recording: RecordFormState }) {
   const t = useT()
   const { gathering, record, items, votes, speeches, wrong } = recording
   return (
@@ -67,7 +67,7 @@ export function RecordItem({ item, n, recording }: { item: Item; n: number; reco
 interface SpeechesProps {
   /** The agenda item's ID, or null for speeches without an item. */
   of: string | null
-  recording: Recording
+  recording: RecordFormState
   /** Puts a proposal to the vote. */
   onVote: (title: string) => void
 }
@@ -87,7 +87,7 @@ export function Speeches({ of, recording: { gathering, record, speeches, wrong }
               type: 'one of',
               label: t('mobile.record.speaker'),
               none: t('shared.record.choose'),
-              ...among(gathering.roster.map(({ memberId, name }) => [memberId, name])),
+              ...optionsFrom(gathering.roster.map(({ memberId, name }) => [memberId, name])),
             },
             gist: { type: 'text', label: t('mobile.record.gist'), longest: 2000, lines: 2, dictated: true },
           }}

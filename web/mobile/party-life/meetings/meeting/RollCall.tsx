@@ -6,22 +6,22 @@ import { type ReactNode, Suspense, useState } from 'react'
 import { Link } from 'wouter'
 import { putAttendance } from '#contract/party-life/attendance'
 import { attendanceStates, capacities, leaveReasons, segmentKinds } from '#contract/party-life/meetings'
-import { showTime } from '../../../../shared/dates.ts'
+import { formatTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
-import { readTold } from '../../../../shared/offline/offline.ts'
-import { isOnTheWay, nextMark, restOf } from '../../../../shared/party-life/meetings/rollCall.ts'
-import { useRollParts } from '../../../../shared/party-life/meetings/rollParts.tsx'
-import { Proposed } from '../../../../shared/core/rooms/late.ts'
-import { useVerdict } from '../../../../shared/party-life/meetings/verdicts.ts'
+import { dismissCommandNotice } from '../../../../shared/offline/offline.ts'
+import { isRemoteContributor, nextMark, remainingToMark } from '../../../../shared/party-life/meetings/rollCall.ts'
+import { useRollFilter } from '../../../../shared/party-life/meetings/rollFilter.tsx'
+import { SuggestedAttendance } from '../../../../shared/core/rooms/lazy.ts'
+import { useVerdictStyle } from '../../../../shared/party-life/meetings/verdicts.ts'
 import { Page } from '../../../ui/Page.tsx'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
-import { useRefused } from '../../../portal/sync/useRefused.ts'
-import { type Attendance, type Gathering, type GatheringPath, isPresent, pathOf } from './gathering.ts'
-import { type Roll, useRoll } from './useRoll.ts'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import { useRejectedCommand } from '../../../portal/sync/useRejectedCommand.ts'
+import { type Attendance, type Gathering, type GatheringPath, isPresent, gatheringHref } from './gathering.ts'
+import { type RollCallState, useRoll } from './useRoll.ts'
 import { WithGathering } from './WithGathering.tsx'
 
 type State = Attendance['state']
-const shapes: Record<State, string> = {
+const stateSymbols: Record<State, string> = {
   EXPECTED: '·',
   PRESENT_ONSITE: '●',
   PRESENT_ONLINE: '◉',
@@ -34,21 +34,21 @@ export function RollCall(path: GatheringPath) {
   const t = useT()
   return (
     <WithGathering {...path} title={t('mobile.roll.title')}>
-      {(gathering) => <Names gathering={gathering} />}
+      {(gathering) => <RollCallList gathering={gathering} />}
     </WithGathering>
   )
 }
 
-function Names({ gathering }: { gathering: Gathering }) {
+function RollCallList({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const localize = useLocalize()
   const roll = useRoll(gathering)
   const [undo, setUndo] = useState<readonly Attendance[]>()
   const rows = gathering.roster.map((row) => ({ ...row, ...roll.waiting.get(row.memberId) }))
-  const { shown, finder } = useRollParts(rows)
-  const refused = useRefused(putAttendance, { gatheringId: gathering.id })
-  const uncalled = restOf(gathering, rows)
-  const open = gathering.may.includes('callRoll')
+  const { shown, finder } = useRollFilter(rows)
+  const rejected = useRejectedCommand(putAttendance, { gatheringId: gathering.id })
+  const uncalled = remainingToMark(gathering, rows)
+  const canEdit = gathering.may.includes('callRoll')
   const mark = (row: Attendance, state: State, leaveReason: Attendance['leaveReason'] = null) => {
     setUndo(undefined)
     roll.mark([{ memberId: row.memberId, state, leaveReason: state === 'LEAVE' ? (leaveReason ?? row.leaveReason ?? 'OTHER') : null }])
@@ -56,12 +56,12 @@ function Names({ gathering }: { gathering: Gathering }) {
   return (
     <Page
       title={t('mobile.roll.title')}
-      back={pathOf(gathering)}
+      back={gatheringHref(gathering)}
       foot={
         <div className="acts">
           {undo === undefined ? (
             uncalled.length > 0 &&
-            open && (
+            canEdit && (
               <button
                 type="button"
                 className="button outline"
@@ -85,23 +85,23 @@ function Names({ gathering }: { gathering: Gathering }) {
               {t('mobile.roll.undo', { count: undo.length })}
             </button>
           )}
-          <Link href={`${pathOf(gathering)}/record`} className="button">
+          <Link href={`${gatheringHref(gathering)}/record`} className="button">
             {t('mobile.roll.next')}
           </Link>
         </div>
       }
     >
-      <Arithmetic gathering={gathering} present={rows.filter((row) => row.expected && isPresent(row.state)).length}>
-        <Saved roll={roll} />
-      </Arithmetic>
-      {refused === undefined ? (
+      <QuorumSummary gathering={gathering} present={rows.filter((row) => row.expected && isPresent(row.state)).length}>
+        <SaveStatus roll={roll} />
+      </QuorumSummary>
+      {rejected === undefined ? (
         roll.problem?.code !== 'OFFLINE' && <ErrorMessage problem={roll.problem} />
       ) : (
         <section className="card late-edge" role="alert">
-          <p>{refused.problem.message}</p>
+          <p>{rejected.problem.message}</p>
           <p>
             {t('mobile.roll.refused', {
-              names: refused.body.rows
+              names: rejected.body.rows
                 .map(
                   ({ memberId, state }) =>
                     `${rows.find((row) => row.memberId === memberId)?.name ?? ''} ${t(attendanceStates.words[state])}`,
@@ -113,23 +113,23 @@ function Names({ gathering }: { gathering: Gathering }) {
             <button
               type="button"
               className="button small"
-              disabled={!open}
+              disabled={!canEdit}
               onClick={() =>
-                roll.mark(refused.body.rows.map(({ memberId, state, leaveReason = null }) => ({ memberId, state, leaveReason })))
+                roll.mark(rejected.body.rows.map(({ memberId, state, leaveReason = null }) => ({ memberId, state, leaveReason })))
               }
             >
               {t('mobile.roll.again')}
             </button>
-            <button type="button" className="text quiet" onClick={() => void readTold(refused.id)}>
+            <button type="button" className="text quiet" onClick={() => void dismissCommandNotice(rejected.id)}>
               {t('mobile.sync.giveUp')}
             </button>
           </div>
         </section>
       )}
-      {!open && <p className="note">{t('mobile.roll.closed')}</p>}
+      {!canEdit && <p className="note">{t('mobile.roll.closed')}</p>}
       <Suspense>
-        {open && gathering.mode !== 'ONSITE' && (
-          <Proposed
+        {canEdit && gathering.mode !== 'ONSITE' && (
+          <SuggestedAttendance
             gathering={gathering}
             rows={rows}
             markOnline={(those) => roll.mark(those.map(({ memberId }) => ({ memberId, state: 'PRESENT_ONLINE', leaveReason: null })))}
@@ -140,25 +140,25 @@ function Names({ gathering }: { gathering: Gathering }) {
       <ul className="names">
         {shown.map((row) => (
           <li key={row.memberId} className={`name name-${row.state.toLowerCase()}`}>
-            <button type="button" disabled={!open} onClick={() => mark(row, nextMark[row.state])}>
+            <button type="button" disabled={!canEdit} onClick={() => mark(row, nextMark[row.state])}>
               <b>
                 {row.name}
                 {row.apart && <small> {localize(row.apart)}</small>}
               </b>
               <span>
-                <i aria-hidden="true">{shapes[row.state]} </i>
+                <i aria-hidden="true">{stateSymbols[row.state]} </i>
                 {t(row.state === 'EXPECTED' ? 'shared.roll.notCalled' : attendanceStates.words[row.state])}
                 {row.state !== 'EXPECTED' && !roll.waiting.has(row.memberId) && row.confirmedBy === 'SELF' && (
                   <> · {t(row.state === 'LEAVE' ? 'mobile.roll.selfLeave' : 'mobile.roll.self')}</>
                 )}
-                {isOnTheWay(gathering, row) && <> · {t('shared.roll.onTheWay')}</>}
+                {isRemoteContributor(gathering, row) && <> · {t('shared.roll.onTheWay')}</>}
               </span>
               {!row.hasVote && <small>{t(row.capacity === 'MEMBER' ? 'mobile.roll.noVote' : capacities.words[row.capacity])}</small>}
             </button>
             {row.state === 'LEAVE' && (
               <select
                 aria-label={t('mobile.roll.reasonOf', { name: row.name })}
-                disabled={!open}
+                disabled={!canEdit}
                 value={row.leaveReason ?? 'OTHER'}
                 onChange={(event) => mark(row, 'LEAVE', event.target.value as Attendance['leaveReason'])}
               >
@@ -178,10 +178,10 @@ function Names({ gathering }: { gathering: Gathering }) {
 }
 
 /** Shows the counts (应到 9 · 实到 8) and the server's quorum verdicts with their rules. */
-function Arithmetic({ gathering, present, children }: { gathering: Gathering; present: number; children: ReactNode }) {
+function QuorumSummary({ gathering, present, children }: { gathering: Gathering; present: number; children: ReactNode }) {
   const t = useT()
   const localize = useLocalize()
-  const look = useVerdict()
+  const formatVerdict = useVerdictStyle()
   const stale = present !== gathering.present
   return (
     <section className="arithmetic" aria-live="polite">
@@ -191,9 +191,9 @@ function Arithmetic({ gathering, present, children }: { gathering: Gathering; pr
       </p>
       <ul className={stale ? 'stale' : undefined}>
         {gathering.verdicts.map((verdict) => (
-          <li key={verdict.segmentId} className={look(verdict).tone}>
-            <i aria-hidden="true">{look(verdict).sign} </i>
-            {t('mobile.meeting.verdict', { kind: t(segmentKinds.words[verdict.kind]), valid: look(verdict).word })}
+          <li key={verdict.segmentId} className={formatVerdict(verdict).tone}>
+            <i aria-hidden="true">{formatVerdict(verdict).sign} </i>
+            {t('mobile.meeting.verdict', { kind: t(segmentKinds.words[verdict.kind]), valid: formatVerdict(verdict).word })}
             <small>{localize(verdict.sentence)}</small>
           </li>
         ))}
@@ -203,7 +203,7 @@ function Arithmetic({ gathering, present, children }: { gathering: Gathering; pr
 }
 
 /** Shows "Saved" only after the server confirms. Until then it shows the number of pending changes and whether the device is offline. */
-function Saved({ roll }: { roll: Roll }) {
+function SaveStatus({ roll }: { roll: RollCallState }) {
   const t = useT()
   const language = useLanguage()
   const count = roll.waiting.size
@@ -215,7 +215,7 @@ function Saved({ roll }: { roll: Roll }) {
         : roll.savedAt !== undefined && (
             <span className="ok">
               <i aria-hidden="true">✓ </i>
-              {t('mobile.roll.saved', { time: showTime(roll.savedAt, language) })}
+              {t('mobile.roll.saved', { time: formatTime(roll.savedAt, language) })}
             </span>
           )}
     </span>

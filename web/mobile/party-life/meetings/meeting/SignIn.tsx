@@ -3,32 +3,32 @@ import { useEffect, useRef, useState, type FormEvent } from 'react'
 import { useSearch } from 'wouter'
 import { signInToGathering } from '#contract/party-life/attendance'
 import type { ReturnsOf } from '#contract/operation'
-import { isAhead } from '#rules'
-import { showTime } from '../../../../shared/dates.ts'
+import { isGatheringUpcoming } from '#rules'
+import { formatTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
-import { attendingPost, type Gathering, type GatheringPath, isPresent, may, pathOf } from './gathering.ts'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import { findAttendingPost, type Gathering, type GatheringPath, isPresent, postHasPermission, gatheringHref } from './gathering.ts'
 import { WithGathering } from './WithGathering.tsx'
 
 type SignedIn = ReturnsOf<typeof signInToGathering>
 
 /** Extracts the token from a pasted URL, or from digits typed with spaces. */
-const tokenIn = (text: string) => /[?&]token=([^&\s]+)/.exec(text)?.[1] ?? text.replaceAll(/\s/g, '')
+const parseToken = (text: string) => /[?&]token=([^&\s]+)/.exec(text)?.[1] ?? text.replaceAll(/\s/g, '')
 
 export function SignIn(path: GatheringPath) {
   const t = useT()
   return (
     <WithGathering {...path} title={t('mobile.signIn.title')}>
-      {(gathering) => <SigningIn gathering={gathering} />}
+      {(gathering) => <SignInForm gathering={gathering} />}
     </WithGathering>
   )
 }
 
-function SigningIn({ gathering }: { gathering: Gathering }) {
+function SignInForm({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const { me, post, choosePost } = useSession()
   const search = useSearch()
@@ -37,7 +37,7 @@ function SigningIn({ gathering }: { gathering: Gathering }) {
   const [done, setDone] = useState<SignedIn>()
   const [typed, setTyped] = useState('')
   const tried = useRef(false)
-  const attends = may(post, 'attend:gathering')
+  const canAttend = postHasPermission(post, 'attend:gathering')
   const memberId = me.member?.memberId
   const { organisationId, id: gatheringId } = gathering
 
@@ -49,31 +49,36 @@ function SigningIn({ gathering }: { gathering: Gathering }) {
 
   // Sign in automatically if the URL came from a scanned code.
   useEffect(() => {
-    if (scanned === null || tried.current || !attends) return
+    if (scanned === null || tried.current || !canAttend) return
     tried.current = true
     signIn('CODE', scanned)
   })
 
   function submit(event: FormEvent) {
     event.preventDefault()
-    signIn('CODE', tokenIn(typed))
+    signIn('CODE', parseToken(typed))
   }
 
-  const back = pathOf(gathering)
-  const my = gathering.roster.find((row) => row.memberId === memberId)
-  const known = done ?? (my !== undefined && isPresent(my.state) ? { state: my.state, confirmedAt: my.confirmedAt } : undefined)
-  const own = attendingPost(me.posts, organisationId)
-  if (known !== undefined) return <Done back={back} title={gathering.title} state={known.state} at={known.confirmedAt} />
+  const back = gatheringHref(gathering)
+  const myAttendance = gathering.roster.find((row) => row.memberId === memberId)
+  const signedIn =
+    done ??
+    (myAttendance !== undefined && isPresent(myAttendance.state)
+      ? { state: myAttendance.state, confirmedAt: myAttendance.confirmedAt }
+      : undefined)
+  const memberPost = findAttendingPost(me.posts, organisationId)
+  if (signedIn !== undefined)
+    return <SignInConfirmation back={back} title={gathering.title} state={signedIn.state} at={signedIn.confirmedAt} />
   return (
     <Page title={t('mobile.signIn.title')} back={back}>
       <p className="lead">{gathering.title}</p>
       {gathering.state !== 'IN_PROGRESS' ? (
-        <p className="nothing">{t(isAhead(gathering.state) ? 'mobile.signIn.notYet' : 'mobile.signIn.over')}</p>
-      ) : !attends ? (
+        <p className="nothing">{t(isGatheringUpcoming(gathering.state) ? 'mobile.signIn.notYet' : 'mobile.signIn.over')}</p>
+      ) : !canAttend ? (
         <section className="card">
-          <p>{t(own === undefined ? 'mobile.signIn.noMember' : 'mobile.post.memberOnly')}</p>
-          {own !== undefined && (
-            <button type="button" className="button wide" onClick={() => choosePost(own.id)}>
+          <p>{t(memberPost === undefined ? 'mobile.signIn.noMember' : 'mobile.post.memberOnly')}</p>
+          {memberPost !== undefined && (
+            <button type="button" className="button wide" onClick={() => choosePost(memberPost.id)}>
               {t('mobile.post.asMember')}
             </button>
           )}
@@ -122,7 +127,7 @@ function SigningIn({ gathering }: { gathering: Gathering }) {
 }
 
 /** Confirms the sign-in and explains which data is stored: name, time and method, but never a location. */
-function Done({ back, title, state, at }: { back: string; title: string; state: SignedIn['state']; at: string | null }) {
+function SignInConfirmation({ back, title, state, at }: { back: string; title: string; state: SignedIn['state']; at: string | null }) {
   const t = useT()
   const language = useLanguage()
   return (
@@ -132,7 +137,7 @@ function Done({ back, title, state, at }: { back: string; title: string; state: 
           ✓
         </b>
         <p className="lead">
-          {t('mobile.signIn.done')} {at !== null && <time dateTime={at}>{showTime(at, language)}</time>}
+          {t('mobile.signIn.done')} {at !== null && <time dateTime={at}>{formatTime(at, language)}</time>}
         </p>
         <p>{title}</p>
         <p className="quiet">{t(state === 'PRESENT_ONLINE' ? 'mobile.signIn.keptOnline' : 'mobile.signIn.keptOnsite')}</p>

@@ -1,9 +1,9 @@
 /** The record's signatures and the host's sign button. */
 import { signRecord } from '#contract/party-life/record'
-import { showMoment } from '../../../../shared/dates.ts'
+import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 import { Advice } from './Advice.tsx'
 import type { Gathering } from './gathering.ts'
 
@@ -19,7 +19,7 @@ export function Signatures({ gathering }: { gathering: Gathering }) {
           <div key={as}>
             <dt>{t(as === 'HOST' ? 'shared.record.host' : 'shared.record.recorder')}</dt>
             <dd>
-              {name} · {showMoment(at, language)}
+              {name} · {formatDateTime(at, language)}
             </dd>
           </div>
         ))}
@@ -29,7 +29,7 @@ export function Signatures({ gathering }: { gathering: Gathering }) {
 }
 
 /** Lets a host who acts in a member post sign the record shown above. */
-export function Sign({ gathering }: { gathering: Gathering }) {
+export function SignRecordButton({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const { run, busy, problem } = useAction(signRecord)
   const params = { organisationId: gathering.organisationId, gatheringId: gathering.id }

@@ -2,11 +2,11 @@
 import { useState } from 'react'
 import { segmentKinds } from '#contract/party-life/meetings'
 import { amendGathering, confirmGathering } from '#contract/party-life/record'
-import { noAmendment, useAmending } from '../../../../shared/party-life/meetings/amending.ts'
-import { type Call, useCalling } from '../../../../shared/party-life/meetings/calling.ts'
-import { type Gathering, useStep } from '../../../../shared/party-life/meetings/gathering.ts'
+import { initialAmendment, useAmendmentForm } from '../../../../shared/party-life/meetings/amendmentForm.ts'
+import { type ActionWithReason, useActionWithReason } from '../../../../shared/party-life/meetings/useActionWithReason.ts'
+import { type Gathering, useGatheringMutation } from '../../../../shared/party-life/meetings/gathering.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { useAnswers } from '../../../../shared/questions.ts'
+import { useFormValues } from '../../../../shared/questions.ts'
 import { FormSheet } from '../../../ui/FormSheet.tsx'
 import { Advice } from './Advice.tsx'
 
@@ -15,13 +15,13 @@ interface StepProps {
   onClose: () => void
 }
 
-export function Confirm({ gathering, onClose }: StepProps) {
+export function ConfirmRecordSheet({ gathering, onClose }: StepProps) {
   const t = useT()
-  const { run, busy, problem } = useStep(gathering)
-  const [isWrong, setWrong] = useState(false)
+  const { run, busy, problem } = useGatheringMutation(gathering)
+  const [isReturning, setReturning] = useState(false)
   const { recorderName: recorder, version } = gathering
   const invalid = gathering.verdicts.filter(({ valid }) => !valid)
-  if (isWrong) return <Calling what="giveBack" gathering={gathering} onClose={onClose} />
+  if (isReturning) return <StepWithReasonSheet what="giveBack" gathering={gathering} onClose={onClose} />
   return (
     <FormSheet
       title={t('mobile.confirm.title')}
@@ -36,7 +36,7 @@ export function Confirm({ gathering, onClose }: StepProps) {
         <p className="late">{t('mobile.confirm.invalid', { kinds: invalid.map(({ kind }) => t(segmentKinds.words[kind])).join('、') })}</p>
       )}
       <Advice gathering={gathering} />
-      <button type="button" className="button outline wide" onClick={() => setWrong(true)}>
+      <button type="button" className="button outline wide" onClick={() => setReturning(true)}>
         {t('shared.calling.giveBack.title', { recorder })}
       </button>
     </FormSheet>
@@ -44,8 +44,8 @@ export function Confirm({ gathering, onClose }: StepProps) {
 }
 
 /** Cancels or postpones a gathering, or returns its record to the recorder. The reason is sent to the people affected. */
-export function Calling({ what, gathering, onClose }: StepProps & { what: Call }) {
-  const { consequence, isSame, send, asks, ...form } = useCalling(gathering, what)
+export function StepWithReasonSheet({ what, gathering, onClose }: StepProps & { what: ActionWithReason }) {
+  const { consequence, isSame, send, asks, ...form } = useActionWithReason(gathering, what)
   return (
     <FormSheet {...form} asks={{ ...asks, reason: { ...asks.reason, lines: 2 } }} ready={!isSame} onSend={send} onClose={onClose}>
       <p className="lead">{consequence}</p>
@@ -54,11 +54,11 @@ export function Calling({ what, gathering, onClose }: StepProps & { what: Call }
 }
 
 /** Amendment form (更正): the field, the member concerned, the new value and the reason. */
-export function Amend({ gathering, onClose }: StepProps) {
+export function AmendSheet({ gathering, onClose }: StepProps) {
   const t = useT()
-  const answers = useAnswers(() => noAmendment(gathering))
-  const { asks, isSame, body } = useAmending(gathering, answers)
-  const { run, busy, problem } = useStep(gathering)
+  const answers = useFormValues(() => initialAmendment(gathering))
+  const { asks, isSame, body } = useAmendmentForm(gathering, answers)
+  const { run, busy, problem } = useGatheringMutation(gathering)
   return (
     <FormSheet
       title={t('mobile.act.amend')}

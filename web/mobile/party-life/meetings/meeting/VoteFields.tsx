@@ -15,13 +15,13 @@ interface VoteFieldsProps {
 export function VoteFields({ gathering, vote, wrong, onChange, onRemove }: VoteFieldsProps) {
   const t = useT()
   const { about, papers, counts, amiss, passed, word, sum } = useVote(gathering, vote)
-  const typed = { value: vote, change: onChange }
+  const fieldProps = { value: vote, change: onChange }
   return (
     <fieldset className="vote inset">
       <legend>{t('shared.vote.title')}</legend>
-      <Fields {...typed} asks={about} wrong={(name) => (name === 'title' && amiss === undefined ? wrong : undefined)} />
+      <Fields {...fieldProps} asks={about} wrong={(name) => (name === 'title' && amiss === undefined ? wrong : undefined)} />
       {papers && <Fields {...papers} change={(part) => onChange({ papers: { ...papers.value, ...part } })} />}
-      <Fields {...typed} asks={counts} />
+      <Fields {...fieldProps} asks={counts} />
       {amiss === undefined ? (
         <p className="note sum" role="status">
           <b className={passed ? 'ok' : 'late'}>

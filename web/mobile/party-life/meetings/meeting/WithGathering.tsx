@@ -8,7 +8,7 @@ import { useSync } from '../../../../shared/offline/useSync.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Empty, Failed, Loading } from '../../../../shared/states.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { type GatheringPath, pathOf } from './gathering.ts'
+import { type GatheringPath, gatheringHref } from './gathering.ts'
 import '../translations.ts'
 
 interface WithGatheringProps extends GatheringPath {
@@ -21,14 +21,14 @@ interface WithGatheringProps extends GatheringPath {
 
 export function WithGathering({ organisationId, gatheringId, title, back, children }: WithGatheringProps) {
   const { open } = useSync()
-  const asked = useGathering({ organisationId, gatheringId })
-  if (asked.data !== undefined && open) return children(asked.data)
+  const request = useGathering({ organisationId, gatheringId })
+  if (request.data !== undefined && open) return children(request.data)
   return (
-    <Page title={title} back={back ?? pathOf({ organisationId, id: gatheringId })}>
-      {asked.data === undefined && asked.error ? (
-        <PostNeeded organisationId={organisationId} problem={asked.error}>
-          <Failed problem={asked.error} retry={() => void asked.refetch()} />
-        </PostNeeded>
+    <Page title={title} back={back ?? gatheringHref({ organisationId, id: gatheringId })}>
+      {request.data === undefined && request.error ? (
+        <SwitchPostPrompt organisationId={organisationId} problem={request.error}>
+          <Failed problem={request.error} retry={() => void request.refetch()} />
+        </SwitchPostPrompt>
       ) : (
         <Loading />
       )}
@@ -36,7 +36,7 @@ export function WithGathering({ organisationId, gatheringId, title, back, childr
   )
 }
 
-interface PostNeededProps {
+interface SwitchPostPromptProps {
   organisationId: string
   problem: Problem
   /** Shown if the user has no other post at this organisation. */
@@ -44,12 +44,12 @@ interface PostNeededProps {
 }
 
 /** Offers to switch posts if the active post has no access but the user holds another post at this organisation. */
-function PostNeeded({ organisationId, problem, children }: PostNeededProps) {
+function SwitchPostPrompt({ organisationId, problem, children }: SwitchPostPromptProps) {
   const t = useT()
   const { me, post, choosePost } = useSession()
-  const refused = problem.code === 'NOT_ALLOWED' || problem.code === 'NOT_FOUND'
+  const isDenied = problem.code === 'NOT_ALLOWED' || problem.code === 'NOT_FOUND'
   const other = me.posts.find((p) => p.organisationId === organisationId && p.id !== post?.id)
-  if (!refused || other === undefined || post?.organisationId === organisationId) return children
+  if (!isDenied || other === undefined || post?.organisationId === organisationId) return children
   const name = t('mobile.home.postName', { organisation: other.organisationName, role: t(roles[other.role]) })
   return (
     <Empty text={t('mobile.post.other', { name })}>

@@ -3,14 +3,17 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { closeDrafts, countDrafts, type DraftStore, openDrafts } from '../../../../shared/offline/drafts.ts'
 import { type Draft, useDraft } from './draft.ts'
-import { may } from './gathering.ts'
+import { postHasPermission } from './gathering.ts'
 
 /** The contents of localStorage, which any user of the device can read. */
-let inClear: Record<string, string>
+let plainStorage: Record<string, string>
 beforeEach(() => {
-  inClear = { 'yigongli.draft.白云芬.record.0': '饮水管道' }
-  const hidden = { removeItem: (key: string) => delete inClear[key], setItem: (key: string, value: string) => (inClear[key] = value) }
-  vi.stubGlobal('localStorage', Object.setPrototypeOf(inClear, hidden))
+  plainStorage = { 'yigongli.draft.白云芬.record.0': '饮水管道' }
+  const hidden = {
+    removeItem: (key: string) => delete plainStorage[key],
+    setItem: (key: string, value: string) => (plainStorage[key] = value),
+  }
+  vi.stubGlobal('localStorage', Object.setPrototypeOf(plainStorage, hidden))
 })
 afterEach(() => {
   closeDrafts()
@@ -19,18 +22,18 @@ afterEach(() => {
 
 /** Creates an in-memory draft store for one user. */
 function newStore(): DraftStore {
-  const kept = new Map<string, unknown>()
+  const stored = new Map<string, unknown>()
   return {
-    drafts: () => Promise.resolve(new Map(kept)),
+    drafts: () => Promise.resolve(new Map(stored)),
     async keepDraft(name, value) {
-      if (value === null) kept.delete(name)
-      else kept.set(name, value)
+      if (value === null) stored.delete(name)
+      else stored.set(name, value)
     },
   }
 }
 
 /** Renders the form as this user and returns its draft. */
-function openedBy(owner: string): Draft<{ text: string }> {
+function openDraftAs(owner: string): Draft<{ text: string }> {
   const opened: Draft<{ text: string }>[] = []
   function Form() {
     opened.push(useDraft('record.1', owner, { text: '' }))
@@ -44,18 +47,18 @@ function openedBy(owner: string): Draft<{ text: string }> {
 test('on a shared device, each user sees only their own draft', async () => {
   const [own, other] = [newStore(), newStore()]
   await openDrafts('白云芬', own)
-  openedBy('白云芬').change({ text: '讨论了饮水管道' })
-  expect(Object.values(inClear).join()).not.toContain('饮水管道')
-  expect(openedBy('李阿普').changed).toBe(false)
+  openDraftAs('白云芬').change({ text: '讨论了饮水管道' })
+  expect(Object.values(plainStorage).join()).not.toContain('饮水管道')
+  expect(openDraftAs('李阿普').changed).toBe(false)
   await openDrafts('李阿普', other)
-  expect(openedBy('李阿普')).toMatchObject({ changed: false, value: { text: '' } })
-  expect(openedBy('白云芬').changed).toBe(false)
+  expect(openDraftAs('李阿普')).toMatchObject({ changed: false, value: { text: '' } })
+  expect(openDraftAs('白云芬').changed).toBe(false)
   await openDrafts('白云芬', own)
-  expect(openedBy('白云芬').value.text).toBe('讨论了饮水管道')
+  expect(openDraftAs('白云芬').value.text).toBe('讨论了饮水管道')
   expect(countDrafts()).toBe(1)
-  openedBy('白云芬').clear()
+  openDraftAs('白云芬').clear()
   await openDrafts('白云芬', own)
-  expect([openedBy('白云芬').changed, countDrafts()]).toEqual([false, 0])
+  expect([openDraftAs('白云芬').changed, countDrafts()]).toEqual([false, 0])
 })
 
 // The mobile app must apply the same permissions as the console.
@@ -67,5 +70,5 @@ test("a committee administrator can write the committee's gatherings but not a b
     county: '532530',
   }
   const clerk = { id: 'p', role: 'COMMITTEE_ADMIN' as const, organisationId: 'committee', from: '2026-01-01', until: null, ...names }
-  expect(['committee', 'branch'].map((at) => may(clerk, 'write:gathering', at))).toEqual([true, false])
+  expect(['committee', 'branch'].map((at) => postHasPermission(clerk, 'write:gathering', at))).toEqual([true, false])
 })

@@ -3,7 +3,7 @@
  * of the device cannot read or delete it. Render forms only after the store has loaded (`useSync().open`).
  */
 import { useRef, useState } from 'react'
-import { draftOf, keepDraft } from '../../../../shared/offline/drafts.ts'
+import { loadDraft, saveDraft } from '../../../../shared/offline/drafts.ts'
 
 export interface Draft<Value> {
   value: Value
@@ -22,21 +22,21 @@ export interface Draft<Value> {
  */
 export function useDraft<Value extends object>(name: string | null, owner: string, saved: Value, refused?: Value): Draft<Value> {
   const [draft, setDraft] = useState<Value | null>(() => {
-    const kept = name === null ? null : (draftOf(owner, name) as Partial<Value> | null)
-    return kept === null ? (refused ?? null) : { ...saved, ...kept }
+    const stored = name === null ? null : (loadDraft(owner, name) as Partial<Value> | null)
+    return stored === null ? (refused ?? null) : { ...saved, ...stored }
   })
   const latest = useRef(draft)
 
-  function hold(next: Value | null): void {
+  function updateDraft(next: Value | null): void {
     latest.current = next
-    if (name !== null) keepDraft(owner, name, next)
+    if (name !== null) saveDraft(owner, name, next)
     setDraft(next)
   }
 
   return {
     value: draft ?? saved,
     changed: draft !== null,
-    change: (part) => hold({ ...(latest.current ?? saved), ...part }),
-    clear: () => hold(null),
+    change: (part) => updateDraft({ ...(latest.current ?? saved), ...part }),
+    clear: () => updateDraft(null),
   }
 }

@@ -20,15 +20,15 @@ export interface GatheringPath {
  * Returns the post in which the user attends this organisation's gatherings: their member or guest post there, or else their member post
  * elsewhere.
  */
-export const attendingPost = (posts: readonly Post[], organisationId: string): Post | undefined => {
-  const attending = posts.filter((post) => may(post, 'attend:gathering'))
+export const findAttendingPost = (posts: readonly Post[], organisationId: string): Post | undefined => {
+  const attending = posts.filter((post) => postHasPermission(post, 'attend:gathering'))
   return attending.find((post) => post.organisationId === organisationId) ?? attending.find(({ role }) => role === 'MEMBER')
 }
 
 /** Checks whether a post has a permission at an organisation. Some committee permissions apply only to the committee itself. */
-export const may = (post: Post | null, permission: Permission, organisationId?: string): boolean =>
+export const postHasPermission = (post: Post | null, permission: Permission, organisationId?: string): boolean =>
   post !== null && holds(post.role, permission, organisationId === post.organisationId)
 
 export const isPresent = (state: Attendance['state']): boolean => state === 'PRESENT_ONSITE' || state === 'PRESENT_ONLINE'
 
-export const pathOf = ({ organisationId, id }: { organisationId: string; id: string }): string => `/meetings/${organisationId}/${id}`
+export const gatheringHref = ({ organisationId, id }: { organisationId: string; id: string }): string => `/meetings/${organisationId}/${id}`

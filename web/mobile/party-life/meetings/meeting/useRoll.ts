@@ -10,46 +10,52 @@ import { call, Problem } from '../../../../shared/client.ts'
 import { useSync } from '../../../../shared/offline/useSync.ts'
 import type { Attendance, Gathering, GatheringPath } from './gathering.ts'
 
-export type Mark = Pick<Attendance, 'memberId' | 'state' | 'leaveReason'> & { deviceAt: string }
+export type AttendanceChange = Pick<Attendance, 'memberId' | 'state' | 'leaveReason'> & { deviceAt: string }
 
 /** Taps within this interval are sent as one batch. */
-const gatherMilliseconds = 250
+const debounceMilliseconds = 250
 
-export interface Roll {
+export interface RollCallState {
   /** Changes that the server has not confirmed, by member ID. */
-  waiting: ReadonlyMap<string, Mark>
-  mark: (marks: readonly Omit<Mark, 'deviceAt'>[]) => void
+  waiting: ReadonlyMap<string, AttendanceChange>
+  mark: (marks: readonly Omit<AttendanceChange, 'deviceAt'>[]) => void
   /** Time of the last successful save, ISO 8601. */
   savedAt: string | undefined
   problem: Problem | null
 }
 
-export function useRoll({ organisationId, id: gatheringId }: Gathering): Roll {
+export function useRoll({ organisationId, id: gatheringId }: Gathering): RollCallState {
   const params = useMemo(() => ({ organisationId, gatheringId }), [organisationId, gatheringId])
   const queries = useQueryClient()
   const sync = useSync()
-  const [tapped, setTapped] = useState<ReadonlyMap<string, Mark>>(new Map())
+  const [tapped, setTapped] = useState<ReadonlyMap<string, AttendanceChange>>(new Map())
   const [savedAt, setSavedAt] = useState<string>()
   const [problem, setProblem] = useState<Problem | null>(null)
   const latest = useRef({ tapped, params })
   /** Changes that are being written to the outbox, tracked so that none is written twice. */
-  const writing = useRef(new Set<Mark>())
+  const writing = useRef(new Set<AttendanceChange>())
 
   // In the outbox, but not yet confirmed by the server.
-  const written = useMemo(() => {
-    const acts = sync.waiting.filter((act) => act.operation === putAttendance.id && act.params['gatheringId'] === gatheringId)
-    return new Map(acts.flatMap(({ body }) => (body as { rows: Mark[] }).rows.map((mark): [string, Mark] => [mark.memberId, mark])))
+  const queued = useMemo(() => {
+    const commands = sync.waiting.filter(
+      (command) => command.operation === putAttendance.id && command.params['gatheringId'] === gatheringId,
+    )
+    return new Map(
+      commands.flatMap(({ body }) =>
+        (body as { rows: AttendanceChange[] }).rows.map((mark): [string, AttendanceChange] => [mark.memberId, mark]),
+      ),
+    )
   }, [sync.waiting, gatheringId])
 
   useEffect(() => {
     latest.current = { tapped, params }
-    if (unwritten(tapped, writing.current).size === 0 || problem !== null) return undefined
+    if (getUnsavedChanges(tapped, writing.current).size === 0 || problem !== null) return undefined
 
     async function write() {
-      const marks = unwritten(tapped, writing.current)
+      const marks = getUnsavedChanges(tapped, writing.current)
       for (const mark of marks.values()) writing.current.add(mark)
       try {
-        await put(queries, params, marks)
+        await saveChanges(queries, params, marks)
         setSavedAt(new Date().toISOString())
       } catch (error) {
         if (!(error instanceof Problem)) throw error
@@ -60,18 +66,18 @@ export function useRoll({ organisationId, id: gatheringId }: Gathering): Roll {
       }
     }
 
-    const timer = setTimeout(() => void write(), gatherMilliseconds)
+    const timer = setTimeout(() => void write(), debounceMilliseconds)
     return () => clearTimeout(timer)
   }, [tapped, problem, params, queries])
 
   // Save the last taps immediately when the user leaves the page or the app.
   useEffect(() => {
-    const onTheWay = writing.current
+    const inFlight = writing.current
     const write = () => {
       const { tapped: all, params: where } = latest.current
-      const left = unwritten(all, onTheWay)
+      const left = getUnsavedChanges(all, inFlight)
       latest.current = { tapped: new Map(), params: where }
-      if (left.size > 0) put(queries, where, left).catch(() => {})
+      if (left.size > 0) saveChanges(queries, where, left).catch(() => {})
     }
     window.addEventListener('pagehide', write)
     return () => {
@@ -80,24 +86,26 @@ export function useRoll({ organisationId, id: gatheringId }: Gathering): Roll {
     }
   }, [queries])
 
-  const waiting = useMemo(() => new Map([...written, ...tapped]), [written, tapped])
+  const waiting = useMemo(() => new Map([...queued, ...tapped]), [queued, tapped])
   return {
     waiting,
     savedAt,
-    problem: problem ?? (written.size > 0 && !sync.reached ? new Problem('OFFLINE', 0, '') : null),
+    problem: problem ?? (queued.size > 0 && !sync.reached ? new Problem('OFFLINE', 0, '') : null),
     mark(marks) {
       const deviceAt = new Date().toISOString()
       setProblem(null)
-      setTapped((now) => new Map([...now, ...marks.map((mark): [string, Mark] => [mark.memberId, { ...mark, deviceAt }])]))
+      setTapped((now) => new Map([...now, ...marks.map((mark): [string, AttendanceChange] => [mark.memberId, { ...mark, deviceAt }])]))
     },
   }
 }
 
-const unwritten = (tapped: ReadonlyMap<string, Mark>, writing: ReadonlySet<Mark>): ReadonlyMap<string, Mark> =>
-  new Map([...tapped].filter(([, mark]) => !writing.has(mark)))
+const getUnsavedChanges = (
+  tapped: ReadonlyMap<string, AttendanceChange>,
+  writing: ReadonlySet<AttendanceChange>,
+): ReadonlyMap<string, AttendanceChange> => new Map([...tapped].filter(([, mark]) => !writing.has(mark)))
 
 /** Saves attendance changes and updates the cached gathering with the response. */
-async function put(queries: QueryClient, params: GatheringPath, marks: ReadonlyMap<string, Mark>): Promise<void> {
+async function saveChanges(queries: QueryClient, params: GatheringPath, marks: ReadonlyMap<string, AttendanceChange>): Promise<void> {
   const gathering = await call(putAttendance, { params, body: { rows: [...marks.values()] } })
   await queries.cancelQueries({ queryKey: [getGathering.id] })
   // The offline response is incomplete if the gathering is not cached on the device, so refetch it.

@@ -2,9 +2,9 @@
 import { useEffect, useRef, useState } from 'react'
 
 /** Recording stops automatically after this time. */
-const longestMilliseconds = 180_000
+const maxDurationMilliseconds = 180_000
 
-interface Voice {
+interface VoiceRecording {
   blob: Blob
   /** Object URL for playback. */
   address: string
@@ -12,7 +12,7 @@ interface Voice {
 
 export function useVoice() {
   const [state, setState] = useState<'idle' | 'recording' | 'refused'>('idle')
-  const [voice, setVoice] = useState<Voice | null>(null)
+  const [voice, setVoice] = useState<VoiceRecording | null>(null)
   const recorder = useRef<MediaRecorder>(undefined)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
 
@@ -26,19 +26,19 @@ export function useVoice() {
     async start(): Promise<void> {
       try {
         const stream = await navigator.mediaDevices.getUserMedia({ audio: true })
-        const made = new MediaRecorder(stream)
-        const parts: Blob[] = []
-        made.addEventListener('dataavailable', (event) => void parts.push(event.data))
-        made.addEventListener('stop', () => {
+        const mediaRecorder = new MediaRecorder(stream)
+        const chunks: Blob[] = []
+        mediaRecorder.addEventListener('dataavailable', (event) => void chunks.push(event.data))
+        mediaRecorder.addEventListener('stop', () => {
           clearTimeout(timer.current)
           for (const track of stream.getTracks()) track.stop()
-          const blob = new Blob(parts, { type: made.mimeType })
+          const blob = new Blob(chunks, { type: mediaRecorder.mimeType })
           setVoice({ blob, address: URL.createObjectURL(blob) })
           setState('idle')
         })
-        recorder.current = made
-        made.start()
-        timer.current = setTimeout(() => stop(made), longestMilliseconds)
+        recorder.current = mediaRecorder
+        mediaRecorder.start()
+        timer.current = setTimeout(() => stop(mediaRecorder), maxDurationMilliseconds)
         setState('recording')
       } catch {
         setState('refused')

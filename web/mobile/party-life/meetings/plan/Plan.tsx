@@ -9,31 +9,31 @@ import { isCommittee } from '#contract/roles'
 import { call, type Problem } from '../../../../shared/client.ts'
 import { momentAt } from '../../../../shared/dates.ts'
 import { useT } from '../../../../shared/i18n.ts'
-import { planIn } from '../../../../shared/offline/defaults.ts'
+import { withPlanDefaults } from '../../../../shared/offline/defaults.ts'
 import { useSync } from '../../../../shared/offline/useSync.ts'
-import { type Kind, newPlan, type Planned, planOf, segmentsOf, usePlanning } from '../../../../shared/party-life/meetings/plan.ts'
-import { among, pathsOf } from '../../../../shared/questions.ts'
+import { type Kind, newPlan, type PlanValues, toPlanValues, segmentsOf, usePlanForm } from '../../../../shared/party-life/meetings/plan.ts'
+import { optionsFrom, errorPathsOf } from '../../../../shared/questions.ts'
 import { useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { newItem } from '../../../../shared/party-life/meetings/record.ts'
 import { useSameMonth } from '../../../../shared/party-life/meetings/sameMonth.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Empty, Loading } from '../../../../shared/states.tsx'
 import { useDraft } from '../meeting/draft.ts'
-import { type Gathering, type GatheringPath, may, pathOf } from '../meeting/gathering.ts'
+import { type Gathering, type GatheringPath, postHasPermission, gatheringHref } from '../meeting/gathering.ts'
 import { WithGathering } from '../meeting/WithGathering.tsx'
 import { Chips } from '../../../ui/Chips.tsx'
 import { addDays, today } from '../../../ui/days.ts'
 import { Fields } from '../../../ui/form/Fields.tsx'
 import { Icon } from '../../../ui/Icon.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
-import { type Refused, useRefused } from '../../../portal/sync/useRefused.ts'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import { type RejectedCommand, useRejectedCommand } from '../../../portal/sync/useRejectedCommand.ts'
 import { GuestFields } from './Guests.tsx'
 
 /** The search range for the branch's previous gathering. */
 const backDays = 120
 
-const kindsIn = (texts: readonly string[]): Kind[] => segmentKinds.filter((kind) => texts.includes(kind))
+const parseKinds = (texts: readonly string[]): Kind[] => segmentKinds.filter((kind) => texts.includes(kind))
 
 /** Page to plan a gathering for the active post's organisation. `?again=` gives the ID of a rejected plan to correct. */
 export function Plan() {
@@ -41,30 +41,34 @@ export function Plan() {
   const { post } = useSession()
   const { open } = useSync()
   const search = new URLSearchParams(useSearch())
-  const refused = useRefused(putGathering, { gatheringId: search.get('again') ?? '' })
+  const rejected = useRejectedCommand(putGathering, { gatheringId: search.get('again') ?? '' })
   const organisationId = post?.organisationId ?? ''
-  const writes = may(post, 'write:gathering', organisationId)
+  const canWrite = postHasPermission(post, 'write:gathering', organisationId)
   const query = { reach: 'own' as const, from: addDays(today(), -backDays), until: addDays(today(), backDays), limit: 20 }
-  const last = useOperation(listGatherings, { params: { organisationId }, query }, { enabled: writes })
-  if (!writes || !open || last.isPending) {
+  const last = useOperation(listGatherings, { params: { organisationId }, query }, { enabled: canWrite })
+  if (!canWrite || !open || last.isPending) {
     return (
       <Page title={t('mobile.plan.title')} back="/meetings">
-        {writes ? <Loading /> : <Empty text={t('mobile.plan.notYours')} />}
+        {canWrite ? <Loading /> : <Empty text={t('mobile.plan.notYours')} />}
       </Page>
     )
   }
-  const asked = kindsIn(search.getAll('kind'))
-  const kinds = asked.length === 0 && post?.organisationKind === 'GROUP' ? ['GROUP_MEETING' as const] : asked
+  const requestedKinds = parseKinds(search.getAll('kind'))
+  const kinds = requestedKinds.length === 0 && post?.organisationKind === 'GROUP' ? ['GROUP_MEETING' as const] : requestedKinds
   const day = /^\d{4}-\d{2}-\d{2}$/.exec(search.get('day') ?? '')?.[0] ?? today()
-  const like = last.data?.items[0]
+  const previous = last.data?.items[0]
   return (
     <PlanForm
       organisationId={organisationId}
       // Each entry point to this form has its own draft.
-      draft={`plan.${refused?.id ?? kinds.join('.')}`}
-      given={refused === undefined ? newPlan(day, kinds, like) : planOf({ ...planIn(refused.body), id: refused.params.gatheringId })}
-      placeBefore={like?.place}
-      refused={refused?.problem}
+      draft={`plan.${rejected?.id ?? kinds.join('.')}`}
+      given={
+        rejected === undefined
+          ? newPlan(day, kinds, previous)
+          : toPlanValues({ ...withPlanDefaults(rejected.body), id: rejected.params.gatheringId })
+      }
+      placeBefore={previous?.place}
+      refused={rejected?.problem}
     />
   )
 }
@@ -72,20 +76,20 @@ export function Plan() {
 /** Page to edit the plan of an upcoming gathering. Each `?kind=` parameter adds a segment. */
 export function EditPlan(path: GatheringPath) {
   const t = useT()
-  const more = kindsIn(new URLSearchParams(useSearch()).getAll('kind'))
-  const refused = useRefused(putGathering, { gatheringId: path.gatheringId })
+  const more = parseKinds(new URLSearchParams(useSearch()).getAll('kind'))
+  const rejected = useRejectedCommand(putGathering, { gatheringId: path.gatheringId })
   return (
     <WithGathering {...path} title={t('mobile.plan.edit')}>
       {(gathering) => {
-        const given = planOf({ ...gathering, ...(refused && changedIn(refused)) })
-        const added = segmentsOf(more.filter((kind) => !given.segments.some((segment) => segment.kind === kind)))
+        const initial = toPlanValues({ ...gathering, ...(rejected && getChangedFields(rejected)) })
+        const added = segmentsOf(more.filter((kind) => !initial.segments.some((segment) => segment.kind === kind)))
         return (
           <PlanForm
             organisationId={gathering.organisationId}
             draft={null}
             before={gathering}
-            given={{ ...given, segments: [...given.segments, ...added] }}
-            refused={refused?.problem}
+            given={{ ...initial, segments: [...initial.segments, ...added] }}
+            refused={rejected?.problem}
           />
         )
       }}
@@ -94,24 +98,24 @@ export function EditPlan(path: GatheringPath) {
 }
 
 /** Returns only the fields that the user changed in a rejected plan, so that other users' later changes are preserved. */
-const changedIn = ({ body, base }: Refused<typeof putGathering>): Partial<ReturnType<typeof planIn>> =>
-  Object.fromEntries(Object.entries(planIn(body)).filter(([field, value]) => !same(value, (base as Seen | undefined)?.[field])))
+const getChangedFields = ({ body, base }: RejectedCommand<typeof putGathering>): Partial<ReturnType<typeof withPlanDefaults>> =>
+  Object.fromEntries(Object.entries(withPlanDefaults(body)).filter(([field, value]) => !same(value, (base as Seen | undefined)?.[field])))
 
-interface FormProps {
+interface PlanFormProps {
   organisationId: string
   /** The draft's storage key, or null to store no draft. */
   draft: string | null
   /** The gathering to edit; undefined for a new one. */
   before?: Gathering
   /** Initial form values. */
-  given: Planned
+  given: PlanValues
   /** The place of the previous gathering. */
   placeBefore?: string | undefined
   /** The error of a rejected submission. */
   refused: Problem | undefined
 }
 
-function PlanForm({ organisationId, draft: name, before, given, placeBefore, refused }: FormProps) {
+function PlanForm({ organisationId, draft: name, before, given, placeBefore, refused }: PlanFormProps) {
   const t = useT()
   const { post, me } = useSession()
   const [, navigate] = useLocation()
@@ -128,14 +132,14 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
   const aboveBranches = before?.aboveBranches ?? (post !== null && isCommittee({ kind: post.organisationKind }))
   const saving = useAsyncAction(save)
   const problem = saving.problem ?? refused ?? null
-  const planning = usePlanning({ organisationId, aboveBranches, isGroup }, draft, problem)
+  const planning = usePlanForm({ organisationId, aboveBranches, isGroup }, draft, problem)
   const { plan, kinds, agenda, asks, wrong } = planning
-  const there = useSameMonth(organisationId, plan.day, kinds)
+  const sameMonthGatherings = useSameMonth(organisationId, plan.day, kinds)
   const people = useOperation(listMembers, { params: { organisationId }, query: { limit: 200 } }, { enabled: !isGroup && !aboveBranches })
   const committee = useOperation(getOrganisation, { params: { organisationId }, query: {} }, { enabled: aboveBranches })
   const hosts = people.data?.items ?? committee.data?.term?.seats.map(({ memberId, name: host }) => ({ id: memberId, name: host })) ?? []
   // A past date means the meeting was already held. Send no invitations and go straight to the roll-call.
-  const held = before === undefined && plan.day !== '' && plan.day < today()
+  const isAlreadyHeld = before === undefined && plan.day !== '' && plan.day < today()
 
   async function save(next: 'tell' | 'begin' | undefined): Promise<void> {
     const params = { organisationId, gatheringId: plan.id }
@@ -143,21 +147,21 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
     if (next === 'tell') await call(notifyGathering, { params })
     if (next === 'begin') await call(startGathering, { params, body: { at: momentAt(plan.day, plan.from) } })
     draft.clear()
-    navigate(`${pathOf({ organisationId, id: plan.id })}${next === 'begin' ? '/roll' : ''}`, { replace: true })
+    navigate(`${gatheringHref({ organisationId, id: plan.id })}${next === 'begin' ? '/roll' : ''}`, { replace: true })
   }
 
   function submit(event: FormEvent) {
     event.preventDefault()
-    void saving.run(before !== undefined ? undefined : held ? 'begin' : 'tell').catch(() => {})
+    void saving.run(before !== undefined ? undefined : isAlreadyHeld ? 'begin' : 'tell').catch(() => {})
   }
 
   return (
     <Page
       title={t(before === undefined ? 'mobile.plan.title' : 'mobile.plan.edit')}
-      back={before === undefined ? '/meetings' : pathOf(before)}
+      back={before === undefined ? '/meetings' : gatheringHref(before)}
       foot={
         <>
-          <ErrorMessage problem={problem} except={['body.segments', ...pathsOf(asks)]} />
+          <ErrorMessage problem={problem} except={['body.segments', ...errorPathsOf(asks)]} />
           <div className="acts">
             {before === undefined && (
               <button
@@ -170,7 +174,7 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
               </button>
             )}
             <button type="submit" form="plan" className="button" disabled={saving.busy}>
-              {t(before !== undefined ? 'mobile.plan.saveChange' : held ? 'mobile.plan.saveAndCall' : 'mobile.plan.saveAndTell')}
+              {t(before !== undefined ? 'mobile.plan.saveChange' : isAlreadyHeld ? 'mobile.plan.saveAndCall' : 'mobile.plan.saveAndTell')}
             </button>
           </div>
         </>
@@ -185,7 +189,7 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
           options={planning.offered.map((value) => ({ value, name: t(segmentKinds.words[value]) }))}
           onChange={planning.choose}
         />
-        {planning.hasNone && may(post, 'write:member') && (
+        {planning.hasNone && postHasPermission(post, 'write:member') && (
           <p className="note">
             {t('shared.groups.before')}{' '}
             <Link href="/groups" className="text">
@@ -193,13 +197,13 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
             </Link>
           </p>
         )}
-        {before === undefined && there.length > 0 && (
+        {before === undefined && sameMonthGatherings.length > 0 && (
           <ul className="note" aria-live="polite">
-            {there.map((one) => (
+            {sameMonthGatherings.map((one) => (
               <li key={one.id}>
                 {one.text}{' '}
                 <Link
-                  href={one.takes ? `${pathOf(one)}/edit?${kinds.map((kind) => `kind=${kind}`).join('&')}` : pathOf(one)}
+                  href={one.takes ? `${gatheringHref(one)}/edit?${kinds.map((kind) => `kind=${kind}`).join('&')}` : gatheringHref(one)}
                   className="text"
                 >
                   {t(one.takes ? 'shared.sameMonth.add' : 'mobile.duty.look')}
@@ -215,13 +219,13 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
             wrong={wrong}
             asks={{
               ...asks,
-              day: { ...asks.day, hint: held ? t('mobile.plan.held') : undefined },
+              day: { ...asks.day, hint: isAlreadyHeld ? t('mobile.plan.held') : undefined },
               place: { ...asks.place, hint: plan.place !== '' && plan.place === placeBefore ? t('mobile.plan.placeHint') : undefined },
               hostId: {
                 type: 'one of',
                 label: t('mobile.plan.host'),
                 none: t('mobile.plan.noHost'),
-                ...among(hosts.map((host) => [host.id, host.name])),
+                ...optionsFrom(hosts.map((host) => [host.id, host.name])),
               },
             }}
           />

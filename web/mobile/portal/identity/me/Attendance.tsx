@@ -5,34 +5,34 @@ import { listMyGatherings, segmentKinds } from '#contract/party-life/meetings'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { Empty, Failed, Loading } from '../../../../shared/states.tsx'
-import { Mine } from '../../../party-life/meetings/meeting/Mine.tsx'
-import { showShortDay, thisYear } from '../../../ui/days.ts'
+import { MyAttendanceStatus } from '../../../party-life/meetings/meeting/MyAttendanceStatus.tsx'
+import { formatShortDay, thisYear } from '../../../ui/days.ts'
 import { Page } from '../../../ui/Page.tsx'
 import { YearChoice } from '../../../ui/YearChoice.tsx'
-import { type Held, heldOf, presentAt } from './held.ts'
+import { type AttendanceRecord, toAttendanceRecords, countPresent } from './attendanceRecords.ts'
 
 export function Attendance() {
   const t = useT()
   const language = useLanguage()
   const request = useOperation(listMyGatherings, { query: { limit: 200 } })
-  const held = request.data === undefined ? [] : heldOf(request.data)
-  const years = [...new Set([thisYear(), ...held.map(({ heldOn }) => heldOn.slice(0, 4))])]
+  const records = request.data === undefined ? [] : toAttendanceRecords(request.data)
+  const years = [...new Set([thisYear(), ...records.map(({ heldOn }) => heldOn.slice(0, 4))])]
   const [year, setYear] = useState(years[0] ?? '')
-  const rows = held.filter(({ heldOn }) => heldOn.startsWith(year))
+  const rows = records.filter(({ heldOn }) => heldOn.startsWith(year))
   const counted = rows.filter((row) => row.asked)
-  const count = (test: (row: Held) => boolean) => counted.filter(test).length
-  const line = (row: Held) => (
+  const count = (test: (row: AttendanceRecord) => boolean) => counted.filter(test).length
+  const renderRow = (row: AttendanceRecord) => (
     <>
       <span>
         {row.title}
         <small>
-          {[showShortDay(row.heldOn, language), row.kinds.map((kind) => t(segmentKinds.words[kind])).join(' + '), row.hostName]
+          {[formatShortDay(row.heldOn, language), row.kinds.map((kind) => t(segmentKinds.words[kind])).join(' + '), row.hostName]
             .filter((part) => part !== '')
             .join(' · ')}
         </small>
       </span>
       <b>
-        <Mine my={{ ...row.my, confirmedBy: null }} />
+        <MyAttendanceStatus my={{ ...row.my, confirmedBy: null }} />
       </b>
     </>
   )
@@ -48,7 +48,7 @@ export function Attendance() {
               {t('mobile.roll.expected')} <b>{counted.length}</b> {t('mobile.attendance.times')}
             </p>
             <p>
-              {t('mobile.roll.present')} <b>{presentAt(counted)}</b> {t('mobile.attendance.times')}
+              {t('mobile.roll.present')} <b>{countPresent(counted)}</b> {t('mobile.attendance.times')}
             </p>
             <p className="quiet">
               {t('mobile.attendance.rest', {
@@ -63,7 +63,7 @@ export function Attendance() {
           ) : (
             <ul className="rows card">
               {rows.map((row) => (
-                <li key={row.id}>{row.place === null ? <div>{line(row)}</div> : <Link href={row.place}>{line(row)}</Link>}</li>
+                <li key={row.id}>{row.place === null ? <div>{renderRow(row)}</div> : <Link href={row.place}>{renderRow(row)}</Link>}</li>
               ))}
             </ul>
           )}

@@ -1,12 +1,12 @@
 /** Lists the user's signed-in devices and lets them sign out the others. */
 import { listSessions, revokeSession } from '#contract/portal/identity'
 import { call } from '../../../../shared/client.ts'
-import { showDay, showMoment } from '../../../../shared/dates.ts'
+import { formatDate, formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation, useAsyncAction } from '../../../../shared/query.ts'
 import { Failed, Loading } from '../../../../shared/states.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 
 export function Devices() {
   const t = useT()
@@ -14,14 +14,14 @@ export function Devices() {
   const request = useOperation(listSessions, {})
   const { run, busy, problem } = useAction(revokeSession)
   const others = (request.data?.items ?? []).filter(({ current }) => !current).map(({ id }) => id)
-  const all = useAsyncAction(async (ids: string[]) => {
+  const revokeAll = useAsyncAction(async (ids: string[]) => {
     for (const sessionId of ids) await call(revokeSession, { params: { sessionId } })
   })
   return (
     <Page title={t('mobile.devices.title')} back="/me">
       {request.data === undefined &&
         (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
-      <ErrorMessage problem={problem ?? all.problem} />
+      <ErrorMessage problem={problem ?? revokeAll.problem} />
       {request.data !== undefined && (
         <ul className="rows card">
           {request.data.items.map((session) => (
@@ -30,7 +30,10 @@ export function Devices() {
                 <span>
                   {session.deviceName === '' ? t('mobile.devices.unnamed') : session.deviceName}
                   <small>
-                    {t('mobile.devices.seen', { since: showMoment(session.createdAt, language), time: showDay(session.usedOn, language) })}
+                    {t('mobile.devices.seen', {
+                      since: formatDateTime(session.createdAt, language),
+                      time: formatDate(session.usedOn, language),
+                    })}
                   </small>
                 </span>
                 {session.current ? (
@@ -51,7 +54,12 @@ export function Devices() {
         </ul>
       )}
       {others.length > 1 && (
-        <button type="button" className="button outline wide" disabled={all.busy} onClick={() => void all.run(others).catch(() => {})}>
+        <button
+          type="button"
+          className="button outline wide"
+          disabled={revokeAll.busy}
+          onClick={() => void revokeAll.run(others).catch(() => {})}
+        >
           {t('mobile.devices.revokeAll')}
         </button>
       )}

@@ -2,17 +2,17 @@
 import { Redirect, useLocation } from 'wouter'
 import { roles } from '#contract/roles'
 import { setLanguage, useLanguage, useT } from '../../../../shared/i18n.ts'
-import { chooseElder, chooseTheme, useLargeText, useThemeChoice } from '../../../../shared/appearance.ts'
+import { setLargeText, chooseTheme, useLargeText, useThemeChoice } from '../../../../shared/appearance.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Choice } from '../../../ui/Choice.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { Rows } from '../../../ui/Rows.tsx'
+import { LinkList } from '../../../ui/LinkList.tsx'
 import { Switch } from '../../../ui/Switch.tsx'
 import { profileSections, menuEntries } from '../../../ui/menu.ts'
 
 export function Me() {
   const t = useT()
-  const elder = useLargeText()
+  const isLargeText = useLargeText()
   const session = useSession()
   const { me, post, signOut } = session
   const [, navigate] = useLocation()
@@ -24,9 +24,9 @@ export function Me() {
           : t('mobile.home.postName', { organisation: post.organisationName, role: t(roles[post.role]) })}
       </p>
       <section className="card switches">
-        <Switch name={t('mobile.me.elder')} hint={t('mobile.me.elderHint')} on={elder} onChange={chooseElder} />
+        <Switch name={t('mobile.me.elder')} hint={t('mobile.me.elderHint')} on={isLargeText} onChange={setLargeText} />
       </section>
-      <Rows
+      <LinkList
         rows={profileSections.map((group) => ({
           href: `/me/${group}`,
           name: t(`mobile.me.group.${group}`),
@@ -59,13 +59,13 @@ export function MyGroup({ name }: { name: string }) {
   if (group === undefined) return <Redirect to="/me" replace />
   return (
     <Page title={t(`mobile.me.group.${group}`)} back="/me">
-      <Rows rows={menuEntries(session, group).map(({ href, name: words }) => ({ href, name: t(words) }))} />
-      {group === 'looks' && <Looks />}
+      <LinkList rows={menuEntries(session, group).map(({ href, name: labelKey }) => ({ href, name: t(labelKey) }))} />
+      {group === 'looks' && <AppearanceSettings />}
     </Page>
   )
 }
 
-function Looks() {
+function AppearanceSettings() {
   const t = useT()
   const language = useLanguage()
   const theme = useThemeChoice()

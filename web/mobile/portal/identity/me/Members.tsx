@@ -4,8 +4,8 @@ import { listMembers, stages } from '#contract/directory/members'
 import { useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
-import { may } from '../../../party-life/meetings/meeting/gathering.ts'
-import { PhoneNumber } from '../notices/Ring.tsx'
+import { postHasPermission } from '../../../party-life/meetings/meeting/gathering.ts'
+import { PhoneNumber } from '../notices/CallListPage.tsx'
 import { QueryBoundary } from '../../../ui/QueryBoundary.tsx'
 import { Page } from '../../../ui/Page.tsx'
 
@@ -36,7 +36,7 @@ export function Members() {
                       {name}
                       {stage !== 'FULL' && <small>{t(stages.words[stage])}</small>}
                     </span>
-                    {may(post, 'reveal:member') && (
+                    {postHasPermission(post, 'reveal:member') && (
                       <PhoneNumber organisationId={organisationId} memberId={id} title={t('mobile.members.purpose')} />
                     )}
                   </div>

@@ -1,6 +1,6 @@
 /** The user's own member record. The identity number and phone number are masked even here. */
 import { getMyMember, mobilities, stages } from '#contract/directory/members'
-import { showDay, showMonthOnly } from '../../../../shared/dates.ts'
+import { formatDate, formatMonthOnly } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import { Empty, Failed, Loading } from '../../../../shared/states.tsx'
@@ -12,7 +12,7 @@ export function MyRecord() {
   const language = useLanguage()
   const request = useOperation(getMyMember, {})
   const member = request.data
-  const day = (value: string | null) => (value === null ? '' : showDay(value, language))
+  const day = (value: string | null) => (value === null ? '' : formatDate(value, language))
   return (
     <Page title={t('mobile.mine.record')} back="/me">
       {member === undefined && (request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />)}
@@ -26,8 +26,8 @@ export function MyRecord() {
                 [t('mobile.member.branch'), member.organisationName],
                 [t('mobile.member.stage'), t(stages.words[member.stage])],
                 [t('mobile.member.seats'), member.seats.join('、')],
-                [t('mobile.member.joinedOn'), showMonthOnly(member, 'joinedOn', language) ?? day(member.joinedOn)],
-                [t('mobile.member.fullOn'), showMonthOnly(member, 'fullMemberOn', language) ?? day(member.fullMemberOn)],
+                [t('mobile.member.joinedOn'), formatMonthOnly(member, 'joinedOn', language) ?? day(member.joinedOn)],
+                [t('mobile.member.fullOn'), formatMonthOnly(member, 'fullMemberOn', language) ?? day(member.fullMemberOn)],
                 [t('mobile.member.counts'), t(member.counts ? 'mobile.member.countsYes' : 'mobile.member.countsNo')],
                 [t('mobile.member.mobility'), t(mobilities.words[member.mobility])],
                 [t('mobile.member.flow'), member.flowDestination],
@@ -39,7 +39,7 @@ export function MyRecord() {
               rows={[
                 [t('mobile.member.identity'), member.identityMasked],
                 [t('mobile.member.phone'), member.phoneMasked],
-                [t('mobile.member.bornOn'), showMonthOnly(member, 'bornOn', language) ?? day(member.bornOn)],
+                [t('mobile.member.bornOn'), formatMonthOnly(member, 'bornOn', language) ?? day(member.bornOn)],
                 [t('mobile.member.work'), member.work],
                 [t('mobile.member.address'), member.address],
               ]}

@@ -1,28 +1,28 @@
 /** Changes the sign-in phone number, after verifying the new number with a code. */
 import { type FormEvent, useState } from 'react'
 import { changePhone, requestNewPhone } from '#contract/portal/identity'
-import { phoneIn } from '../../../../shared/digits.ts'
+import { parsePhoneNumber } from '../../../../shared/digits.ts'
 import { useT } from '../../../../shared/i18n.ts'
 import { useAction } from '../../../../shared/query.ts'
 import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 
 export function NewPhone() {
   const t = useT()
-  const asking = useAction(requestNewPhone)
+  const codeRequest = useAction(requestNewPhone)
   const changing = useAction(changePhone)
   const [phone, setPhone] = useState('')
   const [code, setCode] = useState('')
   const [sent, setSent] = useState<string>()
   const [done, setDone] = useState(false)
-  const problem = changing.problem ?? asking.problem
+  const problem = changing.problem ?? codeRequest.problem
 
   async function submit(event: FormEvent) {
     event.preventDefault()
     changing.reset()
     if (sent === undefined) {
-      const { demoCode } = await asking.run({ body: { phone } })
+      const { demoCode } = await codeRequest.run({ body: { phone } })
       setSent(t(demoCode === undefined ? 'mobile.newPhone.sent' : 'shared.signIn.demoCode', { code: demoCode ?? '' }))
       setCode(demoCode ?? '')
       return
@@ -48,7 +48,7 @@ export function NewPhone() {
                 autoComplete="tel"
                 value={phone}
                 onChange={(event) => {
-                  setPhone(phoneIn(event.target.value))
+                  setPhone(parsePhoneNumber(event.target.value))
                   setSent(undefined)
                 }}
               />
@@ -69,7 +69,7 @@ export function NewPhone() {
             </Field>
           )}
           <ErrorMessage problem={problem} except={['body.phone', 'body.code']} />
-          <button type="submit" className="button wide" disabled={asking.busy || changing.busy}>
+          <button type="submit" className="button wide" disabled={codeRequest.busy || changing.busy}>
             {t(sent === undefined ? 'shared.signIn.ask' : 'mobile.newPhone.save')}
           </button>
         </form>

@@ -6,13 +6,13 @@ import { useAction } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Field } from '../../../ui/Field.tsx'
 import { Page } from '../../../ui/Page.tsx'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
 
 export function Password() {
   const t = useT()
   const { me } = useSession()
   const [password, setNew] = useState('')
-  const [shown, setShown] = useState(false)
+  const [isVisible, setVisible] = useState(false)
   const [done, setDone] = useState<'saved' | 'removed'>()
   const setting = useAction(setPassword)
   const removing = useAction(removePassword)
@@ -43,7 +43,7 @@ export function Password() {
           {(attributes) => (
             <input
               {...attributes}
-              type={shown ? 'text' : 'password'}
+              type={isVisible ? 'text' : 'password'}
               autoComplete="new-password"
               autoCapitalize="off"
               maxLength={200}
@@ -53,7 +53,7 @@ export function Password() {
           )}
         </Field>
         <label className="tick">
-          <input type="checkbox" checked={shown} onChange={(event) => setShown(event.target.checked)} />
+          <input type="checkbox" checked={isVisible} onChange={(event) => setVisible(event.target.checked)} />
           <span>{t('shared.password.show')}</span>
         </label>
         <ErrorMessage problem={setting.problem ?? removing.problem} except={['body.password']} />

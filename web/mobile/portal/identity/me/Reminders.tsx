@@ -11,19 +11,19 @@ import {
   removePush,
   type NotificationChoices,
 } from '#contract/portal/notifications'
-import { showMoment } from '../../../../shared/dates.ts'
+import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useT } from '../../../../shared/i18n.ts'
 import { useAction, useOperation } from '../../../../shared/query.ts'
 import { useSession } from '../../../../shared/session.tsx'
 import { Failed, Loading } from '../../../../shared/states.tsx'
-import { may } from '../../../party-life/meetings/meeting/gathering.ts'
+import { postHasPermission } from '../../../party-life/meetings/meeting/gathering.ts'
 import { Page } from '../../../ui/Page.tsx'
 import { Switch } from '../../../ui/Switch.tsx'
-import { ErrorMessage } from '../../../ui/Wrong.tsx'
-import { canPush, subscribeHere, unsubscribeHere } from './push.ts'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import { canPush, subscribeToPush, unsubscribeFromPush } from './push.ts'
 
 /** Topics that can be muted, with their notification kinds. `office` topics are shown only to officers. */
-const groups = [
+const topics = [
   { name: 'notice', kinds: ['meetings.notice', 'reviews.notice'], office: false },
   { name: 'duty', kinds: ['duties.reminder', 'cases.due'], office: false },
   { name: 'study', kinds: ['study.question', 'study.answer'], office: false },
@@ -43,8 +43,8 @@ export function Reminders() {
         <Loading />
       ) : (
         <>
-          <What choices={choices.data} />
-          <Where choices={choices.data} channels={channels.data} />
+          <TopicSettings choices={choices.data} />
+          <ChannelSettings choices={choices.data} channels={channels.data} />
         </>
       )}
       <p className="note">{t('mobile.reminders.night')}</p>
@@ -52,7 +52,7 @@ export function Reminders() {
   )
 }
 
-function What({ choices }: { choices: z.output<typeof NotificationChoices> }) {
+function TopicSettings({ choices }: { choices: z.output<typeof NotificationChoices> }) {
   const t = useT()
   const { post } = useSession()
   const { run, busy, problem } = useAction(putNotificationChoices)
@@ -60,8 +60,8 @@ function What({ choices }: { choices: z.output<typeof NotificationChoices> }) {
     <section aria-labelledby="what">
       <h2 id="what">{t('mobile.reminders.what')}</h2>
       <div className="card switches">
-        {groups
-          .filter(({ office }) => !office || may(post, 'write:gathering'))
+        {topics
+          .filter(({ office }) => !office || postHasPermission(post, 'write:gathering'))
           .map(({ name, kinds }) => (
             <Switch
               key={name}
@@ -80,7 +80,7 @@ function What({ choices }: { choices: z.output<typeof NotificationChoices> }) {
   )
 }
 
-function Where({ choices, channels }: { choices: z.output<typeof NotificationChoices>; channels: z.output<typeof Channels> }) {
+function ChannelSettings({ choices, channels }: { choices: z.output<typeof NotificationChoices>; channels: z.output<typeof Channels> }) {
   const t = useT()
   const language = useLanguage()
   const digest = useAction(putNotificationChoices)
@@ -98,7 +98,7 @@ function Where({ choices, channels }: { choices: z.output<typeof NotificationCho
         />
         {choices.digest && (
           <>
-            <OnThisDevice channels={channels} />
+            <PushSwitch channels={channels} />
             <Switch
               name={t('mobile.reminders.sms')}
               hint={t(channels.onlyShown ? 'mobile.reminders.smsShown' : 'mobile.reminders.smsHint')}
@@ -117,7 +117,7 @@ function Where({ choices, channels }: { choices: z.output<typeof NotificationCho
               <div>
                 <span>
                   {text}
-                  <small>{showMoment(at, language)}</small>
+                  <small>{formatDateTime(at, language)}</small>
                 </span>
               </div>
             </li>
@@ -128,22 +128,22 @@ function Where({ choices, channels }: { choices: z.output<typeof NotificationCho
   )
 }
 
-function OnThisDevice({ channels }: { channels: z.output<typeof Channels> }) {
+function PushSwitch({ channels }: { channels: z.output<typeof Channels> }) {
   const t = useT()
   const putting = useAction(putPush)
   const removing = useAction(removePush)
-  const [refused, setRefused] = useState<'refused' | 'failed'>()
+  const [failure, setFailure] = useState<'refused' | 'failed'>()
 
   async function change(on: boolean) {
-    setRefused(undefined)
+    setFailure(undefined)
     if (!on) {
-      await unsubscribeHere()
+      await unsubscribeFromPush()
       await removing.run({})
       return
     }
-    const given = await subscribeHere(channels.pushKey)
-    if (typeof given === 'string') setRefused(given)
-    else await putting.run({ body: given })
+    const subscription = await subscribeToPush(channels.pushKey)
+    if (typeof subscription === 'string') setFailure(subscription)
+    else await putting.run({ body: subscription })
   }
 
   return (
@@ -155,9 +155,9 @@ function OnThisDevice({ channels }: { channels: z.output<typeof Channels> }) {
         disabled={putting.busy || removing.busy || !canPush()}
         onChange={(on) => void change(on).catch(() => {})}
       />
-      {refused !== undefined && (
+      {failure !== undefined && (
         <p className="wrong" role="alert">
-          {t(`mobile.reminders.push_${refused}`)}
+          {t(`mobile.reminders.push_${failure}`)}
         </p>
       )}
       <ErrorMessage problem={putting.problem ?? removing.problem} />

@@ -8,20 +8,20 @@ export const canPush = (): boolean => 'serviceWorker' in navigator && 'PushManag
  * Requests permission and subscribes. Returns 'refused' if the user or system denies it, and 'failed' if there is no service worker or push
  * service.
  */
-export async function subscribeHere(pushKey: string): Promise<z.input<typeof Shape> | 'refused' | 'failed'> {
+export async function subscribeToPush(pushKey: string): Promise<z.input<typeof Shape> | 'refused' | 'failed'> {
   if ((await Notification.requestPermission()) !== 'granted') return 'refused'
   const worker = await navigator.serviceWorker.getRegistration()
   if (worker === undefined) return 'failed'
   try {
-    const given = await worker.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: pushKey })
-    const { endpoint, keys } = given.toJSON()
+    const subscription = await worker.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: pushKey })
+    const { endpoint, keys } = subscription.toJSON()
     return { endpoint: endpoint ?? '', keys: { p256dh: keys?.['p256dh'] ?? '', auth: keys?.['auth'] ?? '' } }
   } catch {
     return 'failed'
   }
 }
 
-export async function unsubscribeHere(): Promise<void> {
+export async function unsubscribeFromPush(): Promise<void> {
   const worker = await navigator.serviceWorker.getRegistration()
   await (await worker?.pushManager.getSubscription())?.unsubscribe()
 }

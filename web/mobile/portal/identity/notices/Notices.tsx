@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import { listNotifications, readNotification } from '#contract/portal/notifications'
 import { call } from '../../../../shared/client.ts'
-import { showMoment } from '../../../../shared/dates.ts'
+import { formatDateTime } from '../../../../shared/dates.ts'
 import { useLanguage, useLocalize, useT } from '../../../../shared/i18n.ts'
 import { useLargeText } from '../../../../shared/appearance.ts'
 import { useAction, usePagedOperation, useAsyncAction } from '../../../../shared/query.ts'
@@ -12,7 +12,7 @@ import { PlaceLink } from '../../../ui/PlaceLink.tsx'
 import { ReadAloud } from '../../../ui/ReadAloud.tsx'
 
 /** The number of notifications shown at first in large-text mode. */
-const fewNotices = 3
+const largeTextLimit = 3
 
 export function Notices() {
   const t = useT()
@@ -23,12 +23,12 @@ export function Notices() {
   const readingAll = useAsyncAction((ids: readonly string[]) =>
     Promise.all(ids.map((id) => call(readNotification, { params: { notificationId: id } }))),
   )
-  const elder = useLargeText()
+  const isLargeText = useLargeText()
   const [all, setAll] = useState(false)
   const items = request.data?.items ?? []
-  const shown = elder && !all ? items.slice(0, fewNotices) : items
-  const unread = shown.flatMap(({ id, readAt }) => (readAt === null ? [id] : []))
-  const aloud = shown.flatMap((notice) => [localize(notice.title), localize(notice.body), localize(notice.because)]).join('\n')
+  const visible = isLargeText && !all ? items.slice(0, largeTextLimit) : items
+  const unread = visible.flatMap(({ id, readAt }) => (readAt === null ? [id] : []))
+  const aloud = visible.flatMap((notice) => [localize(notice.title), localize(notice.body), localize(notice.because)]).join('\n')
   return (
     <Page title={t('mobile.notices.title')} back="/">
       {request.data === undefined &&
@@ -39,8 +39,8 @@ export function Notices() {
           {t('mobile.notices.readAll')}
         </button>
       )}
-      {elder && shown.length > 0 && <ReadAloud text={aloud} />}
-      {shown.map((notice) => (
+      {isLargeText && visible.length > 0 && <ReadAloud text={aloud} />}
+      {visible.map((notice) => (
         <article key={notice.id} className={notice.readAt === null ? 'card notice unread' : 'card notice'}>
           <h2>
             <PlaceLink
@@ -55,18 +55,18 @@ export function Notices() {
           </h2>
           <p>{localize(notice.body)}</p>
           <p className="quiet">
-            {showMoment(notice.at, language)}
+            {formatDateTime(notice.at, language)}
             {notice.readAt === null && <> · {t('mobile.notices.unread')}</>}
           </p>
           <p className="quiet">{localize(notice.because)}</p>
         </article>
       ))}
-      {shown.length < items.length && (
+      {visible.length < items.length && (
         <button type="button" className="text more" onClick={() => setAll(true)}>
           {t('mobile.notices.older')}
         </button>
       )}
-      {shown.length === items.length && request.hasNextPage && (
+      {visible.length === items.length && request.hasNextPage && (
         <button type="button" className="text more" disabled={request.isFetchingNextPage} onClick={() => void request.fetchNextPage()}>
           {t('mobile.notices.older')}
         </button>

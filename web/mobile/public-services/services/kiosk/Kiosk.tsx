@@ -10,52 +10,52 @@ import { useT } from '../../../../shared/i18n.ts'
 import { openDrafts } from '../../../../shared/offline/drafts.ts'
 import { useOperation } from '../../../../shared/query.ts'
 import '../../../../shared/public-services/stations/translations.ts'
-import { BottomSheet } from '../../../ui/Sheet.tsx'
-import { wayFrom } from './way.ts'
+import { BottomSheet } from '../../../ui/BottomSheet.tsx'
+import { createKioskRouter } from './kioskRouter.ts'
 import './kiosk.css'
 
 /** Warn after this idle time, and end the visit `warningSeconds` later. WCAG 2.2.1 requires at least 20 seconds to respond. */
 const idleSeconds = 120
 const warningSeconds = 30
-const patienceMilliseconds = 3000
+const signOutTimeoutMilliseconds = 3000
 
-const refuse = () => void window.dispatchEvent(new Event('refused'))
-const way = wayFrom(`/stations/${window.location.pathname.split('/')[2] ?? ''}`, refuse)
+const notifyBlocked = () => void window.dispatchEvent(new Event('refused'))
+const kioskRouter = createKioskRouter(`/stations/${window.location.pathname.split('/')[2] ?? ''}`, notifyBlocked)
 
 /** Blocks uploads, downloads, printing, other windows and sites, and autofill that could show data to the next user. */
-function lock(signal: AbortSignal): void {
-  window.history.back = way.back
-  window.print = refuse
+function lockDownBrowser(signal: AbortSignal): void {
+  window.history.back = kioskRouter.back
+  window.print = notifyBlocked
   const onClick = (event: MouseEvent) => {
     const pressed = event.target instanceof Element ? event.target.closest('a[href], input[type=file]') : null
     if (pressed === null || event.defaultPrevented) return
     event.preventDefault()
-    if (pressed.matches('a:not([download], [target])')) way.go(pressed.getAttribute('href') ?? '')
-    else refuse()
+    if (pressed.matches('a:not([download], [target])')) kioskRouter.go(pressed.getAttribute('href') ?? '')
+    else notifyBlocked()
   }
   window.addEventListener('click', onClick, { signal })
   for (const type of ['auxclick', 'contextmenu', 'dragstart', 'drop', 'copy', 'cut'])
     window.addEventListener(type, (event) => event.preventDefault(), { signal })
   window.addEventListener('focusin', ({ target }) => target instanceof HTMLInputElement && (target.autocomplete = 'off'), { signal })
   // A page restored from the back/forward cache belongs to the previous user.
-  window.addEventListener('pageshow', ({ persisted }) => persisted && void end(), { signal })
+  window.addEventListener('pageshow', ({ persisted }) => persisted && void endVisit(), { signal })
 }
 
 /** Signs out and reloads. When offline, the server session stays open but is unusable without the device ID. */
-async function end(): Promise<void> {
+async function endVisit(): Promise<void> {
   if (document.body.hidden === true) return
   document.body.hidden = true
-  const giveUp = new AbortController()
-  setTimeout(() => giveUp.abort(), patienceMilliseconds)
-  await call(signOut, { query: { terminal: 'shared' } }, giveUp.signal).catch(() => {})
+  const controller = new AbortController()
+  setTimeout(() => controller.abort(), signOutTimeoutMilliseconds)
+  await call(signOut, { query: { terminal: 'shared' } }, controller.signal).catch(() => {})
   window.location.replace(window.location.pathname)
 }
 
 /** Returns the seconds left (once the warning starts) and a function that extends the visit. The timer starts at the first interaction. */
-function useIdle(): [left: number | undefined, goOn: () => void] {
+function useIdleTimeout(): [left: number | undefined, goOn: () => void] {
   const [touched, setTouched] = useState<number>()
-  const [left, setLeft] = useState<number>()
-  const warns = left !== undefined
+  const [secondsLeft, setSecondsLeft] = useState<number>()
+  const warns = secondsLeft !== undefined
   useEffect(() => {
     if (warns) return
     const touch = () => setTouched(Date.now())
@@ -68,29 +68,29 @@ function useIdle(): [left: number | undefined, goOn: () => void] {
     // Compare timestamps instead of counting ticks, because the terminal may have slept.
     const timer = setInterval(() => {
       const seconds = idleSeconds + warningSeconds - Math.floor((Date.now() - touched) / 1000)
-      if (seconds <= 0) void end()
-      else if (seconds <= warningSeconds) setLeft(seconds)
+      if (seconds <= 0) void endVisit()
+      else if (seconds <= warningSeconds) setSecondsLeft(seconds)
     }, 1000)
     return () => clearInterval(timer)
   }, [touched])
-  function goOn() {
+  function extendVisit() {
     setTouched(Date.now())
-    setLeft(undefined)
+    setSecondsLeft(undefined)
   }
-  return [left, goOn]
+  return [secondsLeft, extendVisit]
 }
 
 export function Kiosk({ children }: { children: ReactNode }) {
   const t = useT()
-  const [left, goOn] = useIdle()
-  const [refused, setRefused] = useState(false)
-  const who = useOperation(me, {}, { enabled: false }).data
-  const accountId = who?.accountId
+  const [secondsLeft, extendVisit] = useIdleTimeout()
+  const [isBlocked, setBlocked] = useState(false)
+  const user = useOperation(me, {}, { enabled: false }).data
+  const accountId = user?.accountId
   useEffect(() => {
-    const over = new AbortController()
-    lock(over.signal)
-    window.addEventListener('refused', () => setRefused(true), { signal: over.signal })
-    return () => over.abort()
+    const controller = new AbortController()
+    lockDownBrowser(controller.signal)
+    window.addEventListener('refused', () => setBlocked(true), { signal: controller.signal })
+    return () => controller.abort()
   }, [])
   // Keep drafts in memory only, so that they last until the end of the visit.
   useEffect(() => {
@@ -98,31 +98,31 @@ export function Kiosk({ children }: { children: ReactNode }) {
       void openDrafts(accountId, { drafts: () => Promise.resolve(new Map()), keepDraft: () => Promise.resolve() })
   }, [accountId])
   const endButton = (
-    <button type="button" className="button outline" onClick={() => void end()}>
+    <button type="button" className="button outline" onClick={() => void endVisit()}>
       {t('stations.kiosk.end')}
     </button>
   )
   return (
     <div className="kiosk">
       <nav className="kiosk-bar" aria-label={t('stations.kiosk.title')}>
-        <button type="button" className="button outline" onClick={() => way.go('/')}>
+        <button type="button" className="button outline" onClick={() => kioskRouter.go('/')}>
           {t('stations.kiosk.home')}
         </button>
-        <p>{who === undefined ? t('stations.kiosk.keepsNothing') : t('stations.kiosk.who', { name: who.name })}</p>
+        <p>{user === undefined ? t('stations.kiosk.keepsNothing') : t('stations.kiosk.who', { name: user.name })}</p>
         {endButton}
       </nav>
-      <Router hook={way.hook} searchHook={way.searchHook}>
+      <Router hook={kioskRouter.hook} searchHook={kioskRouter.searchHook}>
         {children}
       </Router>
-      {refused && (
-        <BottomSheet title={t('stations.kiosk.refused')} onClose={() => setRefused(false)}>
+      {isBlocked && (
+        <BottomSheet title={t('stations.kiosk.refused')} onClose={() => setBlocked(false)}>
           <p>{t('stations.kiosk.refusedNote')}</p>
         </BottomSheet>
       )}
-      {left !== undefined && (
-        <BottomSheet title={t('stations.kiosk.there')} onClose={goOn}>
-          <p role="timer">{t('stations.kiosk.ends', { n: left })}</p>
-          <button type="button" className="button" onClick={goOn}>
+      {secondsLeft !== undefined && (
+        <BottomSheet title={t('stations.kiosk.there')} onClose={extendVisit}>
+          <p role="timer">{t('stations.kiosk.ends', { n: secondsLeft })}</p>
+          <button type="button" className="button" onClick={extendVisit}>
             {t('stations.kiosk.goOn')}
           </button>
           {endButton}

@@ -11,7 +11,7 @@ addTranslations({ appraisal: zh }, { appraisal: en })
 
 type Report = z.output<typeof SecretaryReport>
 
-export function FromRecords({ facts, open }: Pick<Report, 'facts'> & { open?: boolean }) {
+export function ReportFacts({ facts, open }: Pick<Report, 'facts'> & { open?: boolean }) {
   const t = useT()
   if (facts.length === 0) return null
   return (
@@ -29,7 +29,7 @@ export function FromRecords({ facts, open }: Pick<Report, 'facts'> & { open?: bo
   )
 }
 
-export function VotesShown({ votes }: Pick<Report, 'votes'>) {
+export function AppraisalVotes({ votes }: Pick<Report, 'votes'>) {
   const t = useT()
   if (votes === null) return <p className="note">{t('appraisal.tooFew')}</p>
   return (

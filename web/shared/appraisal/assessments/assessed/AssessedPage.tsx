@@ -7,27 +7,29 @@ import { useT } from '../../../i18n.ts'
 import { useOperation } from '../../../query.ts'
 import { OwnSession } from '../sessions/OwnSession.tsx'
 import { Empty, Failed, Loading } from '../../../states.tsx'
-import { OwnComments } from './Comments.tsx'
+import { UnitComments } from './Comments.tsx'
 import type { RenderCase } from './Feedback.tsx'
 import { Indicators } from './Indicator.tsx'
-import { Meter } from './Meter.tsx'
+import { DuplicateEntryMeter } from './DuplicateEntryMeter.tsx'
 import { OwnResult } from './OwnResult.tsx'
 import './translations.ts'
 
 /** Props shared by the page's sections. */
-export interface Assessed {
+export interface AssessedSectionProps {
   assessment: ReturnsOf<typeof listAssessed>['items'][number]
   params: { organisationId: string; sessionId: string }
 }
 
-function Standing({ assessment: { scheme, year }, params }: Assessed) {
+function CurrentScore({ assessment: { scheme, year }, params }: AssessedSectionProps) {
   const t = useT()
   const { data, error, refetch } = useOperation(getUnitStanding, { params })
   if (data === undefined) return error === null ? <Loading /> : <Failed problem={error} retry={() => void refetch()} />
   const { measured, reckoning, isFrozen, meter } = data
   const { counted, deductions, bonus } = reckoning
-  const ofPanel = scheme.indicators.reduce((all, { kind, weight }) => all + (kind === 'RUBRIC' ? weight : 0), 0)
-  const from = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).map((band) => `${t(bands.words[band])} ≥ ${formatPoints(scheme.bands[band])}`)
+  const panelWeight = scheme.indicators.reduce((all, { kind, weight }) => all + (kind === 'RUBRIC' ? weight : 0), 0)
+  const thresholds = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).map(
+    (band) => `${t(bands.words[band])} ≥ ${formatPoints(scheme.bands[band])}`,
+  )
   return (
     <section className="card" aria-label={t('schemes.standing.title')}>
       <h2>{t('schemes.standing.title')}</h2>
@@ -40,12 +42,13 @@ function Standing({ assessment: { scheme, year }, params }: Assessed) {
       )}
       <p className="quiet">
         {t(isFrozen ? 'schemes.standing.frozen' : 'schemes.standing.live', { year })}
-        {counted.weight + ofPanel < fullMarks && t('schemes.standing.idle', { weight: formatPoints(fullMarks - counted.weight - ofPanel) })}
-        {ofPanel > 0 && t('schemes.standing.panel', { weight: formatPoints(ofPanel) })}
+        {counted.weight + panelWeight < fullMarks &&
+          t('schemes.standing.idle', { weight: formatPoints(fullMarks - counted.weight - panelWeight) })}
+        {panelWeight > 0 && t('schemes.standing.panel', { weight: formatPoints(panelWeight) })}
       </p>
       <Indicators indicators={scheme.indicators} lines={reckoning.lines} measured={measured} rows={{ operation: listUnitRows, params }} />
-      <p className="quiet">{t('schemes.standing.bands', { from: from.join(' · ') })}</p>
-      <Meter meter={meter} />
+      <p className="quiet">{t('schemes.standing.bands', { from: thresholds.join(' · ') })}</p>
+      <DuplicateEntryMeter meter={meter} />
     </section>
   )
 }
@@ -64,7 +67,7 @@ export function AssessedPage({ organisationId, sessionId, onChoose, renderCase }
   if (data === undefined) return error === null ? <Loading /> : <Failed problem={error} retry={() => void refetch()} />
   const assessment = data.items.find((each) => each.sessionId === sessionId) ?? data.items[0]
   if (assessment === undefined) return <Empty text={t('schemes.standing.none')} />
-  const assessed: Assessed = { assessment, params: { organisationId, sessionId: assessment.sessionId } }
+  const assessed: AssessedSectionProps = { assessment, params: { organisationId, sessionId: assessment.sessionId } }
   return (
     <div className="assessed" key={assessment.sessionId}>
       <header>
@@ -89,12 +92,12 @@ export function AssessedPage({ organisationId, sessionId, onChoose, renderCase }
         </p>
       </header>
       {assessment.sessionState !== 'SETTLED' && <OwnSession params={assessed.params} />}
-      {assessment.sessionState === 'WAITING' && <OwnComments {...assessed} />}
+      {assessment.sessionState === 'WAITING' && <UnitComments {...assessed} />}
       <OwnResult {...assessed} renderCase={renderCase}>
-        <Standing {...assessed} />
+        <CurrentScore {...assessed} />
       </OwnResult>
       {assessment.sessionState === 'SETTLED' && <OwnSession params={assessed.params} />}
-      {assessment.sessionState !== 'WAITING' && <OwnComments {...assessed} />}
+      {assessment.sessionState !== 'WAITING' && <UnitComments {...assessed} />}
     </div>
   )
 }

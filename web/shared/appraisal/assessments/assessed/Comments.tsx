@@ -2,19 +2,19 @@
 import { type ReactNode, useState } from 'react'
 import type { z } from 'zod'
 import { commentOnScheme, listOwnSchemeComments, type SchemeComment } from '#contract/appraisal/schemes'
-import { showDay, showMoment } from '../../../dates.ts'
+import { formatDate, formatDateTime } from '../../../dates.ts'
 import { newId } from '../../../device.ts'
 import { useLanguage, useT } from '../../../i18n.ts'
 import { useAction, useOperation } from '../../../query.ts'
 import './translations.ts'
 
-export function Comment({ comment, children }: { comment: z.output<typeof SchemeComment>; children?: ReactNode }) {
+export function SchemeCommentItem({ comment, children }: { comment: z.output<typeof SchemeComment>; children?: ReactNode }) {
   const [t, language] = [useT(), useLanguage()]
   const { unitName, byName, at, text, answer, answeredBy } = comment
   return (
     <div className="scheme-comment">
       <p className="quiet">
-        {unitName} · {byName} · {showMoment(at, language)}
+        {unitName} · {byName} · {formatDateTime(at, language)}
       </p>
       <p className="prose">{text ?? t('schemes.comments.none')}</p>
       {answer !== null && (
@@ -27,26 +27,26 @@ export function Comment({ comment, children }: { comment: z.output<typeof Scheme
   )
 }
 
-export function OwnComments({ params }: { params: { organisationId: string; sessionId: string } }) {
+export function UnitComments({ params }: { params: { organisationId: string; sessionId: string } }) {
   const [t, language] = [useT(), useLanguage()]
   const { data } = useOperation(listOwnSchemeComments, { params })
   const { run, busy, problem } = useAction(commentOnScheme)
-  const [said, setSaid] = useState<{ id: string; text: string } | null>(null)
+  const [draft, setDraft] = useState<{ id: string; text: string } | null>(null)
   if (data === undefined || (data.until === null && data.items.every(({ text }) => text === null))) return null
   const { until, hasSpoken, items } = data
   const send = (id: string, text: string | null) =>
     run({ params, body: { id, text } }).then(
-      () => setSaid(null),
+      () => setDraft(null),
       () => {},
     )
   return (
     <section className={until === null || hasSpoken ? 'card' : 'card wait-edge'} aria-label={t('schemes.comments.title')}>
       <h2>{t('schemes.comments.title')}</h2>
       {items.map((each) => (
-        <Comment key={each.id} comment={each} />
+        <SchemeCommentItem key={each.id} comment={each} />
       ))}
-      {until !== null && <p>{t(hasSpoken ? 'schemes.comments.more' : 'schemes.comments.asked', { day: showDay(until, language) })}</p>}
-      {until !== null && said !== null && (
+      {until !== null && <p>{t(hasSpoken ? 'schemes.comments.more' : 'schemes.comments.asked', { day: formatDate(until, language) })}</p>}
+      {until !== null && draft !== null && (
         <textarea
           // oxlint-disable-next-line jsx-a11y/no-autofocus -- it appears because it was asked for
           autoFocus
@@ -54,8 +54,8 @@ export function OwnComments({ params }: { params: { organisationId: string; sess
           maxLength={500}
           aria-label={t('schemes.comments.what')}
           placeholder={t('schemes.comments.what')}
-          value={said.text}
-          onChange={({ target }) => setSaid({ ...said, text: target.value })}
+          value={draft.text}
+          onChange={({ target }) => setDraft({ ...draft, text: target.value })}
         />
       )}
       {problem !== null && (
@@ -64,14 +64,14 @@ export function OwnComments({ params }: { params: { organisationId: string; sess
         </p>
       )}
       {until !== null &&
-        (said === null ? (
+        (draft === null ? (
           <div className="acts">
             {!hasSpoken && (
               <button type="button" className="button" disabled={busy} onClick={() => void send(newId(), null)}>
                 {t('schemes.comments.none')}
               </button>
             )}
-            <button type="button" className="button outline" onClick={() => setSaid({ id: newId(), text: '' })}>
+            <button type="button" className="button outline" onClick={() => setDraft({ id: newId(), text: '' })}>
               {t('schemes.comments.write')}
             </button>
           </div>
@@ -80,12 +80,12 @@ export function OwnComments({ params }: { params: { organisationId: string; sess
             <button
               type="button"
               className="button"
-              disabled={busy || said.text.trim() === ''}
-              onClick={() => void send(said.id, said.text)}
+              disabled={busy || draft.text.trim() === ''}
+              onClick={() => void send(draft.id, draft.text)}
             >
               {t('schemes.comments.send')}
             </button>
-            <button type="button" className="text" onClick={() => setSaid(null)}>
+            <button type="button" className="text" onClick={() => setDraft(null)}>
               {t('schemes.cancel')}
             </button>
           </div>

@@ -4,26 +4,28 @@ import type { z } from 'zod'
 import { bands, type Scheme } from '#contract/appraisal/assessments'
 import { appealStates, type Feedback, type Mending, mendingStates, type Result } from '#contract/appraisal/results'
 import { formatPoints } from '#rules'
-import { showDay } from '../../../dates.ts'
+import { formatDate } from '../../../dates.ts'
 import { useLanguage, useT } from '../../../i18n.ts'
-import { Indicators, type RowsAt } from './Indicator.tsx'
+import { Indicators, type FactRowsSource } from './Indicator.tsx'
 import './results.ts'
 
-export type Told = z.output<typeof Feedback>
-export type Whole = z.output<typeof Result>
-type Scale = z.output<typeof Scheme>
+export type ResultVersion = z.output<typeof Feedback>
+export type ResultDetail = z.output<typeof Result>
+type ScoringScheme = z.output<typeof Scheme>
 
 /** Renders a link to a case in the current app. */
-export type RenderCase = (caseId: string, words: string, step?: string) => ReactNode
+export type RenderCase = (caseId: string, label: string, step?: string) => ReactNode
 
 /**
  * Shows the band, the total and any corrections.
  * @param children rendered beside the band
  */
-export function Outcome({ feedback, scheme, children }: { feedback: Told; scheme: Scale; children?: ReactNode }) {
+export function ResultSummary({ feedback, scheme, children }: { feedback: ResultVersion; scheme: ScoringScheme; children?: ReactNode }) {
   const t = useT()
   const { band, total, sentence, number, causes, changes } = feedback
-  const from = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).map((each) => `${t(bands.words[each])} ≥ ${formatPoints(scheme.bands[each])}`)
+  const thresholds = (['GOOD', 'FAIRLY_GOOD', 'AVERAGE'] as const).map(
+    (each) => `${t(bands.words[each])} ≥ ${formatPoints(scheme.bands[each])}`,
+  )
   return (
     <>
       <p className="result-band">
@@ -32,7 +34,7 @@ export function Outcome({ feedback, scheme, children }: { feedback: Told; scheme
       <p className="quiet">
         {t(sentence)}
         <br />
-        {from.join(' · ')}
+        {thresholds.join(' · ')}
       </p>
       {number > 1 && (
         <div className="inset">
@@ -51,34 +53,34 @@ export function Outcome({ feedback, scheme, children }: { feedback: Told; scheme
   )
 }
 
-export function Words({ feedback }: { feedback: Told }) {
+export function WrittenFeedback({ feedback }: { feedback: ResultVersion }) {
   const t = useT()
   return (['strengths', 'help'] as const).map(
     (which) =>
       feedback[which] !== '' && (
         <div key={which} className="result-words">
           <h3>{t(`results.words.${which}`)}</h3>
-          {[...new Set(feedback[which].split('\n'))].map((said) => (
-            <p key={said}>{said}</p>
+          {[...new Set(feedback[which].split('\n'))].map((paragraph) => (
+            <p key={paragraph}>{paragraph}</p>
           ))}
         </div>
       ),
   )
 }
 
-interface LinesProps {
-  feedback: Told
-  scheme: Scale
-  measured: Whole['measured']
-  rows: RowsAt
+interface ResultLinesProps {
+  feedback: ResultVersion
+  scheme: ScoringScheme
+  measured: ResultDetail['measured']
+  rows: FactRowsSource
   /** Renders the actions for one indicator. */
-  renderAct?: (line: Told['lines'][number]) => ReactNode
+  renderAct?: (line: ResultVersion['lines'][number]) => ReactNode
 }
 
-export function Lines({ feedback: { lines }, scheme, measured, rows, renderAct }: LinesProps) {
+export function ResultLines({ feedback: { lines }, scheme, measured, rows, renderAct }: ResultLinesProps) {
   const t = useT()
   const vetoes = lines.flatMap(({ code, kind, isShort }) => (kind === 'VETO' ? [[code, Number(isShort)] as const] : []))
-  const more = (code: string) => {
+  const renderDetails = (code: string) => {
     const line = lines.find((each) => each.code === code)
     return (
       line && (
@@ -99,14 +101,14 @@ export function Lines({ feedback: { lines }, scheme, measured, rows, renderAct }
       lines={lines}
       measured={{ ...measured, ...Object.fromEntries(vetoes) }}
       rows={rows}
-      more={({ code }) => more(code)}
+      more={({ code }) => renderDetails(code)}
     />
   )
 }
 
 const appealTones = { ASKED: 'wait', UPHELD: 'ok', REJECTED: 'quiet', WITHDRAWN: 'quiet' }
 
-export function Appeals({ result: { appeals, versions }, renderCase }: { result: Whole; renderCase?: RenderCase }) {
+export function Appeals({ result: { appeals, versions }, renderCase }: { result: ResultDetail; renderCase?: RenderCase }) {
   const [t, language] = [useT(), useLanguage()]
   if (appeals.length === 0) return null
   return (
@@ -121,7 +123,7 @@ export function Appeals({ result: { appeals, versions }, renderCase }: { result:
             {reason !== null && <p className="prose follows">{reason}</p>}
             {dueOn !== null && (
               <p>
-                {t('results.decidedBy', { day: showDay(dueOn, language) })} {renderCase?.(caseId, t('results.openCase'))}
+                {t('results.decidedBy', { day: formatDate(dueOn, language) })} {renderCase?.(caseId, t('results.openCase'))}
               </p>
             )}
           </li>
@@ -131,14 +133,14 @@ export function Appeals({ result: { appeals, versions }, renderCase }: { result:
   )
 }
 
-interface MendingProps {
+interface RectificationListProps {
   items: readonly z.output<typeof Mending>[]
   ofLastYear?: boolean
   /** Set when the user is responsible for reporting the rectification. */
   renderCase?: RenderCase
 }
 
-export function ToMend({ items, ofLastYear = false, renderCase }: MendingProps) {
+export function RectificationList({ items, ofLastYear = false, renderCase }: RectificationListProps) {
   const t = useT()
   const title = t(ofLastYear ? 'results.lastYear' : 'results.mending')
   if (items.length === 0) return null

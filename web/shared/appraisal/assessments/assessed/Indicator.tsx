@@ -7,20 +7,20 @@ import type { z } from 'zod'
 import { bands, type Indicator as Declared, indicatorKinds, type Reckoning } from '#contract/appraisal/assessments'
 import { type Fact, type FactQuery, type FactRows, factsIn, factWords } from '#contract/appraisal/facts'
 import type { Operation } from '#contract/operation'
-import { formatPoints, type Measured } from '#rules'
+import { formatPoints, type MeasuredValues } from '#rules'
 import { useLocalize, useT } from '../../../i18n.ts'
 import { usePagedOperation } from '../../../query.ts'
 import { Failed, Loading } from '../../../states.tsx'
 import { formulaInWords } from './translations.ts'
 
 type Indicator = z.output<typeof Declared>
-type Line = z.output<typeof Reckoning>['lines'][number]
+type ScoreLine = z.output<typeof Reckoning>['lines'][number]
 type Params = Record<string, string>
-type OfRows = Operation<z.ZodType<Params>, typeof FactQuery, z.ZodType, typeof FactRows>
+type FactRowsOperation = Operation<z.ZodType<Params>, typeof FactQuery, z.ZodType, typeof FactRows>
 
 /** The source of the rows: an operation that takes `FactQuery` and returns `FactRows`. */
-export interface RowsAt {
-  operation: OfRows
+export interface FactRowsSource {
+  operation: FactRowsOperation
   params: Params
   /** Renders content below a row that has meeting records. */
   renderRecords?: (gatheringIds: readonly string[], fact: Fact) => ReactNode
@@ -29,10 +29,10 @@ export interface RowsAt {
 interface Props {
   indicator: Indicator
   /** The result of `measure`, including the figures. */
-  measured: Measured
+  measured: MeasuredValues
   /** The indicator's line in the score calculation. */
-  line?: Line | undefined
-  rows: RowsAt
+  line?: ScoreLine | undefined
+  rows: FactRowsSource
   /** Whether it is expanded initially. */
   open?: boolean
   /** Extra content shown when expanded. */
@@ -40,8 +40,8 @@ interface Props {
 }
 
 /** Lists the rows behind a fact. `kept` is the count used for scoring, which may differ from the current count. */
-function Rows({ fact, kept, rows: { operation, params, renderRecords } }: { fact: Fact; kept: number; rows: RowsAt }) {
-  const [t, say] = [useT(), useLocalize()]
+function FactRowList({ fact, kept, rows: { operation, params, renderRecords } }: { fact: Fact; kept: number; rows: FactRowsSource }) {
+  const [t, localize] = [useT(), useLocalize()]
   const { data, error, refetch, hasNextPage, fetchNextPage, isFetching } = usePagedOperation(operation, {
     params,
     query: { fact, limit: 20 },
@@ -59,7 +59,7 @@ function Rows({ fact, kept, rows: { operation, params, renderRecords } }: { fact
             <b>{organisationName}</b>
             <time dateTime={day}>{day}</time>
             <span>
-              {lacks && <span className="flag late">{t('schemes.rows.lacks')}</span>} {say(what)}
+              {lacks && <span className="flag late">{t('schemes.rows.lacks')}</span>} {localize(what)}
             </span>
             {gatheringIds.length > 0 && renderRecords?.(gatheringIds, fact)}
           </li>
@@ -74,9 +74,9 @@ function Rows({ fact, kept, rows: { operation, params, renderRecords } }: { fact
   )
 }
 
-function Figures({ indicator: { code, formula = '' }, measured, rows }: Props) {
+function FormulaFigures({ indicator: { code, formula = '' }, measured, rows }: Props) {
   const t = useT()
-  const [shown, show] = useState<Fact>()
+  const [selectedFact, selectFact] = useState<Fact>()
   return (
     <>
       <p>
@@ -89,31 +89,31 @@ function Figures({ indicator: { code, formula = '' }, measured, rows }: Props) {
             key={fact}
             type="button"
             className="chip"
-            aria-pressed={fact === shown}
-            onClick={() => show(fact === shown ? undefined : fact)}
+            aria-pressed={fact === selectedFact}
+            onClick={() => selectFact(fact === selectedFact ? undefined : fact)}
           >
             {t(factWords[fact])} <b>{measured[fact]}</b>
           </button>
         ))}
       </div>
-      {shown !== undefined && <Rows key={shown} fact={shown} kept={measured[shown] ?? 0} rows={rows} />}
+      {selectedFact !== undefined && <FactRowList key={selectedFact} fact={selectedFact} kept={measured[selectedFact] ?? 0} rows={rows} />}
     </>
   )
 }
 
 /** Shows the score, such as 12.5 / 14 or −1, or a label if there is no number. */
-function Found({ indicator: { kind, weight, code }, line, measured }: Props) {
+function IndicatorScore({ indicator: { kind, weight, code }, line, measured }: Props) {
   const t = useT()
-  const given = line?.points ?? null
+  const points = line?.points ?? null
   if (kind === 'VETO') return <span className={measured[code] ? 'bad' : 'quiet'}>{line === undefined ? '' : t(line.sentence)}</span>
   if (kind === 'DEDUCTION' || kind === 'BONUS')
-    return <b>{given === null ? '' : `${given > 0 ? '+' : given < 0 ? '−' : ''}${formatPoints(Math.abs(given))}`}</b>
+    return <b>{points === null ? '' : `${points > 0 ? '+' : points < 0 ? '−' : ''}${formatPoints(Math.abs(points))}`}</b>
   return (
     <span>
-      {given === null ? (
+      {points === null ? (
         <span className="quiet">{kind === 'RUBRIC' ? t(indicatorKinds.words.RUBRIC) : line && t('schemes.notApplied')}</span>
       ) : (
-        <b>{formatPoints(given)}</b>
+        <b>{formatPoints(points)}</b>
       )}
       <span className="quiet"> / {formatPoints(weight)}</span>
     </span>
@@ -124,25 +124,25 @@ export function IndicatorLine(props: Props) {
   const { indicator, line, open = false, children } = props
   const { code, name, kind, weight, about, formula, rubric, atMost = 'POOR' } = indicator
   const t = useT()
-  const isOnTop = kind === 'DEDUCTION' || kind === 'BONUS'
+  const isAdjustment = kind === 'DEDUCTION' || kind === 'BONUS'
   return (
     <details className="indicator" open={open}>
       <summary>
         <span className="quiet">{code}</span>
         <span>{name}</span>
-        <Found {...props} />
+        <IndicatorScore {...props} />
       </summary>
       <div className="inset">
         {about !== undefined && <p className="prose">{about}</p>}
-        {formula !== undefined && <Figures {...props} />}
+        {formula !== undefined && <FormulaFigures {...props} />}
         {rubric?.map(({ from, words }) => (
           <p key={from}>
             <span className="tag">{t('schemes.fromMark', { from: formatPoints(from) })}</span> {words}
           </p>
         ))}
-        {(isOnTop || kind === 'VETO') && (
+        {(isAdjustment || kind === 'VETO') && (
           <p className="quiet">
-            {isOnTop ? t('schemes.upTo', { most: formatPoints(weight) }) : t('schemes.atMost', { band: t(bands.words[atMost]) })}
+            {isAdjustment ? t('schemes.upTo', { most: formatPoints(weight) }) : t('schemes.atMost', { band: t(bands.words[atMost]) })}
             {formula === undefined && t('schemes.byOffice')}
           </p>
         )}
@@ -155,7 +155,7 @@ export function IndicatorLine(props: Props) {
 
 interface TreeProps extends Pick<Props, 'measured' | 'rows'> {
   indicators: readonly Indicator[]
-  lines: readonly Line[]
+  lines: readonly ScoreLine[]
   /** Renders extra content for an indicator. */
   more?: (indicator: Indicator) => ReactNode
 }

@@ -7,38 +7,38 @@ import { acceptResult, getOwnResult, getOwnResultPaper, resultStates } from '#co
 import { holds } from '#contract/roles'
 import { listUnitRows } from '#contract/appraisal/schemes'
 import { callForFile, type Problem } from '../../../client.ts'
-import { showDay } from '../../../dates.ts'
+import { formatDate } from '../../../dates.ts'
 import { newId } from '../../../device.ts'
 import { useLanguage, useT } from '../../../i18n.ts'
 import { useAction, useOperation } from '../../../query.ts'
 import { useSession } from '../../../session.tsx'
 import { Failed, Loading } from '../../../states.tsx'
-import { useFile } from '../../../download.ts'
-import { Appeals, Lines, Outcome, type RenderCase, ToMend, type Whole, Words } from './Feedback.tsx'
+import { useFileDownload } from '../../../download.ts'
+import { Appeals, ResultLines, ResultSummary, type RenderCase, RectificationList, type ResultDetail, WrittenFeedback } from './Feedback.tsx'
 
 type Params = {
   organisationId: string
   sessionId: string
 }
 
-const Refused = ({ problem }: { problem: Problem | null }) =>
+const ErrorMessage = ({ problem }: { problem: Problem | null }) =>
   problem && (
     <p className="bad" role="alert">
       {problem.message}
     </p>
   )
 
-function Appeal({ params: { organisationId, sessionId }, number, code }: { params: Params; number: number; code: string }) {
+function AppealForm({ params: { organisationId, sessionId }, number, code }: { params: Params; number: number; code: string }) {
   const t = useT()
   const { run, busy, problem } = useAction(openCase)
-  const [said, setSaid] = useState<{ caseId: string; grounds: string } | null>(null)
-  if (said === null)
+  const [draft, setDraft] = useState<{ caseId: string; grounds: string } | null>(null)
+  if (draft === null)
     return (
-      <button type="button" className="text" onClick={() => setSaid({ caseId: newId(), grounds: '' })}>
+      <button type="button" className="text" onClick={() => setDraft({ caseId: newId(), grounds: '' })}>
         {t('results.appeal')}
       </button>
     )
-  const { caseId, grounds } = said
+  const { caseId, grounds } = draft
   const body = { procedure: 'assessment-appeal', version: 1, answers: { about: { sessionId, number, code }, grounds } }
   return (
     <form
@@ -56,15 +56,15 @@ function Appeal({ params: { organisationId, sessionId }, number, code }: { param
         aria-label={t('results.grounds')}
         placeholder={t('results.grounds')}
         value={grounds}
-        onChange={({ target }) => setSaid({ caseId, grounds: target.value })}
+        onChange={({ target }) => setDraft({ caseId, grounds: target.value })}
       />
       <p className="quiet">{t('results.appealMeans')}</p>
-      <Refused problem={problem} />
+      <ErrorMessage problem={problem} />
       <div className="acts">
         <button type="submit" className="button" disabled={busy}>
           {t('results.sendAppeal')}
         </button>
-        <button type="button" className="text" onClick={() => setSaid(null)}>
+        <button type="button" className="text" onClick={() => setDraft(null)}>
           {t('results.notNow')}
         </button>
       </div>
@@ -73,25 +73,25 @@ function Appeal({ params: { organisationId, sessionId }, number, code }: { param
 }
 
 /** Asks for confirmation, because accepting ends the appeal period. */
-function Accept({ params, number }: { params: Params; number: number }) {
+function AcceptResultButton({ params, number }: { params: Params; number: number }) {
   const t = useT()
   const { run, busy, problem } = useAction(acceptResult)
-  const [isAsking, setAsking] = useState(false)
-  if (!isAsking)
+  const [isConfirming, setConfirming] = useState(false)
+  if (!isConfirming)
     return (
-      <button type="button" className="button outline" onClick={() => setAsking(true)}>
+      <button type="button" className="button outline" onClick={() => setConfirming(true)}>
         {t('results.accept')}
       </button>
     )
   return (
     <div className="inset" role="group" aria-label={t('results.accept')}>
       <p role="alert">{t('results.acceptMeans')}</p>
-      <Refused problem={problem} />
+      <ErrorMessage problem={problem} />
       <div className="acts">
         <button type="button" className="button" disabled={busy} onClick={() => void run({ params, body: { number } }).catch(() => {})}>
           {t('results.acceptNow')}
         </button>
-        <button type="button" className="text" onClick={() => setAsking(false)}>
+        <button type="button" className="text" onClick={() => setConfirming(false)}>
           {t('results.notNow')}
         </button>
       </div>
@@ -99,9 +99,9 @@ function Accept({ params, number }: { params: Params; number: number }) {
   )
 }
 
-function Letters({ params, result: { versions } }: { params: Params; result: Whole }) {
+function LetterDownloads({ params, result: { versions } }: { params: Params; result: ResultDetail }) {
   const t = useT()
-  const { take, taking, problem } = useFile((number: number) => callForFile(getOwnResultPaper, { params, query: { number } }))
+  const { take, taking, problem } = useFileDownload((number: number) => callForFile(getOwnResultPaper, { params, query: { number } }))
   return (
     <div className="acts">
       {versions.map(({ number }, n) => (
@@ -109,7 +109,7 @@ function Letters({ params, result: { versions } }: { params: Params; result: Who
           {t(n === 0 ? 'results.letter' : 'results.earlier', { number })}
         </button>
       ))}
-      <Refused problem={problem} />
+      <ErrorMessage problem={problem} />
     </div>
   )
 }
@@ -128,37 +128,37 @@ export function OwnResult({ assessment: { scheme }, params, renderCase, children
   const { data: result, error, refetch } = useOperation(getOwnResult, { params })
   if (result === undefined) return error === null ? <Loading /> : <Failed problem={error} retry={() => void refetch()} />
   const { state, appealUntil, appeals, measured } = result
-  const [told] = result.versions
-  const lastYear = <ToMend items={result.lastYear} ofLastYear renderCase={renderCase} />
-  if (told === undefined)
+  const [latest] = result.versions
+  const lastYear = <RectificationList items={result.lastYear} ofLastYear renderCase={renderCase} />
+  if (latest === undefined)
     return (
       <>
         {lastYear}
         {children}
       </>
     )
-  const { number } = told
+  const { number } = latest
   const isAppealed = (code: string) =>
     appeals.some((each) => each.code === code && (each.state === 'ASKED' || (each.number === number && each.state !== 'WITHDRAWN')))
   return (
     <>
       <section className={state === 'TOLD' ? 'card wait-edge' : 'card'} aria-label={t('results.title')}>
         <h2>{t('results.title')}</h2>
-        <Outcome feedback={told} scheme={scheme}>
+        <ResultSummary feedback={latest} scheme={scheme}>
           <span className="tag">{t(resultStates.words[state])}</span>
-        </Outcome>
+        </ResultSummary>
         {(state === 'REOPENED' || state === 'CHANGED') && <p className="wait">{t('results.again')}</p>}
-        <Words feedback={told} />
-        <Letters params={params} result={result} />
+        <WrittenFeedback feedback={latest} />
+        <LetterDownloads params={params} result={result} />
       </section>
       <Appeals result={result} renderCase={renderCase} />
       <section className="card" aria-label={t('results.lines')}>
         <h2>{t('results.lines')}</h2>
         <p className="quiet">
-          {appealUntil === null ? t('results.opens') : t('results.appealUntil', { day: showDay(appealUntil, language) })}
+          {appealUntil === null ? t('results.opens') : t('results.appealUntil', { day: formatDate(appealUntil, language) })}
         </p>
-        <Lines
-          feedback={told}
+        <ResultLines
+          feedback={latest}
           scheme={scheme}
           measured={measured}
           rows={{ operation: listUnitRows, params }}
@@ -168,13 +168,15 @@ export function OwnResult({ assessment: { scheme }, params, renderCase, children
                 {t('results.appealed')}
               </p>
             ) : (
-              isShort && appealUntil !== null && <Appeal key={number} params={params} number={number} code={code} />
+              isShort && appealUntil !== null && <AppealForm key={number} params={params} number={number} code={code} />
             )
           }
         />
-        {state === 'TOLD' && post !== null && holds(post.role, 'decide:case', true) && <Accept params={params} number={number} />}
+        {state === 'TOLD' && post !== null && holds(post.role, 'decide:case', true) && (
+          <AcceptResultButton params={params} number={number} />
+        )}
       </section>
-      <ToMend items={result.mending} renderCase={renderCase} />
+      <RectificationList items={result.mending} renderCase={renderCase} />
       {lastYear}
     </>
   )

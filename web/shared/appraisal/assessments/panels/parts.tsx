@@ -4,12 +4,12 @@ import type { z } from 'zod'
 import type { Away, Draw, ExpertHours } from '#contract/appraisal/panels'
 import { addDays, drawPanels } from '#rules'
 import type { Problem } from '../../../client.ts'
-import { dayOf, momentAt, showDayOfMonth, showMoment, timeOf } from '../../../dates.ts'
+import { dayOf, momentAt, formatMonthDay, formatDateTime, timeOf } from '../../../dates.ts'
 import { useLanguage } from '../../../i18n.ts'
-import { keepFile } from '../../../download.ts'
+import { saveToDownloads } from '../../../download.ts'
 import { useT } from './translations.ts'
 
-export function Refused({ problem }: { problem: Problem | null }) {
+export function PanelErrorMessage({ problem }: { problem: Problem | null }) {
   return (
     problem && (
       <p className="bad" role="alert">
@@ -21,14 +21,14 @@ export function Refused({ problem }: { problem: Problem | null }) {
 
 type Spans = z.output<typeof Away>
 
-const parts = { morning: ['00:00', '12:00'], afternoon: ['12:00', '00:00'], day: ['00:00', '00:00'] } as const
-const partNames = ['morning', 'afternoon', 'day'] as const
+const dayParts = { morning: ['00:00', '12:00'], afternoon: ['12:00', '00:00'], day: ['00:00', '00:00'] } as const
+const dayPartNames = ['morning', 'afternoon', 'day'] as const
 
 /**
  * Edits the times at which a participant is unavailable.
  * @param days the planned days; the first is preselected
  */
-export function AwayTimes({
+export function UnavailableTimes({
   away,
   days,
   busy,
@@ -42,20 +42,20 @@ export function AwayTimes({
   const t = useT()
   const language = useLanguage()
   const [day, setDay] = useState(days[0] ?? '')
-  function inWords({ from, until }: Spans[number]) {
-    const part = partNames.find((each) => parts[each].join() === [timeOf(from), timeOf(until)].join())
-    return `${showDayOfMonth(dayOf(new Date(from)), language)} ${part ? t(`panels.away.${part}`) : `${timeOf(from)}–${timeOf(until)}`}`
+  function formatSpan({ from, until }: Spans[number]) {
+    const part = dayPartNames.find((each) => dayParts[each].join() === [timeOf(from), timeOf(until)].join())
+    return `${formatMonthDay(dayOf(new Date(from)), language)} ${part ? t(`panels.away.${part}`) : `${timeOf(from)}–${timeOf(until)}`}`
   }
-  function add(part: keyof typeof parts) {
-    const [from, until] = parts[part]
+  function add(part: keyof typeof dayParts) {
+    const [from, until] = dayParts[part]
     const span = { from: momentAt(day, from), until: momentAt(until === '00:00' ? addDays(day, 1) : day, until) }
-    onAway([...away.filter((each) => inWords(each) !== inWords(span)), span])
+    onAway([...away.filter((each) => formatSpan(each) !== formatSpan(span)), span])
   }
   return (
     <div className="stack">
       {away.map((span) => (
         <p key={span.from + span.until} className="apart">
-          <span>{inWords(span)}</span>
+          <span>{formatSpan(span)}</span>
           <button type="button" className="text" disabled={busy} onClick={() => onAway(away.filter((each) => each !== span))}>
             {t('panels.away.free')}
           </button>
@@ -69,7 +69,7 @@ export function AwayTimes({
           value={day}
           onChange={({ target }) => setDay(target.value)}
         />
-        {partNames.map((part) => (
+        {dayPartNames.map((part) => (
           <button key={part} type="button" className="chip" disabled={busy || day === ''} onClick={() => add(part)}>
             {t('panels.away.not', { part: t(`panels.away.${part}`) })}
           </button>
@@ -80,7 +80,7 @@ export function AwayTimes({
 }
 
 /** Lists each draw with its reason. The user can verify a published draw by repeating it on this device. */
-export function Draws({ draws }: { draws: readonly z.output<typeof Draw>[] }) {
+export function DrawHistory({ draws }: { draws: readonly z.output<typeof Draw>[] }) {
   const t = useT()
   const language = useLanguage()
   const [same, setSame] = useState<Record<string, boolean>>({})
@@ -91,7 +91,7 @@ export function Draws({ draws }: { draws: readonly z.output<typeof Draw>[] }) {
           <p>
             <b>{t(n === 0 ? 'panels.draw.holds' : 'panels.draw.earlier', { turn })}</b>{' '}
             <span className="quiet">
-              {showMoment(at, language)} · {byName}
+              {formatDateTime(at, language)} · {byName}
             </span>
           </p>
           {reason !== '' && <p>{t('panels.draw.because', { reason })}</p>}
@@ -103,13 +103,13 @@ export function Draws({ draws }: { draws: readonly z.output<typeof Draw>[] }) {
           </p>
           {published && (
             <div className="buttons">
-              <button type="button" className="text" onClick={() => setSame({ ...same, [id]: repeats(published) })}>
+              <button type="button" className="text" onClick={() => setSame({ ...same, [id]: isDrawReproducible(published) })}>
                 {t('panels.draw.repeat')}
               </button>
               <button
                 type="button"
                 className="text"
-                onClick={() => keepFile(new File([JSON.stringify(published, null, 2)], `draw-${turn}.json`))}
+                onClick={() => saveToDownloads(new File([JSON.stringify(published, null, 2)], `draw-${turn}.json`))}
               >
                 {t('panels.draw.file')}
               </button>
@@ -124,21 +124,21 @@ export function Draws({ draws }: { draws: readonly z.output<typeof Draw>[] }) {
   )
 }
 
-function repeats({ asked, panels }: NonNullable<z.output<typeof Draw>['published']>): boolean {
+function isDrawReproducible({ asked, panels }: NonNullable<z.output<typeof Draw>['published']>): boolean {
   const again = drawPanels(asked)
-  const inWords = (all: typeof panels) => all.map(({ experts, units }) => [experts, units].join()).join(';')
-  return 'panels' in again && inWords(again.panels) === inWords(panels)
+  const serialize = (all: typeof panels) => all.map(({ experts, units }) => [experts, units].join()).join(';')
+  return 'panels' in again && serialize(again.panels) === serialize(panels)
 }
 
 /** A bar chart that compares the expert hours of the schedule, the sessions held and earlier methods. */
-export function Hours({ hours: { scheduled, held, former } }: { hours: z.output<typeof ExpertHours> }) {
+export function ExpertHoursChart({ hours: { scheduled, held, former } }: { hours: z.output<typeof ExpertHours> }) {
   const t = useT()
   const lines = [
     { how: t('panels.hours.scheduled'), ...scheduled },
     ...(held.days > 0 ? [{ how: t('panels.hours.held'), ...held }] : []),
     ...former.map((each) => ({ ...each, how: t('panels.hours.former', { how: each.how }) })),
   ]
-  const most = Math.max(1, ...lines.map(({ hours }) => hours))
+  const maxHours = Math.max(1, ...lines.map(({ hours }) => hours))
   return (
     <dl className="expert-hours" aria-label={t('panels.hours.title')}>
       {lines.map(({ how, days, hours, sentence }, n) => (
@@ -146,7 +146,7 @@ export function Hours({ hours: { scheduled, held, former } }: { hours: z.output<
           <dt>{how}</dt>
           <dd>
             <b>{t('panels.hours.days', { count: days })}</b> {t('panels.hours.hours', { hours: hours.toLocaleString('en') })}
-            <i aria-hidden="true" style={{ width: `${(hours / most) * 100}%` }} />
+            <i aria-hidden="true" style={{ width: `${(hours / maxHours) * 100}%` }} />
             <small>{t(sentence)}</small>
           </dd>
         </div>

@@ -8,35 +8,35 @@ import { newId } from '../../../device.ts'
 import { useLocalize, useT } from '../../../i18n.ts'
 import { useAction } from '../../../query.ts'
 import { useSession } from '../../../session.tsx'
-import { MarkField, Refused } from './parts.tsx'
+import { MarkField, SessionErrorMessage } from './parts.tsx'
 import type { At, Seated } from './translations.ts'
 
-type Open = NonNullable<Seated['calibration']>
-type Line = Open['lines'][number]
+type CalibrationData = NonNullable<Seated['calibration']>
+type CalibrationLine = CalibrationData['lines'][number]
 
 interface Props extends Pick<Seated, 'indicators' | 'panel'> {
-  calibration: Open
+  calibration: CalibrationData
   /** Renders the user's controls below an indicator. */
-  renderOwn?: (line: Line) => ReactNode
+  renderOwn?: (line: CalibrationLine) => ReactNode
   children?: ReactNode
 }
 
-export function Marks({ calibration: { lines, changes, reckoning }, indicators, panel, renderOwn, children }: Props) {
-  const [t, say] = [useT(), useLocalize()]
+export function PanelMarks({ calibration: { lines, changes, reckoning }, indicators, panel, renderOwn, children }: Props) {
+  const [t, localize] = [useT(), useLocalize()]
   const nameOf = (id: string) => panel.find(({ accountId }) => accountId === id)?.name
-  const place = ({ accountId }: { accountId: string }) => panel.findIndex((expert) => expert.accountId === accountId)
-  const called = (code: string) => `${code} ${indicators.find((each) => each.code === code)?.name ?? ''}`
+  const panelIndex = ({ accountId }: { accountId: string }) => panel.findIndex((expert) => expert.accountId === accountId)
+  const indicatorLabel = (code: string) => `${code} ${indicators.find((each) => each.code === code)?.name ?? ''}`
   return (
     <section className="card" aria-label={t('sessions.open.title')}>
       <h3>{t('sessions.open.title')}</h3>
       {lines.map((line) => (
-        <section key={line.code} className="session-line" aria-label={called(line.code)}>
+        <section key={line.code} className="session-line" aria-label={indicatorLabel(line.code)}>
           <p className="apart">
-            <b>{called(line.code)}</b> <b>{formatPoints(line.mean)}</b>
+            <b>{indicatorLabel(line.code)}</b> <b>{formatPoints(line.mean)}</b>
           </p>
           <ul className="session-marks">
             {line.marks
-              .toSorted((a, b) => place(a) - place(b))
+              .toSorted((a, b) => panelIndex(a) - panelIndex(b))
               .map(({ accountId, mark, standsOut }) => (
                 <li key={accountId} data-tone={standsOut ? 'late' : undefined}>
                   <small>{nameOf(accountId)}</small>
@@ -45,7 +45,7 @@ export function Marks({ calibration: { lines, changes, reckoning }, indicators, 
                 </li>
               ))}
           </ul>
-          <p className="quiet">{say(line.sentence)}</p>
+          <p className="quiet">{localize(line.sentence)}</p>
           {line.marks.map(
             ({ accountId, reason }) =>
               reason !== '' && (
@@ -67,7 +67,7 @@ export function Marks({ calibration: { lines, changes, reckoning }, indicators, 
                 <span>
                   {t(from === to ? 'sessions.open.kept' : 'sessions.open.changed', {
                     name,
-                    what: called(code),
+                    what: indicatorLabel(code),
                     from: formatPoints(from),
                     to: formatPoints(to),
                   })}
@@ -83,7 +83,7 @@ export function Marks({ calibration: { lines, changes, reckoning }, indicators, 
           <b>{t('sessions.open.sofar', { total: formatPoints(reckoning.total ?? 0), band: t(bands.words[reckoning.band]) })}</b>
         )}
         <small>
-          {say(reckoning.sentence)} {t('sessions.open.notResult')}
+          {localize(reckoning.sentence)} {t('sessions.open.notResult')}
         </small>
       </p>
       {children}
@@ -91,15 +91,15 @@ export function Marks({ calibration: { lines, changes, reckoning }, indicators, 
   )
 }
 
-function Change({ params, code, own }: { params: At; code: string; own: Line['marks'][number] }) {
+function ChangeMarkForm({ params, code, own }: { params: At; code: string; own: CalibrationLine['marks'][number] }) {
   const t = useT()
-  const isOwed = own.standsOut && own.reason === ''
+  const needsReason = own.standsOut && own.reason === ''
   const [open, setOpen] = useState(false)
   const [changeId] = useState(newId)
   const [mark, setMark] = useState<number | null>(own.mark)
   const [reason, setReason] = useState('')
   const { run, busy, problem } = useAction(calibrateMark)
-  if (!open && !isOwed)
+  if (!open && !needsReason)
     return (
       <button type="button" className="text" onClick={() => setOpen(true)}>
         {t('sessions.open.change')}
@@ -114,13 +114,13 @@ function Change({ params, code, own }: { params: At; code: string; own: Line['ma
         if (mark !== null) run({ params: { ...params, changeId }, body: { code, mark, reason } }).catch(() => {})
       }}
     >
-      {isOwed && <p className="late">{t('sessions.open.owed')}</p>}
+      {needsReason && <p className="late">{t('sessions.open.owed')}</p>}
       <MarkField label={t('sessions.open.mine')} mark={mark} onChange={setMark} />
       <label className="session-ask">
         <span>{t('sessions.reason')}</span>
         <input required maxLength={300} value={reason} onChange={({ target }) => setReason(target.value)} />
       </label>
-      <Refused problem={problem} />
+      <SessionErrorMessage problem={problem} />
       <button type="submit" className="button" disabled={busy}>
         {t(mark === own.mark ? 'sessions.open.keep' : 'sessions.open.save')}
       </button>
@@ -128,19 +128,19 @@ function Change({ params, code, own }: { params: At; code: string; own: Line['ma
   )
 }
 
-export function Calibration({ params, session, calibration }: { params: At; session: Seated; calibration: Open }) {
+export function Calibration({ params, session, calibration }: { params: At; session: Seated; calibration: CalibrationData }) {
   const t = useT()
   const { accountId } = useSession().me
   const { run, busy, problem } = useAction(settleSession)
   const { indicators, panel, settles, version } = session
   const isOpen = session.state === 'CALIBRATING'
-  const renderOwn = ({ code, marks }: Line) => {
+  const renderOwn = ({ code, marks }: CalibrationLine) => {
     const own = marks.find((each) => each.accountId === accountId)
-    return isOpen && own && <Change key={`${own.mark} ${own.reason}`} params={params} code={code} own={own} />
+    return isOpen && own && <ChangeMarkForm key={`${own.mark} ${own.reason}`} params={params} code={code} own={own} />
   }
   return (
-    <Marks calibration={calibration} indicators={indicators} panel={panel} renderOwn={renderOwn}>
-      {isOpen && <Refused problem={problem} />}
+    <PanelMarks calibration={calibration} indicators={indicators} panel={panel} renderOwn={renderOwn}>
+      {isOpen && <SessionErrorMessage problem={problem} />}
       {isOpen && (
         <div className="apart">
           <p className="quiet">{t(settles ? 'sessions.open.final' : 'sessions.open.byChair')}</p>
@@ -156,6 +156,6 @@ export function Calibration({ params, session, calibration }: { params: At; sess
           )}
         </div>
       )}
-    </Marks>
+    </PanelMarks>
   )
 }

@@ -8,18 +8,18 @@ import { drawSessionSample, getEvidence, getEvidencePicture, getEvidenceRecord, 
 import { IndicatorLine } from '../assessed/Indicator.tsx'
 import { useLocalize, useT } from '../../../i18n.ts'
 import { useAction, useOperation } from '../../../query.ts'
-import { useBytes } from '../../../core/rooms/useBytes.ts'
+import { useFileUrl } from '../../../core/rooms/useFileUrl.ts'
 import { Failed, Loading } from '../../../states.tsx'
-import { Refused } from './parts.tsx'
+import { SessionErrorMessage } from './parts.tsx'
 import { type At, isLive, type Seated } from './translations.ts'
 
-interface Which {
+interface EvidenceRequest {
   params: At
   query: { gatheringId: string; fact?: Fact }
 }
 
 /** Renders its children only when expanded, because every read of evidence is logged. */
-function Opening({ words, children }: { words: string; children: ReactNode }) {
+function LazyDetails({ words, children }: { words: string; children: ReactNode }) {
   const [open, setOpen] = useState(false)
   return (
     <details className="session-opening" onToggle={(event) => event.target === event.currentTarget && setOpen(event.currentTarget.open)}>
@@ -29,15 +29,15 @@ function Opening({ words, children }: { words: string; children: ReactNode }) {
   )
 }
 
-function Picture({ params, query, fileId, words }: Which & { fileId: string; words: string }) {
-  const { url, problem, again } = useBytes(getEvidencePicture, { params, query: { ...query, fileId } })
+function EvidenceImage({ params, query, fileId, words }: EvidenceRequest & { fileId: string; words: string }) {
+  const { url, problem, again } = useFileUrl(getEvidencePicture, { params, query: { ...query, fileId } })
   if (url === undefined) return problem ? <Failed problem={problem} retry={again} /> : <Loading />
   return <img src={url} alt={words} draggable={false} />
 }
 
-function Record(which: Which) {
+function EvidenceRecordView(request: EvidenceRequest) {
   const t = useT()
-  const { data, error, refetch } = useOperation(getEvidenceRecord, which, { staleTime: Infinity })
+  const { data, error, refetch } = useOperation(getEvidenceRecord, request, { staleTime: Infinity })
   if (data === undefined) return error ? <Failed problem={error} retry={() => void refetch()} /> : <Loading />
   const { title, heldOn, expected, present, agenda, minutes, resolutions, pictureIds, otherFiles } = data
   return (
@@ -49,21 +49,21 @@ function Record(which: Which) {
       <p className="prose">{minutes}</p>
       {resolutions.length > 0 && <p>{t('sessions.record.resolved', { items: resolutions.join(' · ') })}</p>}
       {pictureIds.map((fileId, n) => (
-        <Opening key={fileId} words={t('sessions.record.picture', { n: n + 1 })}>
-          <Picture {...which} fileId={fileId} words={t('sessions.record.picture', { n: n + 1 })} />
-        </Opening>
+        <LazyDetails key={fileId} words={t('sessions.record.picture', { n: n + 1 })}>
+          <EvidenceImage {...request} fileId={fileId} words={t('sessions.record.picture', { n: n + 1 })} />
+        </LazyDetails>
       ))}
       {otherFiles > 0 && <p className="quiet">{t('sessions.record.files', { count: otherFiles })}</p>}
     </article>
   )
 }
 
-function Records({ params, gatheringIds, fact }: { params: At; gatheringIds: readonly string[]; fact?: Fact }) {
+function EvidenceRecordList({ params, gatheringIds, fact }: { params: At; gatheringIds: readonly string[]; fact?: Fact }) {
   const t = useT()
   return gatheringIds.map((gatheringId, n) => (
-    <Opening key={gatheringId} words={`${t('sessions.record.open')}${gatheringIds.length > 1 ? ` ${n + 1}` : ''}`}>
-      <Record params={params} query={{ gatheringId, ...(fact && { fact }) }} />
-    </Opening>
+    <LazyDetails key={gatheringId} words={`${t('sessions.record.open')}${gatheringIds.length > 1 ? ` ${n + 1}` : ''}`}>
+      <EvidenceRecordView params={params} query={{ gatheringId, ...(fact && { fact }) }} />
+    </LazyDetails>
   ))
 }
 
@@ -72,7 +72,9 @@ export function Evidence({ params, session, code }: { params: At; session: Seate
   const { data, error, refetch } = useOperation(getEvidence, { params })
   const indicator = session.indicators.find((each) => each.code === code)
   if (indicator === undefined) return null
-  const renderRecords = (gatheringIds: readonly string[], fact: Fact) => <Records params={params} gatheringIds={gatheringIds} fact={fact} />
+  const renderRecords = (gatheringIds: readonly string[], fact: Fact) => (
+    <EvidenceRecordList params={params} gatheringIds={gatheringIds} fact={fact} />
+  )
   return (
     <section className="card session-evidence" aria-label={t('sessions.evidence')}>
       {data === undefined ? (
@@ -97,8 +99,8 @@ export function Evidence({ params, session, code }: { params: At; session: Seate
 }
 
 /** @param params set for an expert, who may open the records */
-export function Drawn({ sample, params }: { sample: NonNullable<Seated['sample']>; params?: At }) {
-  const [t, say] = [useT(), useLocalize()]
+export function SampleList({ sample, params }: { sample: NonNullable<Seated['sample']>; params?: At }) {
+  const [t, localize] = [useT(), useLocalize()]
   return (
     <section className="card" aria-label={t('sessions.sample.title')}>
       <h3>{t('sessions.sample.title')}</h3>
@@ -106,8 +108,8 @@ export function Drawn({ sample, params }: { sample: NonNullable<Seated['sample']
         {sample.rows.map(({ organisationName, day, what, gatheringIds }) => (
           <li key={gatheringIds.join()}>
             <b>{organisationName}</b> <time dateTime={day}>{day}</time>
-            <small>{say(what)}</small>
-            {params && <Records params={params} gatheringIds={gatheringIds} />}
+            <small>{localize(what)}</small>
+            {params && <EvidenceRecordList params={params} gatheringIds={gatheringIds} />}
           </li>
         ))}
       </ul>
@@ -116,10 +118,10 @@ export function Drawn({ sample, params }: { sample: NonNullable<Seated['sample']
   )
 }
 
-export function Sample({ params, session }: { params: At; session: Seated }) {
+export function RandomSample({ params, session }: { params: At; session: Seated }) {
   const t = useT()
   const { run, busy, problem } = useAction(drawSessionSample)
-  if (session.sample !== null) return <Drawn sample={session.sample} params={params} />
+  if (session.sample !== null) return <SampleList sample={session.sample} params={params} />
   if (!session.leads || !isLive(session)) return null
   return (
     <section className="card" aria-label={t('sessions.sample.title')}>
@@ -129,7 +131,7 @@ export function Sample({ params, session }: { params: At; session: Seated }) {
           {t('sessions.sample.draw')}
         </button>
       </div>
-      <Refused problem={problem} />
+      <SessionErrorMessage problem={problem} />
     </section>
   )
 }

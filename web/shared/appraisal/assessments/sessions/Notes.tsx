@@ -5,16 +5,16 @@ import { putSessionNote } from '#contract/appraisal/sessions'
 import { timeOf } from '../../../dates.ts'
 import { newId } from '../../../device.ts'
 import { useT } from '../../../i18n.ts'
-import { draftOf, keepDraft } from '../../../offline/drafts.ts'
+import { loadDraft, saveDraft } from '../../../offline/drafts.ts'
 import { useAction } from '../../../query.ts'
 import { RoomRecord } from '../../../core/rooms/RoomRecord.tsx'
 import { useSession } from '../../../session.tsx'
-import { useActs } from './kept.ts'
-import { RefusedLater } from './Pad.tsx'
-import { Refused } from './parts.tsx'
+import { useSessionCommands } from './sessionCache.ts'
+import { RejectedCommands } from './ScoringPad.tsx'
+import { SessionErrorMessage } from './parts.tsx'
 import { type At, isLive, type Seated } from './translations.ts'
 
-interface Begun {
+interface NoteDraft {
   id: string
   at: string
   code: string | null
@@ -25,13 +25,13 @@ export function Notes({ params, session, code: current }: { params: At; session:
   const t = useT()
   const { accountId } = useSession().me
   const name = `note ${params.sessionId}`
-  const [begun, setBegun] = useState(() => draftOf(accountId, name) as Begun | null)
+  const [draft, setDraft] = useState(() => loadDraft(accountId, name) as NoteDraft | null)
   const [playing, play] = useState<string>()
   const { run, busy, problem } = useAction(putSessionNote)
-  const { waiting, refused } = useActs(putSessionNote, params)
-  const write = (note: Begun | null) => {
-    setBegun(note)
-    keepDraft(accountId, name, note)
+  const { waiting, refused } = useSessionCommands(putSessionNote, params)
+  const write = (note: NoteDraft | null) => {
+    setDraft(note)
+    saveDraft(accountId, name, note)
   }
   const unsent = waiting
     .map((act) => ({ ...(act.body as BodyOf<typeof putSessionNote>), id: act.params['noteId'] ?? '', at: act.deviceAt }))
@@ -69,8 +69,8 @@ export function Notes({ params, session, code: current }: { params: At; session:
         className="session-say"
         onSubmit={(event) => {
           event.preventDefault()
-          if (begun === null) return
-          const { id: noteId, ...body } = begun
+          if (draft === null) return
+          const { id: noteId, ...body } = draft
           run({ params: { ...params, noteId }, body }).then(
             () => write(null),
             () => {},
@@ -82,16 +82,16 @@ export function Notes({ params, session, code: current }: { params: At; session:
           placeholder={t('sessions.notes.write')}
           maxLength={1000}
           readOnly={busy}
-          value={begun?.text ?? ''}
+          value={draft?.text ?? ''}
           onChange={({ target: { value: text } }) =>
-            write(text === '' ? null : { id: newId(), at: new Date().toISOString(), code: current ?? null, ...begun, text })
+            write(text === '' ? null : { id: newId(), at: new Date().toISOString(), code: current ?? null, ...draft, text })
           }
         />
-        <button type="submit" className="button outline" disabled={busy || !begun?.text.trim()}>
+        <button type="submit" className="button outline" disabled={busy || !draft?.text.trim()}>
           {t('sessions.notes.take')}
         </button>
       </form>
-      {refused.length > 0 ? <RefusedLater operation={putSessionNote} params={params} /> : <Refused problem={problem} />}
+      {refused.length > 0 ? <RejectedCommands operation={putSessionNote} params={params} /> : <SessionErrorMessage problem={problem} />}
     </section>
   )
 }

@@ -1,26 +1,26 @@
 /** Lists an expert's sessions by day. */
 import { Link } from 'wouter'
 import { listMySessions } from '#contract/appraisal/sessions'
-import { dayOf, showDay, timeOf } from '../../../dates.ts'
+import { dayOf, formatDate, timeOf } from '../../../dates.ts'
 import { useLanguage, useT } from '../../../i18n.ts'
 import { useOperation } from '../../../query.ts'
 import { Empty, Failed, Loading } from '../../../states.tsx'
-import { State } from './parts.tsx'
+import { SessionStateBadge } from './parts.tsx'
 import { followMilliseconds } from './translations.ts'
 
-const dayIn = (startsAt: string | null) => (startsAt === null ? '' : dayOf(new Date(startsAt)))
+const startDay = (startsAt: string | null) => (startsAt === null ? '' : dayOf(new Date(startsAt)))
 
 export function SessionList({ organisationId, hrefOf }: { organisationId: string; hrefOf: (sessionId: string) => string }) {
   const [t, language] = [useT(), useLanguage()]
   const { data, error, refetch } = useOperation(listMySessions, { params: { organisationId } }, { refetchInterval: 2 * followMilliseconds })
   if (data === undefined) return error ? <Failed problem={error} retry={() => void refetch()} /> : <Loading />
   if (data.items.length === 0) return <Empty text={t('sessions.list.none')} />
-  return [...new Set(data.items.map(({ startsAt }) => dayIn(startsAt)))].map((day) => (
+  return [...new Set(data.items.map(({ startsAt }) => startDay(startsAt)))].map((day) => (
     <section key={day} className="card session-list">
-      <h2>{day === '' ? t('sessions.clock.unplanned') : showDay(day, language)}</h2>
+      <h2>{day === '' ? t('sessions.clock.unplanned') : formatDate(day, language)}</h2>
       <ul className="session-rows">
         {data.items
-          .filter(({ startsAt }) => dayIn(startsAt) === day)
+          .filter(({ startsAt }) => startDay(startsAt) === day)
           .map(({ id, unitName, startsAt, room, minutes, state, chairs, standing }) => (
             <li key={id}>
               <Link href={hrefOf(id)}>
@@ -37,7 +37,7 @@ export function SessionList({ organisationId, hrefOf }: { organisationId: string
                       .join(' · ')}
                   </small>
                 </span>
-                <State state={state} />
+                <SessionStateBadge state={state} />
               </Link>
             </li>
           ))}

@@ -4,20 +4,20 @@
  */
 import { type ReactNode, Suspense, useEffect, useState } from 'react'
 import { useSearch } from 'wouter'
-import { LastYear } from '../assessed/LastYear.tsx'
+import { LastYearRectifications } from '../assessed/LastYearRectifications.tsx'
 import { useT } from '../../../i18n.ts'
 import { useSync } from '../../../offline/useSync.ts'
-import { Room } from '../../../core/rooms/late.ts'
+import { Room } from '../../../core/rooms/lazy.ts'
 // Not lazy-loaded: it first renders when the session ends, and a failed import at that point would also unmount the scoring pad.
 import { RoomRecord } from '../../../core/rooms/RoomRecord.tsx'
 import { Failed, Loading } from '../../../states.tsx'
 import { Calibration } from './Calibration.tsx'
-import { Evidence, Sample } from './Evidence.tsx'
-import { useSeated } from './kept.ts'
+import { Evidence, RandomSample } from './Evidence.tsx'
+import { useExpertSession } from './sessionCache.ts'
 import { Notes } from './Notes.tsx'
-import { Pad } from './Pad.tsx'
-import { Clock, Panel, State, Steps } from './parts.tsx'
-import { Agenda, Steering, useLooking } from './Steering.tsx'
+import { ScoringPad } from './ScoringPad.tsx'
+import { SessionClock, PanelProgress, SessionStateBadge, SessionStepLog } from './parts.tsx'
+import { Agenda, SessionControls, useSelectedIndicator } from './SessionControls.tsx'
 import { type At, isLive, type Seated } from './translations.ts'
 
 const screens = ['video', 'evidence'] as const
@@ -47,57 +47,57 @@ interface Props {
 }
 
 export function SessionRoom(props: Props) {
-  const { data, error, refetch } = useSeated(props.params)
+  const { data, error, refetch } = useExpertSession(props.params)
   // Wait for the offline store to open, so that drafts are available.
   const { open } = useSync()
-  if (data !== undefined && open) return <Inside {...props} session={data} refetch={refetch} />
+  if (data !== undefined && open) return <SessionContent {...props} session={data} refetch={refetch} />
   return error ? <Failed problem={error} retry={() => void refetch()} /> : <Loading />
 }
 
-function Inside({ params, session, refetch, children }: Props & { session: Seated; refetch: () => Promise<unknown> }) {
+function SessionContent({ params, session, refetch, children }: Props & { session: Seated; refetch: () => Promise<unknown> }) {
   const t = useT()
   const search = new URLSearchParams(useSearch())
-  const [code, lookAt] = useLooking(session, search.get('item'))
+  const [code, selectIndicator] = useSelectedIndicator(session, search.get('item'))
   const [second, openSecond] = useSecondScreen()
   const only = screens.find((screen) => screen === search.get('screen'))
   const { id, state, calibration } = session
-  const isOn = isLive(session)
-  const same = { params, session, code }
+  const isRunning = isLive(session)
+  const sectionProps = { params, session, code }
   const video = (
     <Suspense fallback={<Loading />}>
-      {isOn ? <Room key={String(session.leads)} roomId={id} /> : state !== 'WAITING' && <RoomRecord roomId={id} />}
+      {isRunning ? <Room key={String(session.leads)} roomId={id} /> : state !== 'WAITING' && <RoomRecord roomId={id} />}
     </Suspense>
   )
   const evidence = (
     <>
-      <Evidence {...same} />
-      <Sample params={params} session={session} />
+      <Evidence {...sectionProps} />
+      <RandomSample params={params} session={session} />
     </>
   )
-  const pad = <Pad {...same} refetch={refetch} />
+  const pad = <ScoringPad {...sectionProps} refetch={refetch} />
   return (
     <div className="session">
       <header className="session-head">
         <h2>
-          {session.unitName} <State state={state} />
+          {session.unitName} <SessionStateBadge state={state} />
         </h2>
-        <Clock session={session} />
-        {only === undefined && <Steering params={params} session={session} />}
+        <SessionClock session={session} />
+        {only === undefined && <SessionControls params={params} session={session} />}
       </header>
       {state === 'INTERRUPTED' && <p className="card late-edge">{t('sessions.interrupted')}</p>}
       {only === 'video' && video}
       {only === 'evidence' && evidence}
       {only === undefined && (
-        <div className="session-parts" data-live={isOn ? '' : undefined}>
-          <Agenda {...same} onLook={lookAt} />
+        <div className="session-parts" data-live={isRunning ? '' : undefined}>
+          <Agenda {...sectionProps} onLook={selectIndicator} />
           <div className="stack session-main">
             {state === 'WAITING' && <p className="card">{t('sessions.waiting')}</p>}
             {calibration !== null && <Calibration params={params} session={session} calibration={calibration} />}
-            {calibration === null && !isOn && state !== 'WAITING' && pad}
+            {calibration === null && !isRunning && state !== 'WAITING' && pad}
             {second !== 'video' && video}
-            {isOn && second === 'video' && pad}
-            <Notes {...same} />
-            <LastYear params={params} />
+            {isRunning && second === 'video' && pad}
+            <Notes {...sectionProps} />
+            <LastYearRectifications params={params} />
             {state !== 'WAITING' && (
               <p className="acts session-second">
                 <span className="quiet">{t('sessions.second.title')}</span>
@@ -110,13 +110,13 @@ function Inside({ params, session, refetch, children }: Props & { session: Seate
             )}
           </div>
           <div className="stack">
-            {second !== 'evidence' && <Evidence {...same} />}
-            {isOn && second !== 'video' && pad}
-            <Sample params={params} session={session} />
+            {second !== 'evidence' && <Evidence {...sectionProps} />}
+            {isRunning && second !== 'video' && pad}
+            <RandomSample params={params} session={session} />
             <section className="card">
               <h3>{t('sessions.panel')}</h3>
-              <Panel panel={session.panel} />
-              <Steps steps={session.steps} />
+              <PanelProgress panel={session.panel} />
+              <SessionStepLog steps={session.steps} />
               {children}
             </section>
           </div>

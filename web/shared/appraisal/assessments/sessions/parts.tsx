@@ -4,11 +4,11 @@ import { sessionStates } from '#contract/appraisal/assessments'
 import { sessionSteps, standings } from '#contract/appraisal/sessions'
 import { formatPoints } from '#rules'
 import type { Problem } from '../../../client.ts'
-import { showMoment, timeOf } from '../../../dates.ts'
+import { formatDateTime, timeOf } from '../../../dates.ts'
 import { useLanguage, useT } from '../../../i18n.ts'
 import { isLive, type Seated, tones } from './translations.ts'
 
-export function Refused({ problem }: { problem: Problem | null }) {
+export function SessionErrorMessage({ problem }: { problem: Problem | null }) {
   return (
     problem && (
       <p className="bad" role="alert">
@@ -18,7 +18,7 @@ export function Refused({ problem }: { problem: Problem | null }) {
   )
 }
 
-export function State({ state }: Pick<Seated, 'state'>) {
+export function SessionStateBadge({ state }: Pick<Seated, 'state'>) {
   const t = useT()
   return (
     <span className="flag session-state" data-tone={tones[state]}>
@@ -28,7 +28,7 @@ export function State({ state }: Pick<Seated, 'state'>) {
 }
 
 /** Shows the start time before a session, the remaining reading and total time during it, and the duration afterwards. */
-export function Clock({
+export function SessionClock({
   session,
 }: {
   session: Pick<Seated, 'state' | 'startsAt' | 'minutes' | 'heldSeconds' | 'readingMinutes' | 'item'>
@@ -37,7 +37,8 @@ export function Clock({
   const { state, startsAt, minutes, heldSeconds, readingMinutes, item } = session
   const held = Math.floor(heldSeconds / 60)
   if (startsAt === null || minutes === null) return <p className="quiet">{t('sessions.clock.unplanned')}</p>
-  if (state === 'WAITING') return <p className="quiet">{t('sessions.clock.planned', { at: showMoment(startsAt, language), minutes })}</p>
+  if (state === 'WAITING')
+    return <p className="quiet">{t('sessions.clock.planned', { at: formatDateTime(startsAt, language), minutes })}</p>
   if (!isLive(session)) return <p className="quiet">{t('sessions.clock.held', { held, minutes })}</p>
   const left = held > minutes ? t('sessions.clock.over', { over: held - minutes }) : t('sessions.clock.left', { left: minutes - held })
   return (
@@ -52,7 +53,10 @@ export function Clock({
 }
 
 /** Shows which experts have submitted marks, but never the marks. */
-export function Panel({ panel, renderAct }: Pick<Seated, 'panel'> & { renderAct?: (expert: Seated['panel'][number]) => ReactNode }) {
+export function PanelProgress({
+  panel,
+  renderAct,
+}: Pick<Seated, 'panel'> & { renderAct?: (expert: Seated['panel'][number]) => ReactNode }) {
   const t = useT()
   return (
     <ul className="session-panel" aria-label={t('sessions.panel')}>
@@ -71,7 +75,7 @@ export function Panel({ panel, renderAct }: Pick<Seated, 'panel'> & { renderAct?
   )
 }
 
-export function Steps({ steps }: Pick<Seated, 'steps'>) {
+export function SessionStepLog({ steps }: Pick<Seated, 'steps'>) {
   const t = useT()
   if (steps.length === 0) return null
   return (
@@ -93,7 +97,7 @@ export function Steps({ steps }: Pick<Seated, 'steps'>) {
 }
 
 /** Parses a mark into hundredths, accepting full-width digits from a Chinese keyboard. Returns null unless it is between 0 and 100. */
-function markOf(typed: string): number | null {
+function parseMark(typed: string): number | null {
   const text = typed.normalize('NFKC').replace('\u3002', '.').trim()
   return /^\d{1,3}(\.\d{0,2})?$/.test(text) && Number(text) <= 100 ? Math.round(Number(text) * 100) : null
 }
@@ -109,7 +113,7 @@ interface MarkProps {
 export function MarkField({ label, mark, onChange, children }: MarkProps) {
   const t = useT()
   const [typed, setTyped] = useState<string>()
-  const isWrong = typed !== undefined && typed !== '' && markOf(typed) === null
+  const isInvalid = typed !== undefined && typed !== '' && parseMark(typed) === null
   return (
     <>
       <label className="session-mark">
@@ -122,16 +126,16 @@ export function MarkField({ label, mark, onChange, children }: MarkProps) {
           autoComplete="off"
           placeholder="0–100"
           required
-          aria-invalid={isWrong}
+          aria-invalid={isInvalid}
           value={typed ?? (mark === null ? '' : formatPoints(mark))}
           onChange={({ target: { value } }) => {
             setTyped(value)
-            onChange(markOf(value))
+            onChange(parseMark(value))
           }}
-          onBlur={() => isWrong || setTyped(undefined)}
+          onBlur={() => isInvalid || setTyped(undefined)}
         />
       </label>
-      {isWrong && <p className="bad">{t('sessions.pad.between')}</p>}
+      {isInvalid && <p className="bad">{t('sessions.pad.between')}</p>}
     </>
   )
 }

@@ -1,0 +1,49 @@
+/**
+ * Typo correction (更正笔误): an office corrects a name, text or date in an application. Identity, phone and bank account numbers cannot be
+ * corrected.
+ */
+import { type Form, say, type Step } from '../engine/procedure.ts'
+
+/** The correction steps: one before the decision, and one after a certificate is issued. */
+export const typoCorrectionSteps: readonly string[] = ['mend', 'mendIssued']
+
+/**
+ * Builds the correction form. The server adds the corrected answer to the step, so that it replaces the old one
+ * (server/modules/public-services/services/correctTypos.ts).
+ */
+export function buildTypoCorrectionForm(application: Form): Form {
+  const options = Object.entries(application).flatMap(([key, { type, telephone, brought, words, short = words }]) => {
+    if (type === 'person') return [[key, say(`${short.zh}的姓名`, `${short.en}: the name`)] as const]
+    return (type === 'text' || type === 'day') && (telephone ?? brought) === undefined ? [[key, short] as const] : []
+  })
+  return {
+    slip: {
+      words: say('哪一项写错了？', 'What was miswritten?'),
+      short: say('更正的项目', 'Mended'),
+      type: 'one of',
+      options: Object.fromEntries(options),
+    },
+    mended: {
+      words: say('正确的写法（日期写成 2026-03-10）', 'How it is written (a day as 2026-03-10)'),
+      short: say('更正为', 'Now reads'),
+      type: 'text',
+    },
+    reason: {
+      words: say('凭什么更正？申请人会看到', 'On what evidence? The applicant is told'),
+      short: say('依据', 'Evidence'),
+      type: 'text',
+    },
+    miswritten: { words: say('原来写的', 'It read'), type: 'text', brought: true },
+  }
+}
+
+export const buildTypoCorrectionStep = (from: readonly string[], by: readonly string[]): Step => ({
+  words: say('更正笔误', 'Mend a slip of the pen'),
+  from,
+  by,
+  to: 'same',
+  form: 'mending',
+  anytime: true,
+  judges: true,
+  paper: say('更正告知书', 'Notice of a correction'),
+})

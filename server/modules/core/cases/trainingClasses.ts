@@ -1,0 +1,27 @@
+/** Training classes (培训班): the hours of a class must not exceed the daily limit times its days. Source: EDU-TRAINING-DAY */
+import { validationError } from '#platform'
+import type { Answers } from '#procedures'
+import { ruleInteger, countDaysInclusive } from '#rules'
+import type { StepHooks } from './workflow/stepHooks.ts'
+
+/**
+ * Checks the hours of a class. Returns `{}`, because this hook adds no answers.
+ * @param at county code
+ * @throws DomainError INVALID
+ */
+async function assertHoursFitDays({ firstDay, lastDay, hours }: Answers, at: string): Promise<Answers> {
+  if (typeof firstDay !== 'string' || typeof lastDay !== 'string') return {}
+  const [days, daily] = [countDaysInclusive(firstDay, lastDay), ruleInteger('EDU-TRAINING-DAY', 'hours', { on: firstDay, at })]
+  if (Number(hours) <= days * daily) return {}
+  throw validationError(
+    'INVALID',
+    'body.answers.hours',
+    `一天最多计${daily}学时，${days}天的班最多${days * daily}学时`,
+    `A day counts ${daily} hours at most, so this class has ${days * daily} at most`,
+  )
+}
+
+export const trainingClassHooks: Partial<StepHooks> = {
+  opens: (_ctx, _services, { organisation }, answers) => assertHoursFitDays(answers, organisation?.county ?? ''),
+  brings: (_ctx, { county }, _step, answers) => assertHoursFitDays(answers, county),
+}

@@ -1,0 +1,242 @@
+/** Membership predicates, record changes that need the superior's approval, and the posts tied to membership. Source: 党章 Art.4, 7, 9. */
+import { putMember } from '#contract/directory/members'
+import type { BodyOf, Operation } from '#contract/operation'
+import { apart, holds, ofMembership, type Role, roles } from '#contract/roles'
+import { maskedNumberValues, smsContent } from '#contract/administration/smsTemplates'
+import {
+  type Context,
+  DomainError,
+  endPosts,
+  requireApproval,
+  type Node,
+  type Post,
+  Scope,
+  type LocalizedText,
+  type Services,
+  sql,
+  notifyAll,
+  validationError,
+} from '#platform'
+import { endSeats } from '#modules/directory/organisations'
+import { dayOf, maskPhone } from '#rules'
+
+type MembershipFields = Pick<BodyOf<typeof putMember>, 'membership' | 'stage'>
+
+/** The record before a change, as shown to the approver. */
+export interface RecordedIdentity extends MembershipFields {
+  name: string
+  identityMasked: string
+}
+/** SQL: columns of members.member. */
+export const recordedIdentityColumns = sql`name, identity_masked, stage, membership`
+
+/** Checks both fields, because users who record a departure do not always update both. */
+export const isMember = ({ membership, stage }: MembershipFields): boolean =>
+  membership === 'NORMAL' && (stage === 'FULL' || stage === 'PROBATIONARY')
+/**
+ * Returns true if the branch has an active record of the person: a member or a candidate. False if either field shows a suspended or ended
+ * membership.
+ */
+export const hasActiveRecord = (status: MembershipFields): boolean =>
+  isMember(status) ||
+  (status.stage !== 'FORMER' &&
+    status.stage !== 'FULL' &&
+    status.stage !== 'PROBATIONARY' &&
+    ['NORMAL', 'NONE'].includes(status.membership))
+
+/** A member's open accounts and their posts. */
+export interface MemberAccounts {
+  accounts: readonly string[]
+  posts: readonly Post[]
+}
+
+export async function loadMemberAccounts(ctx: Context, { identity }: Services, memberId: string): Promise<MemberAccounts> {
+  const rows = await ctx.query(
+    sql<{ id: string }>`select id from platform.account where subject_id = ${memberId} and closed_at is null order by id`,
+  )
+  const accounts = rows.map(({ id }) => id)
+  return { accounts, posts: (await Promise.all(accounts.map((id) => identity.posts(ctx, id)))).flat() }
+}
+
+/**
+ * Requires approval for a new identity number, or a new name of a committee member, because the record could then describe another person.
+ * @throws DomainError AGREEMENT_NEEDED
+ */
+export async function requireIdentityChangeApproval(
+  ctx: Context,
+  services: Services,
+  branch: Node,
+  memberId: string,
+  before: RecordedIdentity,
+  body: BodyOf<typeof putMember>,
+  { identityMasked, phoneMasked }: { identityMasked: string; phoneMasked: string },
+  { accounts }: MemberAccounts,
+): Promise<void> {
+  const what = {
+    zh: `改为${body.name}，身份证号${identityMasked}，手机号${phoneMasked === '' ? '未填' : phoneMasked}`,
+    en: `becomes ${body.name}, identity number ${identityMasked}, telephone ${phoneMasked === '' ? 'not given' : phoneMasked}`,
+  }
+  await requireSuperiorApproval(ctx, services, branch, before, { operation: putMember, memberId, body, what, accounts })
+}
+
+/**
+ * Requires approval for a new sign-in phone number, because a wrong number gives another person access.
+ * @throws DomainError AGREEMENT_NEEDED, ASK_SUPERIOR
+ */
+export async function requirePhoneChangeApproval(
+  ctx: Context,
+  services: Services,
+  branch: Node,
+  memberId: string,
+  before: RecordedIdentity,
+  body: BodyOf<typeof putMember>,
+  { accounts, posts }: MemberAccounts,
+): Promise<void> {
+  // The new number's owner gets all of the account's posts.
+  const protectedPost = findProtectedPost(ctx, branch, posts)
+  if (protectedPost !== undefined) {
+    const zh = `此人还担任${protectedPost.node.name}的${roles[protectedPost.role].zh}，登录的号码不能由支部改。请先由安全管理员结束那个岗位，再用新号码授予。`
+    const en = `This person is also ${roles[protectedPost.role].en.toLowerCase()} at ${protectedPost.node.name}, so a branch cannot change the number they sign in with. Ask the security administrator to end that post and give it to the new number.`
+    throw validationError('ASK_SUPERIOR', 'body.phone', zh, en)
+  }
+  const phone = maskPhone(body.phone)
+  const what = {
+    zh: `以后用手机号${phone}登录，原来的号码不再有效`,
+    en: `signs in with ${phone} from now on, and no more with the number before`,
+  }
+  await requireSuperiorApproval(ctx, services, branch, before, { operation: putMember, memberId, body, what, accounts })
+}
+
+/**
+ * Changes an account's phone number and ends all other access, because the old number may have belonged to another person. Notifies both
+ * the old number and the account, in case it was the member's.
+ */
+export async function changeAccountPhone(
+  ctx: Context,
+  { identity, outgoing, forget }: Services,
+  accountId: string,
+  phone: string,
+): Promise<void> {
+  const content = smsContent('PHONE_MOVED', maskedNumberValues(phone))
+  await outgoing.write(ctx, accountId, await identity.phoneOf(ctx, accountId), content, 86_400)
+  await identity.movePhone(ctx, accountId, phone)
+  await identity.shutOut(ctx, accountId)
+  ctx.after(() => forget(accountId))
+  await notifyAll(ctx, [accountId], {
+    kind: 'members.phone',
+    title: { zh: `您以后用${maskPhone(phone)}登录`, en: `You sign in with ${maskPhone(phone)} from now on` },
+    body: {
+      zh: `由${ctx.account.name}按您在支部的登记更改。如果不对，请马上告诉支部书记。`,
+      en: `Changed by ${ctx.account.name}, as your branch has it on record. If it is wrong, tell the secretary at once.`,
+    },
+    because: { zh: '您的登录方式有变化。', en: 'The way you sign in has changed.' },
+    href: '/me',
+    once: `members.phone:${ctx.now.toISOString()}`,
+  })
+}
+
+interface ProposedChange {
+  operation: Operation
+  memberId: string
+  body: unknown
+  what: LocalizedText
+  accounts: readonly string[]
+}
+
+/** @throws DomainError AGREEMENT_NEEDED */
+export async function requireSuperiorApproval(
+  ctx: Context,
+  services: Services,
+  { id, path, county, name }: Node,
+  before: Pick<RecordedIdentity, 'name' | 'identityMasked'>,
+  { operation, memberId, body, what, accounts }: ProposedChange,
+): Promise<void> {
+  await requireApproval(ctx, services, {
+    operation,
+    needs: 'change:organisation',
+    node: { id, path, county },
+    about: {
+      zh: `${name}的${before.name}（${before.identityMasked}）：${what.zh}。请对照批准文件。`,
+      en: `${before.name} (${before.identityMasked}) of ${name}: ${what.en}. Compare the document that approves it.`,
+    },
+    asked: { params: { organisationId: id, memberId }, body },
+    concerns: accounts,
+  })
+}
+
+const notifyMembershipEnded = (ctx: Context, branch: Node, accounts: readonly string[]): Promise<unknown> =>
+  notifyAll(ctx, accounts, {
+    kind: 'members.left',
+    title: { zh: '您的党籍状态有变化', en: 'Your membership has changed' },
+    body: {
+      zh: `${branch.name}登记您不再是党员，您的岗位随之结束。如有异议，请向上级党组织提出。`,
+      en: `${branch.name} has recorded that you are no member any more; your posts end with it. If you disagree, turn to the superior organisation.`,
+    },
+    because: { zh: '登记的是您本人的情况。', en: 'It is about you.' },
+    href: '/me',
+    once: `members.left:${dayOf(ctx.now)}`,
+  })
+
+/**
+ * Aligns posts with membership. A former member immediately loses all posts and seats. A new or restored member gets the MEMBER post, which
+ * gives access to the branch's activities. Source: 党章 Art.4 (rights of members).
+ */
+export async function syncMembershipPosts(
+  ctx: Context,
+  services: Services,
+  branch: Node,
+  memberId: string,
+  input: MembershipFields,
+  { accounts, posts }: MemberAccounts,
+  shouldNotify = true,
+): Promise<void> {
+  if (!isMember(input)) await endSeats(ctx, [memberId], branch.path, null, dayOf(ctx.now))
+  const [first] = accounts
+  if (first === undefined) return
+  ctx.after(() => {
+    for (const id of accounts) services.forget(id)
+  })
+  if (!isMember(input)) {
+    if (shouldNotify && posts.length > 0) await notifyMembershipEnded(ctx, branch, accounts)
+    return endPosts(ctx, [memberId])
+  }
+  if (posts.some(({ role }) => role === 'MEMBER')) return
+  await services.identity.putPost(ctx, { accountId: first, role: 'MEMBER', nodeId: branch.id })
+}
+
+/**
+ * Returns true if the holder of `own` may end another post in their scope. It must be at a lower node, and not a system, security or audit
+ * administrator (三员).
+ */
+export const canEndSubordinatePost = (own: Post, role: Role, nodeId: string): boolean => !apart.includes(role) && nodeId !== own.node.id
+
+/** Returns true if the post ends with the membership, regardless of who records that. */
+const endsWithMembership = ({ role, node }: Post, branch: Node): boolean =>
+  ofMembership.includes(role) || new Scope(branch.path).contains(node.path)
+
+/**
+ * A branch must not remove its superiors or the platform's administrators from office. The authority that granted such a post must end it
+ * first.
+ */
+const mayEnd = ({ post, scope }: Context, { role, node }: Post): boolean =>
+  holds(post.role, 'end:post') && scope.contains(node.path) && canEndSubordinatePost(post, role, node.id)
+
+/** Finds a post that does not end with the membership and that the caller may not end. */
+const findProtectedPost = (ctx: Context, branch: Node, posts: readonly Post[]): Post | undefined =>
+  posts.find((post) => !endsWithMembership(post, branch) && !mayEnd(ctx, post))
+
+const askSuperiorError = ({ role, node }: Post) =>
+  new DomainError('ASK_SUPERIOR', {
+    status: 409,
+    sentence: {
+      zh: `此人还担任${node.name}的${roles[role].zh}。请先由${apart.includes(role) ? '安全管理员' : '上级党组织'}结束这个岗位，再改党籍状态。`,
+      en: `This person is also ${roles[role].en.toLowerCase()} at ${node.name}. Ask the ${apart.includes(role) ? 'security administrator' : 'superior organisation'} to end that post first.`,
+    },
+    fields: [{ path: 'body.membership', message: '先结束岗位 / end the post first' }],
+  })
+
+/** @throws DomainError ASK_SUPERIOR if the member has a post that does not end with the membership and that the caller may not end */
+export function assertNoProtectedPost(ctx: Context, branch: Node, { posts }: MemberAccounts): void {
+  const protectedPost = findProtectedPost(ctx, branch, posts)
+  if (protectedPost !== undefined) throw askSuperiorError(protectedPost)
+}

@@ -1,0 +1,145 @@
+/** Civil servant statistics (公务员统计) for reporting to superiors, computed from the files as of a given date. */
+import { logCadreListAccess } from '#modules/intranet/cadres'
+import { levels, unitKinds } from '#contract/intranet/personnel'
+import { type Column, excel, fileName, workbook } from '#modules/portal/papers'
+import type { Context, Node, LocalizedText } from '#platform'
+import { addYears, formatDayWithYear } from '#rules'
+import { grades } from '#rules/grades'
+import {
+  latestFact,
+  leadingOffices,
+  optionsOf,
+  type Person,
+  personAsOf,
+  retirementFor,
+  factText,
+  loadStaffAsOf,
+  probationEndDate,
+} from './people.ts'
+
+const localized = (zh: string, en = zh): LocalizedText => ({ zh, en })
+const ageBands = [30, 35, 40, 45, 50, 55]
+const yearsAhead = 5
+
+function countRow(words: LocalizedText, people: readonly Person[]) {
+  const women = people.filter(({ sex }) => sex === 'FEMALE').length
+  const minorities = people.filter((person) => !['', '01'].includes(factText(latestFact(person, 'PARTICULARS'), 'ethnicity'))).length
+  return { words, all: people.length, women, minorities }
+}
+
+/**
+ * Builds a table of the non-empty groups, in the order of `names`. People in no group form the last row, so that each table adds up to the
+ * total.
+ */
+function groupedTable(
+  words: LocalizedText,
+  people: readonly Person[],
+  names: Readonly<Record<string, LocalizedText>>,
+  keyOf: (person: Person) => unknown,
+  rest = localized('未登记', 'Not on record'),
+) {
+  const groups = Map.groupBy(people, (person) => names[String(keyOf(person))] ?? rest)
+  return {
+    words,
+    rows: [...Object.values(names), rest].flatMap((name) => (groups.has(name) ? [countRow(name, groups.get(name) ?? [])] : [])),
+  }
+}
+
+export async function calculateStatistics(ctx: Context, office: Node, on: string) {
+  const { people, servants, units, at } = await loadStaffAsOf(ctx, office, on)
+  const year = Number(on.slice(0, 4))
+  const before = people.map((person) => personAsOf(person, person.facts, `${year - 1}-12-31`)).filter(({ registration }) => registration)
+  const without = (these: Person[], those: Person[]) => these.filter(({ id }) => !those.some((other) => other.id === id))
+  const joined = without(servants, before)
+  const bornOn = (person: Person) => factText(latestFact(person, 'PARTICULARS'), 'bornOn')
+  const ages = Object.fromEntries([
+    ...ageBands.map(
+      (maxAge, n) =>
+        [
+          `to ${maxAge}`,
+          n === 0
+            ? localized(`${maxAge}岁及以下`, `Up to ${maxAge}`)
+            : localized(`${maxAge - 4}至${maxAge}岁`, `${maxAge - 4} to ${maxAge}`),
+        ] as const,
+    ),
+    ['older', localized('56岁及以上', '56 and more')],
+  ])
+  const bandOf = (born: string) =>
+    ageBands.filter((maxAge) => on < addYears(born, maxAge + 1)).map((maxAge) => `to ${maxAge}`)[0] ?? 'older'
+  const educationOf = (person: Person) => factText(latestFact(person, 'EDUCATION'), 'education')
+  const educations = Object.fromEntries(
+    servants
+      .map(educationOf)
+      .filter(Boolean)
+      .toSorted()
+      .map((name) => [name, localized(name)]),
+  )
+  const ahead = Object.fromEntries(
+    Array.from({ length: yearsAhead + 1 }, (_, n) => [year + n, localized(`${year + n}年`, String(year + n))]),
+  )
+  const retiresIn = (person: Person) => Math.max(year, Number(retirementFor(person)?.month.slice(0, 4)))
+  const unitOf = ({ unitId }: Person) => units.find(({ id }) => id === unitId)
+  const balance = [
+    countRow(localized('上年末', 'End of last year'), before),
+    countRow(localized('本年增加', 'Came this year'), joined),
+    countRow(localized('本年减少', 'Went this year'), without(before, servants)),
+    countRow(localized('实有', 'On that day'), servants),
+    countRow(
+      localized('其中试用期', 'of these on probation'),
+      servants.filter((person) => probationEndDate(person, at) !== null),
+    ),
+  ]
+  const tables = [
+    { words: localized('总数和增减', 'In all'), rows: balance },
+    groupedTable(localized('进入方式（本年增加）', 'How they came this year'), joined, optionsOf('REGISTRATION', 'way'), (person) =>
+      factText(person.registration, 'way'),
+    ),
+    groupedTable(localized('机关类别', 'Kind of unit'), servants, unitKinds.words, (person) => unitOf(person)?.kind),
+    groupedTable(
+      localized('单位', 'Unit'),
+      servants,
+      Object.fromEntries(units.map(({ id, name }) => [id, localized(name)])),
+      ({ unitId }) => unitId,
+    ),
+    groupedTable(
+      localized('职务层次', 'Level'),
+      servants,
+      levels.words,
+      (person) => levels.find((level) => leadingOffices(person).some((officeFact) => factText(officeFact, 'level') === level)) ?? 'STAFF',
+    ),
+    groupedTable(localized('职级', 'Grade'), servants, grades, ({ grade }) => grade, localized('没有职级', 'No grade')),
+    groupedTable(localized('年龄', 'Age'), servants, ages, (person) => bornOn(person) && bandOf(bornOn(person))),
+    groupedTable(localized('学历', 'Education'), servants, educations, educationOf),
+    groupedTable(
+      localized(`${year - 1}年度考核`, `Assessment of ${year - 1}`),
+      servants,
+      optionsOf('ASSESSMENT', 'outcome'),
+      ({ outcomes }) => outcomes[year - 1],
+    ),
+    groupedTable(localized('退休预测', 'Retirement ahead'), servants, ahead, retiresIn, localized('更晚或不详', 'Later, or not known')),
+  ]
+  return { tables: tables.filter(({ rows }) => rows.length > 0) }
+}
+
+const columns: Column<ReturnType<typeof countRow> & { of: LocalizedText }>[] = [
+  { head: '类别', width: 22, value: ({ of }) => of.zh },
+  { head: '项目', width: 26, value: ({ words }) => words.zh },
+  { head: '人数', width: 10, format: '0', value: ({ all }) => all },
+  { head: '其中女', width: 10, format: '0', value: ({ women }) => women },
+  { head: '其中少数民族', width: 16, format: '0', value: ({ minorities }) => minorities },
+]
+
+export async function exportStatistics(ctx: Context, office: Node, on: string) {
+  const { tables } = await calculateStatistics(ctx, office, on)
+  const rows = tables.flatMap((each) => each.rows.map((figures) => ({ ...figures, of: each.words })))
+  const about = [
+    `${office.name}　公务员统计　截至${formatDayWithYear(on).zh}`,
+    '由档案汇总，年龄按当天的周岁，学历按最近一次登记的。增减是与上年末相比；本级机关之间的转任不计增减。',
+    await logCadreListAccess(ctx, office, 'GRADE', [], '公务员统计'),
+  ]
+  return async () => ({
+    content: await workbook('公务员统计', columns, rows, about),
+    name: fileName([office.name, '公务员统计', on], 'xlsx'),
+    mediaType: excel,
+  })
+}

@@ -1,0 +1,159 @@
+/** Loads member records as national roster fields, matches spreadsheet rows to them, and finds the fields that differ. */
+import { MemberInput } from '#contract/directory/members'
+import { type NationalItem, nationalItems, plainItems } from '#contract/membership/national'
+import { nameDots, writeMember } from '#modules/directory/members'
+import { findNode } from '#modules/directory/organisations'
+import { domainError, type Context, DomainError, type Node, Scope, type Services, sql } from '#platform'
+import { toHalfWidth } from '#procedures'
+import { maskIdentity, maskPhone } from '#rules'
+import { formatItemNames, findIdentityNumberProblem, type SheetRow, parseCell, type RosterValues } from './cells.ts'
+
+export interface Branch extends Pick<Node, 'id' | 'path' | 'county' | 'name'> {
+  /** The full name on the official seal, the name with its locality, and the short name. */
+  names: string[]
+}
+
+export interface RosterRecord {
+  id: string
+  county: string
+  version: number
+  branch: Pick<Branch, 'id' | 'name' | 'names'>
+  /** Whether the national system lists this person. It lists all members, including suspended ones. */
+  isListed: boolean
+  values: RosterValues
+  /** For each date field where only the month is known, the placeholder date that is stored. */
+  monthOnly: Partial<RosterValues>
+}
+
+const names = sql`array[o.name_full, o.name, o.short_name]`
+
+/** Lists the active organisations at or below this one that can have members. */
+export const listBranches = (ctx: Context, node: Node): Promise<Branch[]> =>
+  ctx.query(sql<Branch>`
+    select o.id, o.path, o.county, o.short_name as name, ${names} as names from organisations.organisation o
+    where ${new Scope(node.path).covers(sql`o.path`)} and o.dissolved_on is null and o.kind in ('BRANCH', 'JOINT_BRANCH', 'TEMP_BRANCH', 'FLOATING_ORG')`)
+
+const hasName = (branch: Pick<Branch, 'names'>, name: string) => branch.names.some((each) => toHalfWidth(each) === toHalfWidth(name))
+
+/** Finds the branch that a row names. Returns undefined if no branch or several branches have that name. */
+export function findRowBranch(branches: readonly Branch[], node: Node, { values: { branch = '' } }: SheetRow): Branch | undefined {
+  const found = branches.filter((each) => (branch === '' ? each.id === node.id : hasName(each, branch)))
+  return found.length === 1 ? found[0] : undefined
+}
+
+export const tooManyRecordsError = (limit: number) =>
+  domainError(
+    'TOO_MANY_RECORDS',
+    `一次最多${limit}人，请选择一个下级党组织。`,
+    `${limit} people at a time at most: choose an organisation below.`,
+  )
+
+/**
+ * Lists all records at or below an organisation with decrypted identity and phone numbers. Mask them before display.
+ * @throws DomainError TOO_MANY_RECORDS
+ */
+export async function listRosterRecords(ctx: Context, { secrets }: Services, node: Node, limit = 10_000): Promise<RosterRecord[]> {
+  const rows = await ctx.query(sql<RosterRecord & { identity: Buffer; phone: Buffer | null }>`
+    select m.id, m.county, m.version, m.month_only, json_build_object('id', o.id, 'name', o.short_name, 'names', ${names}) as branch,
+      m.stage in ('FULL', 'PROBATIONARY') and m.membership in ('NORMAL', 'SUSPENDED') as is_listed, m.identity_sealed as identity, m.phone_sealed as phone,
+      json_build_object('name', m.name, 'gender', m.gender, 'ethnicity', m.ethnicity, 'bornOn', m.born_on, 'education', m.education, 'stage', m.stage,
+        'branch', o.name_full, 'joinedOn', concat(m.joined_on), 'fullMemberOn', concat(m.full_member_on), 'work', m.work, 'landline', m.landline,
+        'address', m.address, 'membership', m.membership, 'isLost', case when m.contact = 'LOST_CONTACT' then 'yes' else 'no' end,
+        'lostContactSince', concat(m.lost_contact_since), 'isAway', case when m.mobility = 'FLOW_OUT' then 'yes' else 'no' end,
+        'flowDestination', m.flow_destination) as "values"
+    from members.member m join organisations.organisation o on o.id = m.organisation_id
+    where ${new Scope(node.path).covers(sql`m.path`)} order by m.path, m.pinyin, m.id limit ${limit + 1}`)
+  if (rows.length > limit) throw tooManyRecordsError(limit)
+  return rows.map(({ identity, phone, values, ...file }) => ({
+    ...file,
+    values: { ...values, identityNumber: secrets.open(identity), phone: phone === null ? '' : secrets.open(phone) },
+  }))
+}
+
+const dots = new RegExp(`[${nameDots}]`, 'g')
+const nameAndBirthdayKey = ({ name = '', bornOn = '' }: Partial<RosterValues>) => `${toHalfWidth(name.replaceAll(dots, ''))} ${bornOn}`
+
+export interface Match {
+  /** The record that matches the full identity number, or a masked number (as exported) plus the name and a date. */
+  file: RosterRecord | undefined
+  /** Records with the same name and birthday. Two people can share both, so this is only a hint. */
+  alike: RosterRecord[]
+}
+
+/**
+ * Narrows down members with the same name and masked number (one in eleven same-named people in a county). Uses the birthday, or the
+ * joining date if the row corrects the birthday.
+ */
+function filterByDates(namesakes: readonly RosterRecord[], row: Partial<RosterValues>): readonly RosterRecord[] {
+  const givenItems = (['bornOn', 'joinedOn'] as const).filter((item) => row[item])
+  const fitting = givenItems.map((item) => namesakes.filter(({ values }) => values[item] === row[item]))
+  return givenItems.length === 0 ? namesakes : (fitting.find(({ length }) => length === 1) ?? [])
+}
+
+export function createRowMatcher(records: readonly RosterRecord[]): (row: SheetRow) => Match {
+  const byNumber = Map.groupBy(records, ({ values }) => values.identityNumber)
+  const byMask = Map.groupBy(records, ({ values }) => `${maskIdentity(values.identityNumber)} ${values.name}`)
+  const byLikeness = Map.groupBy(records, ({ values }) => nameAndBirthdayKey(values))
+  return ({ values }) => {
+    const { identityNumber = '', name } = values
+    const found = byNumber.get(identityNumber) ?? filterByDates(byMask.get(`${identityNumber} ${name}`) ?? [], values)
+    // A damaged number may by chance belong to another person.
+    const matches = found.filter((file) => file.values.name === name || findIdentityNumberProblem(identityNumber) === undefined)
+    return { file: matches.length === 1 ? matches[0] : undefined, alike: byLikeness.get(nameAndBirthdayKey(values)) ?? [] }
+  }
+}
+
+function isSame(file: RosterRecord, item: NationalItem, sheetValue: string): boolean {
+  const localValue = file.values[item]
+  if (item === 'branch') return hasName(file.branch, sheetValue)
+  if (item === 'identityNumber' || item === 'phone')
+    return sheetValue === localValue || sheetValue === (item === 'phone' ? maskPhone : maskIdentity)(localValue)
+  if (item === 'landline' && sheetValue === (parseCell(item, localValue) ?? localValue)) return true
+  if (item === 'isLost' || item === 'isAway') return localValue === (sheetValue || 'no')
+  return toHalfWidth(localValue.replaceAll(dots, '·')) === toHalfWidth(sheetValue.replaceAll(dots, '·'))
+}
+
+export const differingItems = (file: RosterRecord, { values }: SheetRow): NationalItem[] =>
+  nationalItems.filter((item) => values[item] !== undefined && !isSame(file, item, values[item]))
+
+/** Checks whether a cell may overwrite the record. An empty cell or a masked phone number may not. */
+export const canImportValue = ({ values, unread }: SheetRow, item: NationalItem): boolean =>
+  (plainItems as readonly string[]).includes(item) &&
+  !unread.includes(item) &&
+  values[item] !== '' &&
+  !(item === 'phone' && values.phone?.includes('*'))
+
+/**
+ * Saves a member record with the same validation and approvals as the member's edit page.
+ * @throws DomainError INVALID naming the columns, and any error of member registration
+ */
+export async function saveRosterRecord(
+  ctx: Context,
+  services: Services,
+  branchId: string,
+  id: string,
+  values: RosterValues,
+  version?: number,
+): Promise<void> {
+  const branch = await findNode(ctx, branchId)
+  if (branch === undefined || branch.ended) throw new DomainError('ENDED')
+  const preserved = await ctx.find(sql<{ groupId: string | null; mobility: string }>`
+    select group_id, mobility from members.member where county = ${branch.county} and id = ${id}`)
+  const { branch: _branch, isLost, isAway, ...items } = values
+  const { data, error } = MemberInput.safeParse({
+    ...items,
+    joinedOn: values.joinedOn || null,
+    fullMemberOn: values.fullMemberOn || null,
+    lostContactSince: values.lostContactSince || null,
+    phone: values.phone || null,
+    // Allow shared numbers: the spreadsheet comes from an office, and families share phones.
+    sharesPhone: true,
+    contact: isLost === 'yes' ? 'LOST_CONTACT' : 'IN_CONTACT',
+    mobility: isAway === 'yes' ? 'FLOW_OUT' : 'RESIDENT',
+    ...preserved,
+    ...(version === undefined ? {} : { version }),
+  })
+  if (data !== undefined) return writeMember(ctx, services, branch, id, data)
+  const { zh, en } = formatItemNames(nationalItems.filter((item) => error.issues.some(({ path }) => path[0] === item)))
+  throw domainError('INVALID', `${zh}没有填、太长或者写法不对，请核对。`, `Missing, too long or malformed: ${en}. Check it.`)
+}

@@ -1,0 +1,86 @@
+/** Tests that only the people who can read a record can open its attachments. */
+import { randomUUID } from 'node:crypto'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { putFile } from '#contract/portal/files'
+import { getGatheringFile, putGathering, startGathering } from '#contract/party-life/meetings'
+import { putRecord } from '#contract/party-life/record'
+import { type TestApp, createTestApp, type Person } from '#test-app'
+import { setSeats } from '#modules/directory/organisations'
+import { sql } from '#platform'
+
+let testApp: TestApp
+let recorder: Person
+let memberIds: string[]
+
+beforeAll(async () => {
+  testApp = await createTestApp()
+  memberIds = await testApp.addMembers('甲村党支部', 5)
+  recorder = await testApp.signIn('RECORDER', '甲村党支部')
+})
+afterAll(() => testApp.close())
+
+const pdf = Buffer.from('%PDF-1.4\n1 0 obj<<>>endobj\ntrailer<<>>\n%%EOF')
+
+async function upload(name: string): Promise<string> {
+  const fileId = randomUUID()
+  await recorder.call(putFile, { params: { fileId }, query: { name }, body: pdf })
+  return fileId
+}
+
+/**
+ * Creates a gathering whose record has this attachment.
+ * @returns its path parameters
+ */
+async function createRecordWithFile(kind: 'THEME_DAY' | 'COMMITTEE_MEETING', fileId: string) {
+  const params = { organisationId: testApp.node('甲村党支部').id, gatheringId: randomUUID() }
+  const [start, end] = [-7200_000, -3600_000].map((ms) => new Date(Date.now() + ms).toISOString()) as [string, string]
+  await recorder.call(putGathering, {
+    params,
+    body: { title: '清理河道', segments: [{ id: randomUUID(), kind }], mode: 'ONSITE', plannedStart: start },
+  })
+  const { version } = await recorder.call(startGathering, { params, body: { at: start } })
+  await recorder.call(putRecord, {
+    params,
+    body: {
+      actualStart: start,
+      actualEnd: end,
+      hostId: memberIds[0] ?? '',
+      agenda: [],
+      minutes: '清理河道。',
+      fileIds: [fileId],
+      version,
+    },
+  })
+  return params
+}
+
+test('the secretary can open an attachment but not an unattached file, and other branches can open neither', async () => {
+  const [attached, unattached] = [await upload('签到表.pdf'), await upload('草稿.pdf')]
+  const params = await createRecordWithFile('THEME_DAY', attached)
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', '甲村党支部')
+  const opened = await secretary.ask(getGatheringFile, { params: { ...params, fileId: attached } })
+  expect(opened.status).toBe(200)
+  expect(pdf.equals(opened.body as Buffer)).toBe(true)
+
+  expect(await secretary.refusal(getGatheringFile, { params: { ...params, fileId: unattached } })).toMatchObject({ status: 404 })
+  const neighbour = await testApp.signIn('BRANCH_SECRETARY', '乙村党支部')
+  expect(await neighbour.refusal(getGatheringFile, { params: { ...params, fileId: attached } })).toMatchObject({ status: 404 })
+  const own = { organisationId: testApp.node('乙村党支部').id, gatheringId: params.gatheringId, fileId: attached }
+  expect(await neighbour.refusal(getGatheringFile, { params: own })).toMatchObject({ status: 404 })
+})
+
+test("a committee meeting's attachment opens only for members who can read the meeting", async () => {
+  const organisationId = testApp.node('甲村党支部').id
+  const seat = { role: '委员', name: '某', from: '2024-01-01', until: null, source: 'ELECTED' } as const
+  await testApp.inside(async (ctx) => {
+    await ctx.query(
+      sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on) values (${organisationId}, 1, '2024-01-01', '2029-01-01')`,
+    )
+    await setSeats(ctx, [{ organisationId, seats: memberIds.slice(0, 3).map((memberId) => ({ ...seat, memberId })) }])
+  })
+  const fileId = await upload('讨论稿.pdf')
+  const params = { ...(await createRecordWithFile('COMMITTEE_MEETING', fileId)), fileId }
+  const opens = async (memberId = '') =>
+    (await (await testApp.signIn('MEMBER', '甲村党支部', { memberId })).ask(getGatheringFile, { params })).status
+  expect([await opens(memberIds[1]), await opens(memberIds[4])]).toEqual([200, 404])
+})

@@ -1,0 +1,66 @@
+/**
+ * Study minutes credited to each attendee of a confirmed gathering. They are calculated from the study plan and attendance, never entered.
+ */
+import { listConfirmedAttendance } from '#modules/party-life/meetings'
+import { updatePathsAfterMove } from '#modules/directory/organisations'
+import { type Context, insert, type Projection, sql } from '#platform'
+import { creditedStudyMinutes } from '#rules'
+
+interface Planned {
+  gatheringId: string
+  items: { minutes: number; form: string }[]
+}
+
+/** Recomputes the credits of these gatherings in one county. */
+export async function recomputeCredits(ctx: Context, county: string, ids: readonly string[]): Promise<void> {
+  if (ids.length === 0) return
+  const planned = await ctx.query(sql<Planned>`
+    select gathering_id, items from study.collective where county = ${county} and gathering_id = any(${ids}::uuid[])`)
+  const items = new Map(planned.map((plan) => [plan.gatheringId, plan.items]))
+  const attended = await listConfirmedAttendance(ctx, county, [...items.keys()])
+  const rows = attended.flatMap(({ gatheringId, organisationId, path, heldOn, lasted, memberIds }) => {
+    const studied = items.get(gatheringId) ?? []
+    const minutes = creditedStudyMinutes(studied, lasted)
+    const training = studied.some(({ form }) => form === 'TRAINING')
+    const row = { county, gatheringId, organisationId, path, heldOn, minutes, training }
+    return minutes === 0 ? [] : memberIds.map((memberId) => ({ ...row, memberId }))
+  })
+  await ctx.query(sql`delete from study.learned where county = ${county} and gathering_id = any(${ids}::uuid[])`)
+  if (rows.length > 0) await ctx.query(insert('study.learned', rows))
+}
+
+/** Number of gatherings per batch in a full recomputation. */
+const batchSize = 500
+
+/** Recomputes the credits of all gatherings. */
+export async function recomputeAllCredits(ctx: Context): Promise<void> {
+  const planned = await ctx.query(
+    sql<{ county: string; id: string }>`select county, gathering_id as id from study.collective order by county, gathering_id`,
+  )
+  for (const [county, inCounty] of Map.groupBy(planned, (row) => row.county)) {
+    for (let from = 0; from < inCounty.length; from += batchSize) {
+      await recomputeCredits(
+        ctx,
+        county,
+        inCounty.slice(from, from + batchSize).map(({ id }) => id),
+      )
+    }
+  }
+}
+
+export const studyCreditsProjection: Projection = {
+  name: 'study.followGatherings',
+  listens: ['meetings.gathering.confirmed', 'meetings.gathering.amended', 'study.collective.planned', 'organisations.organisation.moved'],
+  async apply(ctx, events) {
+    for (const event of events) await updatePathsAfterMove(ctx, event, ['study.pack', 'study.learned', 'study.question'])
+    const touched = events.filter(({ type }) => type !== 'organisations.organisation.moved')
+    for (const [county, inCounty] of Map.groupBy(touched, (event) => event.county)) {
+      await recomputeCredits(ctx, county, [...new Set(inCounty.map(({ subjectId }) => subjectId))])
+    }
+  },
+  async reset(ctx) {
+    await ctx.query(sql`delete from study.learned`)
+    await recomputeAllCredits(ctx)
+  },
+  refills: true,
+}

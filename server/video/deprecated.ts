@@ -1,0 +1,3 @@
+/** The names that these exports had in earlier releases, for code outside this repository. */
+/** @deprecated Use `VideoPubSub`. */
+export type { VideoPubSub as Intercom } from './video.ts'

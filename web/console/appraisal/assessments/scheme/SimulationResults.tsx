@@ -1,0 +1,96 @@
+/**
+ * Scores last year's records with this version and compares them with the previous scheme. Units are in area order and cannot be sorted.
+ */
+import { useState } from 'react'
+import { bands } from '#contract/appraisal/assessments'
+import { listSimulatedRows } from '#contract/appraisal/schemes'
+import { type Band, formatPoints } from '#rules'
+import { Indicators } from '../../../../shared/appraisal/assessments/assessed/Indicator.tsx'
+import { useT, translate } from '../../../../shared/i18n.ts'
+import { Empty } from '../../../../shared/states.tsx'
+import type { SelectedAssessment } from '../WithAssessment.tsx'
+import type { SchemeDetail } from './edit.ts'
+
+const renderOutcome = (of: { total: number | null; band: Band | null } | null) =>
+  of?.band === undefined || of.band === null || of.total === null ? (
+    '—'
+  ) : (
+    <>
+      {(of.total / 100).toFixed(2)} <span className="simulated-band">{translate(bands.words[of.band])}</span>
+    </>
+  )
+
+export function SimulationResults({
+  work: { simulation, assessment },
+  params,
+}: {
+  work: SchemeDetail
+  params: SelectedAssessment['params']
+}) {
+  const t = useT()
+  const [chosen, choose] = useState(0)
+  if (simulation === null) return <Empty text={t('schemes.simulation.none', { year: assessment.year - 1 })} />
+  const { year, formerTitle, units } = simulation
+  const open = units[chosen]
+  const moved = units.filter(({ former, reckoning }) => former !== null && former.band !== reckoning.band).length
+  const indicatorsWithoutData = assessment.scheme.indicators.filter(
+    ({ code, kind }) => kind === 'RECORDS' && units.every(({ measured }) => measured[code] === null),
+  )
+  return (
+    <div className="scheme-editor">
+      <section className="card" aria-label={t('schemes.parts.simulation')}>
+        <p>
+          {t('schemes.simulation.of', { year })}
+          {formerTitle !== null && t('schemes.simulation.moved', { count: moved })}
+        </p>
+        {indicatorsWithoutData.length > 0 && (
+          <p className="quiet">
+            {t('schemes.simulation.idle', { names: indicatorsWithoutData.map(({ code, name }) => `${code} ${name}`).join(' · ') })}
+          </p>
+        )}
+        <table className="plain simulated">
+          <thead>
+            <tr>
+              {(['unit', 'former', 'now', 'change'] as const).map((column) => (
+                <th key={column} scope="col" data-number={column === 'unit' ? undefined : ''}>
+                  {t(`schemes.simulation.columns.${column}`)}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {units.map(({ sessionId, name, reckoning, former }, n) => {
+              const change = reckoning.total === null || typeof former?.total !== 'number' ? 0 : reckoning.total - former.total
+              return (
+                <tr key={sessionId} aria-current={n === chosen}>
+                  <th scope="row">
+                    <button type="button" className="link" onClick={() => choose(n)}>
+                      {name}
+                    </button>
+                  </th>
+                  <td data-number="">{renderOutcome(former)}</td>
+                  <td data-number="" className={former !== null && former.band !== reckoning.band ? 'late' : undefined}>
+                    {renderOutcome(reckoning)}
+                  </td>
+                  <td data-number="">{change === 0 ? '' : `${change > 0 ? '+' : '−'}${formatPoints(Math.abs(change))}`}</td>
+                </tr>
+              )
+            })}
+          </tbody>
+        </table>
+      </section>
+      {open !== undefined && (
+        <section className="card" key={open.sessionId} aria-label={open.name}>
+          <h2>{open.name}</h2>
+          <p className="quiet">{t(open.reckoning.sentence)}</p>
+          <Indicators
+            indicators={assessment.scheme.indicators}
+            lines={open.reckoning.lines}
+            measured={open.measured}
+            rows={{ operation: listSimulatedRows, params: { ...params, sessionId: open.sessionId } }}
+          />
+        </section>
+      )}
+    </div>
+  )
+}

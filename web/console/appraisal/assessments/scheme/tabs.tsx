@@ -1,0 +1,146 @@
+/** The units, comments and versions tabs of the scheme page. */
+import { Button, Checkbox, Input } from 'antd'
+import { useState } from 'react'
+import { answerSchemeComment, getSchemeEdition } from '#contract/appraisal/schemes'
+import { SchemeCommentItem } from '../../../../shared/appraisal/assessments/assessed/Comments.tsx'
+import { call } from '../../../../shared/client.ts'
+import { formatDateTime } from '../../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../../shared/i18n.ts'
+import { useAction, useAsyncAction } from '../../../../shared/query.ts'
+import { Empty } from '../../../../shared/states.tsx'
+import type { Draft } from '../../../ui/field/draft.ts'
+import { Field, FormError } from '../../../ui/field/Field.tsx'
+import type { SelectedAssessment } from '../WithAssessment.tsx'
+import type { SchemeInput, SchemeDetail } from './edit.ts'
+
+interface Props {
+  work: SchemeDetail
+  params: SelectedAssessment['params']
+}
+
+export function UnitsTab({ work: { units }, draft, isLocked }: { work: SchemeDetail; draft: Draft<SchemeInput>; isLocked: boolean }) {
+  const t = useT()
+  const { title, unitIds } = draft.value
+  return (
+    <section className="card scheme-narrow">
+      <Field label={t('schemes.units.title')}>
+        <Input disabled={isLocked} maxLength={60} value={title} onChange={({ target }) => draft.change({ title: target.value })} />
+      </Field>
+      <p className="quiet">{t('schemes.units.hint', { count: unitIds.length })}</p>
+      <Checkbox
+        disabled={isLocked}
+        checked={unitIds.length === units.length}
+        indeterminate={unitIds.length > 0 && unitIds.length < units.length}
+        onChange={({ target }) => draft.change({ unitIds: target.checked ? units.map(({ id }) => id) : [] })}
+      >
+        {t('schemes.units.all')}
+      </Checkbox>
+      <fieldset aria-label={t('schemes.parts.units')}>
+        {units.map(({ id, name }) => (
+          <Checkbox
+            key={id}
+            disabled={isLocked}
+            checked={unitIds.includes(id)}
+            onChange={({ target }) => draft.change({ unitIds: target.checked ? [...unitIds, id] : unitIds.filter((each) => each !== id) })}
+          >
+            {name}
+          </Checkbox>
+        ))}
+      </fieldset>
+    </section>
+  )
+}
+
+function CommentReplyForm({ params, commentId }: Pick<Props, 'params'> & { commentId: string }) {
+  const t = useT()
+  const [answer, setAnswer] = useState('')
+  const { run, busy, problem } = useAction(answerSchemeComment)
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault()
+        run({ params, body: { commentId, answer } }).catch(() => {})
+      }}
+    >
+      <div className="scheme-answer">
+        <Input
+          aria-label={t('schemes.comments.how')}
+          placeholder={t('schemes.comments.how')}
+          maxLength={500}
+          value={answer}
+          onChange={({ target }) => setAnswer(target.value)}
+        />
+        <Button htmlType="submit" type="primary" loading={busy} disabled={answer.trim() === ''}>
+          {t('schemes.comments.answer')}
+        </Button>
+      </div>
+      <FormError problem={problem} />
+    </form>
+  )
+}
+
+export function CommentsTab({ work: { comments, commentsUntil, units, assessment }, params }: Props) {
+  const t = useT()
+  if (commentsUntil === null) return <Empty text={t('schemes.comments.notYet')} />
+  const unitsWithoutReply = units.filter(({ isChosen, hasSpoken }) => isChosen && !hasSpoken).map(({ name }) => name)
+  const unitsWithoutObjection = comments.filter(({ text }) => text === null).map(({ unitName }) => unitName)
+  return (
+    <section className="card lined scheme-narrow">
+      {comments
+        .filter(({ text }) => text !== null)
+        .map((each) => (
+          <SchemeCommentItem key={each.id} comment={each}>
+            <CommentReplyForm params={params} commentId={each.id} />
+          </SchemeCommentItem>
+        ))}
+      {unitsWithoutObjection.length > 0 && (
+        <p className="quiet">{t('schemes.comments.content', { names: [...new Set(unitsWithoutObjection)].join(' · ') })}</p>
+      )}
+      {unitsWithoutReply.length > 0 && (
+        <p className="quiet">
+          {t(assessment.state === 'CONSULTING' ? 'schemes.comments.silent' : 'schemes.comments.stayedSilent', {
+            names: unitsWithoutReply.join(' · '),
+          })}
+        </p>
+      )}
+    </section>
+  )
+}
+
+/** @param onOpen loads an earlier version into the editor; undefined once the scheme is locked */
+export function EditionsTab({
+  work: { editions, edition },
+  params,
+  onOpen,
+}: Props & { onOpen: ((was: Pick<SchemeInput, 'title' | 'scheme'>) => void) | undefined }) {
+  const [t, language] = [useT(), useLanguage()]
+  const { run, problem } = useAsyncAction((number: number) => call(getSchemeEdition, { params, query: { number } }))
+  return (
+    <section className="card lined scheme-narrow">
+      <FormError problem={problem} />
+      {editions.map(({ number, byName, at, changes, isPublished }) => (
+        <div key={number}>
+          <div className="apart">
+            <p>
+              <b>{t('schemes.editions.number', { number })}</b>{' '}
+              {isPublished && <span className="tag">{t('schemes.editions.published')}</span>}{' '}
+              <span className="quiet">
+                {byName} · {formatDateTime(at, language)}
+              </span>
+            </p>
+            {onOpen !== undefined && number !== edition && (
+              <button type="button" className="text" onClick={() => void run(number).then(onOpen, () => {})}>
+                {t('schemes.editions.open', { number })}
+              </button>
+            )}
+          </div>
+          <ul className="points">
+            {changes.map((change) => (
+              <li key={change.en}>{t(change)}</li>
+            ))}
+          </ul>
+        </div>
+      ))}
+    </section>
+  )
+}

@@ -1,0 +1,87 @@
+/** The counter's searches for service items and for cases. Offline, both search only local data. */
+import { useState } from 'react'
+import { listCases, numberInParts } from '#contract/core/cases'
+import { listItems } from '#contract/public-services/services'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
+import { useOperation } from '../../../../shared/query.ts'
+import { searchCounterItems, type CounterCatalogue } from './catalogue.ts'
+import { Picker } from './Picker.tsx'
+import type { CounterState } from './useCounter.ts'
+
+const maxResults = 9
+
+export function ItemSearch({ kit, reached, onItem }: { kit: CounterCatalogue; reached: boolean; onItem: (code: string) => void }) {
+  const t = useT()
+  const localize = useLocalize()
+  const [typed, setTyped] = useState('')
+  const cachedItems = searchCounterItems(kit.offered, typed).slice(0, maxResults)
+  // Fall back to the server, which also searches item descriptions and items that are not cached.
+  const enabled = reached && cachedItems.length === 0
+  const request = useOperation(listItems, { query: { q: typed.trim(), limit: maxResults } }, { enabled })
+  const others = enabled ? (request.data?.items ?? []).map(({ name, ...item }) => ({ ...item, words: name })) : []
+  return (
+    <Picker
+      label={t('counter.item.label')}
+      hint={t('counter.item.hint')}
+      none={t('counter.item.none')}
+      typed={typed}
+      onType={setTyped}
+      late={enabled && request.isPending}
+      found={[...cachedItems, ...others].map(({ code, words, about }) => ({
+        key: code,
+        name: localize(words),
+        note: localize(about),
+        take: () => onItem(code),
+      }))}
+    />
+  )
+}
+
+interface CaseSearchProps {
+  desk: CounterState
+  organisationId: string
+  onSlip: (caseId: string) => void
+  onCase: (caseId: string) => void
+}
+
+export function CaseSearch({ desk, organisationId, onSlip, onCase }: CaseSearchProps) {
+  const t = useT()
+  const localize = useLocalize()
+  const [typed, setTyped] = useState('')
+  const q = typed.trim()
+  // Do not search for a partial number, because each read of the list is audited.
+  const enabled = desk.reached && q.length > 1 && !/^[\d\s-]{1,10}$/.test(q)
+  const request = useOperation(
+    listCases,
+    { params: { organisationId }, query: { view: 'all', q, limit: maxResults } },
+    { enabled, staleTime: 0 },
+  )
+  const isAnswered = enabled && !request.isError
+  const digits = q.replaceAll(/[\s-]/g, '')
+  const localResults = desk.taken
+    .filter(({ stands }) => !isAnswered || stands === 'waiting' || stands === 'refused')
+    .filter(({ name, number }) => q !== '' && (name.includes(q) || number?.endsWith(digits) === true))
+    .map(({ caseId, name, words, stands }) => ({
+      key: `slip ${caseId}`,
+      name,
+      note: `${localize(words)} · ${t(`counter.stands.${stands}`)}`,
+      take: () => onSlip(caseId),
+    }))
+  const serverResults = (isAnswered ? (request.data?.items ?? []) : []).map(({ id, name, words, stateWords, number }) => ({
+    key: id,
+    name,
+    note: [localize(words), localize(stateWords), numberInParts(number)].join(' · '),
+    take: () => onCase(id),
+  }))
+  return (
+    <Picker
+      label={t('counter.case.label')}
+      hint={t('counter.case.hint')}
+      none={q === '' ? '' : t(desk.reached ? 'console.cases.notFound' : 'counter.case.noneHere')}
+      typed={typed}
+      onType={setTyped}
+      late={enabled && request.isPending}
+      found={[...localResults, ...serverResults].slice(0, maxResults)}
+    />
+  )
+}

@@ -1,0 +1,66 @@
+import { Button, Input } from 'antd'
+import { useState } from 'react'
+import { closeAgency } from '#contract/directory/agencies'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction } from '../../../shared/query.ts'
+import { ConfirmPanel } from '../../ui/field/ConfirmPanel.tsx'
+import { NativeSelect } from '../../ui/field/NativeSelect.tsx'
+import { Field, FormError } from '../../ui/field/Field.tsx'
+
+interface AgencyRef {
+  id: string
+  name: string
+}
+
+/**
+ * Closes an agency. Asks for the successor and the authorising document, and explains the effects.
+ * @param others possible successors
+ */
+export function CloseAgencyForm({ agency: { id, name }, others }: { agency: AgencyRef; others: readonly AgencyRef[] }) {
+  const t = useT()
+  const closing = useAction(closeAgency)
+  const [isConfirming, setConfirming] = useState(false)
+  const [successorId, setSuccessorId] = useState('')
+  const [source, setSource] = useState('')
+  const [isTried, setTried] = useState(false)
+  if (closing.problem?.code === 'AGREEMENT_NEEDED') return <FormError problem={closing.problem} />
+  if (!isConfirming)
+    return (
+      <div className="buttons">
+        <Button onClick={() => setConfirming(true)}>{t('console.agencies.close')}</Button>
+      </div>
+    )
+
+  function close() {
+    setTried(true)
+    if (successorId !== '' && source.trim() !== '') closing.run({ params: { agencyId: id }, body: { successorId, source } }).catch(() => {})
+  }
+  return (
+    <ConfirmPanel
+      label={t('console.agencies.close')}
+      act={t('console.agencies.askClose')}
+      keep={t('console.agencies.keep')}
+      busy={closing.busy}
+      onAct={close}
+      onKeep={() => setConfirming(false)}
+    >
+      <p>
+        <b>{t('console.agencies.closing', { name })}</b>
+      </p>
+      <p>{t('console.agencies.follows')}</p>
+      <Field label={t('console.agencies.successor')} wrong={isTried && successorId === '' ? t('console.agencies.noSuccessor') : undefined}>
+        <NativeSelect
+          value={successorId}
+          none={t('console.agencies.choose')}
+          options={others.map((one) => one.id)}
+          nameOf={(chosen) => others.find((one) => one.id === chosen)?.name ?? ''}
+          onChoose={(chosen) => setSuccessorId(chosen ?? '')}
+        />
+      </Field>
+      <Field label={t('console.agencies.source')} wrong={isTried && source.trim() === '' ? t('console.agencies.noSource') : undefined}>
+        <Input value={source} maxLength={120} onChange={(event) => setSource(event.target.value)} />
+      </Field>
+      <FormError problem={closing.problem} />
+    </ConfirmPanel>
+  )
+}

@@ -1,0 +1,96 @@
+/** Layout for the pages of the selected organisation: breadcrumbs, name and tabs. */
+import { Suspense } from 'react'
+import { Link, Route, Switch, useLocation } from 'wouter'
+import { getOrganisation } from '#contract/directory/organisations'
+import { formatDate } from '../../shared/dates.ts'
+import { useLanguage, useT } from '../../shared/i18n.ts'
+import { LocalRules } from '../../shared/localRules.ts'
+import { useOperation } from '../../shared/query.ts'
+import { useSession } from '../../shared/session.tsx'
+import { Loading } from '../../shared/states.tsx'
+import { GatheringPage } from '../party-life/meetings/gathering/GatheringPage.tsx'
+import { StatusBadge } from '../ui/list/StatusBadge.tsx'
+import { QueryBoundary } from '../ui/QueryBoundary.tsx'
+import { pathTo } from '../ui/urls.ts'
+import { findPage, pageAt } from '../ui/navigation.ts'
+import { usePermittedPages } from '../ui/permissions.ts'
+import { NotFoundPage } from '../ui/NotFoundPage.tsx'
+import { Tabs } from '../ui/Tabs.tsx'
+
+export function OrganisationLayout({ organisationId }: { organisationId: string }) {
+  const t = useT()
+  const language = useLanguage()
+  const pagesOf = usePermittedPages()
+  const { me } = useSession()
+  const [path] = useLocation()
+  const page = pageAt(path)
+  const permitted = page && pagesOf().includes(page) ? findPage(page) : undefined
+  const PageComponent = permitted?.hasSubpages || path === pathTo(organisationId, page) ? permitted?.component : undefined
+  const request = useOperation(getOrganisation, { params: { organisationId }, query: {} })
+  return (
+    <QueryBoundary asked={request}>
+      {(organisation) => (
+        <div className="selected">
+          <LocalRules county={organisation.county} />
+          <header className="selected-head">
+            <div className="selected-place">
+              <Breadcrumbs trail={organisation.trail.filter(({ id }) => id !== organisation.id)} />
+              <h1>
+                {organisation.shortName}
+                {organisation.dissolvedOn !== null && (
+                  <>
+                    {' '}
+                    <StatusBadge tone="late">
+                      {t('console.organisation.ended', { day: formatDate(organisation.dissolvedOn, language) })}
+                    </StatusBadge>
+                  </>
+                )}
+              </h1>
+              {me.zone === 'intranet' && (page === 'organisation' || page === 'members') && (
+                <p className="quiet selected-copy">{t('console.organisation.copy')}</p>
+              )}
+            </div>
+            <Tabs organisationId={organisation.id} />
+          </header>
+          <Suspense fallback={<Loading />}>
+            <Switch>
+              <Route path="/o/:id/gatherings/:branchId/:gatheringId">
+                {({ branchId, gatheringId }) => (
+                  <GatheringPage key={gatheringId} selectedId={organisation.id} branchId={branchId} gatheringId={gatheringId} />
+                )}
+              </Route>
+              <Route>
+                {PageComponent ? (
+                  <PageComponent key={organisation.id} organisation={organisation} />
+                ) : (
+                  <NotFoundPage home={pathTo(organisation.id)} />
+                )}
+              </Route>
+            </Switch>
+          </Suspense>
+        </div>
+      )}
+    </QueryBoundary>
+  )
+}
+
+function Breadcrumbs({ trail }: { trail: { id: string; name: string }[] }) {
+  const t = useT()
+  const { post } = useSession()
+  // Organisations above the post's own are out of scope, so they are not links.
+  const ownIndex = trail.findIndex(({ id }) => id === post?.organisationId)
+  if (trail.length === 0) return null
+  return (
+    <nav className="trail" aria-label={t('console.trail')}>
+      {trail.map(({ id, name }, n) =>
+        ownIndex === -1 || n < ownIndex ? (
+          <span key={id}>{name}</span>
+        ) : (
+          <Link key={id} href={pathTo(id)}>
+            {name}
+          </Link>
+        ),
+      )}
+    </nav>
+  )
+}

@@ -1,0 +1,33 @@
+/** Lazily loaded pages that do not depend on the selected organisation: tasks, an office's work, posts, audit and the user's account. */
+import { type ComponentType, Suspense } from 'react'
+import { useT } from '../../shared/i18n.ts'
+import { useSession } from '../../shared/session.tsx'
+import { Loading } from '../../shared/states.tsx'
+import { areas } from '../ui/areas.ts'
+import { areaOf, findPage, type PageId, pageTitle } from '../ui/navigation.ts'
+import { Tabs } from '../ui/Tabs.tsx'
+
+export function StandaloneLayout({ page }: { page: PageId }) {
+  const t = useT()
+  const { me, post } = useSession()
+  const PageComponent = findPage(page)?.component as ComponentType | undefined
+  const isAccountPage = areaOf(page) === areas.me
+  return (
+    <div className="selected">
+      <header className="selected-head">
+        <h1>{page === 'today' ? t(pageTitle('today')) : isAccountPage || post === null ? me.name : post.organisationName}</h1>
+        <Tabs organisationId={post?.organisationId ?? ''} />
+      </header>
+      <Suspense fallback={<Loading />}>
+        {PageComponent &&
+          (isAccountPage ? (
+            <div className="page reading">
+              <PageComponent />
+            </div>
+          ) : (
+            <PageComponent key={post?.id} />
+          ))}
+      </Suspense>
+    </div>
+  )
+}

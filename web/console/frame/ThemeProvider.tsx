@@ -1,0 +1,80 @@
+/** Configures Ant Design: light and dark colours, the user's language, and the CSP nonce. */
+import { ConfigProvider, theme as antd, type ThemeConfig } from 'antd'
+import enUS from 'antd/locale/en_US'
+import zhCN from 'antd/locale/zh_CN'
+import { type ReactNode, useMemo } from 'react'
+import { useLanguage } from '../../shared/i18n.ts'
+import { type Theme, useLargeText, useTheme } from '../../shared/appearance.ts'
+import { dark, darkHighContrast, light, lightHighContrast } from '../../shared/tokens.ts'
+
+const nonce = document.querySelector<HTMLMetaElement>('meta[name="csp-nonce"]')?.content ?? ''
+
+/** Input borders need a 3:1 contrast with their background. The stylesheet has the same colours as `--edge`. */
+const borderColours: Record<Theme, string> = { light: '#8a9591', dark: '#66766f' }
+
+function themeOf(name: Theme, largeText: boolean): ThemeConfig {
+  const colours = name === 'dark' ? { ...dark, ...(largeText && darkHighContrast) } : { ...light, ...(largeText && lightHighContrast) }
+  return {
+    algorithm: name === 'dark' ? antd.darkAlgorithm : antd.defaultAlgorithm,
+    token: {
+      // Turn animation off here. If only CSS shortened it, popups would open off screen.
+      motion: !window.matchMedia('(prefers-reduced-motion: reduce)').matches,
+      colorPrimary: colours.accent,
+      colorPrimaryHover: colours.accent,
+      colorPrimaryActive: colours.accent,
+      colorPrimaryBg: colours.accentSoft,
+      colorLink: colours.accent,
+      colorLinkHover: colours.accent,
+      colorTextLightSolid: colours.accentInk,
+      colorSuccess: colours.ok,
+      colorWarning: colours.wait,
+      colorError: colours.bad,
+      // antd derives grey backgrounds from colours as dark as ours, so alerts get a tint of 8 %.
+      colorSuccessBg: `${colours.ok}14`,
+      colorWarningBg: `${colours.wait}14`,
+      colorErrorBg: `${colours.bad}14`,
+      colorErrorBorderHover: colours.bad,
+      colorText: colours.ink,
+      colorTextSecondary: colours.ink2,
+      colorTextTertiary: colours.ink2,
+      colorTextPlaceholder: colours.ink3,
+      colorTextDisabled: colours.ink3,
+      colorBgLayout: colours.ground,
+      colorBgContainer: colours.surface,
+      colorBgElevated: colours.surface,
+      colorBorder: borderColours[name],
+      colorBorderSecondary: colours.line,
+      colorSplit: colours.line,
+      controlItemBgActive: colours.accentSoft,
+      // Keep the label of a loading button readable.
+      opacityLoading: 1,
+      borderRadius: 6,
+      borderRadiusLG: 8,
+      fontFamily: 'inherit',
+      fontSize: largeText ? 19 : 14,
+      controlHeight: largeText ? 43 : 32,
+      motionDurationFast: '0.08s',
+      motionDurationMid: '0.12s',
+      motionDurationSlow: '0.16s',
+    },
+    components: { Button: { primaryShadow: 'none', defaultShadow: 'none', dangerShadow: 'none', fontWeight: 500 } },
+  }
+}
+
+export function ThemeProvider({ children }: { children: ReactNode }) {
+  const name = useTheme()
+  const language = useLanguage()
+  const largeText = useLargeText()
+  const theme = useMemo(() => themeOf(name, largeText), [name, largeText])
+  return (
+    <ConfigProvider
+      csp={{ nonce }}
+      theme={theme}
+      locale={language === 'zh' ? zhCN : enUS}
+      button={{ autoInsertSpace: false }}
+      wave={{ disabled: true }}
+    >
+      {children}
+    </ConfigProvider>
+  )
+}

@@ -1,0 +1,42 @@
+import { Button } from 'antd'
+import type { FormEvent } from 'react'
+import { type ActionWithReason, useActionWithReason } from '../../../../shared/party-life/meetings/useActionWithReason.ts'
+import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+import { useT } from '../../../../shared/i18n.ts'
+import { FormError } from '../../../ui/field/Field.tsx'
+import { Fields } from '../../../ui/form/Fields.tsx'
+import { useToast } from '../../../ui/toast.tsx'
+
+interface StepReasonFormProps {
+  what: ActionWithReason
+  gathering: Gathering
+  onDone: () => void
+}
+
+/** Postpones or cancels a gathering, or returns its record to the recorder. The people affected see the reason. */
+export function StepReasonForm({ what, gathering, onDone }: StepReasonFormProps) {
+  const t = useT()
+  const toast = useToast()
+  const { title, consequence, act, danger, asks, answers, isSame, send, busy, problem } = useActionWithReason(gathering, what)
+
+  async function submit(event: FormEvent) {
+    event.preventDefault()
+    await send()
+    toast(t(`console.steps.${what}Done`))
+    onDone()
+  }
+
+  return (
+    <form onSubmit={(event) => void submit(event).catch(() => {})} aria-label={title}>
+      <p>{consequence}</p>
+      <Fields {...answers} asks={asks} wrong={(name) => problem?.of(`body.${name}`)} />
+      <FormError problem={problem} except={['body.']} />
+      <div className="buttons">
+        <Button htmlType="submit" type="primary" danger={danger} loading={busy} disabled={answers.value.reason.trim() === '' || isSame}>
+          {act}
+        </Button>
+        <Button onClick={onDone}>{t('console.back')}</Button>
+      </div>
+    </form>
+  )
+}

@@ -1,0 +1,159 @@
+/** Table of the reviewed members: progress, votes from peers and the public, and grade. Paper votes are entered here. */
+import { Button } from 'antd'
+import { useState } from 'react'
+import { grades, putTallies } from '#contract/party-life/reviews'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction } from '../../../shared/query.ts'
+import { useSession } from '../../../shared/session.tsx'
+import { FormError } from '../../ui/field/Field.tsx'
+import { usePermission } from '../../ui/permissions.ts'
+import { useToast } from '../../ui/toast.tsx'
+import { DataTable } from '../../ui/list/DataTable.tsx'
+import { useReviewedColumns } from './columns.tsx'
+import { type Grade, noVotes, type Review, type ReviewedMember, type Votes } from './review.ts'
+
+interface ReviewedMembersProps {
+  review: Review
+  openId: string | undefined
+  onOpen: (memberId: string) => void
+}
+
+export function ReviewedMembers({ review, openId, onOpen }: ReviewedMembersProps) {
+  const t = useT()
+  const may = usePermission()
+  const [entering, setEntering] = useState(false)
+  const canTally = review.may.includes('tally')
+  const showsVotes = may('write:review') && review.state !== 'PREPARING'
+  const columns = useReviewedColumns(review.state, showsVotes)
+  return (
+    <section aria-label={t('console.reviews.people')}>
+      <header>
+        <h3>{t('console.reviews.people')}</h3>
+        {showsVotes && <span className="quiet">{t('console.reviews.order')}</span>}
+        {canTally && !entering && <Button onClick={() => setEntering(true)}>{t('console.reviews.paper')}</Button>}
+      </header>
+      {entering && canTally ? (
+        <TallyForm review={review} onClose={() => setEntering(false)} />
+      ) : (
+        <DataTable
+          label={t('console.reviews.people')}
+          columns={columns}
+          rows={review.people}
+          idOf={(row) => row.memberId}
+          openId={openId}
+          {...(may('assess:member') ? { onOpen: (row: ReviewedMember) => onOpen(row.memberId) } : {})}
+        />
+      )}
+    </section>
+  )
+}
+
+interface EnteredVotes {
+  paper: Votes
+  masses: Votes
+}
+
+/** Edits vote counts by keyboard: Tab moves to the next field and Enter saves. */
+function TallyForm({ review, onClose }: { review: Review; onClose: () => void }) {
+  const t = useT()
+  const toast = useToast()
+  const { run, busy, problem } = useAction(putTallies)
+  const [massVoters, setMassVoters] = useState(review.massVoters)
+  const [entered, setEntered] = useState<Record<string, EnteredVotes>>(() =>
+    Object.fromEntries(review.people.map((row) => [row.memberId, { paper: row.paper ?? noVotes(), masses: row.masses ?? noVotes() }])),
+  )
+  const { organisationId, year } = review
+  // Users cannot enter the votes about themselves.
+  const ownMemberId = useSession().me.member?.memberId
+  const people = review.people.filter(({ memberId }) => memberId !== ownMemberId)
+  const isCounted = review.state === 'OPINION' && (review.ballots ?? 0) > 0
+  const votesOf = (memberId: string): EnteredVotes => entered[memberId] ?? { paper: noVotes(), masses: noVotes() }
+
+  async function save() {
+    const rows = people.map(({ memberId }) => ({ memberId, ...votesOf(memberId) }))
+    await run({ params: { organisationId, year }, body: { massVoters, rows } })
+    toast(t('console.reviews.saved'))
+    onClose()
+  }
+
+  const cell = (row: ReviewedMember, kind: keyof EnteredVotes, grade: Grade) => (
+    <CountInput
+      key={grade}
+      aria-label={t('console.reviews.cellOf', {
+        name: row.name,
+        kind: t(kind === 'paper' ? 'console.reviews.paper' : 'console.reviews.masses'),
+        grade: t(grades.words[grade]),
+      })}
+      value={votesOf(row.memberId)[kind][grade]}
+      readOnly={isCounted && kind === 'paper'}
+      onCount={(count) => {
+        const before = votesOf(row.memberId)
+        setEntered({ ...entered, [row.memberId]: { ...before, [kind]: { ...before[kind], [grade]: count } } })
+      }}
+    />
+  )
+
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault()
+        void save().catch(() => {})
+      }}
+      noValidate
+    >
+      <p className="quiet">{t('console.reviews.talliesHint')}</p>
+      <label className="buttons">
+        {t('console.reviews.massVoters')}
+        <CountInput value={massVoters} onCount={setMassVoters} />
+      </label>
+      <table className="plain">
+        <thead>
+          <tr>
+            <th scope="col">{t('console.reviews.name')}</th>
+            <th scope="col">{t('console.reviews.paper')}</th>
+            <th scope="col">{t('console.reviews.masses')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {people
+            .filter((row) => !row.probationary)
+            .map((row) => (
+              <tr key={row.memberId}>
+                <th scope="row">{row.name}</th>
+                <td>{grades.map((grade) => cell(row, 'paper', grade))}</td>
+                <td>{grades.map((grade) => cell(row, 'masses', grade))}</td>
+              </tr>
+            ))}
+        </tbody>
+      </table>
+      <FormError problem={problem} />
+      <div className="buttons">
+        <Button htmlType="submit" type="primary" loading={busy}>
+          {t('console.reviews.saveTallies')}
+        </Button>
+        <Button onClick={onClose}>{t('console.cancel')}</Button>
+      </div>
+    </form>
+  )
+}
+
+interface CountInputProps {
+  readOnly?: boolean
+  'aria-label'?: string
+  value: number
+  onCount: (count: number) => void
+}
+
+/** Accepts only a number of up to four digits. */
+function CountInput({ value, onCount, ...rest }: CountInputProps) {
+  return (
+    <input
+      className="tally"
+      inputMode="numeric"
+      value={value}
+      onFocus={(event) => event.target.select()}
+      onChange={(event) => onCount(Number(event.target.value.replaceAll(/\D/g, '').slice(0, 4)))}
+      {...rest}
+    />
+  )
+}

@@ -1,0 +1,134 @@
+/** Uploads offline packages that were brought as files from a place without a network, and prints receipts to take back. */
+import { useRef, useState } from 'react'
+import { Button } from 'antd'
+import type { ReturnsOf } from '#contract/operation'
+import { putPackage } from '#contract/portal/packages'
+import { call, Problem } from '../../../shared/client.ts'
+import { QrCodeImage } from '../../../shared/QrCodeImage.tsx'
+import { formatDateTime } from '../../../shared/dates.ts'
+import { useLanguage, useT } from '../../../shared/i18n.ts'
+import { splitIntoFrames, shortPackageId } from '../../../shared/package/frames.ts'
+import { packageIdOf } from '../../../shared/package/encryption.ts'
+import { Empty } from '../../../shared/states.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
+import './carry.css'
+
+interface PackageUpload {
+  /** Sequence number of the file on this page. */
+  key: number
+  file: string
+  packageId: string | undefined
+  delivered?: ReturnsOf<typeof putPackage>
+  /** The error message if the upload failed. */
+  refused?: string
+}
+
+/**
+ * Uploads a package and returns the result or the error message.
+ * @throws any error that is not a `Problem`
+ */
+async function deliver(packageId: string, sealed: string): Promise<Pick<PackageUpload, 'delivered' | 'refused'>> {
+  try {
+    return { delivered: await call(putPackage, { params: { packageId }, body: { sealed } }) }
+  } catch (error) {
+    if (!(error instanceof Problem)) throw error
+    return { refused: error.fields[0]?.message ?? error.message }
+  }
+}
+
+export function OfflinePackagesPage() {
+  const t = useT()
+  const input = useRef<HTMLInputElement>(null)
+  const [uploads, setUploads] = useState<readonly PackageUpload[]>([])
+  const opened = useRef(0)
+
+  async function open(files: FileList | null) {
+    for (const file of files ?? []) {
+      const sealed = (await file.text()).trim()
+      const packageId = packageIdOf(sealed)
+      opened.current += 1
+      const one: PackageUpload = { key: opened.current, file: file.name, packageId }
+      if (packageId === undefined) one.refused = t('console.carry.notAPackage')
+      setUploads((before) => [one, ...before])
+      if (packageId === undefined) continue
+      const result = await deliver(packageId, sealed)
+      setUploads((before) => before.map((each) => (each.key === one.key ? { ...each, ...result } : each)))
+    }
+    if (input.current !== null) input.current.value = ''
+  }
+
+  const receipts = uploads.flatMap(({ delivered }) => delivered ?? [])
+  return (
+    <>
+      <p className="note">{t('console.carry.note')}</p>
+      <label className="carry-choice file-choice">
+        <span>{t('console.carry.choose')}</span>
+        <input ref={input} type="file" accept=".txt,text/plain" multiple onChange={(event) => void open(event.target.files)} />
+      </label>
+      {uploads.length === 0 ? <Empty text={t('console.carry.none')} /> : <Results brought={uploads} />}
+      {receipts.length > 0 && <Receipts receipts={receipts} />}
+    </>
+  )
+}
+
+function Results({ brought }: { brought: readonly PackageUpload[] }) {
+  const t = useT()
+  const language = useLanguage()
+  return (
+    <table className="plain" aria-label={t('console.carry.title')}>
+      <thead>
+        <tr>
+          <th scope="col">{t('console.carry.file')}</th>
+          <th scope="col">{t('console.carry.package')}</th>
+          <th scope="col">{t('console.carry.result')}</th>
+        </tr>
+      </thead>
+      <tbody aria-live="polite">
+        {brought.map(({ key, file, packageId, delivered, refused }) => (
+          <tr key={key}>
+            <td>{file}</td>
+            <td>{packageId === undefined ? '—' : shortPackageId(packageId)}</td>
+            <td>
+              {delivered !== undefined ? (
+                <StatusBadge tone="ok">
+                  {t(delivered.repeated ? 'console.carry.before' : 'console.carry.delivered', {
+                    time: formatDateTime(delivered.receivedAt, language),
+                    count: delivered.acts,
+                  })}
+                </StatusBadge>
+              ) : refused === undefined ? (
+                <StatusBadge tone="wait">{t('console.carry.sending')}</StatusBadge>
+              ) : (
+                <StatusBadge tone="bad">{refused}</StatusBadge>
+              )}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+function Receipts({ receipts }: { receipts: readonly ReturnsOf<typeof putPackage>[] }) {
+  const t = useT()
+  const codes = receipts.flatMap(({ packageId, receipt }) =>
+    splitIntoFrames('RECEIPT', packageId, receipt).map((text, at, all) => ({ packageId, text, number: at + 1, total: all.length })),
+  )
+  return (
+    <section>
+      <p className="note">{t('console.carry.receiptNote')}</p>
+      <div className="carry-codes">
+        {codes.map(({ packageId, text, number, total }) => {
+          const label = t('console.carry.receipt', { name: shortPackageId(packageId), number, total })
+          return (
+            <figure key={text}>
+              <QrCodeImage text={text} label={label} />
+              <figcaption>{label}</figcaption>
+            </figure>
+          )
+        })}
+      </div>
+      <Button onClick={() => window.print()}>{t('console.carry.print')}</Button>
+    </section>
+  )
+}

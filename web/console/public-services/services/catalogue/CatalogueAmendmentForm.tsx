@@ -1,0 +1,56 @@
+/** The last step of a catalogue amendment: its effective date and authorising document. The amendment then waits for a second approver. */
+import { type ReactNode, useState } from 'react'
+import { mostItemRows, mostItems, putAmendment } from '#contract/public-services/catalogue'
+import { type ItemRow, splitItemsIntoBatches } from '#procedures/services'
+import { addDays } from '#rules'
+import { call, Problem } from '../../../../shared/client.ts'
+import { newId } from '../../../../shared/device.ts'
+import { useT } from '../../../../shared/i18n.ts'
+import { useAsyncAction } from '../../../../shared/query.ts'
+import { useDraft } from '../../../ui/field/draft.ts'
+import { Form } from '../../../ui/field/Form.tsx'
+import { useToday } from '../../../ui/field/today.ts'
+
+interface CatalogueAmendmentFormProps {
+  agencyId: string
+  /** The rows of each item that gets a new version. */
+  items: readonly ItemRow[][]
+  act: string
+  onLeave?: () => void
+  children?: ReactNode
+}
+
+export function CatalogueAmendmentForm({ agencyId, items, act, onLeave, children }: CatalogueAmendmentFormProps) {
+  const t = useT()
+  const [batches] = useState(() => splitItemsIntoBatches(items, mostItems, mostItemRows).map((rows) => ({ amendmentId: newId(), rows })))
+  const draft = useDraft('amendment', { from: addDays(useToday(), 1), source: '' })
+  /** Each batch is approved separately. Its id is fixed, so a retry creates no duplicate request. */
+  const sending = useAsyncAction(async (values: typeof draft.value) => {
+    for (const [n, { amendmentId, rows }] of batches.entries()) {
+      await call(putAmendment, { params: { agencyId, amendmentId }, body: { ...values, rows } }).catch((error: unknown) => {
+        if (!(error instanceof Problem) || error.code !== 'AGREEMENT_NEEDED') throw error
+        // Use a short message, because the server's message repeats every change that the page already shows.
+        if (n === batches.length - 1)
+          throw new Problem(error.code, error.status, t('catalogue.waits', { n: items.length, day: values.from }))
+      })
+    }
+  })
+  return (
+    <Form
+      label={act}
+      draft={draft}
+      asks={{
+        from: { type: 'day', needed: true, label: t('catalogue.from'), hint: t('catalogue.fromHint') },
+        source: { type: 'text', label: t('catalogue.source'), longest: 120, example: t('catalogue.sourceExample'), wide: true },
+      }}
+      ready={draft.value.source.trim() !== ''}
+      action={sending}
+      onSend={sending.run}
+      act={act}
+      follows={[t('catalogue.two'), t('catalogue.running')]}
+      {...(onLeave && { onLeave })}
+    >
+      {children}
+    </Form>
+  )
+}

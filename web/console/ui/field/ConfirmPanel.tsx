@@ -1,0 +1,32 @@
+import { Button } from 'antd'
+import type { ReactNode } from 'react'
+import { useAutoFocus } from './keyboard.ts'
+
+interface ConfirmPanelProps {
+  /** Accessible name for screen readers. */
+  label: string
+  act: string
+  keep: string
+  busy: boolean
+  onAct: () => void
+  onKeep: () => void
+  children: ReactNode
+}
+
+/** Confirms an irreversible action and explains its effects. The cancel button has the focus, so an extra Enter does no harm. */
+export function ConfirmPanel({ label, act, keep, busy, onAct, onKeep, children }: ConfirmPanelProps) {
+  const cancelRef = useAutoFocus<HTMLButtonElement & HTMLAnchorElement>()
+  return (
+    <div className="ask card late-edge" role="group" aria-label={label}>
+      {children}
+      <div className="buttons">
+        <Button type="primary" danger loading={busy} onClick={onAct}>
+          {act}
+        </Button>
+        <Button ref={cancelRef} onClick={onKeep}>
+          {keep}
+        </Button>
+      </div>
+    </div>
+  )
+}

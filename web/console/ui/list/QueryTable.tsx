@@ -1,0 +1,34 @@
+import { Empty } from '../../../shared/states.tsx'
+import { QueryBoundary } from '../QueryBoundary.tsx'
+import { DataTable, type DataTableProps } from './DataTable.tsx'
+
+/** The result of `usePagedOperation`, or of `useOperation` for a list with only one page. */
+export interface RowsQuery<Row> extends Omit<Parameters<typeof QueryBoundary>[0]['asked'], 'data'> {
+  data: { items: readonly Row[] } | undefined
+  isError: boolean
+  hasNextPage?: boolean
+  isFetchingNextPage?: boolean
+  fetchNextPage?: () => Promise<Omit<RowsQuery<unknown>, 'data'>>
+}
+
+export interface QueryTableProps<Row> extends Omit<DataTableProps<Row>, 'rows' | 'more'> {
+  asked: RowsQuery<Row>
+  /** Text shown when there are no rows. */
+  empty: string
+}
+
+/** Renders a paged query as a table, with loading, error and empty states and a button to load more. */
+export function QueryTable<Row>({ asked, empty, ...list }: QueryTableProps<Row>) {
+  const { hasNextPage, isFetchingNextPage: busy = false, fetchNextPage: fetch } = asked
+  return (
+    <QueryBoundary asked={asked}>
+      {({ items }) =>
+        items.length === 0 ? (
+          <Empty text={empty} />
+        ) : (
+          <DataTable {...list} rows={items} more={hasNextPage && fetch ? { busy, fetch } : undefined} />
+        )
+      }
+    </QueryBoundary>
+  )
+}

@@ -1,0 +1,228 @@
+/**
+ * Concurrent edits: saving a form never silently overwrites another user's change. A date, time or name that is still being typed on submit
+ * is either parsed or reported as invalid.
+ */
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { addDays, dayOf } from '#rules'
+import { a11yViolations, type TestSite, saveScreenshot, createTestSite } from './testSite.ts'
+import { callApi } from './phone.ts'
+
+let site: TestSite
+/** The second user, who makes concurrent changes through the API. */
+let recorder: Page
+let organisationId: string
+beforeAll(async () => {
+  site = await createTestSite()
+  recorder = await site.openAs('白云芬', '/')
+  organisationId = (await callApi<{ member: { organisationId: string } }>(recorder, 'GET', '/me')).member.organisationId
+})
+afterAll(() => site.close())
+
+const tomorrow = () => addDays(dayOf(new Date()), 1)
+
+interface GatheringDetail {
+  title: string
+  place: string
+  plannedStart: string
+  plannedEnd: string | null
+  hostId: string | null
+  version: number
+}
+
+/**
+ * Plans a theme day for tomorrow evening.
+ * @returns its `id`, `now` to fetch it, and `change` to edit it as the second user
+ */
+async function planGathering() {
+  const id = crypto.randomUUID()
+  const path = `/organisations/${organisationId}/gatherings/${id}`
+  const first = {
+    title: '修水渠',
+    segments: [{ id: crypto.randomUUID(), kind: 'THEME_DAY' }],
+    mode: 'ONSITE',
+    place: '活动室',
+    plannedStart: `${tomorrow()}T19:30:00+08:00`,
+  }
+  await callApi(recorder, 'PUT', path, first)
+  const now = () => callApi<GatheringDetail>(recorder, 'GET', path)
+  return { id, now, change: async (part: object) => callApi(recorder, 'PUT', path, { ...first, ...part, version: (await now()).version }) }
+}
+
+/**
+ * Makes the page refetch its data, as it does when the user returns to the tab.
+ * @param part a substring of the URL to wait for
+ */
+async function triggerRefetch(page: Page, part: string): Promise<void> {
+  let isRead = false
+  page.on('response', (response) => {
+    if (response.request().method() === 'GET' && response.url().includes(part) && response.ok()) isRead = true
+  })
+  const look = async () => {
+    await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange', { bubbles: true })))
+    return isRead
+  }
+  await expect.poll(look).toBe(true)
+}
+
+async function openConsole(who: string, path: string): Promise<Page> {
+  const page = await site.openAs(who, '/console', { size: 'console' })
+  await page.goto(`${site.url}/console${path}`)
+  return page
+}
+
+/** Returns the browser's validation message for a field. */
+const validationMessageOf = (page: Page, label: string) =>
+  page.getByLabel(label, { exact: true }).evaluate((field) => (field as HTMLInputElement).validationMessage)
+
+test('the console plan form lists each field that another user changed', async () => {
+  const { id, now, change } = await planGathering()
+  const page = await openConsole('李阿普', `/o/${organisationId}/gatherings/${organisationId}/${id}`)
+  await page.getByLabel('地点').fill('村委会')
+  await change({ plannedEnd: `${tomorrow()}T21:00:00+08:00`, mode: 'HYBRID' })
+  await page.keyboard.press('Control+Enter')
+  const both = page.getByRole('alert').filter({ hasText: '刚被别人改过' })
+  await both.getByRole('row', { name: /^结束时间 — 21:00/ }).waitFor()
+  await both.getByRole('row', { name: /^方式/ }).waitFor()
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'console-meanwhile')
+  expect(await now()).toMatchObject({ place: '活动室', plannedEnd: expect.anything() as string })
+  await page.getByRole('button', { name: '用最新的' }).click()
+  expect(await page.getByLabel('几点结束（可不填）', { exact: true }).inputValue()).toBe('21:00')
+})
+
+test('the console plan form parses or rejects unfinished input on submit', async () => {
+  const { id, now } = await planGathering()
+  const page = await openConsole('李阿普', `/o/${organisationId}/gatherings/${organisationId}/${id}`)
+  await page.getByLabel('时间', { exact: true }).fill('2015')
+  await page.keyboard.press('Control+Enter')
+  await expect.poll(async () => new Date((await now()).plannedStart).toISOString()).toContain('T12:15')
+
+  await page.getByLabel('哪一天', { exact: true }).fill('后天')
+  await page.keyboard.press('Control+Enter')
+  expect(await validationMessageOf(page, '哪一天')).not.toBe('')
+  await page.getByLabel('哪一天', { exact: true }).fill(tomorrow())
+
+  await page.getByLabel('地点').fill('村委会')
+  await page.getByLabel('主持人').click()
+  await page.keyboard.type('王不在')
+  await page.keyboard.press('Control+Enter')
+  expect(await validationMessageOf(page, '主持人')).toContain('主持人：没有选定“王不在”是谁')
+  await page.getByLabel('地点').click()
+  await page.locator('.ant-select-dropdown:visible').waitFor({ state: 'detached' })
+  await page.keyboard.press('Control+Enter')
+  expect(await validationMessageOf(page, '主持人')).toContain('王不在')
+  await saveScreenshot(page, 'console-nobody')
+  expect((await now()).place).toBe('活动室')
+
+  await page.getByLabel('主持人').fill('李阿普')
+  await page.locator('.ant-select-item-option', { hasText: '李阿普' }).click()
+  await page.keyboard.press('Control+Enter')
+  await expect.poll(now).toMatchObject({ place: '村委会', hostId: expect.any(String) as string })
+})
+
+test('the phone plan form merges changes that others made while it was open', async () => {
+  const { id, now, change } = await planGathering()
+  const phone = await site.openAs('李阿普', '/')
+  await phone.goto(`${site.url}/meetings/${organisationId}/${id}/edit`)
+  await phone.getByLabel('标题').fill('修上段水渠')
+  await change({ place: '村委会' })
+  await triggerRefetch(phone, id)
+  await phone.getByRole('button', { name: '存下', exact: true }).click()
+  await expect.poll(now).toMatchObject({ title: '修上段水渠', place: '村委会' })
+})
+
+test('the theme-day kit and study pack forms show concurrent changes', async () => {
+  const page = await openConsole('周丽萍', '')
+  const { posts } = await callApi<{ posts: { organisationId: string }[] }>(page, 'GET', '/me')
+  const at = posts[0]?.organisationId ?? ''
+  const [kitId, packId] = [crypto.randomUUID(), crypto.randomUUID()]
+  const parts = [{ id: crypto.randomUUID(), kind: 'ARTICLE', title: '第一课', text: '看天' }]
+  const kit = { month: tomorrow().slice(0, 7), title: '清洁家园', task: '扫水源地' }
+  const pack = { title: '巡边', summary: '路上听', minutes: 30, expiresOn: null, parts }
+  const things = [
+    {
+      path: `/organisations/${at}/kits/${kitId}`,
+      first: kit,
+      second: { task: '扫村口' },
+      open: `/o/${at}/year?kit=${kitId}`,
+      differs: /扫村口/,
+    },
+    {
+      path: `/organisations/${at}/study-packs/${packId}`,
+      first: pack,
+      second: { parts: parts.map((part) => ({ ...part, text: '看人' })) },
+      open: `/o/${at}/study?pack=${packId}`,
+      differs: /^内容.*看人/,
+    },
+  ]
+  for (const { path, first, second, open, differs } of things) {
+    await callApi(page, 'PUT', path, first)
+    await page.goto(`${site.url}/console${open}`)
+    await page.getByRole('button', { name: '修改', exact: true }).click()
+    await page.getByLabel(/^(主题|标题)$/).fill('另一个名字')
+    const { version } = await callApi<{ version: number }>(page, 'PUT', path, { ...first, ...second, version: 1 })
+    expect(version).toBe(2)
+    await triggerRefetch(page, path.includes('kits') ? '/kits' : packId)
+    await page.keyboard.press('Control+s')
+    await page.getByRole('row', { name: differs }).waitFor()
+    await page.getByRole('button', { name: '用我写的' }).click()
+    await page.keyboard.press('Control+s')
+  }
+})
+
+test('a case form reports a conflict when two users edit the same entry', async () => {
+  const { items } = await callApi<{ items: { id: string; name: string }[] }>(
+    recorder,
+    'GET',
+    `/organisations/${organisationId}/members?limit=1`,
+  )
+  const [{ id: memberId, name } = { id: '', name: '' }] = items
+  const caseId = crypto.randomUUID()
+  const path = `/organisations/${organisationId}/cases/${caseId}`
+  const answers = {
+    year: tomorrow().slice(0, 4),
+    problem: '排班表贴出晚',
+    measure: '每月25日前贴出',
+    owner: { memberId, name },
+    dueOn: tomorrow(),
+  }
+  await callApi(recorder, 'PUT', path, { procedure: 'rectification', version: 1, answers })
+  const page = await openConsole('李阿普', `/cases?view=all&case=${caseId}`)
+  const opened = () => page.getByRole('button', { name: '修改', exact: true }).click()
+  await opened()
+  const problem = page.getByRole('form', { name: '修改' }).getByRole('textbox').first()
+  await problem.fill('排班表没有贴出')
+  await callApi(recorder, 'PUT', `${path}/steps/${crypto.randomUUID()}`, {
+    step: 'change',
+    answers: { ...answers, measure: '每周一贴出' },
+    seen: 1,
+  })
+  await triggerRefetch(page, caseId)
+  await opened()
+  await page.getByRole('alert').filter({ hasText: '刚被别人改过' }).waitFor()
+  await page.getByText('每周一贴出').first().waitFor()
+  expect(await problem.inputValue()).toBe('排班表没有贴出')
+  await page.getByRole('button', { name: '取消' }).click()
+  // A draft based on the old answers is not restored over the new ones.
+  await opened()
+  expect(await problem.inputValue()).toBe('排班表贴出晚')
+})
+
+test("the phone's floating registration form does not overwrite a concurrent change", async () => {
+  const phone = await site.openAs('盘文亮', '/')
+  const { member } = await callApi<{ member: { memberId: string } }>(phone, 'GET', '/me')
+  const id = crypto.randomUUID()
+  const going = { reason: 'WORK', destination: { areaCode: '440000000000', fixed: false }, outOn: tomorrow() }
+  await callApi(phone, 'PUT', `/me/floating/${id}`, going)
+  await phone.goto(`${site.url}/floating`)
+  await phone.getByRole('button', { name: '改登记' }).click()
+  await phone.getByLabel('预计哪天回').fill(addDays(tomorrow(), 30))
+  const secretary = await site.openAs('李阿普', '/')
+  const path = `/organisations/${organisationId}/floating/${id}`
+  await callApi(secretary, 'PUT', path, { ...going, memberId: member.memberId, note: '每周通话', version: 1 })
+  await triggerRefetch(phone, '/me/floating')
+  await phone.getByRole('button', { name: '存下修改' }).click()
+  await phone.getByRole('alert').filter({ hasText: '刚被别人改过' }).waitFor()
+  expect(await callApi(secretary, 'GET', path)).toMatchObject({ note: '每周通话', expectedBackOn: null })
+})

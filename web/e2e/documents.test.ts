@@ -1,0 +1,138 @@
+/** Downloads and uploads: meeting documents on the phone, yearly exports in the console, a revocable calendar feed, and Excel imports. */
+import { readFile } from 'node:fs/promises'
+import exceljs from 'exceljs'
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { a11yViolations, type TestSite, saveScreenshot, checkPage, createTestSite, goToConsolePage } from './testSite.ts'
+
+let site: TestSite
+
+beforeAll(async () => {
+  site = await createTestSite()
+})
+afterAll(() => site.close())
+
+/**
+ * Triggers a download.
+ * @returns the file's name and first bytes
+ */
+async function captureDownload(page: Page, press: () => Promise<void>): Promise<{ name: string; begins: string }> {
+  const [download] = await Promise.all([page.waitForEvent('download'), press()])
+  return { name: download.suggestedFilename(), begins: (await readFile(await download.path())).subarray(0, 5).toString('latin1') }
+}
+
+test('the secretary corrects the branch address and downloads the ledger and the yearbook', async () => {
+  const page = await site.openAs('李阿普', '/console', { size: 'console' })
+  await goToConsolePage(page, '概况')
+  const basics = page.getByRole('region', { name: '基本情况' })
+  await basics.getByText('还没有登记：联系人').waitFor()
+  await saveScreenshot(page, 'console-particulars')
+  await basics.getByRole('button', { name: '修改' }).click()
+  await basics.getByLabel('通信地址').fill('隔界村文化路3号')
+  await saveScreenshot(page, 'console-particulars-form')
+  await basics.getByRole('button', { name: '保存' }).click()
+  await basics.getByText('隔界村文化路3号').waitFor()
+  const exports = page.locator('.exports')
+  const ledger = await captureDownload(page, () => exports.getByRole('button', { name: '会议活动台账（Excel）' }).click())
+  expect(ledger.name).toMatch(/^隔界村党支部_\d{4}年度会议活动台账\.xlsx$/)
+  expect(ledger.begins).toMatch(/^PK/)
+  await exports.getByRole('button', { name: '编制年度档案（PDF）' }).click()
+  const bound = exports.locator('.yearbooks').getByRole('button', { name: /^\d{4}年度档案（PDF）$/ })
+  await bound.waitFor({ timeout: 60_000 })
+  await saveScreenshot(page, 'console-papers')
+  expect(await a11yViolations(page)).toEqual([])
+  expect(await captureDownload(page, () => bound.click())).toMatchObject({ begins: '%PDF-' })
+})
+
+test('a member downloads a meeting notice on the phone, then creates and revokes a calendar feed', async () => {
+  const page = await site.openAs('李阿普', '/meetings')
+  await page.locator('a[href^="/meetings/"]:not([href$="/plan"])').first().click()
+  const notice = await captureDownload(page, () => page.getByRole('button', { name: '会议通知' }).click())
+  expect(notice).toMatchObject({ name: expect.stringMatching(/_会议通知\.pdf$/) as string, begins: '%PDF-' })
+  await saveScreenshot(page, 'mobile-papers')
+
+  await page.goto(`${site.url}/me/calendar`)
+  await page.getByRole('button', { name: '生成私有地址' }).click()
+  const address = (await page.locator('.feed-address').innerText()).trim()
+  const read = () => fetch(address)
+  expect(await (await read()).text()).toMatch(/^BEGIN:VCALENDAR/)
+  expect(await a11yViolations(page)).toEqual([])
+  await saveScreenshot(page, 'mobile-calendar')
+  await page.getByRole('button', { name: '停用 我的手机' }).click()
+  await page.getByText('还没有订阅').waitFor()
+  expect((await read()).status).toBe(404)
+})
+
+/** Clicks a download button and parses the workbook. */
+async function downloadWorkbook(page: Page, button: string | RegExp): Promise<exceljs.Workbook> {
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: button }).click()])
+  return new exceljs.Workbook().xlsx.readFile(await download.path())
+}
+
+async function uploadWorkbook(page: Page, workbook: exceljs.Workbook, name: string): Promise<void> {
+  const buffer = Buffer.from(await workbook.xlsx.writeBuffer())
+  await page.locator('input[type=file]').setInputFiles({ name, mimeType: 'application/octet-stream', buffer })
+}
+
+function setCell(workbook: exceljs.Workbook, row: number, head: string, value: string): void {
+  const [sheet] = workbook.worksheets
+  if (sheet !== undefined) sheet.getCell(row, (sheet.getRow(1).values as string[]).indexOf(head)).value = value
+}
+
+test('an Excel amendment of an item is rejected if unlawful, and otherwise approved by a second head', async () => {
+  const page = await site.openAs('杨立新', `/console/catalogue?q=${encodeURIComponent('高龄津贴')}`, { size: 'console' })
+  const workbook = await downloadWorkbook(page, '导出 Excel')
+  await page.getByRole('button', { name: '从 Excel 导入' }).click()
+  setCell(workbook, 2, '承诺时限', '99个工作日')
+  await uploadWorkbook(page, workbook, '事项.xlsx')
+  await page.getByText(/不能长于法定时限/).waitFor()
+  setCell(workbook, 2, '承诺时限', '5个工作日')
+  await uploadWorkbook(page, workbook, '事项.xlsx')
+  await page.getByLabel('依据文件').fill('云政务发〔2026〕12号')
+  await checkPage(page, 'catalogue-trial')
+  await page.getByRole('button', { name: /^提交/ }).click()
+  await page.getByText(/已提交 1 项/).waitFor()
+  const other = await site.openAs('和春梅', '/console', { size: 'console' })
+  await other.getByRole('region', { name: '等您办的' }).getByRole('link', { name: '去办', exact: true }).first().click()
+  await other.getByRole('button', { name: '同意并办理' }).click()
+  await other.getByText('没有等您同意的事').waitFor()
+  await other.goto(`${site.url}/console/catalogue?item=service.old-age-allowance`)
+  await other.getByText(/云政务发〔2026〕12号/).waitFor()
+  expect(await other.getByText(/承诺时限由/).innerText()).toContain('改为“5个工作日”')
+})
+
+test('an agency head imports past cases, corrects a failed row, finds the case and undoes the import', async () => {
+  const page = await site.openAs('马国栋', '/console/past', { size: 'console' })
+  const importFile = async (filled: exceljs.Workbook, name: string) => {
+    await uploadWorkbook(page, filled, name)
+    await page.getByRole('button', { name: '开始校验' }).waitFor()
+    const acknowledgement = page.getByRole('checkbox', { name: '我已核对' })
+    if (await acknowledgement.isVisible()) await acknowledgement.check()
+    await page.getByRole('button', { name: '开始校验' }).click()
+    await page.getByRole('button', { name: '确认导入（1 行）' }).click()
+    await page.getByRole('status').getByText('已导入', { exact: true }).waitFor()
+  }
+  await page.getByRole('button', { name: '导入历史办件' }).click()
+  const workbook = await downloadWorkbook(page, '下载模板')
+  workbook.worksheets[0]?.insertRows(2, [
+    ['JP-1', '高龄津贴', '盘老大', '', new Date('2019-03-01'), '2019/3/8', '办结', '金水河镇金水河村'],
+    ['JP-2', '高龄津贴', '盘<老二>', '', '2019-03-01', '2018-03-08', '不予批准', '金水河镇金水河村'],
+  ])
+  await importFile(workbook, '历年办件.xlsx')
+  await checkPage(page, 'past-cases')
+  const failedRows = await downloadWorkbook(page, '下载失败行')
+  expect(failedRows.worksheets[0]?.getRow(2).values).toEqual(
+    expect.arrayContaining(['盘<老二>', '不予批准', expect.stringContaining('早于收件日期')]),
+  )
+  setCell(failedRows, 2, '办结日期*', '2019-03-08')
+  await page.getByRole('button', { name: '上传新文件' }).click()
+  await importFile(failedRows, '改好的.xlsx')
+  await page.goto(`${site.url}/console/cases?q=jp-2`)
+  await page.getByRole('row', { name: /盘<老二>/ }).click()
+  await page.getByText('从表格导入，不是在本平台办理的').first().waitFor()
+  await checkPage(page, 'past-case')
+  await page.goto(`${site.url}/console/past`)
+  await page.getByRole('button', { name: '撤销导入' }).first().click()
+  await page.getByRole('button', { name: '删除 1 件' }).click()
+  await page.getByText('改好的.xlsx').first().waitFor({ state: 'detached' })
+})

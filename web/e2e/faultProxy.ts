@@ -1,0 +1,76 @@
+/** A TCP proxy between a phone and the server that simulates network failures. */
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
+
+export interface FaultProxy {
+  url: string
+  /** Forwards about this many more bytes to the phone, then stalls. */
+  holdAfter(bytes: number): void
+  break(): void
+  mend(): void
+  /**
+   * Drops the connection once, after the response headers but before the end of the body. Applies to the next request that starts with this
+   * text.
+   */
+  cutAnswerTo(beginning: string): void
+  close(): void
+}
+
+/**
+ * Starts the proxy. `break` drops all connections until `mend` is called.
+ * @param port the server's port
+ */
+export async function startFaultProxy(port: number): Promise<FaultProxy> {
+  let bytesLeft = Infinity
+  let broken = false
+  let cutPrefix: string | undefined
+  const sockets = new Set<Socket>()
+  const breakNow = () => {
+    broken = true
+    for (const socket of sockets) socket.destroy()
+  }
+  const server = createServer((phone) => {
+    if (broken) return void phone.destroy()
+    const platform = connect(port, '127.0.0.1')
+    for (const socket of [phone, platform]) {
+      sockets.add(socket)
+      socket
+        .on('error', () => {})
+        .on('close', () => {
+          sockets.delete(socket)
+          phone.destroy()
+          platform.destroy()
+        })
+    }
+    let cutting = false
+    phone.on('data', (bytes: Buffer) => {
+      if (cutPrefix !== undefined && bytes.toString('latin1').startsWith(cutPrefix)) {
+        cutting = true
+        cutPrefix = undefined
+      }
+      platform.write(bytes)
+    })
+    platform.on('data', (bytes: Buffer) => {
+      const head = cutting ? bytes.indexOf('\r\n\r\n') : -1
+      if (head !== -1) return void phone.write(bytes.subarray(0, head + 5), () => setTimeout(() => phone.destroy(), 100))
+      if (bytesLeft > 0) phone.write(bytes)
+      bytesLeft -= bytes.length
+    })
+  })
+  await new Promise<void>((done) => {
+    server.listen(0, '127.0.0.1', done)
+  })
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    holdAfter: (bytes) => void (bytesLeft = bytes),
+    break: breakNow,
+    mend: () => {
+      bytesLeft = Infinity
+      broken = false
+    },
+    cutAnswerTo: (beginning) => void (cutPrefix = beginning),
+    close: () => {
+      breakNow()
+      server.close()
+    },
+  }
+}

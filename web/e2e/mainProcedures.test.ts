@@ -1,0 +1,494 @@
+/** Runs the main procedure of each system from start to end. Each user finds the task on 今天 and takes the step from there. */
+import type { Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { addDays, dayOf } from '#rules'
+import { catchUp, setClock, sql, transact } from '#platform'
+import { runJobToEnd } from '../../server/test/passTime.ts'
+import { type TestSite, checkPage as lookedAt, createTestSite, waitForLoaded, syncClock } from './testSite.ts'
+import { type FormAnswers, fillForm } from './fillForm.ts'
+
+let site: TestSite
+const consolePages = new Map<string, Page>()
+beforeAll(async () => {
+  site = await createTestSite()
+})
+afterAll(() => site.close())
+
+const inDays = (n: number) => addDays(dayOf(new Date()), n)
+
+/** Runs the nightly job for case deadlines only. A full day of all jobs takes about 15 seconds. */
+const processDeadlines = () => runJobToEnd(site.app, 'cases.keepTime')
+
+/** Advances the clock by `days`, and waits for deadlines and follow-up jobs to be processed. */
+async function advanceDays(days: number): Promise<void> {
+  setClock(new Date(`${inDays(days)}T09:00:00+08:00`))
+  await Promise.all([...consolePages.values()].map((page) => syncClock(page.context())))
+  await processDeadlines()
+  await catchUp(site.app.jobsPool, site.app.projections)
+  const following = sql`select from graphile_worker.jobs where task_identifier = 'cases.follow'`
+  await expect.poll(() => transact(site.app.jobsPool, (ctx) => ctx.query(following))).toEqual([])
+}
+
+/** Backdates one person's cases of one procedure by `days`, then processes deadlines. */
+async function backdateCases(days: number, procedure: string, name: string): Promise<void> {
+  await transact(site.app.jobsPool, async (ctx) => {
+    const about = sql`select c.case_id from cases.concerned c join cases.case k on k.id = c.case_id where k.procedure = ${procedure} and c.name = ${name}`
+    await ctx.query(sql`update cases.entry set on_day = on_day - ${days}::int where case_id in (${about})`)
+    await ctx.query(sql`update cases.case set look_on = platform.today() where id in (${about}) and closed_on is null`)
+  })
+  await processDeadlines()
+}
+
+const checkFormPage = (page: Page, name: string) => lookedAt(page, `first-${name}`)
+
+/** Returns the user's console page, which is reused across tests. */
+async function getConsolePage(who: string): Promise<Page> {
+  const page = consolePages.get(who) ?? (await site.openAs(who, '/console', { size: 'console' }))
+  consolePages.set(who, page)
+  return page
+}
+
+/**
+ * Opens a user's task from 今天 and takes a step. Tasks of one kind may be grouped into one row.
+ * @param kind the task's label on 今天
+ */
+async function takeStep(who: string, kind: string | RegExp, what: string, step: string, answers?: FormAnswers): Promise<Page> {
+  const page = await getConsolePage(who)
+  await page.goto(`${site.url}/console`)
+  const lines = page.getByRole('listitem').filter({ hasText: kind })
+  await lines.first().waitFor()
+  const own = lines.filter({ hasText: what })
+  const waiting = ((await own.count()) > 0 ? own : lines).first()
+  await waiting.getByRole('link').first().click()
+  const record = page.locator('.beside-record')
+  await waitForLoaded(page)
+  if ((await record.count()) === 0) await page.getByRole('row').filter({ hasText: what }).first().click()
+  await record.getByRole('button', { name: step, exact: true }).click()
+  if (answers !== undefined) {
+    const form = record.locator('form').first()
+    await fillForm(form, answers)
+    await form.getByRole('button', { name: step, exact: true }).click()
+  }
+  await page.getByText(`已办：${step}`).waitFor()
+  return page
+}
+
+/**
+ * Like `takeStep`, but on a phone and for a step without a form.
+ * @param name prefix of the screenshots
+ */
+async function takeStepOnPhone(who: string, what: string, step: string, name: string): Promise<Page> {
+  const phone = await site.openAs(who, '/')
+  const card = phone.getByRole('article').filter({ hasText: what })
+  await card.waitFor()
+  await checkFormPage(phone, `${name}-today`)
+  await card.getByRole('link').click()
+  await phone.getByRole('button', { name: step, exact: true }).click()
+  await phone.locator('.time-line li').first().getByText(step, { exact: true }).waitFor()
+  expect(await phone.locator('.time-line small').first().innerText(), 'the time of day').toMatch(/\d\d:\d\d/)
+  await checkFormPage(phone, `${name}-on-a-phone`)
+  return phone
+}
+
+/** Submits a new case from the page of its work area. */
+async function submitCase(who: string, path: string, answers: FormAnswers): Promise<Page> {
+  const page = await getConsolePage(who)
+  await page.goto(`${site.url}/console${path}`)
+  await waitForLoaded(page)
+  const form = page.locator('.beside-record form').first()
+  await form.waitFor()
+  await fillForm(form, answers)
+  await form.locator('button[type=submit]').click()
+  // A personal case belongs to the user and does not appear in the organisation's list.
+  await page.locator('.beside-record .time-line').or(page.getByText('已提交')).first().waitFor()
+  return page
+}
+
+/** Opens a published item from the phone's news list. */
+async function openNewsItem(phone: Page, title: string): Promise<void> {
+  await phone.goto(`${site.url}/news`)
+  await phone.getByRole('link', { name: new RegExp(title) }).click()
+  await phone.getByRole('heading', { name: title }).waitFor()
+}
+
+// Regression: demo accounts are created after demo cases, so 白云芬 was asked to review her own article.
+test('no demo user is asked to review or take over their own case', async () => {
+  const tasks = await transact(site.app.jobsPool, (ctx) =>
+    ctx.query(sql`
+      select a.name, k.procedure, a.id = any(t.hands) as apart from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
+      join cases.entry e on e.case_id = k.id and e.place = 1 join platform.account a on a.id = e.account_id
+      where t.done_on is null and (k.procedure, k.state) in (('article', 'FIRST'), ('handover', 'HANDED_OVER'), ('shift-swap', 'ASKED')) order by 2`),
+  )
+  expect(tasks).toEqual([
+    { name: '白云芬', procedure: 'article', apart: true },
+    { name: '罗小琴', procedure: 'handover', apart: true },
+    { name: '李建明', procedure: 'shift-swap', apart: true },
+  ])
+})
+
+test('the demo has cases of each listed procedure in at least three counties', async () => {
+  const found = await transact(site.app.jobsPool, (ctx) =>
+    ctx.query(sql<{ procedure: string; counties: number }>`
+      select procedure, count(distinct county) filter (where county not like '%00')::int as counties from cases.case group by 1`),
+  )
+  const counties = new Map(found.map((each) => [each.procedure, each.counties]))
+  const rows = `article disclosure open-question film training-need training-class enrolment visit talent event figure
+    info-request info-answer info-objection`.split(/\s+/)
+  expect(rows.filter((code) => (counties.get(code) ?? 0) < 3)).toEqual([])
+  expect(counties.has('talent-objection'), 'it goes to the province, whoever it is about').toBe(true)
+})
+
+test('资讯: an article is written, reviewed by three others, published and recalled', { timeout: 240_000 }, async () => {
+  const title = '草果收购价每公斤涨了两元'
+  const writer = await submitCase('白云芬', '/making?kind=article&new=yes', {
+    标题: title,
+    放在哪个栏目: ['便民提示'],
+    正文: '合作社今天起按新价收购，赶集天在村口过秤。带上身份证，当场付款，不打白条。',
+    给谁看: ['所有人'],
+  })
+  await checkFormPage(writer, 'article')
+  const passes = { 这一审通过吗: ['通过：导向、事实、保密、隐私、文字都没有问题'] }
+  await takeStep('李阿普', '资讯', title, '初审初校', passes)
+  await takeStep('周丽萍', '资讯：待复审', title, '复审复校', passes)
+  await takeStep('杨志强', '资讯：待终审', title, '终审终校', passes)
+  const phone = await site.open('/')
+  await openNewsItem(phone, title)
+  await checkFormPage(phone, 'news')
+  // The column filter works by keyboard and is restored when the user goes back from an article.
+  await phone.goto(`${site.url}/news`)
+  await phone.getByRole('radio', { name: '资讯', exact: true }).press('Space')
+  await phone.getByRole('checkbox', { name: '便民提示' }).press('Space')
+  await checkFormPage(phone, 'news-column')
+  await phone.getByRole('link', { name: title }).click()
+  await phone.getByRole('heading', { name: title }).waitFor()
+  await phone.goBack()
+  await expect.poll(() => phone.getByRole('main').getByRole('link').allTextContents()).toEqual([expect.stringContaining(title)])
+  await phone.getByRole('link', { name: title }).click()
+  await phone.getByRole('heading', { name: title }).waitFor()
+  const desk = await getConsolePage('李阿普')
+  await desk.goto(`${site.url}/console/making?kind=article`)
+  await desk.getByRole('row').filter({ hasText: title }).click()
+  const record = desk.locator('.beside-record')
+  await record.getByRole('button', { name: '撤下', exact: true }).click()
+  await fillForm(record.locator('form').first(), { 为什么撤下: '价格写错了', 改好以后还发吗: ['否'] })
+  await record.locator('form').first().getByRole('button', { name: '撤下', exact: true }).click()
+  await desk.getByText('已办：撤下').waitFor()
+  await phone.reload()
+  await phone.getByText('没有找到').or(phone.getByText('不存在')).first().waitFor()
+  expect(await phone.getByRole('heading', { name: title }).count()).toBe(0)
+})
+
+test("党务村务财务公开: the village publishes a disclosure and publicly answers a resident's question", { timeout: 240_000 }, async () => {
+  const title = '水管修好了，花了多少'
+  await submitCase('白云芬', '/governing?kind=disclosure&new=yes', {
+    公开什么: title,
+    属于哪一类: ['村（居）务'],
+    具体内容: '水管换了三百米，材料是镇里给的，误工每人每天一百二十元，一共九个工。',
+    以哪个单位的名义公布: '隔界村村民委员会',
+    监督委员会谁看过: '监督委员会三人都看过',
+    公开到哪天: inDays(90),
+  })
+  await checkFormPage(await takeStep('李阿普', '财务公开', title, '审核通过并公开', { 查过了吗: ['是'] }), 'disclosure')
+  const phone = await site.openAs('李阿香', '/')
+  await openNewsItem(phone, title)
+  await phone.getByRole('link', { name: '看不明白就问' }).click()
+  await phone.getByLabel('想问什么').fill('误工是哪几个人？')
+  await checkFormPage(phone, 'question')
+  await phone.locator('.foot button').click()
+  await phone.getByText('现在由隔界村党支部办理').waitFor()
+  // Type one character at a time. The phone form must not advance after the first character.
+  const village = await site.openAs('白云芬', '/')
+  await village.getByRole('article').filter({ hasText: '对公开事项提问' }).getByRole('link').click()
+  await village.getByRole('link', { name: '答复', exact: true }).click()
+  await village.getByLabel('怎么答复').pressSequentially('名单贴在村委会，九个人都签了字。')
+  await checkFormPage(village, 'answer')
+  await village.locator('.foot button').click()
+  await village.getByRole('radio', { name: '否' }).check()
+  await village.locator('.foot button').click()
+  await village.locator('.foot button').click()
+  await village.getByRole('heading', { name: /^已答复/ }).waitFor()
+  await openNewsItem(phone, title)
+  await phone.getByText('名单贴在村委会').waitFor()
+  expect(await phone.getByText('李阿香').count(), 'who asked').toBe(0)
+})
+
+test('指挥调度: an emergency is reported, graded by the county, handled on site, closed and reviewed', { timeout: 240_000 }, async () => {
+  const what = '进村的路边塌方，压住一辆三轮车'
+  const desk = await submitCase('罗小琴', '/governing?kind=event&new=yes', {
+    发生了什么: what,
+    在哪里: '隔界村三组路口',
+    属于哪一类: ['自然灾害'],
+    怎么知道的: ['群众来电、来人'],
+    有多严重: ['一般（Ⅳ级）'],
+  })
+  await checkFormPage(desk, 'event')
+  await takeStep('杨晓东', '待县里定级派人', what, '定级派人', {
+    响应预计到什么时候: '今天天黑前',
+    派哪个单位: '金平县民政局',
+    到了先做什么: '先救人，再清石头。',
+  })
+  const county = await takeStep('杨晓东', '待向上级报告', what, '已向上级报告', { 向上级哪里报告了: '17:05 电话报告州总值班室' })
+  expect(new URL(county.url()).pathname).toBe('/console/governing')
+  await takeStepOnPhone('杨丽红', what, '已到场', 'event')
+  await takeStep('杨丽红', '现场处置中', what, '处置完了', { 做了什么: '人送到卫生院了，没有大碍，路清开了。' })
+  await takeStep('杨晓东', '待县里确认', what, '确认，解除响应', { 报了处置结果: '18:40 电话报告州总值班室' })
+  const over = await takeStep('杨晓东', '待复盘', what, '复盘', {
+    怎么发生的: '连下三天雨',
+    哪里好: '发现得早',
+    要改什么: '雨天封路，镇里下月底前装好栏杆',
+    总结什么时候: '书面报州政府办公室',
+  })
+  await over.locator('.beside-record').getByText('已复盘').first().waitFor()
+})
+
+test('向下级要材料: an information request is approved, then stopped after a branch objects', { timeout: 240_000 }, async () => {
+  const rest = '每个支部报一张展板照片'
+  const desk = await submitCase('杨志强', '/figures?kind=info-request&new=yes', {
+    除了这些: rest,
+    依据哪个文件: '年底汇报用',
+    要哪一级报: ['党支部'],
+    多久报一次: ['每月'],
+    哪天前报: inDays(10),
+    报到哪天为止: inDays(180),
+    每个单位报一次: '30',
+  })
+  await checkFormPage(desk, 'burden')
+  await takeStep('王海燕', '向下级要材料', rest, '同意，请下级报')
+  const phone = await site.openAs('白云芬', '/')
+  await phone.getByRole('article').filter({ hasText: rest }).scrollIntoViewIfNeeded()
+  await checkFormPage(phone, 'burden-owed')
+  await openNewsItem(phone, rest)
+  await checkFormPage(phone, 'burden-on-a-phone')
+  await phone.getByRole('link', { name: '这份材料不该报' }).click()
+  await phone.getByRole('radio', { name: '平台上已经有' }).check()
+  await phone.locator('.foot button').click()
+  await phone.getByLabel('具体说说').fill('活动照片都在会议记录里。')
+  await phone.locator('.foot button').click()
+  await phone.getByRole('radio', { name: '否' }).check()
+  await phone.locator('.foot button').click()
+  await phone.locator('.foot button').click()
+  await phone.getByText('现在由金平县委办理').waitFor()
+  await takeStep('杨志强', '这份材料不该报', rest, '意见成立，停报')
+  await phone.getByRole('heading', { name: '意见成立，已停报' }).waitFor()
+  await phone.goto(`${site.url}/news`)
+  await waitForLoaded(phone)
+  expect(await phone.getByText(rest).count(), 'still asked for').toBe(0)
+})
+
+test("培训: a class is announced, a branch enrols members, and an attendee's hours are recorded", { timeout: 240_000 }, async () => {
+  const [need, subject] = ['老人不会用手机，我们也讲不清', '怎么用手机帮老人办事']
+  await submitCase('白云芬', '/making?kind=training-need&new=yes', { 需要学什么: need, 大概多少人要学: '6' })
+  const desk = await submitCase('周丽萍', '/making?kind=training-class&new=yes', {
+    办什么班: subject,
+    哪些人参加: '在村里办事的党员',
+    哪天开班: inDays(0),
+    哪天结束: inDays(0),
+    全程参加: '8',
+    有多少名额: '20',
+    在哪里上课: '党员活动室',
+  })
+  await checkFormPage(desk, 'class')
+  await takeStep('周丽萍', /培训需求.*：待答复/, need, '已发培训通知，请报名', { 哪个班: subject })
+  const branch = await getConsolePage('李阿普')
+  await branch.goto(`${site.url}/console/news`)
+  await branch.getByRole('row').filter({ hasText: subject }).click()
+  await branch.getByRole('button', { name: '培训报名' }).click()
+  await branch.locator('.beside-record form').getByText(subject).filter({ visible: true }).first().waitFor()
+  await waitForLoaded(branch)
+  const form = branch.locator('.beside-record form').first()
+  await fillForm(form, { 谁去参加: '盘文亮' })
+  await form.locator('button[type=submit]').click()
+  await branch.locator('.beside-record .time-line').waitFor()
+  await branch.getByRole('button', { name: '照这件再办一件' }).click()
+  await fillForm(form, { 谁去参加: '刀玉香' })
+  await form.locator('button[type=submit]').click()
+  await branch.locator('.beside-record .time-line').waitFor()
+  expect(await branch.getByRole('row').filter({ hasText: subject }).allInnerTexts(), 'the class is not chosen again').toEqual([
+    expect.stringContaining('刀玉香'),
+    expect.stringContaining('盘文亮'),
+  ])
+  await takeStep('白云芬', '培训通知已发', need, '报好名了')
+  await takeStep('周丽萍', '培训报名', '盘文亮', '给名额')
+  const phone = await site.openAs('盘文亮', '/')
+  await openNewsItem(phone, subject)
+  await checkFormPage(phone, 'class-on-a-phone')
+  await phone.context().close()
+  await advanceDays(1)
+  await takeStep('周丽萍', '待登记是否参加', '盘文亮', '参加了', {})
+  const holder = await getConsolePage('周丽萍')
+  await holder.locator('.beside-record').getByText('已参加，学时已记入台账').first().waitFor()
+  await backdateCases(10, 'enrolment', '盘文亮')
+  await holder.reload()
+  await holder.locator('.beside-record').getByText('培训证明', { exact: true }).waitFor()
+})
+
+test('预约参观: a resident books a visit on a phone and the hall assigns a guide', { timeout: 240_000 }, async () => {
+  const visitor = await site.open('/halls')
+  await visitor.getByRole('link', { name: /省党建展示体验中心/ }).click()
+  await visitor.getByRole('link', { name: /马背上的文件袋/ }).waitFor()
+  await checkFormPage(visitor, 'hall')
+  await visitor.getByRole('link', { name: /马背上的文件袋/ }).click()
+  await visitor.getByText('袋子是后来照原样缝的').waitFor()
+  await checkFormPage(visitor, 'exhibit')
+  const desk = await getConsolePage('王海燕')
+  await desk.locator('.rail').getByRole('link', { name: '组织', exact: true }).click()
+  await desk.locator('.tabs').getByRole('link', { name: '名册', exact: true }).click()
+  await desk.getByText('展品', { exact: true }).click()
+  await desk.getByRole('row').filter({ hasText: '马背上的文件袋' }).click()
+  await desk.getByRole('img', { name: /给参观的人扫/ }).waitFor()
+  await checkFormPage(desk, 'exhibit-code')
+  const phone = await site.openAs('李阿香', '/services/visit/apply')
+  const next = () => phone.locator('.foot button').click()
+  await phone.getByLabel('谁来参观').fill('金水河小学三年级')
+  await next()
+  await phone.locator('.row-button').first().click()
+  await next()
+  await phone.getByLabel('哪天参观').fill(inDays(9))
+  await next()
+  await phone.getByRole('radio', { name: '上午' }).check()
+  await next()
+  await phone.getByLabel('一共多少人').fill('32')
+  await next()
+  await phone.getByRole('radio', { name: '汉语' }).check()
+  await next()
+  await phone.getByRole('radio', { name: '否' }).check()
+  await next()
+  await phone.getByLabel('当天谁带队').fill('罗老师 13800000000')
+  await next()
+  await checkFormPage(phone, 'visit')
+  await next()
+  await phone.getByText(/^现在由/).waitFor()
+  const answers = { 谁讲解: '段晓梅', 在哪里集合: '正门，0871-65100000' }
+  await checkFormPage(await takeStep('王海燕', '预约参观展厅', '金水河小学三年级', '可以，安排讲解', answers), 'visit-at-the-hall')
+  await phone.getByRole('heading', { name: '已约好' }).waitFor()
+  await checkFormPage(phone, 'visit-agreed')
+  await phone.getByRole('region', { name: '现在' }).getByText('正门，0871-65100000').waitFor()
+  expect(await phone.getByText(/^现在由/).count(), 'nobody owes an answer').toBe(0)
+  await takeStep('王海燕', '已约好', '金水河小学三年级', '参观完了，登记人数', { 实际来了多少人: '30' })
+  await phone.reload()
+  await phone.getByRole('heading', { name: '已参观，可以留言' }).waitFor()
+})
+
+test('制播: a film is published after three reviews and an independent rights check', { timeout: 240_000 }, async () => {
+  const title = '火塘边的党小组会'
+  const maker = await submitCase('白云芬', '/making?kind=film&new=yes', {
+    片名是什么: title,
+    是哪一类: ['案例'],
+    说什么语言: ['汉语'],
+    讲什么: '一次小组会从头到尾，给不常开会的党小组看。',
+  })
+  await checkFormPage(maker, 'film')
+  await takeStep('李阿普', '党员教育片：选题待审批', title, '同意选题', { 哪天前交片: inDays(20) })
+  await takeStep('白云芬', '党员教育片：采编中', title, '交片', { 片长几分钟: '12', 片子在哪里: '介质 GJ-01', 给谁看: ['所有人'] })
+  const passes = { 这一审通过吗: ['通过：导向、事实、保密、隐私、文字都没有问题'] }
+  await takeStep('李阿普', '党员教育片：待初审', title, '初审初校', passes)
+  await takeStep('周丽萍', '党员教育片：待复审', title, '复审复校', passes)
+  await takeStep('杨志强', '党员教育片：待终审', title, '终审终校', passes)
+  await takeStep('李阿普', '党员教育片：待核授权', title, '核对授权并发布', {
+    版权是谁的: '隔界村党支部',
+    授权书编号: '自有',
+    授权到哪天: inDays(300),
+    都同意使用吗: ['是'],
+  })
+  const phone = await site.open('/')
+  await openNewsItem(phone, title)
+  expect(await phone.getByText('自有').count(), 'the licence is for those who made it').toBe(0)
+  await checkFormPage(phone, 'film-on-a-phone')
+})
+
+test("数字不对: the township disputes a village's figure and the recorder corrects the record", { timeout: 240_000 }, async () => {
+  const figure = '去年第四季度党员大会，写着0场'
+  const desk = await submitCase('周丽萍', '/figures?kind=figure&new=yes', {
+    哪个单位的数字: '隔界村党支部',
+    哪个数字: figure,
+    应该是多少: '1场，我去参加了',
+  })
+  await checkFormPage(desk, 'figure')
+  await takeStep('白云芬', '数字不对', figure, '记录有误，已经改了', { 改了哪条记录: '这个月主题党日的记录确认了' })
+  const phone = await site.openAs('周丽萍', '/')
+  await phone.goto(`${site.url}/services`)
+  await phone.getByRole('link', { name: /记录已改/ }).click()
+  await phone.getByRole('heading', { name: '记录已改，数字跟着变' }).waitFor()
+  await expect.poll(() => phone.getByText('这个月主题党日的记录确认了').count()).toBeGreaterThan(0)
+  await checkFormPage(phone, 'figure-on-a-phone')
+})
+
+test('值班: a shift is handed over, and a colleague takes a shift through a swap', { timeout: 240_000 }, async () => {
+  const left = '明早八点再看一次水位'
+  const desk = await submitCase('罗小琴', '/governing?kind=handover&new=yes', { 值班时有什么事: '金水河涨了三十厘米', 哪些还没办完: left })
+  await checkFormPage(desk, 'handover')
+  const phone = await takeStepOnPhone('李建明', left, '接班', 'handover')
+  await phone.goto(`${site.url}/desk`)
+  await phone.getByRole('link', { name: '指挥调度', exact: true }).waitFor()
+  await phone.getByRole('link', { name: '值班表' }).click()
+  await phone.getByText(/夜班 · 李建明/).waitFor()
+  await desk.keyboard.press('Control+k')
+  await desk.getByRole('dialog').getByRole('combobox').fill('值班')
+  await desk.getByRole('option', { name: /^交接班/ }).waitFor()
+  await desk.getByRole('option', { name: /^值班表/ }).click()
+  await desk.getByRole('row').filter({ hasText: '李建明' }).waitFor()
+  const swapRequest = '我替你值周日'
+  const shift = await transact(site.app.jobsPool, (ctx) =>
+    ctx.get(sql<{ name: string; day: string }>`
+        select name, until_on - 1 as day from registers.entry where register = 'shifts' and answers ->> 'who' = '罗小琴' order by until_on desc limit 1`),
+  )
+  await submitCase('罗小琴', '/governing?kind=shift-swap&new=yes', {
+    哪个班值不了: shift.name,
+    是哪天的班: shift.day,
+    想请谁替: swapRequest,
+  })
+  await takeStep('赵国华', '换班：待负责人同意', swapRequest, '同意换')
+  const taken = await takeStep('李建明', '等人替班', swapRequest, '我来值')
+  await expect.poll(() => taken.locator('.beside-record').getByText('已换班').count()).toBeGreaterThan(0)
+  // The demo's handover is overdue, because the training test advanced the clock by a day.
+  await taken.goto(`${site.url}/console`)
+  await taken
+    .getByRole('listitem')
+    .filter({ hasText: '巡边队' })
+    .getByText(/已超(期|时)/)
+    .waitFor()
+  await checkFormPage(taken, 'overdue')
+})
+
+test('人才: an application from a phone is recommended, checked, selected, announced and awarded', { timeout: 300_000 }, async () => {
+  const line = '李阿香，金水河村康复员'
+  const phone = await site.openAs('李阿香', '/services/talent/apply')
+  const next = () => phone.locator('.foot button').click()
+  await phone.getByLabel('您住在哪里？').fill('金水河村')
+  await phone
+    .getByRole('list', { name: '找到的地方' })
+    .getByRole('button', { name: /^金水河村/ })
+    .click()
+  await next()
+  await phone.getByLabel('姓名').fill('李阿香')
+  await phone.getByLabel('身份证号').fill('530000190001010010')
+  await next()
+  await phone.getByRole('radio', { name: '否' }).check()
+  await next()
+  await phone.getByRole('radio', { name: '首席技师' }).check()
+  await next()
+  await phone.getByLabel('公示时怎么介绍您').fill(line)
+  await next()
+  await phone.getByRole('searchbox').fill('金平县残疾人联合会')
+  await phone.locator('.row-button', { hasText: '金平县残疾人联合会' }).click()
+  await next()
+  await phone.getByLabel('这几年做成了什么').fill('三年给四十名残疾人做了上门康复')
+  await next()
+  await next()
+  await checkFormPage(phone, 'talent')
+  await next()
+  await phone.getByText('现在由金平县残疾人联合会办理').waitFor()
+  const kind = '兴滇英才'
+  await takeStep('普建民', kind, line, '推荐', { 情况属实吗: '属实，乡亲们都找她', 署名推荐吗: ['否'] })
+  await takeStep('钱晓敏', kind, line, '审查通过')
+  await takeStep('孙国良', kind, line, '审查通过，报省里')
+  await takeStep('周文', kind, line, '评审通过')
+  await checkFormPage(await takeStep('和志明', kind, line, '审核同意，公示'), 'talent-reviewed')
+  await openNewsItem(phone, line)
+  await backdateCases(12, 'talent', '李阿香')
+  await takeStep('和志明', kind, line, '审定入选', { 哪天审定的: '12月30日，云人才〔2026〕8号' })
+  const signed = await takeStep('普建民', '待签协议', line, '已签协议')
+  await expect.poll(() => signed.locator('.beside-record').getByText('已入选，支持中').count()).toBeGreaterThan(0)
+  await backdateCases(370, 'talent', '李阿香')
+  await takeStep('普建民', '待单位报年度情况', line, '报年度情况', { 这一年做了什么: '又带出两名康复员，还在村里' })
+})

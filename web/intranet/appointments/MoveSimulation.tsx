@@ -1,0 +1,111 @@
+/**
+ * Move simulation (模拟调整): checks one personnel move or a chain of moves and shows the objections to each. An allowed move can prefill a
+ * motion.
+ */
+import { Button, Checkbox } from 'antd'
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import { findingWeights, simulateMoves } from '#contract/intranet/appointments'
+import type { ReturnsOf } from '#contract/operation'
+import type { Chosen } from '#procedures'
+import { NewCaseForm } from '../../console/core/cases/NewCaseForm.tsx'
+import { EntryField } from '../../console/ui/field/EntryField.tsx'
+import { Field, FormError } from '../../console/ui/field/Field.tsx'
+import { DescriptionList } from '../../console/ui/list/DescriptionList.tsx'
+import { StatusBadge } from '../../console/ui/list/StatusBadge.tsx'
+import { useLocalize, useT } from '../../shared/i18n.ts'
+import { useAction } from '../../shared/query.ts'
+
+const procedureCode = 'cadre-appointment'
+const tones = { BARS: 'bad', ASKS: 'wait', NOTE: 'calm' } as const
+
+/** A move, with the same fields as the motion form. */
+type Move = { key: number; candidate?: Chosen | undefined; position?: Chosen | undefined; keeps: boolean }
+
+export function MoveSimulation({ organisationId }: { organisationId: string }) {
+  const t = useT()
+  const localize = useLocalize()
+  const [, navigate] = useLocation()
+  const simulation = useAction(simulateMoves)
+  const [moves, setMoves] = useState<readonly Move[]>([{ key: 0, keeps: false }])
+  const [result, setResult] = useState<ReturnsOf<typeof simulateMoves>>()
+  const [motionMove, setMotionMove] = useState<Move>()
+  const change = (key: number, part: Partial<Move>) => {
+    setMoves(moves.map((move) => (move.key === key ? { ...move, ...part } : move)))
+    setResult(undefined)
+  }
+  const movesToCheck = moves.flatMap(({ candidate, position, keeps }) =>
+    candidate ? [{ cadreId: candidate.entryId, positionId: position?.entryId ?? null, keeps }] : [],
+  )
+  if (motionMove !== undefined)
+    return (
+      <NewCaseForm
+        organisationId={organisationId}
+        procedure={procedureCode}
+        known={{ position: motionMove.position, candidate: motionMove.candidate, keeps: motionMove.keeps }}
+        onOpened={(id) => navigate(`/appointments?case=${id}`)}
+        onClose={() => setMotionMove(undefined)}
+      />
+    )
+  return (
+    <div className="stack">
+      <p className="quiet">{t('appointments.simulateNote')}</p>
+      {moves.map((move) => {
+        const findings = move.candidate && result?.findings.filter(({ cadreId }) => cadreId === move.candidate?.entryId)
+        return (
+          <div key={move.key} className="last-word stack" role="group" aria-label={t('appointments.move', { n: move.key + 1 })}>
+            <div className="member-form">
+              <Field label={t('appointments.who')}>
+                <EntryField
+                  code={procedureCode}
+                  name="candidate"
+                  value={move.candidate}
+                  onEntry={(candidate) => change(move.key, { candidate })}
+                />
+              </Field>
+              <Field label={t('appointments.to')}>
+                <EntryField
+                  code={procedureCode}
+                  name="position"
+                  value={move.position}
+                  onEntry={(position) => change(move.key, { position })}
+                />
+              </Field>
+            </div>
+            <Checkbox checked={move.keeps} onChange={({ target }) => change(move.key, { keeps: target.checked })}>
+              {t('appointments.keeps')}
+            </Checkbox>
+            {findings?.map(({ weight, sentence }) => (
+              <p key={sentence.zh}>
+                <StatusBadge tone={tones[weight]}>{t(findingWeights.words[weight])}</StatusBadge> {localize(sentence)}
+              </p>
+            ))}
+            {findings?.every(({ weight }) => weight !== 'BARS') && (
+              <div className="buttons">
+                {findings.length === 0 && <span>{t('appointments.fits')}</span>}
+                {move.position && <Button onClick={() => setMotionMove(move)}>{t('appointments.motion')}</Button>}
+              </div>
+            )}
+          </div>
+        )
+      })}
+      <FormError problem={simulation.problem} />
+      <div className="buttons">
+        <Button
+          type="primary"
+          disabled={movesToCheck.length === 0}
+          loading={simulation.busy}
+          onClick={() => void simulation.run({ params: { organisationId }, body: { moves: movesToCheck } }).then(setResult, () => {})}
+        >
+          {t('appointments.check')}
+        </Button>
+        <Button onClick={() => setMoves([...moves, { key: moves.length, keeps: false }])}>{t('appointments.another')}</Button>
+      </div>
+      {result && (
+        <DescriptionList
+          facts={result.changes.map(({ title, places, before, after }) => [title, t('appointments.change', { places, before, after })])}
+        />
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,109 @@
+/** Form components and formatters shared by the cadre file pages. */
+import { type ComponentProps, type ReactNode, useEffect, useRef, useState } from 'react'
+import { getFactForms, type getCadre } from '#contract/intranet/cadres'
+import type { ReturnsOf } from '#contract/operation'
+import type { FactKind } from '#contract/intranet/personnel'
+import type { CompiledCondition, Field, Form } from '#procedures'
+import { CaseForm } from '../../console/core/cases/CaseForm.tsx'
+import { formatCaseAnswers } from '../../shared/core/cases/caseAnswers.ts'
+import { Problem } from '../../shared/client.ts'
+import { type TranslationKey, useLocalize, localizedTextOf } from '../../shared/i18n.ts'
+import { useOperation } from '../../shared/query.ts'
+
+export type CadreFileParams = { organisationId: string; cadreId: string }
+export type Fact = ReturnsOf<typeof getCadre>['facts'][number]
+
+/**
+ * Builds a field definition for the form renderer.
+ * @param key translation key of the label
+ */
+export const defineField = (
+  key: TranslationKey,
+  type: Field<CompiledCondition>['type'],
+  more: Partial<Field<CompiledCondition>> = {},
+): Field<CompiledCondition> => ({
+  words: localizedTextOf(key),
+  type,
+  ...more,
+})
+
+const focusFirstInvalid = (form: HTMLElement | null) =>
+  requestAnimationFrame(() => form?.querySelector<HTMLElement>('[data-wrong] :is(input, textarea, select)')?.focus())
+
+/**
+ * Inline form in a cadre file. Shows each error at its field and focuses the first invalid one. On close, returns focus to the button that
+ * opened it.
+ */
+export function FileForm({ problem, ...rest }: Omit<ComponentProps<typeof CaseForm>, 'name'>) {
+  const containerRef = useRef<HTMLDivElement>(null)
+  const [opener] = useState(document.activeElement as HTMLElement | null)
+  useEffect(() => void (problem && focusFirstInvalid(containerRef.current)), [problem])
+  useEffect(() => () => void (document.activeElement === document.body && opener?.focus()), [opener])
+  const fields = problem?.fields.map(({ path, message }) => {
+    const key = path.slice(path.lastIndexOf('.') + 1)
+    return { path: key in rest.form ? `body.answers.${key}` : path, message }
+  })
+  return (
+    <div className="inset" ref={containerRef} onSubmit={() => focusFirstInvalid(containerRef.current)}>
+      <CaseForm {...rest} name={null} problem={problem && new Problem(problem.code, problem.status, problem.message, fields)} />
+    </div>
+  )
+}
+
+/** Builds options whose labels are the same in both languages. */
+export const toNamedOptions = (all: readonly (readonly [id: string, name: string])[]) =>
+  Object.fromEntries(all.map(([id, name]) => [id, { zh: name, en: name }]))
+
+/** Returns the form definition for each kind of fact, and functions that format a fact's values. */
+export function useFactForms(organisationId: string) {
+  const localize = useLocalize()
+  const { data } = useOperation(getFactForms, { params: { organisationId } }, { staleTime: Infinity })
+  const formOf = (kind: FactKind) => (data?.[kind] ?? {}) as unknown as Form<CompiledCondition>
+  const answersOf = ({ kind, answers }: Pick<Fact, 'kind' | 'answers'>) => formatCaseAnswers(formOf(kind), answers, localize)
+  const lineOf = (fact: Pick<Fact, 'kind' | 'answers'>) =>
+    answersOf(fact)
+      .map(([, answer]) => answer)
+      .join(' · ')
+  return { formOf, answersOf, lineOf }
+}
+
+/** Kinds of fact that cover a period. Other kinds have a single date. */
+export const periodFactKinds: readonly FactKind[] = [
+  'OFFICE',
+  'GRADE',
+  'REGISTRATION',
+  'EDUCATION',
+  'KIN',
+  'SANCTION',
+  'TRAVEL',
+  'CERTIFICATE',
+]
+
+export const formatDottedDate = (day: string): string => day.replaceAll('-', '.')
+
+export const formatFactPeriod = ({ kind, from, until }: Pick<Fact, 'kind' | 'from' | 'until'>): string =>
+  periodFactKinds.includes(kind) ? `${formatDottedDate(from)} – ${formatDottedDate(until ?? '')}` : formatDottedDate(from)
+
+interface FilePickerButtonProps {
+  accept: string
+  multiple?: boolean
+  disabled?: boolean
+  onFiles: (files: File[]) => void
+  children: ReactNode
+}
+
+/** File picker button. Sorts the selected files by name in numeric order (2 before 10). */
+export const FilePickerButton = ({ children, onFiles, ...input }: FilePickerButtonProps) => (
+  <label className="chip file-choice">
+    {children}
+    <input
+      type="file"
+      {...input}
+      onChange={({ target }) => {
+        const files = [...(target.files ?? [])].toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+        target.value = ''
+        if (files.length > 0) onFiles(files)
+      }}
+    />
+  </label>
+)

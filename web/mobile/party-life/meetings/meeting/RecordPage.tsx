@@ -1,0 +1,179 @@
+/**
+ * Form for the meeting record: times, host, and the discussion and decisions for each agenda item. It is prefilled from the plan. Every
+ * keystroke is saved on the device until the record is submitted.
+ */
+import type { FormEvent } from 'react'
+import { useLocation } from 'wouter'
+import { listNotifications } from '#contract/portal/notifications'
+import { putRecord } from '#contract/party-life/record'
+import { dayOf, timeOf } from '../../../../shared/dates.ts'
+import { newId } from '../../../../shared/device.ts'
+import type { Gathering } from '../../../../shared/party-life/meetings/gathering.ts'
+import { useLocalize, useT } from '../../../../shared/i18n.ts'
+import { withRecordDefaults } from '../../../../shared/offline/defaults.ts'
+import { useAction, useOperation } from '../../../../shared/query.ts'
+import {
+  normalizeSnapshot,
+  newItem,
+  type RecordValues,
+  useSavedRecord,
+  useRecordForm,
+  snapshotRecord,
+} from '../../../../shared/party-life/meetings/record.ts'
+import { useSession } from '../../../../shared/session.tsx'
+import { actionableNotificationsQuery } from '../../../../shared/tasks.ts'
+import { Fields } from '../../../ui/form/Fields.tsx'
+import { Icon } from '../../../ui/Icon.tsx'
+import { Page } from '../../../ui/Page.tsx'
+import { ErrorMessage } from '../../../ui/ErrorMessage.tsx'
+import { type RejectedCommand, useRejectedCommand } from '../../../portal/sync/useRejectedCommand.ts'
+import { Contributions } from './Contributions.tsx'
+import { useDraft } from './draft.ts'
+import { type GatheringPath, gatheringHref } from './gathering.ts'
+import { RecordItem, Speeches } from './RecordItem.tsx'
+import { WithGathering } from './WithGathering.tsx'
+
+export function RecordPage(path: GatheringPath) {
+  const t = useT()
+  return (
+    <WithGathering {...path} title={t('mobile.record.title')}>
+      {(gathering) => <RecordForm gathering={gathering} />}
+    </WithGathering>
+  )
+}
+
+/** Returns the planned end if it has passed. Otherwise returns null, and the user must enter the end. */
+const getDefaultEnd = ({ plannedEnd }: Gathering, now: string) =>
+  plannedEnd !== null && Date.parse(plannedEnd) <= Date.parse(now) ? plannedEnd : null
+
+function RecordForm({ gathering }: { gathering: Gathering }) {
+  const t = useT()
+  const localize = useLocalize()
+  const { me } = useSession()
+  const [, navigate] = useLocation()
+  const { organisationId, id: gatheringId } = gathering
+  const rejected = useRejectedCommand(putRecord, { gatheringId })
+  const saving = useAction(putRecord)
+  const problem = saving.problem ?? rejected?.problem ?? null
+  const correctionRequest = useOperation(listNotifications, actionableNotificationsQuery).data?.items.find(
+    ({ kind, href }) => kind === 'meetings.toCorrect' && href.includes(gatheringId),
+  )
+  const savedRecord = useSavedRecord(gathering, getDefaultEnd)
+  const draft = useDraft(`record.${gatheringId}`, me.accountId, savedRecord, rejected && restoreRejectedRecord(rejected, gathering))
+  const recording = useRecordForm(gathering, draft, problem)
+  const { record, change, asks, items, votes, wrong, isOvertaken } = recording
+  const canEdit = gathering.may.includes('record')
+  const back = gatheringHref(gathering)
+
+  function submit(event: FormEvent) {
+    event.preventDefault()
+    const saved = () => {
+      draft.clear()
+      navigate(back, { replace: true })
+    }
+    // Attachments are added in the console. Keep the current ones.
+    const body = { ...recording.body(), fileIds: gathering.files.map(({ fileId }) => fileId) }
+    saving.run({ params: { organisationId, gatheringId }, body }).then(saved, () => {})
+  }
+
+  return (
+    <Page
+      title={t('mobile.record.title')}
+      back={back}
+      aside={
+        draft.changed && (
+          <span className="saved" role="status">
+            {t('mobile.record.kept')}
+          </span>
+        )
+      }
+      foot={
+        <>
+          <ErrorMessage problem={problem} except={['body']} />
+          <p className="note">{t('mobile.record.signNote')}</p>
+          <div className="acts">
+            <button type="submit" form="record" className="button" disabled={saving.busy || !canEdit || isOvertaken}>
+              {t('mobile.record.save')}
+            </button>
+          </div>
+        </>
+      }
+    >
+      <form id="record" onSubmit={submit} noValidate>
+        {!canEdit && <p className="note">{t('mobile.record.closed')}</p>}
+        {correctionRequest !== undefined && (
+          <section className="card late-edge">
+            <p>{localize(correctionRequest.body)}</p>
+          </section>
+        )}
+        {isOvertaken && (
+          <section className="card late-edge" role="alert">
+            <p>{t('mobile.record.overtaken', { name: gathering.recorderName })}</p>
+            <div className="card-acts">
+              <button type="button" className="button small" onClick={recording.keepMine}>
+                {t('mobile.record.keepMine')}
+              </button>
+              <button type="button" className="button small outline" onClick={draft.clear}>
+                {t('mobile.record.takeTheirs')}
+              </button>
+            </div>
+          </section>
+        )}
+        <section className="card">
+          <Fields value={record} change={change} wrong={wrong} asks={asks} />
+        </section>
+
+        <Contributions gathering={gathering} />
+        <h2>{t('mobile.meeting.agenda')}</h2>
+        {record.agenda.map((item, n) => (
+          <RecordItem key={item.id} item={item} n={n} recording={recording} />
+        ))}
+        <button type="button" className="text more" onClick={() => items.add(newItem())}>
+          <Icon name="plus" />
+          {t('mobile.record.addItem')}
+        </button>
+        {record.speeches.some(({ itemId }) => itemId === null) && (
+          <>
+            <h2>{t('mobile.record.speeches')}</h2>
+            <section className="card">
+              <Speeches of={null} recording={recording} onVote={(title) => votes.begin(record.agenda[0]?.id ?? '', title)} />
+            </section>
+          </>
+        )}
+        <section className="card">
+          <Fields
+            value={record}
+            change={change}
+            wrong={wrong}
+            asks={{
+              minutes: {
+                type: 'text',
+                label: t('mobile.meeting.minutes'),
+                hint: t('mobile.record.minutesHint'),
+                longest: 50_000,
+                lines: 4,
+                dictated: true,
+              },
+            }}
+          />
+        </section>
+      </form>
+    </Page>
+  )
+}
+
+/** Converts a rejected submission back to form values. */
+function restoreRejectedRecord({ body, base }: RejectedCommand<typeof putRecord>, gathering: Gathering): RecordValues {
+  const { actualStart, actualEnd, agenda, speeches, resolutions, ...rest } = withRecordDefaults(body)
+  return {
+    ...rest,
+    day: dayOf(new Date(actualStart)),
+    from: timeOf(actualStart),
+    until: timeOf(actualEnd),
+    agenda,
+    votes: resolutions.map((vote) => ({ ...vote, key: newId() })),
+    speeches: speeches.map((speech) => ({ ...speech, key: newId() })),
+    files: gathering.files,
+    upon: base === undefined ? snapshotRecord(gathering) : normalizeSnapshot(base as RecordValues['upon']),
+  }
+}

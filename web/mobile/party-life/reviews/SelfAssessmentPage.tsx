@@ -1,0 +1,96 @@
+/** Self-assessment form (个人自评). The submitted text is stored encrypted. */
+import { useState, type FormEvent } from 'react'
+import { useLocation } from 'wouter'
+import { getMyLife } from '#contract/party-life/anniversaries'
+import { putMyAssessment } from '#contract/party-life/reviews'
+import { useT } from '../../../shared/i18n.ts'
+import { useAction, useOperation } from '../../../shared/query.ts'
+import { Empty, Loading } from '../../../shared/states.tsx'
+import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { Choice } from '../../ui/Choice.tsx'
+import { Field } from '../../ui/Field.tsx'
+import { Page } from '../../ui/Page.tsx'
+import { useEncryptedValue } from '../../ui/useEncryptedValue.ts'
+import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
+import { type Grade, gradeOptions } from './gradeLabels.ts'
+
+interface SelfAssessmentValues {
+  text: string
+  own: Grade | 'NONE'
+}
+
+export function SelfAssessmentPage() {
+  const t = useT()
+  const request = useOperation(getMyLife, {})
+  const draft = useEncryptedValue<SelfAssessmentValues & { year: string }>('assessment')
+  return (
+    <Page title={t('mobile.reviews.assess.title')} back="/reviews">
+      <QueryBoundary asked={request}>
+        {({ review }) =>
+          review?.may.includes('assess') !== true ? (
+            <Empty text={t('mobile.reviews.step.over')} />
+          ) : draft.value === undefined ? (
+            <Loading />
+          ) : (
+            <Form
+              year={review.year}
+              before={draft.value?.year === review.year ? draft.value : { text: review.assessment, own: review.ownGrade ?? 'NONE' }}
+              keep={(values) => draft.keep(values && { ...values, year: review.year })}
+            />
+          )
+        }
+      </QueryBoundary>
+    </Page>
+  )
+}
+
+interface FormProps {
+  year: string
+  before: SelfAssessmentValues
+  /** Saves the unsent draft, encrypted, on this device. Pass null after sending. */
+  keep: (values: SelfAssessmentValues | null) => void
+}
+
+function Form({ year, before, keep }: FormProps) {
+  const t = useT()
+  const [, navigate] = useLocation()
+  const { run, busy, problem } = useAction(putMyAssessment)
+  const [values, setValues] = useState(before)
+  const { text, own } = values
+
+  function write(part: Partial<SelfAssessmentValues>) {
+    const next = { text, own, ...part }
+    setValues(next)
+    keep(next)
+  }
+
+  async function send(event: FormEvent) {
+    event.preventDefault()
+    await run({ params: { year }, body: { text, ownGrade: own === 'NONE' ? null : own } })
+    keep(null)
+    navigate('/reviews', { replace: true })
+  }
+
+  return (
+    <form onSubmit={(event) => void send(event).catch(() => {})} noValidate>
+      <section className="card">
+        <Field label={t('mobile.reviews.assess.text')} hint={t('mobile.reviews.assess.hint')} wrong={problem?.of('body.text')}>
+          {(attributes) => (
+            <textarea {...attributes} rows={10} maxLength={8000} value={text} onChange={(event) => write({ text: event.target.value })} />
+          )}
+        </Field>
+        <Choice
+          label={t('mobile.reviews.assess.grade')}
+          value={own}
+          options={[...gradeOptions(t), { value: 'NONE' as const, name: t('mobile.reviews.assess.noGrade') }]}
+          onChange={(grade) => write({ own: grade })}
+        />
+      </section>
+      <p className="note">{t('mobile.reviews.assess.sealed')}</p>
+      <ErrorMessage problem={problem} except={['body.text']} />
+      <button type="submit" className="button wide" disabled={busy || text.trim() === ''}>
+        {t('mobile.reviews.assess.send')}
+      </button>
+    </form>
+  )
+}

@@ -1,0 +1,150 @@
+import type { CSSProperties } from 'react'
+import { dynamicKey, useT } from '../../shared/i18n.ts'
+import type { TilePosition } from '../../shared/directory/maps/tileLayout.ts'
+import { Empty } from '../../shared/states.tsx'
+import { maxTiles, TileMap } from '../overview/TileMap.tsx'
+import { ScrollRegion } from '../ScrollRegion.tsx'
+import { ScreenLink } from '../steer/ScreenLink.tsx'
+import {
+  type AreaFigures,
+  type Figure,
+  getLineFigures,
+  type Governance,
+  formatFigure,
+  measureOf,
+  allCasesLine,
+  reportsLine,
+  countAtThisLevel,
+  digitCountStyle,
+  toneOf,
+  getFigureValue,
+} from './lines.ts'
+import { useLineName } from './useLineName.ts'
+
+/** Shows the selected line's figures for each child area, in area order. Uses tiles if they fit, otherwise a table. */
+export function ChildAreas({ governance, line }: { governance: Governance; line: string }) {
+  const t = useT()
+  const nameOf = useLineName(governance)
+  const { area, below } = governance
+  if (below.length === 0) return <Empty text={t('screen.governance.lowest')} />
+  const isHiding =
+    line === reportsLine && below.some((child) => getLineFigures(line).some((figure) => getFigureValue(child, figure) === null))
+  const rest = below.length <= maxTiles ? countAtThisLevel(governance, { line, measure: 'open' }) : 0
+  const about = (
+    <div className="shades">
+      <h2>
+        <b>{nameOf(line)}</b> {below.length <= maxTiles && t(measureOf({ line, measure: 'open' }).words)}
+        {rest > 0 && ` · ${t('screen.governance.rest')} ${formatFigure(rest)}`}
+      </h2>
+      <p>
+        {isHiding
+          ? t('screen.governance.small')
+          : area === null || line === reportsLine
+            ? t('screen.opening.order')
+            : t('screen.governance.both', { name: area.name })}
+      </p>
+    </div>
+  )
+  if (below.length > maxTiles)
+    return (
+      <div className="tiles">
+        {about}
+        <ChildAreaTable below={below} figures={getLineFigures(line)} />
+      </div>
+    )
+  const size = digitCountStyle(below.map((child) => getFigureValue(child, { line, measure: 'open' })))
+  return (
+    <TileMap
+      below={below}
+      areaOf={(child) => child.area?.code}
+      renderTile={(child, place) => <Tile key={child.organisationId} child={child} place={place} line={line} size={size} />}
+    >
+      {about}
+    </TileMap>
+  )
+}
+
+/** Tile with the open and overdue counts. The all-cases view adds reports. The shade shows only whether there is any activity. */
+function Tile({ child, place, line, size }: { child: AreaFigures; place: TilePosition | undefined; line: string; size: CSSProperties }) {
+  const t = useT()
+  const open = getFigureValue(child, { line, measure: 'open' })
+  const late = getFigureValue(child, { line, measure: 'late' }) ?? 0
+  const secondaryFigure: Figure =
+    line === allCasesLine || line === reportsLine
+      ? { line: reportsLine, measure: line === allCasesLine ? 'open' : 'received' }
+      : { line, measure: 'opened' }
+  const secondaryValue = getFigureValue(child, secondaryFigure) ?? 0
+  return (
+    <ScreenLink
+      to={`/o/${child.organisationId}`}
+      way={child.organisationId}
+      className={`tile shade-${open || secondaryValue > 0 ? 2 : 0}`}
+      style={place && { gridRow: place.row, gridColumn: `${place.column} / span 2` }}
+      data-area={child.area?.code}
+    >
+      <span className="tile-name">
+        {place === undefined ? (child.area?.name ?? child.shortName) : t(dynamicKey(`screen.place.${place.code}`))}
+      </span>
+      <span className="tile-figure">
+        <b style={size}>{formatFigure(open)}</b>
+      </span>
+      <span className="tile-note" data-tone="late">
+        {late > 0 && `${t(measureOf({ line, measure: 'late' }).words)} ${formatFigure(late)}`}
+      </span>
+      <span className="tile-note">
+        {secondaryValue > 0 &&
+          `${t(line === allCasesLine ? 'screen.governance.reports' : 'screen.governance.month')} ${formatFigure(secondaryValue)}`}
+      </span>
+    </ScreenLink>
+  )
+}
+
+interface ChildAreaTableProps {
+  below: readonly AreaFigures[]
+  figures: readonly Figure[]
+  /** The part of the figure that was received at this level and not in a child area. */
+  rest?: number
+}
+
+/** Table of child areas. By design it is not sorted by value, so that it is not a ranking. */
+export function ChildAreaTable({ below, figures, rest = 0 }: ChildAreaTableProps) {
+  const t = useT()
+  return (
+    <ScrollRegion className="rows" label={t('screen.opening.rows')}>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{t('screen.opening.order')}</th>
+            {figures.map((figure) => (
+              <th key={figure.measure} scope="col">
+                {t(measureOf(figure).words)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rest > 0 && (
+            <tr>
+              <th scope="row">{t('screen.governance.rest')}</th>
+              <td>{formatFigure(rest)}</td>
+            </tr>
+          )}
+          {below.map((child) => (
+            <tr key={child.organisationId}>
+              <th scope="row">
+                <ScreenLink to={`/o/${child.organisationId}`} way={child.organisationId}>
+                  {child.area?.name ?? child.shortName}
+                </ScreenLink>
+              </th>
+              {figures.map((figure) => (
+                <td key={figure.measure} data-tone={toneOf(figure, getFigureValue(child, figure))}>
+                  {formatFigure(getFigureValue(child, figure))}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </ScrollRegion>
+  )
+}

@@ -1,0 +1,100 @@
+/** Asks for an SMS code or the password before a sensitive action (step-up authentication). The action then continues automatically. */
+import { type FormEvent, useEffect, useId, useRef, useState } from 'react'
+import { prove, requestProof } from '#contract/portal/identity'
+import { registerReauthPrompt } from './client.ts'
+import { useT } from './i18n.ts'
+import { useAction } from './query.ts'
+import './proof.css'
+
+interface AuthMethods {
+  hasPassword: boolean
+  /** False on a real intranet, and while there is no SMS provider. */
+  hasCodes: boolean
+}
+
+export function ReauthPrompt(methods: AuthMethods) {
+  const [waiting, setWaiting] = useState<(proven: boolean) => void>()
+  useEffect(() => registerReauthPrompt(() => new Promise((resolve) => setWaiting(() => resolve))), [])
+  if (waiting === undefined) return null
+  const end = (proven: boolean) => {
+    setWaiting(undefined)
+    waiting(proven)
+  }
+  return <ReauthDialog {...methods} end={end} />
+}
+
+function ReauthDialog({ hasPassword, hasCodes, end }: AuthMethods & { end: (proven: boolean) => void }) {
+  const t = useT()
+  const dialog = useRef<HTMLDialogElement>(null)
+  const codeRequest = useAction(requestProof)
+  const verification = useAction(prove)
+  const [method, setMethod] = useState<'code' | 'password'>(hasCodes ? 'code' : 'password')
+  const [sent, setSent] = useState<string>()
+  const [secret, setSecret] = useState('')
+  const id = useId()
+  useEffect(() => dialog.current?.showModal(), [])
+
+  async function submit(event: FormEvent) {
+    event.preventDefault()
+    if (method === 'code' && sent === undefined) {
+      const { demoCode } = await codeRequest.run({})
+      setSent(demoCode === undefined ? t('shared.signIn.sent') : t('shared.signIn.demoCode', { code: demoCode }))
+      setSecret(demoCode ?? '')
+      return
+    }
+    await verification.run({ body: method === 'code' ? { code: secret } : { password: secret } })
+    end(true)
+  }
+
+  const problem = verification.problem ?? codeRequest.problem
+  const showsInput = method === 'password' || sent !== undefined
+  return (
+    <dialog ref={dialog} className="proof" aria-labelledby={`${id}-title`} onClose={() => end(false)}>
+      <form onSubmit={(event) => void submit(event).catch(() => {})} noValidate>
+        <h2 id={`${id}-title`}>{t('shared.proof.title')}</h2>
+        <p>{t('shared.proof.text')}</p>
+        {showsInput && (
+          <>
+            <label htmlFor={id}>{t(method === 'code' ? 'shared.signIn.code' : 'shared.signIn.password')}</label>
+            <input
+              id={id}
+              type={method === 'code' ? 'text' : 'password'}
+              inputMode={method === 'code' ? 'numeric' : 'text'}
+              autoComplete={method === 'code' ? 'one-time-code' : 'current-password'}
+              maxLength={method === 'code' ? 10 : 200}
+              value={secret}
+              onChange={(event) => setSecret(event.target.value)}
+            />
+          </>
+        )}
+        {method === 'code' && sent !== undefined && <p role="status">{sent}</p>}
+        {problem && (
+          <p className="proof-problem" role="alert">
+            {problem.fields[0]?.message ?? problem.message}
+          </p>
+        )}
+        <div className="proof-acts">
+          <button type="submit" className="button" disabled={codeRequest.busy || verification.busy || (showsInput && secret === '')}>
+            {t(showsInput ? 'shared.proof.go' : 'shared.signIn.ask')}
+          </button>
+          <button type="button" className="button outline" onClick={() => end(false)}>
+            {t('shared.proof.leave')}
+          </button>
+        </div>
+        {hasPassword && hasCodes && (
+          <button
+            type="button"
+            className="text"
+            onClick={() => {
+              setMethod(method === 'code' ? 'password' : 'code')
+              setSecret('')
+              setSent(undefined)
+            }}
+          >
+            {t(method === 'code' ? 'shared.proof.byPassword' : 'shared.proof.byCode')}
+          </button>
+        )}
+      </form>
+    </dialog>
+  )
+}

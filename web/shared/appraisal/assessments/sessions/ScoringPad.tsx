@@ -1,0 +1,119 @@
+/** An expert's scoring form. It works offline and is submitted once. */
+import { useState } from 'react'
+import type { BodyOf, Operation } from '#contract/operation'
+import { giveMarks } from '#contract/appraisal/sessions'
+import { formatPoints, isExtremeMark } from '#rules'
+import { useLocalize, useT } from '../../../i18n.ts'
+import { dismissCommandNotice } from '../../../offline/offline.ts'
+import { useAction } from '../../../query.ts'
+import { useSession } from '../../../session.tsx'
+import { useSessionCommands, useScoringDraft } from './sessionCache.ts'
+import { MarkField, SessionErrorMessage } from './parts.tsx'
+import type { At, Seated } from './translations.ts'
+
+interface Props {
+  params: At
+  session: Seated
+  /** The selected indicator. */
+  code: string | undefined
+  refetch: () => Promise<unknown>
+}
+
+/** Shows why queued offline commands were rejected, until the user dismisses them. */
+export function RejectedCommands({ operation, params }: { operation: Operation; params: At }) {
+  const [t, localize] = [useT(), useLocalize()]
+  return useSessionCommands(operation, params).refused.map(({ act, receipt: { problem } }) => (
+    <p key={act.id} className="bad" role="alert">
+      {problem && localize(problem.title)}{' '}
+      <button type="button" className="text" onClick={() => void dismissCommandNotice(act.id)}>
+        {t('sessions.read')}
+      </button>
+    </p>
+  ))
+}
+
+export function ScoringPad({ params, session, code: current, refetch }: Props) {
+  const t = useT()
+  const { accountId } = useSession().me
+  const status = session.panel.find((expert) => expert.accountId === accountId)?.standing
+  const { marks, reasons, isSent, write } = useScoringDraft(params, session, status === 'AWAITED', refetch)
+  const { waiting, refused } = useSessionCommands(giveMarks, params)
+  const { run, busy, problem } = useAction(giveMarks)
+  const [isConfirming, setConfirming] = useState(false)
+  const indicators = session.indicators.filter(({ kind }) => kind === 'RUBRIC')
+  const pendingSubmission = waiting[0]?.body as BodyOf<typeof giveMarks> | undefined
+  const filledMarks = Object.fromEntries(Object.entries(marks).filter((entry): entry is [string, number] => entry[1] !== null))
+  const rejections = <RejectedCommands operation={giveMarks} params={params} />
+  if (status !== 'AWAITED' || pendingSubmission !== undefined)
+    return (
+      <section className="card" aria-label={t('sessions.pad.title')}>
+        <h3>{t('sessions.pad.title')}</h3>
+        <p className={status === 'GIVEN' ? 'ok' : 'wait'} role="status">
+          {t(status === 'GIVEN' ? 'sessions.pad.given' : status === 'AWAITED' ? 'sessions.pad.onItsWay' : 'sessions.pad.missed')}
+        </p>
+        {indicators.map(({ code, name }) => {
+          const mark = (status === 'AWAITED' ? pendingSubmission?.marks : filledMarks)?.[code]
+          return (
+            <p key={code} className="apart">
+              <span>{`${code} ${name}`}</span> <b>{mark === undefined ? '–' : formatPoints(mark)}</b>
+            </p>
+          )
+        })}
+        {rejections}
+      </section>
+    )
+  return (
+    <form
+      className="card"
+      aria-label={t('sessions.pad.title')}
+      onChange={() => setConfirming(false)}
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (indicators.some(({ code }) => filledMarks[code] === undefined)) return
+        if (isConfirming) run({ params, body: { marks: filledMarks, reasons } }).catch(() => {})
+        setConfirming(!isConfirming)
+      }}
+    >
+      <div className="apart">
+        <h3>{t('sessions.pad.title')}</h3>
+        <small role="status">{Object.keys(marks).length > 0 && t(isSent ? 'sessions.pad.sent' : 'sessions.pad.here')}</small>
+      </div>
+      {indicators.map(({ code, name, weight, rubric = [] }) => {
+        const mark = filledMarks[code]
+        const level = rubric.toSorted((a, b) => b.from - a.from).find(({ from }) => mark !== undefined && from <= mark)
+        const needsReason = mark !== undefined && isExtremeMark(mark)
+        return (
+          <div key={code} className="session-line" data-current={code === current ? '' : undefined}>
+            <MarkField label={`${code} ${name}`} mark={mark ?? null} onChange={(to) => write({ marks: { [code]: to } })}>
+              <small>{level?.words ?? t('sessions.pad.weighs', { weight: formatPoints(weight) })}</small>
+            </MarkField>
+            {(needsReason || Boolean(reasons[code])) && (
+              <label className="session-ask">
+                <span>{t(needsReason ? 'sessions.pad.whyExtreme' : 'sessions.reason')}</span>
+                <input
+                  required={needsReason}
+                  maxLength={300}
+                  value={reasons[code] ?? ''}
+                  onChange={({ target }) => write({ reasons: { [code]: target.value } })}
+                />
+              </label>
+            )}
+          </div>
+        )
+      })}
+      {refused.length > 0 ? rejections : <SessionErrorMessage problem={problem} />}
+      <p className={isConfirming ? 'wait' : 'quiet'} role="status">
+        {t(isConfirming ? 'sessions.pad.sure' : 'sessions.pad.blind')}
+      </p>
+      <button
+        type="submit"
+        className={isConfirming || session.state === 'SCORING' ? 'button' : 'button outline'}
+        disabled={busy}
+        // The second click of a double click must not count as confirmation.
+        onClick={(event) => event.detail > 1 && event.preventDefault()}
+      >
+        {t(isConfirming ? 'sessions.pad.giveSure' : 'sessions.pad.give')}
+      </button>
+    </form>
+  )
+}

@@ -1,0 +1,219 @@
+/** The dues ledger (党费账) of the current post's organisation. The active tab is in the URL so that tasks can link to it. */
+import { useState } from 'react'
+import { useLocation, useSearch } from 'wouter'
+import { getAccount, getBook, getLedger, getPublicationPaper, publishYear, putClerks } from '#contract/membership/dues'
+import { calculatePaymentDue } from '#rules'
+import { call } from '../../client.ts'
+import { dynamicKey, useT } from '../../i18n.ts'
+import { useOperation } from '../../query.ts'
+import { Failed, Loading } from '../../states.tsx'
+import { DuesCalculation, LedgerEntries, MonthlyPayments, PublishedStatement } from './Account.tsx'
+import { AssessDuesForm, ReassessDuesForm } from './AssessDuesForm.tsx'
+import { type LedgerProps, payerName } from './ledger.ts'
+import { CollectDuesForm } from './CollectDuesForm.tsx'
+import { EntryActions, LedgerFunds, createEntrySubmitter } from './LedgerFunds.tsx'
+import { DuesField, CollapsibleForm, DuesForm, DuesDownloadButton } from './parts.tsx'
+import { paidWords, thisMonth, useWhen } from './translations.ts'
+
+export function DuesLedgerPage({ organisationId }: { organisationId: string }) {
+  const { data: book, error, refetch } = useOperation(getBook, { params: { organisationId } })
+  if (book === undefined) return error === null ? <Loading /> : <Failed problem={error} retry={() => void refetch()} />
+  const ledgerProps = { book, organisationId }
+  return (
+    <div className="dues stack">
+      {book.keeps ? (
+        <LedgerTabs {...ledgerProps} />
+      ) : (
+        <>
+          <Clerks {...ledgerProps} />
+          {book.day !== null && <PaymentStatusList {...ledgerProps} />}
+          {book.publications.map((year) => (
+            <PublishedStatement key={year.year} year={year} />
+          ))}
+        </>
+      )}
+    </div>
+  )
+}
+
+function LedgerTabs(ledgerProps: LedgerProps) {
+  const t = useT()
+  const [path, navigate] = useLocation()
+  const search = new URLSearchParams(useSearch())
+  const { book, organisationId } = ledgerProps
+  const parts = book.collects ? ['collect', 'assess', 'people', 'money', 'year'] : ['money', 'year']
+  const defaultPart = book.collects && book.people.every(({ proposed }) => proposed !== null) ? 'assess' : parts[0]
+  const part = parts.find((each) => each === search.get('part')) ?? defaultPart
+  const [memberId, gatheringId] = [search.get('member'), search.get('gathering')]
+  const show = (what: Record<string, string>) =>
+    navigate(`${path}?${new URLSearchParams({ ...what, ...(gatheringId !== null && { gathering: gatheringId }) })}`, { replace: true })
+  const unset = book.people.filter(({ proposed }) => proposed !== null).length
+  return (
+    <>
+      <nav className="dues-parts" aria-label={t('dues.book')}>
+        {parts.map((each) => (
+          <button key={each} type="button" className="chip" aria-pressed={each === part} onClick={() => show({ part: each })}>
+            {t(dynamicKey(`dues.part.${each}`))}
+          </button>
+        ))}
+      </nav>
+      {part === 'collect' && unset > 0 && <p className="card wait-edge">{t('dues.collect.unset', { count: unset })}</p>}
+      {part === 'collect' && <CollectDuesForm {...ledgerProps} gatheringId={gatheringId ?? undefined} />}
+      {part === 'assess' && <AssessDuesForm {...ledgerProps} onDone={() => show({ part: 'collect' })} />}
+      {part === 'people' && memberId !== null && <MemberDues key={memberId} organisationId={organisationId} memberId={memberId} />}
+      {part === 'people' && memberId === null && (
+        <>
+          <PaymentStatusList {...ledgerProps} onOpen={(member) => show({ part, member })} />
+          <Clerks {...ledgerProps} />
+        </>
+      )}
+      {part === 'money' && <LedgerFunds {...ledgerProps} />}
+      {part === 'year' && <YearlyStatements book={book} organisationId={organisationId} />}
+    </>
+  )
+}
+
+function Clerks({ book: { officers, arranges, day }, organisationId }: LedgerProps) {
+  const t = useT()
+  const clerks = officers.filter(({ keeps }) => keeps)
+  const form = {
+    act: t('dues.clerks.act'),
+    send: (field: (name: string) => string) =>
+      call(putClerks, {
+        params: { organisationId },
+        body: { day: Number(field('day')), clerks: officers.map(({ accountId }) => accountId).filter((id) => field(id) !== '') },
+      }),
+    children: (
+      <>
+        <fieldset className="dues-lines">
+          <legend>{t('dues.clerks.who')}</legend>
+          {officers.map(({ accountId, name, keeps, isMe }) => (
+            <label key={accountId} className="dues-line">
+              <input type="checkbox" name={accountId} defaultChecked={clerks.length === 0 ? isMe : keeps} />
+              <span>{name}</span>
+            </label>
+          ))}
+        </fieldset>
+        <DuesField label={t('dues.clerks.day')} name="day" type="digits" value={String(day ?? 5)} />
+      </>
+    ),
+  }
+  return (
+    <section className="card">
+      <p>
+        {clerks.length === 0
+          ? t('dues.clerks.none')
+          : t('dues.clerks.are', { names: clerks.map(({ name }) => name).join(t('dues.and')), day })}
+      </p>
+      {arranges && (clerks.length === 0 ? <DuesForm {...form} /> : <CollapsibleForm title={t('dues.clerks.change')} {...form} />)}
+    </section>
+  )
+}
+
+/** Shows how far each member has paid. Only the branch's officers may see this. */
+function PaymentStatusList({ book, onOpen }: LedgerProps & { onOpen?: (memberId: string) => void }) {
+  const t = useT()
+  const ruleContext = useWhen()
+  return (
+    <section className="card">
+      <p className="quiet">{t('dues.notPublic')}</p>
+      <ul className="dues-lines">
+        {book.people.map((payer) => {
+          const { memberId, paidUntil, openFrom } = payer
+          const { late } = calculatePaymentDue(openFrom === null ? [] : [{ month: openFrom, due: 1, paid: 0 }], thisMonth(), ruleContext)
+          const line = (
+            <>
+              <span>
+                {payerName(payer)}
+                {late !== null && <small className="late">{t('dues.longOpen')}</small>}
+              </span>
+              <span className={openFrom !== null && openFrom <= thisMonth() ? 'wait' : undefined}>
+                {paidUntil === null && openFrom === null ? t('dues.nothingOpen') : paidWords(paidUntil)}
+              </span>
+            </>
+          )
+          return (
+            <li key={memberId}>
+              {onOpen === undefined ? (
+                <div className="dues-line">{line}</div>
+              ) : (
+                <button type="button" className="dues-line" onClick={() => onOpen(memberId)}>
+                  {line}
+                </button>
+              )}
+            </li>
+          )
+        })}
+      </ul>
+    </section>
+  )
+}
+
+function MemberDues({ organisationId, memberId }: { organisationId: string; memberId: string }) {
+  const t = useT()
+  const { data: account, error } = useOperation(getAccount, { params: { organisationId, memberId } })
+  if (account === undefined) return error === null ? <Loading /> : <Failed problem={error} />
+  return (
+    <>
+      <section className="card">
+        <h2>
+          {account.name} · {paidWords(account.paidUntil)}
+        </h2>
+        <ReassessDuesForm account={account} organisationId={organisationId} />
+        <CollapsibleForm
+          title={t('dues.voluntary')}
+          act={t('dues.write')}
+          send={createEntrySubmitter(organisationId, (fen) => ({ kind: 'VOLUNTARY', memberId, fen }))}
+        >
+          <DuesField label={t('dues.money.amount')} name="fen" type="money" />
+        </CollapsibleForm>
+      </section>
+      <DuesCalculation account={account} />
+      <MonthlyPayments account={account} />
+      {account.entries.length > 0 && (
+        <section className="card">
+          <h2>{t('dues.receipts')}</h2>
+          <LedgerEntries
+            entries={account.entries}
+            renderActs={(entry) => (
+              <EntryActions entry={entry} organisationId={organisationId} isOurs={entry.organisationId === organisationId} />
+            )}
+          />
+        </section>
+      )}
+    </>
+  )
+}
+
+function YearlyStatements({ book, organisationId }: LedgerProps) {
+  const t = useT()
+  const now = Number(thisMonth().slice(0, 4))
+  const hasLast =
+    book.entries.some(({ on }) => on < String(now)) && !book.publications.some(({ year, on }) => year === now - 1 && on > String(now))
+  const [year, setYear] = useState(String(hasLast || thisMonth().endsWith('-01') ? now - 1 : now))
+  const params = { organisationId, year }
+  return (
+    <>
+      <section className="card">
+        <DuesField
+          label={t('dues.year.which')}
+          value={year}
+          onChange={setYear}
+          options={[0, 1, 2, 3, 4].map((back) => [String(now - back), t('shared.period.year', { year: now - back })])}
+        />
+        <p className="quiet">{t('dues.year.hint')}</p>
+        <DuesForm key={year} act={t('dues.year.publish', { year })} send={() => call(publishYear, { params, body: {} })} />
+        <DuesDownloadButton words={t('dues.year.ledger', { year })} operation={getLedger} input={{ params }} />
+      </section>
+      {book.publications.map((each) => (
+        <PublishedStatement key={each.year} year={each}>
+          <DuesDownloadButton
+            words={t('dues.year.paper')}
+            operation={getPublicationPaper}
+            input={{ params: { organisationId, year: String(each.year) } }}
+          />
+        </PublishedStatement>
+      ))}
+    </>
+  )
+}

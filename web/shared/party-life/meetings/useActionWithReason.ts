@@ -1,0 +1,46 @@
+/**
+ * The form for postponing or cancelling a gathering, or returning its record. It explains the effect and asks for a reason that others will
+ * see.
+ */
+import { cancelGathering, postponeGathering } from '#contract/party-life/meetings'
+import { giveRecordBack } from '#contract/party-life/record'
+import { dayOf, shiftedEnd, momentAt, timeOf } from '../../dates.ts'
+import { type Gathering, useGatheringMutation } from './gathering.ts'
+import { dynamicKey, useT } from '../../i18n.ts'
+import { type Questions, useFormValues } from '../../questions.ts'
+
+export type ActionWithReason = 'postpone' | 'cancel' | 'giveBack'
+
+export function useActionWithReason(gathering: Gathering, action: ActionWithReason) {
+  const t = useT()
+  const { plannedStart, version, recorderName: recorder, state } = gathering
+  const initial = { day: dayOf(new Date(plannedStart)), from: timeOf(plannedStart), reason: '' }
+  const answers = useFormValues(initial)
+  const { run, ...step } = useGatheringMutation(gathering)
+  const { day, from, reason } = answers.value
+  const start = momentAt(day, from)
+  const send: Record<ActionWithReason, () => Promise<unknown>> = {
+    postpone: () => run(postponeGathering, { body: { reason, plannedStart: start, plannedEnd: shiftedEnd(start, gathering) } }),
+    cancel: () => run(cancelGathering, { body: { reason } }),
+    giveBack: () => run(giveRecordBack, { body: { reason, version } }),
+  }
+  return {
+    ...step,
+    answers,
+    title: t(`shared.calling.${action}.title`, { recorder }),
+    consequence: t(dynamicKey(`shared.calling.${action}.${state === 'PLANNED' && action !== 'giveBack' ? 'untold' : 'told'}`), {
+      recorder,
+    }),
+    act: t(`shared.calling.${action}.act`),
+    /** Whether the action is irreversible. */
+    danger: action === 'cancel',
+    asks: {
+      day: action === 'postpone' && { type: 'day', label: t('shared.plan.day'), short: true, sentAs: 'plannedStart', needed: true },
+      from: action === 'postpone' && { type: 'time', label: t('shared.plan.from'), short: true },
+      reason: { type: 'text', label: t(`shared.calling.${action}.reason`), longest: 200 },
+    } satisfies Questions<typeof initial>,
+    /** True while a postponement still has the old time. */
+    isSame: action === 'postpone' && day === initial.day && from === initial.from,
+    send: send[action],
+  }
+}
