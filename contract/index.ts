@@ -175,8 +175,8 @@ interface ContractMetadata {
   auditNames?: Record<string, Words>
 }
 
-export const tagsOf = (files: readonly ContractMetadata[]): { name: string; description: string }[] =>
-  files.flatMap(({ apiTag }) => apiTag ?? [])
+export const tagsOf = (sources: readonly ContractMetadata[]): { name: string; description: string }[] =>
+  sources.flatMap(({ apiTag }) => apiTag ?? [])
 
-export const auditNamesOf = (files: readonly ContractMetadata[]): Record<string, Words> =>
-  Object.fromEntries(files.flatMap(({ auditNames = {} }) => Object.entries(auditNames)))
+export const auditNamesOf = (sources: readonly ContractMetadata[]): Record<string, Words> =>
+  Object.fromEntries(sources.flatMap(({ auditNames = {} }) => Object.entries(auditNames)))

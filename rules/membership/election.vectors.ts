@@ -308,3 +308,17 @@ export const nameOrderVectors: string[][] = [
 
 export const runNameOrderVector = (names: readonly string[]): string[] =>
   names.map((_, n) => names[names.length - 1 - n] ?? '').sort(compareByStrokes)
+
+/** @public @deprecated The names in release 07f4d08c. */
+export {
+  quorumVectors as quorums,
+  candidateVectors as surpluses,
+  countVectors as counts,
+  runCountVector as countGives,
+  sittingVectors as sittings,
+  runSittingVector as sittingGives,
+  electionDayVectors as days,
+  runElectionDayVector as dayGives,
+  nameOrderVectors as orders,
+  runNameOrderVector as orderGives,
+}

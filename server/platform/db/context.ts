@@ -159,7 +159,7 @@ export class Context {
   }
 
   /**
-   * Records an event and an audit row under the same name. Its label is in `contract/portal/auditActions.ts`.
+   * Records an event and an audit row under the same name. Its label is in the contract's `auditNames`.
    *
    *     ctx.happened('plans.kit.published', node, kitId)
    *

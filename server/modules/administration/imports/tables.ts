@@ -10,11 +10,11 @@ export const tables: TableDefinition[] = [
     values: { kind: importKinds, state: importStates },
     sealed: [{ column: 'layout_sealed' }],
   },
-  { table: 'imports.source', placement: 'local', open: 'sealed; read only through its import', sealed: [{ column: 'sealed' }] },
+  { table: 'imports.source', placement: 'local', open: 'encrypted; read only through its import', sealed: [{ column: 'sealed' }] },
   {
     table: 'imports.chunk',
     placement: 'local',
-    open: 'sealed; read only through its import',
+    open: 'encrypted; read only through its import',
     values: { phase: chunkPhases },
     sealed: [{ column: 'rows_sealed' }, { column: 'keys_sealed' }, { column: 'results_sealed' }],
   },

@@ -41,7 +41,7 @@ const tasks: TaskSource = async (ctx) => {
 export const sms: Module = {
   name: 'sms',
   tables: [
-    { table: 'sms.setting', placement: 'local', open: 'sealed; read before anybody has signed in', sealed: [{ column: 'sealed' }] },
+    { table: 'sms.setting', placement: 'local', open: 'encrypted; read before anybody has signed in', sealed: [{ column: 'sealed' }] },
     {
       table: 'sms.message',
       placement: 'local',
@@ -51,7 +51,7 @@ export const sms: Module = {
     {
       table: 'sms.link',
       placement: 'local',
-      open: 'sealed; found by a keyed hash without signing in',
+      open: 'encrypted; found by a keyed hash without signing in',
       sealed: [{ column: 'link_sealed' }],
     },
   ],

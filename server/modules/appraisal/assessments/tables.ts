@@ -12,7 +12,7 @@ export const tables: TableDefinition[] = [
   { table: 'assessments.session', ...byCounty, values: { state: sessionStates } },
   { table: 'assessments.expert', ...byCounty, values: { state: expertStates } },
   { table: 'assessments.conflict', ...byCounty, values: { ground: conflictGrounds } },
-  { table: 'assessments.draw', ...byCounty, open: 'published to all who take part; experts stand in it by their ids alone' },
+  { table: 'assessments.draw', ...byCounty, open: 'published to all who take part; experts appear only as ids' },
   { table: 'assessments.vacancy', ...byCounty },
   { table: 'assessments.plan', ...byCounty, open: 'no persons' },
   { table: 'assessments.edition', ...byCounty },

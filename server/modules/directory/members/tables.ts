@@ -19,7 +19,7 @@ export const tables: TableDefinition[] = [
     master: 'extranet',
     placement: 'distributed',
     by: 'county',
-    open: 'ids only, read beside members.member',
+    open: 'ids only, read together with members.member',
   },
   { table: 'members.change', placement: 'distributed', by: 'county', values: { kind: memberChanges } },
   { table: 'members.rest', placement: 'distributed', by: 'county' },

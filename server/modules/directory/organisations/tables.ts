@@ -10,7 +10,7 @@ export const tables: TableDefinition[] = [
     open: 'the office contact of an organisation, not of a person',
   },
   { table: 'organisations.affiliation', master: 'extranet', placement: 'reference', open: 'no persons' },
-  { table: 'organisations.term', master: 'extranet', placement: 'reference', open: 'who holds an office is known' },
+  { table: 'organisations.term', master: 'extranet', placement: 'reference', open: 'office holders are public' },
   {
     table: 'organisations.change',
     placement: 'reference',

@@ -5,6 +5,6 @@ export const tables: TableDefinition[] = [
     table: 'registers.entry',
     placement: 'distributed',
     by: 'county',
-    open: 'what organisations have and offer others: of people only what they do at work',
+    open: 'shared resources; only work details of people',
   },
 ]

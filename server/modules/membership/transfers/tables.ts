@@ -1,5 +1,5 @@
 import type { TableDefinition } from '#platform'
 
 export const tables: TableDefinition[] = [
-  { table: 'transfers.transfer', placement: 'distributed', by: 'county', open: 'ids only, read beside its case' },
+  { table: 'transfers.transfer', placement: 'distributed', by: 'county', open: 'ids only, read together with its case' },
 ]

@@ -389,8 +389,14 @@ describe('inside the province', () => {
   test('a whole branch moves to another county once sender, department and receiver agree', async () => {
     const { sender, department, receiver } = actors
     const member = await createMember('茶一', {}, '茶厂党支部')
-    const request = { moving: organisationAnswer(node('茶厂党支部')), committee: organisationAnswer(node('乙镇党委')), documentNo: '甲党发〔2026〕9号' }
-    await expect(openCaseAs(sender, 'transfer-whole', { ...request, moving: organisationAnswer(node('甲县委')) })).rejects.toThrow('body.answers.moving')
+    const request = {
+      moving: organisationAnswer(node('茶厂党支部')),
+      committee: organisationAnswer(node('乙镇党委')),
+      documentNo: '甲党发〔2026〕9号',
+    }
+    await expect(openCaseAs(sender, 'transfer-whole', { ...request, moving: organisationAnswer(node('甲县委')) })).rejects.toThrow(
+      'body.answers.moving',
+    )
     const caseId = await openCaseAs(sender, 'transfer-whole', request)
     await expect(takeStepAs(sender, caseId, 'approve')).rejects.toThrow('was refused')
     await takeStepAs(department, caseId, 'approve')
@@ -514,7 +520,9 @@ describe('outside the province', () => {
     await setDay(addMonths(issuedOn, 12))
     await runRecheckJob()
     expect((await listInTransit(sender)).items).toMatchObject([{ name: '张参军', stuck: { zh: '信已过期：请联系本人，重开或收回。' } }])
-    await expect(takeStepAs(sender, caseId, 'lateReceipt', { receivedOn: addDays(issuedOn, -1) })).rejects.toThrow('body.answers.receivedOn')
+    await expect(takeStepAs(sender, caseId, 'lateReceipt', { receivedOn: addDays(issuedOn, -1) })).rejects.toThrow(
+      'body.answers.receivedOn',
+    )
     await takeStepAs(sender, caseId, 'lateReceipt', { receivedOn: addDays(issuedOn, 20) })
     const listed = async (asOf: string) =>
       (await branch.who.call(listMembers, { params: { organisationId: branch.at.id }, query: { asOf, q: '张参军' } })).total

@@ -7,13 +7,13 @@ export const tables: TableDefinition[] = [
   {
     table: 'reports.report',
     ...byCounty,
-    open: 'things and places, nothing of who reported; strangers read its public columns',
+    open: 'no data about the reporter; anonymous users read its public columns',
     values: { source: sources },
   },
   {
     table: 'reports.token',
     ...byCounty,
-    open: 'hashes of random secrets; read before anybody is known',
+    open: 'hashes of random secrets; read before authentication',
     values: { part: ['REPORTED', 'JOINED', 'INHERITED'] },
   },
   { table: 'reports.reporter', ...byCounty, sealed: [{ column: 'sealed' }] },

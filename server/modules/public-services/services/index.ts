@@ -19,9 +19,9 @@ export { putPastCases, undoPastSheet } from './pastCases.ts'
 export const services: Module = {
   name: 'services',
   tables: [
-    { table: 'services.version', placement: 'reference', open: 'no persons but who asked for it, in office' },
-    { table: 'services.catalogue_confirmation', placement: 'reference', open: 'no persons but who confirmed it, in office' },
-    { table: 'services.past_sheet', placement: 'reference', open: 'no persons but who brought it in, in office' },
+    { table: 'services.version', placement: 'reference', open: 'no persons except the requesting officer' },
+    { table: 'services.catalogue_confirmation', placement: 'reference', open: 'no persons except the confirming officer' },
+    { table: 'services.past_sheet', placement: 'reference', open: 'no persons except the importing officer' },
   ],
   whileOpen: startItemCache,
   handlers: routes,
