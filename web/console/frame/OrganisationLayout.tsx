@@ -28,7 +28,7 @@ export function OrganisationLayout({ organisationId }: { organisationId: string 
   const PageComponent = permitted?.hasSubpages || path === pathTo(organisationId, page) ? permitted?.component : undefined
   const request = useOperation(getOrganisation, { params: { organisationId }, query: {} })
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(organisation) => (
         <div className="selected">
           <LocalRules county={organisation.county} />

@@ -19,7 +19,7 @@ export function NeedsHelpSection({ organisationId }: { organisationId: string })
   return (
     <section aria-labelledby="below">
       <h2 id="below">{t('console.today.help')}</h2>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (
             <p className="quiet">{t('console.today.noHelp')}</p>

@@ -48,7 +48,7 @@ export function OwnDuties({ organisationId }: { organisationId: string }) {
     }
   }
   return (
-    <QueryBoundary asked={{ ...request, data: gatherings && request.data }}>
+    <QueryBoundary request={{ ...request, data: gatherings && request.data }}>
       {({ items }) => {
         const open = openDutiesByUrgency(items, gatherings ?? [], today).slice(0, maxItems)
         if (open.length === 0) return null

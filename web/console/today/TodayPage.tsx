@@ -60,7 +60,7 @@ function TaskSection({ quiet }: { quiet: boolean }) {
   return (
     <section aria-labelledby="turns">
       <h2 id="turns">{t('console.today.turns')}</h2>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {() =>
           tasks.length === 0 ? (
             <p className="quiet">{t('console.today.noTurns')}</p>

@@ -22,7 +22,7 @@ export function UpcomingGatherings({ organisationId }: { organisationId: string 
   return (
     <section aria-labelledby="next">
       <h2 id="next">{t('console.today.week')}</h2>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items: soon }) => (
           <>
             <p className="quiet">

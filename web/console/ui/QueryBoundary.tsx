@@ -5,17 +5,17 @@ import { useT } from '../../shared/i18n.ts'
 import { Failed, Loading } from '../../shared/states.tsx'
 
 interface QueryBoundaryProps<Data> {
-  asked: { data: Data | undefined; error: Problem | null; refetch(): unknown; dataUpdatedAt: number }
+  request: { data: Data | undefined; error: Problem | null; refetch(): unknown; dataUpdatedAt: number }
   children: (data: Data) => ReactNode
 }
 
-export function QueryBoundary<Data>({ asked, children }: QueryBoundaryProps<Data>) {
-  const retry = () => void asked.refetch()
-  if (asked.data === undefined) return asked.error ? <Failed problem={asked.error} retry={retry} /> : <Loading />
+export function QueryBoundary<Data>({ request, children }: QueryBoundaryProps<Data>) {
+  const retry = () => void request.refetch()
+  if (request.data === undefined) return request.error ? <Failed problem={request.error} retry={retry} /> : <Loading />
   return (
     <>
-      {asked.error && <StaleDataNotice since={asked.dataUpdatedAt} retry={retry} />}
-      {children(asked.data)}
+      {request.error && <StaleDataNotice since={request.dataUpdatedAt} retry={retry} />}
+      {children(request.data)}
     </>
   )
 }

@@ -54,11 +54,11 @@ export function EstablishmentPage() {
     <ListPage
       label={t('appointments.establishment')}
       filters={filters}
-      asked={{ ...request, data: request.data && { items } }}
+      request={{ ...request, data: request.data && { items } }}
       empty={t(units.length === 0 ? 'appointments.noUnits' : 'appointments.noPositions')}
       totals={t('appointments.totals', totals)}
       idOf={({ id }) => id}
-      renderActs={(open) => (
+      renderActions={(open) => (
         <>
           <Button onClick={() => open('moves', 'yes')}>{t('appointments.simulate')}</Button>
           <Button onClick={() => open('unit', of ?? newId())}>
@@ -68,7 +68,7 @@ export function EstablishmentPage() {
       )}
       adds={{ words: t('appointments.addPosition'), newId, disabled: units.length === 0 }}
       columns={columns}
-      beside={{
+      panes={{
         position: (id, open) => request.data && positionPane(id, open),
         new: (id, open) => request.data && positionPane(id, open),
         unit: (id, open) =>

@@ -45,11 +45,11 @@ export function TravelDocumentsPage() {
   const columns = useColumns()
   return (
     <div className="page">
-      <ListToolbar asked={request} note={t('appointments.documentsNote')} />
+      <ListToolbar request={request} note={t('appointments.documentsNote')} />
       {request.data && <Watermark text={request.data.watermark} />}
       <QueryTable
         label={t('appointments.documents')}
-        asked={request}
+        request={request}
         empty={t('appointments.noDocuments')}
         idOf={({ id }) => id}
         columns={columns}

@@ -26,7 +26,7 @@ export function Archive({ file, purpose, facts }: { file: CadreFileParams; purpo
   const [editedPaper, setEditedPaper] = useState<PaperDraft>()
   const [openId, setOpenId] = useState<string>()
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ papers, missing, portrait, ages: threeAges, watermark }) => (
         <>
           <section className="dossier-ages" aria-label={t('dossier.ages')}>

@@ -33,7 +33,7 @@ export function FileRecord({ file, purpose }: { file: CadreFileParams; purpose: 
     callForFile(getApprovalForm, { params: file, query: { purpose, format } }),
   )
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(cadre) => (
         <>
           <Watermark text={cadre.watermark} />

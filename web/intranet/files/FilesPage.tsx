@@ -48,12 +48,12 @@ function CadreFileList({ purpose }: { purpose: Purpose }) {
     <ListPage
       label={t('dossier.title')}
       filters={filters}
-      asked={request}
+      request={request}
       empty={t(filters.narrowed ? 'dossier.nobody' : 'dossier.empty')}
       // An open file sets its own watermark.
       above={watermark !== undefined && filters.address.get('cadre') === undefined && <Watermark text={watermark} />}
       adds={{ words: t('dossier.open'), newId }}
-      renderActs={(open) => <Button onClick={() => open('lrmx', newId())}>{t('dossier.lrmx.title')}</Button>}
+      renderActions={(open) => <Button onClick={() => open('lrmx', newId())}>{t('dossier.lrmx.title')}</Button>}
       idOf={({ id }) => id}
       columns={[
         { key: 'name', title: t('dossier.name'), cell: ({ name }) => name },
@@ -61,7 +61,7 @@ function CadreFileList({ purpose }: { purpose: Purpose }) {
         { key: 'holds', title: t('dossier.holds'), cell: ({ holds }) => holds.join(' · ') },
         { key: 'level', title: t('dossier.level'), spare: true, cell: ({ level }) => level && t(levels.words[level]) },
       ]}
-      beside={{
+      panes={{
         cadre: (cadreId) => ({
           title: request.data?.items.find(({ id }) => id === cadreId)?.name ?? t('dossier.title'),
           wide: true,

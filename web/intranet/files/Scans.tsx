@@ -120,7 +120,7 @@ export function Scans({
       {paper.scanned === 0 ? (
         <p className="quiet">{t('dossier.scan.how')}</p>
       ) : (
-        <QueryBoundary asked={picture}>
+        <QueryBoundary request={picture}>
           {(src) => <img src={src} alt={t('dossier.scan.page', { name: paper.title, page })} />}
         </QueryBoundary>
       )}

@@ -50,11 +50,11 @@ export function JudgingPage() {
     <ListPage
       label={t('judging.page')}
       filters={filters}
-      asked={request}
+      request={request}
       empty={t('judging.empty')}
       idOf={({ id }) => id}
       columns={columns}
-      beside={{
+      panes={{
         application: (applicationId) => ({
           title: t('judging.application'),
           wide: true,
@@ -72,7 +72,7 @@ function ApplicationDetail({ params }: { params: Params }) {
   const request = useOperation(getJudged, { params })
   const [changing, setChanging] = useState(false)
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(judged) => {
         const { state, line, track, unit, signers, recommendation, text, reviewers } = judged
         const seated = reviewers.filter((reviewer) => reviewer.seated)
@@ -130,9 +130,9 @@ function AssignReviewersForm({
   return (
     <Form
       label={t('judging.give')}
-      act={t('judging.give')}
+      submitLabel={t('judging.give')}
       draft={draft}
-      asks={{
+      fields={{
         text: !isFixed && { type: 'text', label: t('judging.text'), hint: t('judging.textHint'), longest: 4000, lines: 6, wide: true },
       }}
       toldBelow={{ reviewers: t('judging.reviewers') }}
@@ -149,7 +149,7 @@ function AssignReviewersForm({
               ? undefined
               : t('judging.barred', { names: conflicts.join('；') })
         }
-        wrong={assigning.problem?.of('body.reviewers')}
+        error={assigning.problem?.of('body.reviewers')}
         chosen={draft.value.reviewers}
         options={eligible.map(({ accountId, name, unit }) => ({ value: accountId, name: `${name} · ${unit}` }))}
         onChange={(chosen) => draft.change({ reviewers: chosen })}
@@ -167,9 +167,11 @@ function DecisionForm({ params, judged: { id, name } }: ApplicationFormProps) {
   return (
     <Form
       label={t('judging.decide')}
-      act={t('judging.decide')}
+      submitLabel={t('judging.decide')}
       draft={draft}
-      asks={{ result: { type: 'one of', label: t('judging.result'), none: t('judging.open'), options: ['CHOSEN', 'NOT_CHOSEN'], nameOf } }}
+      fields={{
+        result: { type: 'one of', label: t('judging.result'), none: t('judging.open'), options: ['CHOSEN', 'NOT_CHOSEN'], nameOf },
+      }}
       ready={result !== ''}
       follows={[t('judging.leaves')]}
       sure={t('judging.sure', { name, result: nameOf(result) })}

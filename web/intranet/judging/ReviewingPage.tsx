@@ -30,12 +30,12 @@ export function ReviewingPage() {
     <ListPage
       label={t('judging.mine')}
       note={t('judging.alone')}
-      asked={request}
+      request={request}
       empty={t(declared === null ? 'judging.declareFirst' : 'judging.nothing')}
       idOf={({ id }) => id}
-      renderActs={(open) => <Button onClick={() => open('ties', 'mine')}>{t('judging.declare')}</Button>}
+      renderActions={(open) => <Button onClick={() => open('ties', 'mine')}>{t('judging.declare')}</Button>}
       columns={columns}
-      beside={{
+      panes={{
         review(id, open) {
           const seat = items.find((each) => each.id === id)
           const next = items.find((each) => each.id !== id && each.verdict === null)
@@ -73,9 +73,9 @@ function ReviewForm({ organisationId, seat, onDone }: ReviewerFormProps & { seat
       />
       <Form
         label={t('judging.handIn')}
-        act={t('judging.handIn')}
+        submitLabel={t('judging.handIn')}
         draft={draft}
-        asks={{
+        fields={{
           verdict: {
             type: 'one of',
             label: t('judging.verdict'),
@@ -108,9 +108,9 @@ function DeclareTiesForm({ organisationId, declared, onDone }: ReviewerFormProps
   return (
     <Form
       label={t('judging.declare')}
-      act={t('judging.save')}
+      submitLabel={t('judging.save')}
       draft={draft}
-      asks={{
+      fields={{
         unit: { type: 'text', label: t('judging.unit'), longest: 100, wide: true },
         ties: { type: 'text', label: t('judging.ties'), hint: t('judging.tiesHint'), longest: 1000, lines: 3, wide: true },
       }}

@@ -44,8 +44,8 @@ function AccessList({ organisationId, view }: { organisationId: string; view: 'l
   const columns = useAccessColumns()
   return (
     <>
-      <ListToolbar asked={request} filters={filters} />
-      <QueryTable label={t(`rights.view.${view}`)} asked={request} empty={t('rights.none')} idOf={(row) => row.id} columns={columns} />
+      <ListToolbar request={request} filters={filters} />
+      <QueryTable label={t(`rights.view.${view}`)} request={request} empty={t('rights.none')} idOf={(row) => row.id} columns={columns} />
     </>
   )
 }
@@ -57,9 +57,9 @@ function SealedOpeningList({ organisationId }: { organisationId: string }) {
   const columns = useOpeningColumns((openingId) => void ending.run({ params: { organisationId, openingId }, body: {} }).catch(() => {}))
   return (
     <>
-      <ListToolbar asked={request} />
+      <ListToolbar request={request} />
       <FormError problem={ending.problem} />
-      <QueryTable label={t('rights.view.openings')} asked={request} empty={t('rights.none')} idOf={(row) => row.id} columns={columns} />
+      <QueryTable label={t('rights.view.openings')} request={request} empty={t('rights.none')} idOf={(row) => row.id} columns={columns} />
     </>
   )
 }

@@ -34,7 +34,7 @@ export function FiguresPage() {
         </span>
       </div>
       <FormError problem={workbook.problem} />
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ tables }) => (
           <div className="headcount">
             {tables.map(({ words, rows }) => (

@@ -59,13 +59,13 @@ export function ServantsPage() {
     <ListPage
       label={t('servants.title')}
       filters={filters}
-      asked={{ ...request, data: data && { items } }}
+      request={{ ...request, data: data && { items } }}
       totals={data && t('servants.count', { count: items.length })}
       empty={t('servants.none')}
       adds={{ words: t('servants.register') }}
       idOf={({ id }) => id}
       columns={columns}
-      beside={{
+      panes={{
         servant(id, open) {
           const servant = data?.items.find((each) => each.id === id)
           return servant && { title: servant.name, body: <ServantDetail servant={servant} onCase={(caseId) => open('case', caseId)} /> }

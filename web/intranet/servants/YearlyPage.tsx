@@ -34,13 +34,13 @@ export function YearlyPage() {
   })
   const { unit: unitId, year } = filters.chosen
   const request = useOperation(getYearlySheet, { params: { organisationId, unitId, year: Number(year) } }, { enabled: unitId !== '' })
-  if (unitId === '') return <QueryBoundary asked={office}>{() => <Empty text={t('servants.noUnits')} />}</QueryBoundary>
+  if (unitId === '') return <QueryBoundary request={office}>{() => <Empty text={t('servants.noUnits')} />}</QueryBoundary>
   return (
     <div className="page">
       <div className="toolbar">
         <FilterFields {...filters} />
       </div>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(sheet) => (
           <div className="stack yearly">
             <Watermark text={sheet.watermark} />

@@ -5,14 +5,14 @@ interface ChipsProps<V extends string | number> {
   quiet?: boolean
   hint?: string
   /** The error message for this field. */
-  wrong?: string | undefined
+  error?: string | undefined
   chosen: readonly V[]
   options: readonly { value: V; name: string }[]
   /** Receives the selected values in the order of selection. */
   onChange: (chosen: V[]) => void
 }
 
-export function Chips<V extends string | number>({ label, quiet = false, hint, wrong, chosen, options, onChange }: ChipsProps<V>) {
+export function Chips<V extends string | number>({ label, quiet = false, hint, error, chosen, options, onChange }: ChipsProps<V>) {
   return (
     <fieldset className={quiet ? undefined : 'card kinds'}>
       <legend className={quiet ? 'unseen' : undefined}>{label}</legend>
@@ -29,9 +29,9 @@ export function Chips<V extends string | number>({ label, quiet = false, hint, w
           </label>
         ))}
       </div>
-      {wrong !== undefined && (
+      {error !== undefined && (
         <p className="note bad" role="alert">
-          {wrong}
+          {error}
         </p>
       )}
     </fieldset>

@@ -9,16 +9,16 @@ import { ErrorMessage } from './ErrorMessage.tsx'
 
 interface FormSheetProps<Value> {
   title: string
-  act: string
+  submitLabel: string
   /** Styles the button for an action that cannot be undone. */
   danger?: boolean
   ready?: boolean
   busy: boolean
   problem: Problem | null
-  asks?: Questions<Value>
+  fields?: Questions<Value>
   answers?: FormState<Value>
   /** Error paths of fields in `children`, which display their own errors. */
-  fields?: readonly string[]
+  errorFields?: readonly string[]
   onSend: () => Promise<unknown>
   onClose: () => void
   /** Rendered above the fields. */
@@ -26,7 +26,20 @@ interface FormSheetProps<Value> {
 }
 
 export function FormSheet<Value extends object>(props: FormSheetProps<Value>) {
-  const { title, act, danger = false, ready = true, busy, problem, asks = {}, answers, fields = [], onSend, onClose, children } = props
+  const {
+    title,
+    submitLabel,
+    danger = false,
+    ready = true,
+    busy,
+    problem,
+    fields = {},
+    answers,
+    errorFields = [],
+    onSend,
+    onClose,
+    children,
+  } = props
   const t = useT()
   // A pending approval is not an error.
   if (problem?.code === 'AGREEMENT_NEEDED') {
@@ -51,10 +64,10 @@ export function FormSheet<Value extends object>(props: FormSheetProps<Value>) {
         noValidate
       >
         {children}
-        {answers && <Fields {...answers} asks={asks} wrong={(name) => problem?.of(`body.${name}`)} />}
-        <ErrorMessage problem={problem} except={[...fields, ...errorPathsOf(asks)]} />
+        {answers && <Fields {...answers} fields={fields} error={(name) => problem?.of(`body.${name}`)} />}
+        <ErrorMessage problem={problem} except={[...errorFields, ...errorPathsOf(fields)]} />
         <button type="submit" className={`button wide${danger ? ' danger-fill' : ''}`} disabled={busy || !ready}>
-          {act}
+          {submitLabel}
         </button>
       </form>
     </BottomSheet>

@@ -4,11 +4,11 @@ import type { Problem } from '../../shared/client.ts'
 import { Failed, Loading } from '../../shared/states.tsx'
 
 interface QueryBoundaryProps<Data> {
-  asked: { data: Data | undefined; error: Problem | null; refetch(): unknown }
+  request: { data: Data | undefined; error: Problem | null; refetch(): unknown }
   children: (data: Data) => ReactNode
 }
 
-export function QueryBoundary<Data>({ asked, children }: QueryBoundaryProps<Data>) {
-  if (asked.data !== undefined) return children(asked.data)
-  return asked.error ? <Failed problem={asked.error} retry={() => void asked.refetch()} /> : <Loading />
+export function QueryBoundary<Data>({ request, children }: QueryBoundaryProps<Data>) {
+  if (request.data !== undefined) return children(request.data)
+  return request.error ? <Failed problem={request.error} retry={() => void request.refetch()} /> : <Loading />
 }

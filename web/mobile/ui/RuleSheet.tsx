@@ -46,7 +46,7 @@ export function RuleSheet({ ruleId, sentence, duty, onClose }: RuleSheetProps) {
           ]}
         />
       )}
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(rule) => (
           <Facts
             rows={[

@@ -5,7 +5,7 @@ import { Field } from './Field.tsx'
 interface SearchSelectProps {
   label: string
   hint?: string | undefined
-  wrong?: string | undefined
+  error?: string | undefined
   /** The name of the selected item. */
   chosen: string | undefined
   /** Called when the user wants to select a different item. */
@@ -18,7 +18,7 @@ interface SearchSelectProps {
   finds: readonly { key: string; name: string; note: string; onChoose: () => void }[] | undefined
 }
 
-export function SearchSelect({ label, hint, wrong, chosen, onOther, typed, onType, emptyText, finds }: SearchSelectProps) {
+export function SearchSelect({ label, hint, error, chosen, onOther, typed, onType, emptyText, finds }: SearchSelectProps) {
   const t = useT()
   if (chosen !== undefined) {
     return (
@@ -35,7 +35,7 @@ export function SearchSelect({ label, hint, wrong, chosen, onOther, typed, onTyp
   }
   return (
     <>
-      <Field label={label} hint={hint} wrong={wrong}>
+      <Field label={label} hint={hint} error={error}>
         {(attributes) => (
           <input
             {...attributes}

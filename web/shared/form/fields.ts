@@ -35,17 +35,17 @@ export interface BoundField<Definition = FieldDefinition> extends ValueProps {
 
 export interface FieldsProps<Values> extends FormState<Values> {
   /** Field definitions by name. */
-  asks: Questions<Values>
+  fields: Questions<Values>
   /** Returns the validation error for a field, given its name in the request body. */
-  wrong?: (name: string) => string | undefined
+  error?: (name: string) => string | undefined
 }
 
 /** Pairs each visible field with its value, error and change handler. */
 export function bindFields<Values extends object>(form: FieldsProps<Values>): [name: string, field: BoundField<Question<Values>>][] {
-  return Object.entries<Question<Values> | false | undefined>(form.asks).flatMap(([name, definition]) => {
+  return Object.entries<Question<Values> | false | undefined>(form.fields).flatMap(([name, definition]) => {
     if (!definition) return []
     const value = form.value[name as keyof Values]
-    const error = fieldErrorMessage(definition, value ?? '', form.wrong?.(definition.sentAs ?? name))
+    const error = fieldErrorMessage(definition, value ?? '', form.error?.(definition.sentAs ?? name))
     const onChange = (next: unknown): void => form.change({ [name]: next, ...definition.also?.(next as string | null) })
     return [[name, { definition, value, error, onChange }]]
   })

@@ -178,7 +178,7 @@ function People({ onIssued }: { onIssued: (issued: Issued) => void }) {
         />
       ))}
       {resetting && <ResetForm key={resetting.id} person={resetting} onClose={() => setResetting(undefined)} />}
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('activation.empty')} />

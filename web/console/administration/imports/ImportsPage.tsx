@@ -40,7 +40,7 @@ function OpenImport({ importId }: { importId: string }) {
   const close = <Button onClick={() => address.set({ import: undefined })}>{t('imports.new')}</Button>
   return (
     <Card title={<h2>{title}</h2>} extra={close}>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ kind, organisationId, variant }) => <ImportFlow kind={kind} organisationId={organisationId} variant={variant ?? undefined} />}
       </QueryBoundary>
     </Card>

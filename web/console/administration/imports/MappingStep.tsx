@@ -16,7 +16,7 @@ interface MappingProps {
 
 export function MappingStep(props: MappingProps) {
   const request = useOperation(getImportMapping, { params: { importId: props.detail.id } })
-  return <QueryBoundary asked={request}>{({ sheets }) => <MappingForm {...props} proposed={sheets} />}</QueryBoundary>
+  return <QueryBoundary request={request}>{({ sheets }) => <MappingForm {...props} proposed={sheets} />}</QueryBoundary>
 }
 
 function MappingForm({ detail, proposed, onCancelled }: MappingProps & { proposed: ImportSheet[] }) {

@@ -66,11 +66,11 @@ export function ResultStep({ detail, onRestart }: { detail: ImportDetail; onRest
       {isAskingUndo && (
         <ConfirmPanel
           label={t('imports.undo.button')}
-          act={t('imports.undo.confirm')}
-          keep={t('imports.back')}
+          submitLabel={t('imports.undo.confirm')}
+          cancelLabel={t('imports.back')}
           busy={working.busy}
-          onAct={start(() => call(undoImport, { params }))}
-          onKeep={() => setAskingUndo(false)}
+          onConfirm={start(() => call(undoImport, { params }))}
+          onCancel={() => setAskingUndo(false)}
         >
           {t('imports.undo.effect')}
         </ConfirmPanel>

@@ -50,7 +50,7 @@ function RowForm({ detail, row, onClose }: RowEditorProps & { row: ImportRow }) 
               key={key}
               label={`${t(heading)}${required ? ' *' : ''}`}
               hint={hint === null ? undefined : t(hint)}
-              wrong={problems.length === 0 || key in cells ? undefined : problems.join(' ')}
+              error={problems.length === 0 || key in cells ? undefined : problems.join(' ')}
             >
               {options.length === 0 ? (
                 <Text value={value} onChange={({ target }) => change(target.value)} />

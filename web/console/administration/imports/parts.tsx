@@ -83,11 +83,11 @@ export function DiscardButton({ importId, onDiscarded }: { importId: string; onD
       {isAsking && (
         <ConfirmPanel
           label={t('imports.discard.button')}
-          act={t('imports.discard.confirm')}
-          keep={t('imports.back')}
+          submitLabel={t('imports.discard.confirm')}
+          cancelLabel={t('imports.back')}
           busy={discarding.busy}
-          onAct={() => void discarding.run(undefined).catch(() => {})}
-          onKeep={() => setAsking(false)}
+          onConfirm={() => void discarding.run(undefined).catch(() => {})}
+          onCancel={() => setAsking(false)}
         >
           {t('imports.discard.effect')}
           <FormError problem={discarding.problem} />

@@ -48,7 +48,7 @@ export function TopSettings({ organisationId, checklist: { organisation } }: { o
           { label: t('setup.top.area'), children: organisation.areaName },
         ]}
       />
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(current) => (
           <Form<{ day: string }>
             className="wizard-form"

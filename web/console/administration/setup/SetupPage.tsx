@@ -69,7 +69,7 @@ export function SetupPage() {
   const request = useOperation(getChecklist, { params: { organisationId } }, { refetchInterval: refreshMilliseconds })
   return (
     <div className="page">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(checklist) => {
           const itemOf = (each: Step) => checklist.items.find(({ key }) => key === each)
           const item = itemOf(step)

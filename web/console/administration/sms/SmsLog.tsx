@@ -91,7 +91,7 @@ export function SmsLog() {
         <span className="quiet">{t('sms.log.kept')}</span>
       </Flex>
       {checking.problem && <Alert type="warning" showIcon title={checking.problem.message} />}
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('sms.log.empty')} />

@@ -18,7 +18,7 @@ export function SmsSettings() {
   const params = { organisationId: useSession().post?.organisationId ?? '' }
   const request = useOperation(getSmsSettings, { params })
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(overview) => (
         <div className="sms-settings">
           {overview.fault !== null && <Alert type="error" showIcon title={t('sms.fault')} description={t(overview.fault)} />}

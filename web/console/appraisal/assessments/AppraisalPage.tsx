@@ -47,7 +47,7 @@ export const AppraisalPage = () => <WithAssessment>{({ params }) => <AppraisalLo
 function AppraisalLoader({ params }: Pick<Props, 'params'>) {
   const request = useOperation(getAppraisal, { params }, { refetchInterval: pollMilliseconds })
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ appraisal }) => (appraisal ? <AppraisalProgress params={params} held={appraisal} /> : <PlanForm params={params} />)}
     </QueryBoundary>
   )
@@ -64,10 +64,10 @@ function PlanForm({ params, held, onDone }: Pick<Props, 'params'> & { held?: App
   return (
     <section className="card stack appraisal-plan">
       <p className="quiet">{t('appraisal.about')}</p>
-      <Field label={t('appraisal.meetsOn')} wrong={problem?.of('body.meetsOn')}>
+      <Field label={t('appraisal.meetsOn')} error={problem?.of('body.meetsOn')}>
         <DayField value={meetsOn} onDay={setMeetsOn} />
       </Field>
-      <Field label={t('appraisal.focus')} wrong={problem?.of('body.focus')}>
+      <Field label={t('appraisal.focus')} error={problem?.of('body.focus')}>
         <LongText value={focus} onText={setFocus} maxLength={500} />
       </Field>
       <Field label={t('appraisal.voters')} hint={t('appraisal.votersHint')}>
@@ -213,11 +213,11 @@ function NextStageButton({ params, held: { state }, paper, children }: Props & {
     return (
       <ConfirmPanel
         label={t(`appraisal.to.${actionKey}`)}
-        act={t(`appraisal.to.${actionKey}`)}
-        keep={t('appraisal.back')}
+        submitLabel={t(`appraisal.to.${actionKey}`)}
+        cancelLabel={t('appraisal.back')}
         busy={busy}
-        onAct={submit}
-        onKeep={() => setConfirming(undefined)}
+        onConfirm={submit}
+        onCancel={() => setConfirming(undefined)}
       >
         <p>{t(`appraisal.follows.${actionKey}`)}</p>
       </ConfirmPanel>
@@ -255,7 +255,7 @@ function ReportDetail({ params, held: { state }, report }: Props & { report: Rep
         <p className="appraisal-words">{comment}</p>
       ) : (
         <>
-          <Field label={t(`appraisal.${name}`)} wrong={problem?.of(`body.${name}`)}>
+          <Field label={t(`appraisal.${name}`)} error={problem?.of(`body.${name}`)}>
             <LongText value={name === 'remark' ? remark : comment} lines={4} onText={(text) => change({ [name]: text })} />
           </Field>
           {state === 'AFTER' && (

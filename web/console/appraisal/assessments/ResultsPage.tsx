@@ -57,7 +57,7 @@ function UnitResults(chosen: SelectedAssessment) {
     },
   ]
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(listed) => (
         <SplitView
           list={
@@ -120,11 +120,11 @@ function ResultActions({ assessment, params, listed: { items, obstacle } }: Sele
       {isConfirming ? (
         <ConfirmPanel
           label={actionLabel}
-          act={actionLabel}
-          keep={t('results.notNow')}
+          submitLabel={actionLabel}
+          cancelLabel={t('results.notNow')}
           busy={busy}
-          onAct={() => void run().then(stop, stop)}
-          onKeep={stop}
+          onConfirm={() => void run().then(stop, stop)}
+          onCancel={stop}
         >
           <p>{explanation}</p>
         </ConfirmPanel>

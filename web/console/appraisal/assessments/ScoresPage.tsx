@@ -39,7 +39,7 @@ function SessionProgress(chosen: SelectedAssessment) {
     <SplitView
       list={
         <QueryTable
-          asked={request}
+          request={request}
           empty={t('sessions.office.none')}
           label={t('sessions.office.title')}
           idOf={({ id }) => id}

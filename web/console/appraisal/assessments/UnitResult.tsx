@@ -42,7 +42,7 @@ export function UnitResult({ assessment: { scheme, state, organisationId }, sess
     ({ kind, formula }) => ['DEDUCTION', 'BONUS', 'VETO'].includes(kind) && formula === undefined,
   )
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(result) => {
         const { draft, seen, versions, measured } = result
         const feedback = draft ?? versions[0]
@@ -104,13 +104,13 @@ function FindingForm({ params, indicator, result }: { params: Params; indicator:
       <Form
         label={name}
         draft={draft}
-        asks={{
+        fields={{
           holds: kind === 'VETO' && { type: 'yes/no', label: t('results.holds', { name }) },
           value: kind !== 'VETO' && { type: 'own', label: t('results.howMany', { name, most: formatPoints(weight) }), field },
           reason: { type: 'text', label: t('results.reason'), longest: 500, lines: 2, wide: true },
         }}
         action={action}
-        act={t('results.keepFinding')}
+        submitLabel={t('results.keepFinding')}
         onSend={({ value, holds, reason }) =>
           action.run({ params: { ...params, findingId }, body: { code, value: kind === 'VETO' ? Number(holds) : value, reason } })
         }
@@ -135,12 +135,12 @@ function FeedbackForm({ params, feedback: { lines, strengths, help }, seen }: { 
     <Form
       label={t('results.tell')}
       draft={draft}
-      asks={{
+      fields={{
         strengths: { type: 'text', label: t('results.words.strengths'), longest: 6000, lines: 2, wide: true },
         help: { type: 'text', label: t('results.words.help'), longest: 20_000, lines: 2, wide: true },
       }}
       action={action}
-      act={t('results.tell')}
+      submitLabel={t('results.tell')}
       sure={t('results.tellMeans')}
       onSend={(written) => action.run({ params, body: { seen, ...written } })}
     >

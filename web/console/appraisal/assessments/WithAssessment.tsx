@@ -31,7 +31,7 @@ export function WithAssessment({ children, tools, first }: Props) {
   const organisationId = useSession().post?.organisationId ?? ''
   const request = useOperation(listAssessments, { params: { organisationId } })
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ items }) => {
         const assessment = items.find(({ id }) => id === address.get('assessment')) ?? items[0]
         if (assessment === undefined)

@@ -54,7 +54,7 @@ export function CaseDetailPane({ organisationId, caseId }: CaseDetailPaneProps) 
   if (caseDetail?.procedure === 'report') return <ReportRecord organisationId={organisationId} caseId={caseId} />
   if (caseDetail?.procedure === 'admission') return <AdmissionRecord organisationId={organisationId} admissionId={caseId} />
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(loaded) => (guide === undefined ? null : <CaseContent organisationId={organisationId} whole={loaded} guide={guide} />)}
     </QueryBoundary>
   )

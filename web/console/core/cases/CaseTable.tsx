@@ -45,7 +45,7 @@ export function CaseTable({ organisationId, procedure, filed, plain = false }: C
         )}
         {!plain && <Button onClick={() => address.set({ list: procedure })}>{t('console.print')}</Button>}
       </header>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {() =>
           rows.length === 0 ? (
             <p className="quiet">{t('console.cases.noneYet')}</p>

@@ -88,7 +88,7 @@ export function CasesPage() {
             </Button>
           </div>
           {view === 'waiting' && <BulkSteps organisationId={organisationId} rows={rows} />}
-          <QueryBoundary asked={{ ...request, data: request.data }}>
+          <QueryBoundary request={{ ...request, data: request.data }}>
             {() =>
               rows.length === 0 ? (
                 <p className="quiet">

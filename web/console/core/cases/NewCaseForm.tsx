@@ -62,7 +62,7 @@ export function NewCaseForm({ procedure, about, like, known, texts = [], ...rest
       texts.flatMap(([key, text]) => parsePrefill(formOf(guide, guide.opens)[key]?.type, text).map((answer) => [key, answer])),
     )
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(guide) => (
         <LoadedForm
           key={from}
@@ -132,7 +132,7 @@ function LoadedForm({ organisationId, guide, from, known, onOpened, onClose }: L
       {...(onClose && { onClose })}
     >
       {needsArea && (
-        <Field label={t('console.cases.where')} wrong={problem?.of('body.areaCode')} wide>
+        <Field label={t('console.cases.where')} error={problem?.of('body.areaCode')} wide>
           <AreaField onlyHere code={area?.code ?? null} name={area?.name ?? ''} onArea={setArea} />
         </Field>
       )}

@@ -28,7 +28,7 @@ export function NewCasePane({ organisationId, onOpened }: NewCasePaneProps) {
   if (!isParty) return <Redirect to={code === undefined ? '/counter' : `/counter?item=${code}`} replace />
   if (code !== undefined) return <NewCaseForm organisationId={organisationId} procedure={code} onOpened={onOpened} />
   return (
-    <QueryBoundary asked={all}>
+    <QueryBoundary request={all}>
       {({ items }) => (
         <ul className="to-do card lined">
           {items.filter(canOpen).map((one) => (

@@ -28,11 +28,11 @@ export function News() {
   return (
     <ListPage
       label={t(pageTitle('news'))}
-      asked={request}
+      request={request}
       empty={t('console.cases.noNews')}
       columns={columns}
       idOf={({ id }) => id}
-      beside={{ shown: (id) => ({ title: t(pageTitle('news')), body: <NewsDetail id={id} /> }) }}
+      panes={{ shown: (id) => ({ title: t(pageTitle('news')), body: <NewsDetail id={id} /> }) }}
     />
   )
 }
@@ -62,7 +62,7 @@ function NewsDetail({ id }: { id: string }) {
     { enabled: code !== '' && request.data?.text === undefined },
   ).data
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ name, organisationName, on, until, state, forms, leads, text }) => (
         <div className="stack">
           <h3>{name}</h3>

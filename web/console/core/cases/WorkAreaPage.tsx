@@ -38,7 +38,7 @@ export function WorkAreaPage({ area, only, Above }: { area?: WorkArea; only?: st
   const waiting = useOperation(listCases, { params: { organisationId }, query: { view: 'waiting', limit: 50 } }, { enabled: post !== null })
   if (waiting.isLoading) return null
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ items }) => {
         const kinds = items.filter(
           (kind) => [only].flat().includes(kind.code) || (kind.area === area && !(kind.code in kindPages) && isWorkOf(isParty, kind)),
@@ -111,12 +111,12 @@ function ProcedureCases({ organisationId, kinds, opensOn, Above }: ProcedureCase
       above={<GroupTabs kinds={kinds} open={kind} />}
       label={localize(kind.words)}
       filters={filters}
-      asked={request}
+      request={request}
       empty={t('console.cases.noneYet')}
       columns={columns}
       idOf={({ id }) => id}
       adds={begins && { words: t(startCaseLabelKey(kind.code) ?? 'console.cases.add') }}
-      beside={{
+      panes={{
         case: (caseId) => ({
           title: localize(kind.words),
           body: (

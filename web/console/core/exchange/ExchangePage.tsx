@@ -48,7 +48,7 @@ export function ExchangePage() {
   // By default, open the oldest package that the user can approve, and then the next one.
   const one = openId === undefined ? next : request.data?.packages.find(({ id }) => id === openId)
   const list = (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(now) => (
         <div className="stack cards reading">
           {now.pairedWith !== null && <OutboundSection now={now} onOpen={open} />}

@@ -43,7 +43,7 @@ export function PackageSummary({ one, isNext, onDone }: PackageSummaryProps) {
   const isOpen = one.state === 'MADE'
   const finish = (work: Promise<unknown>) => void work.then(onDone, () => {})
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ digest, parts }) => (
         <div className="stack">
           {parts.map(({ words, count, items }) => (

@@ -19,7 +19,7 @@ export function AgencyPage() {
   const columns = useColumns()
   const request = useOperation(getAgency, { params: { agencyId: post?.organisationId ?? '' } }, { enabled: post !== null })
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(agency) => {
         const all: Agency[] = [agency, ...agency.departments, ...agency.stations]
         const open = all.find(({ id }) => id === address.get('agency'))

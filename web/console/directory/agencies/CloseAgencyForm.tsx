@@ -38,17 +38,17 @@ export function CloseAgencyForm({ agency: { id, name }, others }: { agency: Agen
   return (
     <ConfirmPanel
       label={t('console.agencies.close')}
-      act={t('console.agencies.askClose')}
-      keep={t('console.agencies.keep')}
+      submitLabel={t('console.agencies.askClose')}
+      cancelLabel={t('console.agencies.keep')}
       busy={closing.busy}
-      onAct={close}
-      onKeep={() => setConfirming(false)}
+      onConfirm={close}
+      onCancel={() => setConfirming(false)}
     >
       <p>
         <b>{t('console.agencies.closing', { name })}</b>
       </p>
       <p>{t('console.agencies.follows')}</p>
-      <Field label={t('console.agencies.successor')} wrong={isTried && successorId === '' ? t('console.agencies.noSuccessor') : undefined}>
+      <Field label={t('console.agencies.successor')} error={isTried && successorId === '' ? t('console.agencies.noSuccessor') : undefined}>
         <NativeSelect
           value={successorId}
           none={t('console.agencies.choose')}
@@ -57,7 +57,7 @@ export function CloseAgencyForm({ agency: { id, name }, others }: { agency: Agen
           onChoose={(chosen) => setSuccessorId(chosen ?? '')}
         />
       </Field>
-      <Field label={t('console.agencies.source')} wrong={isTried && source.trim() === '' ? t('console.agencies.noSource') : undefined}>
+      <Field label={t('console.agencies.source')} error={isTried && source.trim() === '' ? t('console.agencies.noSource') : undefined}>
         <Input value={source} maxLength={120} onChange={(event) => setSource(event.target.value)} />
       </Field>
       <FormError problem={closing.problem} />

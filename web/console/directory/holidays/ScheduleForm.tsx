@@ -85,7 +85,7 @@ function PasteNotice({ year, onRead }: { year: number; onRead: (schedule: Holida
     if (schedule.holidays.length > 0) onRead(schedule)
   }
   return (
-    <Field label={t('holidays.paste')} hint={t('holidays.pasteHint')} wrong={isUnreadable ? t('holidays.unreadable') : undefined} wide>
+    <Field label={t('holidays.paste')} hint={t('holidays.pasteHint')} error={isUnreadable ? t('holidays.unreadable') : undefined} wide>
       <Input.TextArea rows={3} maxLength={5000} onChange={({ target }) => read(target.value)} />
     </Field>
   )

@@ -36,7 +36,7 @@ export function BaseMapForm({ agency: { id: agencyId, areaCode }, kind, onDone }
       )}
       <Form
         draft={draft}
-        asks={{
+        fields={{
           source:
             kind === 'TILES'
               ? { ...source, type: 'text', longest: 500, example: 'https://t0.tianditu.gov.cn/vec_w/wmts?tk=' }
@@ -44,7 +44,7 @@ export function BaseMapForm({ agency: { id: agencyId, areaCode }, kind, onDone }
           approval: { type: 'text', longest: 40, label: t('shared.map.approval'), hint: t('console.map.approvalHint'), wide: true },
         }}
         action={putting}
-        act={t('console.save')}
+        submitLabel={t('console.save')}
         onSend={(answers) => putting.run({ params: { agencyId }, body: { kind, ...answers } })}
         onDone={onDone}
         onLeave={onDone}

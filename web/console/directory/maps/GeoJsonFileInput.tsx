@@ -8,13 +8,13 @@ import { useT } from '../../../shared/i18n.ts'
  */
 export function GeoJsonFileInput({ onText, ...rest }: { onText: (text: string) => string | void }) {
   const t = useT()
-  const [read, setRead] = useState<{ name: string; wrong: string | void }>()
+  const [read, setRead] = useState<{ name: string; error: string | void }>()
   async function open(input: HTMLInputElement) {
     const file = input.files?.[0]
     if (file === undefined) return
     const isLarge = file.size > mostFileBytes
     const wrong = onText(isLarge ? '' : await file.text().catch(() => ''))
-    setRead({ name: file.name, wrong: isLarge ? t('console.map.large', { most: mostFileBytes / 1e6 }) : wrong })
+    setRead({ name: file.name, error: isLarge ? t('console.map.large', { most: mostFileBytes / 1e6 }) : wrong })
     // Reset the input, so that the user can choose the same file again after fixing it.
     input.value = ''
   }
@@ -30,9 +30,9 @@ export function GeoJsonFileInput({ onText, ...rest }: { onText: (text: string) =
           onChange={({ target }) => void open(target)}
         />
       </span>
-      {typeof read?.wrong === 'string' && (
+      {typeof read?.error === 'string' && (
         <p className="wrong" role="alert">
-          {read.wrong}
+          {read.error}
         </p>
       )}
     </>

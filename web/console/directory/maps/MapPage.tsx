@@ -21,7 +21,7 @@ import './map.css'
 export function MapPage() {
   const { post } = useSession()
   const request = useOperation(getAgency, { params: { agencyId: post?.organisationId ?? '' } }, { enabled: post !== null })
-  return <QueryBoundary asked={request}>{(agency) => <AgencyMap agency={agency} />}</QueryBoundary>
+  return <QueryBoundary request={request}>{(agency) => <AgencyMap agency={agency} />}</QueryBoundary>
 }
 
 function AgencyMap({ agency }: { agency: Agency }) {

@@ -16,7 +16,7 @@ export function GroupsPane({ branchId }: { branchId: string }) {
   const [open, setOpen] = useState<Group | null>()
   const close = () => setOpen(undefined)
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(branch) =>
         open === undefined ? (
           <>
@@ -61,7 +61,7 @@ interface GroupEditorProps {
 function GroupEditor({ branchId, branch, group, onClose }: GroupEditorProps) {
   const t = useT()
   const form = useGroupForm(branchId, branch, group, onClose)
-  const { value, change, wrong, busy, problem } = form
+  const { value, change, error, busy, problem } = form
   const [ending, setEnding] = useState(false)
 
   function submit(event: FormEvent) {
@@ -71,18 +71,18 @@ function GroupEditor({ branchId, branch, group, onClose }: GroupEditorProps) {
 
   return (
     <form className="member-form" onSubmit={submit} noValidate>
-      <Fields value={value} change={change} wrong={wrong} asks={form.about} />
+      <Fields value={value} change={change} error={error} fields={form.about} />
       <CheckboxChips label={t('shared.groups.members')} chosen={form.memberIds} options={form.people} onChange={form.setMemberIds} />
-      <Fields value={value} change={change} wrong={wrong} asks={form.led} />
+      <Fields value={value} change={change} error={error} fields={form.led} />
       <FormError problem={problem} except={['body.name', 'body.leaderId']} />
       {ending ? (
         <ConfirmPanel
           label={t('shared.groups.end')}
-          act={t('shared.groups.end')}
-          keep={t('console.cancel')}
+          submitLabel={t('shared.groups.end')}
+          cancelLabel={t('console.cancel')}
           busy={busy}
-          onAct={form.end}
-          onKeep={() => setEnding(false)}
+          onConfirm={form.end}
+          onCancel={() => setEnding(false)}
         >
           <p>{t('shared.groups.ending', { name: group?.name })}</p>
         </ConfirmPanel>

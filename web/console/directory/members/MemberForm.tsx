@@ -30,7 +30,7 @@ export function MemberForm({ branchId, memberId, saved, latest, onDone }: Member
   return (
     <Form
       draft={draft}
-      asks={useMemberQuestions(branchId, draft, latest)}
+      fields={useMemberQuestions(branchId, draft, latest)}
       action={saving}
       onSend={(input) => saving.run({ params, body: { ...input, identityNumber: input.identityNumber.toUpperCase() } })}
       readAgain={async () => {
@@ -42,7 +42,7 @@ export function MemberForm({ branchId, memberId, saved, latest, onDone }: Member
         toast(t('console.member.saved', { name }))
         onDone()
       }}
-      act={t(latest === null ? 'console.members.register' : 'console.save')}
+      submitLabel={t(latest === null ? 'console.members.register' : 'console.save')}
       onLeave={onDone}
       renderMore={(send) =>
         saving.problem?.code === 'PHONE_SHARED' && <Button onClick={() => send({ sharesPhone: true })}>{t('console.member.shared')}</Button>

@@ -54,7 +54,7 @@ function LookupForm({ onFound }: { onFound: (member: MemberListRow) => void }) {
   const error = finding.problem?.of('body.identityNumber') ?? finding.problem?.of('body.phone')
   return (
     <form className="exact" onSubmit={(event) => void find(event).catch(() => {})} noValidate>
-      <Field label={t('console.members.exactLabel')} hint={t('console.members.exactHint')} wrong={error}>
+      <Field label={t('console.members.exactLabel')} hint={t('console.members.exactHint')} error={error}>
         <Input ref={first} autoComplete="off" maxLength={18} value={number} onChange={(event) => setNumber(event.target.value.trim())} />
       </Field>
       {error === undefined && <FormError problem={finding.problem} />}

@@ -26,7 +26,7 @@ function ExistingMember({ branchId, memberId }: { branchId: string; memberId: st
   const request = useOperation(getMember, { params: { organisationId: branchId, memberId } })
   const [editing, setEditing] = useState<MemberFormValues | null>(null)
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(member) =>
         editing === null ? (
           <MemberRecord member={member} onEdit={(numbers) => setEditing(toMemberFormValues(member, numbers))} />

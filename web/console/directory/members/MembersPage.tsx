@@ -58,12 +58,12 @@ function MemberList({ organisation }: { organisation: Organisation }) {
     <ListPage
       label={t(pageTitle('members'))}
       filters={filters}
-      asked={request}
+      request={request}
       empty={t(filters.narrowed ? 'console.members.noneFound' : 'console.members.empty')}
       columns={columns}
       idOf={(row) => `${row.organisationId}~${row.id}`}
       totals={first && t(first.more ? 'console.members.many' : 'console.members.counts', { ...first })}
-      renderActs={(open) => (
+      renderActions={(open) => (
         <>
           {me.zone !== 'intranet' && <MemberLookup onFound={(member) => open('member', `${member.organisationId}~${member.id}`)} />}
           {organisation.dissolvedOn === null && <ImportButton kind="roster" organisationId={organisation.id} />}
@@ -71,7 +71,7 @@ function MemberList({ organisation }: { organisation: Organisation }) {
         </>
       )}
       adds={canEdit && { words: t('console.members.register'), newId: () => newIdFor(`member.${organisation.id}`) }}
-      beside={{
+      panes={{
         member(id) {
           const [branchId = '', memberId = ''] = id.split('~')
           return {

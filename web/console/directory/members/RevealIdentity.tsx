@@ -59,7 +59,7 @@ export function RevealIdentity({ member, onEdit }: RevealIdentityProps) {
       ) : (
         <Form
           draft={draft}
-          asks={{
+          fields={{
             purpose: {
               type: 'text',
               label: t('console.reveal.purpose'),
@@ -76,7 +76,7 @@ export function RevealIdentity({ member, onEdit }: RevealIdentityProps) {
             else setNumbers(found)
             setIntent(null)
           }}
-          act={t(intent === 'edit' ? 'console.reveal.goOn' : 'console.reveal.show')}
+          submitLabel={t(intent === 'edit' ? 'console.reveal.goOn' : 'console.reveal.show')}
           onLeave={() => setIntent(null)}
         />
       )}

@@ -28,7 +28,7 @@ export function TransferMemberForm({ member }: { member: Member }) {
     <Form
       label={t('console.transfer.title')}
       draft={draft}
-      asks={{
+      fields={{
         branchId: {
           type: 'own',
           label: t('console.transfer.to'),
@@ -46,7 +46,7 @@ export function TransferMemberForm({ member }: { member: Member }) {
         // Reopen the member under the new branch.
         address.set({ member: `${moved.organisationId}~${id}` })
       }}
-      act={t('console.transfer.do')}
+      submitLabel={t('console.transfer.do')}
       onLeave={() => setOpen(false)}
     >
       <p>{t('console.transfer.follows', { from: organisationName })}</p>

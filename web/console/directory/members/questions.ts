@@ -15,7 +15,7 @@ export function useMemberQuestions(
   branchId: string,
   { value: input }: Draft<MemberFormValues>,
   stored: Member | null,
-): { title: string; asks: Questions<MemberFormValues> }[] {
+): { title: string; fields: Questions<MemberFormValues> }[] {
   const t = useT()
   const labels = useCodeWords()
   const children = useOperation(listChildOrganisations, { params: { organisationId: branchId }, query: {} }).data?.items ?? []
@@ -40,7 +40,7 @@ export function useMemberQuestions(
   return [
     {
       title: t('console.member.person'),
-      asks: {
+      fields: {
         name: text('name', 60),
         gender: choice('gender', { options: genders }),
         identityNumber: {
@@ -63,7 +63,7 @@ export function useMemberQuestions(
     },
     {
       title: t('console.member.standing'),
-      asks: {
+      fields: {
         stage: choice('stage', { options: stages }),
         membership: choice('membership', { options: memberships }),
         joinedOn: day('joinedOn'),

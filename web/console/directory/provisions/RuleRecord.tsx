@@ -92,7 +92,7 @@ function OverrideForm({ organisation, rule, onDone }: RuleRecordProps & { onDone
     <Form
       label={t('console.rules.lay')}
       draft={draft}
-      asks={{
+      fields={{
         from: { type: 'day', label: t('console.rules.begins'), hint: t('console.rules.beginsHint') },
         source: { type: 'text', label: t('console.rules.source'), longest: 120, example: t('console.rules.sourcePlaceholder'), wide: true },
         article: { type: 'digits', label: t('console.rules.article'), longest: 20 },
@@ -101,7 +101,7 @@ function OverrideForm({ organisation, rule, onDone }: RuleRecordProps & { onDone
       action={action}
       onSend={put}
       onDone={onDone}
-      act={t('console.rules.handIn')}
+      submitLabel={t('console.rules.handIn')}
       onLeave={onDone}
       toldBelow={{ params: t('console.rules.lay') }}
       renderMore={(send) =>
@@ -115,7 +115,7 @@ function OverrideForm({ organisation, rule, onDone }: RuleRecordProps & { onDone
       {parametersOf(params)
         .filter(({ path }) => path !== 'per' || gatheringKindForRule(rule.id) !== null)
         .map((parameter) => (
-          <Field key={parameter.path} label={localize(parameter.name)} wrong={action.problem?.of(`body.params.${parameter.path}`)}>
+          <Field key={parameter.path} label={localize(parameter.name)} error={action.problem?.of(`body.params.${parameter.path}`)}>
             <ParameterInput
               parameter={parameter}
               onChange={(value) => draft.change({ params: withParameter(params, parameter.path, value) })}

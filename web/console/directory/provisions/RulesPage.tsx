@@ -38,12 +38,12 @@ export function RulesPage({ organisation }: { organisation: Organisation }) {
       filters={filters}
       note={t('console.rules.note')}
       totals={request.data && t('ruleDefaults.count', { count: request.data.items.filter(isUnconfirmed).length })}
-      renderActs={() => which === 'unconfirmed' && <ConfirmListed organisation={organisation} rules={items ?? []} />}
-      asked={{ ...request, data: items && { items } }}
+      renderActions={() => which === 'unconfirmed' && <ConfirmListed organisation={organisation} rules={items ?? []} />}
+      request={{ ...request, data: items && { items } }}
       empty={t(which === 'own' && words === '' ? 'console.rules.noneOwn' : 'console.rules.notFound')}
       columns={columns}
       idOf={({ id }) => id}
-      beside={{
+      panes={{
         rule(ruleId) {
           const rule = request.data?.items.find(({ id }) => id === ruleId)
           return rule && { title: rule.name, body: <RuleRecord organisation={organisation} rule={rule} /> }

@@ -35,7 +35,7 @@ export function EntryRecord({ organisationId, register, entryId }: EntryProps) {
   const request = useOperation(getEntry, { params: { organisationId, register: register.code, entryId } })
   const toRows = (answers: Answers) => formatCaseAnswers(fieldsOf(register), answers, localize)
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ changes, ...entry }) =>
         isEditing ? (
           <EntryForm

@@ -56,7 +56,7 @@ function SingleRegister({ register }: { register: string }) {
 function Registers({ organisationId, ofAgency, leadsArea = false }: RegistersProps) {
   const request = useOperation(listRegisters, {})
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ items }) => (
         <RegisterEntries
           organisationId={organisationId}
@@ -102,11 +102,11 @@ function RegisterEntries({ organisationId, registers }: { organisationId: string
       label={localize(register.words)}
       filters={filters}
       totals={request.data && t('console.registers.total', { count: request.data.pages[0]?.total ?? 0 })}
-      asked={request}
+      request={request}
       empty={t(filters.narrowed ? 'console.registers.notFound' : 'console.registers.empty')}
       columns={columns}
       idOf={({ id }) => id}
-      renderActs={() => (
+      renderActions={() => (
         <>
           {canManage && <ImportButton kind="registers" organisationId={organisationId} variant={register.code} />}
           <Button loading={workbook.taking !== undefined} onClick={() => workbook.take('book')}>
@@ -115,7 +115,7 @@ function RegisterEntries({ organisationId, registers }: { organisationId: string
         </>
       )}
       adds={canAdd && { words: t('console.registers.add'), newId }}
-      beside={{
+      panes={{
         entry: (entryId) => ({
           title: localize(register.words),
           body: <EntryRecord organisationId={organisationId} register={register} entryId={entryId} />,

@@ -30,18 +30,18 @@ export function AdmissionsPage({ organisation: { id: organisationId } }: { organ
   return (
     <ListPage
       label={t('admission.title')}
-      asked={request}
+      request={request}
       empty={t(ended ? 'admission.noneEnded' : 'admission.none')}
       columns={columns}
       idOf={({ id }) => id}
       note={more ? t('admission.more') : undefined}
       adds={begins && { words: t('admission.apply') }}
-      renderActs={() => (
+      renderActions={() => (
         <Button onClick={() => address.set({ ended: ended ? undefined : 'yes' })}>
           {t(ended ? 'admission.showOpen' : 'admission.showEnded')}
         </Button>
       )}
-      beside={{
+      panes={{
         admission: (id) => ({
           title: items.find((row) => row.id === id)?.name ?? t('admission.title'),
           body: <AdmissionRecord organisationId={organisationId} admissionId={id} />,
@@ -85,6 +85,6 @@ function useColumns(items: readonly Row[], organisationId: string, ended: boolea
 export function AdmissionRecord({ organisationId, admissionId }: { organisationId: string; admissionId: string }) {
   const request = useOperation(getAdmission, { params: { organisationId, admissionId } }, { staleTime: 0 })
   return (
-    <QueryBoundary asked={request}>{(admission) => <AdmissionProgress admission={admission} face={consoleComponents} />}</QueryBoundary>
+    <QueryBoundary request={request}>{(admission) => <AdmissionProgress admission={admission} face={consoleComponents} />}</QueryBoundary>
   )
 }

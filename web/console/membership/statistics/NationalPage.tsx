@@ -47,14 +47,14 @@ export function NationalPage({ organisation: { id: organisationId } }: { organis
     <ListPage
       label={t(pageTitle('national'))}
       filters={filters}
-      asked={request}
+      request={request}
       empty={t(first?.uploaded ? 'statistics.national.alike' : 'statistics.national.none')}
       totals={first?.uploaded ? t('statistics.national.totals', { same: first.same, ...first.counts }) : undefined}
       above={first && <RosterUpload organisationId={organisationId} uploaded={first.uploaded} />}
-      renderActs={(open) => <Button onClick={() => open('files', 'yes')}>{t('statistics.national.files')}</Button>}
+      renderActions={(open) => <Button onClick={() => open('files', 'yes')}>{t('statistics.national.files')}</Button>}
       idOf={(row) => (row.memberId === null ? row.key : `${row.organisationId}~${row.memberId}`)}
       columns={columns}
-      beside={{
+      panes={{
         member(id) {
           const [branchId = '', memberId] = id.split('~')
           if (memberId === undefined) return undefined

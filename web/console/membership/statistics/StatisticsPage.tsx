@@ -71,7 +71,7 @@ export function StatisticsPage({ organisation }: { organisation: Organisation })
             />
             {request.data && <YearStatus year={request.data} />}
           </div>
-          <QueryBoundary asked={request}>
+          <QueryBoundary request={request}>
             {(statistics) => (
               <section className="stack">
                 {statistics.figures && <p className="year-in-words">{t(statistics.figures.sentence)}</p>}
@@ -179,7 +179,7 @@ function CountedNames({ params, cell }: { params: Params; cell: string }) {
   return (
     <QueryTable
       label={t('statistics.name')}
-      asked={request}
+      request={request}
       empty={t('statistics.nobody')}
       idOf={(row) => String(rows.indexOf(row))}
       columns={[

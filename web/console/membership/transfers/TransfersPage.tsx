@@ -37,12 +37,12 @@ export function TransfersPage({ organisation: { id: organisationId, kind } }: { 
   return (
     <ListPage
       label={t('transfers.title')}
-      asked={request}
+      request={request}
       empty={t('transfers.none')}
       columns={columns}
       idOf={({ caseId }) => caseId}
       totals={request.data && t('transfers.totals', request.data)}
-      renderActs={(open) => (
+      renderActions={(open) => (
         <>
           {kinds.map((code) => (
             <Button key={code} onClick={() => open('new', code)}>
@@ -52,7 +52,7 @@ export function TransfersPage({ organisation: { id: organisationId, kind } }: { 
           {isOwn && kinds.length > 0 && <Button onClick={() => open('file', 'yes')}>{t('transfers.import')}</Button>}
         </>
       )}
-      beside={{
+      panes={{
         case(caseId) {
           const at = organisationByCase.get(caseId) ?? organisationId
           const file = request.data?.items.find((row) => row.caseId === caseId)?.file

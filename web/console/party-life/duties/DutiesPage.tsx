@@ -82,7 +82,7 @@ function DutyList({ organisation, other }: { organisation: Organisation; other: 
     <ListPage
       label={t(pageTitle('duties'))}
       above={
-        <QueryBoundary asked={summary}>
+        <QueryBoundary request={summary}>
           {({ items }) => (
             <DutySummary
               items={items}
@@ -93,12 +93,12 @@ function DutyList({ organisation, other }: { organisation: Organisation; other: 
         </QueryBoundary>
       }
       filters={filters}
-      asked={{ ...request, data: rows && { items: rows } }}
+      request={{ ...request, data: rows && { items: rows } }}
       empty={t(filters.narrowed ? 'console.duties.noneFound' : 'console.duties.empty')}
       columns={columns}
       idOf={keyOf}
-      renderActs={() => other}
-      beside={{
+      renderActions={() => other}
+      panes={{
         duty(key) {
           const open = rows?.find((row) => keyOf(row) === key)
           return open && { title: nameOfRule(open), body: <DutyPane duty={open} selectedId={organisation.id} /> }

@@ -19,10 +19,10 @@ export function NeedsHelpList({ organisationId, other }: { organisationId: strin
   )
   return (
     <>
-      <ListToolbar asked={request} acts={other} />
+      <ListToolbar request={request} acts={other} />
       <p className="note">{t('console.duties.toHelpNote')}</p>
       <QueryTable
-        asked={{ ...request, data: items && { items } }}
+        request={{ ...request, data: items && { items } }}
         empty={t('console.duties.nobodyToHelp')}
         label={t('console.duties.toHelp')}
         idOf={(row) => `${row.organisation.organisationId}~${row.ruleId}~${row.period}`}

@@ -81,7 +81,7 @@ function ArrivalForm({ organisation, onTaken }: { organisation: Organisation; on
         <Field
           label={t('console.floating.arrive.presented')}
           hint={t('console.floating.arrive.hint')}
-          wrong={problem?.of('body.presented')}
+          error={problem?.of('body.presented')}
         >
           <Input
             ref={field}
@@ -97,7 +97,7 @@ function ArrivalForm({ organisation, onTaken }: { organisation: Organisation; on
             }}
           />
         </Field>
-        <Field label={t('console.floating.arrive.on')} wrong={problem?.of('body.on')}>
+        <Field label={t('console.floating.arrive.on')} error={problem?.of('body.on')}>
           <DayField value={on} onDay={setOn} />
         </Field>
         <FormError problem={problem} except={['body.']} />

@@ -102,7 +102,7 @@ export function DepartureForm({ organisationId, registrationId, before, onDone }
     <Form
       label={t('console.floating.register')}
       draft={draft}
-      asks={{
+      fields={{
         member: before === undefined && {
           type: 'own',
           label: t('console.floating.who'),
@@ -132,7 +132,7 @@ export function DepartureForm({ organisationId, registrationId, before, onDone }
         toast(t('console.floating.registered', { name: who?.name ?? '' }))
         onDone(true)
       }}
-      act={t(before === undefined ? 'console.floating.registerNow' : 'console.save')}
+      submitLabel={t(before === undefined ? 'console.floating.registerNow' : 'console.save')}
       onLeave={() => onDone(false)}
     >
       {outOn !== null && <AdvicePanel outOn={outOn} expectedBackOn={expectedBackOn} fixed={fixed} />}

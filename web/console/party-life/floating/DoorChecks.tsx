@@ -27,16 +27,16 @@ export function DoorChecks({ organisation }: { organisation: Organisation }) {
     <ListPage
       label={t('console.floating.section.door')}
       note={t('console.floating.door.note')}
-      asked={request}
+      request={request}
       empty={t('console.floating.door.none')}
       columns={columns}
       idOf={(row) => row.id}
-      renderActs={() =>
+      renderActions={() =>
         gatheringId !== undefined && (
           <Button onClick={() => address.set({ gathering: undefined })}>{t('console.floating.door.allGatherings')}</Button>
         )
       }
-      beside={{
+      panes={{
         id: (openId) => {
           const check = request.data?.items.find(({ id }) => id === openId)
           return check && { title: t('console.floating.door.record'), body: <DoorPane check={check} /> }

@@ -39,7 +39,7 @@ export function Flows({ organisation }: { organisation: Organisation }) {
           <Button icon={<PrinterOutlined aria-hidden />} aria-label={t('console.print')} onClick={() => print()} />
         </span>
       </div>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items, total, asOf }) =>
           items.length === 0 ? (
             <Empty text={t(`console.floating.flows.empty.${side}`)} />

@@ -30,7 +30,7 @@ export function Homecoming({ organisation }: { organisation: Organisation }) {
   const columns = usePeopleColumns()
   return (
     <div className="page">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(season) => (
           <div className="columns">
             <section className="card" aria-labelledby="season">

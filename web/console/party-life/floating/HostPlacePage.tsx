@@ -19,7 +19,7 @@ export function HostPlacePage({ organisation }: { organisation: Organisation }) 
   const request = useOperation(listHosts, { query: { areaCode: organisation.county } })
   return (
     <div className="page">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) => (
           <HostPlaceEditor
             key={organisation.id}
@@ -69,7 +69,7 @@ function HostPlaceEditor({ organisation, place }: { organisation: Organisation; 
         <Form
           label={t('console.floating.where.title')}
           draft={draft}
-          asks={{
+          fields={{
             address: { type: 'text', label: t('console.floating.where.address'), longest: 120, wide: true },
             hours: {
               type: 'text',
@@ -109,7 +109,7 @@ function HostPlaceEditor({ organisation, place }: { organisation: Organisation; 
             setSaved(published)
             toast(t('console.floating.where.saved'))
           }}
-          act={t('console.floating.where.publish')}
+          submitLabel={t('console.floating.where.publish')}
         />
       </section>
       <section className="card" aria-labelledby="shown">

@@ -36,11 +36,11 @@ export function IssuerKeys({ organisation }: { organisation: Organisation }) {
     <ListPage
       label={t('console.floating.section.keys')}
       note={t('console.floating.keys.note')}
-      asked={request}
+      request={request}
       empty={t(canCertify ? 'console.floating.keys.none' : 'console.floating.keys.noneHere')}
       columns={columns}
       idOf={(row) => row.kid}
-      beside={{
+      panes={{
         id: (openKid) => {
           const open = keys?.find(({ kid }) => kid === openKid)
           return (
@@ -118,14 +118,14 @@ function RotateKeyForm({
     <Form
       label={step}
       draft={draft}
-      asks={{}}
+      fields={{}}
       action={rotating}
       onSend={() => rotating.run({ params: { organisationId: id, keyId } })}
       onDone={() => {
         toast(t('console.floating.keys.rotated', { name }))
         setOpen(false)
       }}
-      act={t('console.floating.step.confirm', { step, name })}
+      submitLabel={t('console.floating.step.confirm', { step, name })}
       follows={[
         t('console.floating.keys.rotateThen', { name }),
         current !== undefined && t('console.floating.keys.rotateKeeps', { count: current.passes }),
@@ -202,7 +202,7 @@ function WithdrawKeyForm({ issuerKey, seenFrom, onDone }: Omit<KeyPaneProps, 'wi
     <Form
       label={step}
       draft={draft}
-      asks={{
+      fields={{
         since: {
           type: 'own',
           label: t('console.floating.keys.since'),
@@ -218,7 +218,7 @@ function WithdrawKeyForm({ issuerKey, seenFrom, onDone }: Omit<KeyPaneProps, 'wi
         toast(t('console.floating.keys.withdrew', { kid }))
         onDone()
       }}
-      act={t('console.floating.step.confirm', { step, name: kid })}
+      submitLabel={t('console.floating.step.confirm', { step, name: kid })}
       follows={[
         ...(purpose === 'ISSUER'
           ? [

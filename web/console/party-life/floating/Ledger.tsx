@@ -67,7 +67,7 @@ export function Ledger({ organisation, registrationId }: { organisation: Organis
           </Button>
         </span>
       </div>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(ledger) => (
           <LedgerContent
             key={ledger.year}
@@ -183,7 +183,7 @@ function OpinionForm({ organisationId, registrationId, ledger }: Omit<LedgerCont
   return (
     <Form
       draft={draft}
-      asks={{
+      fields={{
         text: {
           type: 'text',
           label: t('console.floating.ledger.writeOpinion'),
@@ -197,7 +197,7 @@ function OpinionForm({ organisationId, registrationId, ledger }: Omit<LedgerCont
       action={writing}
       onSend={(body) => writing.run({ params: { organisationId, registrationId, year: String(year) }, body })}
       onDone={() => toast(t('console.floating.ledger.opinionSaved', { name }))}
-      act={t('console.floating.ledger.sendOpinion', { home: homeName })}
+      submitLabel={t('console.floating.ledger.sendOpinion', { home: homeName })}
     />
   )
 }

@@ -57,11 +57,11 @@ export function Participations({ organisation }: { organisation: Organisation })
     <ListPage
       label={t('console.floating.section.participations')}
       filters={filters}
-      asked={request}
+      request={request}
       empty={t(disputed ? 'console.floating.took.noneDisputed' : year ? 'console.floating.took.noneInYear' : 'console.floating.took.none')}
       columns={columns}
       idOf={(row) => row.id}
-      beside={{
+      panes={{
         id: (openId) => {
           const open = request.data?.items.find(({ id }) => id === openId)
           return (
@@ -185,7 +185,7 @@ function DisputeAnswerForm({ organisationId, participation }: { organisationId: 
     <Form
       label={t('console.floating.took.answer')}
       draft={draft}
-      asks={{
+      fields={{
         outcome: {
           type: 'one of',
           label: t('console.floating.took.decide'),
@@ -218,7 +218,7 @@ function DisputeAnswerForm({ organisationId, participation }: { organisationId: 
         })
       }
       onDone={() => toast(t('console.floating.took.answerSent', { name: participation.name }))}
-      act={t('console.floating.took.send', { name: participation.name })}
+      submitLabel={t('console.floating.took.send', { name: participation.name })}
     />
   )
 }

@@ -33,7 +33,7 @@ export function RegistrationPane({ organisation, registrationId, side, onGone }:
   const [changing, setChanging] = useState(false)
   const request = useOperation(getRegistration, { params: { organisationId: organisation.id, registrationId } })
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(registration) =>
         changing ? (
           <DepartureForm

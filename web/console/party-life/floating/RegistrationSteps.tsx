@@ -127,7 +127,7 @@ function StepForm({ organisation, registration, action, name: step, onTaken, onD
     <Form
       label={step}
       draft={draft}
-      asks={{
+      fields={{
         branchId: asks.branchId !== undefined && {
           type: 'own',
           label: t('console.floating.step.branch'),
@@ -176,7 +176,7 @@ function StepForm({ organisation, registration, action, name: step, onTaken, onD
         onDone()
         onTaken(action)
       }}
-      act={t('console.floating.step.confirm', { step, name })}
+      submitLabel={t('console.floating.step.confirm', { step, name })}
       follows={useStepEffects(registration, action, values)}
       sure={final && t(dynamicKey(`console.floating.step.ask.${action}`), { name })}
       onLeave={onDone}

@@ -67,12 +67,12 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
     <ListPage
       label={t(`console.floating.listOf.${side}`)}
       filters={filters}
-      asked={request}
+      request={request}
       empty={t(`console.floating.${empty}`)}
       columns={columns}
       idOf={(row) => row.id}
       adds={canRegister && { words: t('console.floating.register'), newId: () => newIdFor('float') }}
-      renderActs={(open) => (
+      renderActions={(open) => (
         <>
           <AreaField
             aria-label={t('console.floating.area')}
@@ -90,7 +90,7 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
           />
         </>
       )}
-      beside={{
+      panes={{
         id: (id, open) => ({
           title: t('console.floating.record'),
           body: <RegistrationPane organisation={organisation} registrationId={id} side={side} onGone={() => open()} />,

@@ -62,7 +62,7 @@ export function KitForm({ organisationId, kitId, kit, taken, onDone }: KitFormPr
   return (
     <Form
       draft={draft}
-      asks={{
+      fields={{
         month: {
           type: 'own',
           label: t('console.kits.month'),
@@ -93,7 +93,7 @@ export function KitForm({ organisationId, kitId, kit, taken, onDone }: KitFormPr
       readAgain={readAgain}
       toldBelow={{ files: t('console.files.title') }}
       onDone={onDone}
-      act={t(kit === undefined ? 'console.kits.publish' : 'console.save')}
+      submitLabel={t(kit === undefined ? 'console.kits.publish' : 'console.save')}
       onLeave={onDone}
     >
       <AttachmentsField

@@ -24,12 +24,12 @@ export function Kits({ organisationId }: { organisationId: string }) {
     <ListPage
       label={t('console.kits.title')}
       note={t('console.kits.about')}
-      asked={request}
+      request={request}
       empty={t(may('publish:kit') ? 'console.kits.emptyPublisher' : 'console.kits.empty')}
       columns={columns}
       idOf={({ id }) => id}
       adds={may('publish:kit') && { words: t('console.kits.publish'), newId: () => newIdFor(`kit.${organisationId}`) }}
-      beside={{
+      panes={{
         kit(id, open) {
           const kit = kits.find((each) => each.id === id)
           return kit && { title: kit.title, body: <KitDetail organisationId={organisationId} kit={kit} onEdit={() => open('new', id)} /> }

@@ -20,7 +20,7 @@ export function PartyDays({ organisationId }: { organisationId: string }) {
   return (
     <section aria-label={t('console.reviews.days')}>
       <h3>{t('console.reviews.days')}</h3>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ birthdays, oaths }) => (
           <>
             {birthdays.length === 0 && <p className="quiet">{t('console.reviews.noDays')}</p>}
@@ -61,7 +61,7 @@ function OathForm({ organisationId, month, noted }: { organisationId: string; mo
   return (
     <Form
       draft={draft}
-      asks={{
+      fields={{
         gatheringId: {
           type: 'one of',
           label: t('console.reviews.oathAt'),
@@ -73,7 +73,7 @@ function OathForm({ organisationId, month, noted }: { organisationId: string; mo
       ready={draft.value.gatheringId !== ''}
       action={action}
       onSend={({ gatheringId }) => action.run({ params: { organisationId, gatheringId }, body: {} })}
-      act={t('console.reviews.addOath')}
+      submitLabel={t('console.reviews.addOath')}
     />
   )
 }

@@ -68,12 +68,12 @@ function RevealTextsForm({ review: { organisationId, year, state }, person: { me
   return (
     <Form
       draft={draft}
-      asks={{ purpose: { type: 'text', longest: 100, label: t('console.reviews.purpose'), hint: t('console.reviews.purposeHint') } }}
+      fields={{ purpose: { type: 'text', longest: 100, label: t('console.reviews.purpose'), hint: t('console.reviews.purposeHint') } }}
       ready={draft.value.purpose.trim() !== ''}
       action={opening}
       onSend={({ purpose }) => opening.run({ params: { organisationId, year, memberId }, purpose: purpose.trim() })}
       onDone={onOpened}
-      act={t('console.reviews.openPapers')}
+      submitLabel={t('console.reviews.openPapers')}
     />
   )
 }
@@ -96,7 +96,7 @@ function OpinionForm({
   return (
     <Form
       draft={draft}
-      asks={{
+      fields={{
         grade: !probationary && { type: 'one of', label: t('console.reviews.grade'), none: '—', options: grades },
         opinion: !isSealed && { type: 'text', longest: 4000, lines: 5, wide: true, label: t('console.reviews.opinion') },
       }}
@@ -106,7 +106,7 @@ function OpinionForm({
         return writing.run({ params: { organisationId, year, memberId }, body })
       }}
       onDone={() => toast(t('console.reviews.saved'))}
-      act={t('console.reviews.save')}
+      submitLabel={t('console.reviews.save')}
     >
       {isSealed && <p className="quiet">{t('console.reviews.sealedHint')}</p>}
     </Form>
@@ -132,7 +132,7 @@ function AmendmentForm({ review: { organisationId, year }, person: { memberId } 
   return (
     <Form
       draft={draft}
-      asks={{
+      fields={{
         field: { type: 'one of', label: t('console.reviews.amendWhat'), options: amendedFields, also: () => ({ new: '' }) },
         new:
           draft.value.field === 'grade'
@@ -144,7 +144,7 @@ function AmendmentForm({ review: { organisationId, year }, person: { memberId } 
       action={amending}
       onSend={(values) => amending.run({ params: { organisationId, year, amendmentId }, body: { memberId, ...values } })}
       onDone={() => toast(t('console.reviews.saved'))}
-      act={t('console.reviews.amend')}
+      submitLabel={t('console.reviews.amend')}
       onLeave={() => setOpen(false)}
     />
   )

@@ -86,14 +86,14 @@ function CloseVoting({ review: { organisationId, year, version, tokens, people }
     return (
       <ConfirmPanel
         label={t(`console.reviews.${confirming}`)}
-        act={t(confirming === 'count' ? 'console.reviews.count' : 'console.reviews.destroy')}
-        keep={t('console.reviews.wait')}
+        submitLabel={t(confirming === 'count' ? 'console.reviews.count' : 'console.reviews.destroy')}
+        cancelLabel={t('console.reviews.wait')}
         busy={busy}
-        onAct={() => {
+        onConfirm={() => {
           setConfirming(undefined)
           void run({ params: { organisationId, year }, body: { version, withoutPhones: confirming === 'withoutPhones' } }).catch(() => {})
         }}
-        onKeep={() => setConfirming(undefined)}
+        onCancel={() => setConfirming(undefined)}
       >
         <p>{confirming === 'count' ? t('shared.review.closing', { tokens, count: people.length }) : t('shared.review.destroying')}</p>
       </ConfirmPanel>
@@ -125,7 +125,7 @@ function CloseReviewForm({ review }: { review: Review }) {
   return (
     <>
       {!quota.met && (
-        <Field label={t('console.reviews.overReason')} wrong={problem?.of('body.overReason')}>
+        <Field label={t('console.reviews.overReason')} error={problem?.of('body.overReason')}>
           <Input value={overReason} maxLength={500} onChange={(event) => setReason(event.target.value)} />
         </Field>
       )}
@@ -133,11 +133,11 @@ function CloseReviewForm({ review }: { review: Review }) {
       {closing ? (
         <ConfirmPanel
           label={t('console.reviews.close')}
-          act={t('console.reviews.close')}
-          keep={t('console.change.lookAgain')}
+          submitLabel={t('console.reviews.close')}
+          cancelLabel={t('console.change.lookAgain')}
           busy={busy}
-          onAct={() => void run({ params: { organisationId, year }, body: { version, overReason } }).catch(() => setClosing(false))}
-          onKeep={() => setClosing(false)}
+          onConfirm={() => void run({ params: { organisationId, year }, body: { version, overReason } }).catch(() => setClosing(false))}
+          onCancel={() => setClosing(false)}
         >
           <p>{t('shared.review.ending')}</p>
           <MissingReviewItems review={review} />

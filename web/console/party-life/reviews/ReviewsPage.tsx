@@ -63,7 +63,7 @@ export function ReviewsPage({ organisation }: { organisation: Organisation }) {
     )
   }
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {() => (
         <ReviewYear
           key={year}
@@ -106,7 +106,7 @@ function ReviewYear({ organisation, year, begun, choice }: ReviewYearProps) {
     </div>
   )
   const list = begun ? (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(review) => (
         <>
           <div className="toolbar">

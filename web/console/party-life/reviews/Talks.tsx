@@ -34,7 +34,7 @@ export function Talks({ organisationId, year }: { organisationId: string; year: 
       </header>
       {adding && canEdit && <AddTalkForm organisationId={organisationId} onClose={() => setAdding(false)} />}
       <p className="quiet">{t('console.reviews.talksKept')}</p>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items, asked: rules }) => (
           <>
             {rules.map((rule) => (
@@ -85,7 +85,7 @@ function AddTalkForm({ organisationId, onClose }: { organisationId: string; onCl
   return (
     <Form
       draft={draft}
-      asks={{
+      fields={{
         memberId: {
           type: 'own',
           label: t('console.reviews.one'),
@@ -106,7 +106,7 @@ function AddTalkForm({ organisationId, onClose }: { organisationId: string; onCl
         action.run({ params: { organisationId, talkId }, body: { day, memberId: one?.id ?? '', otherMemberId: other?.id ?? '' } })
       }
       onDone={onClose}
-      act={t('console.reviews.addTalk')}
+      submitLabel={t('console.reviews.addTalk')}
       onLeave={onClose}
     />
   )

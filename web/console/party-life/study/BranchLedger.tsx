@@ -47,7 +47,7 @@ export function BranchLedger({ organisation }: { organisation: Organisation }) {
           </Button>
         </span>
       </div>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('console.study.ledgerEmpty')} />

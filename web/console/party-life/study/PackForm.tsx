@@ -41,7 +41,7 @@ export function PackForm({ organisationId, pack, onDone }: PackFormProps) {
   return (
     <Form
       draft={draft}
-      asks={{
+      fields={{
         title: { type: 'text', label: t('console.study.name'), longest: 80, wide: true },
         summary: {
           type: 'text',
@@ -60,7 +60,7 @@ export function PackForm({ organisationId, pack, onDone }: PackFormProps) {
       }
       readAgain={async () => toFormValues(await call(getPack, { params: { packId } }))}
       onDone={() => onDone(packId)}
-      act={t(pack === undefined ? 'console.study.publish' : 'console.study.saveChange')}
+      submitLabel={t(pack === undefined ? 'console.study.publish' : 'console.study.saveChange')}
       toldBelow={{ parts: t('console.study.parts') }}
       onLeave={pack && (() => onDone(packId))}
     >
@@ -68,7 +68,7 @@ export function PackForm({ organisationId, pack, onDone }: PackFormProps) {
         <PartFields
           key={part.id}
           part={part}
-          wrong={(name) => problem?.of(`body.parts.${index}.${name}`)}
+          error={(name) => problem?.of(`body.parts.${index}.${name}`)}
           onChange={(change) => setParts((current) => current.map((each) => (each.id === part.id ? { ...each, ...change } : each)))}
           onRemove={() => setParts((current) => current.filter(({ id }) => id !== part.id))}
         />

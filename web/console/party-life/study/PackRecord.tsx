@@ -19,7 +19,7 @@ export function PackRecord({ packId }: { packId: string }) {
   const [editing, setEditing] = useState(false)
   const request = useOperation(getPack, { params: { packId } })
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(pack) =>
         editing ? (
           <PackForm organisationId={pack.organisationId} pack={pack} onDone={() => setEditing(false)} />
@@ -91,11 +91,11 @@ function WithdrawPackForm({ pack }: { pack: Pack }) {
       <p>{t('console.study.withdrawConsequence')}</p>
       <Form
         draft={draft}
-        asks={{ reason: { type: 'text', label: t('console.study.withdrawReason'), longest: 200, wide: true } }}
+        fields={{ reason: { type: 'text', label: t('console.study.withdrawReason'), longest: 200, wide: true } }}
         ready={draft.value.reason.trim() !== ''}
         action={withdrawing}
         onSend={(body) => withdrawing.run({ params: { organisationId: pack.organisationId, packId: pack.id }, body })}
-        act={t('console.study.withdraw')}
+        submitLabel={t('console.study.withdraw')}
         danger
       />
     </div>

@@ -23,12 +23,12 @@ export function Packs({ organisation }: { organisation: Organisation }) {
     <ListPage
       label={t('console.study.listName')}
       note={audience && t('console.study.reach', { ...audience })}
-      asked={request}
+      request={request}
       empty={t('console.study.empty')}
       columns={columns}
       idOf={(row) => row.id}
       adds={{ words: t('console.study.new') }}
-      beside={{
+      panes={{
         pack: (packId) =>
           request.data?.items.some(({ id }) => id === packId) && {
             title: t('console.study.packs'),

@@ -14,7 +14,7 @@ export type PartFormValues = z.output<typeof PartInput>
 
 interface PartFieldsProps {
   part: PartFormValues
-  wrong: (name: 'title' | 'text' | 'fileId') => string | undefined
+  error: (name: 'title' | 'text' | 'fileId') => string | undefined
   onChange: (change: Partial<PartFormValues>) => void
   onRemove: () => void
 }
@@ -25,21 +25,21 @@ const acceptedTypes = {
   BOOKLET: 'application/pdf,image/png,image/jpeg,image/webp',
 } as const
 
-export function PartFields({ part, wrong, onChange, onRemove }: PartFieldsProps) {
+export function PartFields({ part, error, onChange, onRemove }: PartFieldsProps) {
   const t = useT()
   const kind = t(partKinds.words[part.kind])
   return (
     <fieldset className="card">
       <legend>{part.title === '' ? kind : `${kind} · ${part.title}`}</legend>
-      <Field label={t('console.study.partTitle')} wrong={wrong('title')} wide>
+      <Field label={t('console.study.partTitle')} error={error('title')} wide>
         <Input value={part.title} maxLength={80} required onChange={(event) => onChange({ title: event.target.value })} />
       </Field>
       {part.kind === 'ARTICLE' ? (
-        <Field label={t('console.study.text')} hint={t('console.study.textHint')} wrong={wrong('text')} wide>
+        <Field label={t('console.study.text')} hint={t('console.study.textHint')} error={error('text')} wide>
           <LongText value={part.text} lines={10} maxLength={20000} onText={(text) => onChange({ text })} />
         </Field>
       ) : (
-        <FileField kind={part.kind} fileId={part.fileId} wrong={wrong('fileId')} onFile={(fileId) => onChange({ fileId })} />
+        <FileField kind={part.kind} fileId={part.fileId} error={error('fileId')} onFile={(fileId) => onChange({ fileId })} />
       )}
       <Button type="text" onClick={onRemove}>
         {t('console.removeNamed', { name: part.title === '' ? kind : part.title })}
@@ -51,11 +51,11 @@ export function PartFields({ part, wrong, onChange, onRemove }: PartFieldsProps)
 interface FileFieldProps {
   kind: keyof typeof acceptedTypes
   fileId: string | null
-  wrong: string | undefined
+  error: string | undefined
   onFile: (fileId: string) => void
 }
 
-function FileField({ kind, fileId, wrong, onFile }: FileFieldProps) {
+function FileField({ kind, fileId, error: wrong, onFile }: FileFieldProps) {
   const t = useT()
   const [name, setName] = useState('')
   const [sending, setSending] = useState(false)
@@ -77,7 +77,7 @@ function FileField({ kind, fileId, wrong, onFile }: FileFieldProps) {
 
   return (
     <>
-      <Field label={t('console.study.file')} hint={t(`console.study.fileHint.${kind}`)} wrong={wrong} wide>
+      <Field label={t('console.study.file')} hint={t(`console.study.fileHint.${kind}`)} error={wrong} wide>
         <input type="file" accept={acceptedTypes[kind]} disabled={sending} onChange={(event) => void send(event.target.files?.[0])} />
       </Field>
       <p role="status" className="ok">

@@ -67,7 +67,7 @@ export function Deliveries({ params, listens }: { params: ParamsOf<typeof listDe
         {button(t('console.partners.replayAll'))}
       </div>
       <FormError problem={replaying.problem} />
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('console.partners.noDeliveries')} />

@@ -40,7 +40,7 @@ export function PartnerRecord({ params, partner, onClose }: Props) {
     return (
       <Form
         draft={draft}
-        asks={{
+        fields={{
           name: { type: 'text', longest: 40, label: t('console.partners.name') },
           kind: !partner && { type: 'one of', options: partnerKinds, label: t('console.partners.kind') },
           webhook: {
@@ -54,7 +54,7 @@ export function PartnerRecord({ params, partner, onClose }: Props) {
         }}
         follows={[t(`console.partners.may.${draft.value.kind}`)]}
         action={putting}
-        act={t('console.save')}
+        submitLabel={t('console.save')}
         onSend={async (answers) => setKeys((await putting.run({ params, body: { ...answers, version } })).keys)}
         onDone={back}
         onLeave={partner ? back : onClose}
@@ -67,11 +67,11 @@ export function PartnerRecord({ params, partner, onClose }: Props) {
       {mode === 'revoke' ? (
         <ConfirmPanel
           label={revoke}
-          act={revoke}
-          keep={t('console.cancel')}
+          submitLabel={revoke}
+          cancelLabel={t('console.cancel')}
           busy={revoking.busy}
-          onAct={() => void revoking.run({ params }).then(back, back)}
-          onKeep={back}
+          onConfirm={() => void revoking.run({ params }).then(back, back)}
+          onCancel={back}
         >
           <p>{t('console.partners.whenRevoked')}</p>
         </ConfirmPanel>

@@ -51,7 +51,7 @@ export function PartnersPage() {
           {t('console.partners.docs')}
         </a>
       </div>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('console.partners.none')} />

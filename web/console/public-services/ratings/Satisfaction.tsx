@@ -32,7 +32,7 @@ export function Satisfaction({ input, hrefOf }: ViewProps) {
     { key: 'excluded', title: t('ratings.excluded'), number: true, cell: ({ excluded }) => excluded },
   ]
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ trail, all, below }) => (
         <div className="stack">
           <PlaceBreadcrumbs trail={trail} hrefOf={hrefOf} />

@@ -17,7 +17,7 @@ export function Savings({ input, hrefOf }: ViewProps) {
     { key: 'fen', title: t('ratings.saved.amount'), number: true, cell: ({ fen }) => inYuan(fen) },
   ]
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ trail, all, costs, below }) => (
         <div className="stack">
           <PlaceBreadcrumbs trail={trail} hrefOf={hrefOf} />
@@ -62,7 +62,7 @@ function CaseSavings({ input }: Pick<ViewProps, 'input'>) {
   const t = useT()
   const request = usePagedOperation(listSavings, input)
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ items }) => (
         <DataTable
           label={t('ratings.saved.each')}

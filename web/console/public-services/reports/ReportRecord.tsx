@@ -33,7 +33,7 @@ interface PartProps {
 
 export function ReportRecord(params: PartProps['params']) {
   return (
-    <QueryBoundary asked={useOperation(getReport, { params })}>
+    <QueryBoundary request={useOperation(getReport, { params })}>
       {(report) => <ReportContent params={params} report={report} />}
     </QueryBoundary>
   )

@@ -40,7 +40,7 @@ export function ReportStatistics({ organisationId }: { organisationId: string })
           <Input type="month" value={month} onChange={({ target }) => address.set({ month: target.value })} />
         </span>
       </label>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ all, areas, categories, repeats }) => (
           <>
             <ul className="rates">

@@ -114,11 +114,11 @@ function Queue({ organisationId, county, view, above }: QueueProps) {
       label={t('reports.title')}
       above={above}
       filters={filters}
-      asked={request}
+      request={request}
       empty={t('reports.none')}
       columns={columns}
       idOf={({ id }) => id}
-      renderActs={() => (
+      renderActions={() => (
         <>
           {chosen.length > 0 && (
             <Button type="primary" loading={assigning.busy} onClick={() => void assigning.run(undefined)}>
@@ -130,7 +130,7 @@ function Queue({ organisationId, county, view, above }: QueueProps) {
           </Button>
         </>
       )}
-      beside={{
+      panes={{
         report: (caseId) => ({ title: t('reports.title'), body: <ReportRecord organisationId={organisationId} caseId={caseId} /> }),
       }}
     >

@@ -35,7 +35,7 @@ type RuleVersions = ReturnsOf<typeof getBook>
 
 export function RoutingRulesPage({ organisationId }: { organisationId: string }) {
   return (
-    <QueryBoundary asked={useOperation(getBook, { params: { organisationId } })}>
+    <QueryBoundary request={useOperation(getBook, { params: { organisationId } })}>
       {(books) => <RoutingRulesEditor key={books.versions[0]?.version} organisationId={organisationId} books={books} />}
     </QueryBoundary>
   )

@@ -81,7 +81,7 @@ export function QueuePage() {
     </div>
   )
   return (
-    <QueryBoundary asked={asked}>
+    <QueryBoundary request={asked}>
       {({ waiting, missed, mostAhead, days }) => (
         <div className="page queue">
           {isAlone && (

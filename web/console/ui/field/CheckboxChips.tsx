@@ -3,14 +3,14 @@ import { useId } from 'react'
 interface CheckboxChipsProps<Value extends string> {
   label: string
   hint?: string
-  wrong?: string | undefined
+  error?: string | undefined
   chosen: readonly Value[]
   options: readonly { value: Value; name: string }[]
   onChange: (chosen: Value[]) => void
 }
 
 /** Renders a multiple choice as chips. Selected chips are filled. */
-export function CheckboxChips<Value extends string>({ label, hint, wrong, chosen, options, onChange }: CheckboxChipsProps<Value>) {
+export function CheckboxChips<Value extends string>({ label, hint, error, chosen, options, onChange }: CheckboxChipsProps<Value>) {
   const id = useId()
   return (
     <div className="field" data-wide="" role="group" aria-labelledby={id} aria-describedby={hint === undefined ? undefined : `${id}-hint`}>
@@ -34,9 +34,9 @@ export function CheckboxChips<Value extends string>({ label, hint, wrong, chosen
           {hint}
         </p>
       )}
-      {wrong !== undefined && (
+      {error !== undefined && (
         <p className="wrong" role="alert">
-          {wrong}
+          {error}
         </p>
       )}
     </div>

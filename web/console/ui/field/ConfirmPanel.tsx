@@ -5,26 +5,26 @@ import { useAutoFocus } from './keyboard.ts'
 interface ConfirmPanelProps {
   /** Accessible name for screen readers. */
   label: string
-  act: string
-  keep: string
+  submitLabel: string
+  cancelLabel: string
   busy: boolean
-  onAct: () => void
-  onKeep: () => void
+  onConfirm: () => void
+  onCancel: () => void
   children: ReactNode
 }
 
 /** Confirms an irreversible action and explains its effects. The cancel button has the focus, so an extra Enter does no harm. */
-export function ConfirmPanel({ label, act, keep, busy, onAct, onKeep, children }: ConfirmPanelProps) {
+export function ConfirmPanel({ label, submitLabel, cancelLabel, busy, onConfirm, onCancel, children }: ConfirmPanelProps) {
   const cancelRef = useAutoFocus<HTMLButtonElement & HTMLAnchorElement>()
   return (
     <div className="ask card late-edge" role="group" aria-label={label}>
       {children}
       <div className="buttons">
-        <Button type="primary" danger loading={busy} onClick={onAct}>
-          {act}
+        <Button type="primary" danger loading={busy} onClick={onConfirm}>
+          {submitLabel}
         </Button>
-        <Button ref={cancelRef} onClick={onKeep}>
-          {keep}
+        <Button ref={cancelRef} onClick={onCancel}>
+          {cancelLabel}
         </Button>
       </div>
     </div>

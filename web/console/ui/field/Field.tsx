@@ -7,7 +7,7 @@ import { useT } from '../../../shared/i18n.ts'
 interface FieldProps {
   label: string
   /** The validation error, if any. */
-  wrong?: string | undefined
+  error?: string | undefined
   /** Help text that is always visible. */
   hint?: ReactNode
   /** Takes the whole row. */
@@ -17,23 +17,23 @@ interface FieldProps {
   children: ReactElement<{ id?: string; 'aria-invalid'?: boolean; 'aria-describedby'?: string | undefined; status?: string }>
 }
 
-export function Field({ label, wrong, hint, wide, group, children }: FieldProps) {
+export function Field({ label, error, hint, wide, group, children }: FieldProps) {
   const id = useId()
-  const described = [wrong === undefined ? '' : `${id}-wrong`, hint === undefined ? '' : `${id}-hint`].filter(Boolean).join(' ')
+  const described = [error === undefined ? '' : `${id}-wrong`, hint === undefined ? '' : `${id}-hint`].filter(Boolean).join(' ')
   return (
-    <div className="field" data-wide={wide ? '' : undefined} data-wrong={wrong === undefined ? undefined : ''}>
+    <div className="field" data-wide={wide ? '' : undefined} data-wrong={error === undefined ? undefined : ''}>
       {group ? <span className="label">{label}</span> : <label htmlFor={id}>{label}</label>}
       {group
         ? children
-        : cloneElement(children, { id, 'aria-invalid': wrong !== undefined, 'aria-describedby': described === '' ? undefined : described })}
+        : cloneElement(children, { id, 'aria-invalid': error !== undefined, 'aria-describedby': described === '' ? undefined : described })}
       {hint !== undefined && (
         <p className="hint" id={`${id}-hint`}>
           {hint}
         </p>
       )}
-      {wrong !== undefined && (
+      {error !== undefined && (
         <p className="wrong" id={`${id}-wrong`} role="alert">
-          {wrong}
+          {error}
         </p>
       )}
     </div>

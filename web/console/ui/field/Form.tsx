@@ -23,7 +23,7 @@ interface FormProps<Value, Result> {
   label?: string
   draft: Draft<Value>
   /** The fields, or titled groups of fields. */
-  asks: Questions<Value> | readonly { title: string; asks: Questions<Value> }[]
+  fields: Questions<Value> | readonly { title: string; fields: Questions<Value> }[]
   /** False disables submitting. */
   ready?: boolean
   action: { busy: boolean; problem: Problem | null }
@@ -31,7 +31,7 @@ interface FormProps<Value, Result> {
   /** Called after a successful submit, once the draft is cleared. */
   onDone?: (result: Result, answers: Value) => void
   /** Label of the submit button. */
-  act: string
+  submitLabel: string
   /** Styles the button as an irreversible action. */
   danger?: boolean
   /** Sentences that describe the effects of submitting. */
@@ -59,12 +59,12 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
   const {
     label,
     draft,
-    asks,
+    fields,
     ready = true,
     action,
     onSend,
     onDone,
-    act,
+    submitLabel,
     danger = false,
     follows = [],
     sure = false,
@@ -84,9 +84,9 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
   const isStale = action.problem?.code === 'STALE_VERSION' && readAgain !== undefined
   const problem = isStale ? null : action.problem
   const isWaiting = problem?.code === 'AGREEMENT_NEEDED'
-  const groups = Array.isArray(asks)
-    ? (asks as readonly { title: string; asks: Questions<Value> }[])
-    : [{ title: '', asks: asks as Questions<Value> }]
+  const groups = Array.isArray(fields)
+    ? (fields as readonly { title: string; fields: Questions<Value> }[])
+    : [{ title: '', fields: fields as Questions<Value> }]
   // If the user opened this form, focus its first field.
   useEffect(() => {
     if (onLeave) formRef.current?.querySelector<HTMLElement>('input, textarea')?.focus()
@@ -146,7 +146,7 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
     <form ref={formRef} className="member-form" aria-label={label} onSubmit={submit} noValidate>
       {newer !== null && (
         <FormConflict
-          asks={Object.assign({}, ...groups.map((group) => group.asks)) as Questions<Value>}
+          fields={Object.assign({}, ...groups.map((group) => group.fields)) as Questions<Value>}
           below={toldBelow}
           mine={draft.value}
           theirs={newer}
@@ -159,7 +159,7 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
       {groups.map((group) => (
         <fieldset key={group.title}>
           {group.title !== '' && <legend>{group.title}</legend>}
-          <Fields asks={group.asks} value={draft.value} change={draft.change} wrong={(name) => problem?.of(`body.${name}`)} />
+          <Fields fields={group.fields} value={draft.value} change={draft.change} error={(name) => problem?.of(`body.${name}`)} />
         </fieldset>
       ))}
       {children}
@@ -171,23 +171,23 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
       )}
       <FormError
         problem={problem}
-        except={[...Object.keys(toldBelow).map((name) => `body.${name}`), ...groups.flatMap((group) => errorPathsOf(group.asks))]}
+        except={[...Object.keys(toldBelow).map((name) => `body.${name}`), ...groups.flatMap((group) => errorPathsOf(group.fields))]}
       />
       {isConfirming && ready && sure !== false ? (
         <ConfirmPanel
-          label={label ?? act}
-          act={act}
-          keep={t('console.change.lookAgain')}
+          label={label ?? submitLabel}
+          submitLabel={submitLabel}
+          cancelLabel={t('console.change.lookAgain')}
           busy={busy}
-          onAct={() => void run({})}
-          onKeep={() => setConfirming(false)}
+          onConfirm={() => void run({})}
+          onCancel={() => setConfirming(false)}
         >
           <p>{sure}</p>
         </ConfirmPanel>
       ) : (
         <div className="buttons sticky">
           <Button htmlType="submit" type="primary" danger={danger} loading={busy} disabled={!ready || newer !== null}>
-            {sure === false ? act : `${label ?? act}…`}
+            {sure === false ? submitLabel : `${label ?? submitLabel}…`}
           </Button>
           {renderMore?.(send)}
           {onLeave && <Button onClick={leave}>{t('console.cancel')}</Button>}
@@ -199,7 +199,7 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
 }
 
 interface FormConflictProps<Value> {
-  asks: Questions<Value>
+  fields: Questions<Value>
   below: FieldLabels<Value>
   mine: Value
   theirs: Value
@@ -207,7 +207,7 @@ interface FormConflictProps<Value> {
 }
 
 /** Compares the user's values with those that another user has saved. */
-function FormConflict<Value extends object>({ asks, below, mine, theirs, onChoose }: FormConflictProps<Value>) {
+function FormConflict<Value extends object>({ fields: asks, below, mine, theirs, onChoose }: FormConflictProps<Value>) {
   const t = useT()
   /** Formats a value for display. An object from a custom field is shown by its name, title and text. */
   function formatValue(answer: unknown, question?: Question<Value>): string {

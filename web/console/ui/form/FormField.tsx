@@ -17,7 +17,7 @@ export function FormField({ error, control, group, ...field }: BoundField & Cont
   // A checkbox contains its label.
   if (definition.type === 'yes/no') return <div data-wide="">{input}</div>
   return (
-    <Field label={definition.label} hint={definition.hint} wide={definition.wide} wrong={error} group={group}>
+    <Field label={definition.label} hint={definition.hint} wide={definition.wide} error={error} group={group}>
       {input}
     </Field>
   )

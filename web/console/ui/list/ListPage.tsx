@@ -21,7 +21,7 @@ interface Pane {
 type OpenPane<Name extends string> = (name?: Name, id?: string) => void
 
 interface ListToolbarProps {
-  asked: RowsQuery<unknown>
+  request: RowsQuery<unknown>
   filters?: Filters
   /** A short description of the list. */
   note?: ReactNode
@@ -30,11 +30,11 @@ interface ListToolbarProps {
   /** Secondary actions. */
   acts?: ReactNode
   /** The primary button. Omit it if the user lacks the permission. */
-  main?: { words: string; onAct: () => void; disabled?: boolean } | false
+  main?: { words: string; onConfirm: () => void; disabled?: boolean } | false
 }
 
 /** Renders the toolbar above a list: filters first, then actions. */
-export function ListToolbar({ asked, filters, note, totals, acts, main }: ListToolbarProps) {
+export function ListToolbar({ request, filters, note, totals, acts, main }: ListToolbarProps) {
   return (
     <div className="toolbar">
       {filters && <FilterFields {...filters} />}
@@ -46,9 +46,9 @@ export function ListToolbar({ asked, filters, note, totals, acts, main }: ListTo
           </span>
         )}
         {acts}
-        <PrintListButton asked={asked} />
+        <PrintListButton asked={request} />
         {main && (
-          <Button type="primary" icon={<PlusOutlined aria-hidden />} disabled={main.disabled} onClick={main.onAct}>
+          <Button type="primary" icon={<PlusOutlined aria-hidden />} disabled={main.disabled} onClick={main.onConfirm}>
             {main.words}
           </Button>
         )}
@@ -58,8 +58,8 @@ export function ListToolbar({ asked, filters, note, totals, acts, main }: ListTo
 }
 
 interface ListPageProps<Row, Name extends string>
-  extends Omit<QueryTableProps<Row>, 'openId' | 'onOpen'>, Omit<ListToolbarProps, 'asked' | 'acts' | 'main'> {
-  renderActs?: (open: OpenPane<Name>) => ReactNode
+  extends Omit<QueryTableProps<Row>, 'openId' | 'onOpen'>, Omit<ListToolbarProps, 'request' | 'acts' | 'main'> {
+  renderActions?: (open: OpenPane<Name>) => ReactNode
   /** The add button: its label, and the id to pass to `beside.new`. */
   adds?: { words: string; newId?: () => string; disabled?: boolean } | false
   /** Rendered above the toolbar. */
@@ -67,13 +67,13 @@ interface ListPageProps<Row, Name extends string>
   /** Rendered between the toolbar and the rows. */
   children?: ReactNode
   /** Detail panes by URL parameter name. Clicking a row opens the first one. Return false or undefined to show no pane. */
-  beside: Record<Name, (id: string, open: OpenPane<Name>) => Pane | false | undefined>
+  panes: Record<Name, (id: string, open: OpenPane<Name>) => Pane | false | undefined>
 }
 
 export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Name>) {
-  const { filters, note, totals, renderActs, adds, above, children, beside, ...list } = props
+  const { filters, note, totals, renderActions, adds, above, children, panes, ...list } = props
   const address = useUrlState()
-  const names = Object.keys(beside) as [Name, ...Name[]]
+  const names = Object.keys(panes) as [Name, ...Name[]]
   const open: OpenPane<Name> = (name, id) => address.set(Object.fromEntries(names.map((each) => [each, each === name ? id : undefined])))
   const name = names.find((each) => address.get(each) !== undefined)
   const id = name === undefined ? undefined : address.get(name)
@@ -81,17 +81,17 @@ export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Nam
   const openFromPane: OpenPane<Name> = (next, nextId) => {
     if (next !== undefined || new URLSearchParams(location.search).get(name ?? '') === id) open(next, nextId)
   }
-  const pane = name !== undefined && id !== undefined && beside[name](id, openFromPane)
-  const main = adds && { ...adds, onAct: () => open('new' as Name, adds.newId?.() ?? 'yes') }
+  const pane = name !== undefined && id !== undefined && panes[name](id, openFromPane)
+  const main = adds && { ...adds, onConfirm: () => open('new' as Name, adds.newId?.() ?? 'yes') }
   return (
     <SplitView
       list={
         <>
           {above}
-          <ListToolbar asked={list.asked} filters={filters} note={note} totals={totals} acts={renderActs?.(open)} main={main} />
+          <ListToolbar request={list.request} filters={filters} note={note} totals={totals} acts={renderActions?.(open)} main={main} />
           {children}
-          {filters && list.asked.data && (
-            <PrintHeader filters={filters} asOf={list.asked.dataUpdatedAt} count={list.asked.data.items.length} />
+          {filters && list.request.data && (
+            <PrintHeader filters={filters} asOf={list.request.dataUpdatedAt} count={list.request.data.items.length} />
           )}
           <QueryTable {...list} openId={pane && name === names[0] ? id : undefined} onOpen={(row) => open(names[0], list.idOf(row))} />
         </>

@@ -3,7 +3,7 @@ import { QueryBoundary } from '../QueryBoundary.tsx'
 import { DataTable, type DataTableProps } from './DataTable.tsx'
 
 /** The result of `usePagedOperation`, or of `useOperation` for a list with only one page. */
-export interface RowsQuery<Row> extends Omit<Parameters<typeof QueryBoundary>[0]['asked'], 'data'> {
+export interface RowsQuery<Row> extends Omit<Parameters<typeof QueryBoundary>[0]['request'], 'data'> {
   data: { items: readonly Row[] } | undefined
   isError: boolean
   hasNextPage?: boolean
@@ -12,16 +12,16 @@ export interface RowsQuery<Row> extends Omit<Parameters<typeof QueryBoundary>[0]
 }
 
 export interface QueryTableProps<Row> extends Omit<DataTableProps<Row>, 'rows' | 'more'> {
-  asked: RowsQuery<Row>
+  request: RowsQuery<Row>
   /** Text shown when there are no rows. */
   empty: string
 }
 
 /** Renders a paged query as a table, with loading, error and empty states and a button to load more. */
-export function QueryTable<Row>({ asked, empty, ...list }: QueryTableProps<Row>) {
-  const { hasNextPage, isFetchingNextPage: busy = false, fetchNextPage: fetch } = asked
+export function QueryTable<Row>({ request, empty, ...list }: QueryTableProps<Row>) {
+  const { hasNextPage, isFetchingNextPage: busy = false, fetchNextPage: fetch } = request
   return (
-    <QueryBoundary asked={asked}>
+    <QueryBoundary request={request}>
       {({ items }) =>
         items.length === 0 ? (
           <Empty text={empty} />

@@ -35,7 +35,7 @@ export function RuleCitation({ ruleId, version }: RuleExplanationProps) {
   const at = useCounty()
   const request = useOperation(getRule, { params: { ruleId }, query: version === undefined ? { at } : { version } })
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(rule) => (
         <dl className="facts inset">
           <div>

@@ -29,7 +29,7 @@ export function ShortLink() {
     <Page title={t('shortLink.title')} back="/">
       <form className="card" onSubmit={(event) => void submit(event).catch(() => {})} noValidate>
         <Fields
-          asks={{
+          fields={{
             phone: { type: 'text', label: t('shortLink.phone'), longest: 20 },
             key: { type: 'text', label: t('shortLink.key'), longest: 6 },
           }}

@@ -44,7 +44,7 @@ function Groups({ organisationId }: { organisationId: string }) {
         )
       }
     >
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(branch) => (
           <>
             {branch.items.length === 0 && <Empty text={t('shared.groups.empty')} />}
@@ -95,7 +95,7 @@ interface GroupFormProps {
 function GroupForm({ organisationId, branch, group, onClose }: GroupFormProps) {
   const t = useT()
   const form = useGroupForm(organisationId, branch, group, onClose)
-  const { value, change, wrong, busy, problem } = form
+  const { value, change, error, busy, problem } = form
   const [ending, setEnding] = useState(false)
 
   function submit(event: FormEvent) {
@@ -107,11 +107,11 @@ function GroupForm({ organisationId, branch, group, onClose }: GroupFormProps) {
     return (
       <ConfirmSheet
         title={t('shared.groups.end')}
-        act={t('shared.groups.end')}
+        submitLabel={t('shared.groups.end')}
         back={t('mobile.close')}
         busy={busy}
         problem={problem}
-        onAct={form.end}
+        onConfirm={form.end}
         onClose={() => setEnding(false)}
       >
         <p>{t('shared.groups.ending', { name: group?.name })}</p>
@@ -120,15 +120,15 @@ function GroupForm({ organisationId, branch, group, onClose }: GroupFormProps) {
   return (
     <BottomSheet title={t(group === undefined ? 'shared.groups.add' : 'shared.groups.change')} onClose={onClose}>
       <form className="sheet-acts" onSubmit={submit} noValidate>
-        <Fields value={value} change={change} wrong={wrong} asks={form.about} />
+        <Fields value={value} change={change} error={error} fields={form.about} />
         <Chips
           label={t('shared.groups.members')}
-          wrong={wrong('memberIds')}
+          error={error('memberIds')}
           chosen={form.memberIds}
           options={form.people}
           onChange={form.setMemberIds}
         />
-        <Fields value={value} change={change} wrong={wrong} asks={form.led} />
+        <Fields value={value} change={change} error={error} fields={form.led} />
         <ErrorMessage problem={problem} except={['body.name', 'body.memberIds', 'body.leaderId']} />
         <button type="submit" className="button wide" disabled={busy}>
           {t('shared.groups.save')}

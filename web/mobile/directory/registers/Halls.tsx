@@ -36,7 +36,7 @@ export function Halls() {
   const request = useOperation(listOpenEntries, { params: { register: 'halls' }, query: { limit: 100 } })
   return (
     <Page title={t('mobile.halls.title')} back="/services">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('mobile.halls.none')} />
@@ -67,7 +67,7 @@ export function Hall({ id }: { id: string }) {
   )
   return (
     <Page title={request.data === undefined ? t('mobile.halls.title') : getText(request.data, 'name')} back="/halls">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(hall) => (
           <>
             <Facts rows={factsOf(hall)} />
@@ -99,7 +99,7 @@ export function Exhibit({ id }: { id: string }) {
   const factsOf = useFacts('exhibits')
   return (
     <Page title={request.data === undefined ? t('mobile.halls.exhibits') : getText(request.data, 'name')} back="/halls">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(exhibit) => (
           <>
             <Article part={{ title: t('mobile.halls.told'), text: getText(exhibit, 'text') }} />

@@ -49,7 +49,7 @@ function AdmissionListPage() {
   )
   return (
     <Page title={t('admission.title')} back="/meetings" foot={request.data?.begins === true ? begin : undefined}>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items, more, toJoin, quota, books }) => (
           <div className="admission">
             <QuotaAndBooks organisationId={organisationId} face={mobileComponents} quota={quota} books={books} />
@@ -108,7 +108,7 @@ function AdmissionDetailPage({ admissionId }: { admissionId: string }) {
   const request = useOperation(getAdmission, { params: { organisationId: useOrganisationId(), admissionId } }, { refetchInterval })
   return (
     <Page title={request.data?.name ?? t('admission.title')} back="/admissions">
-      <QueryBoundary asked={request}>{(admission) => <AdmissionProgress admission={admission} face={mobileComponents} />}</QueryBoundary>
+      <QueryBoundary request={request}>{(admission) => <AdmissionProgress admission={admission} face={mobileComponents} />}</QueryBoundary>
     </Page>
   )
 }
@@ -119,7 +119,7 @@ function MyAdmissionPage() {
   const request = useOperation(getMyAdmission, {})
   return (
     <Page title={t('mobile.admission.mine')} back="/me">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(admission) =>
           admission === null ? (
             <Empty text={t(isMember ? 'admission.mine.before' : 'admission.mine.none')} />

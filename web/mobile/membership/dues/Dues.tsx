@@ -39,7 +39,7 @@ function MyDuesPage() {
   const t = useT()
   return (
     <Page title={t('mobile.dues.mine')} back="/me/life">
-      <QueryBoundary asked={useOperation(getMyDues, {})}>
+      <QueryBoundary request={useOperation(getMyDues, {})}>
         {({ account, publications, ...branch }) => (
           <div className="dues stack">
             {account === null ? <p className="nothing">{t('dues.noMember')}</p> : <MyAccount account={account} {...branch} />}
@@ -67,7 +67,7 @@ function MyAccount(props: MyAccountProps) {
           <h2>{t('dues.receipts')}</h2>
           <LedgerEntries
             entries={account.entries}
-            renderActs={({ id: entryId, number }) => (
+            renderActions={({ id: entryId, number }) => (
               <DuesDownloadButton words={t('dues.receipt')} of={number} operation={getMyReceipt} input={{ params: { entryId } }} />
             )}
           />

@@ -22,7 +22,7 @@ export function Proposals() {
   const t = useT()
   return (
     <Page title={t('transfers.proposed.title')} back="/">
-      <QueryBoundary asked={useOperation(listProposals, {})}>
+      <QueryBoundary request={useOperation(listProposals, {})}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('transfers.proposed.none')} />

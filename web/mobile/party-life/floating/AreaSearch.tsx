@@ -27,14 +27,14 @@ interface AreaSearchProps {
   exact?: boolean
   /** Searches beyond the served area. */
   wholeProvince?: boolean
-  wrong?: string | undefined
+  error?: string | undefined
   place: SelectedArea | undefined
   onChange: (place: SelectedArea | undefined) => void
   /** Receives the search text, so that the caller can repeat the search when back online. */
   onSought?: ((searchText: string) => void) | undefined
 }
 
-export function AreaSearch({ label, hint, exact = false, wholeProvince = false, wrong, place, onChange, onSought }: AreaSearchProps) {
+export function AreaSearch({ label, hint, exact = false, wholeProvince = false, error, place, onChange, onSought }: AreaSearchProps) {
   const t = useT()
   const [q, setQ] = useState('')
   const searchText = q.trim()
@@ -62,7 +62,7 @@ export function AreaSearch({ label, hint, exact = false, wholeProvince = false, 
       <SearchSelect
         label={label}
         hint={isOffline && onSought ? t('mobile.floating.area.later') : (hint ?? t('mobile.floating.area.hint'))}
-        wrong={wrong ?? (isOffline && exact && !onSought ? request.error?.message : undefined)}
+        error={error ?? (isOffline && exact && !onSought ? request.error?.message : undefined)}
         chosen={chosen}
         onOther={() => onChange(undefined)}
         emptyText={served && t('mobile.floating.area.notServed', { name: served.shortName })}

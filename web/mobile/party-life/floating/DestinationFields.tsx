@@ -77,12 +77,12 @@ export function DestinationFields({ going, problem, onChange }: DestinationField
         <AreaSearch
           wholeProvince
           label={t('mobile.floating.form.area')}
-          wrong={areaError}
+          error={areaError}
           place={going.code === '' ? undefined : { code: going.code, name: going.name }}
           onChange={(place) => change({ code: place?.code ?? '', name: place?.name ?? '' })}
         />
       ) : (
-        <Field label={t('mobile.floating.form.province')} wrong={areaError}>
+        <Field label={t('mobile.floating.form.province')} error={areaError}>
           {(attributes) => (
             <NativeSelect
               {...attributes}
@@ -98,13 +98,13 @@ export function DestinationFields({ going, problem, onChange }: DestinationField
       <Field
         label={t('mobile.floating.form.place')}
         hint={t('mobile.floating.form.placeHint')}
-        wrong={problem?.of('body.destination.place')}
+        error={problem?.of('body.destination.place')}
       >
         {(attributes) => (
           <input {...attributes} maxLength={100} value={going.place} onChange={(event) => change({ place: event.target.value })} />
         )}
       </Field>
-      <Field label={t('mobile.floating.form.unit')} hint={t('mobile.floating.form.unitHint')} wrong={problem?.of('body.destination.unit')}>
+      <Field label={t('mobile.floating.form.unit')} hint={t('mobile.floating.form.unitHint')} error={problem?.of('body.destination.unit')}>
         {(attributes) => (
           <input {...attributes} maxLength={80} value={going.unit} onChange={(event) => change({ unit: event.target.value })} />
         )}

@@ -30,7 +30,7 @@ function Dispute({ organisationId, participation }: { organisationId: string; pa
       <h3>{name}</h3>
       <p className="quiet">{[formatDate(on, language), title, t(participationStates.words[attendance])].join(' · ')}</p>
       <p>{dispute?.text}</p>
-      <Field label={t('mobile.floating.turns.answer')} wrong={problem?.of('body.text')}>
+      <Field label={t('mobile.floating.turns.answer')} error={problem?.of('body.text')}>
         {(attributes) => <input {...attributes} maxLength={200} value={text} onChange={(event) => setText(event.target.value)} />}
       </Field>
       <ErrorMessage problem={problem} except={['body.text']} />

@@ -47,7 +47,7 @@ export function FloatingLedgerPage({ year }: { year: string }) {
       {missing ? (
         <Empty text={t('mobile.floating.year.none')} />
       ) : (
-        <QueryBoundary asked={request}>
+        <QueryBoundary request={request}>
           {(ledger) => (
             <>
               <Totals participations={ledger.participations} year={year} />
@@ -204,17 +204,17 @@ function DisputeSheet({ participation: { id, title, hostName }, refused, onClose
   return (
     <FormSheet
       title={t('mobile.floating.dispute.title')}
-      act={t('mobile.floating.dispute.send')}
+      submitLabel={t('mobile.floating.dispute.send')}
       ready={text.trim() !== ''}
       busy={busy}
       problem={problem}
-      fields={['body.text']}
+      errorFields={['body.text']}
       onSend={() => run({ params: { participationId: id }, body: { text: text.trim() } })}
       onClose={onClose}
     >
       <p className="lead">{title}</p>
       <p className="quiet">{t('mobile.floating.dispute.about', { host: hostName })}</p>
-      <Field label={t('mobile.floating.dispute.text')} wrong={problem?.of('body.text')}>
+      <Field label={t('mobile.floating.dispute.text')} error={problem?.of('body.text')}>
         {(attributes) => (
           <textarea {...attributes} rows={4} maxLength={400} value={text} onChange={(event) => setText(event.target.value)} />
         )}

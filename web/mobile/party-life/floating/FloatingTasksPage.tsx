@@ -140,11 +140,11 @@ function TaskActions({ turn: { turn, side, act: actionName }, person, organisati
       {open === 'RETURN' && (
         <ConfirmSheet
           title={t('mobile.floating.turns.back')}
-          act={t('mobile.floating.turns.inspected')}
+          submitLabel={t('mobile.floating.turns.inspected')}
           back={t('mobile.floating.turns.notYet')}
           busy={returning.busy}
           problem={returning.problem}
-          onAct={recordReturn}
+          onConfirm={recordReturn}
           onClose={() => setOpen(undefined)}
         >
           <p>{t('mobile.floating.turns.backFollows', { name: person.name })}</p>
@@ -171,15 +171,15 @@ function AssignContactSheet({ person, organisationId, onClose }: Omit<TaskAction
   return (
     <FormSheet
       title={t('mobile.floating.turns.contactOf', { name })}
-      act={t('mobile.floating.turns.save')}
+      submitLabel={t('mobile.floating.turns.save')}
       ready={contactId !== '' && registration !== undefined}
       busy={busy}
       problem={problem}
-      fields={['body.contactId']}
+      errorFields={['body.contactId']}
       onSend={save}
       onClose={onClose}
     >
-      <Field label={t('mobile.floating.contact')} wrong={problem?.of('body.contactId')}>
+      <Field label={t('mobile.floating.contact')} error={problem?.of('body.contactId')}>
         {(attributes) => (
           <NativeSelect
             {...attributes}

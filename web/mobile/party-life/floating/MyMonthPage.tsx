@@ -43,7 +43,7 @@ export function MyMonthPage() {
         {t(free.length === 0 ? 'mobile.floating.free.set' : 'mobile.floating.free.change')}
       </button>
       {isEditingFreeTimes && <FreeTimesSheet free={free} onChange={setFree} onClose={() => setEditingFreeTimes(false)} />}
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items, credits }) => (
           <>
             {items.length === 0 && <Empty text={t('mobile.floating.month.empty')} />}

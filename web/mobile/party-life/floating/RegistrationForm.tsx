@@ -108,12 +108,12 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
       </section>
       <section className="card">
         <div className="pair">
-          <Field label={t('mobile.floating.form.outOn')} wrong={problem?.of('body.outOn')}>
+          <Field label={t('mobile.floating.form.outOn')} error={problem?.of('body.outOn')}>
             {(attributes) => (
               <input {...attributes} type="date" value={outOn} onChange={(event) => draft.change({ outOn: event.target.value })} />
             )}
           </Field>
-          <Field label={t('mobile.floating.form.backOn')} wrong={problem?.of('body.expectedBackOn')}>
+          <Field label={t('mobile.floating.form.backOn')} error={problem?.of('body.expectedBackOn')}>
             {(attributes) => (
               <input
                 {...attributes}
@@ -126,7 +126,7 @@ function Form({ my, before, refused, onDone }: RegistrationFormProps & { refused
           </Field>
         </div>
         <p className="note">{t('mobile.floating.form.backHint')}</p>
-        <Field label={t('mobile.floating.form.contact')} hint={t('mobile.floating.form.contactHint')} wrong={problem?.of('body.contactId')}>
+        <Field label={t('mobile.floating.form.contact')} hint={t('mobile.floating.form.contactHint')} error={problem?.of('body.contactId')}>
           {(attributes) => (
             <PersonSelect
               {...attributes}

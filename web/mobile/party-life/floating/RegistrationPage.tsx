@@ -46,7 +46,7 @@ export function RegistrationPage() {
               my={{ registration: null, homeId: me.member.organisationId, homeName: me.member.organisationName, contacts: [] }}
             />
           ) : (
-            <QueryBoundary asked={request}>{(my) => <RegistrationContent my={my} />}</QueryBoundary>
+            <QueryBoundary request={request}>{(my) => <RegistrationContent my={my} />}</QueryBoundary>
           )}
         </>
       )}

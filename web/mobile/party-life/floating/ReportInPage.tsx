@@ -21,7 +21,7 @@ export function ReportInPage({ hostId }: { hostId: string }) {
   return (
     <Page title={t('mobile.floating.step.REPORT_IN')} back="/floating/hosts">
       <QueuedFloatingCommands />
-      <QueryBoundary asked={request}>{(floating) => <ReportInForm my={floating} hostId={hostId} />}</QueryBoundary>
+      <QueryBoundary request={request}>{(floating) => <ReportInForm my={floating} hostId={hostId} />}</QueryBoundary>
     </Page>
   )
 }

@@ -42,11 +42,11 @@ export function StepSheet({ registration, way: action, onClose }: StepProps & { 
   return (
     <FormSheet
       title={t(`mobile.floating.step.${action}`)}
-      act={t(`mobile.floating.send.${action}`)}
+      submitLabel={t(`mobile.floating.send.${action}`)}
       ready={asks.destination === undefined ? text.trim() !== '' : destinationValues.code !== ''}
       busy={busy}
       problem={problem}
-      fields={['body.destination', 'body.note']}
+      errorFields={['body.destination', 'body.note']}
       onSend={() =>
         run({
           params: { registrationId: id, stepId },
@@ -67,7 +67,7 @@ export function StepSheet({ registration, way: action, onClose }: StepProps & { 
           hint={t(draft === undefined ? 'mobile.floating.report.own' : 'mobile.floating.report.drafted', {
             branch,
           })}
-          wrong={problem?.of('body.note')}
+          error={problem?.of('body.note')}
         >
           {(attributes) => (
             <textarea {...attributes} rows={8} maxLength={1000} value={text} onChange={(event) => setEditedNote(event.target.value)} />
@@ -88,17 +88,17 @@ export function ReturnDateSheet({ registration, onClose }: StepProps) {
   return (
     <FormSheet
       title={t('mobile.floating.step.BACK')}
-      act={t('mobile.floating.send.BACK')}
+      submitLabel={t('mobile.floating.send.BACK')}
       busy={busy}
       problem={problem}
-      fields={['body.expectedBackOn']}
+      errorFields={['body.expectedBackOn']}
       onSend={() => run({ params: { registrationId: id }, body })}
       onClose={onClose}
     >
       <Field
         label={t('mobile.floating.form.backOn')}
         hint={t('mobile.floating.homeward.hint', { branch: registration.homeName })}
-        wrong={problem?.of('body.expectedBackOn')}
+        error={problem?.of('body.expectedBackOn')}
       >
         {(attributes) => (
           <input {...attributes} type="date" min={outOn} value={backOn} onChange={(event) => setBackOn(event.target.value)} />

@@ -41,7 +41,7 @@ export function AutoSchedulePage() {
   return (
     <Page title={heading} back="/year">
       {postHasPermission(post, 'write:plan') ? (
-        <QueryBoundary asked={request}>{() => null}</QueryBoundary>
+        <QueryBoundary request={request}>{() => null}</QueryBoundary>
       ) : (
         <Empty text={t('mobile.year.notYours')} />
       )}

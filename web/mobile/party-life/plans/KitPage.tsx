@@ -38,7 +38,7 @@ export function KitPage({ kitId }: { kitId: string }) {
   if (request.data !== undefined && kit !== undefined) return <KitDetail of={request.data} kit={kit} />
   return (
     <Page title={t('mobile.kit.title')} back="/year">
-      <QueryBoundary asked={request}>{() => <Empty text={t('mobile.kit.gone')} />}</QueryBoundary>
+      <QueryBoundary request={request}>{() => <Empty text={t('mobile.kit.gone')} />}</QueryBoundary>
     </Page>
   )
 }
@@ -108,7 +108,7 @@ function KitDetail({ of, kit }: { of: YearPlanData; kit: Kit }) {
         <section className="card proposal-times">
           <Fields
             {...answers}
-            asks={{ day: { type: 'day', label: t('shared.plan.day') }, start: { type: 'time', label: t('shared.plan.from') } }}
+            fields={{ day: { type: 'day', label: t('shared.plan.day') }, start: { type: 'time', label: t('shared.plan.from') } }}
           />
         </section>
       )}

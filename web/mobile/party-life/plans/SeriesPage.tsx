@@ -34,7 +34,7 @@ export function SeriesPage() {
   return (
     <Page title={t('mobile.series.title')} back="/year">
       {postHasPermission(post, 'write:plan') ? (
-        <QueryBoundary asked={request}>
+        <QueryBoundary request={request}>
           {(basis) => (
             <>
               {basis.series.map((series) => (
@@ -165,7 +165,7 @@ function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
       <form id="series" onSubmit={submit} noValidate>
         <Chips
           label={t('mobile.plan.kinds')}
-          wrong={fieldError('kinds')}
+          error={fieldError('kinds')}
           chosen={kinds}
           options={kindsHeldAt({ aboveBranches: false })
             .filter((kind) => kind !== 'GROUP_MEETING' || basis.groups.length > 0 || kinds.includes(kind))
@@ -173,11 +173,11 @@ function SeriesForm({ basis, series, onClose }: SeriesFormProps) {
           onChange={(chosen) => change({ kinds: chosen })}
         />
         <section className="card">
-          <Fields {...answers} asks={fields} wrong={fieldError} />
+          <Fields {...answers} fields={fields} error={fieldError} />
         </section>
         <Chips
           label={t('mobile.series.inMonths')}
-          wrong={fieldError('months')}
+          error={fieldError('months')}
           chosen={months}
           options={allMonths.map((value) => ({ value, name: t(`shared.period.m${String(value).padStart(2, '0') as '01'}`) }))}
           onChange={(chosen) => change({ months: chosen.toSorted((a, b) => a - b) })}
@@ -237,7 +237,7 @@ function MarketForm({ basis }: { basis: Basis }) {
       <p className="quiet">{market === null ? t('mobile.market.none') : localize(formatMarket(market))}</p>
       <Fields
         {...answers}
-        asks={{
+        fields={{
           by: {
             type: 'one of',
             label: t('mobile.market.by'),
@@ -260,8 +260,8 @@ function MarketForm({ basis }: { basis: Basis }) {
       )}
       <Fields
         {...answers}
-        wrong={(name) => problem?.of(`body.${name}`)}
-        asks={{
+        error={(name) => problem?.of(`body.${name}`)}
+        fields={{
           days: by === 'EVERY' && { type: 'count', label: t('mobile.market.days'), short: true, sentAs: 'market.days' },
           from: by === 'EVERY' && { type: 'day', label: t('mobile.market.from'), short: true, sentAs: 'market.from' },
           wish: by !== 'NONE' && { type: 'one of', label: t('mobile.market.wish'), options: marketWishes, spread: true },

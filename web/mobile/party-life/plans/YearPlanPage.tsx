@@ -48,7 +48,7 @@ export function YearPlanPage() {
           <Icon name="forward" />
         </button>
       </div>
-      <QueryBoundary asked={request}>{(of) => <Months of={of} writes={postHasPermission(post, 'write:plan')} />}</QueryBoundary>
+      <QueryBoundary request={request}>{(of) => <Months of={of} writes={postHasPermission(post, 'write:plan')} />}</QueryBoundary>
     </Page>
   )
 }

@@ -20,7 +20,7 @@ export function Ballot() {
   const t = useT()
   const request = useOperation(getMyLife, {})
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ organisationId, review }) =>
         review?.may.includes('cast') !== true ? (
           <Page title={t('mobile.reviews.ballot.title')} back="/reviews">
@@ -111,11 +111,11 @@ function BallotForm({ organisationId, review }: BallotFormProps) {
       {isConfirming && (
         <ConfirmSheet
           title={t('mobile.reviews.ballot.sure')}
-          act={t(busy ? 'mobile.reviews.ballot.casting' : 'mobile.reviews.ballot.cast')}
+          submitLabel={t(busy ? 'mobile.reviews.ballot.casting' : 'mobile.reviews.ballot.cast')}
           back={t('mobile.reviews.ballot.back')}
           busy={busy}
           problem={problem}
-          onAct={cast}
+          onConfirm={cast}
           onClose={() => setConfirming(false)}
         >
           <p>{t('mobile.reviews.ballot.final')}</p>

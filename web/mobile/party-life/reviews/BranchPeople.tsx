@@ -26,7 +26,7 @@ export function BranchPeople() {
   const request = useOperation(getReview, { params: { organisationId, year } }, { enabled: begun })
   return (
     <Page title={t('mobile.reviews.branch.people')} back="/reviews/branch">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(review) => {
           const open = review.people.find(({ memberId }) => memberId === openId)
           const canWrite = review.may.includes('opine')
@@ -98,10 +98,10 @@ function OpinionSheet({ review, person, onClose }: { review: Review; person: Per
   return (
     <FormSheet
       title={person.name}
-      act={t('mobile.reviews.save')}
+      submitLabel={t('mobile.reviews.save')}
       busy={busy}
       problem={problem}
-      fields={['body.opinion']}
+      errorFields={['body.opinion']}
       onSend={() => run({ params: { organisationId, year, memberId }, body })}
       onClose={onClose}
     >
@@ -133,7 +133,7 @@ function OpinionSheet({ review, person, onClose }: { review: Review; person: Per
       {opinion === undefined ? (
         <p className="quiet">{t('mobile.reviews.branch.sealed')}</p>
       ) : (
-        <Field label={t('mobile.reviews.branch.opinion')} wrong={problem?.of('body.opinion')}>
+        <Field label={t('mobile.reviews.branch.opinion')} error={problem?.of('body.opinion')}>
           {(attributes) => (
             <textarea {...attributes} rows={5} maxLength={4000} value={opinion} onChange={(event) => setOpinion(event.target.value)} />
           )}

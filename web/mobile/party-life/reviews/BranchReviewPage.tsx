@@ -57,10 +57,10 @@ export function BranchReviewPage() {
   }
   return (
     <Page title={t('mobile.reviews.branch.title')} back="/reviews">
-      <QueryBoundary asked={all}>
+      <QueryBoundary request={all}>
         {() =>
           begun ? (
-            <QueryBoundary asked={request}>{(review) => <ReviewSteps review={review} />}</QueryBoundary>
+            <QueryBoundary request={request}>{(review) => <ReviewSteps review={review} />}</QueryBoundary>
           ) : (
             <StartReviewCard organisationId={organisationId} />
           )
@@ -213,11 +213,11 @@ function RatingProgress({ review }: { review: Review }) {
       {pendingAction !== undefined && (
         <ConfirmSheet
           title={t(`mobile.reviews.branch.${pendingAction}`)}
-          act={t(`mobile.reviews.branch.${pendingAction}`)}
+          submitLabel={t(`mobile.reviews.branch.${pendingAction}`)}
           back={t('mobile.reviews.ballot.back')}
           busy={busy}
           problem={null}
-          onAct={() => {
+          onConfirm={() => {
             setPendingAction(undefined)
             void run({ params: { organisationId, year }, body: { version, withoutPhones: pendingAction === 'withoutPhones' } }).catch(
               () => {},
@@ -271,11 +271,11 @@ function Opinions({ review }: { review: Review }) {
       {closing && (
         <ConfirmSheet
           title={t('mobile.reviews.branch.close')}
-          act={t('mobile.reviews.branch.close')}
+          submitLabel={t('mobile.reviews.branch.close')}
           back={t('mobile.reviews.ballot.back')}
           busy={busy}
           problem={reasonError === undefined ? problem : null}
-          onAct={() =>
+          onConfirm={() =>
             run({ params: { organisationId, year }, body: { version, overReason } }).then(
               () => setClosing(false),
               () => {},
@@ -286,7 +286,7 @@ function Opinions({ review }: { review: Review }) {
           <p>{t('shared.review.ending')}</p>
           <MissingReviewItems review={review} />
           {!quota.met && (
-            <Field label={t('mobile.reviews.branch.overReason')} hint={localize(quota.sentence)} wrong={reasonError}>
+            <Field label={t('mobile.reviews.branch.overReason')} hint={localize(quota.sentence)} error={reasonError}>
               {(attributes) => (
                 <textarea {...attributes} rows={3} maxLength={500} value={overReason} onChange={({ target }) => setReason(target.value)} />
               )}

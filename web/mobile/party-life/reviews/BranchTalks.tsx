@@ -41,7 +41,7 @@ export function BranchTalks() {
         </button>
       }
     >
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items, asked: rules }) => (
           <>
             {rules.map((rule) => (
@@ -80,7 +80,7 @@ export function BranchTalks() {
       </QueryBoundary>
       <section aria-labelledby="days">
         <h2 id="days">{t('mobile.reviews.birthday.month')}</h2>
-        <QueryBoundary asked={days}>
+        <QueryBoundary request={days}>
           {({ birthdays, oaths }) => (
             <>
               {birthdays.length + oaths.length === 0 && <p className="nothing">{t('mobile.reviews.birthday.noneMonth')}</p>}

@@ -15,7 +15,7 @@ export function MyLetter({ year }: { year: string }) {
   const request = useOperation(getMyLetter, { params: { year } })
   return (
     <Page title={t('mobile.reviews.letter.of', { year })} back="/reviews">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(letter) => (
           <>
             <section className="card letter">

@@ -36,7 +36,7 @@ export function MyYear() {
           </li>
         </ul>
       )}
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(life) => (life.organisationId === null ? <Empty text={t('mobile.reviews.noMember')} /> : <MyYearContent life={life} />)}
       </QueryBoundary>
     </Page>

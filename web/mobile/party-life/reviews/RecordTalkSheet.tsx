@@ -29,11 +29,11 @@ export function RecordTalkSheet({ people, organisationId, onClose }: RecordTalkS
   return (
     <FormSheet
       title={t('mobile.reviews.talk.add')}
-      act={t('mobile.reviews.save')}
+      submitLabel={t('mobile.reviews.save')}
       ready={day !== '' && memberFields.every((which) => talk[which] !== '')}
       busy={busy}
       problem={problem}
-      fields={['body.memberId', 'body.otherMemberId', 'body.day']}
+      errorFields={['body.memberId', 'body.otherMemberId', 'body.day']}
       onSend={() =>
         organisationId === undefined
           ? saveOwnTalk.run({ params: { talkId }, body: { day, otherMemberId } })
@@ -45,7 +45,7 @@ export function RecordTalkSheet({ people, organisationId, onClose }: RecordTalkS
         <Field
           key={which}
           label={t(organisationId === undefined ? 'mobile.reviews.talk.with' : `mobile.reviews.talk.${which}`)}
-          wrong={problem?.of(`body.${which}`)}
+          error={problem?.of(`body.${which}`)}
         >
           {(attributes) => (
             <PersonSelect
@@ -58,7 +58,7 @@ export function RecordTalkSheet({ people, organisationId, onClose }: RecordTalkS
           )}
         </Field>
       ))}
-      <Field label={t('mobile.reviews.talk.day')} wrong={problem?.of('body.day')}>
+      <Field label={t('mobile.reviews.talk.day')} error={problem?.of('body.day')}>
         {(attributes) => (
           <input {...attributes} type="date" max={today()} value={day} onChange={({ target }) => setTalk({ ...talk, day: target.value })} />
         )}

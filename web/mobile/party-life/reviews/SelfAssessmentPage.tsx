@@ -25,7 +25,7 @@ export function SelfAssessmentPage() {
   const draft = useEncryptedValue<SelfAssessmentValues & { year: string }>('assessment')
   return (
     <Page title={t('mobile.reviews.assess.title')} back="/reviews">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ review }) =>
           review?.may.includes('assess') !== true ? (
             <Empty text={t('mobile.reviews.step.over')} />
@@ -74,7 +74,7 @@ function Form({ year, before, keep }: FormProps) {
   return (
     <form onSubmit={(event) => void send(event).catch(() => {})} noValidate>
       <section className="card">
-        <Field label={t('mobile.reviews.assess.text')} hint={t('mobile.reviews.assess.hint')} wrong={problem?.of('body.text')}>
+        <Field label={t('mobile.reviews.assess.text')} hint={t('mobile.reviews.assess.hint')} error={problem?.of('body.text')}>
           {(attributes) => (
             <textarea {...attributes} rows={10} maxLength={8000} value={text} onChange={(event) => write({ text: event.target.value })} />
           )}

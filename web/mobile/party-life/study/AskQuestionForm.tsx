@@ -44,8 +44,8 @@ export function AskQuestionForm({ packId }: { packId: string | null }) {
           setText(typed)
           setSent(false)
         }}
-        wrong={(name) => asking.problem?.of(`body.${name}`)}
-        asks={{
+        error={(name) => asking.problem?.of(`body.${name}`)}
+        fields={{
           text: {
             type: 'text',
             label: t('mobile.study.ask'),

@@ -32,7 +32,7 @@ export function Ledger() {
   return (
     <Page title={t('mobile.study.ledger')} back="/study">
       <YearChoice year={year} years={years} onChange={setYear} />
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(ledger) => (
           <>
             <section className="card" aria-label={t('mobile.study.ledger')}>

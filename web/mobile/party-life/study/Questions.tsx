@@ -26,7 +26,7 @@ export function Questions() {
   const myQuestions = useOperation(listMyQuestions, {}, { enabled: !canAnswer })
   return (
     <Page title={t(canAnswer ? 'mobile.study.branchQuestions' : 'mobile.study.questions')} back="/study">
-      <QueryBoundary asked={canAnswer ? branch : myQuestions}>
+      <QueryBoundary request={canAnswer ? branch : myQuestions}>
         {({ items }) => (
           <>
             {items.length === 0 && <Empty text={t(canAnswer ? 'mobile.study.noBranchQuestions' : 'mobile.study.noQuestions')} />}
@@ -79,8 +79,8 @@ function AnswerForm({ questionId, organisationId }: { questionId: string; organi
     >
       <Fields
         {...answers}
-        wrong={(name) => answering.problem?.of(`body.${name}`)}
-        asks={{ text: { type: 'text', label: t('mobile.study.answer'), longest: 2000, lines: 2 } }}
+        error={(name) => answering.problem?.of(`body.${name}`)}
+        fields={{ text: { type: 'text', label: t('mobile.study.answer'), longest: 2000, lines: 2 } }}
       />
       <ErrorMessage problem={answering.problem} except={['body.text']} />
       <button type="submit" className="button small" disabled={answering.busy || answers.value.text.trim() === ''}>

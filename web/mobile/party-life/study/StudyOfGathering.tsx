@@ -75,7 +75,7 @@ function StudyPlanSheet({ params, items: before, version, onClose }: StudyPlanSh
   return (
     <FormSheet
       title={t('mobile.study.arrange')}
-      act={t('mobile.study.save')}
+      submitLabel={t('mobile.study.save')}
       busy={busy}
       problem={problem}
       onSend={() => run({ params, body: { items, version } })}
@@ -88,7 +88,7 @@ function StudyPlanSheet({ params, items: before, version, onClose }: StudyPlanSh
           <Fields
             value={item}
             change={(part) => rows.set(item, part)}
-            asks={{
+            fields={{
               title: item.packId === null && { type: 'text', label: t('mobile.study.what'), longest: 120 },
               minutes: { type: 'count', label: t('mobile.study.howLong'), most: 480, short: true },
               form: { type: 'one of', label: t('mobile.study.formLabel'), options: studyForms, short: true },
@@ -102,7 +102,7 @@ function StudyPlanSheet({ params, items: before, version, onClose }: StudyPlanSh
       <Fields
         value={{ packId: '' }}
         change={({ packId = '' }) => packId !== '' && add(packId)}
-        asks={{
+        fields={{
           packId: {
             type: 'one of',
             label: t('mobile.study.add'),

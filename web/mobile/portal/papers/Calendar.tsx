@@ -26,7 +26,7 @@ export function Calendar() {
     <Page title={t('mobile.calendar.title')} back="/me">
       <p className="quiet">{t('mobile.calendar.about')}</p>
       {url === undefined ? <CreateFeedForm onMade={setUrl} /> : <NewFeedUrl url={url} onDone={() => setUrl(undefined)} />}
-      <QueryBoundary asked={request}>{({ items }) => <FeedList items={items} />}</QueryBoundary>
+      <QueryBoundary request={request}>{({ items }) => <FeedList items={items} />}</QueryBoundary>
     </Page>
   )
 }
@@ -58,7 +58,7 @@ function CreateFeedForm({ onMade }: { onMade: (url: string) => void }) {
           onChange={setFeedScope}
         />
       )}
-      <Field label={t('mobile.calendar.label')} wrong={problem?.of('body.label')}>
+      <Field label={t('mobile.calendar.label')} error={problem?.of('body.label')}>
         {(attributes) => <input {...attributes} value={label} maxLength={40} onChange={(event) => setLabel(event.target.value)} />}
       </Field>
       <ErrorMessage problem={problem} />

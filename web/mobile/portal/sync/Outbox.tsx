@@ -130,11 +130,11 @@ function CommandResultCard({ told: { act, receipt } }: { told: CommandNotice }) 
       {isDiscarding && (
         <ConfirmSheet
           title={t('mobile.sync.giveUp')}
-          act={t('mobile.sync.giveUpSure')}
+          submitLabel={t('mobile.sync.giveUpSure')}
           back={t('mobile.sync.keep')}
           busy={false}
           problem={null}
-          onAct={dismiss}
+          onConfirm={dismiss}
           onClose={() => setDiscarding(false)}
         >
           <p>{t('mobile.sync.giveUpAbout', { what: describeCommand(act, t) })}</p>

@@ -29,7 +29,7 @@ export function RateByLink({ caseId }: { caseId: string }) {
       {tokenInput.secret === '' || (request.error !== null && [400, 404].includes(request.error.status)) ? (
         <p className="card">{t('ratings.gone')}</p>
       ) : (
-        <QueryBoundary asked={request}>
+        <QueryBoundary request={request}>
           {(rating) => <RatingStatus rating={rating} send={(body) => call(putRating, { ...tokenInput, body })} />}
         </QueryBoundary>
       )}
@@ -128,7 +128,7 @@ function RatingForm({ rating: { words, until, offices, canRing }, send }: Rating
       )}
       {bad && (
         <Fields
-          asks={{
+          fields={{
             words: { type: 'text', label: t('ratings.words'), hint: t('ratings.wordsRead'), lines: 3, longest: 500, dictated: true },
             officeId: offices.length > 1 && {
               type: 'one of',

@@ -63,7 +63,7 @@ function AssignedReportList({ organisationId }: { organisationId: string }) {
         : dueAt && t('reports.by', { moment: formatDateTime(dueAt, language) })
   return (
     <Page title={t('reports.title')} back="/">
-      <QueryBoundary asked={useAssignedReports(organisationId)}>
+      <QueryBoundary request={useAssignedReports(organisationId)}>
         {({ items }) =>
           items.length === 0 ? (
             <p className="nothing">{t('reports.none')}</p>
@@ -104,7 +104,7 @@ function AssignedReportDetail(params: { organisationId: string; caseId: string }
   const mayFix = steps?.some(({ step }) => step === 'fix') ?? ['ASSIGNED', 'POSTPONED'].includes(row?.state ?? '')
   return (
     <Page title={row === undefined ? t('reports.title') : reportCategoryName(row.category)} back="/reports">
-      <QueryBoundary asked={{ ...request, data: row }}>
+      <QueryBoundary request={{ ...request, data: row }}>
         {(loaded) => (
           <>
             <section className="card stands">
@@ -197,7 +197,7 @@ function WorkStepForm({
         </p>
       )}
       <Fields<Pick<WorkUpdate, 'note' | 'to' | 'until'>>
-        asks={{
+        fields={{
           note: {
             type: 'text',
             label: t(isFix ? 'reports.fix.note' : step === 'tell' ? 'reports.fix.how' : 'reports.fix.why'),

@@ -100,7 +100,7 @@ function Neighbourhood({ area }: { area: string }) {
     if (watching) saveLocal('reports', 'yes')
   }, [first, watching])
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ items }) => (
         <>
           <MapView

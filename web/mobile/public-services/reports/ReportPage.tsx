@@ -153,7 +153,7 @@ function ReportForm({ draft }: { draft: ReportDraft }) {
       {isLargeText && <ReadAloud text={t('reports.spoken')} />}
       <Photos photos={photos} onChange={(next) => change({ photos: next })} />
       <section className="card report-form">
-        <Fields asks={{ what: { type: 'text', label: t('reports.what'), lines: 2, longest: 1000 } }} value={draft} change={change} />
+        <Fields fields={{ what: { type: 'text', label: t('reports.what'), lines: 2, longest: 1000 } }} value={draft} change={change} />
         <VoiceField draft={draft} change={change} onRecording={setRecording} />
         <Switch
           name={t('reports.person')}
@@ -184,7 +184,7 @@ function ReportForm({ draft }: { draft: ReportDraft }) {
             {t('reports.where.noSpot')}
           </button>
         )}
-        <Fields asks={{ address: { type: 'text', label: t('reports.where.address'), longest: 100 } }} value={draft} change={change} />
+        <Fields fields={{ address: { type: 'text', label: t('reports.where.address'), longest: 100 } }} value={draft} change={change} />
         {place !== undefined && !isLargeText && (
           <details>
             <summary>{t('reports.where.map')}</summary>
@@ -304,7 +304,7 @@ function ReporterFields({ draft, change }: DraftFieldProps) {
       <summary>{t('reports.sign.summary', { how: t(`reports.sign.${signed}`) })}</summary>
       <div className="stack">
         <Fields
-          asks={{
+          fields={{
             // Clear the name on change, so that a real name does not become the pseudonym that offices can read.
             signed: {
               type: 'one of',

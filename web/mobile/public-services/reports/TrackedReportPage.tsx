@@ -123,7 +123,7 @@ export function TrackedReportPage({ token }: { token: StoredReportToken }) {
           )}
         </section>
       ) : (
-        <QueryBoundary asked={request}>
+        <QueryBoundary request={request}>
           {(loaded) => (
             <>
               <ReportStatus token={token} report={loaded} />
@@ -214,16 +214,16 @@ function FeedbackDialog({
   return (
     <ConfirmSheet
       title={t(`reports.word.${step}`)}
-      act={t('reports.send')}
+      submitLabel={t('reports.send')}
       back={t('reports.notNow')}
       busy={busy}
       problem={sending.problem}
       onClose={onClose}
-      onAct={() => void sending.run(undefined).then(onClose, () => {})}
+      onConfirm={() => void sending.run(undefined).then(onClose, () => {})}
     >
       <p className="note">{t(`reports.follows.${step}`)}</p>
       <Fields
-        asks={{
+        fields={{
           verdict: isSolved && {
             type: 'one of',
             spread: true,
@@ -296,12 +296,12 @@ function ReportLinkSettings({
       {pendingAction !== undefined && (
         <ConfirmSheet
           title={t(`reports.link.${pendingAction}`)}
-          act={t(`reports.link.${pendingAction}`)}
+          submitLabel={t(`reports.link.${pendingAction}`)}
           back={t('reports.notNow')}
           busy={withdrawing.busy}
           problem={withdrawing.problem}
           onClose={() => setPendingAction(undefined)}
-          onAct={() => (pendingAction === 'forget' ? onForget() : void withdrawing.run(undefined).catch(() => {}))}
+          onConfirm={() => (pendingAction === 'forget' ? onForget() : void withdrawing.run(undefined).catch(() => {}))}
         >
           <p>{t(`reports.follows.${pendingAction}`)}</p>
         </ConfirmSheet>

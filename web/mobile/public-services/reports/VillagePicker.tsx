@@ -28,7 +28,7 @@ export function VillagePicker({ place, onChange, onSought }: Pick<ComponentProps
         exact
         label={t('reports.where.area')}
         hint={t('reports.where.hint')}
-        wrong={tooWide ? t('reports.where.tooWide') : undefined}
+        error={tooWide ? t('reports.where.tooWide') : undefined}
         place={place}
         onChange={choose}
         onSought={onSought}

@@ -194,12 +194,12 @@ function OptionalSteps({ whole, shown, stepAt }: OptionalStepsProps) {
       {pendingStep !== undefined && (
         <ConfirmSheet
           title={localize(pendingStep.words)}
-          act={localize(pendingStep.words)}
+          submitLabel={localize(pendingStep.words)}
           back={t('mobile.services.keep')}
           busy={shown.busy}
           problem={shown.problem}
           onClose={() => setPendingStep(undefined)}
-          onAct={() => void submitStep(pendingStep.step)}
+          onConfirm={() => void submitStep(pendingStep.step)}
         >
           <p>{t('mobile.services.noWayBack')}</p>
         </ConfirmSheet>

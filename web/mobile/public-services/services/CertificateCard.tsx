@@ -65,12 +65,12 @@ function ReissueDialog({ caseId, onClose }: { caseId: string; onClose: () => voi
   return (
     <ConfirmSheet
       title={t('certificates.reissue')}
-      act={t('certificates.reissueSure')}
+      submitLabel={t('certificates.reissueSure')}
       back={t('certificates.keep')}
       busy={reissuing.busy}
       problem={reissuing.problem}
       onClose={onClose}
-      onAct={() => void reissuing.run({ params: { caseId, actId }, body: { reason: formatReason(why) } }).then(onClose, () => {})}
+      onConfirm={() => void reissuing.run({ params: { caseId, actId }, body: { reason: formatReason(why) } }).then(onClose, () => {})}
     >
       <p>{t('certificates.reissueMeans')}</p>
       <Choice

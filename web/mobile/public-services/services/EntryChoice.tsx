@@ -13,14 +13,14 @@ interface EntryChoiceProps {
   code: string
   field: string
   label: string
-  wrong: string | undefined
+  error: string | undefined
   value: Chosen | undefined
   onChange: (value: Chosen | undefined) => void
 }
 
 const maxResults = 12
 
-export function EntryChoice({ code, field, label, wrong, value, onChange }: EntryChoiceProps) {
+export function EntryChoice({ code, field, label, error, value, onChange }: EntryChoiceProps) {
   const t = useT()
   const localize = useLocalize()
   const { post } = useSession()
@@ -38,7 +38,7 @@ export function EntryChoice({ code, field, label, wrong, value, onChange }: Entr
     <SearchSelect
       label={label}
       hint={t('mobile.services.find')}
-      wrong={wrong ?? request.error?.message}
+      error={error ?? request.error?.message}
       chosen={value?.name}
       onOther={() => onChange(undefined)}
       typed={typed}

@@ -6,12 +6,12 @@ import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 
 interface FilesQuestionProps {
   label: string
-  wrong: string | undefined
+  error: string | undefined
   value: readonly Attached[]
   onChange: (value: Attached[]) => void
 }
 
-export function FilesQuestion({ label, wrong, value, onChange }: FilesQuestionProps) {
+export function FilesQuestion({ label, error, value, onChange }: FilesQuestionProps) {
   const t = useT()
   const { send, sending, refused } = useFileUpload(value, onChange)
   return (
@@ -41,9 +41,9 @@ export function FilesQuestion({ label, wrong, value, onChange }: FilesQuestionPr
           }}
         />
       </label>
-      {wrong !== undefined && (
+      {error !== undefined && (
         <p className="note bad" role="alert">
-          {wrong}
+          {error}
         </p>
       )}
       <ErrorMessage problem={refused} />

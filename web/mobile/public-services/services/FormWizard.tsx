@@ -133,7 +133,7 @@ export function FormWizard({
             label={t(guide.own === null ? 'mobile.services.where' : 'mobile.services.place')}
             hint={t('mobile.services.placeHint')}
             place={place.chosen}
-            wrong={tried === page ? t('mobile.services.placeMissing') : undefined}
+            error={tried === page ? t('mobile.services.placeMissing') : undefined}
             onChange={place.choose}
           />
           {place.chosen !== undefined && !isTownshipOrVillage(place.chosen) && (

@@ -67,7 +67,7 @@ export function OrganisationCases({ procedure: listed, back }: OrganisationCases
           onChange={setYear}
         />
       )}
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={guide === undefined || listed === undefined ? t('mobile.services.noneWaits') : localize(guide.about)} />

@@ -40,7 +40,7 @@ export function ProcedureField({ code, name, field, area, onEnter, offerSelf = t
       {hint !== undefined && <p className="note">{hint}</p>}
     </section>
   )
-  const picker = { label: definition.label, wrong: error, onChange }
+  const picker = { label: definition.label, error, onChange }
   if (type === 'entry') return card(<EntryChoice {...picker} code={code} field={name} value={value as Chosen | undefined} />)
   if (type === 'files') return card(<FilesQuestion {...picker} value={(value ?? []) as Attached[]} />)
 

@@ -21,7 +21,7 @@ export function Station({ id }: { id: string }) {
   const and = t('shared.confirmers.and')
   return (
     <Page title={request.data?.name ?? t('stations.title')} {...(!isKiosk && { back: '/agencies' })}>
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ hours, days, closed, address, way, wheelchair, phone, posts, offers, books, areaCode }) => {
           const facts = (
             <section className="card" aria-label={t('stations.about')}>
@@ -117,7 +117,7 @@ function StationNotices({ area }: { area: string }) {
 export function BookAppointmentPage({ id }: { id: string }) {
   const request = useOperation(getStation, { params: { stationId: id } })
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ name }) => (
         <Apply code="appointment" from={{ href: `/stations/${id}`, name, known: { station: { entryId: id, name, organisationId: id } } }} />
       )}

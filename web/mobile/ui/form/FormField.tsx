@@ -25,7 +25,7 @@ export function FormField({ definition, onEnter, renderControl, ...field }: Form
   const text = formatFieldInput('text', value)
   const controlled = { value: text, onChange: (event: { target: { value: string } }) => onChange(event.target.value) }
   const labelled = (render: RenderControl): ReactElement => (
-    <Field label={label} hint={hint} wrong={error}>
+    <Field label={label} hint={hint} error={error}>
       {render}
     </Field>
   )

@@ -79,7 +79,7 @@ export function useGroupForm(organisationId: string, branch: Branch, group: Grou
         ...optionsFrom(memberIds.map((id) => [id, names.get(id) ?? ''])),
       },
     } satisfies Questions<typeof typed>,
-    wrong: (field: string) => saveAction.problem?.of(`body.${field}`),
+    error: (field: string) => saveAction.problem?.of(`body.${field}`),
     memberIds,
     setMemberIds: (ids: string[]) => change({ memberIds: ids }),
     /** The selectable members, each labelled with the group they would leave. */

@@ -73,16 +73,16 @@ export function MonthlyPayments({ account }: { account: Account }) {
 
 /**
  * @param named whether to show the member's name on each entry
- * @param renderActs renders an entry's actions
+ * @param renderActions renders an entry's actions
  */
 export function LedgerEntries({
   entries,
   named = false,
-  renderActs,
+  renderActions,
 }: {
   entries: readonly Entry[]
   named?: boolean
-  renderActs: (entry: Entry) => ReactNode
+  renderActions: (entry: Entry) => ReactNode
 }) {
   const t = useT()
   const language = useLanguage()
@@ -113,7 +113,7 @@ export function LedgerEntries({
               </span>
               <b>{reversed ? t('dues.reversed', { amount: yuan(fen) }) : yuan(fen)}</b>
             </div>
-            <div className="dues-acts">{renderActs(entry)}</div>
+            <div className="dues-acts">{renderActions(entry)}</div>
           </li>
         )
       })}

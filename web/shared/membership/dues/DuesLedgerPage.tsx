@@ -175,7 +175,7 @@ function MemberDues({ organisationId, memberId }: { organisationId: string; memb
           <h2>{t('dues.receipts')}</h2>
           <LedgerEntries
             entries={account.entries}
-            renderActs={(entry) => (
+            renderActions={(entry) => (
               <EntryActions entry={entry} organisationId={organisationId} isOurs={entry.organisationId === organisationId} />
             )}
           />

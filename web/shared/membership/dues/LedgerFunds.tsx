@@ -136,7 +136,11 @@ export function LedgerFunds({ book, organisationId }: LedgerProps) {
       {entries.length > 0 && (
         <details className="card dues-year">
           <summary>{t('dues.money.entries')}</summary>
-          <LedgerEntries entries={entries} named renderActs={(entry) => <EntryActions entry={entry} organisationId={organisationId} />} />
+          <LedgerEntries
+            entries={entries}
+            named
+            renderActions={(entry) => <EntryActions entry={entry} organisationId={organisationId} />}
+          />
         </details>
       )}
     </>

@@ -81,7 +81,7 @@ export function useAmendmentForm(gathering: Gathering, { value: typed, change }:
   return {
     /** True while the input equals the current value. */
     isSame: (['new', 'agree', 'against', 'abstain'] as const).every((name) => typed[name] === current[name]),
-    asks: {
+    fields: {
       what: {
         type: 'one of',
         label: t('shared.amend.what'),

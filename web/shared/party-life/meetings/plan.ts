@@ -151,8 +151,8 @@ export function usePlanForm(
       draft.change({ segments: segmentsOf(chosen).map((segment) => plan.segments.find(({ kind }) => kind === segment.kind) ?? segment) }),
     agenda: createRowEditor(plan.agenda, (agenda) => draft.change({ agenda })),
     body: () => toRequestBody(plan, suggestTitle(kinds, plan.day, t)),
-    wrong: (name: string) => problem?.of(`body.${name}`),
-    asks: {
+    error: (name: string) => problem?.of(`body.${name}`),
+    fields: {
       title: { type: 'text', label: t('shared.plan.name'), longest: 120, wide: true },
       day: { type: 'day', label: t('shared.plan.day'), needed: true, sentAs: 'plannedStart' },
       from: { type: 'time', label: t('shared.plan.from'), short: true },
@@ -202,7 +202,7 @@ export function useGuests(organisationId: string, guests: PlanValues['guests'], 
       const chosen = uninvited.find(({ memberId }) => memberId === leader)
       if (chosen) add({ id: newId(), memberId: chosen.memberId, name: chosen.name, capacity: 'LEADER' })
     },
-    asks: {
+    fields: {
       leader: uninvited.length > 0 && {
         type: 'one of',
         label: t('shared.guests.leader'),

@@ -122,9 +122,9 @@ export function useRecordForm(gathering: Gathering, draft: FormState<RecordValue
     keepMine: () => change({ upon }),
     /** @param now the latest gathering, if it has been refetched */
     body: (now = gathering) => toRequestBody(record, now),
-    wrong: (name: string) => problem?.of(`body.${name}`),
+    error: (name: string) => problem?.of(`body.${name}`),
     /** The questions for the date, times, host and late-entry reason. */
-    asks: {
+    fields: {
       day: { type: 'day', label: t('shared.plan.day'), needed: true, sentAs: 'actualStart' },
       from: { type: 'time', label: t('shared.record.from'), short: true },
       until: { type: 'time', label: t('shared.record.until'), short: true, sentAs: 'actualEnd' },

@@ -31,10 +31,10 @@ export function useActionWithReason(gathering: Gathering, action: ActionWithReas
     consequence: t(dynamicKey(`shared.calling.${action}.${state === 'PLANNED' && action !== 'giveBack' ? 'untold' : 'told'}`), {
       recorder,
     }),
-    act: t(`shared.calling.${action}.act`),
+    submitLabel: t(`shared.calling.${action}.act`),
     /** Whether the action is irreversible. */
     danger: action === 'cancel',
-    asks: {
+    fields: {
       day: action === 'postpone' && { type: 'day', label: t('shared.plan.day'), short: true, sentAs: 'plannedStart', needed: true },
       from: action === 'postpone' && { type: 'time', label: t('shared.plan.from'), short: true },
       reason: { type: 'text', label: t(`shared.calling.${action}.reason`), longest: 200 },

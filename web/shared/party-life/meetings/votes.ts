@@ -58,7 +58,7 @@ export function useVote(gathering: Gathering, vote: Vote) {
     /** The ballot paper counts, for a secret ballot only. */
     papers: vote.ballot === 'SECRET_PAPER' && {
       value: papers,
-      asks: {
+      fields: {
         given: { type: 'count', label: t('shared.vote.given'), short: true },
         returned: { type: 'count', label: t('shared.vote.returned'), short: true },
         invalid: { type: 'count', label: t('shared.vote.invalid'), short: true },

@@ -19,9 +19,9 @@ export function DeskPage() {
 
 function LiveDesk({ params }: Pick<SelectedAssessment, 'params'>) {
   const request = useOperation(getDesk, { params }, { refetchInterval: deskPollMilliseconds })
-  return <QueryBoundary asked={request}>{(desk) => <MonitoringDesk params={params} desk={desk} />}</QueryBoundary>
+  return <QueryBoundary request={request}>{(desk) => <MonitoringDesk params={params} desk={desk} />}</QueryBoundary>
 }
 
 export const DiaryPage = () => (
-  <QueryBoundary asked={useOperation(listMyAssessing, {})}>{(assignments) => <MyAssessmentSchedule {...assignments} />}</QueryBoundary>
+  <QueryBoundary request={useOperation(listMyAssessing, {})}>{(assignments) => <MyAssessmentSchedule {...assignments} />}</QueryBoundary>
 )

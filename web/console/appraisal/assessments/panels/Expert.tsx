@@ -157,11 +157,11 @@ export function ExpertDetail({ params, held, expert }: PanelsProps & { expert: P
       {unitId && (
         <ConfirmPanel
           label={t('panels.conflicts.act')}
-          act={t('panels.conflicts.act')}
-          keep={t('panels.back')}
+          submitLabel={t('panels.conflicts.act')}
+          cancelLabel={t('panels.back')}
           busy={conflictAction.busy}
-          onAct={() => void conflictAction.run({ params: { ...params, accountId, unitId }, body: { ground } }).then(onSaved, () => {})}
-          onKeep={() => setUnitId(undefined)}
+          onConfirm={() => void conflictAction.run({ params: { ...params, accountId, unitId }, body: { ground } }).then(onSaved, () => {})}
+          onCancel={() => setUnitId(undefined)}
         >
           <p>{t(seated.includes(unitId) ? 'panels.conflicts.seated' : 'panels.conflicts.means', { name, unit: nameOf(unitId) })}</p>
         </ConfirmPanel>
@@ -177,11 +177,11 @@ export function ExpertDetail({ params, held, expert }: PanelsProps & { expert: P
       {leaving ? (
         <ConfirmPanel
           label={t('panels.pool.leaves')}
-          act={t('panels.pool.leaves')}
-          keep={t('panels.back')}
+          submitLabel={t('panels.pool.leaves')}
+          cancelLabel={t('panels.back')}
           busy={updateAction.busy}
-          onAct={() => updateExpert({ takesPart: false })}
-          onKeep={() => setLeaving(false)}
+          onConfirm={() => updateExpert({ takesPart: false })}
+          onCancel={() => setLeaving(false)}
         >
           <p>{t('panels.diary.leaveMeans')}</p>
         </ConfirmPanel>

@@ -204,8 +204,8 @@ function DrawForm({ params, held, onLeave }: PanelsProps & { onLeave?: () => voi
       <Form
         draft={draft}
         action={action}
-        act={t('panels.draw.act')}
-        asks={{
+        submitLabel={t('panels.draw.act')}
+        fields={{
           panels: { type: 'count', label: t('panels.draw.panels'), most: 40 },
           size: { type: 'count', label: t('panels.draw.size'), most: 9 },
           reason: held.draws.length > 0 && { type: 'text', label: t('panels.draw.reason'), longest: 200, wide: true },

@@ -101,8 +101,8 @@ export function ScheduleConstraintsForm({ params, held, onDone }: PanelsProps & 
         <Fields
           value={frame}
           change={(part) => setFrame({ ...frame, ...part })}
-          wrong={() => undefined}
-          asks={{
+          error={() => undefined}
+          fields={{
             reading: { type: 'count', label: t('panels.frame.reading'), most: 120 },
             talk: { type: 'count', label: t('panels.frame.talk'), most: 240 },
             pause: { type: 'count', label: t('panels.frame.pause'), most: 60 },

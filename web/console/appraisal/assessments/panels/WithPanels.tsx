@@ -22,5 +22,5 @@ export const WithPanels = ({ children }: RenderProps) => (
 
 function PanelsLoader({ children, ...chosen }: SelectedAssessment & RenderProps) {
   const request = useOperation(getPanels, { params: chosen.params }, { refetchInterval: pollMilliseconds })
-  return <QueryBoundary asked={request}>{(held) => <div className="panels-held">{children({ ...chosen, held })}</div>}</QueryBoundary>
+  return <QueryBoundary request={request}>{(held) => <div className="panels-held">{children({ ...chosen, held })}</div>}</QueryBoundary>
 }

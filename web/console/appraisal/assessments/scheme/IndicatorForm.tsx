@@ -67,7 +67,7 @@ export function IndicatorForm({ indicator, faults, onChange, onRemove }: Props) 
         </button>
       </div>
       <div className="scheme-fields">
-        <Field label={t('schemes.edit.name')} wrong={errorOf('name')}>
+        <Field label={t('schemes.edit.name')} error={errorOf('name')}>
           <Input autoComplete="off" maxLength={60} value={name} onChange={({ target }) => change({ name: target.value })} />
         </Field>
         {kind !== 'GROUP' && (
@@ -92,7 +92,7 @@ export function IndicatorForm({ indicator, faults, onChange, onRemove }: Props) 
         )}
       </div>
       {kind !== 'GROUP' && (
-        <Field label={t('schemes.edit.about')} wrong={errorOf('about')}>
+        <Field label={t('schemes.edit.about')} error={errorOf('about')}>
           <LongText lines={1} maxLength={300} value={about} onText={(text) => change({ about: text === '' ? undefined : text })} />
         </Field>
       )}

@@ -205,7 +205,7 @@ function SchemeTabs({ work, params }: Props) {
 function SchemeLoader({ params }: SelectedAssessment) {
   // Poll, because comments may arrive or a colleague may save while the page is open.
   const request = useOperation(getScheme, { params }, { refetchInterval: 10_000 })
-  return <QueryBoundary asked={request}>{(work) => <SchemeTabs work={work} params={params} />}</QueryBoundary>
+  return <QueryBoundary request={request}>{(work) => <SchemeTabs work={work} params={params} />}</QueryBoundary>
 }
 
 export function SchemePage() {

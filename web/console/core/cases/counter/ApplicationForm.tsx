@@ -88,7 +88,7 @@ export function ApplicationForm({ desk, kit, offered, filling, onFilling, onTake
             <ResidenceField
               places={kit.places}
               code={areaCode}
-              wrong={tried && areaCode === undefined ? t('console.cases.placeMissing') : problem?.of('body.areaCode')}
+              error={tried && areaCode === undefined ? t('console.cases.placeMissing') : problem?.of('body.areaCode')}
               onCode={(chosen) => onFilling((now) => ({ ...now, areaCode: chosen }))}
             />
           </div>
@@ -114,17 +114,17 @@ export function ApplicationForm({ desk, kit, offered, filling, onFilling, onTake
 interface ResidenceFieldProps {
   places: readonly NearbyArea[]
   code: string | undefined
-  wrong: string | undefined
+  error: string | undefined
   onCode: (code: string | undefined) => void
 }
 
 /** Selects the applicant's area. A digit selects a nearby area, which covers most visitors. Searching other areas needs a network. */
-function ResidenceField({ places, code, wrong, onCode }: ResidenceFieldProps) {
+function ResidenceField({ places, code, error, onCode }: ResidenceFieldProps) {
   const t = useT()
   const isNear = places.some((place) => place.code === code)
   return (
     <div className="counter-card">
-      <Field label={t('console.cases.place')} wrong={wrong}>
+      <Field label={t('console.cases.place')} error={error}>
         <select className="choice" data-stop="" value={isNear ? code : ''} onChange={({ target }) => onCode(target.value || undefined)}>
           {places.map((place, n) => (
             <option key={place.code} value={place.code}>

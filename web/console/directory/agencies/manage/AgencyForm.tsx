@@ -53,7 +53,7 @@ export function AgencyForm({ organisationId, id, area, agency, onClose }: Agency
     <Form
       label={t(agency ? 'directory.edit' : 'directory.add')}
       draft={draft}
-      asks={{
+      fields={{
         name: { type: 'text', label: t('directory.name'), longest: 60, wide: true },
         area: { type: 'own', label: t('directory.area'), field: areaSelect, sentAs: 'areaCode' },
         phone: { type: 'text', label: t('directory.phone'), longest: 20, example: '0873-5221234' },
@@ -68,7 +68,7 @@ export function AgencyForm({ organisationId, id, area, agency, onClose }: Agency
       }
       onDone={onClose}
       onLeave={onClose}
-      act={t('directory.save')}
+      submitLabel={t('directory.save')}
     >
       {staff && (
         <p className="quiet">{staff.length === 0 ? t('directory.noStaff') : t('directory.staffNames', { names: staff.join(', ') })}</p>

@@ -37,7 +37,7 @@ export function AreaForm({ organisationId, servedCode, onClose }: AreaFormProps)
     <Form
       label={t('directory.areas.title')}
       draft={draft}
-      asks={{
+      fields={{
         isNew: { type: 'own', label: t('directory.areas.mode'), field: mode, wide: true },
         areaCode: isNew
           ? { type: 'text', label: t('directory.areas.code'), longest: 12, wide: true }
@@ -49,7 +49,7 @@ export function AreaForm({ organisationId, servedCode, onClose }: AreaFormProps)
       onSend={() => saving.run({ params: { organisationId }, body: { isNew, areaCode, name } })}
       onDone={onClose}
       onLeave={onClose}
-      act={t('directory.save')}
+      submitLabel={t('directory.save')}
     >
       <p className="quiet">{t('directory.areas.about')}</p>
     </Form>

@@ -27,12 +27,12 @@ export function BoundsForm({ organisationId, area, onClose }: BoundsFormProps) {
     <Form
       label={t('directory.bounds.title')}
       draft={draft}
-      asks={{ west: edge('west'), east: edge('east'), south: edge('south'), north: edge('north') }}
+      fields={{ west: edge('west'), east: edge('east'), south: edge('south'), north: edge('north') }}
       action={saving}
       onSend={(body) => saving.run({ params: { organisationId }, body })}
       onDone={onClose}
       onLeave={onClose}
-      act={t('directory.save')}
+      submitLabel={t('directory.save')}
     >
       <p className="quiet">{t('directory.bounds.about', { name: area.name })}</p>
     </Form>

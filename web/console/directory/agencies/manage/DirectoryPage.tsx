@@ -55,12 +55,12 @@ export function DirectoryPage() {
       above={isUnready && <Alert type="warning" showIcon title={t('directory.noReceiver')} />}
       filters={filters}
       totals={readiness && t('directory.totals', { all: readiness.agencies, staffed: readiness.staffedAgencies })}
-      asked={agencies}
+      request={agencies}
       empty={t('directory.empty')}
       columns={columns}
       idOf={({ id }) => id}
       adds={{ words: t('directory.add'), newId: () => newIdFor('agency') }}
-      renderActs={(open) => (
+      renderActions={(open) => (
         <>
           <Button onClick={() => open('areas', 'yes')}>{t('directory.areas.title')}</Button>
           <Button onClick={() => open('bounds', 'yes')}>{t('directory.bounds.title')}</Button>
@@ -68,7 +68,7 @@ export function DirectoryPage() {
           <ImportButton kind="staff" organisationId={organisationId} />
         </>
       )}
-      beside={{
+      panes={{
         agency: (id, open) => ({
           title: t('directory.edit'),
           body: <StoredAgency organisationId={organisationId} id={id} onClose={() => open()} />,
@@ -97,7 +97,7 @@ function StoredAgency({ organisationId, id, onClose }: { organisationId: string;
   const t = useT()
   const found = useOperation(listDirectory, { params: { organisationId }, query: { id } })
   return (
-    <QueryBoundary asked={found}>
+    <QueryBoundary request={found}>
       {({ items: [agency] }) =>
         agency === undefined ? (
           <p>{t('directory.empty')}</p>

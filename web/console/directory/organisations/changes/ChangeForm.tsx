@@ -96,19 +96,19 @@ export function ChangeForm({ organisation, kind: initialKind = 'CREATE', onDone,
           >
             <NativeSelect ref={first} value={values.kind} options={changeKinds} onChoose={(each) => each && draft.change({ kind: each })} />
           </Field>
-          <Field label={t('console.change.documentNo')} hint={t('console.change.documentHint')} wrong={errorOf('documentNo')} wide>
+          <Field label={t('console.change.documentNo')} hint={t('console.change.documentHint')} error={errorOf('documentNo')} wide>
             <Input value={values.documentNo} maxLength={60} onChange={(event) => draft.change({ documentNo: event.target.value })} />
           </Field>
-          <Field label={t('console.change.decidedOn')} wrong={errorOf('decidedOn')}>
+          <Field label={t('console.change.decidedOn')} error={errorOf('decidedOn')}>
             <DayField value={values.decidedOn} onDay={(day) => day !== null && draft.change({ decidedOn: day })} />
           </Field>
-          <Field label={t('console.change.effectiveOn')} wrong={errorOf('effectiveOn')}>
+          <Field label={t('console.change.effectiveOn')} error={errorOf('effectiveOn')}>
             <DayField value={values.effectiveOn} onDay={(day) => day !== null && draft.change({ effectiveOn: day })} />
           </Field>
         </fieldset>
-        <KindFields organisation={organisation} typed={values} change={draft.change} wrong={errorOf} />
+        <KindFields organisation={organisation} typed={values} change={draft.change} error={errorOf} />
         <fieldset>
-          <Field label={t('console.change.noteField')} wrong={errorOf('note')} wide>
+          <Field label={t('console.change.noteField')} error={errorOf('note')} wide>
             <LongText lines={2} value={values.note} maxLength={400} onText={(text) => draft.change({ note: text })} />
           </Field>
         </fieldset>

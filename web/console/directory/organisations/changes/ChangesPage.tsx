@@ -28,12 +28,12 @@ export function ChangesPage({ organisation }: { organisation: Organisation }) {
     <ListPage
       label={t(pageTitle('changes'))}
       note={t('console.changes.note')}
-      asked={request}
+      request={request}
       empty={t(may('change:organisation') ? 'console.changes.empty' : 'console.changes.emptyReader')}
       columns={columns}
       idOf={(row) => row.id}
       adds={may('change:organisation') && organisation.dissolvedOn === null && { words: t('console.changes.new') }}
-      beside={{
+      panes={{
         change(id) {
           const record = request.data?.items.find((row) => row.id === id)
           return record && { title: record.documentNo, body: <ChangeRecord record={record} /> }

@@ -14,7 +14,7 @@ import { TermFields } from './TermFields.tsx'
 /** Renders the fields for the selected kind of change. */
 export function KindFields(props: KindFieldsProps) {
   const t = useT()
-  const { organisation, typed, change, wrong } = props
+  const { organisation, typed, change, error } = props
   switch (typed.kind) {
     case 'CREATE':
       return (
@@ -38,7 +38,7 @@ export function KindFields(props: KindFieldsProps) {
           <EndingOrganisationField {...props} />
           <Field
             label={t(typed.kind === 'MOVE' ? 'console.change.newParent' : 'console.change.into')}
-            wrong={wrong('change.newParentId') ?? wrong('change.into')}
+            error={error('change.newParentId') ?? error('change.into')}
             wide
           >
             <OrganisationField value={typed.otherId} onOrganisation={(otherId) => change({ otherId })} />
@@ -59,8 +59,8 @@ export function KindFields(props: KindFieldsProps) {
           <Fields
             value={typed}
             change={change}
-            wrong={(name) => wrong(`change.${name}`)}
-            asks={{
+            error={(name) => error(`change.${name}`)}
+            fields={{
               ruleId: {
                 type: 'own',
                 label: t('console.change.rule'),
@@ -97,11 +97,11 @@ function EndingOrganisationField({ organisation, typed, change }: KindFieldsProp
 }
 
 /** Selects the members who move to the new organisation, one at a time. */
-function MovingMembersField({ organisation, typed, change, wrong }: KindFieldsProps) {
+function MovingMembersField({ organisation, typed, change, error }: KindFieldsProps) {
   const t = useT()
   return (
     <>
-      <Field label={t('console.change.leaving', { count: typed.people.length })} wrong={wrong('change.memberIds')} wide>
+      <Field label={t('console.change.leaving', { count: typed.people.length })} error={error('change.memberIds')} wide>
         <PersonField
           organisationId={organisation.id}
           value={null}

@@ -9,14 +9,14 @@ import '../organisation/translations.ts'
 import { type KindFieldsProps, shortNameOf } from './document.ts'
 
 /** Renders the full name and short name fields. */
-export function NameFields({ typed, change, wrong }: KindFieldsProps) {
+export function NameFields({ typed, change, error }: KindFieldsProps) {
   const t = useT()
   return (
     <Fields
       value={typed}
       change={change}
-      wrong={(name) => wrong(`change.${name}`)}
-      asks={{
+      error={(name) => error(`change.${name}`)}
+      fields={{
         name: { type: 'text', label: t('console.change.name'), hint: t('console.change.nameHint'), longest: 80, wide: true },
         shortName: { type: 'text', label: t('console.change.shortName'), longest: 40, example: shortNameOf(typed), wide: true },
       }}
@@ -25,7 +25,7 @@ export function NameFields({ typed, change, wrong }: KindFieldsProps) {
 }
 
 /** Renders the fields of a new organisation: its kind, its contact, and the units that it covers. */
-export function NewOrganisationFields({ typed, change, wrong }: KindFieldsProps) {
+export function NewOrganisationFields({ typed, change, error }: KindFieldsProps) {
   const t = useT()
   const setUnit = (index: number, part: Partial<FormValues['units'][number]>) =>
     change({ units: typed.units.map((unit, n) => (n === index ? { ...unit, ...part } : unit)) })
@@ -34,8 +34,8 @@ export function NewOrganisationFields({ typed, change, wrong }: KindFieldsProps)
       <Fields
         value={typed}
         change={change}
-        wrong={(name) => wrong(`change.${name}`)}
-        asks={{
+        error={(name) => error(`change.${name}`)}
+        fields={{
           organisationKind: {
             type: 'one of',
             label: t('console.organisation.kind'),

@@ -12,7 +12,7 @@ import type { KindFieldsProps } from './document.ts'
 type SeatInput = z.output<typeof Seat>
 
 /** Renders the fields for a term of office and its seat holders. */
-export function TermFields({ organisation, typed: { term, effectiveOn }, change, wrong }: KindFieldsProps) {
+export function TermFields({ organisation, typed: { term, effectiveOn }, change, error }: KindFieldsProps) {
   const t = useT()
   const set = (part: Partial<typeof term>) => change({ term: { ...term, ...part } })
   const setSeat = (at: number, part: Partial<SeatInput>) =>
@@ -20,16 +20,16 @@ export function TermFields({ organisation, typed: { term, effectiveOn }, change,
   return (
     <fieldset>
       <legend>{t('console.term.title')}</legend>
-      <Field label={t('console.term.seq')} wrong={wrong('change.term.seq')}>
+      <Field label={t('console.term.seq')} error={error('change.term.seq')}>
         <NumberField min={1} max={999} value={term.seq} onChange={(seq) => set({ seq: seq ?? 1 })} />
       </Field>
-      <Field label={t('console.term.startOn')} wrong={wrong('change.term.startOn')}>
+      <Field label={t('console.term.startOn')} error={error('change.term.startOn')}>
         <DayField value={term.startOn} onDay={(day) => day !== null && set({ startOn: day })} />
       </Field>
-      <Field label={t('console.term.endOn')} wrong={wrong('change.term.nominalEndOn')}>
+      <Field label={t('console.term.endOn')} error={error('change.term.nominalEndOn')}>
         <DayField value={term.nominalEndOn === '' ? null : term.nominalEndOn} onDay={(day) => set({ nominalEndOn: day ?? '' })} />
       </Field>
-      <Field label={t('console.term.extendedTo')} wrong={wrong('change.term.extendedTo')}>
+      <Field label={t('console.term.extendedTo')} error={error('change.term.extendedTo')}>
         <DayField value={term.extendedTo} onDay={(extendedTo) => set({ extendedTo })} />
       </Field>
       {term.seats.map((seat, at) => (

@@ -146,5 +146,5 @@ export interface KindFieldsProps {
   organisation: Organisation
   typed: ChangeFormValues
   change: (part: Partial<ChangeFormValues>) => void
-  wrong: (name: string) => string | undefined
+  error: (name: string) => string | undefined
 }

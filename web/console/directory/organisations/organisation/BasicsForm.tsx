@@ -19,7 +19,7 @@ export function BasicsForm({ organisation, onClose }: { organisation: Organisati
     <Form
       label={t('basics.correct')}
       draft={draft}
-      asks={{
+      fields={{
         areaCode: {
           type: 'own',
           label: t('basics.area'),
@@ -40,7 +40,7 @@ export function BasicsForm({ organisation, onClose }: { organisation: Organisati
         onClose()
         toast(t('basics.corrected', { count: corrected }))
       }}
-      act={t('console.save')}
+      submitLabel={t('console.save')}
       onLeave={onClose}
     />
   )

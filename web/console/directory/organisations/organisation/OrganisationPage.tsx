@@ -64,7 +64,7 @@ export function OrganisationPage({ organisation }: { organisation: Organisation 
       {asOf !== undefined && asOf < organisation.establishedOn ? (
         <p className="note">{t('console.organisation.notYet', { day: formatDate(organisation.establishedOn, language) })}</p>
       ) : (
-        <QueryBoundary asked={request}>
+        <QueryBoundary request={request}>
           {(snapshot) => (
             <div className="columns cards">
               <Basics organisation={snapshot} isToday={asOf === undefined} />

@@ -45,7 +45,7 @@ export function Particulars({ organisation, isToday }: ParticularsProps) {
       <Form
         label={t('console.organisation.particulars', { name: organisation.shortName })}
         draft={draft}
-        asks={asks}
+        fields={asks}
         ready={draft.changed}
         action={saving}
         onSend={(typed) => save(before, typed, version)}
@@ -53,7 +53,7 @@ export function Particulars({ organisation, isToday }: ParticularsProps) {
           setBefore(null)
           toast(t('console.organisation.corrected'), () => void save(typed, before, saved.version).catch(() => {}))
         }}
-        act={t('console.save')}
+        submitLabel={t('console.save')}
         onLeave={() => setBefore(null)}
       />
     )

@@ -23,7 +23,7 @@ export function PostsPart({ organisationId }: { organisationId: string }) {
       <h2 id="posts">{t('console.posts.here')}</h2>
       <p className="quiet">{t('console.posts.hereNote')}</p>
       {secretary && <SecretaryPostRequest organisationId={organisationId} secretary={secretary} />}
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (
             <>

@@ -56,7 +56,7 @@ export function OrganisationTree({ rootId, selectedId }: { rootId: string; selec
           }}
         />
       ) : (
-        <QueryBoundary asked={root}>
+        <QueryBoundary request={root}>
           {(organisation) => (
             <ul
               role="tree"

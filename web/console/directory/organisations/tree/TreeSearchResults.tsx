@@ -9,7 +9,7 @@ export function TreeSearchResults({ q, onChoose }: { q: string; onChoose: (organ
   const t = useT()
   const found = useOperation(searchOrganisations, { query: { q, limit: 50 } }, { keep: true })
   return (
-    <QueryBoundary asked={found}>
+    <QueryBoundary request={found}>
       {({ items, next }) =>
         items.length === 0 ? (
           <Empty text={t('console.tree.none', { q })} />

@@ -6,7 +6,7 @@ import { newItem } from '../../../../shared/party-life/meetings/record.ts'
 import { useToast } from '../../../ui/toast.tsx'
 
 /** Edits the agenda, one line per item. Enter adds an item, and Alt with an arrow key moves one. */
-export function AgendaFields({ planning: { plan, agenda, wrong } }: { planning: PlanFormState }) {
+export function AgendaFields({ planning: { plan, agenda, error } }: { planning: PlanFormState }) {
   const t = useT()
   const toast = useToast()
   const list = useRef<HTMLOListElement>(null)
@@ -49,7 +49,7 @@ export function AgendaFields({ planning: { plan, agenda, wrong } }: { planning: 
           <li key={item.id}>
             <Input
               aria-label={t('console.agenda.item', { number: index + 1 })}
-              aria-invalid={wrong(`agenda.${index}`) !== undefined}
+              aria-invalid={error(`agenda.${index}`) !== undefined}
               value={item.title}
               maxLength={120}
               onChange={(event) => agenda.set(item, { title: event.target.value })}
@@ -58,7 +58,7 @@ export function AgendaFields({ planning: { plan, agenda, wrong } }: { planning: 
             <Button aria-label={t('console.removeNamed', { name: item.title })} onClick={() => remove(index)}>
               {t('console.remove')}
             </Button>
-            {wrong(`agenda.${index}`) !== undefined && <p className="wrong">{wrong(`agenda.${index}`)}</p>}
+            {error(`agenda.${index}`) !== undefined && <p className="wrong">{error(`agenda.${index}`)}</p>}
           </li>
         ))}
       </ol>

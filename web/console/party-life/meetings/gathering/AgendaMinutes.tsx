@@ -10,7 +10,7 @@ import { VoteFields } from './VoteFields.tsx'
 export function AgendaMinutes({ recording }: { recording: RecordFormState }) {
   const t = useT()
   const toast = useToast()
-  const { gathering, record, change, items, votes, wrong } = recording
+  const { gathering, record, change, items, votes, error } = recording
   const { agenda, speeches } = record
   const { rows } = useRoll(gathering)
   const withCurrentRoster = { ...gathering, roster: rows }
@@ -22,7 +22,7 @@ export function AgendaMinutes({ recording }: { recording: RecordFormState }) {
             <span className="number">{index + 1}</span>
             <Input
               aria-label={t('console.agenda.item', { number: index + 1 })}
-              aria-invalid={wrong(`agenda.${index}`) !== undefined}
+              aria-invalid={error(`agenda.${index}`) !== undefined}
               value={item.title}
               maxLength={120}
               onChange={(event) => items.set(item, { title: event.target.value })}
@@ -52,7 +52,7 @@ export function AgendaMinutes({ recording }: { recording: RecordFormState }) {
                   key={vote.key}
                   gathering={withCurrentRoster}
                   vote={vote}
-                  wrong={(name) => wrong(`resolutions.${n}.${name}`)}
+                  error={(name) => error(`resolutions.${n}.${name}`)}
                   onChange={(part) => votes.set(vote, part)}
                   onRemove={() => {
                     votes.remove(vote)

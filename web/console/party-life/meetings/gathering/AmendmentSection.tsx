@@ -32,12 +32,12 @@ function AmendForm({ gathering, onDone }: { gathering: Gathering; onDone: () => 
   const toast = useToast()
   const [blank] = useState(() => initialAmendment(gathering))
   const draft = useDraft(`amendment.${gathering.id}`, blank)
-  const { asks, isSame, body } = useAmendmentForm(gathering, draft)
+  const { fields, isSame, body } = useAmendmentForm(gathering, draft)
   const amending = useGatheringMutation(gathering)
   return (
     <Form
       draft={draft}
-      asks={asks}
+      fields={fields}
       ready={draft.value.reason.trim() !== '' && !isSame}
       action={amending}
       onSend={({ id }) => amending.run(amendGathering, { body }, { amendmentId: id })}
@@ -45,7 +45,7 @@ function AmendForm({ gathering, onDone }: { gathering: Gathering; onDone: () => 
         toast(t('console.amend.done'))
         onDone()
       }}
-      act={t('shared.amend.act')}
+      submitLabel={t('shared.amend.act')}
       onLeave={onDone}
     />
   )

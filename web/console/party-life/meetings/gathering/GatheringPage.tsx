@@ -56,7 +56,7 @@ export function GatheringPage({ selectedId, branchId, gatheringId }: GatheringPa
           title={address.get('title')}
         />
       ) : (
-        <QueryBoundary asked={request}>{(gathering) => <GatheringContent gathering={gathering} />}</QueryBoundary>
+        <QueryBoundary request={request}>{(gathering) => <GatheringContent gathering={gathering} />}</QueryBoundary>
       )}
     </div>
   )

@@ -13,11 +13,11 @@ interface GuestFieldsProps {
 /** Edits the invited guests. */
 export function GuestFields({ branchId, guests, onGuests }: GuestFieldsProps) {
   const t = useT()
-  const { remove, addObserver, asks, value, change } = useGuests(branchId, guests, onGuests)
+  const { remove, addObserver, fields, value, change } = useGuests(branchId, guests, onGuests)
   const observer = (
     <Input
       value={value.observer}
-      maxLength={asks.observer.longest}
+      maxLength={fields.observer.longest}
       onChange={(event) => change({ observer: event.target.value })}
       onPressEnter={(event) => {
         event.preventDefault()
@@ -33,10 +33,10 @@ export function GuestFields({ branchId, guests, onGuests }: GuestFieldsProps) {
   return (
     <>
       <Fields
-        asks={{ ...asks, observer: { ...asks.observer, type: 'own', field: observer } }}
+        fields={{ ...fields, observer: { ...fields.observer, type: 'own', field: observer } }}
         value={value}
         change={change}
-        wrong={() => undefined}
+        error={() => undefined}
       />
       {guests.length > 0 && (
         <ul className="chips" data-wide="" aria-label={t('shared.guests.title')}>

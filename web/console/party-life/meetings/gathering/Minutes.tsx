@@ -31,7 +31,7 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
   const readAgain = useRefetchGathering()
   const { problem } = putting
   const recording = useRecordForm(gathering, draft, problem)
-  const { record, change, asks, wrong, isOvertaken } = recording
+  const { record, change, fields, error, isOvertaken } = recording
   useEffect(() => {
     if (problem) form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
   }, [problem])
@@ -66,12 +66,12 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
         />
       )}
       <fieldset>
-        <Fields asks={asks} value={record} change={change} wrong={wrong} />
+        <Fields fields={fields} value={record} change={change} error={error} />
       </fieldset>
       <AgendaMinutes recording={recording} />
       <Speeches recording={recording} />
       <Fields
-        asks={{
+        fields={{
           minutes: {
             type: 'text',
             label: t('console.minutes.text'),
@@ -83,7 +83,7 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
         }}
         value={record}
         change={change}
-        wrong={wrong}
+        error={error}
       />
       <AttachmentsField title={t('console.files.title')} files={record.files} onFiles={(files) => change({ files })} />
       <FormError problem={problem} except={['body.']} />

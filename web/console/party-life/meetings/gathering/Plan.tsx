@@ -161,12 +161,12 @@ function PlanForm({ branchId: organisationId, before, saved, onSaved }: PlanForm
 }
 
 /** Formats each field as text for the conflict view. */
-function toFieldTexts(plan: PlanValues, { asks }: PlanFormState): FieldTexts<ReturnType<typeof planned>> {
+function toFieldTexts(plan: PlanValues, { fields }: PlanFormState): FieldTexts<ReturnType<typeof planned>> {
   const { title, segments, groupId, mode, place, day, from, until, hostName, agenda, guests } = plan
   return {
     title: title ?? '',
     segments: segments.map(({ kind }) => translate(segmentKinds.words[kind])).join('\n'),
-    groupId: asks.groupId ? optionLabel(asks.groupId, groupId) : '',
+    groupId: fields.groupId ? optionLabel(fields.groupId, groupId) : '',
     mode: translate(gatheringModes.words[mode]),
     place,
     plannedStart: `${day} ${from}`,

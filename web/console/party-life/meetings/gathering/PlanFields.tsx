@@ -22,13 +22,13 @@ export function PlanFields({ branchId, planning, change }: PlanFieldsProps) {
   const t = useT()
   const may = usePermission()
   const organisation = useOperation(getOrganisation, { params: { organisationId: branchId }, query: {} }).data
-  const { plan, kinds, asks, wrong } = planning
+  const { plan, kinds, fields, error } = planning
   return (
     <fieldset>
       <CheckboxChips
         label={t('console.gathering.kinds')}
         hint={t(planning.aboveBranches ? 'console.plan.ofCommittee' : 'console.plan.kindsHint')}
-        wrong={wrong('segments')}
+        error={error('segments')}
         chosen={kinds}
         options={planning.offered.map((value) => ({ value, name: t(segmentKinds.words[value]) }))}
         onChange={planning.choose}
@@ -39,9 +39,9 @@ export function PlanFields({ branchId, planning, change }: PlanFieldsProps) {
         </p>
       )}
       <Fields
-        asks={{
-          ...asks,
-          from: { ...asks.from, label: t('console.gathering.at') },
+        fields={{
+          ...fields,
+          from: { ...fields.from, label: t('console.gathering.at') },
           hostId: {
             type: 'own',
             label: t('shared.record.host'),
@@ -56,7 +56,7 @@ export function PlanFields({ branchId, planning, change }: PlanFieldsProps) {
         }}
         value={plan}
         change={change}
-        wrong={wrong}
+        error={error}
       />
       <GuestFields branchId={branchId} guests={plan.guests} onGuests={(guests) => change({ guests })} />
     </fieldset>

@@ -38,7 +38,7 @@ function RotatingCode({ gathering, onHide }: { gathering: Gathering; onHide: () 
   const params = { organisationId: gathering.organisationId, gatheringId: gathering.id }
   const request = useOperation(getSignInCode, { params }, { refetchInterval: refreshMilliseconds })
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(code) => (
         <>
           <div className="code-wall" ref={displayRef}>

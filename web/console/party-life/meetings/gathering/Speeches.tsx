@@ -6,7 +6,7 @@ import { LongText } from '../../../ui/field/LongText.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 
 /** Edits the speeches: one line each, with the speaker and a summary. */
-export function Speeches({ recording: { gathering, record, change, speeches, wrong: errorOf } }: { recording: RecordFormState }) {
+export function Speeches({ recording: { gathering, record, change, speeches, error: errorOf } }: { recording: RecordFormState }) {
   const t = useT()
   const toast = useToast()
   return (

@@ -17,7 +17,7 @@ interface StepReasonFormProps {
 export function StepReasonForm({ what, gathering, onDone }: StepReasonFormProps) {
   const t = useT()
   const toast = useToast()
-  const { title, consequence, act, danger, asks, answers, isSame, send, busy, problem } = useActionWithReason(gathering, what)
+  const { title, consequence, submitLabel, danger, fields, answers, isSame, send, busy, problem } = useActionWithReason(gathering, what)
 
   async function submit(event: FormEvent) {
     event.preventDefault()
@@ -29,11 +29,11 @@ export function StepReasonForm({ what, gathering, onDone }: StepReasonFormProps)
   return (
     <form onSubmit={(event) => void submit(event).catch(() => {})} aria-label={title}>
       <p>{consequence}</p>
-      <Fields {...answers} asks={asks} wrong={(name) => problem?.of(`body.${name}`)} />
+      <Fields {...answers} fields={fields} error={(name) => problem?.of(`body.${name}`)} />
       <FormError problem={problem} except={['body.']} />
       <div className="buttons">
         <Button htmlType="submit" type="primary" danger={danger} loading={busy} disabled={answers.value.reason.trim() === '' || isSame}>
-          {act}
+          {submitLabel}
         </Button>
         <Button onClick={onDone}>{t('console.back')}</Button>
       </div>

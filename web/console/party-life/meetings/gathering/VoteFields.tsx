@@ -10,21 +10,21 @@ interface VoteFieldsProps {
   /** Its roster includes unsaved attendance marks. */
   gathering: Gathering
   vote: Vote
-  wrong: (name: string) => string | undefined
+  error: (name: string) => string | undefined
   onChange: (part: Partial<Vote>) => void
   onRemove: () => void
 }
 
 /** Edits one vote, and shows the result and its calculation as the user types. */
-export function VoteFields({ gathering, vote, wrong, onChange, onRemove }: VoteFieldsProps) {
+export function VoteFields({ gathering, vote, error, onChange, onRemove }: VoteFieldsProps) {
   const t = useT()
   const { about, papers, counts, amiss, passed, ruleId, word, sum } = useVote(gathering, vote)
   return (
     <fieldset className="resolution">
       <legend>{t('shared.vote.title')}</legend>
-      <Fields asks={about} value={vote} change={onChange} wrong={wrong} />
-      {papers && <Fields {...papers} change={(part) => onChange({ papers: { ...papers.value, ...part } })} wrong={() => wrong('papers')} />}
-      <Fields asks={counts} value={vote} change={onChange} wrong={wrong} />
+      <Fields fields={about} value={vote} change={onChange} error={error} />
+      {papers && <Fields {...papers} change={(part) => onChange({ papers: { ...papers.value, ...part } })} error={() => error('papers')} />}
+      <Fields fields={counts} value={vote} change={onChange} error={error} />
       <div className="field resolution-end">
         <Button onClick={onRemove}>{t('console.remove')}</Button>
       </div>

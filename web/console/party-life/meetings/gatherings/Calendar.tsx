@@ -50,7 +50,7 @@ export function Calendar({ organisation, filter, onPlan }: CalendarProps) {
         <Button onClick={() => address.set({ month: undefined, day: undefined })}>{t('console.calendar.today')}</Button>
         <span className="quiet">{t(onPlan ? 'console.calendar.helpPlan' : 'console.calendar.help')}</span>
       </div>
-      <QueryBoundary asked={found}>
+      <QueryBoundary request={found}>
         {({ items }) => (
           <>
             {hasNextPage && pages >= maxPages && <p className="note">{t('console.calendar.tooMany', { most: pageSize * maxPages })}</p>}

@@ -30,7 +30,7 @@ export function DayPane({ organisation, filter, day, onPlan }: DayPaneProps) {
           {t('console.calendar.plan')}
         </Button>
       )}
-      <QueryBoundary asked={found}>
+      <QueryBoundary request={found}>
         {({ items }) => {
           if (items.length === 0) return <p className="quiet">{t('console.calendar.nothing', { day: formatDate(day, language) })}</p>
           return (

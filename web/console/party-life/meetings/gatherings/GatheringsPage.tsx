@@ -63,10 +63,10 @@ export function GatheringsPage({ organisation }: { organisation: Organisation })
     navigate(`${pathTo(organisation.id, 'gatherings')}/${organisation.id}/new${day === undefined ? '' : `?day=${day}`}`)
   return (
     <div className="page">
-      <ListToolbar asked={request} filters={filters} main={mayPlan && { words: t('console.gatherings.plan'), onAct: () => plan() }} />
+      <ListToolbar request={request} filters={filters} main={mayPlan && { words: t('console.gatherings.plan'), onConfirm: () => plan() }} />
       {isListView ? (
         <QueryTable
-          asked={request}
+          request={request}
           empty={t(`console.gatherings.${filters.narrowed ? 'noneFound' : mayPlan ? 'empty' : 'emptyReader'}`)}
           label={t(pageTitle('gatherings'))}
           columns={columns}

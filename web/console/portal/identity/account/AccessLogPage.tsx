@@ -14,7 +14,7 @@ export function AccessLogPage() {
   const columns = useAccessLogColumns()
   const request = useOperation(listWhoLooked, {})
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ items }) =>
         items.length === 0 ? (
           <Empty text={t('console.looked.empty')} />

@@ -28,7 +28,7 @@ export function ApprovalsPage() {
   const t = useT()
   const request = useOperation(listAgreements, {})
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ others, mine, decided }) => (
         <>
           <section aria-label={t('shared.agreements.others')}>
@@ -93,7 +93,7 @@ function PendingRequest({ asked }: { asked: ApprovalRequest }) {
     <article className="card">
       <RequestSummary asked={asked} />
       {reason !== undefined && (
-        <Field label={t('shared.agreements.why')} wrong={deciding.problem?.of('body.reason')}>
+        <Field label={t('shared.agreements.why')} error={deciding.problem?.of('body.reason')}>
           <Input maxLength={200} value={reason} onChange={(event) => setReason(event.target.value)} />
         </Field>
       )}

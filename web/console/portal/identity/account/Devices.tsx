@@ -20,7 +20,7 @@ export function Devices() {
     <>
       <p className="note">{t('console.devices.note')}</p>
       <FormError problem={revoking.problem} />
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) => (
           <table className="plain" aria-label={t(pageTitle('devices'))}>
             <thead>

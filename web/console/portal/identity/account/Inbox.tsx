@@ -19,7 +19,7 @@ export function Inbox() {
   return (
     <>
       <DigestSetting />
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) => {
           if (items.length === 0) return <Empty text={t('console.inbox.empty')} />
           return (

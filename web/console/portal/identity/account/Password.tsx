@@ -25,12 +25,12 @@ export function Password() {
     <div className="stack exact">
       <Form
         draft={draft}
-        asks={{ password: { type: 'password', label: t('shared.password.new'), hint: t('shared.password.newHint'), longest: 200 } }}
+        fields={{ password: { type: 'password', label: t('shared.password.new'), hint: t('shared.password.newHint'), longest: 200 } }}
         ready={draft.value.password.length >= 10}
         action={setting}
         onSend={(body) => setting.run({ body })}
         onDone={() => toast(t('shared.password.saved'))}
-        act={t('shared.password.save')}
+        submitLabel={t('shared.password.save')}
       />
       {me.hasPassword && me.zone !== 'intranet' && (
         <>

@@ -54,16 +54,16 @@ export function AuditLogPage() {
     <ListPage
       label={t(pageTitle('entries'))}
       filters={filters}
-      asked={request}
+      request={request}
       empty={t(filters.narrowed ? 'console.audit.noneFound' : 'console.audit.empty')}
       columns={columns}
       idOf={(row) => `${row.transaction}~${row.id}`}
-      renderActs={() => (
+      renderActions={() => (
         <Button icon={<DownloadOutlined aria-hidden />} loading={taking !== undefined} onClick={() => take(undefined)}>
           {t('console.audit.export')}
         </Button>
       )}
-      beside={{
+      panes={{
         entry(id) {
           const [transaction = '', entryId = ''] = id.split('~')
           const pane = <EntryPane transaction={transaction} entryId={entryId} onNarrow={(changes) => address.set(changes)} />

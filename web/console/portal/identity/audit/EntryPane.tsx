@@ -21,7 +21,7 @@ export function EntryPane({ transaction, entryId, onNarrow }: EntryPaneProps) {
   const language = useLanguage()
   const request = useOperation(getEntry, { params: { transaction, entryId } })
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(entry) => (
         <>
           <p className="member-name">

@@ -32,7 +32,7 @@ export function WitnessPart() {
   useOperation(getWitness, {}, { refetchInterval: fastPollMilliseconds, enabled: (request.data?.verifying ?? null) !== null })
   return (
     <div className="page">
-      <QueryBoundary asked={request}>{(witness) => <WitnessStatus witness={witness} />}</QueryBoundary>
+      <QueryBoundary request={request}>{(witness) => <WitnessStatus witness={witness} />}</QueryBoundary>
     </div>
   )
 }

@@ -75,7 +75,7 @@ export function BatchDetail({ batchId }: { batchId: string }) {
       <div className="toolbar">
         <Button onClick={() => address.set({ batch: undefined, q: undefined, state: undefined })}>{t('postBatches.back')}</Button>
       </div>
-      <QueryBoundary asked={summary}>
+      <QueryBoundary request={summary}>
         {({ batch, approverNames }) => (
           <>
             <Descriptions
@@ -101,10 +101,10 @@ export function BatchDetail({ batchId }: { batchId: string }) {
             )}
             {batch.reason !== '' && <Alert type="error" showIcon title={t('postBatches.rejectedFor', { reason: batch.reason })} />}
             {batch.mayDecide && <Decision batch={batch} excludedIds={excludedIds} />}
-            <ListToolbar asked={proposals} filters={filters} />
+            <ListToolbar request={proposals} filters={filters} />
             <QueryTable
               label={t('postBatches.proposals')}
-              asked={proposals}
+              request={proposals}
               empty={t('postBatches.noneFound')}
               idOf={(row) => row.id}
               columns={batch.mayDecide ? [exclusion, ...columns] : columns}

@@ -38,11 +38,11 @@ export function Decision({ batch, excludedIds }: { batch: z.output<typeof PostBa
   return (
     <ConfirmPanel
       label={t(approved ? 'postBatches.approve' : 'postBatches.reject')}
-      act={t(approved ? 'postBatches.confirmApproval' : 'postBatches.confirmRejection')}
-      keep={t('postBatches.cancel')}
+      submitLabel={t(approved ? 'postBatches.confirmApproval' : 'postBatches.confirmRejection')}
+      cancelLabel={t('postBatches.cancel')}
       busy={deciding.busy}
-      onAct={decide}
-      onKeep={cancel}
+      onConfirm={decide}
+      onCancel={cancel}
     >
       {approved ? (
         <p>{t('postBatches.approving', { count, excluded: excludedIds.length })}</p>

@@ -66,10 +66,10 @@ function BatchList() {
   const columns = useBatchColumns(open)
   return (
     <div className="stack">
-      <ListToolbar asked={batches} filters={filters} acts={<ImportButton kind="posts" organisationId={post?.organisationId ?? ''} />} />
+      <ListToolbar request={batches} filters={filters} acts={<ImportButton kind="posts" organisationId={post?.organisationId ?? ''} />} />
       <QueryTable
         label={t('postBatches.batches')}
-        asked={batches}
+        request={batches}
         empty={t(filters.narrowed ? 'postBatches.noneFound' : 'postBatches.empty')}
         idOf={(batch) => batch.id}
         onOpen={(batch) => open(batch.id)}

@@ -36,11 +36,11 @@ export function EndPost({ post, onEnded, onLeave }: EndPostProps) {
   return (
     <ConfirmPanel
       label={t('console.posts.end')}
-      act={t('console.posts.confirm')}
-      keep={t('console.posts.keep')}
+      submitLabel={t('console.posts.confirm')}
+      cancelLabel={t('console.posts.keep')}
       busy={ending.busy}
-      onAct={() => void end().catch(() => {})}
-      onKeep={onLeave}
+      onConfirm={() => void end().catch(() => {})}
+      onCancel={onLeave}
     >
       <p>
         <b>{t('console.posts.ending', names)}</b>

@@ -51,7 +51,7 @@ export function GrantForm({ place, people, postId, onDone, onAnother }: GrantFor
   return (
     <Form
       draft={draft}
-      asks={{
+      fields={{
         holderOf: postIdByPerson.size > 0 && {
           type: 'one of',
           label: t('console.posts.who'),
@@ -83,7 +83,7 @@ export function GrantForm({ place, people, postId, onDone, onAnother }: GrantFor
         if (role !== '') toast(t('console.posts.granted', { name, role: localize(roles[role]), place: place.name }))
         onDone()
       }}
-      act={t('console.posts.grant')}
+      submitLabel={t('console.posts.grant')}
       onLeave={onDone}
       afterAsking={<Button onClick={onAnother}>{t('console.posts.another')}</Button>}
     />

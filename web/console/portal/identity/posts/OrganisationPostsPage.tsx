@@ -26,13 +26,13 @@ export function OrganisationPostsPage() {
     <ListPage
       label={t(pageTitle('places'))}
       note={<PostOrganisationField value={organisation} onPlace={(at) => address.set({ at, post: undefined, new: undefined })} />}
-      asked={request}
+      request={request}
       empty={t('console.posts.empty', { name: organisation.name })}
       columns={columns}
       idOf={(row) => row.id}
-      renderActs={() => <ImportButton kind="posts" organisationId={organisationId} />}
+      renderActions={() => <ImportButton kind="posts" organisationId={organisationId} />}
       adds={{ words: t('console.posts.grant'), newId, disabled: request.data === undefined }}
-      beside={{
+      panes={{
         post(id, open) {
           const opened = rows.find((row) => row.id === id)
           return opened && { title: t('console.posts.one'), body: <PostPane post={opened} onEnded={() => open()} /> }

@@ -35,7 +35,7 @@ export function PersonPostsPage() {
   const list = (
     <>
       <form className="exact" onSubmit={(event) => void find(event).catch(() => {})} noValidate>
-        <Field label={t('console.posts.phone')} hint={t('console.posts.phoneHint')} wrong={finding.problem?.of('body.phone')}>
+        <Field label={t('console.posts.phone')} hint={t('console.posts.phoneHint')} error={finding.problem?.of('body.phone')}>
           <Input
             ref={first}
             inputMode="numeric"

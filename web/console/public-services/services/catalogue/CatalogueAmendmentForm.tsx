@@ -39,14 +39,14 @@ export function CatalogueAmendmentForm({ agencyId, items, act, onLeave, children
     <Form
       label={act}
       draft={draft}
-      asks={{
+      fields={{
         from: { type: 'day', needed: true, label: t('catalogue.from'), hint: t('catalogue.fromHint') },
         source: { type: 'text', label: t('catalogue.source'), longest: 120, example: t('catalogue.sourceExample'), wide: true },
       }}
       ready={draft.value.source.trim() !== ''}
       action={sending}
       onSend={sending.run}
-      act={act}
+      submitLabel={act}
       follows={[t('catalogue.two'), t('catalogue.running')]}
       {...(onLeave && { onLeave })}
     >

@@ -39,11 +39,11 @@ export function CataloguePage() {
       label={t(pageTitle('catalogue'))}
       filters={filters}
       totals={request.data && t('catalogue.total', { n: request.data.pages[0]?.total ?? 0 })}
-      asked={request}
+      request={request}
       empty={t('catalogue.notFound')}
       columns={columns}
       idOf={({ code }) => code}
-      renderActs={(open) => (
+      renderActions={(open) => (
         <>
           {keeperId !== undefined && <Button onClick={() => open('sheet', 'yes')}>{t('console.registers.sheetIn')}</Button>}
           <Button loading={workbook.taking !== undefined} onClick={() => workbook.take('book')}>
@@ -51,7 +51,7 @@ export function CataloguePage() {
           </Button>
         </>
       )}
-      beside={{
+      panes={{
         item(code, open) {
           const name = request.data?.items.find((row) => row.code === code)?.name
           return {

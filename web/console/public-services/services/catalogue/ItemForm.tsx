@@ -88,7 +88,7 @@ export function ItemForm({ organisationId, code, stored, onDone, onLeave }: Item
     <Form
       label={t(stored ? 'directory.items.edit' : 'directory.items.add')}
       draft={draft}
-      asks={{
+      fields={{
         name: { type: 'text', label: t('catalogue.name'), longest: 500, wide: true },
         status: stored !== undefined && { type: 'one of', label: t('catalogue.status'), options: itemStatuses },
         basicCode: { type: 'text', label: t('directory.items.basicCode'), longest: 500 },
@@ -113,7 +113,7 @@ export function ItemForm({ organisationId, code, stored, onDone, onLeave }: Item
       onSend={(fields) => saving.run({ params: { organisationId, code }, body: toBody(fields) })}
       onDone={onDone}
       onLeave={onLeave}
-      act={t('directory.save')}
+      submitLabel={t('directory.save')}
       follows={[t('directory.items.atOnce'), t('catalogue.running')]}
     />
   )

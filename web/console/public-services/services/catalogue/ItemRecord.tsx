@@ -22,7 +22,7 @@ export function ItemRecord({ code, keeperId }: { code: string; keeperId: string 
   const localize = useLocalize()
   const request = useOperation(getItemRecord, { params: { code } })
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {(item) => (
         <>
           {item.begun && <ItemLinks code={code} isOffered={item.status === 'IN_USE'} />}
@@ -56,7 +56,7 @@ export function LifeEventDetail({ code, onOpen }: { code: string; onOpen: (code:
   const localize = useLocalize()
   const request = useOperation(getItem, { params: { code }, query: {} })
   return (
-    <QueryBoundary asked={request}>
+    <QueryBoundary request={request}>
       {({ about, parts, status }) => (
         <>
           <ItemLinks code={code} isOffered={status === 'IN_USE'} />

@@ -41,13 +41,13 @@ export function ItemsPage() {
       }
       filters={filters}
       totals={items.data && t('catalogue.total', { n: items.data.pages[0]?.total ?? 0 })}
-      asked={items}
+      request={items}
       empty={t('catalogue.notFound')}
       columns={columns}
       idOf={({ code }) => code}
       adds={{ words: t('directory.items.add'), newId: () => newIdFor('item') }}
-      renderActs={() => <ImportButton kind="items" organisationId={organisationId} />}
-      beside={{
+      renderActions={() => <ImportButton kind="items" organisationId={organisationId} />}
+      panes={{
         item(code, open) {
           const row = items.data?.items.find((each) => each.code === code)
           const title = row === undefined ? t(pageTitle('items')) : localize(row.name)
@@ -87,7 +87,7 @@ export function ItemsPage() {
 function StoredItem({ organisationId, code, onClose }: { organisationId: string; code: string; onClose: () => void }) {
   const record = useOperation(getItemRecord, { params: { code } })
   return (
-    <QueryBoundary asked={record}>
+    <QueryBoundary request={record}>
       {({ summary, versions }) => (
         <ItemForm
           organisationId={organisationId}

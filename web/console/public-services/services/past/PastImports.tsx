@@ -41,11 +41,11 @@ export function PastImports({ organisationId }: { organisationId: string }) {
       {toUndo && (
         <ConfirmPanel
           label={t('past.undo')}
-          act={t('past.undoSure', { n: toUndo.cases })}
-          keep={t('console.cancel')}
+          submitLabel={t('past.undoSure', { n: toUndo.cases })}
+          cancelLabel={t('console.cancel')}
           busy={undoing.busy}
-          onAct={() => void undoing.run(toUndo).catch(() => {})}
-          onKeep={() => setToUndo(undefined)}
+          onConfirm={() => void undoing.run(toUndo).catch(() => {})}
+          onCancel={() => setToUndo(undefined)}
         >
           {t('past.undoMeans', { name: toUndo.name })}
         </ConfirmPanel>

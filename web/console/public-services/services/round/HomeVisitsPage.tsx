@@ -68,11 +68,11 @@ export function HomeVisitsPage() {
       label={t(pageTitle('round'))}
       note={t('stations.round.note')}
       totals={request.data && t('stations.round.sum', { n: new Set(items.map(({ house }) => house)).size, things: items.length })}
-      asked={request}
+      request={request}
       empty={t('stations.round.none')}
       columns={columns}
       idOf={({ id }) => id}
-      beside={{
+      panes={{
         case: (caseId) => ({ title: t(pageTitle('round')), body: <CaseDetailPane organisationId={organisationId} caseId={caseId} /> }),
       }}
     >

@@ -34,7 +34,7 @@ export function Appraisal(params: AppraisalParams) {
   const request = useOperation(getMyAppraisal, { params })
   return (
     <Page title={t('appraisal.title')} back="/">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {(appraisal) => (
           <>
             <section className="card">
@@ -120,7 +120,7 @@ function ReportForm({ params, sent, before, keep }: ReportFormProps) {
 
   return (
     <form className="card" onSubmit={(event) => void send(event).catch(() => {})} noValidate>
-      <Field label={t('appraisal.words')} hint={t('appraisal.wordsHint')} wrong={problem?.of('body.words')}>
+      <Field label={t('appraisal.words')} hint={t('appraisal.wordsHint')} error={problem?.of('body.words')}>
         {(attributes) => (
           <textarea
             {...attributes}
@@ -201,11 +201,11 @@ function Ballot({ params, heard }: { params: AppraisalParams; heard: MyAppraisal
       {isConfirming && (
         <ConfirmSheet
           title={t('appraisal.sure')}
-          act={t('appraisal.cast')}
+          submitLabel={t('appraisal.cast')}
           back={t('appraisal.back')}
           busy={busy}
           problem={problem}
-          onAct={() => void cast().catch(() => {})}
+          onConfirm={() => void cast().catch(() => {})}
           onClose={() => setConfirming(false)}
         >
           <p>{t('appraisal.final', { rated: rows.length, abstained: heard.length - rows.length })}</p>

@@ -10,7 +10,7 @@ export function AssessmentSchedulePage() {
   const t = useT()
   return (
     <Page title={t('mobile.assessing')} back="/">
-      <QueryBoundary asked={useOperation(listMyAssessing, {})}>{(schedule) => <MyAssessmentSchedule {...schedule} />}</QueryBoundary>
+      <QueryBoundary request={useOperation(listMyAssessing, {})}>{(schedule) => <MyAssessmentSchedule {...schedule} />}</QueryBoundary>
     </Page>
   )
 }

@@ -39,7 +39,7 @@ export function News() {
   }
   return (
     <Page title={t('mobile.news.title')} back="/">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {() => (
           <>
             {kinds.size > 1 && (

@@ -35,7 +35,7 @@ export function NewsPage({ id }: { id: string }) {
   const texts = forms.flatMap(([form, answers]) => findLongTexts(form, answers))
   return (
     <Page title={item?.name ?? t('mobile.news.title')} back="/news">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ organisationName, on, until, words, state, leads, name, text: fullText }) => (
           <>
             <p className="quiet">

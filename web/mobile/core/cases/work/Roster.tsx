@@ -20,7 +20,7 @@ export function Roster() {
   )
   return (
     <Page title={t('mobile.desk.roster')} back="/desk">
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) =>
           items.length === 0 ? (
             <Empty text={t('mobile.desk.noRoster')} />

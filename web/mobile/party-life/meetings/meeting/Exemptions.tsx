@@ -53,7 +53,7 @@ export function Exemptions() {
       }
     >
       {canWrite ? (
-        <QueryBoundary asked={request}>
+        <QueryBoundary request={request}>
           {({ items: all, means }) => (
             <>
               {all.length === 0 && <Empty text={t('mobile.exempt.empty')} />}
@@ -143,7 +143,7 @@ function AddExemptionSheet({ organisationId, known, refused, onClose }: AddExemp
     <FormSheet
       title={t('mobile.exempt.add')}
       answers={answers}
-      asks={{
+      fields={{
         memberId: {
           type: 'one of',
           label: t('mobile.exempt.who'),
@@ -157,7 +157,7 @@ function AddExemptionSheet({ organisationId, known, refused, onClose }: AddExemp
           ...optionsFrom(exemptionReasons.map((reason) => [reason, t(leaveReasons.words[reason])])),
         },
       }}
-      act={t('mobile.exempt.doAdd', { year: thisYear() })}
+      submitLabel={t('mobile.exempt.doAdd', { year: thisYear() })}
       ready={answers.value.memberId !== ''}
       busy={busy}
       problem={problem ?? refused?.problem ?? null}
@@ -186,12 +186,12 @@ function HomeVisitSheet({ organisationId, item, refused: last, onClose }: HomeVi
     <FormSheet
       title={t('mobile.exempt.visitTo', { name: item.name })}
       answers={answers}
-      asks={{
+      fields={{
         on: { type: 'day', label: t('shared.plan.day') },
         visitors: { type: 'text', label: t('mobile.exempt.visitors'), longest: 60 },
         brought: { type: 'text', label: t('mobile.exempt.brought'), longest: 200, lines: 2 },
       }}
-      act={t('mobile.exempt.doVisit')}
+      submitLabel={t('mobile.exempt.doVisit')}
       busy={busy}
       problem={problem ?? rejected?.problem ?? null}
       onSend={() => run({ params: { organisationId, exemptionId: item.id, visitId }, body: answers.value })}

@@ -52,11 +52,11 @@ function LeaveForm({ gathering }: { gathering: Gathering }) {
         <section className="card">
           <Fields
             {...answers}
-            asks={{
+            fields={{
               reason: { type: 'one of', label: t('mobile.leave.reason'), options: leaveReasons, spread: true },
               note: { type: 'text', label: t('mobile.leave.note'), hint: t('mobile.leave.noteHint'), longest: 200, lines: 3 },
             }}
-            wrong={(name) => problem?.of(`body.${name}`)}
+            error={(name) => problem?.of(`body.${name}`)}
           />
         </section>
         <ErrorMessage problem={problem} except={['body.note']} />

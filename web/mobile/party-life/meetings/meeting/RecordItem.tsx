@@ -9,15 +9,15 @@ import { VoteFields } from './VoteFields.tsx'
 
 export function RecordItem({ item, n, recording }: { item: Item; n: number; recording: RecordFormState }) {
   const t = useT()
-  const { gathering, record, items, votes, speeches, wrong } = recording
+  const { gathering, record, items, votes, speeches, error } = recording
   return (
     <fieldset className="card">
       <legend className="unseen">{t('mobile.record.item', { n: n + 1 })}</legend>
       <Fields
         value={item}
         change={(part) => items.set(item, part)}
-        wrong={(name) => wrong(`agenda.${n}.${name}`)}
-        asks={{
+        error={(name) => error(`agenda.${n}.${name}`)}
+        fields={{
           title: { type: 'text', label: t('mobile.record.item', { n: n + 1 }), longest: 120 },
           note: { type: 'text', label: t('mobile.record.said'), longest: 4000, lines: 2, dictated: true },
         }}
@@ -29,7 +29,7 @@ export function RecordItem({ item, n, recording }: { item: Item; n: number; reco
             key={vote.key}
             gathering={gathering}
             vote={vote}
-            wrong={wrong(`resolutions.${v}`)}
+            error={error(`resolutions.${v}`)}
             onChange={(part) => votes.set(vote, part)}
             onRemove={() => votes.remove(vote)}
           />
@@ -72,7 +72,7 @@ interface SpeechesProps {
   onVote: (title: string) => void
 }
 
-export function Speeches({ of, recording: { gathering, record, speeches, wrong }, onVote }: SpeechesProps) {
+export function Speeches({ of, recording: { gathering, record, speeches, error }, onVote }: SpeechesProps) {
   const t = useT()
   return record.speeches.map((speech, n) =>
     speech.itemId === of ? (
@@ -81,8 +81,8 @@ export function Speeches({ of, recording: { gathering, record, speeches, wrong }
         <Fields
           value={speech}
           change={(part) => speeches.set(speech, part)}
-          wrong={(name) => wrong(`speeches.${n}.${name}`)}
-          asks={{
+          error={(name) => error(`speeches.${n}.${name}`)}
+          fields={{
             memberId: {
               type: 'one of',
               label: t('mobile.record.speaker'),

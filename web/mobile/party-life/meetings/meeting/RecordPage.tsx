@@ -61,7 +61,7 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
   const savedRecord = useSavedRecord(gathering, getDefaultEnd)
   const draft = useDraft(`record.${gatheringId}`, me.accountId, savedRecord, rejected && restoreRejectedRecord(rejected, gathering))
   const recording = useRecordForm(gathering, draft, problem)
-  const { record, change, asks, items, votes, wrong, isOvertaken } = recording
+  const { record, change, fields, items, votes, error, isOvertaken } = recording
   const canEdit = gathering.may.includes('record')
   const back = gatheringHref(gathering)
 
@@ -120,7 +120,7 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
           </section>
         )}
         <section className="card">
-          <Fields value={record} change={change} wrong={wrong} asks={asks} />
+          <Fields value={record} change={change} error={error} fields={fields} />
         </section>
 
         <Contributions gathering={gathering} />
@@ -144,8 +144,8 @@ function RecordForm({ gathering }: { gathering: Gathering }) {
           <Fields
             value={record}
             change={change}
-            wrong={wrong}
-            asks={{
+            error={error}
+            fields={{
               minutes: {
                 type: 'text',
                 label: t('mobile.meeting.minutes'),

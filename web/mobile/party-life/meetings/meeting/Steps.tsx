@@ -25,7 +25,7 @@ export function ConfirmRecordSheet({ gathering, onClose }: StepProps) {
   return (
     <FormSheet
       title={t('mobile.confirm.title')}
-      act={t('mobile.act.confirm')}
+      submitLabel={t('mobile.act.confirm')}
       busy={busy}
       problem={problem}
       onSend={() => run(confirmGathering, { body: { version } })}
@@ -45,9 +45,9 @@ export function ConfirmRecordSheet({ gathering, onClose }: StepProps) {
 
 /** Cancels or postpones a gathering, or returns its record to the recorder. The reason is sent to the people affected. */
 export function StepWithReasonSheet({ what, gathering, onClose }: StepProps & { what: ActionWithReason }) {
-  const { consequence, isSame, send, asks, ...form } = useActionWithReason(gathering, what)
+  const { consequence, isSame, send, fields, ...form } = useActionWithReason(gathering, what)
   return (
-    <FormSheet {...form} asks={{ ...asks, reason: { ...asks.reason, lines: 2 } }} ready={!isSame} onSend={send} onClose={onClose}>
+    <FormSheet {...form} fields={{ ...fields, reason: { ...fields.reason, lines: 2 } }} ready={!isSame} onSend={send} onClose={onClose}>
       <p className="lead">{consequence}</p>
     </FormSheet>
   )
@@ -57,14 +57,14 @@ export function StepWithReasonSheet({ what, gathering, onClose }: StepProps & { 
 export function AmendSheet({ gathering, onClose }: StepProps) {
   const t = useT()
   const answers = useFormValues(() => initialAmendment(gathering))
-  const { asks, isSame, body } = useAmendmentForm(gathering, answers)
+  const { fields, isSame, body } = useAmendmentForm(gathering, answers)
   const { run, busy, problem } = useGatheringMutation(gathering)
   return (
     <FormSheet
       title={t('mobile.act.amend')}
       answers={answers}
-      asks={{ ...asks, reason: { ...asks.reason, lines: 2 } }}
-      act={t('shared.amend.act')}
+      fields={{ ...fields, reason: { ...fields.reason, lines: 2 } }}
+      submitLabel={t('shared.amend.act')}
       ready={!isSame}
       busy={busy}
       problem={problem}

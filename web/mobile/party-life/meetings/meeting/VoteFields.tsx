@@ -7,21 +7,21 @@ import { Fields } from '../../../ui/form/Fields.tsx'
 interface VoteFieldsProps {
   gathering: Gathering
   vote: Vote
-  wrong: string | undefined
+  error: string | undefined
   onChange: (part: Partial<Vote>) => void
   onRemove: () => void
 }
 
-export function VoteFields({ gathering, vote, wrong, onChange, onRemove }: VoteFieldsProps) {
+export function VoteFields({ gathering, vote, error, onChange, onRemove }: VoteFieldsProps) {
   const t = useT()
   const { about, papers, counts, amiss, passed, word, sum } = useVote(gathering, vote)
   const fieldProps = { value: vote, change: onChange }
   return (
     <fieldset className="vote inset">
       <legend>{t('shared.vote.title')}</legend>
-      <Fields {...fieldProps} asks={about} wrong={(name) => (name === 'title' && amiss === undefined ? wrong : undefined)} />
+      <Fields {...fieldProps} fields={about} error={(name) => (name === 'title' && amiss === undefined ? error : undefined)} />
       {papers && <Fields {...papers} change={(part) => onChange({ papers: { ...papers.value, ...part } })} />}
-      <Fields {...fieldProps} asks={counts} />
+      <Fields {...fieldProps} fields={counts} />
       {amiss === undefined ? (
         <p className="note sum" role="status">
           <b className={passed ? 'ok' : 'late'}>
@@ -31,7 +31,7 @@ export function VoteFields({ gathering, vote, wrong, onChange, onRemove }: VoteF
           {sum}
         </p>
       ) : (
-        <p className="note bad" role={wrong === undefined ? 'status' : 'alert'}>
+        <p className="note bad" role={error === undefined ? 'status' : 'alert'}>
           {amiss}
         </p>
       )}

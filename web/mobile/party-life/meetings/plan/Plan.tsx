@@ -133,7 +133,7 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
   const saving = useAsyncAction(save)
   const problem = saving.problem ?? refused ?? null
   const planning = usePlanForm({ organisationId, aboveBranches, isGroup }, draft, problem)
-  const { plan, kinds, agenda, asks, wrong } = planning
+  const { plan, kinds, agenda, fields, error } = planning
   const sameMonthGatherings = useSameMonth(organisationId, plan.day, kinds)
   const people = useOperation(listMembers, { params: { organisationId }, query: { limit: 200 } }, { enabled: !isGroup && !aboveBranches })
   const committee = useOperation(getOrganisation, { params: { organisationId }, query: {} }, { enabled: aboveBranches })
@@ -161,7 +161,7 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
       back={before === undefined ? '/meetings' : gatheringHref(before)}
       foot={
         <>
-          <ErrorMessage problem={problem} except={['body.segments', ...errorPathsOf(asks)]} />
+          <ErrorMessage problem={problem} except={['body.segments', ...errorPathsOf(fields)]} />
           <div className="acts">
             {before === undefined && (
               <button
@@ -184,7 +184,7 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
         <Chips
           label={t('mobile.plan.kinds')}
           hint={t('mobile.plan.kindsHint')}
-          wrong={wrong('segments')}
+          error={error('segments')}
           chosen={kinds}
           options={planning.offered.map((value) => ({ value, name: t(segmentKinds.words[value]) }))}
           onChange={planning.choose}
@@ -216,11 +216,11 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
           <Fields
             value={plan}
             change={draft.change}
-            wrong={wrong}
-            asks={{
-              ...asks,
-              day: { ...asks.day, hint: isAlreadyHeld ? t('mobile.plan.held') : undefined },
-              place: { ...asks.place, hint: plan.place !== '' && plan.place === placeBefore ? t('mobile.plan.placeHint') : undefined },
+            error={error}
+            fields={{
+              ...fields,
+              day: { ...fields.day, hint: isAlreadyHeld ? t('mobile.plan.held') : undefined },
+              place: { ...fields.place, hint: plan.place !== '' && plan.place === placeBefore ? t('mobile.plan.placeHint') : undefined },
               hostId: {
                 type: 'one of',
                 label: t('mobile.plan.host'),
@@ -237,7 +237,7 @@ function PlanForm({ organisationId, draft: name, before, given, placeBefore, ref
               <li key={item.id}>
                 <input
                   aria-label={t('mobile.record.item', { n: n + 1 })}
-                  aria-invalid={wrong(`agenda.${n}`) !== undefined}
+                  aria-invalid={error(`agenda.${n}`) !== undefined}
                   maxLength={120}
                   value={item.title}
                   placeholder={t('mobile.plan.itemPlaceholder')}

@@ -89,7 +89,7 @@ function PendingRequestCard({ asked }: { asked: ApprovalRequest }) {
       {isRejecting && (
         <BottomSheet title={t('shared.agreements.refuse')} onClose={() => setRejecting(false)}>
           <form noValidate onSubmit={reject}>
-            <Field label={t('shared.agreements.why')} wrong={problem?.of('body.reason')}>
+            <Field label={t('shared.agreements.why')} error={problem?.of('body.reason')}>
               {(attributes) => (
                 <textarea {...attributes} rows={3} maxLength={200} value={reason} onChange={(event) => setReason(event.target.value)} />
               )}

@@ -24,7 +24,7 @@ export function Members() {
         value={q}
         onChange={(event) => setQ(event.target.value)}
       />
-      <QueryBoundary asked={request}>
+      <QueryBoundary request={request}>
         {({ items }) => (
           <ul className="rows card">
             {items

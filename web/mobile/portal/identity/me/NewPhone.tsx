@@ -39,7 +39,7 @@ export function NewPhone() {
         </p>
       ) : (
         <form className="card" onSubmit={(event) => void submit(event).catch(() => {})} noValidate>
-          <Field label={t('mobile.newPhone.phone')} hint={t('mobile.newPhone.hint')} wrong={problem?.of('body.phone')}>
+          <Field label={t('mobile.newPhone.phone')} hint={t('mobile.newPhone.hint')} error={problem?.of('body.phone')}>
             {(attributes) => (
               <input
                 {...attributes}
@@ -55,7 +55,7 @@ export function NewPhone() {
             )}
           </Field>
           {sent !== undefined && (
-            <Field label={t('shared.signIn.code')} hint={sent} wrong={problem?.of('body.code')}>
+            <Field label={t('shared.signIn.code')} hint={sent} error={problem?.of('body.code')}>
               {(attributes) => (
                 <input
                   {...attributes}

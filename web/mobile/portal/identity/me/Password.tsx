@@ -39,7 +39,7 @@ export function Password() {
         </p>
       )}
       <form className="card" onSubmit={(event) => void save(event).catch(() => {})} noValidate>
-        <Field label={t('shared.password.new')} hint={t('shared.password.newHint')} wrong={setting.problem?.of('body.password')}>
+        <Field label={t('shared.password.new')} hint={t('shared.password.newHint')} error={setting.problem?.of('body.password')}>
           {(attributes) => (
             <input
               {...attributes}
