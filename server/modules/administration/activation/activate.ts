@@ -1,4 +1,4 @@
-/** Using a code: it sets the first password of an account that nobody uses, and opens a member's account as an SMS code does. */
+/** Redeems a code: sets the first password of an unused account, and opens a member's account as an SMS code does. */
 import { randomUUID } from 'node:crypto'
 import { activate as operation } from '#contract/administration/activation'
 import type { ReturnsOf } from '#contract/operation'
@@ -29,7 +29,7 @@ interface Match {
   idEnd: string | undefined
 }
 
-/** One answer for every cause, so that it tells nothing about the number. */
+/** Builds the same error for every cause, so that the response reveals nothing about the phone number. */
 const refusal = (keepsWrites: boolean) =>
   new DomainError('SIGN_IN_REFUSED', {
     keepsWrites,
@@ -56,7 +56,7 @@ async function getMatch(ctx: Context, { identity, secrets }: Services, phone: st
   throw refusal(true)
 }
 
-/** The guardians at the top learn of every administrator's account that a code opens, and of who had that code. */
+/** Notifies the top organisation's guardians that a code activated an administrator's account, and names the code's issuer. */
 async function notifyGuardians(ctx: Context, name: string, { issuedBy, issuedByName }: Match): Promise<void> {
   const guardians = await ctx.query(sql<{ accountId: string }>`
     select distinct p.account_id from platform.post p join organisations.organisation o on o.id = p.node_id
@@ -72,7 +72,7 @@ async function notifyGuardians(ctx: Context, name: string, { issuedBy, issuedByN
   })
 }
 
-/** @throws DomainError SIGN_IN_REFUSED, TOO_MANY_ATTEMPTS, BUSY */
+/** Activates an account with a code. @throws DomainError SIGN_IN_REFUSED, TOO_MANY_ATTEMPTS, BUSY */
 export async function activate(
   services: Services,
   call: Call<typeof operation>,
@@ -85,7 +85,7 @@ export async function activate(
   })
   const passwordHash = await hashPassword(call.network, password)
   return within(async (ctx) => {
-    // Again: the code may have been used while the password was hashed.
+    // Check again: the code may have been used while the password was hashed.
     const match = await getMatch(ctx, services, phone, code)
     const id = match.accountId ?? (await accounts.createAccountForPhone(ctx, services, phone, { idEnd: match.idEnd }))?.id
     if (id === undefined) throw refusal(false)

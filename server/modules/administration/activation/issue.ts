@@ -1,4 +1,7 @@
-/** Issuing codes and resetting accounts. The issuer sees each code, so whatever could hand them an approver's account takes two people. */
+/**
+ * Issues codes and resets accounts. The issuer sees each code, so any action that could give them an approver's account needs two
+ * people.
+ */
 import { randomInt, randomUUID } from 'node:crypto'
 import { activationStates, issueActivationCodes, maxCodesAtOnce, resetAccount } from '#contract/administration/activation'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
@@ -10,7 +13,7 @@ type Request = BodyOf<typeof issueActivationCodes>
 
 const codeDigits = 12
 
-/** @throws DomainError NOT_FOUND; WRONG_STATE for the caller, or for a person with a post outside the caller's scope */
+/** Loads people by id. @throws DomainError NOT_FOUND; WRONG_STATE for the caller, or for a person with a post outside the caller's scope */
 async function getPeople(ctx: Context, ids: readonly string[]): Promise<Person[]> {
   const people = await listPeople(ctx, ctx.post.node, sql`id = any(${ids}::uuid[])`, maxCodesAtOnce)
   if (people.length < new Set(ids).size) throw new DomainError('NOT_FOUND')
@@ -23,7 +26,7 @@ async function getPeople(ctx: Context, ids: readonly string[]): Promise<Person[]
   )
 }
 
-/** People as the approver reads them: name, number, place and posts. */
+/** Describes people for the approver: name, number, place and posts. */
 function describe(services: Services, people: readonly Person[]) {
   const list = (language: 'zh' | 'en') =>
     people.map((person) => {
@@ -35,7 +38,7 @@ function describe(services: Services, people: readonly Person[]) {
 
 const accountsOf = (people: readonly Person[]) => people.flatMap(({ accountId }) => accountId ?? [])
 
-/** @throws DomainError WRONG_STATE, AGREEMENT_NEEDED when an administrator is among them */
+/** Checks that the selected people may get codes. @throws DomainError WRONG_STATE, AGREEMENT_NEEDED when an administrator is among them */
 async function checkChosen(ctx: Context, services: Services, people: readonly Person[], body: Request): Promise<void> {
   const unfit = people.find(({ state }) => !['NOT_ISSUED', 'ISSUED', 'LAPSED'].includes(state))
   if (unfit !== undefined) {
@@ -119,7 +122,7 @@ export async function reset(ctx: Context, services: Services, personId: string, 
   await services.identity.shutOut(ctx, accountId)
   await ctx.query(sql`
     insert into activation.reset (account_id, at) values (${accountId}, platform.now()) on conflict (account_id) do update set at = excluded.at`)
-  // A slip from before the account was in use must not come back to life.
+  // A code printed before the account was in use must not become valid again.
   await ctx.query(sql`delete from activation.code where person_id in (${personId}, ${accountId})`)
   ctx.audit({ operation: resetAccount.id, county, subjectId: personId, rows: 1 })
   ctx.after(() => services.forget(accountId))

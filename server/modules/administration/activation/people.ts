@@ -5,7 +5,7 @@ import { apart, holds, isAgency, ofMembership, type Role } from '#contract/roles
 import { type Context, DomainError, isContributorSql, type Node, type RawBuilder, Scope, type Services, sql } from '#platform'
 import { maskPhone } from '#rules'
 
-/** After so many wrong tries a code is void. */
+/** A code becomes invalid after this many wrong attempts. */
 export const maxWrongTries = 10
 
 /** Roles that can be the second person for an issuer's own requests, or that guard the platform. */
@@ -27,14 +27,14 @@ export type Person = Omit<z.output<typeof ActivationPerson>, 'phoneMasked'> & {
   accountId: string | null
   phoneSealed: Buffer | null
   county: string
-  /** Of their place; lists are sorted by it. */
+  /** The path of the person's place. Lists are sorted by it. */
   path: string
 }
 
-/** Posts at agencies are managed by security administrators and by the top organisation. */
+/** Checks whether the caller manages posts at agencies. Only security administrators and the top organisation do. */
 export const seesAgencies = ({ post }: Context): boolean => post.role === 'SECURITY_ADMIN' || post.node.parentId === null
 
-/** @param placeId default: the caller's organisation @throws DomainError NOT_FOUND outside the caller's reach */
+/** Loads a place. @param placeId default: the caller's organisation @throws DomainError NOT_FOUND outside the caller's reach */
 export async function getPlace(ctx: Context, { hierarchy }: Services, placeId: string | undefined): Promise<Node> {
   const place = placeId === undefined ? ctx.post.node : await hierarchy.find(ctx, placeId)
   if (place === undefined || !ctx.scope.contains(place.path) || (isAgency(place) && !seesAgencies(ctx))) throw new DomainError('NOT_FOUND')
@@ -42,7 +42,8 @@ export async function getPlace(ctx: Context, { hierarchy }: Services, placeId: s
 }
 
 /**
- * People at a place and below it, by place and id. A security administrator, who may not read the roster, gets holders of offices only.
+ * Lists people at a place and below it, by place and id. A security administrator, who may not read the roster, gets holders of
+ * offices only.
  * @param where a condition on the columns of `Person`
  */
 export function listPeople(ctx: Context, place: Node, where: RawBuilder<unknown>, limit: number): Promise<Person[]> {

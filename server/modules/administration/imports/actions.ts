@@ -1,4 +1,4 @@
-/** What the uploader does to an import after the upload. Each action locks the import, and a repeated request changes nothing. */
+/** The uploader's actions on an import after the upload. Each action locks the import, and a repeated request changes nothing. */
 import type { putImportRow } from '#contract/administration/imports'
 import type { BodyOf } from '#contract/operation'
 import { domainError, type Context, DomainError, requireRecentAuth, type Services, sql, validationError } from '#platform'

@@ -3,7 +3,7 @@ import type { RowFilter, RowOutcome, RowProblem } from '#contract/administration
 import { type Context, type Secrets, sql } from '#platform'
 import { pack, unpack } from './pack.ts'
 
-/** Rows of a chunk at most. The id of a row is `seq * maxChunkRows + index`. */
+/** Maximum rows per chunk. The id of a row is `seq * maxChunkRows + index`. */
 export const maxChunkRows = 500
 
 /** `undoing`: applied, and waiting for the running undo. */
@@ -62,7 +62,7 @@ interface ChunkParts {
 export const sealJson = (secrets: Secrets, value: unknown): Buffer => secrets.seal(pack(value))
 export const openJson = (secrets: Secrets, sealed: Buffer): unknown => unpack(secrets.open(sealed))
 
-/** The chunks of an import, in file order and without their rows. */
+/** Lists the chunks of an import, in file order and without their rows. */
 export const listChunks = (ctx: Context, importId: string): Promise<Chunk[]> =>
   ctx.query(sql<Chunk>`
     select import_id, seq, sheet, row_count, phase, edited, counts from imports.chunk where import_id = ${importId} order by seq`)
@@ -104,10 +104,10 @@ function countResults(results: readonly StoredResult[]): Counts {
   return counts
 }
 
-/** Whether a row with this outcome in the preview is handed to `apply`. */
+/** Checks whether a row with this outcome in the preview is handed to `apply`. */
 export const passedCheck = (outcome: RowFilter): boolean => outcome === 'added' || outcome === 'changed' || outcome === 'unchanged'
 
-/** After the commit, a row that passed the check is `pending` until its chunk is applied. */
+/** Returns a row's current outcome. After the commit, a row that passed the check is `pending` until its chunk is applied. */
 export const currentOutcome = <Outcome extends RowFilter>(outcome: Outcome, { phase }: Chunk, isCommitted: boolean): Outcome | 'pending' =>
   isCommitted && phase === 'checked' && passedCheck(outcome) ? 'pending' : outcome
 

@@ -1,4 +1,4 @@
-/** What a kind of import defines. Reading files, column mapping, storage of rows, progress and undo are shared by all kinds. */
+/** The interface of an import kind. Reading files, column mapping, storage of rows, progress and undo are shared by all kinds. */
 import type { RowProblem } from '#contract/administration/imports'
 import type { Words } from '#contract/vocabulary'
 import type { Context, Node, Services } from '#platform'
@@ -14,7 +14,10 @@ export interface ImportField {
   required?: boolean
   /** Shown in the template and beside the column mapping. */
   hint?: Words
-  /** What new records get when a sheet lacks this column. It is said once for the file, so that it does not bury the rows' own warnings. */
+  /**
+   * Describes the default for new records when a sheet lacks this column. Shown once per file, so that it does not hide the row
+   * warnings.
+   */
   whenAbsent?: Words
   /** The accepted values, for the template's drop-down list and for corrections. */
   options?: readonly string[]
@@ -32,7 +35,7 @@ export interface SourceRow {
 }
 
 export interface ParsedRow<Value> {
-  /** Undefined when a problem is an error. */
+  /** Undefined if `problems` contains an error. Warnings alone do not reject the row. */
   value: Value | undefined
   /** The values as they will be stored, as Chinese display text by field key. */
   display: Record<string, string>
@@ -42,11 +45,11 @@ export interface ParsedRow<Value> {
 /** The part of a kind that needs no database; `npm run import:check` uses only this. */
 export interface ImportFormat<Value> {
   fields: readonly ImportField[]
-  /** @param today YYYY-MM-DD in Asia/Shanghai */
+  /** Parses and validates one row. @param today YYYY-MM-DD in Asia/Shanghai */
   parse(row: SourceRow, today: string): ParsedRow<Value>
-  /** The natural key of a record. A later row with the same key fails as a duplicate. */
+  /** Returns the natural key of a record. A later row with the same key fails as a duplicate. */
   keyOf(value: Value): string
-  /** The remedy for a duplicate, where the key is not obvious. */
+  /** Tells the user how to fix a duplicate, where the key is not obvious. */
   duplicateHint?: Words
 }
 
@@ -67,26 +70,26 @@ export interface RowResult<Undo> {
   problems: RowProblem[]
   /** Display text that needs the database, such as the full name of the branch that was found. Merged over the parsed text. */
   display?: Record<string, string>
-  /** JSON that `undo` needs to take this row back. Stored encrypted. */
+  /** JSON that `undo` needs to revert this row. Stored encrypted. */
   undo?: Undo
 }
 
-/** Each method gets one batch in one transaction, and answers with one result per value, in the same order. */
+/** Each method gets one batch in one transaction, and returns one result per value, in the same order. */
 export interface ImportDefinition<Value = unknown, Undo = unknown> {
-  /** @throws DomainError INVALID for an unknown variant */
+  /** Returns the format of a variant. @throws DomainError INVALID for an unknown variant */
   format(variant: string | null): ImportFormat<Value>
   /** Rows per batch; 500 by default. `Infinity` gives the whole file at once, for rows that refer to each other. */
   batchSize?: number
   /** Rows that one file may have; by default the limit of the reader. */
   maxRows?: number
-  /** Checks beyond `importPermissions`. Called before every step. @throws DomainError */
+  /** Checks access rules in addition to `importPermissions`. Called before every step. @throws DomainError */
   authorize?(ctx: Context, run: Pick<ImportRun, 'node' | 'variant'>): void | Promise<void>
   /** Says what `apply` would do, and writes nothing. */
   preview(ctx: Context, run: ImportRun, values: readonly Value[]): Promise<RowResult<never>[]>
   /** Writes the rows that can be written. Rows that are already stored are `unchanged`. */
   apply(ctx: Context, run: ImportRun, values: readonly Value[]): Promise<RowResult<Undo>[]>
-  /** Called once after the last batch of `apply`. @returns what the user must know or do next, with its console address */
+  /** Runs once after the last batch of `apply`. @returns what the user must know or do next, with its console address */
   finish?(ctx: Context, run: ImportRun): Promise<{ message: Words; href?: string } | undefined>
-  /** Takes rows back, the last batch first. @returns per row null, or why it must stay (it was used or changed since) */
+  /** Reverts rows, the last batch first. @returns per row null, or why it must stay (it was used or changed since) */
   undo(ctx: Context, run: ImportRun, rows: readonly Undo[]): Promise<(Words | null)[]>
 }

@@ -10,10 +10,10 @@ export class Thrown {
   }
 }
 
-/** Whether the same work may succeed later: the database is away, or another transaction was in the way. */
+/** Checks whether a retry may succeed: the database was unavailable, or another transaction conflicted. */
 export const isTransient = (error: unknown): boolean => ['BUSY', 'DATABASE_AWAY'].includes(toDomainError(error).code)
 
-/** What the user reads of an error. An unexpected one is logged. */
+/** Converts an error to a message for the user. Logs unexpected errors. */
 export function explainError(error: unknown, { log }: Services): Words {
   if (!(error instanceof DomainError)) {
     log.error({ job: 'imports.run', error }, 'an import met an unexpected error')
@@ -27,7 +27,7 @@ export function explainError(error: unknown, { log }: Services): Words {
   return { zh: explain('zh'), en: explain('en') }
 }
 
-/** Takes back the writes, events and audit rows of `work` when it throws. `ctx.as` alone does so only for a DomainError. */
+/** Rolls back the writes, events and audit rows of `work` when it throws. `ctx.as` alone does so only for a DomainError. */
 export async function withSavepoint<T>(ctx: Context, work: (part: Context) => Promise<T>): Promise<T> {
   await ctx.query(sql`savepoint import_batch`)
   try {

@@ -29,7 +29,7 @@ export const queueImport = (ctx: Context, importId: string): Promise<void> =>
 const findRunning = (ctx: Context, id: string) =>
   ctx.find(sql<ImportRecord>`select * from imports.import where id = ${id} and state = any(${runningImportStates}::text[]) for update`)
 
-/** The uploader in the post of the upload. Steps that need a recent proof of identity asked for it at the commit. */
+/** Loads the uploader in the post used for the upload. Recent authentication, where needed, was already checked at the commit. */
 async function getUploader(ctx: Context, { identity }: Services, { accountId, postId }: ImportRecord): Promise<Caller> {
   const posts = await identity.posts(ctx, accountId)
   const post = posts.find(({ id }) => id === postId)
@@ -90,7 +90,7 @@ export function jobs(services: Services): Job[] {
     {
       name: 'imports.run',
       slow: true,
-      // Does not answer 'again': the runner would then rest four times as long as the work took, while the user waits.
+      // Does not return 'again': the runner would then rest four times as long as the work took, while the user waits.
       async steps(within, payload) {
         const importId = String(payload['importId'])
         const isUnfinished = await runImport(inWebPool, services, importId, performance.now() + sliceMilliseconds)

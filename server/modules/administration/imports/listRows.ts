@@ -12,7 +12,7 @@ const mentions = ({ display, problems }: StoredResult, text: string): boolean =>
     each.toLowerCase().includes(text),
   )
 
-/** One page of rows. Without a search, only the chunks of that page are decrypted. */
+/** Loads one page of rows. Without a search, only the chunks of that page are decrypted. */
 export async function listRows(ctx: Context, services: Services, id: string, query: QueryOf<typeof listImportRows>) {
   const { filter, offset, limit } = query
   const search = (query.q ?? '').trim().toLowerCase()

@@ -1,4 +1,4 @@
-/** Worker thread that applies a column mapping to the stored workbook, and answers with the packed chunks. */
+/** Worker thread that applies a column mapping to the stored workbook, and returns the packed chunks. */
 import { parentPort, workerData } from 'node:worker_threads'
 import type { RowEdits, StoredRow } from './chunks.ts'
 import type { ImportField } from './definition.ts'
@@ -11,7 +11,10 @@ export interface MapInput {
   /** Packed `SourcePart`s, in order. */
   parts: string[]
   fields: ImportField[]
-  /** `TitleField.fromTitle` cannot cross to a thread. By field key, this holds its answers so far; null where a title names no value. */
+  /**
+   * Results of `TitleField.fromTitle` so far, by field key, because a function cannot be sent to a thread. Null if a title has no
+   * value.
+   */
   titles: Map<string, Map<string, string | null>>
   mapping: SheetMapping[]
   /** Corrections of an earlier preview, by `${sheet} ${line}`. */

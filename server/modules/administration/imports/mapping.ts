@@ -46,7 +46,7 @@ function checkColumns(fields: readonly ImportField[], sheet: ImportSheet, path: 
 const leavesContentOut = ({ used, rows, columns }: ImportSheet): boolean =>
   used ? columns.some(({ field, filled }) => field === null && filled > 0) : rows > 0
 
-/** @returns the sheets with the new mapping @throws DomainError INVALID naming the sheet and the field */
+/** Validates a column mapping. @returns the sheets with the new mapping @throws DomainError INVALID naming the sheet and the field */
 function validateMapping(fields: readonly ImportField[], sheets: readonly ImportSheet[], mapping: Mapping): ImportSheet[] {
   const mapped = sheets.map((sheet, index): ImportSheet => {
     const given = mapping.sheets[index]
@@ -99,7 +99,7 @@ function assertRowCount(rows: number, maxRows = Infinity): void {
     )
 }
 
-/** The corrections and skipped rows of the current preview, which a new mapping keeps. */
+/** Loads the corrections and skipped rows of the current preview, which a new mapping keeps. */
 async function readEdits(ctx: Context, { secrets }: Services, importId: string): Promise<MapInput['edits']> {
   const edits: MapInput['edits'] = new Map()
   for (const chunk of await listChunks(ctx, importId)) {
@@ -109,7 +109,7 @@ async function readEdits(ctx: Context, { secrets }: Services, importId: string):
   return edits
 }
 
-/** Runs the worker, and once more when it asks what the titles between the rows mean. */
+/** Runs the worker. If it reports unknown titles between the rows, resolves them and runs it again. */
 async function mapRows(fields: readonly ImportField[], input: Omit<MapInput, 'fields' | 'titles'>) {
   const titleFields = fields.filter((field): field is TitleField => 'fromTitle' in field)
   const titles: MapInput['titles'] = new Map(titleFields.map(({ key }) => [key, new Map<string, string | null>()]))

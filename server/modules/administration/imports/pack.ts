@@ -5,6 +5,6 @@ export const pack = (value: unknown): string => deflateRawSync(JSON.stringify(va
 
 export const unpack = (packed: string): unknown => JSON.parse(inflateRawSync(Buffer.from(packed, 'base64')).toString('utf8'))
 
-/** Consecutive slices of `size` elements; the last may be shorter. */
+/** Returns consecutive slices of `size` elements; the last may be shorter. */
 export const inSlices = <T>(list: readonly T[], size: number): T[][] =>
   Array.from({ length: Math.ceil(list.length / size) }, (_, n) => list.slice(n * size, (n + 1) * size))

@@ -1,4 +1,4 @@
-/** Worker thread that reads an uploaded file. It answers with packed rows, and with the little that the column mapping needs. */
+/** Worker thread that reads an uploaded file. Returns packed rows and the summary that the column mapping needs. */
 import { parentPort, workerData } from 'node:worker_threads'
 import type { Words } from '#contract/vocabulary'
 import { inSlices, pack } from './pack.ts'

@@ -57,7 +57,7 @@ export interface ImportRecord {
 const importsOfCaller = (ctx: Context) => sql`account_id = ${ctx.account.id} and post_id = ${ctx.post.id}`
 
 /**
- * An import that the caller uploaded in the current post.
+ * Loads an import that the caller uploaded in the current post.
  * @param lock waits for the running batch and keeps the next one out
  * @throws DomainError NOT_FOUND
  */
@@ -81,7 +81,7 @@ export async function authorizeImport(ctx: Context, kind: ImportKind, variant: s
   await definitions[kind].authorize?.(ctx, { node, variant })
 }
 
-/** The target of an import, if the caller may still import into it. @throws DomainError */
+/** Loads the target of an import, if the caller may still import into it. @throws DomainError */
 export async function getTarget(ctx: Context, { hierarchy }: Services, { kind, variant, nodeId }: ImportRecord): Promise<Node> {
   const node = await hierarchy.find(ctx, nodeId)
   if (node === undefined) throw new DomainError('NOT_FOUND')
@@ -91,11 +91,11 @@ export async function getTarget(ctx: Context, { hierarchy }: Services, { kind, v
 
 export interface Layout {
   sheets: ImportSheet[]
-  /** What the confirmed mapping leaves out or fills in. */
+  /** Notices about the data that the confirmed mapping omits or fills in. */
   notices: Words[]
 }
 
-/** @throws DomainError WRONG_STATE once the rows are deleted */
+/** Decrypts the import's layout. @throws DomainError WRONG_STATE once the rows are deleted */
 export function openLayout({ secrets }: Services, { layoutSealed }: ImportRecord): Layout {
   if (layoutSealed !== null) return openJson(secrets, layoutSealed) as Layout
   throw domainError(
@@ -110,14 +110,14 @@ export interface OpenImport extends Layout {
   node: Node
 }
 
-/** The caller's import with its target and sheets. @throws DomainError NOT_FOUND, WRONG_STATE, NOT_ALLOWED */
+/** Loads the caller's import with its target and sheets. @throws DomainError NOT_FOUND, WRONG_STATE, NOT_ALLOWED */
 export async function openOwnImport(ctx: Context, services: Services, id: string, lock = false): Promise<OpenImport> {
   const record = await getOwnImport(ctx, id, lock)
   const layout = openLayout(services, record)
   return { record, ...layout, node: await getTarget(ctx, services, record) }
 }
 
-/** @throws DomainError WRONG_STATE */
+/** Checks that the import is in an allowed state. @throws DomainError WRONG_STATE */
 export function assertState({ state }: ImportRecord, allowed: readonly ImportState[], action: Words): void {
   if (allowed.includes(state)) return
   const { zh, en } = importStates.words[state]
@@ -145,7 +145,7 @@ const waitingPhase: Partial<Record<ImportState, ChunkPhase>> = {
   UNDOING: 'undoing',
 }
 
-/** `updateImport`, with counts and progress summed from the chunks. */
+/** Calls `updateImport` with counts and progress summed from the chunks. */
 export async function updateProgress(ctx: Context, record: ImportRecord, changes: Partial<ImportRecord> = {}): Promise<ImportRecord> {
   const { state, committedAt } = { ...record, ...changes }
   const chunks = await listChunks(ctx, record.id)

@@ -1,4 +1,4 @@
-/** From a stored row to a parsed one, and from the answer of a kind to a stored result. */
+/** Parses stored rows, and converts an import kind's results to stored results. */
 import type { ImportSheet, RowProblem } from '#contract/administration/imports'
 import type { Words } from '#contract/vocabulary'
 import type { Context, Services } from '#platform'
@@ -9,7 +9,7 @@ import { explainError, runIsolated, Thrown } from './isolate.ts'
 import type { OpenImport } from './records.ts'
 import { parseRow } from './spreadsheet/tables.ts'
 
-/** What each batch of a step works with. `ctx` acts as the uploader. */
+/** The context of each batch of a step. `ctx` acts as the uploader. */
 export interface Step extends OpenImport {
   ctx: Context
   services: Services
@@ -20,7 +20,7 @@ export interface Step extends OpenImport {
 
 export const wholeRowError = (message: Words): RowProblem => ({ severity: 'error', field: null, message })
 
-/** The row's text by field key, with its corrections. */
+/** Returns the row's text by field key, with its corrections. */
 export const cellsOf = ({ cells, corrections }: StoredRow): Record<string, string> => ({ ...cells, ...corrections })
 
 export function sheetAt(sheets: readonly ImportSheet[], index: number): ImportSheet {

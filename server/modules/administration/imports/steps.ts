@@ -6,7 +6,7 @@ import { runIsolated, Thrown } from './isolate.ts'
 import { updateProgress } from './records.ts'
 import { type Candidate, cellsOf, judgeRows, maskResult, parseStoredRow, wholeRowError, sheetAt, type Step } from './rows.ts'
 
-/** The first of these chunks that fit into one batch of the kind. A workbook with a sheet for each branch has many small chunks. */
+/** Returns the first of these chunks that fit into one batch of the kind. A workbook with a sheet for each branch has many small chunks. */
 function firstBatch({ definition }: Step, chunks: readonly Chunk[]): Chunk[] {
   let rows = 0
   return chunks.filter(({ rowCount }, index) => (rows += rowCount) <= (definition.batchSize ?? maxChunkRows) || index === 0)
@@ -41,7 +41,7 @@ function duplicateMessage({ sheets, format: { duplicateHint } }: Step, sheet: nu
   }
 }
 
-/** Whether a chunk's preview still holds: none of its rows was corrected, and the same rows are duplicates as before. */
+/** Checks whether a chunk's preview still holds: none of its rows was corrected, and the same rows are duplicates as before. */
 async function isCurrent({ ctx, services }: Step, pass: CheckPass, chunk: Chunk): Promise<boolean> {
   if (chunk.phase !== 'checked') return false
   const keys = await readChunk(ctx, services.secrets, chunk, 'keys')
@@ -82,7 +82,7 @@ export async function checkBatch(step: Step, pass: CheckPass): Promise<void> {
   await updateProgress(ctx, record, batch.length === unseen.length ? { state: 'READY' } : {})
 }
 
-/** Two imports of one kind take turns batch by batch, so that each sees what the other has stored. */
+/** Locks the import kind for one batch, so that two concurrent imports of that kind each see the other's stored rows. */
 const lockKind = ({ ctx, record }: Step): Promise<unknown> => advisoryLock(ctx, `import of ${record.kind}`)
 
 /** Stores the next batch of rows that passed the check. When none is left, the import is IMPORTED. */
@@ -124,7 +124,7 @@ export async function applyBatch(step: Step): Promise<void> {
 
 const noUndoData = { zh: '此行不支持撤销，请到对应页面修改。', en: 'This row cannot be undone. Change the record on its own page.' }
 
-/** Takes back the last batch that is still applied. When none is left, the import is UNDONE. */
+/** Reverts the last batch that is still applied. When none is left, the import is UNDONE. */
 export async function undoBatch(step: Step): Promise<void> {
   const { ctx, services, record, definition, run } = step
   await lockKind(step)
@@ -154,7 +154,7 @@ export async function undoBatch(step: Step): Promise<void> {
   await updateProgress(ctx, record)
 }
 
-/** The row keeps its undo data, so that the undo can be tried again once the obstacle is gone. */
+/** Marks a row that could not be undone. It keeps its undo data, so that the undo can be retried once the cause is fixed. */
 function keepRow(result: StoredResult, { zh, en }: Words): void {
   result.outcome = 'kept'
   result.problems = [wholeRowError({ zh, en })]

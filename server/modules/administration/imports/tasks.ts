@@ -7,7 +7,10 @@ import type { ImportRecord } from './records.ts'
 
 type Waiting = Pick<ImportRecord, 'id' | 'kind' | 'fileName' | 'state' | 'counts' | 'uploadedAt'>
 
-/** The task about failed rows ends when it is dismissed, or when the uploader has imported the same kind into the same target again. */
+/**
+ * Lists the uploader's tasks. The task about failed rows ends when it is dismissed, or when the uploader has imported the same kind
+ * into the same target again.
+ */
 export const tasks: TaskSource = async (ctx) => {
   const { post } = ctx.caller
   if (post === null || !holds(post.role, 'import:records')) return []

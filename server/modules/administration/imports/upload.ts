@@ -24,7 +24,7 @@ import { proposeMapping, summarizeSheets } from './spreadsheet/tables.ts'
 import { guideSheet } from './workbooks.ts'
 import { runInWorker } from './worker.ts'
 
-/** Imports of one user and post that may wait for their commit. */
+/** Maximum uncommitted imports per user and post. */
 const maxUnfinished = 20
 
 interface Upload {
@@ -60,7 +60,7 @@ function describeSheet({ head, isGuide, rowCount, filled }: SheetHead, fields: r
   }
 }
 
-/** The import that an earlier, identical request has stored. @throws DomainError ID_TAKEN */
+/** Finds the import that an earlier, identical request has stored. @throws DomainError ID_TAKEN */
 async function findUploaded(ctx: Context, { id, node, kind, variant }: Upload, fileHash: Buffer): Promise<ImportRecord | undefined> {
   const before = await ctx.find(sql<ImportRecord>`select * from imports.import where id = ${id}`)
   return checkIdempotency(before, { accountId: ctx.account.id, postId: ctx.post.id, nodeId: node.id, kind, variant }, { fileHash })

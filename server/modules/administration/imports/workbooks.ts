@@ -28,7 +28,7 @@ export const guideSheet = { name: '填写说明', firstCell: '列名（本表为
 
 const widthOf = (heading: string): number => Math.min(40, Math.max(14, heading.length * 2 + 4))
 
-/** The empty template of a kind. @throws DomainError INVALID for an unknown variant */
+/** Plans the empty template of a kind. @throws DomainError INVALID for an unknown variant */
 export function planTemplate(kind: ImportKind, variant: string | null): Download {
   const { fields } = definitions[kind].format(variant)
   // A list that is written into the validation holds only 255 characters, so the options stand in the guide sheet, from column D on.
@@ -67,7 +67,10 @@ export function planTemplate(kind: ImportKind, variant: string | null): Download
 const lineColumn = { heading: '原行号', width: 8 }
 const reasonColumn = { heading: '失败原因', width: 80 }
 
-/** Excel allows 31 characters in the name of a sheet, and none of `* ? : \ / [ ]`. A CSV file's sheet may have any name. */
+/**
+ * Makes a valid sheet name. Excel allows 31 characters in the name of a sheet, and none of `* ? : \ / [ ]`. A CSV file's sheet may
+ * have any name.
+ */
 const toSheetName = (name: string): string => name.replaceAll(/[*?:\\/[\]]|^'|'$/g, '_').slice(0, 31) || 'Sheet1'
 
 interface FailedRow {
@@ -75,7 +78,7 @@ interface FailedRow {
   reason: string
 }
 
-/** The original columns with corrections in place, then the fields that had no column, the row number and the reason. */
+/** Plans the original columns with corrections in place, then the fields that had no column, the row number and the reason. */
 function planFailedSheet(sheet: ImportSheet, fields: readonly ImportField[], failed: readonly FailedRow[]): OutputSheet {
   const matcher = new HeadingMatcher(fields)
   const unmapped = sheet.columns.filter(({ field }) => field === null)
@@ -102,7 +105,10 @@ function planFailedSheet(sheet: ImportSheet, fields: readonly ImportField[], fai
   }
 }
 
-/** The failed rows of a preview or result, each in a sheet named as its own. Audited. @throws DomainError WRONG_STATE */
+/**
+ * Plans the workbook of failed rows for a preview or result, keeping the original sheet names. The read is audited.
+ * @throws DomainError WRONG_STATE
+ */
 export async function planFailedRows(ctx: Context, services: Services, id: string): Promise<Download> {
   const { record, node, sheets } = await openOwnImport(ctx, services, id)
   assertState(record, ['READY', 'STOPPED', 'IMPORTED', 'UNDONE'], { zh: '下载失败行', en: 'download the failed rows' })

@@ -26,7 +26,10 @@ export interface OutputSheet {
 /** Drop-down lists and prompts reach down to this row. */
 const lastValidatedLine = 5000
 
-/** OOXML reads `_x000D_` as an escaped character (ECMA-376 part 1, 22.9.2.19), so a literal one is escaped itself. */
+/**
+ * Escapes a cell's text. OOXML reads `_x000D_` as an escaped character (ECMA-376 part 1, 22.9.2.19), so a literal one is escaped
+ * itself.
+ */
 const escapeText = (text: string): string => text.replaceAll(/_(?=x[\da-f]{4}_)/gi, '_x005F_')
 
 function addSheet(workbook: exceljs.stream.xlsx.WorkbookWriter, { name, columns, packedRows }: OutputSheet): void {

@@ -13,7 +13,7 @@ export const getBranding = (ctx: Context): Promise<z.output<typeof Branding>> =>
       not exists (select from organisations.organisation) as needs_setup
     from setup.installation`)
 
-/** @throws DomainError NOT_FOUND when no logo was uploaded */
+/** Loads the logo. @throws DomainError NOT_FOUND when no logo was uploaded */
 export const getLogo = async (ctx: Context): Promise<Buffer> =>
   (await ctx.get(sql<{ logo: Buffer }>`select logo from setup.installation where logo is not null`)).logo
 
@@ -36,14 +36,14 @@ export async function resizeLogo(picture: Buffer): Promise<Buffer> {
   }
 }
 
-/** @param logo null restores the product's own icon */
+/** Saves the display name or logo. @param logo null restores the product's own icon */
 export async function saveBranding(ctx: Context, top: Node, change: { displayName: string } | { logo: Buffer | null }): Promise<void> {
   const assignment = 'logo' in change ? sql`logo = ${change.logo}` : sql`display_name = ${change.displayName}`
   await ctx.query(sql`update setup.installation set ${assignment}`)
   ctx.happened('setup.branding.changed', top, top.id)
 }
 
-/** The web app manifest, which gives the home-screen shortcut its name and icon. Source: W3C Web Application Manifest. */
+/** Builds the web app manifest, which gives the home-screen shortcut its name and icon. Source: W3C Web Application Manifest. */
 export function manifestOf({ displayName, logoVersion }: z.output<typeof Branding>, app: 'mobile' | 'console'): object {
   const [path, suffix] = app === 'console' ? ['/console', ' 办公'] : ['/', '']
   const name = `${displayName ?? '一公里'}${suffix}`

@@ -36,7 +36,7 @@ export async function finishSetup(ctx: Context, top: Node): Promise<void> {
   if (changed !== undefined) ctx.happened('setup.installation.finished', top, top.id)
 }
 
-/** The task of finishing the wizard, for top administrators. */
+/** Lists the task of finishing the wizard, for top administrators. */
 export async function listTasks(ctx: Context): Promise<Task[]> {
   const { post } = ctx.caller
   if (post === null || !isTopAdministrator(post)) return []

@@ -8,7 +8,7 @@ import { getSmsStatus } from '#modules/administration/sms'
 
 type Rule = readonly [applies: boolean, state: ChecklistItem['state'], zh: string, en: string]
 
-/** The first gap that applies, or else the item as done. */
+/** Builds a checklist item from the first gap that applies. If none applies, the item is done. */
 function item(key: ChecklistItem['key'], done: ChecklistItem['detail'], ...gaps: Rule[]): ChecklistItem {
   const gap = gaps.find(([applies]) => applies)
   return gap === undefined ? { key, state: 'DONE', detail: done } : { key, state: gap[1], detail: { zh: gap[2], en: gap[3] } }
@@ -109,7 +109,7 @@ async function checkServices(ctx: Context, top: Node): Promise<ChecklistItem[]> 
   ]
 }
 
-/** @param roles the roles of today's administrators of the top organisation */
+/** Lists the checklist items. @param roles the roles of today's administrators of the top organisation */
 export async function listChecks(ctx: Context, services: Services, top: Node, roles: readonly string[]): Promise<ChecklistItem[]> {
   const sms = await getSmsStatus(ctx, services)
   const { withoutCode } = await ctx.get(sql<{ withoutCode: number }>`

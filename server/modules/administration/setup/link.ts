@@ -28,12 +28,12 @@ const invalidLink = (): DomainError =>
     },
   })
 
-/** @throws DomainError SETUP_LINK_INVALID */
+/** Checks that the set-up token is valid. @throws DomainError SETUP_LINK_INVALID */
 export async function assertSetupToken(ctx: Context, token: string): Promise<void> {
   if ((await ctx.find(sql`select from setup.installation where ${matches(token)}`)) === undefined) throw invalidLink()
 }
 
-/** Uses the token up; of two concurrent calls only one succeeds. @throws DomainError SETUP_LINK_INVALID */
+/** Consumes the token; of two concurrent calls only one succeeds. @throws DomainError SETUP_LINK_INVALID */
 export async function spendSetupToken(ctx: Context, token: string): Promise<void> {
   const spent = await ctx.find(sql`
     update setup.installation set link_hash = null, link_until = null where ${matches(token)} returning singleton`)

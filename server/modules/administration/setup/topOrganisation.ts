@@ -8,7 +8,8 @@ import { type Context, uuidFromHash, type Services, sql, validationError } from 
 export type TopOrganisation = Pick<NewOrganisation, 'nameFull' | 'shortName' | 'kind' | 'sector' | 'areaCode'>
 
 /**
- * The organisation's id is derived from its full name, so that the extranet and the intranet get the same id.
+ * Creates the top organisation. The organisation's id is derived from its full name, so that the extranet and the intranet get the
+ * same id.
  * @throws DomainError INVALID when the area does not exist
  */
 export async function createTopOrganisation(ctx: Context, services: Services, top: TopOrganisation): Promise<NewOrganisation> {

@@ -1,4 +1,4 @@
-/** Which addresses an SMS endpoint may have. */
+/** Validates the address of an SMS endpoint. */
 import { BlockList, isIP } from 'node:net'
 import type { Words } from '#contract/vocabulary'
 
@@ -23,10 +23,13 @@ export const isForbiddenAddress = ranges(
 
 const isPrivateAddress = ranges('127.0.0.0/8', '10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16', '100.64.0.0/10', '::1/128', 'fc00::/7')
 
-/** The host without the brackets of an IPv6 address. */
+/** Returns the host without the brackets of an IPv6 address. */
 export const hostOf = (url: URL): string => url.hostname.replace(/^\[(.*)\]$/, '$1')
 
-/** Why this address cannot be an endpoint; undefined when it can. A name is checked again at each connection, once it is resolved. */
+/**
+ * Returns why this address cannot be an endpoint, or undefined if it can. A host name is checked again at each connection, after DNS
+ * resolution.
+ */
 export function findEndpointProblem(address: string): Words | undefined {
   const url = URL.parse(address)
   if (url === null || !['https:', 'http:'].includes(url.protocol))

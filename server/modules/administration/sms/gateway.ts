@@ -1,4 +1,4 @@
-/** The gateway of a real installation: sends through the provider in force, and logs and counts every try. */
+/** The gateway of a real installation: sends through the active provider, and logs and counts every attempt. */
 import { fillTemplate, type RegisteredTemplate, smsTexts } from '#contract/administration/smsTemplates'
 import { type GatewayParts, noSmsLimits, type SmsGateway, type SmsMessage, transact } from '#platform'
 import { shortenLink } from './links.ts'
@@ -11,7 +11,7 @@ import { post, TransportError } from './transport.ts'
 
 export const defaultTimeoutMs = 10_000
 
-/** For a response whose body says nothing. */
+/** Maps an HTTP status to a reason, for a response whose body gives none. */
 function reasonOfStatus(status: number): Reason {
   if (status === 429) return 'rateLimit'
   if (status === 401 || status === 403) return 'credentials'
@@ -22,7 +22,7 @@ function reasonOfStatus(status: number): Reason {
   return status >= 500 || status === 408 ? 'providerBusy' : 'endpoint'
 }
 
-/** Puts the message into the form that was registered with the provider. An own gateway gets it as it was written, personal link included. */
+/** Formats the message as registered with the provider. The operator's own gateway gets it unchanged, including the personal link. */
 async function prepare({ pool, secrets, origin }: GatewayParts, settings: Settings, phone: string, message: SmsMessage): Promise<Outbound> {
   const name = message.template === 'TEST' ? 'CODE' : message.template
   if (settings.provider === 'GATEWAY' || !(name in smsTexts)) return { ...message, phone, templateId: '' }
@@ -47,7 +47,7 @@ async function submit(settings: Settings, message: Outbound, timeoutMs: number):
       code = '',
       id = '',
     } = provider.read(response) ?? { reason: reasonOfStatus(response.status), code: `HTTP_${response.status}` }
-    // Only short identifiers leave the response, and none in which a gateway repeats the sign-in code.
+    // Keep only short identifiers from the response, and drop any that contain the sign-in code.
     const safe = (text: string) => (/^[\w.:^-]{1,80}$/.test(text) && !text.includes(message.values['code'] ?? ' ') ? text : '')
     return { reason, code: safe(code), id: safe(id) }
   } catch (error) {
@@ -56,7 +56,10 @@ async function submit(settings: Settings, message: Outbound, timeoutMs: number):
   }
 }
 
-/** @param timeoutMs for the connection, and again for the response; at most 15 000, as `SmsGateway.send` demands */
+/**
+ * Creates the SMS gateway.
+ * @param timeoutMs for the connection, and again for the response; at most 15 000, as `SmsGateway.send` demands
+ */
 export function createSmsGateway(parts: GatewayParts, timeoutMs = defaultTimeoutMs): SmsGateway {
   const { pool, secrets, metrics, log } = parts
   return {

@@ -11,7 +11,7 @@ import { findSettings, type Keys } from './settings.ts'
 
 export { createSmsGateway } from './gateway.ts'
 
-/** For the set-up checklist. Call it in a post at the top organisation or in a job: nobody else can read the log. */
+/** Returns the SMS status for the set-up checklist. Call it in a post at the top organisation or in a job: only these can read the log. */
 export async function getSmsStatus(ctx: Context, keys: Keys): Promise<{ configured: boolean; lastTestAccepted: boolean }> {
   const configured = (await findSettings(ctx, keys)) !== undefined
   return { configured, lastTestAccepted: configured && (await findLastTest(ctx, keys.secrets))?.outcome === 'ACCEPTED' }

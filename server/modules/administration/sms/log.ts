@@ -23,10 +23,10 @@ type Entry = z.output<typeof SmsLogEntry>
 
 const retentionDays = 90
 const deletedAtOnce = 5000
-/** So many failures in a row are a fault, whatever their reasons. */
+/** This many consecutive failures count as a fault, whatever their reasons. */
 const failuresInARow = 10
 
-/** Who made a report or a bad review is hidden from administrators, so the log must not name them either. */
+/** The author of a report or a bad review is hidden from administrators, so the log must not name them either. */
 const anonymousTemplates = ['REPORT_RECEIVED', 'REPORT_NEWS', 'CASE_NEWS']
 
 export interface Try {
@@ -37,7 +37,7 @@ export interface Try {
   result: Result
 }
 
-/** Records a try; a later try of the same message replaces the result and is counted. */
+/** Records a send attempt. A retry of the same message replaces the result and increases the count. */
 export async function recordTry(
   ctx: Context,
   secrets: Secrets,
@@ -66,7 +66,7 @@ export async function recordTry(
       provider_code = excluded.provider_code, provider_id = excluded.provider_id, delivery = excluded.delivery, tries = sms.message.tries + 1`)
 }
 
-/** The newest entries first. */
+/** Lists log entries, newest first. */
 async function listEntries(
   ctx: Context,
   secrets: Secrets,
@@ -85,7 +85,7 @@ async function listEntries(
   }))
 }
 
-/** The newest entry that meets the condition. */
+/** Finds the newest entry that meets the condition. */
 export const findEntry = async (ctx: Context, secrets: Secrets, where: RawBuilder<unknown>): Promise<Entry | undefined> =>
   pageOf(await listEntries(ctx, secrets, where, 1), 1).items[0]
 
@@ -109,8 +109,8 @@ const sinceLastChange = sql`at >= coalesce((select changed_at from sms.setting),
 export const findLastTest = (ctx: Context, secrets: Secrets) => findEntry(ctx, secrets, sql`template = 'TEST' and ${sinceLastChange}`)
 
 /**
- * What an administrator must repair, judged by the last seven days under the present settings. A fault ends when a later message is accepted;
- * that of a template, when a later message of that template is.
+ * Finds a fault that an administrator must repair, from the last seven days under the current settings. A fault ends when a later
+ * message is accepted. A template's fault ends only when a later message with that template is accepted.
  */
 export async function findFault(ctx: Context): Promise<{ at: string; explanation: LocalizedText } | undefined> {
   const recent = sql`at > platform.now() - interval '7 days' and ${sinceLastChange}`

@@ -1,4 +1,4 @@
-/** Why a try ended as it did: each reason has its outcome, and an explanation with the remedy for the administrator. */
+/** Reasons for the result of a send attempt. Each has an outcome, and tells the administrator how to fix the problem. */
 import type { smsOutcomes } from '#contract/administration/sms'
 
 type Entry = readonly [outcome: (typeof smsOutcomes)[number], zh: string, en: string]

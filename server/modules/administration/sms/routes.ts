@@ -38,7 +38,7 @@ async function getOverview(ctx: Context, services: Services): Promise<ReturnsOf<
   }
 }
 
-/** Sends a code that opens nothing, since the code template is the one that every installation has registered. */
+/** Sends a dummy code, since the code template is the one that every installation has registered. */
 async function sendTest(services: Services, phone: string, within: RunInTransaction): Promise<ReturnsOf<typeof contract.sendTestSms>> {
   const { secrets, outgoing, demo } = services
   const id = randomUUID()

@@ -21,13 +21,13 @@ import type { Settings } from './providers/provider.ts'
 
 export type Keys = Pick<Services, 'secrets' | 'smsUrl'>
 
-/** What was saved on the console. */
+/** Loads the settings saved on the console. */
 export async function findSavedSettings(ctx: Context, { secrets }: Pick<Keys, 'secrets'>): Promise<Settings | undefined> {
   const row = await ctx.find(sql<{ sealed: Buffer }>`select sealed from sms.setting`)
   return row && (JSON.parse(secrets.open(row.sealed)) as Settings)
 }
 
-/** The settings in force: those of the console, else `SMS_URL`. */
+/** Returns the active settings: those saved on the console, or else `SMS_URL`. */
 export async function findSettings(ctx: Context, keys: Keys): Promise<Settings | undefined> {
   const saved = await findSavedSettings(ctx, keys)
   if (saved !== undefined || keys.smsUrl === undefined) return saved
@@ -54,7 +54,7 @@ function listProblems(settings: Settings): FieldProblem[] {
   return Object.entries(problems).flatMap(([field, message]) => (message === undefined ? [] : [{ path: `body.${field}`, message }]))
 }
 
-/** The holder of the gateway can read sign-in codes, so no change goes unnoticed: it is audited, and the other guardians are notified. */
+/** Audits a change and notifies the other guardians, because the gateway's operator can read sign-in codes. */
 async function announceChange(ctx: Context, top: Node, operation: string, change: LocalizedText): Promise<void> {
   ctx.audit({ operation, county: top.county, subjectId: top.id, rows: 1 })
   const guardians = await listPostHolders(ctx, top.id, [...roleNames.filter((role) => holds(role, 'manage:installation', true)), 'AUDITOR'])
@@ -73,7 +73,10 @@ async function announceChange(ctx: Context, top: Node, operation: string, change
   )
 }
 
-/** The stored secret is kept only for the same provider, endpoint and account, so it cannot be sent elsewhere. @throws DomainError INVALID */
+/**
+ * Saves the settings. The stored secret is kept only for the same provider, endpoint and account, so it cannot be sent elsewhere.
+ * @throws DomainError INVALID
+ */
 export async function saveSettings(ctx: Context, keys: Keys, top: Node, input: BodyOf<typeof putSmsSettings>): Promise<void> {
   const before = await findSavedSettings(ctx, keys)
   const isSameAccount = (['provider', 'endpoint', 'account', 'certificateSha256'] as const).every(
@@ -87,7 +90,7 @@ export async function saveSettings(ctx: Context, keys: Keys, top: Node, input: B
   await announceChange(ctx, top, 'sms.putSettings', { zh: `将短信通道设为${zh}（${host}）`, en: `set the gateway to ${en} (${host})` })
 }
 
-/** `SMS_URL` applies again, if the operator has set it. */
+/** Deletes the saved settings. `SMS_URL` applies again, if the operator has set it. */
 export async function removeSettings(ctx: Context, top: Node): Promise<void> {
   if ((await ctx.find(sql`delete from sms.setting returning id`)) === undefined) return
   await announceChange(ctx, top, 'sms.removeSettings', { zh: '清除了短信设置', en: 'removed the SMS settings' })

@@ -1,4 +1,4 @@
-/** The kind `agencies`: one row per agency. A row renames or completes the agency that it means, and otherwise adds a department. */
+/** The kind `agencies`: one row per agency. A row renames or completes the agency that it matches, and otherwise adds a department. */
 import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import {
@@ -32,10 +32,10 @@ type Contact = Omit<AgencyDetails, 'matters'>
 
 interface Undo {
   id: string
-  /** Null for an agency that was added. */
+  /** Null when the row added the agency. */
   before: Contact | null
   after: Contact
-  /** The matters that it took over, each with the agency that had it. */
+  /** The matters that moved to this agency, each with its previous agency. */
   taken: { matter: string; from: string | null }[]
 }
 
@@ -129,7 +129,7 @@ interface Plan {
   write?: { areaCode: string; before: AgencyRecord | undefined; contact: Contact; taken: AgencyDetails['matters'] }
 }
 
-/** Rows that name an agency exactly claim it first, so that a similar name in another row adds a department and renames nothing. */
+/** Plans each row. Exact names are matched first, so that a similar name in another row adds a department instead of renaming one. */
 function planRows(lookup: AgencyLookup, rows: readonly AgencyRow[]): Plan[] {
   const located = rows.map((row) => {
     const area = lookup.findArea(row.formerName || row.name, row.area)

@@ -1,4 +1,4 @@
-/** Finds the area and the existing agency that a row means, by name or else by area and kind or matter. */
+/** Matches a row to its area and stored agency: by name, or else by area and kind or matter. */
 import { agencyId, type AgencyRecord, findServedArea, listAgencyRecords } from '#modules/directory/agencies'
 import type { matters } from '#contract/directory/agencies'
 import type { Words } from '#contract/vocabulary'
@@ -32,7 +32,7 @@ const matterWords: readonly [Matter, RegExp][] = [
   ['ANY', /政务服务|行政审批|(便民|为民|党群)服务/],
 ]
 
-/** The matter that a department's name suggests. */
+/** Returns the matter that a department's name suggests. */
 export const guessMatter = (name: string): Matter | undefined => matterWords.find(([, words]) => words.test(name))?.[0]
 
 const stationName = /(服务站|村委会|居委会|[村居]民委员会|村|社区)$/
@@ -70,7 +70,7 @@ export class AgencyLookup {
     return this.#agencies.get(id)
   }
 
-  /** 金水河镇金水河村 for a village, otherwise the area's own name. */
+  /** Returns the area's name. A village gets its township in front: 金水河镇金水河村. */
   areaName(code: string): string {
     const area = this.#areas.get(code)
     return `${area?.level === 'VILLAGE' ? this.#areas.get(area.line.at(-2) ?? '')?.shortName : ''}${area?.shortName}`
@@ -91,7 +91,8 @@ export class AgencyLookup {
   }
 
   /**
-   * The area of a row: that of the one agency with this name, or the lowest that its cells name. A county's departments need not name it.
+   * Resolves a row's area: the area of the only agency with this name, or else the lowest area in its cells. A county's departments
+   * may omit the area.
    * @param areaText a code or names such as 金水河镇隔界村; may be empty
    * @returns its code, or why there is none
    */
@@ -107,8 +108,8 @@ export class AgencyLookup {
     if (/^\d+$/.test(areaText)) return isServed(this.#areas.get(areaText.padEnd(12, '0'))) ? areaText.padEnd(12, '0') : outside
     const given = this.#areasNamedIn(areaText)
     if (areaText !== '' && given.length === 0) return outside
-    const namesakes = this.#agenciesByName.get(compact(name)) ?? []
-    if (areaText === '' && namesakes.length === 1) return namesakes[0]?.areaCode ?? outside
+    const nameMatches = this.#agenciesByName.get(compact(name)) ?? []
+    if (areaText === '' && nameMatches.length === 1) return nameMatches[0]?.areaCode ?? outside
     const isStation = stationName.test(name)
     const inName = this.#areasNamedIn(compact(name)).filter(({ level }) => level !== 'VILLAGE' || isStation || areaOfficeName.test(name))
     const named = [...new Set([...given, ...inName])]
@@ -131,7 +132,7 @@ export class AgencyLookup {
     return this.#agenciesByName.get(compact(name))?.find((agency) => agency.areaCode === areaCode)
   }
 
-  /** The agency that came with the platform for the role that a name suggests: the area's own office, or its department for a matter. */
+  /** Finds the built-in agency for the role that a name suggests: the area's own office, or its department for a matter. */
   findByRole(areaCode: string, name: string): AgencyRecord | undefined {
     const own = this.get(agencyId(areaCode))
     if (own?.kind === 'STATION') return stationName.test(name) || areaOfficeName.test(name) ? own : undefined

@@ -1,4 +1,4 @@
-/** The kind `items`: a flat list of service items. A row changes the item that it means, and otherwise adds one. */
+/** The kind `items`: a flat list of service items. A row changes the item that it matches, and otherwise adds one. */
 import { hash } from 'node:crypto'
 import { findTopArea, listAgencyRecords } from '#modules/directory/agencies'
 import { matters } from '#contract/directory/agencies'
@@ -17,8 +17,8 @@ import { displayItem, type ItemListRow, itemsFormat } from './itemsFormat.ts'
 type Undo = Pick<Item, 'code' | 'version'>
 
 /**
- * The code of the item that each row means: that with its name and level, or the only one with its name or its 事项编码
- * unless another row has that too. A row that means none gets a new code.
+ * Returns the item code for each row. A row matches the item with the same name and level. Otherwise it matches the only item with its
+ * name or 事项编码, unless another row has that value too. An unmatched row gets a new code.
  */
 function matchCodes(catalogue: ReadonlyMap<string, Item>, rows: readonly ItemListRow[]): string[] {
   const byName = Map.groupBy(catalogue.values(), ({ name }) => compact(name.zh))
@@ -37,7 +37,7 @@ function matchCodes(catalogue: ReadonlyMap<string, Item>, rows: readonly ItemLis
   })
 }
 
-/** Columns by the fields of `Item`, where they differ. */
+/** Maps a field of `Item` to its column key, where the two differ. */
 const columns: Readonly<Record<string, string>> = { matter: 'department' }
 
 function listWarnings(row: ItemListRow, item: Item, latest: Item | undefined, topLevel: Item['level'], today: string): RowProblem[] {
@@ -99,7 +99,7 @@ async function planRows(ctx: Context, rows: readonly ItemListRow[]): Promise<{ r
     seen.add(code)
     const latest = catalogue.get(code)
     const named = given.matter ?? mattersByName.get(given.department)
-    // A service centre or station handles all matters, so naming it says nothing about the item's.
+    // A service centre or station handles all matters, so naming it says nothing about the item's matter.
     const row = { ...given, matter: named === 'ANY' && latest !== undefined ? latest.matter : named }
     const { item, isChanged, faults } = plan(code, { ...row, status: 'IN_USE' })
     const display = { ...displayItem(toItemSummary(item)), department: row.department || matters.words[item.matter].zh }
@@ -131,7 +131,7 @@ export const itemsImport: ImportDefinition<ItemListRow, Undo> = {
     )
     return plans.map(({ result, item }) => ({ ...result, ...(item && { undo: { code: item.code, version: item.version } }) }))
   },
-  /** Versions are never deleted, because cases may run under them: a further one restores the item, or cancels it when it was new. */
+  /** Adds a version that restores the item, or cancels it if it was new. Versions are never deleted, because cases may use them. */
   async undo(ctx, { services, node, fileName }, rows) {
     await lockCatalogue(ctx)
     const catalogue = await listLatestItems(ctx)

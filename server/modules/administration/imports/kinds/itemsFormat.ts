@@ -7,7 +7,7 @@ import type { ImportField, ImportFormat } from '../definition.ts'
 import { compact, isBlank, matchOption, rowError, rowWarning, withArabicDigits } from '../spreadsheet/cells.ts'
 import { guessMatter } from './agenciesLookup.ts'
 
-/** What a row says; an empty cell says nothing. */
+/** The values of one row. An empty cell gives no value. */
 export type ItemListRow = ItemChanges & { department: string }
 
 const field = (key: string, zh: string, en: string, synonyms: string[], more: Partial<ImportField> = {}): ImportField => ({
@@ -89,7 +89,7 @@ const levelOfDepartment = (name: string): Item['level'] | undefined =>
       ? 'TOWNSHIP'
       : undefined
 
-/** A bare number counts working days. @returns null for "on the spot", undefined for an unreadable text */
+/** Parses a time limit. A number without a unit is in working days. @returns null for "on the spot", undefined for an unreadable text */
 function parseLimit(text: string): Item['statutory'] | null | undefined {
   if (/^(即办件?|即时(办结|办理)?|当场(办结|办理)?|即来即办|立等可取|0(个?工作日)?)$/.test(text)) return null
   const [, digits, unit] = /^(\d{1,3})\(?个?(工作日|自然日|日|天|月)?\)?内?(?:办结)?$/.exec(withArabicDigits(text)) ?? []
@@ -97,7 +97,7 @@ function parseLimit(text: string): Item['statutory'] | null | undefined {
   return n >= 1 && n <= 366 ? { n, unit: unit === undefined || unit === '工作日' ? 'workingDays' : 'days' } : undefined
 }
 
-/** Splits at line breaks, semicolons and numbering, and at 、 outside brackets when asked to and there is nothing else. */
+/** Splits at line breaks, semicolons and numbering. If there are none and `atCommas` is set, splits at 、 outside brackets. */
 function splitList(text: string, atCommas: boolean): string[] {
   const parts = text
     .split(/[\n;；]|(?:^|(?<=[\s。，,;；]))(?:\d{1,2}[.、．)）](?!\d)|[(（]\d{1,2}[)）])|[①-⑳]/m)
@@ -106,7 +106,7 @@ function splitList(text: string, atCommas: boolean): string[] {
   return [...new Set(entries.map((entry) => entry.trim().replace(/[。，,]$/, '')).filter((entry) => entry !== ''))]
 }
 
-/** Titles in 《》 with their article; lists often quote the wording of the article as well. */
+/** Extracts only the titles in 《》 and their article numbers, because lists often quote the article's text as well. */
 function parseBasis(text: string): string[] {
   const cited = [...text.matchAll(/《([^《》]+)》\s*(?:[(（][^)）]*[)）])?\s*(第[^条\s]{1,8}条(?:[、，,和及]第[^条\s]{1,8}条)*)?/g)]
   return cited.length === 0
@@ -114,7 +114,7 @@ function parseBasis(text: string): string[] {
     : [...new Set(cited.map(([, title, article]) => [title, article].filter(Boolean).join(' ')))]
 }
 
-/** An item's fields as Chinese text by column. */
+/** Formats an item's fields as Chinese text by column. */
 export function displayItem(item: ItemChanges): Record<string, string> {
   const { name, basicCode, about, type, category, level, statutory, promised, papers, conditions, feeFen, feeRates, basis } = item
   const zh = (words: Readonly<Record<string, { zh: string }>>, key: string | undefined) => words[key ?? '']?.zh
@@ -140,7 +140,7 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
   fields,
   parse({ cells }) {
     const problems: RowProblem[] = []
-    /** Undefined for an empty cell, and with an error for one that `parse` does not read. */
+    /** Parses a cell. Returns undefined if it is empty or invalid, and adds an error if it is invalid. */
     function read<Value>(key: string, parse: (text: string) => Value | undefined, zh: string, en: string): Value | undefined {
       const text = cells[key] ?? ''
       const value = isBlank(text) ? undefined : parse(text)
@@ -243,7 +243,7 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
 
 const free = { feeFen: 0, feeRates: '' }
 
-/** A fee with several rates, or with a unit such as 平方米, keeps its text; `feeFen` is then its first amount, in 分. */
+/** Parses a fee. A fee with several rates, or with a unit such as 平方米, keeps its text; `feeFen` is then its first amount, in 分. */
 function parseFee(text: string): typeof free | undefined {
   const plain = compact(text).replaceAll(/(?<=\d),(?=\d{3})/g, '')
   if (/^(否|不收费|免费|不收取(任何)?费用)。?$/.test(plain)) return free

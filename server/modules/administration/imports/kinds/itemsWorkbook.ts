@@ -7,7 +7,7 @@ import { unpack } from '../pack.ts'
 import type { ReadInput, ReadOutput, SourcePart } from '../readFile.worker.ts'
 import { runInWorker } from '../worker.ts'
 
-/** @throws DomainError INVALID for a file that cannot be read */
+/** Reads the detailed workbook. @throws DomainError INVALID for a file that cannot be read */
 export async function readItemWorkbook(bytes: unknown): Promise<ReturnsOf<typeof readAmendmentFile>> {
   if (!Buffer.isBuffer(bytes)) throw validationError('INVALID', 'body.file', '请选择要导入的文件。', 'Choose a file.')
   const input: ReadInput = { bytes, fileName: 'catalogue.xlsx', guide: { name: '', firstCell: '' } }

@@ -1,4 +1,4 @@
-/** The kind `organisations`: adds the organisations that exist already, and corrects stored ones. Renames and moves need a document. */
+/** Import kind `organisations`: records existing organisations and corrects stored ones. Renames and moves need a document. */
 import { isDeepStrictEqual } from 'node:util'
 import type { RowProblem } from '#contract/administration/imports'
 import { organisationKinds, sectors } from '#contract/directory/organisations'
@@ -55,7 +55,7 @@ function basicsAfter(row: OrganisationRow, { stored, areaCode, sector }: Entry):
   }
 }
 
-/** The term that a row gives. A missing start or end follows from the regular length of a term. */
+/** Returns the term that a row gives. A missing start or end follows from the regular length of a term. */
 function termOf(row: OrganisationRow, entry: Entry, today: string): OpeningTerm | null {
   const years = termYears(entry.kind, entry.sector, { on: today, at: entry.county })
   const computedStart = row.termEndOn && addYears(row.termEndOn, -years)
@@ -121,13 +121,13 @@ async function plan(ctx: Context, { node }: ImportRun, rows: readonly Organisati
     const [before, after] = [entry.stored === undefined ? null : basicsOf(entry.stored), basicsAfter(row, entry)]
     const [given, storedTerm] = [termOf(row, entry, today), terms.get(entry.id)]
     if (given !== null) problems.push(...checkTerm(row, given, storedTerm, today))
-    const [namesake] = before === null ? placer.findNamesakes(row) : []
-    if (namesake !== undefined)
+    const [possibleDuplicate] = before === null ? placer.findNamesakes(row) : []
+    if (possibleDuplicate !== undefined)
       problems.push(
         rowWarning(
           'name',
-          `平台中已有${namesake}。如果是同一个党组织，请跳过本行，并按文件调整隶属。`,
-          `${namesake} is stored. If it is the same organisation, skip this row and move it by document.`,
+          `平台中已有${possibleDuplicate}。如果是同一个党组织，请跳过本行，并按文件调整隶属。`,
+          `${possibleDuplicate} is stored. If it is the same organisation, skip this row and move it by document.`,
         ),
       )
     const term = storedTerm === undefined ? given : null

@@ -41,13 +41,13 @@ export class AreaIndex {
     return outer === inner || this.#byCode.get(inner)?.line.includes(outer) === true
   }
 
-  /** 金平县/金水河镇/隔界村: the last three levels, in a form that `find` reads back. */
+  /** Formats the last three levels as a path that `find` accepts: 金平县/金水河镇/隔界村. */
   describe(code: string): string {
     const line = this.#byCode.get(code)?.line.slice(-3) ?? [code]
     return line.map((each) => this.#byCode.get(each)?.shortName ?? each).join('/')
   }
 
-  /** The longest area name at the start of the text, with the accepted areas of that name. */
+  /** Finds the longest area name at the start of the text, with the accepted areas of that name. */
   #readFirst(text: string, accepts: (area: Area) => boolean): { areas: Area[]; rest: string } | undefined {
     for (let length = Math.min(text.length, 24); length >= 2; length -= 1) {
       const areas = this.#byName.get(text.slice(0, length))?.filter(accepts) ?? []
@@ -56,7 +56,10 @@ export class AreaIndex {
     return undefined
   }
 
-  /** Reads area names from the start of the text, each inside the one before. @returns the areas inside `within` that the last may mean */
+  /**
+   * Reads area names from the start of the text, each inside the one before.
+   * @returns the areas inside `within` that match the last name
+   */
   readLeading(text: string, within: string): { codes: string[]; rest: string } {
     let found: { areas: Area[]; rest: string } = { areas: [], rest: text }
     for (;;) {
@@ -73,7 +76,7 @@ export class AreaIndex {
     }
   }
 
-  /** The areas that a cell may mean: those inside `preferred`, or else those inside the root. @param cell a code, a name or a path */
+  /** Finds the areas that match a cell: inside `preferred`, or else inside the root. @param cell a code, a name or a path */
   find(cell: string, preferred: string): string[] {
     if (/^(\d{6}|\d{9}|\d{12})$/.test(cell)) return [cell.padEnd(12, '0')].filter((code) => this.contains(this.root, code))
     const text = cell.replaceAll(/[/\\>›,、-]/g, '')
@@ -101,12 +104,12 @@ export class AreaIndex {
     }
   }
 
-  /** `splitPlaces` of the name's key. */
+  /** Applies `splitPlaces` to the name's key. */
   splitKey(name: string): { places: string[]; rest: string } {
     return this.splitPlaces(nameKey(name))
   }
 
-  /** The everyday names of an area and of those above it. */
+  /** Returns the everyday names of an area and of those above it. */
   namesAround(code: string): string[] {
     return (this.#byCode.get(code)?.line ?? []).flatMap((each) => this.#byCode.get(each)?.shortName ?? [])
   }

@@ -1,4 +1,4 @@
-/** The columns of a list of organisations, and what a row says without the database. */
+/** The columns of a list of organisations, and the row parsing that needs no database. */
 import type { RowProblem } from '#contract/administration/imports'
 import { organisationKinds, sectors } from '#contract/directory/organisations'
 import { type Particular, particularFields, particulars } from '#contract/directory/particulars'
@@ -190,7 +190,7 @@ function createReader({ cells }: SourceRow, today: string) {
     if (value.length > longest) problems.push(rowError(key, `最多${longest}个字，请缩短。`, `At most ${longest} characters; shorten it.`))
     return isBlank(value) || /^(不详|未知|不清楚|待查)$/.test(value) ? '' : value
   }
-  /** Null for an empty cell and for one that `read` does not understand. */
+  /** Parses a cell with `read`. Returns null if the cell is empty or invalid. */
   const parsed = <Value>(key: string, read: (value: string) => Value | undefined, problem: (value: string) => RowProblem): Value | null => {
     const value = text(key)
     const result = value === '' ? null : read(value)

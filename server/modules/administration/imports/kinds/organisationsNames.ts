@@ -1,11 +1,11 @@
-/** What the name of a party organisation says: its kind, its sector, and the other ways of writing it. */
+/** Derives a party organisation's kind, sector and alternative names from its name. */
 import type { sectors } from '#contract/directory/organisations'
 import type { Kind } from '#modules/directory/organisations'
 import { compact } from '../spreadsheet/cells.ts'
 
 export type Sector = (typeof sectors)[number]
 
-/** The name without 中共 and with its everyday ending: 中共某村支部委员会 becomes 某村党支部. */
+/** Returns the name without 中共 and with its everyday ending: 中共某村支部委员会 becomes 某村党支部. */
 export const everydayName = (name: string): string =>
   name
     .replace(/^(中共|中国共产党)(?=.)/, '')
@@ -15,10 +15,10 @@ export const everydayName = (name: string): string =>
     .replace(/党?工作委员会$/, '党工委')
     .replace(/党?委员会$/, '党委')
 
-/** Equal for the full and the everyday form of a name. */
+/** Returns a lookup key that is the same for the full and the everyday form of a name. */
 export const nameKey = (name: string): string => everydayName(compact(name)).replace(/党?(总支|支部|工委|委)部?$/, '$1')
 
-/** Whether a name or key is only the word for a kind, so that it names nothing. */
+/** Checks whether a name or key is only the word for a kind, so that it names nothing. */
 export const isKindOnly = (name: string): boolean => /^党?(总支|支部|工委|委|组|小组|委组织部)?$/.test(name)
 
 const kindPatterns: readonly (readonly [RegExp, Kind])[] = [
@@ -35,7 +35,7 @@ const kindPatterns: readonly (readonly [RegExp, Kind])[] = [
   [/(党|[乡镇])委$/, 'GRASSROOTS_COMMITTEE'],
 ]
 
-/** @returns null when the name does not end in the word for a kind */
+/** Guesses the kind from the name. @returns null when the name does not end in the word for a kind */
 export function guessKind(name: string): Kind | null {
   const everyday = everydayName(compact(name).replace(/\([^()]*\)$/, ''))
   return kindPatterns.find(([pattern]) => pattern.test(everyday))?.[1] ?? null
@@ -53,7 +53,10 @@ const sectorPatterns: readonly (readonly [RegExp, Sector])[] = [
   [/村|嘎查/, 'RURAL'],
 ]
 
-/** The sector that the name suggests; otherwise the superior's, unless that is a government committee, which has all sectors below it. */
+/**
+ * Guesses the sector from the name. Falls back to the superior's sector, except under a government committee, which has all sectors
+ * below it.
+ */
 export function guessSector(name: string, superior: Sector): Sector {
   const everyday = everydayName(name)
   const guessed = sectorPatterns.find(([pattern]) => pattern.test(everyday))?.[1]

@@ -1,4 +1,4 @@
-/** Places each row of a file in the tree: its superior, and the stored organisation that it means or the one that it adds. */
+/** Places each row in the organisation tree: resolves its superior, then matches a stored organisation or adds a new one. */
 import { randomUUID } from 'node:crypto'
 import type { RowProblem } from '#contract/administration/imports'
 import { fullName, findParentKindProblem, pathUnder } from '#modules/directory/organisations'
@@ -9,15 +9,15 @@ import { everydayName, guessSector, nameKey } from './organisationsNames.ts'
 import { append, type Entry, type Tree } from './organisationsTree.ts'
 
 export interface Placed {
-  /** Undefined when a problem is an error. */
+  /** Undefined if `problems` contains an error. Warnings alone do not reject the row. */
   entry: Entry | undefined
   problems: RowProblem[]
 }
 
-/** Levels of the tree. Real ones have at most eight, and a path has to fit into an index. */
+/** Maximum depth of the tree. Real trees have at most eight levels, and a path must fit into a database index. */
 const maxDepth = 20
 
-const villageRemedy = {
+const unknownAreaHint = {
   zh: '请核对名称或填写12位区划代码；新设或更名的，请先在“机构管理 › 行政区划”中登记。',
   en: 'Check the name or enter the 12-digit code. Register a new or renamed area first, under Agencies › Areas.',
 }
@@ -33,7 +33,7 @@ class RowRefused extends Error {
 
 const pathOf = ({ parent, shortName }: Entry) => (parent === undefined ? shortName : `${parent.shortName}/${shortName}`)
 
-/** Rows are placed on demand, a superior before the rows that name it, so their order in the file does not matter. */
+/** Places rows on demand, each superior before the rows below it, so the order of rows in the file does not matter. */
 export class Placer {
   readonly #tree: Tree
   readonly #areas: AreaIndex
@@ -71,19 +71,22 @@ export class Placer {
     return placed
   }
 
-  /** Stored organisations of the same name that no row means; call it after every row is placed. */
+  /**
+   * Finds possible duplicates: stored organisations that have this row's name but were not matched by any row. Returns their paths.
+   * Call it after every row is placed.
+   */
   findNamesakes(row: OrganisationRow): string[] {
     return this.#tree.findAll(row.name).flatMap((entry) => (entry.stored === undefined || this.#claimed.has(entry) ? [] : [pathOf(entry)]))
   }
 
   #resolve(row: OrganisationRow, problems: RowProblem[]): Entry {
     const { root } = this.#tree
-    const namesakes = this.#tree.findAll(row.name).filter(({ stored }) => stored !== undefined)
-    const isRoot = namesakes.includes(root) && !this.#tree.findAll(row.superior).includes(root)
+    const nameMatches = this.#tree.findAll(row.name).filter(({ stored }) => stored !== undefined)
+    const isRoot = nameMatches.includes(root) && !this.#tree.findAll(row.superior).includes(root)
     const parent = isRoot ? undefined : row.superior === '' ? root : this.#findSuperior(row)
     const child =
       parent && (this.#tree.findChild(parent, row.name) ?? (row.shortName === '' ? undefined : this.#tree.findChild(parent, row.shortName)))
-    const existing = isRoot ? root : (child ?? (row.superior === '' && namesakes.length === 1 ? namesakes[0] : undefined))
+    const existing = isRoot ? root : (child ?? (row.superior === '' && nameMatches.length === 1 ? nameMatches[0] : undefined))
     if (existing !== undefined && this.#claimed.has(existing))
       throw new RowRefused(
         'name',
@@ -118,8 +121,8 @@ export class Placer {
       found = this.#tree.findAll(name).filter((entry) => this.#tree.isBelow(entry, inside))
       if (!rows.some((other) => this.#inProgress.has(other))) this.#superiors.set(text, found)
     }
-    // Of several, the row's own name or area may say which is meant.
-    const nearby = found.length > 1 ? found.filter((entry) => this.#fits(row, entry)) : found
+    // If several superiors match, use the row's own name and area to choose one.
+    const nearby = found.length > 1 ? found.filter((entry) => this.#matchesLocation(row, entry)) : found
     const [superior] = nearby
     if (superior !== undefined && nearby.length === 1) return superior
     const examples = found.slice(0, 3).map(pathOf).join('、')
@@ -148,12 +151,12 @@ export class Placer {
     )
   }
 
-  #fits(row: OrganisationRow, superior: Entry): boolean {
+  #matchesLocation(row: OrganisationRow, superior: Entry): boolean {
     const inside = (code: string) => this.#areas.contains(superior.areaCode, code)
     return this.#tree.liesIn(superior, row.name) && (row.area === '' || this.#areas.find(row.area, this.#areas.root).some(inside))
   }
 
-  /** The area that the row states, or else the one that its name starts with, or else the superior's. */
+  /** Resolves the area from the row's area cell. If that is empty, uses the area at the start of its name, or else the superior's area. */
   #findArea(row: OrganisationRow, parent: Entry, problems: RowProblem[]): string {
     const codes =
       row.area === '' ? this.#areas.readLeading(nameKey(row.name), parent.areaCode).codes : this.#areas.find(row.area, parent.areaCode)
@@ -183,8 +186,8 @@ export class Placer {
         )
       : new RowRefused(
           'area',
-          `在${root}范围内没有找到“${row.area}”。${villageRemedy.zh}`,
-          `"${row.area}" is not an area of ${root}. ${villageRemedy.en}`,
+          `在${root}范围内没有找到“${row.area}”。${unknownAreaHint.zh}`,
+          `"${row.area}" is not an area of ${root}. ${unknownAreaHint.en}`,
         )
   }
 
@@ -217,8 +220,8 @@ export class Placer {
       problems.push(
         rowWarning(
           'area',
-          `未对应到村（社区），不能查看当地的随手拍、发起共建项目。${villageRemedy.zh}`,
-          `No village or community was found, so it cannot see local reports or start projects. ${villageRemedy.en}`,
+          `未对应到村（社区），不能查看当地的随手拍、发起共建项目。${unknownAreaHint.zh}`,
+          `No village or community was found, so it cannot see local reports or start projects. ${unknownAreaHint.en}`,
         ),
       )
     const shortName = row.shortName || (name === row.name ? name : this.#tree.shorten(name, parent)).slice(-40)
@@ -241,14 +244,14 @@ export class Placer {
 
   #update(row: OrganisationRow, entry: Entry, problems: RowProblem[]): Entry {
     const { parent, stored } = entry
-    const foundedBy = stored?.foundedBy ?? null
-    if (foundedBy !== null && (row.establishedOn ?? '') > foundedBy)
+    const latestFoundingDate = stored?.foundedBy ?? null
+    if (latestFoundingDate !== null && (row.establishedOn ?? '') > latestFoundingDate)
       throw new RowRefused(
         'establishedOn',
-        `已有更名或调整隶属的记录，成立日期不能晚于${foundedBy}。`,
-        `It was renamed or moved since, so it was founded by ${foundedBy}.`,
+        `已有更名或调整隶属的记录，成立日期不能晚于${latestFoundingDate}。`,
+        `It was renamed or moved since, so it was founded by ${latestFoundingDate}.`,
       )
-    const keep = (field: string) =>
+    const warnNotUpdated = (field: string) =>
       problems.push(
         rowWarning(
           field,
@@ -256,10 +259,10 @@ export class Placer {
           "This differs from the stored value, which an import does not change. Use the organisation's page.",
         ),
       )
-    if (row.kind !== null && row.kind !== entry.kind) keep('kind')
-    if (row.shortName !== '' && row.shortName !== entry.shortName) keep('shortName')
+    if (row.kind !== null && row.kind !== entry.kind) warnNotUpdated('kind')
+    if (row.shortName !== '' && row.shortName !== entry.shortName) warnNotUpdated('shortName')
     if (parent === undefined || entry.kind === 'GROUP') {
-      if (row.area !== '' && !this.#areas.find(row.area, entry.areaCode).includes(entry.areaCode)) keep('area')
+      if (row.area !== '' && !this.#areas.find(row.area, entry.areaCode).includes(entry.areaCode)) warnNotUpdated('area')
     } else if (row.area !== '' || entry.areaCode === parent.stored?.areaCode) entry.areaCode = this.#findArea(row, parent, problems)
     entry.sector = row.sector ?? entry.sector
     return entry

@@ -1,4 +1,4 @@
-/** The stored organisations and those that a file adds, found by any form of their names. */
+/** An index of stored and newly added organisations, searchable by any form of their names. */
 import type { Correctable, Kind } from '#modules/directory/organisations'
 import type { AreaIndex } from './organisationsAreas.ts'
 import { everydayName, type Sector } from './organisationsNames.ts'
@@ -15,7 +15,7 @@ export interface Entry {
   kind: Kind
   sector: Sector
   areaCode: string
-  /** Undefined for one that the file adds. */
+  /** Undefined if the import adds this organisation. */
   stored: Correctable | undefined
 }
 
@@ -28,9 +28,9 @@ export function append<Value>(map: Map<string, Value[]>, key: string, value: Val
 export class Tree {
   readonly root: Entry
   readonly #areas: AreaIndex
-  /** By the name without its leading places. */
+  /** Entries keyed by name, without the leading place names. */
   readonly #byName = new Map<string, Entry[]>()
-  /** The same, with the superior's id in front. */
+  /** Like `#byName`, but each key starts with the superior's id. */
   readonly #bySuperior = new Map<string, Entry[]>()
 
   /** @param stored the organisation that is imported into and those below it, superiors first */
@@ -57,28 +57,28 @@ export class Tree {
     }
   }
 
-  /** The places that an organisation lies in, by its area and by its own and its superiors' names. */
+  /** Lists the places that contain an organisation, using its area, its own names and its superiors' names. */
   #placesOf(entry: Entry): string[] {
     const places = this.#areas.namesAround(entry.areaCode)
     for (let above: Entry | undefined = entry; above !== undefined; above = above.parent)
-      // Any ending but a kind word makes `splitPlaces` return the committee's own place too.
+      // Replace the ending 党委 or 党工委 with "…", so that `splitPlaces` also returns the committee's own place.
       for (const name of above.names) places.push(...this.#areas.splitPlaces(`${everydayName(name).replace(/党工?委$/, '')}…`).places)
     return places
   }
 
-  /** Whether the organisation lies in every place that this name starts with. */
+  /** Checks whether the organisation is located in every place at the start of `name`, such as 金平县 and 金水河镇. */
   liesIn(entry: Entry, name: string): boolean {
     const { places } = this.#areas.splitKey(name)
     const own = places.length === 0 ? [] : this.#placesOf(entry)
     return places.every((place) => own.includes(place))
   }
 
-  /** Every organisation that this name may mean. */
+  /** Finds all organisations that match this name. */
   findAll(name: string): Entry[] {
     return (this.#byName.get(this.#areas.splitKey(name).rest) ?? []).filter((entry) => this.liesIn(entry, name))
   }
 
-  /** The organisation of this name directly below a superior. */
+  /** Finds the organisation of this name directly below a superior. */
   findChild(parent: Entry, name: string): Entry | undefined {
     const found = (this.#bySuperior.get(`${parent.id} ${this.#areas.splitKey(name).rest}`) ?? []).filter((entry) =>
       this.liesIn(entry, name),
@@ -89,14 +89,14 @@ export class Tree {
     )
   }
 
-  /** The name without the leading places that the superior lies in. */
+  /** Removes the leading place names that also apply to the superior. */
   shorten(name: string, parent: Entry): string {
     const { places, rest } = this.#areas.splitPlaces(name)
     const known = this.#placesOf(parent)
     return `${places.filter((place) => !known.includes(place)).join('')}${rest}`
   }
 
-  /** Whether each of these names means a superior of the organisation, or a place that it lies in. */
+  /** Checks whether each name matches a superior of the organisation, or a place that contains it. */
   isBelow(entry: Entry, names: readonly string[]): boolean {
     return names.every((name) => {
       const { rest } = this.#areas.splitKey(name)

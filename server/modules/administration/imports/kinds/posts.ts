@@ -88,7 +88,7 @@ const rolesByName = new Map<string, Role>([
   ['代办员', 'CASE_OFFICER'],
 ])
 
-/** The post of a person who does an organisation's party work without a seat. */
+/** Returns the post of a person who does an organisation's party work without a seat. */
 function clerkRoleAt(node: Node): Role {
   if (isAgency(node)) return 'CASE_OFFICER'
   return isCommittee(node) ? 'COMMITTEE_ADMIN' : 'RECORDER'
@@ -134,7 +134,7 @@ async function importPosts(ctx: Context, run: ImportRun, values: readonly PostRo
   return rows.map(({ problems, display }, index) => {
     const { added = 0, unchanged = 0, ids = [], messages = [] } = results[index] ?? {}
     const outcome = added > 0 ? 'added' : unchanged > 0 ? 'unchanged' : 'failed'
-    // A row with several posts is stored when one of them is; the others are warned of.
+    // A row is stored if at least one of its posts is stored. Its other posts produce warnings.
     const severity: RowProblem['severity'] = outcome === 'failed' ? 'error' : 'warning'
     const all = [...problems, ...messages.map((message) => ({ field: 'post', message }))].map((problem) => ({ ...problem, severity }))
     return { outcome, problems: all, display, ...(ids.length > 0 && { undo: ids }) }

@@ -7,7 +7,7 @@ type Place = Node & { names: string[] }
 
 const normalise = (text: string): string => text.normalize('NFKC').replaceAll(/\s/g, '')
 
-/** 中共隔界村支部委员会 and 隔界村党支部 both become 隔界村支部. */
+/** Reduces a name to its core: 中共隔界村支部委员会 and 隔界村党支部 both become 隔界村支部. */
 const coreOf = (name: string): string =>
   normalise(name)
     .replace(/^(中国共产党|中共)/, '')
@@ -15,10 +15,10 @@ const coreOf = (name: string): string =>
     .replace(/党?支部(委员会)?$/, '支部')
     .replace(/(工作委员会|党?工委|委员会)$/, '党委')
 
-/** 金平县金水河镇隔界村支部 becomes 金平县, 金水河镇, 隔界村 and 支部. */
+/** Splits a core name: 金平县金水河镇隔界村支部 becomes 金平县, 金水河镇, 隔界村 and 支部. */
 const partsOf = (core: string): string[] => core.split(/(?<=.[省市州县区旗盟镇乡村]|街道|党委|总支)/u)
 
-/** A core, and the same without the areas it begins with, down to the township. */
+/** Returns the lookup keys: the core name, and its forms without the leading areas, down to the township. */
 function keysOf(core: string): string[] {
   const parts = partsOf(core)
   const keys = [core]
@@ -37,7 +37,7 @@ export class PlaceDirectory {
   readonly #byName: Map<string, Place[]>
   readonly #byCore: Map<string, Place[]>
 
-  /** @param places the living ones at and below `root`, and those above it */
+  /** @param places the active places at and below `root`, and those above it */
   constructor(root: Pick<Node, 'path'>, places: readonly Place[]) {
     const inside = places.filter(({ path }) => path.startsWith(root.path))
     this.#byId = new Map(places.map((place) => [place.id, place]))
@@ -50,12 +50,12 @@ export class PlaceDirectory {
     return this.#byId.get(id)
   }
 
-  /** A place and those above it, the nearest first. */
+  /** Lists a place and those above it, the nearest first. */
   lineage({ path }: Pick<Node, 'path'>): Place[] {
     return [...superiorPaths(path), path].flatMap((each) => this.#byPath.get(each) ?? []).toSorted((a, b) => b.path.length - a.path.length)
   }
 
-  /** Whether the words before a name are those of the place's superiors. A province or prefecture above the top organisation is taken on trust. */
+  /** Checks whether `prefix` matches the place's superiors. A province or prefecture above the top organisation is accepted unchecked. */
   #isBelow(place: Place, prefix: string): boolean {
     const trail = this.lineage(place).flatMap(({ names }) => names.flatMap((name) => [normalise(name), coreOf(name)]))
     const isNamed = (part: string) =>
@@ -78,9 +78,9 @@ export class PlaceDirectory {
   }
 
   /**
-   * The one place with this full name, name or short name, or a longer or shorter form of one.
+   * Finds the one place with this full name, name or short name, or a longer or shorter form of one.
    * @param isPreferred such places are looked for first
-   * @returns otherwise an error for `field` that names the candidates
+   * @returns the place, or else an error for `field` that names the candidates
    */
   find(text: string, field: string, isPreferred: (node: Node) => boolean): Node | RowProblem {
     const preferred = this.#match(text, isPreferred)

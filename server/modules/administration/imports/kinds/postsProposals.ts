@@ -7,7 +7,7 @@ import type { ImportRun } from '../definition.ts'
 interface RowProposals {
   added: number
   unchanged: number
-  /** Of the proposals that were stored. */
+  /** The ids of the stored proposals. */
   ids: string[]
   messages: Words[]
 }
@@ -36,13 +36,13 @@ export async function proposeByRow(
   }))
 }
 
-/** @param rows the proposal ids of each row @returns per row null, or why one of its posts stays */
+/** Withdraws the proposals of each row. @param rows the proposal ids of each row @returns per row null, or why one of its posts stays */
 export async function withdrawByRow(ctx: Context, run: ImportRun, rows: readonly (readonly string[])[]): Promise<(Words | null)[]> {
   const reasons = await withdrawPostProposals(ctx, run.services, rows.flat())
   return regroup(reasons, rows).map((own) => own.find((reason) => reason !== null) ?? null)
 }
 
-/** The posts in Chinese, each with its organisation unless that is the row's own. */
+/** Formats the posts in Chinese, each with its organisation unless that is the row's own. */
 export function describePosts(proposals: readonly Pick<PostProposal, 'node' | 'role'>[], ownId: string): string {
   const names = proposals.map(({ node, role }) => `${node.id === ownId ? '' : node.name}${roleNameAt(role, node).zh}`)
   return [...new Set(names)].join('、')

@@ -62,15 +62,15 @@ export interface Office {
 }
 
 /**
- * Secretaries and deputies run a branch. Its other committee members are recorders, who may confirm a record also where no term is on file.
- * A party committee is run by its secretary, and everybody with a seat in it takes part as 班子成员.
+ * Maps a seat to roles. Secretaries and deputies run a branch. Its other committee members are recorders, who may confirm a record
+ * even if no term is stored. A party committee is run by its secretary, and every seat holder takes part as 班子成员.
  */
 function rolesOf(level: Level, seat: SeatRole): Role[] {
   if (level === 'committee') return seat === '书记' ? ['COMMITTEE_ADMIN', 'GUEST'] : ['GUEST']
   return seat === '书记' || seat === '副书记' ? ['BRANCH_SECRETARY'] : ['RECORDER']
 }
 
-/** The office that a title means for somebody listed at `node`: there, or at the nearest superior of the title's level. Otherwise why there is none. */
+/** Resolves a title to an office at `node`, or at the nearest superior of the title's level. Returns the reason if there is none. */
 export function resolveTitle({ text, meaning }: Title, node: Node, directory: PlaceDirectory): Office | Words {
   if (meaning === undefined)
     return {

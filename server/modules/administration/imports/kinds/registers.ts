@@ -64,7 +64,7 @@ function toImportField([key, field]: [string, Field<CompiledCondition>]): Import
   }
 }
 
-/** Registers store whole days, so a month alone is an error. */
+/** Parses a full date. Registers store whole days, so a month alone is an error. */
 function parseDay(key: string, text: string, problems: RowProblem[]): string {
   const date = parseDate(text)
   if (date === undefined) problems.push(dateError(key, text))
@@ -91,7 +91,7 @@ function parseAnswer(key: string, field: Field<CompiledCondition>, text: string,
 function parse({ fields }: Register<CompiledCondition>, { cells }: SourceRow): ParsedRow<RegisterRow> {
   const problems: RowProblem[] = []
   const display = { ...cells }
-  // In an exported row, which has a version, an emptied cell clears the value. Any other list may simply not know it.
+  // In an exported row, which has a version, an emptied cell clears the value. In other files the value may just be unknown.
   const isExported = Boolean(cells[versionKey])
   const asks = Object.keys(fields).filter((key) => (isExported ? key in cells : Boolean(cells[key])))
   const answers: Record<string, unknown> = {}

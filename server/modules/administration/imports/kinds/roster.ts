@@ -48,7 +48,7 @@ const format: ImportFormat<Row> = {
 /** Source: 党章 Art. 7. */
 const probationMonths = 12
 
-/** What a new member gets where the row says nothing, each with the text that the preview shows. */
+/** Returns a new member's defaults for the values missing from the row, each with its preview text. */
 function assumptionsFor(row: Row, today: string) {
   const { joinedOn = today, fullMemberOn } = row
   const probationEnd = addMonths(joinedOn.length === 7 ? `${joinedOn}-01` : joinedOn, probationMonths).slice(0, joinedOn.length)
@@ -168,7 +168,7 @@ async function importRoster(ctx: Context, run: ImportRun, rows: readonly Row[], 
   })
 }
 
-/** A row stays whole or goes whole. Its posts go before its member, because their unused accounts refer to the member. */
+/** Undoes each row completely or not at all. Removes the posts before the member, because their unused accounts refer to the member. */
 async function undo(ctx: Context, run: ImportRun, rows: readonly Undo[]): Promise<(Words | null)[]> {
   const reasons = new Map<Undo, Words>()
   const remaining = () => rows.filter((row) => !reasons.has(row))

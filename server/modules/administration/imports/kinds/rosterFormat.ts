@@ -158,7 +158,7 @@ function readDates({ cells }: SourceRow, today: string, draft: Draft, problems: 
   }
 }
 
-/** Either column may hold either kind of number, or both. */
+/** Reads the mobile and landline numbers. Either column may hold either kind of number, or both. */
 function readPhones({ cells }: SourceRow, draft: Draft, problems: RowProblem[]): void {
   for (const column of ['phone', 'landline'] as const) {
     for (const { kind, number } of splitPhones(cells[column] ?? '')) {
@@ -232,7 +232,7 @@ function readIdentity({ cells }: SourceRow, draft: Draft, problems: RowProblem[]
     )
 }
 
-/** Compares as far as both dates are known. */
+/** Compares two dates at the precision of the less precise one. */
 const isBefore = (a: string, b: string) => a.slice(0, b.length) < b.slice(0, a.length)
 
 /** Source of the age: Party Constitution, article 1. */
@@ -292,7 +292,7 @@ function checkContradictions({ bornOn, joinedOn, fullMemberOn, stage, contact, l
     )
 }
 
-/** A value that could not be read is shown as it was written. */
+/** Builds the row's display text. A value that could not be read is shown as it was written. */
 function displayOf(
   { cells }: SourceRow,
   draft: Record<string, string | undefined>,

@@ -13,7 +13,7 @@ const list = (names: string) => names.split(' ')
 const monthHint = { zh: '如 1985-03-12；只知道年月的填 1985-03', en: 'Such as 1985-03-12, or 1985-03 when only the month is known' }
 const storedAsOther = { zh: '新增党员的此项登记为“其他”', en: 'new members get “Other”' }
 const estimated = { zh: '新增党员的此项按预备期一年推算', en: 'it is estimated for new members from a year of probation' }
-/** These go to the mobile or the landline number by their form, so that a file may have one of them beside 手机号. */
+/** Headings for any phone number. Its format decides whether it is mobile or landline, so a file may have such a column beside 手机号. */
 const anyPhone = '联系电话 联系方式 电话 电话号码 联系号码 本人电话 本人联系电话'
 
 const branch: TitleField = {

@@ -13,7 +13,7 @@ const fields = rosterFields.filter(({ key }) => nationalItems.some((item) => key
 /** No item is longer, and a row stays within what `putNationalRoster` takes. */
 const maxCellLength = 200
 
-/** @throws DomainError INVALID for a file that cannot be read, is no roster, or has too many rows */
+/** Reads a national roster file. @throws DomainError INVALID for a file that cannot be read, is no roster, or has too many rows */
 export async function readNationalFile(content: unknown): Promise<ReturnsOf<typeof readNationalRoster>> {
   const workbook = await readWorkbook(Buffer.isBuffer(content) ? content : Buffer.alloc(0), 'CSV')
   const { rows, notices } = applyMapping(workbook, fields, proposeMapping(workbook, fields))

@@ -4,7 +4,7 @@ import { genders, memberships, stages } from '#contract/directory/members'
 import type { Vocabulary } from '#contract/vocabulary'
 import { compact, isBlank, matchOption, parseLandline, parseMobile } from '../spreadsheet/cells.ts'
 
-/** 彝族, 07, 7 and "07 彝族" say the same. */
+/** Parses a coded value. 彝族, 07, 7 and "07 彝族" all give the same code. */
 function parseCode<Code extends string>(text: string, codes: Vocabulary<Code>, synonyms: Readonly<Record<string, NoInfer<Code>>> = {}) {
   const [, digits = '', word = ''] = /^(\d*)[-.、:|]?(.*)$/.exec(compact(text)) ?? []
   return word === '' ? codes.find((code) => code === digits || code === `0${digits}`) : matchOption(word, codes, synonyms)
@@ -47,7 +47,7 @@ const educationLevels: readonly (readonly [RegExp, string])[] = [
   [/文盲|未上学|不识字|私塾/, '90'],
 ]
 
-/** @returns a code of GB/T 4658 */
+/** Parses an education level. @returns a code of GB/T 4658 */
 export function parseEducation(text: string): string | undefined {
   const plain = compact(text)
   // The second digit of a code says whether the course was finished.
@@ -71,7 +71,7 @@ function classifyPhone(text: string): PhoneNumber {
   return { kind: /^1\d\d\*{4}\d{4}$/.test(compact(text)) ? 'masked' : 'unknown', number: text }
 }
 
-/** The numbers in one cell, each by its form. */
+/** Splits a cell into phone numbers and classifies each by its format. */
 export function splitPhones(text: string): PhoneNumber[] {
   if (isBlank(text)) return []
   const whole = classifyPhone(text)
@@ -82,8 +82,8 @@ export function splitPhones(text: string): PhoneNumber[] {
 }
 
 /**
- * 中国共产党金平县金水河镇隔界村支部委员会 as 隔界村党支部. Other names stay as they are.
- * The county and township are removed only before a village or community: 金平县教育局党支部 needs its county.
+ * Shortens 中国共产党金平县金水河镇隔界村支部委员会 to 隔界村党支部. Other names are unchanged. The county and township are removed only before a village or
+ * community: 金平县教育局党支部 needs its county.
  */
 export function shortBranchName(name: string): string {
   const [, owner, general] = /^(?:中国共产党|中共)(.+?)党?(总)?支部(?:委员会)?$/.exec(name) ?? []
@@ -94,7 +94,7 @@ export function shortBranchName(name: string): string {
   return `${village?.[1] ?? owner}${general === undefined ? '党支部' : '党总支'}`
 }
 
-/** The branch in a title such as 2026年隔界村党支部党员花名册 or 填报单位（盖章）：隔界村党支部. */
+/** Finds the branch in a title such as 2026年隔界村党支部党员花名册 or 填报单位（盖章）：隔界村党支部. */
 export function organisationInTitle(title: string): string | undefined {
   const name = title
     .normalize('NFKC')

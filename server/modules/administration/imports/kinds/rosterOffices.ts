@@ -1,4 +1,4 @@
-/** What the 党内职务 of a roster row proposes: posts, and seats in a committee. */
+/** Derives proposed posts and committee seats from the 党内职务 of a roster row. */
 import type { Words } from '#contract/vocabulary'
 import type { PostProposal } from '#modules/portal/identity'
 import type { MemberPlan } from '#modules/directory/members'
@@ -27,7 +27,7 @@ const noGroup = {
   en: 'This member is in no group yet, so the group leader’s post is proposed at the branch.',
 }
 
-/** @param isStored false in a preview, where a new member has no record yet */
+/** Lists the posts and seats that a row proposes. @param isStored false in a preview, where a new member has no record yet */
 export function listOffices(row: RosterRow, plan: MemberPlan, directory: PlaceDirectory, isStored: boolean): RowOffices {
   const titles = parseTitles(row.partyPost ?? '')
   const result: RowOffices = { proposals: [], seats: [], warnings: [] }

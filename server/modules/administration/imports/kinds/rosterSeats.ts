@@ -31,7 +31,7 @@ interface Term extends Pick<Node, 'id' | 'county' | 'path'> {
 /** As in the contract's `Term`. */
 const maxSeats = 30
 
-/** The latest term of each organisation in scope. */
+/** Loads the latest term of each organisation in scope. */
 async function loadTerms(ctx: Context, ids: readonly string[], forUpdate: boolean): Promise<Map<string, Term>> {
   if (ids.length === 0) return new Map()
   const terms = await ctx.query(sql<Term>`

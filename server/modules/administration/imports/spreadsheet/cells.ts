@@ -3,25 +3,25 @@ import type { RowProblem } from '#contract/administration/imports'
 import type { Vocabulary, Words } from '#contract/vocabulary'
 import { checkIdentityNumber, isDay } from '#rules'
 
-/** A problem that keeps the row from being stored. @param field key of the field, or null for the whole row */
+/** Builds an error, which prevents the row from being stored. @param field key of the field, or null for the whole row */
 export const rowError = (field: string | null, zh: string, en: string): RowProblem => ({ severity: 'error', field, message: { zh, en } })
 
-/** A problem that the user should look at; the row is stored. */
+/** Builds a warning for the user to review. The row is still stored. */
 export const rowWarning = (field: string | null, zh: string, en: string): RowProblem => ({
   severity: 'warning',
   field,
   message: { zh, en },
 })
 
-/** Full-width digits and signs as ASCII, without any white space. */
+/** Converts full-width digits and signs to ASCII and removes all white space. */
 export const compact = (text: string): string => (/^[!-~\u4E00-\u9FFF]*$/.test(text) ? text : text.normalize('NFKC').replaceAll(/\s/g, ''))
 
-/** True for an empty cell and for the ways of writing "none": 无, 暂无, /, —, N/A. */
+/** Returns true for an empty cell and for the ways of writing "none": 无, 暂无, /, —, N/A. */
 export const isBlank = (text: string): boolean => /^(|无|暂无|没有|n\/a|null|[-—–/\\]+)$/i.test(compact(text))
 
 const chineseDigits = '〇一二三四五六七八九'
 
-/** 一九八五年十二月二十一日 as 1985年12月21日. */
+/** Converts Chinese numerals: 一九八五年十二月二十一日 becomes 1985年12月21日. */
 export const withArabicDigits = (text: string): string =>
   text
     .replaceAll(/[零○]/g, '〇')
@@ -48,7 +48,7 @@ export function parseDate(text: string): string | undefined {
   return day === undefined ? yearMonth : date
 }
 
-/** The error for a text that `parseDate` does not read. It names the cause where that is known. */
+/** Builds the error for a text that `parseDate` does not read. It names the cause where that is known. */
 export function dateError(field: string, text: string): RowProblem {
   const year = /^(\d{4})\.1或\1\.10$/.exec(text)?.[1]
   if (year !== undefined)
@@ -73,11 +73,11 @@ export const normalizeName = (text: string): string =>
     .replaceAll(/(?<=\p{Script=Han}) ?[.．•・‧∙·] ?(?=\p{Script=Han})/gu, '·')
     .replaceAll(/(?<=\p{Script=Han}) (?=\p{Script=Han})/gu, '')
 
-/** @returns the 11 digits of a mainland mobile number, without +86, spaces or dashes; otherwise undefined */
+/** Parses a mobile number. @returns the 11 digits of a mainland mobile number, without +86, spaces or dashes; otherwise undefined */
 export const parseMobile = (text: string): string | undefined =>
   /^'?(?:\(?(?:\+|00)?86\)?)?(1[3-9]\d{9})(?:\.0+)?$/.exec(compact(text).replaceAll('-', ''))?.[1]
 
-/** @returns a landline number with the leading zero that Excel drops from an area code; otherwise undefined */
+/** Parses a landline number. @returns a landline number with the leading zero that Excel drops from an area code; otherwise undefined */
 export function parseLandline(text: string): string | undefined {
   const plain = compact(text)
     .replace(/^'/, '')
@@ -89,12 +89,13 @@ export function parseLandline(text: string): string | undefined {
 
 export type IdentityNumber = { ok: true; value: string; bornOn: string; gender: '1' | '2' } | { ok: false; reason: Words }
 
-/** Excel keeps 15 digits of a number, so an identity number that was ever stored as one ends in 000. */
+/** Detects possible rounding. Excel keeps 15 digits of a number, so an identity number that was ever stored as one ends in 000. */
 export const endsInZeros = (text: string): boolean => text.length === 18 && /^\d{15}000$/.test(text)
 
 /**
- * Whether the identity numbers of a column were rounded. One rounded number in eleven passes the check, and about one real number in a
- * thousand ends in 000, so a single cell cannot tell: they count as real when all pass and most of the column ends otherwise.
+ * Checks whether the identity numbers of a column were rounded. One rounded number in eleven passes the check, and about one real
+ * number in a thousand ends in 000, so a single cell cannot tell: they count as real when all pass and most of the column ends
+ * otherwise.
  */
 export function hasRoundedNumbers(column: readonly string[]): boolean {
   const suspect = column.filter(endsInZeros)
@@ -126,7 +127,7 @@ export function parseIdentityNumber(text: string): IdentityNumber {
   return { ok: true, value, bornOn, gender: Number(value[16]) % 2 === 1 ? '1' : '2' }
 }
 
-/** @returns undefined for '' and for a text that says neither */
+/** Parses yes or no. @returns undefined for '' and for a text that says neither */
 export function parseYesNo(text: string): boolean | undefined {
   const plain = compact(text)
   if (/^(是|有|√|✓|✔|y|yes|true|1)$/i.test(plain)) return true

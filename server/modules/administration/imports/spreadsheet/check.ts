@@ -10,7 +10,7 @@ export interface FileCheck<Value = unknown> {
   problems: (Notice & { field: string | null })[]
 }
 
-/** @param today YYYY-MM-DD in Asia/Shanghai @throws DomainError as `readWorkbook` */
+/** Reads a file and validates its rows. @param today YYYY-MM-DD in Asia/Shanghai @throws DomainError as `readWorkbook` */
 export async function checkFile<Value>(
   format: ImportFormat<Value>,
   bytes: Uint8Array,

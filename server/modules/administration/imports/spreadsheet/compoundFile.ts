@@ -14,7 +14,7 @@ function readChain(data: Buffer, table: Buffer, first: number, sectorSize: numbe
   return Buffer.concat(sectors)
 }
 
-/** @returns by name, a function that reads the stream @throws RangeError for a file that is cut short */
+/** Lists the file's streams. @returns by name, a function that reads the stream @throws RangeError for a file that is cut short */
 export function listStreams(file: Buffer): Map<string, () => Buffer> {
   const sectorSize = 1 << file.readUInt16LE(30)
   if (sectorSize !== 512 && sectorSize !== 4096) throw damagedFile()

@@ -7,7 +7,10 @@ import { cleanText, fileError, limitExceeded, limits, type WorkbookBuilder } fro
 
 const delimiters = [',', '\t', ';', '|', '，']
 
-/** The delimiter whose most frequent count per line, times the lines that have it, is highest. Title lines do not disturb that. */
+/**
+ * Picks the delimiter with the highest score: its most common count per line, times the number of lines with that count. Title lines
+ * do not affect the result.
+ */
 function detectDelimiter(text: string): string {
   const lines = text
     .slice(0, 64 * 1024)
@@ -51,7 +54,10 @@ const unmatchedQuote = (line: number): Error =>
     `Row ${line} has an unmatched quotation mark. Correct it and upload the file again.`,
   )
 
-/** Two stray quotation marks in one column are valid CSV, and turn the rows between them into one cell. */
+/**
+ * Detects a cell that contains whole rows. Two stray quotation marks in one column are valid CSV, and turn the rows between them into
+ * one cell.
+ */
 function holdsWholeRows(cell: string, column: number, width: number, delimiter: string): boolean {
   if (width < 3 || !cell.includes('\n')) return false
   const counts = cell.split('\n').map((part) => part.split(delimiter).length)

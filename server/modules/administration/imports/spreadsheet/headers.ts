@@ -9,7 +9,7 @@ export interface Header {
   lastLine: number
 }
 
-/** Rows with a value in which the header is looked for. */
+/** How many non-empty rows are searched for the header. */
 const searchedRows = 50
 
 const headingKey = (text: string) =>
@@ -19,7 +19,7 @@ const headingKey = (text: string) =>
     .replaceAll(/[\]】]/g, ')')
     .toLowerCase()
 
-/** The name or number of such a person must not be taken for that of the row's own. */
+/** Headings about another person, such as a relative. Their name or number must not be imported as that of the row's person. */
 const otherPerson = /家属|家庭成员|亲属|配偶|子女|父母|监护人|介绍人|培养人|联系人|代理人|代办人|经办人/
 
 /** A lower rank is a better match. */
@@ -45,7 +45,7 @@ export class HeadingMatcher {
     return otherPerson.test(headingKey(heading)) && !this.#index.has(headingKey(heading))
   }
 
-  /** A heading may be numbered (3.性别), explain itself (姓名（必填）) or be narrowed (联系电话（固定电话）). */
+  /** Matches a heading to fields. A heading may be numbered (3.性别), explain itself (姓名（必填）) or be narrowed (联系电话（固定电话）). */
   match(text: string): Match[] {
     if (text === '' || text.length > 200) return []
     const name = headingKey(text).replace(/^\d{1,2}[.、]/, '')
@@ -55,12 +55,16 @@ export class HeadingMatcher {
     return [...this.#find(name, 0), ...(outerMatches.length > 0 ? this.#find(inner, 100) : []), ...outerMatches]
   }
 
-  /** The number of different headings in a row. */
+  /** Returns the number of different headings in a row. */
   count(row: Row): number {
     return new Set(row.cells.filter((text) => this.match(text).length > 0)).size
   }
 
-  /** @param headings per column, its texts from the top of the header down @returns per column a field key or null; no field twice */
+  /**
+   * Assigns fields to columns.
+   * @param headings per column, its texts from the top of the header down
+   * @returns per column a field key or null; no field twice
+   */
   assign(headings: readonly (readonly string[])[]): (string | null)[] {
     const candidates = headings.flatMap((parts, column) => {
       const parent = parts.at(-2)
@@ -76,7 +80,7 @@ export class HeadingMatcher {
   }
 }
 
-/** Whether two adjacent rows belong to one header. */
+/** Checks whether two adjacent rows belong to one header. */
 function belongTogether(sheet: Sheet, matcher: HeadingMatcher, upper: Row | undefined, lower: Row | undefined): boolean {
   if (
     upper === undefined ||
@@ -95,7 +99,7 @@ function belongTogether(sheet: Sheet, matcher: HeadingMatcher, upper: Row | unde
   return headed.length > 0 && 2 * headed.filter(([above, below]) => below === '' || below === above).length >= headed.length
 }
 
-/** The header around the row at `index`. */
+/** Returns the header around the row at `index`. */
 export function headerAround(sheet: Sheet, matcher: HeadingMatcher, index: number): Header {
   const { rows } = sheet
   let [first, last] = [index, index]
@@ -104,7 +108,10 @@ export function headerAround(sheet: Sheet, matcher: HeadingMatcher, index: numbe
   return { firstLine: rows[first]?.line ?? 1, lastLine: rows[last]?.line ?? 1 }
 }
 
-/** The first row that names about as many fields as any other. Without any known heading, the first of the fullest rows. */
+/**
+ * Finds the header: the first row that matches about as many fields as the best row. If no heading is known, uses the first row with
+ * the most values.
+ */
 export function findHeader(sheet: Sheet, matcher: HeadingMatcher): Header {
   const rows = sheet.rows.slice(0, searchedRows)
   const known = rows.map((row) => matcher.count(row))
@@ -114,7 +121,7 @@ export function findHeader(sheet: Sheet, matcher: HeadingMatcher): Header {
   return headerAround(sheet, matcher, Math.max(0, index))
 }
 
-/** Per column, its different texts from the top of the header down. A heading that is merged sideways stands over each of its columns. */
+/** Lists each column's distinct header texts, from top to bottom. A heading merged across columns applies to each of them. */
 export function headingsOf(sheet: Sheet, { firstLine, lastLine }: Header, width: number): string[][] {
   const rows = sheet.rows.filter(({ line }) => line >= firstLine && line <= lastLine)
   const merges = sheet.merges.filter(({ top, left, right }) => right > left && top >= firstLine && top < lastLine)

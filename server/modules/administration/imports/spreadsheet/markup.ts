@@ -10,7 +10,7 @@ function countMatches(text: string, pattern: RegExp): number {
   return count
 }
 
-/** Each table becomes a sheet. */
+/** Reads each HTML table as a sheet. */
 export function readHtml(html: string, name: string, builder: WorkbookBuilder): void {
   if (countMatches(html, /<tr[\s>]/gi) > limits.rows) throw limitExceeded('rows')
   const tables = html.split(/(?=<table[\s>])/i).filter((part) => /^<table/i.test(part))

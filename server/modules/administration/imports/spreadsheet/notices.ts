@@ -12,7 +12,7 @@ export interface Notice {
   message: Words
 }
 
-/** Rows of one sheet that are named one by one. */
+/** Maximum number of rows per sheet that are listed individually. */
 const maxListed = 30
 
 const warning = (sheet: Sheet, line: number | null, zh: string, en: string): Notice => ({
@@ -29,7 +29,7 @@ const namesOf = (fields: readonly ImportField[]) => ({
   en: fields.map(({ heading }) => `"${heading.en}"`).join(', '),
 })
 
-/** The start of a text, without identity and telephone numbers: notices are stored with the result. */
+/** Returns the start of a text, without identity and telephone numbers: notices are stored with the result. */
 const excerpt = (text: string) =>
   Array.from(
     text
@@ -45,7 +45,7 @@ const listOf = (lines: readonly number[]) => lines.slice(0, 200).join(', ') + (l
 const notCurrent =
   /^(\d{4}年度?)?(已?(故|去世|死亡|转出|出党|开除|离职|撤销)(党员|人员|党组织|名单|$)|(入党)?积极分子|发展对象|入党申请人)|作废/
 
-/** Why a sheet is left out unless the user selects it, whatever its columns. */
+/** Returns why a sheet is left out unless the user selects it, whatever its columns. */
 export function findReasonToSkip({ hidden, name }: Sheet): Words | undefined {
   if (hidden) return { zh: '该表已隐藏', en: 'it is hidden' }
   return notCurrent.test(name) ? { zh: '从表名看不是现有的在册名单', en: 'its name suggests that it is not the current list' } : undefined

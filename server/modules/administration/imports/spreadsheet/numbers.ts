@@ -15,7 +15,7 @@ const builtInCodes = new Map<number, string>(
   }).flatMap(([code, ids]) => ids.map((id) => [id, code] as const)),
 )
 
-/** @param code the format code that the file defines for this id, if any */
+/** Classifies a number format. @param code the format code that the file defines for this id, if any */
 export function numberFormat(id: number, code = builtInCodes.get(id) ?? ''): NumberFormat {
   const [tokens = ''] = code
     .slice(0, 255)
@@ -41,7 +41,7 @@ function dateText(serial: number, kind: 'day' | 'month' | 'time', date1904: bool
   return iso.slice(0, kind === 'month' && iso.slice(8, 10) === '01' ? 7 : 10)
 }
 
-/** 1985, 1985.03 or 198503 typed into a cell that is formatted as a date: nobody means a day in 1905 or 2443. */
+/** Detects 1985, 1985.03 or 198503 typed into a date cell. As day counts, these would be unlikely dates in 1905 or 2443. */
 const isTypedYear = (value: number) => (value >= 1900 && value < 2100) || (value >= 190_001 && value <= 209_912)
 
 function numberText(value: number, format: NumberFormat, date1904: boolean): string {

@@ -17,7 +17,7 @@ export interface SheetMapping extends Header {
   defaults: Record<string, string>
 }
 
-/** What the mapping page shows of a sheet. */
+/** The summary of a sheet on the mapping page. */
 export interface SheetSummary {
   sheet: string
   hidden: boolean
@@ -31,7 +31,7 @@ export type { Notice }
 
 /** A field whose value may stand in the sheet's name or in a title above its rows, instead of in a column. */
 export interface TitleField extends ImportField {
-  /** @returns the value that a title names, or undefined */
+  /** Extracts the field's value from a title. @returns the value that a title names, or undefined */
   fromTitle(title: string): string | undefined
 }
 
@@ -39,7 +39,7 @@ const isTitleField = (field: ImportField): field is TitleField => 'fromTitle' in
 const widthOf = (sheet: Sheet) => sheet.rows.reduce((width, row) => Math.max(width, row.cells.length), 0)
 const textsOf = (row: Row) => row.cells.filter((text) => text !== '')
 
-/** The values that titles give to fields without a column. The first title that names one wins. */
+/** Returns the values that titles give to fields without a column. The first title that names one wins. */
 function valuesInTitles(fields: readonly ImportField[], columns: SheetMapping['columns'], titles: readonly string[]) {
   const values: Record<string, string> = {}
   for (const field of fields.filter(isTitleField)) {
@@ -52,7 +52,7 @@ function valuesInTitles(fields: readonly ImportField[], columns: SheetMapping['c
 const missingFields = (fields: readonly ImportField[], { columns, defaults }: Pick<SheetMapping, 'columns' | 'defaults'>) =>
   fields.filter(({ key, required }) => required === true && !columns.includes(key) && !defaults[key])
 
-/** @returns one mapping per sheet, in the order of the workbook */
+/** Proposes a column mapping. @returns one mapping per sheet, in the order of the workbook */
 export function proposeMapping(workbook: Workbook, fields: readonly ImportField[]): SheetMapping[] {
   const matcher = new HeadingMatcher(fields)
   return workbook.sheets.map((sheet) => {
@@ -68,7 +68,7 @@ export function proposeMapping(workbook: Workbook, fields: readonly ImportField[
   })
 }
 
-/** @param mapping one per sheet, in the order of the workbook */
+/** Summarises the sheets for the mapping page. @param mapping one per sheet, in the order of the workbook */
 export function summarizeSheets(workbook: Workbook, mapping: readonly SheetMapping[]): SheetSummary[] {
   return workbook.sheets.map((sheet, index) => {
     const header = mapping[index] ?? { firstLine: 1, lastLine: 1 }
@@ -88,7 +88,7 @@ const footerLabel =
 const dittoMark = /^(同上|〃|″)$/
 const serialHeading = /^(序号|序|编号|行号|no\.?|#)$/i
 
-/** Totals, signatures, remarks and titles that are merged across the table. A row with an identity or mobile number is data. */
+/** Detects totals, signatures, remarks and titles that are merged across the table. A row with an identity or mobile number is data. */
 function isRemark(row: Row, mergedLines: ReadonlySet<number>): boolean {
   const first = compact(row.cells.find((text) => text !== '') ?? '')
   if (footerLabel.test(first) || totalLabel.test(first)) return !row.cells.some((text) => /^\d{17}[\dX]$/i.test(text))
@@ -185,6 +185,7 @@ function readSheet(sheet: Sheet, fields: readonly ImportField[], mapping: SheetM
 }
 
 /**
+ * Applies a column mapping.
  * @param mapping one per sheet, in the order of the workbook. A sheet without one is not imported. Unknown field keys count as null.
  * @returns the data rows of all sheets in use, and a notice for each sheet, column and row that is not imported
  */
@@ -212,7 +213,7 @@ export function applyMapping(
 
 const errorValue = /^#(N\/A|NULL!|DIV\/0!|VALUE!|REF!|NAME\?|NUM!|SPILL!|CALC!|ERR!|#{3,})$/
 
-/** `format.parse`, after failing the cells that hold a formula's error instead of a value. Use this rather than `parse` itself. */
+/** Rejects cells that contain a formula error, then calls `format.parse`. Use this instead of calling `parse` directly. */
 export function parseRow<Value>(format: ImportFormat<Value>, row: SourceRow, today: string): ParsedRow<Value> {
   const parsed = format.parse(row, today)
   const errors = Object.entries(row.cells)

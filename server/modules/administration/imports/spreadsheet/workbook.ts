@@ -1,7 +1,7 @@
 /** A workbook as text, whatever format it came in, and the limits on its size. */
 import { type DomainError, validationError } from '#platform/errors'
 
-/** What one file may hold. Rows and cells count those with a value, in all sheets together. */
+/** Size limits for one file. Only non-empty rows and cells count, summed over all sheets. */
 export const limits = {
   fileBytes: 30 * 1024 * 1024,
   unpackedBytes: 256 * 1024 * 1024,
@@ -44,7 +44,7 @@ export interface Workbook {
 /** The text of a formula cell that was saved without its result. */
 export const missingResult = '#NO_RESULT!'
 
-/** A, B, … Z, AA. @param index from 0 */
+/** Returns a column's letters: A, B, … Z, AA. @param index from 0 */
 export const columnName = (index: number): string =>
   (index < 26 ? '' : columnName(Math.floor(index / 26) - 1)) + String.fromCodePoint(65 + (index % 26))
 
@@ -101,7 +101,7 @@ export class WorkbookBuilder {
     return sheet
   }
 
-  /** Call in order of lines. @param text from `cleanText` @returns the row, or undefined for an empty cell */
+  /** Stores a cell. Call in order of lines. @param text from `cleanText` @returns the row, or undefined for an empty cell */
   setCell(sheet: Sheet, line: number, column: number, text: string): Row | undefined {
     if (text === '') return undefined
     if (!Number.isInteger(line) || line < 1 || !Number.isInteger(column) || column < 0) throw damagedFile()

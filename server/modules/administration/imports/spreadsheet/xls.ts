@@ -24,13 +24,13 @@ const record = {
   format: 0x41e,
 } as const
 
-/** The records from `start` to the end of that part of the stream. */
+/** Reads the records from `start` to the end of that part of the stream. */
 function* recordsFrom(stream: Buffer, start: number): Generator<[type: number, data: Buffer]> {
   for (let at = start; stream.readUInt16LE(at) !== record.end; at += 4 + stream.readUInt16LE(at + 2))
     yield [stream.readUInt16LE(at), stream.subarray(at + 4, at + 4 + stream.readUInt16LE(at + 2))]
 }
 
-/** XLUnicodeString: a length, a flag for two-byte characters, and the characters. */
+/** Reads an XLUnicodeString: a length, a flag for two-byte characters, and the characters. */
 function readString(data: Buffer): string {
   const isWide = (data.readUInt8(2) & 1) === 1
   return data.toString(isWide ? 'utf16le' : 'latin1', 3, 3 + data.readUInt16LE(0) * (isWide ? 2 : 1))
@@ -38,7 +38,7 @@ function readString(data: Buffer): string {
 
 const float = new DataView(new ArrayBuffer(8))
 
-/** RkNumber: 30 bits of an integer or of a float, perhaps times 100. */
+/** Decodes an RkNumber: 30 bits of an integer or of a float, perhaps times 100. */
 function unpackNumber(packed: number): number {
   float.setInt32(0, packed & ~3)
   return (packed & 2 ? packed >> 2 : float.getFloat64(0)) / (packed & 1 ? 100 : 1)
@@ -85,7 +85,7 @@ function checkSize(stream: Buffer, starts: readonly number[]): void {
   }
 }
 
-/** A cell's key is its row times 65,536 plus its column, both from 0. */
+/** Reads the sheet details that the library omits. A cell's key is its row times 65,536 plus its column, both from 0. */
 function readDetails(stream: Buffer, start: number, formats: readonly NumberFormat[]) {
   const numbers = new Map<number, { value: number; format: NumberFormat }>()
   const texts = new Map<number, string>()

@@ -19,11 +19,11 @@ interface Shared {
 
 const isTrue = (value: string | undefined) => value === '1' || value === 'true'
 
-/** Control characters are written as _x000D_. */
+/** Decodes a cell's text. Control characters are written as _x000D_. */
 const cellText = (text: string) =>
   cleanText(text.includes('_x') ? text.replaceAll(/_x([\da-f]{4})_/gi, (_, hex: string) => String.fromCodePoint(parseInt(hex, 16))) : text)
 
-/** The column of a reference such as AB12, from 0. */
+/** Returns the column of a reference such as AB12, from 0. */
 function columnOf(reference: string): number {
   let column = 0
   for (let at = 0; at < 3 && (reference.codePointAt(at) ?? 0) >= 65; at++) column = column * 26 + ((reference.codePointAt(at) ?? 0) & 31)

@@ -3,7 +3,7 @@ import { Parser } from 'saxen'
 import { damagedFile } from './workbook.ts'
 
 export interface XmlHandlers {
-  /** @param attributes raw values: pass names through `decodeXml` */
+  /** Handles an opening tag. @param attributes raw values: pass names through `decodeXml` */
   open(name: string, attributes: () => Readonly<Record<string, string | undefined>>): void
   text?(text: string): void
   close?(name: string): void
@@ -11,7 +11,7 @@ export interface XmlHandlers {
 
 const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" }
 
-/** Unlike saxen's own decoder, this keeps characters beyond U+FFFF, which occur in names. */
+/** Decodes XML entities. Unlike saxen's own decoder, this keeps characters beyond U+FFFF, which occur in names. */
 export const decodeXml = (text: string): string =>
   text.includes('&')
     ? text.replaceAll(/&(?:#(x[\da-fA-F]{1,5}|\d{1,6})|(amp|lt|gt|quot|apos));/g, (_, code?: string, name?: string) =>
@@ -21,7 +21,7 @@ export const decodeXml = (text: string): string =>
 
 const localName = (name: string) => name.slice(name.indexOf(':') + 1)
 
-/** Characters without a complete tag. The parser scans them again with each chunk; a cell holds 32,767 at most. */
+/** Maximum characters without a complete tag. The parser scans them again with each chunk; a cell holds 32,767 at most. */
 const maxToken = 2_000_000
 
 export async function parseXml(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, handlers: XmlHandlers): Promise<void> {

@@ -25,7 +25,7 @@ async function* unpack(data: Buffer, deflated: boolean, size: number): AsyncIter
   }
 }
 
-/** The values of the ZIP64 extra field, in order. */
+/** Reads the values of the ZIP64 extra field, in order. */
 function zip64Values(extra: Buffer): number[] {
   for (let at = 0; at + 4 <= extra.length; at += 4 + extra.readUInt16LE(at + 2))
     if (extra.readUInt16LE(at) === 1)
@@ -33,7 +33,7 @@ function zip64Values(extra: Buffer): number[] {
   return []
 }
 
-/** @returns the entries by lower-case path @throws RangeError for an archive that is cut short */
+/** Lists the archive's entries. @returns the entries by lower-case path @throws RangeError for an archive that is cut short */
 export function listZipEntries(zip: Buffer): Map<string, ZipEntry> {
   const end = zip.lastIndexOf('PK\u0005\u0006')
   if (end < 0) throw damagedFile()

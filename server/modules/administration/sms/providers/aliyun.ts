@@ -25,7 +25,7 @@ const codes = [
   [/AccessKey|Signature|RAM_PERMISSION_DENY|Forbidden|NoPermission|DENY_IP_RANGE/, 'credentials'],
 ] as const
 
-/** RFC 3986, which also encodes the five characters that `encodeURIComponent` leaves. */
+/** Percent-encodes text per RFC 3986, including the five characters that `encodeURIComponent` skips. */
 const encode = (text: string) =>
   encodeURIComponent(text).replaceAll(/[!'()*]/g, (each) => `%${each.charCodeAt(0).toString(16).toUpperCase()}`)
 
@@ -36,7 +36,7 @@ const queryOf = (parameters: Record<string, string>) =>
     .map(([name, value]) => `${encode(name)}=${encode(value)}`)
     .join('&')
 
-/** The Authorization header of a POST to `/` with an empty body. @param headers the signed ones, with lower-case names */
+/** Builds the Authorization header of a POST to `/` with an empty body. @param headers the signed ones, with lower-case names */
 export function signAliyun(
   { account, secret }: Pick<Settings, 'account' | 'secret'>,
   parameters: Record<string, string>,

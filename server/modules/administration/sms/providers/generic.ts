@@ -7,7 +7,7 @@ const successWord = /^(ok|success(ful)?|succeed(ed)?|true|sent|accepted|queued|(
 const successCode = /^(0+|20\d)$/
 const failureWord = /^(err(or)?\b|fail|false$|reject|refus|denied|-\d|[45]\d\d$)|失败/i
 
-/** Read from the code and the message together. */
+/** Patterns that are matched against the code and the message together. */
 const causes = [
   [/余额|欠费|balance|credit|AMOUNT_NOT_ENOUGH/i, 'balance'],
   [/频繁|限流|too many|rate.?limit|BUSINESS_LIMIT/i, 'rateLimit'],

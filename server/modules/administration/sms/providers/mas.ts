@@ -34,5 +34,5 @@ export const mas: Provider = {
   },
 }
 
-/** A template without variables takes one empty value. */
+/** Serialises the template values. A template without variables takes one empty value. */
 const paramsOf = (values: Record<string, string>) => JSON.stringify(Object.keys(values).length === 0 ? [''] : Object.values(values))

@@ -28,7 +28,7 @@ export interface Provider {
   required: readonly ('account' | 'secret' | 'customer' | 'signature' | 'region')[]
   needsTemplates: boolean
   request(settings: Settings, message: Outbound): ProviderRequest
-  /** Undefined when the body is not in this provider's format; the HTTP status then decides. */
+  /** Parses a response. Returns undefined if the body is not in this provider's format; the HTTP status then decides. */
   read(response: ProviderResponse): Result | undefined
   /** Absent when the provider cannot be asked for delivery reports. */
   reports?: {
@@ -37,7 +37,7 @@ export interface Provider {
   }
 }
 
-/** The body if it is JSON of this shape. */
+/** Returns the body if it is JSON of this shape. */
 export function parseBody<Shape extends z.ZodType>(shape: Shape, { body }: ProviderResponse): z.output<Shape> | undefined {
   try {
     return shape.safeParse(JSON.parse(body)).data

@@ -26,7 +26,7 @@ const codes = [
 const contentType = 'application/json'
 
 /**
- * The Authorization header of a JSON POST to `/`.
+ * Builds the Authorization header of a JSON POST to `/`.
  * @param request.host without the port, as the official SDK signs it; `timestamp` in seconds
  */
 export function signTencent(
