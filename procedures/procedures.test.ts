@@ -64,7 +64,7 @@ test('no published state, step, field or option is removed', async () => {
   const removed = Object.entries(published).flatMap(([name, words]) =>
     words.split(' ').flatMap((word) => (now[name]?.split(' ').includes(word) === true ? [] : [`${name}: ${word}`])),
   )
-  expect(removed, 'put it back, or write a new version beside this one').toEqual([])
+  expect(removed, 'restore the removed name, or add a new version').toEqual([])
   // Run this test with `-u` to record added names.
   await expect(`${JSON.stringify(now, null, 2)}\n`).toMatchFileSnapshot('./published.json')
 })
@@ -453,8 +453,11 @@ test('when a unit declines, the case continues with the remaining units', () => 
   const without = by(called, 'decline', 'second')
   expect(stateAndSides(without)).toEqual(['CALLED', 'unit'])
   expect(stateAndSides(by(without, 'arrive', 'unit'))).toEqual(['ON_SITE', 'unit'])
-  expect(stateAndSides(by(by(called, 'arrive', 'unit'), 'decline', 'second')), 'nobody else was on the way').toEqual(['ON_SITE', 'unit'])
-  expect(stateAndSides(by(without, 'decline', 'unit')), 'nobody is left').toEqual(['TOWN', 'town'])
+  expect(stateAndSides(by(by(called, 'arrive', 'unit'), 'decline', 'second')), 'the only remaining unit has arrived').toEqual([
+    'ON_SITE',
+    'unit',
+  ])
+  expect(stateAndSides(by(without, 'decline', 'unit')), 'all units declined').toEqual(['TOWN', 'town'])
   const again = after(event, by(without, 'decline', 'unit'), { step: 'call', side: 'town', who: 'town', on: '2026-03-02' }, called.answers)
   expect(stateAndSides(again), 'called again').toEqual(['CALLED', 'unit', 'second'])
 })

@@ -1,4 +1,11 @@
-/** Tests working days, holidays, lunar dates and market days by county. */
+/**
+ * Tests working days, holidays, lunar dates and market days by county.
+ *
+ * `MAKE_UP` is a weekend day that is worked in exchange for a holiday (调休). A holiday's `reach` says where it applies.
+ * The earthly branches (地支, `BRANCH`) are a twelve-day cycle in which each day has a zodiac animal. They are not Party branches.
+ * `SOLAR_TEN` and `LUNAR_TEN` markets repeat in each ten days of the Gregorian or lunar month. `ends` lists the last digits of their
+ * dates: [3, 8] means the 3rd, 8th, 13th, 18th and so on.
+ */
 import { SolarDay } from 'tyme4ts'
 import { describe, expect, test } from 'vitest'
 import { addWorkingDays, calendarOf } from './calendar.ts'

@@ -86,7 +86,7 @@ export interface Chosen {
 
 /**
  * The name of a choice provider. Built in: communities and villages; departments and co-building units; resources (best match first); the
- * province's committees; a committee's branches. A module provides `module.things` (`finders` in
+ * province's committees; a committee's branches. A module provides `module.things` (`choicesHook` in
  * server/modules/core/cases/choiceProviders.ts).
  */
 export type Found = 'communities' | 'units' | 'resources' | 'committees' | 'branches' | `${string}.${string}`
@@ -328,7 +328,10 @@ export interface Step<C = Condition> {
 
 export interface Procedure<C = Condition> {
   code: string
-  /** A published version never changes. A case keeps the version it was opened with. */
+  /**
+   * A case keeps the version it was opened with. States, steps, fields and options may be added to a published version.
+   * Removing or renaming one, or changing the type of a field, needs a new version.
+   */
   version: number
   words: LocalizedText
   /** The prompt that invites readers of a published case to start this procedure. Defaults to `words`. */

@@ -1,6 +1,9 @@
 /**
  * Typo correction (更正笔误): an office corrects a name, text or date in an application. Identity, phone and bank account numbers cannot be
  * corrected.
+ *
+ * Stored names: `mend` means to correct, `slip` is the field with the typo, `miswritten` is its old value and `mended` is its new value.
+ * A `brought` field is filled in by the server, not by the user.
  */
 import { type Form, say, type Step } from '../engine/procedure.ts'
 
@@ -18,14 +21,14 @@ export function buildTypoCorrectionForm(application: Form): Form {
   })
   return {
     slip: {
-      words: say('哪一项写错了？', 'What was miswritten?'),
-      short: say('更正的项目', 'Mended'),
+      words: say('哪一项写错了？', 'Which answer is wrong?'),
+      short: say('更正的项目', 'Corrected field'),
       type: 'one of',
       options: Object.fromEntries(options),
     },
     mended: {
-      words: say('正确的写法（日期写成 2026-03-10）', 'How it is written (a day as 2026-03-10)'),
-      short: say('更正为', 'Now reads'),
+      words: say('正确的写法（日期写成 2026-03-10）', 'Correct value (write a date as 2026-03-10)'),
+      short: say('更正为', 'New value'),
       type: 'text',
     },
     reason: {
@@ -33,17 +36,18 @@ export function buildTypoCorrectionForm(application: Form): Form {
       short: say('依据', 'Evidence'),
       type: 'text',
     },
-    miswritten: { words: say('原来写的', 'It read'), type: 'text', brought: true },
+    miswritten: { words: say('原来写的', 'Old value'), type: 'text', brought: true },
   }
 }
 
 export const buildTypoCorrectionStep = (from: readonly string[], by: readonly string[]): Step => ({
-  words: say('更正笔误', 'Mend a slip of the pen'),
+  words: say('更正笔误', 'Correct a typo'),
   from,
   by,
   to: 'same',
   form: 'mending',
   anytime: true,
+  // Excludes users with the same name as a person in the case.
   judges: true,
   paper: say('更正告知书', 'Notice of a correction'),
 })

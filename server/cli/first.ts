@@ -78,12 +78,12 @@ async function createSecurityAdmin(ctx: Context, services: Services, input: CliO
     admins.map((admin) => ({
       accountId: admin.accountId,
       kind: 'identity.post',
-      title: { zh: `${input.name}成为${input.short}的安全管理员`, en: `${input.name} is a security administrator of ${input.short}` },
+      title: { zh: `${input.name}成为${input.short}的安全管理员`, en: `${input.name} is now a security administrator of ${input.short}` },
       body: {
         zh: '由运维人员在服务器上设立。如果您不知情，请马上核实。',
-        en: 'Set up on the server by whoever runs it. If you know nothing of it, find out now.',
+        en: 'An operator granted this post on the server. If you did not expect this, verify it now.',
       },
-      because: { zh: '您守护这个平台的岗位和审计。', en: 'You guard the posts and the audit of this platform.' },
+      because: { zh: '您守护这个平台的岗位和审计。', en: 'You are a security administrator or an auditor of this platform.' },
       href: '/me',
       once: `identity.first:${accountId}:${dayOf(ctx.now)}`,
     })),
@@ -99,11 +99,11 @@ try {
     try {
       const administrators = await transact(pool, (ctx) => createSecurityAdmin(ctx, app.services, input))
       console.log(
-        `${input.name}是${input.short}的安全管理员，登录后可授予其他岗位 / is now a security administrator and can sign in to grant other posts`,
+        `${input.name}是${input.short}的安全管理员，登录后可授予其他岗位 / ${input.name} is now a security administrator and can sign in to grant other posts`,
       )
       if (config.zone === 'intranet') console.log(await issuePassword(app, input.phone))
       else if (config.smsUrl === undefined)
-        console.log(`未配置短信的，请生成登录密码 / without SMS, create a password: npm run password -- ${input.phone}`)
+        console.log(`未配置短信的，请生成登录密码 / SMS is not configured, so create a password: npm run password -- ${input.phone}`)
       if (administrators < 2) {
         console.log(
           '支部以外的岗位须两个人办理：请用另一个人的 --name 和 --phone 再运行一次 / posts above branch level need a second approver: run this again with another --name and --phone',

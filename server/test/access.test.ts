@@ -1,10 +1,15 @@
 /**
  * The access matrix: every operation × every role (and an anonymous caller) × every relation of the organisation to the caller's post. The
  * contract declares the expected result (`access.expect`). A missing permission gives 403. An out-of-scope target gives the same 404 as a
- * missing one. Any status except 401, 403 and 404 counts as allowed.
+ * missing one. A 500 always fails the test. Any other status except 401, 403 and 404 counts as allowed. If an operation requires no
+ * permission (no `access.may`), 404 also counts as allowed.
  *
  * These tests fail if `Scope.contains` is reversed, if an operation's `expect` is widened, or if the out-of-scope error gets its own
  * message.
+ *
+ * `testApp.inside` runs code in a server transaction, without HTTP. `testApp.stranger` is an anonymous caller. `person.call` returns the
+ * body and throws on an error status; `person.ask` returns the status and the body. `holds` checks whether a role has a permission.
+ * In the API, a `kit` is a set of meeting materials, and `trial` means a dry run.
  */
 import { randomUUID } from 'node:crypto'
 import type { AddressInfo } from 'node:net'
@@ -76,12 +81,12 @@ const records = new Map<string, Records>()
 beforeAll(async () => {
   testApp = await createTestApp(tree)
   await testApp.app.http.listen({ port: 0, host: '127.0.0.1' })
-  // Give the member a seat on the branch committee, so that operations restricted by `access.only` allow them.
-  const seated = randomUUID()
-  const sits = { MEMBER: seated, GUEST: randomUUID() }
+  // Give the member and the guest a seat on the branch committee, so that operations restricted by `access.only` allow them.
+  const committeeMemberId = randomUUID()
+  const memberIdByRole = { MEMBER: committeeMemberId, GUEST: randomUUID() }
   for (const role of roleNames)
-    people.set(role, await testApp.signIn(role, 'own', role in sits ? { memberId: sits[role as 'MEMBER'] } : {}))
-  const seat = { role: '组织委员' as const, name: '-', from: '2024-01-01', until: null, source: 'ELECTED' as const }
+    people.set(role, await testApp.signIn(role, 'own', role in memberIdByRole ? { memberId: memberIdByRole[role as 'MEMBER'] } : {}))
+  const committeeSeat = { role: '组织委员' as const, name: '-', from: '2024-01-01', until: null, source: 'ELECTED' as const }
   await testApp.inside(async (ctx) => {
     for (const person of people.values()) await insertTestImport(ctx, person, testApp.node('own'))
     await ctx.query(sql`
@@ -92,7 +97,7 @@ beforeAll(async () => {
       await ctx.query(
         sql`insert into organisations.term (organisation_id, seq, start_on, nominal_end_on) values (${organisationId}, 1, '2024-01-01', '2099-01-01')`,
       )
-      await setSeats(ctx, [{ organisationId, seats: Object.values(sits).map((memberId) => ({ ...seat, memberId })) }])
+      await setSeats(ctx, [{ organisationId, seats: Object.values(memberIdByRole).map((memberId) => ({ ...committeeSeat, memberId })) }])
     }
   })
   for (const { name } of tree) {
@@ -230,7 +235,7 @@ async function probe(person: Person, operation: Operation, params: Record<string
   return person.ask(operation, {
     params: { ...params, ...ownImport },
     query: (queries[operation.id] ?? {}) as never,
-    ...(operation.method === 'GET' || operation.bodyType === 'bytes' ? {} : { body: { nothingOfTheKind: true } as never }),
+    ...(operation.method === 'GET' || operation.bodyType === 'bytes' ? {} : { body: { unknownField: true } as never }),
     purpose: '核对',
   })
 }
@@ -258,10 +263,10 @@ describe('every operation', () => {
       for (const { role, relation, expected } of expectations(operation)) {
         const params = buildPathParams(operation, testApp.node(relation).id, records.get(relation))
         const { status } = await probe(role === 'NOBODY' ? testApp.stranger : personOf(role), operation, params)
-        const open = 'may' in access ? outcomeOf(status) : status === 401 || status === 403 ? (`${status}` as Outcome) : 'allowed'
+        const outcome = 'may' in access ? outcomeOf(status) : status === 401 || status === 403 ? (`${status}` as Outcome) : 'allowed'
         cells += 1
-        if (open !== expected || status === 500)
-          mismatches.push(`${operation.id} for ${role} at ${relation}: ${open} (${status}), expected ${expected}`)
+        if (outcome !== expected || status === 500)
+          mismatches.push(`${operation.id} for ${role} at ${relation}: ${outcome} (${status}), expected ${expected}`)
       }
     }
     expect(mismatches).toEqual([])
@@ -330,8 +335,8 @@ function* expectations(operation: Operation): Generator<{ role: Role | 'NOBODY';
     for (const role of ['NOBODY', ...roleNames] as const) yield { role, relation: 'own', expected: '401' }
     return
   }
-  const open = 'public' in access
-  yield { role: 'NOBODY', relation: 'own', expected: open ? 'allowed' : '401' }
+  const isPublic = 'public' in access
+  yield { role: 'NOBODY', relation: 'own', expected: isPublic ? 'allowed' : '401' }
   for (const role of roleNames) {
     if (!('may' in access)) {
       yield { role, relation: 'own', expected: 'allowed' }
@@ -347,7 +352,9 @@ function* expectations(operation: Operation): Generator<{ role: Role | 'NOBODY';
 test('access.expect lists exactly the roles that have the permission', () => {
   const mismatches = operations.flatMap(({ id, access }) =>
     'may' in access
-      ? roleNames.filter((role) => holds(role, access.may, true) !== role in access.expect).map((role) => `${id}: ${role}`)
+      ? roleNames
+          .filter((role) => holds(role, access.may, /* at own organisation */ true) !== role in access.expect)
+          .map((role) => `${id}: ${role}`)
       : [],
   )
   expect(mismatches).toEqual([])

@@ -137,7 +137,7 @@ describe('slow work holds no database connection', () => {
         .finally(() => (done += 1)),
     )
     expect((await new Browser('10.2.0.2').enter(phone, { password: 'right password' })).status).toBe(200)
-    expect(done, 'served in between, not behind them').toBeLessThan(30)
+    expect(done, 'sign-in does not wait for all wrong guesses').toBeLessThan(30)
     await Promise.all(wrong)
   })
 })
@@ -164,7 +164,7 @@ describe('attackers cannot lock an owner out', () => {
     expect(statuses).toEqual(new Set([200]))
     const mine = new Browser('10.10.0.1')
     expect((await mine.enterByCode(phone)).status).toBe(200)
-    expect(gateway.sent.filter((message) => message.phone === phone).length, 'twenty short ones and a long one').toBe(21)
+    expect(gateway.sent.filter((message) => message.phone === phone).length, 'twenty short codes and one long code').toBe(21)
     expect((await new Browser('10.10.0.2').enter(phone, { code: codeFor(phone) })).status, 'the code is used up').toBe(401)
   })
 
@@ -255,7 +255,7 @@ describe('a sensitive operation requires recent authentication', () => {
 
     const mine = new Browser('10.7.0.2')
     expect((await mine.enterByCode(phone)).status).toBe(200)
-    expect((await mine.ask('DELETE', '/me/password')).status, 'without knowing it').toBe(200)
+    expect((await mine.ask('DELETE', '/me/password')).status, 'the old password is not required').toBe(200)
     expect((await open.ask('GET', '/me')).status, 'other devices are signed out').toBe(401)
     expect((await new Browser('10.7.0.3').enter(phone, { password: 'a password of my own' })).status).toBe(401)
   })
@@ -408,7 +408,7 @@ describe('high-impact changes need two people', () => {
       const params = { organisationId: at.id, postId: randomUUID() }
       return securityAdmin.ask(grantPost, { params, body: { phone, name: '李阿普', role, from: '2026-01-01', until: null } })
     }
-    expect((await grant('BRANCH_SECRETARY', testApp.node('乙村党支部'))).status, 'of a branch without members').toBe(200)
+    expect((await grant('BRANCH_SECRETARY', testApp.node('乙村党支部'))).status, 'secretary of a branch without members').toBe(200)
     for (const role of ['ORG_DEPARTMENT', 'BRANCH_SECRETARY'] as const)
       expect(await grant(role), `${role} of the province`).toMatchObject({ status: 409, body: { code: 'AGREEMENT_NEEDED' } })
     const second = new Browser('10.8.0.1')
@@ -428,9 +428,9 @@ describe('high-impact changes need two people', () => {
     const posts = await testApp.inside((ctx) =>
       ctx.query(sql`select from platform.post where node_id = ${province.id} and granted_by = ${securityAdmin.accountId}`),
     )
-    expect(posts, 'one of two').toHaveLength(1)
+    expect(posts, 'only one of the two posts is granted').toHaveLength(1)
     // Otherwise the second number could collect posts branch by branch.
-    expect(await grant('BRANCH_SECRETARY', testApp.node('丙村党支部')), 'of a second branch').toMatchObject({ status: 409 })
+    expect(await grant('BRANCH_SECRETARY', testApp.node('丙村党支部')), 'secretary of a second branch').toMatchObject({ status: 409 })
     // Otherwise the administrator could read each branch's members by creating a temporary secretary there.
     expect(await grant('BRANCH_SECRETARY', testApp.node('甲村党支部'), nextPhone())).toMatchObject({
       status: 409,
@@ -682,7 +682,7 @@ describe('over real connections', () => {
       new Promise<number | undefined>((answered) => sending.once('response', (response) => answered(response.resume().statusCode)))
     const megabytes = 1024 * 1024
     const begun = [send(slow, 20 * megabytes), send(slow, 20 * megabytes), send(slow, 20 * megabytes)]
-    expect(await Promise.race(begun.map(statusOf)), 'the third').toBe(503)
+    expect(await Promise.race(begun.map(statusOf)), 'the third concurrent upload is rejected').toBe(503)
     const theirs = send(other, 2 * megabytes)
     theirs.end(Buffer.alloc(2 * megabytes - 1, 'x'))
     expect(await statusOf(theirs), 'read and validated').toBe(415)

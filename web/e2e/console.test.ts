@@ -121,7 +121,7 @@ test(
     await tabTo(page, '这个议题有表决')
     await page.keyboard.press('Enter')
     await page.keyboard.press('Control+s')
-    await page.locator('.judged').getByText('决议通过').waitFor()
+    await page.locator('.vote-result').getByText('决议通过').waitFor()
     await page
       .locator('.confirming')
       .getByText(/^等.+确认，已经通知/)

@@ -135,7 +135,7 @@ test('the demo has cases of each listed procedure in at least three counties', a
   const rows = `article disclosure open-question film training-need training-class enrolment visit talent event figure
     info-request info-answer info-objection`.split(/\s+/)
   expect(rows.filter((code) => (counties.get(code) ?? 0) < 3)).toEqual([])
-  expect(counties.has('talent-objection'), 'it goes to the province, whoever it is about').toBe(true)
+  expect(counties.has('talent-objection'), 'objections always go to the province').toBe(true)
 })
 
 test('资讯: an article is written, reviewed by three others, published and recalled', { timeout: 240_000 }, async () => {
@@ -209,7 +209,7 @@ test("党务村务财务公开: the village publishes a disclosure and publicly 
   await village.getByRole('heading', { name: /^已答复/ }).waitFor()
   await openNewsItem(phone, title)
   await phone.getByText('名单贴在村委会').waitFor()
-  expect(await phone.getByText('李阿香').count(), 'who asked').toBe(0)
+  expect(await phone.getByText('李阿香').count(), 'the name of the questioner is hidden').toBe(0)
 })
 
 test('指挥调度: an emergency is reported, graded by the county, handled on site, closed and reviewed', { timeout: 240_000 }, async () => {
@@ -272,7 +272,7 @@ test('向下级要材料: an information request is approved, then stopped after
   await phone.getByRole('heading', { name: '意见成立，已停报' }).waitFor()
   await phone.goto(`${site.url}/news`)
   await waitForLoaded(phone)
-  expect(await phone.getByText(rest).count(), 'still asked for').toBe(0)
+  expect(await phone.getByText(rest).count(), 'the stopped request is not listed').toBe(0)
 })
 
 test("培训: a class is announced, a branch enrols members, and an attendee's hours are recorded", { timeout: 240_000 }, async () => {
@@ -363,7 +363,7 @@ test('预约参观: a resident books a visit on a phone and the hall assigns a g
   await phone.getByRole('heading', { name: '已约好' }).waitFor()
   await checkFormPage(phone, 'visit-agreed')
   await phone.getByRole('region', { name: '现在' }).getByText('正门，0871-65100000').waitFor()
-  expect(await phone.getByText(/^现在由/).count(), 'nobody owes an answer').toBe(0)
+  expect(await phone.getByText(/^现在由/).count(), 'no step is pending').toBe(0)
   await takeStep('王海燕', '已约好', '金水河小学三年级', '参观完了，登记人数', { 实际来了多少人: '30' })
   await phone.reload()
   await phone.getByRole('heading', { name: '已参观，可以留言' }).waitFor()
@@ -392,7 +392,7 @@ test('制播: a film is published after three reviews and an independent rights 
   })
   const phone = await site.open('/')
   await openNewsItem(phone, title)
-  expect(await phone.getByText('自有').count(), 'the licence is for those who made it').toBe(0)
+  expect(await phone.getByText('自有').count(), 'the licence is not public').toBe(0)
   await checkFormPage(phone, 'film-on-a-phone')
 })
 

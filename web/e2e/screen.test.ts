@@ -133,7 +133,7 @@ describe('drill-down', () => {
   test('goes from the province to one record and back by keyboard', async () => {
     const page = await openScreen()
     await page.locator('.tiles-map [data-area]').nth(15).waitFor()
-    expect(await page.locator('.tiles-map > [data-area]').count(), 'sixteen prefectures where they lie').toBe(16)
+    expect(await page.locator('.tiles-map > [data-area]').count(), 'the map shows sixteen prefectures').toBe(16)
     expect(await a11yViolations(page)).toEqual([])
     await saveScreenshot(page, 'screen-province-dark')
 
@@ -172,7 +172,7 @@ describe('drill-down', () => {
     const shown = (await page.getByTestId('record').textContent()) ?? ''
     expect(
       away.filter((name) => shown.includes(name)),
-      'who was away is not named',
+      'absent members are not named',
     ).toEqual([])
 
     for (const part of [held, ...left.toReversed()]) {
@@ -182,9 +182,9 @@ describe('drill-down', () => {
         .poll(() => page.evaluate(() => document.activeElement?.getAttribute('data-way') ?? document.activeElement?.tagName))
         .toMatch(part === held ? /./ : new RegExp(`^${part}$`))
     }
-    expect(await page.locator('.tiles-map').count(), 'up again at the province').toBe(1)
+    expect(await page.locator('.tiles-map').count(), 'back at the province level').toBe(1)
     await page.keyboard.press('Escape')
-    expect(new URL(page.url()).pathname, 'at the top Esc stays').toMatch(/^\/screen/)
+    expect(new URL(page.url()).pathname, 'Esc does not leave the top level').toMatch(/^\/screen/)
   })
 
   test('every figure opens a panel with its definition, calculation, scope, source, freshness and rows', async () => {
@@ -340,7 +340,7 @@ describe('live updates', () => {
     expect(last.megabytes - first.megabytes).toBeLessThan(1.5)
     expect(last.nodes - first.nodes).toBeLessThan(200)
     expect(last.listeners - first.listeners).toBeLessThan(20)
-    expect(await page.locator('.just li').count(), 'no more lines than are kept').toBeLessThanOrEqual(30)
+    expect(await page.locator('.just li').count(), 'the list stays within its limit').toBeLessThanOrEqual(30)
   })
 })
 

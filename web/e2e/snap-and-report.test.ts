@@ -102,7 +102,7 @@ test('an offline photo report is solved after a wrong assignment and an incomple
   await phone.getByRole('heading', { name: '已收到，待派单' }).waitFor()
   const uploads = received.filter(({ head }) => head.includes('report-files')).map(({ body }) => Buffer.concat(body))
   expect(await Promise.all([original.buffer, ...uploads].map(showsPasserBy))).toEqual([true, false])
-  expect(received.map(({ body }) => body.join('')).join(), 'where she stood, to a hundred metres').toContain('[101.516,25.056]')
+  expect(received.map(({ body }) => body.join('')).join(), 'the location is rounded to about 100 metres').toContain('[101.516,25.056]')
   for (const { head, body } of received) expect(head + Buffer.concat(body).toString('latin1')).not.toMatch(/CANARY|Exif|cookie|x-device-id/)
 
   const centre = await openTask('起晓燕', '待派单')

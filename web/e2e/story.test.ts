@@ -131,7 +131,7 @@ test('a branch holds a meeting, and the province sees it', { timeout: 240_000 },
   await desk.getByLabel('会议内容').fill('会议由李阿普主持，学习边疆治理党课，讨论通过冬季巡边排班。')
   await desk.keyboard.press('Control+s')
   await desk.getByText('记录已保存').waitFor()
-  await desk.locator('.judged', { hasText: '决议通过' }).waitFor()
+  await desk.locator('.vote-result', { hasText: '决议通过' }).waitFor()
   expect(await a11yViolations(desk)).toEqual([])
   await saveScreenshot(desk, 'story-6-record')
   await desk.getByText(/^等.+确认，已经通知/).waitFor()

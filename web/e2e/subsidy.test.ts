@@ -67,7 +67,7 @@ test('an offline subsidy application passes through six people and is paid', { t
   await phone.getByText('现在由金水河镇便民服务中心办理').waitFor()
   await checkPage(phone, 'services-case')
   await phone.goto(`${site.url}/services/disability-subsidy/apply`)
-  await expect.soft(phone.getByText(/金水河村/).waitFor({ timeout: 9000 }), 'not asked again').resolves.toBeUndefined()
+  await expect.soft(phone.getByText(/金水河村/).waitFor({ timeout: 9000 }), 'the village is remembered').resolves.toBeUndefined()
   await checkPage(phone, 'services-again')
   await phone.getByRole('link', { name: /已经申请过.*李老根/ }).click({ timeout: 9000 })
 
@@ -162,7 +162,10 @@ test(
     await checkPage(kiosk, 'station-booked')
     await kiosk.getByRole('button', { name: /办事预约单/ }).click()
     await kiosk.getByRole('dialog', { name: '这台机器上办不了这一项' }).getByRole('button').click()
-    expect(await readBrowserStorage(kiosk), 'while she is there').toEqual({ ...nothing, cookies: ['yigongli', 'yigongli_known'] })
+    expect(await readBrowserStorage(kiosk), 'browser storage during the session').toEqual({
+      ...nothing,
+      cookies: ['yigongli', 'yigongli_known'],
+    })
 
     // She walks away.
     await kiosk.clock.fastForward(121_000)

@@ -25,6 +25,8 @@ export interface EncryptedColumn {
   hash?: { column: string; kind: string; of?: (text: string) => string }
 }
 
+// `open` gives the reason why a table needs no row-level security.
+
 export const platformTables: TableDefinition[] = [
   { table: 'platform.event', placement: 'distributed', by: 'county', open: 'ids only, read by projections' },
   { table: 'platform.rekeyed', placement: 'local', open: 'no persons' },

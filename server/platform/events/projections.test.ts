@@ -311,7 +311,9 @@ test('projections skip irrelevant events together and miss no relevant ones', as
   await running.stop()
   expect([byName.order, byBeginning.order, uninterested.flatMap(({ order }) => order)]).toEqual([[1, 2, 3], [1, 2, 3], []])
   const movers = sql`select distinct xmin::text from platform.projection where name = any(${uninterested.map(({ name }) => name)}::text[])`
-  expect((await transact(pool, (ctx) => ctx.query(movers))).length, 'transactions that moved them').toBeLessThan(uninterested.length / 2)
+  expect((await transact(pool, (ctx) => ctx.query(movers))).length, 'transactions that advanced the projections').toBeLessThan(
+    uninterested.length / 2,
+  )
 })
 
 // If each polled ten times a second, an idle app would run a hundred transactions a second.

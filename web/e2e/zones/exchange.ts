@@ -73,7 +73,7 @@ export async function exchangeViaUi(zones: TestZones, from: Zone): Promise<void>
   const [source, target] = sourceAndTarget(zones, from)
   await waitForJobs(source)
   const [{ maker, approver }, { maker: receiver }] = await Promise.all([signInOfficers(source), signInOfficers(target)])
-  expect((await maker.call(getExchange)).waiting, `what waits in the ${from}`).not.toEqual([])
+  expect((await maker.call(getExchange)).waiting, `pending exports in the ${from}`).not.toEqual([])
   const [making, receiving] = await Promise.all([
     source.open(maker, '/console', consoleSize),
     target.open(receiver, '/console/exchange', consoleSize),

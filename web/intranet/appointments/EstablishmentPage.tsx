@@ -92,12 +92,12 @@ function useColumns(all: readonly PositionRow[]): Column<PositionRow>[] {
   const t = useT()
   return [
     { key: 'title', title: t('appointments.position'), cell: ({ title }) => <b>{title}</b> },
-    { key: 'level', title: t('appointments.level'), cell: ({ level }) => t(levels.words[level]), spare: true },
+    { key: 'level', title: t('appointments.level'), cell: ({ level }) => t(levels.words[level]), hideWhenNarrow: true },
     {
       key: 'above',
       title: t('appointments.reportsTo'),
       cell: ({ reportsTo }) => all.find(({ id }) => id === reportsTo)?.name ?? '—',
-      spare: true,
+      hideWhenNarrow: true,
     },
     { key: 'places', title: t('appointments.places'), cell: ({ places }) => places, number: true },
     { key: 'holders', title: t('appointments.holders'), cell: ({ holders }) => holders.join('、') || '—' },

@@ -57,9 +57,9 @@ function CadreFileList({ purpose }: { purpose: Purpose }) {
       idOf={({ id }) => id}
       columns={[
         { key: 'name', title: t('dossier.name'), cell: ({ name }) => name },
-        { key: 'sex', title: t('dossier.sex'), spare: true, cell: ({ sex }) => t(sexes.words[sex]) },
+        { key: 'sex', title: t('dossier.sex'), hideWhenNarrow: true, cell: ({ sex }) => t(sexes.words[sex]) },
         { key: 'holds', title: t('dossier.holds'), cell: ({ holds }) => holds.join(' · ') },
-        { key: 'level', title: t('dossier.level'), spare: true, cell: ({ level }) => level && t(levels.words[level]) },
+        { key: 'level', title: t('dossier.level'), hideWhenNarrow: true, cell: ({ level }) => level && t(levels.words[level]) },
       ]}
       panes={{
         cadre: (cadreId) => ({

@@ -192,7 +192,7 @@ function useColumns(): Column<ReturnsOf<typeof listJudged>['items'][number]>[] {
       title: t('judging.state'),
       cell: ({ state }) => <StatusBadge tone={tones[state]}>{t(judgingStates.words[state])}</StatusBadge>,
     },
-    { key: 'due', title: t('judging.due'), cell: ({ dueOn }) => dueOn, spare: true },
-    { key: 'number', title: t('judging.number'), cell: ({ number }) => number, spare: true },
+    { key: 'due', title: t('judging.due'), cell: ({ dueOn }) => dueOn, hideWhenNarrow: true },
+    { key: 'number', title: t('judging.number'), cell: ({ number }) => number, hideWhenNarrow: true },
   ]
 }

@@ -126,7 +126,7 @@ function useColumns(): Column<MyReviews['items'][number]>[] {
   const localize = useLocalize()
   return [
     { key: 'text', title: t('judging.work'), cell: ({ text }) => <b>{text.length > 14 ? `${text.slice(0, 14)}…` : text}</b> },
-    { key: 'track', title: t('judging.track'), cell: ({ track }) => localize(track), spare: true },
+    { key: 'track', title: t('judging.track'), cell: ({ track }) => localize(track), hideWhenNarrow: true },
     {
       key: 'verdict',
       title: t('judging.verdict'),
@@ -136,6 +136,6 @@ function useColumns(): Column<MyReviews['items'][number]>[] {
         </StatusBadge>
       ),
     },
-    { key: 'due', title: t('judging.due'), cell: ({ dueOn }) => dueOn, spare: true },
+    { key: 'due', title: t('judging.due'), cell: ({ dueOn }) => dueOn, hideWhenNarrow: true },
   ]
 }

@@ -86,7 +86,7 @@ function useAccessColumns(): Column<ReturnsOf<typeof listFileLooks>['items'][num
           <StatusBadge tone="accent">{row.paper}</StatusBadge>
         ),
     },
-    { key: 'mark', title: t('rights.mark'), cell: (row) => <code>{row.mark}</code>, spare: true },
+    { key: 'mark', title: t('rights.mark'), cell: (row) => <code>{row.mark}</code>, hideWhenNarrow: true },
   ]
 }
 
@@ -104,7 +104,7 @@ function useOpeningColumns(end: (id: string) => void): Column<ReturnsOf<typeof l
       cell: (row) => <StatusBadge tone={row.kind === 'AGREED' ? 'calm' : 'late'}>{t(openingKinds.words[row.kind])}</StatusBadge>,
     },
     { key: 'reason', title: t('rights.reason'), cell: (row) => row.reason },
-    { key: 'until', title: t('rights.until'), cell: (row) => formatDateTime(row.until, language), spare: true },
+    { key: 'until', title: t('rights.until'), cell: (row) => formatDateTime(row.until, language), hideWhenNarrow: true },
     {
       key: 'noted',
       title: t('rights.noted'),

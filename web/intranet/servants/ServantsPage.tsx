@@ -88,10 +88,10 @@ function useColumns(): Column<Servant>[] {
   const { units } = useOffice()
   return [
     { key: 'name', title: t('servants.name'), cell: ({ name }) => <b>{name}</b> },
-    { key: 'unit', title: t('servants.unit'), cell: ({ unitId }) => units.nameOf(unitId), spare: true },
+    { key: 'unit', title: t('servants.unit'), cell: ({ unitId }) => units.nameOf(unitId), hideWhenNarrow: true },
     { key: 'grade', title: t('servants.grade'), cell: ({ grade, offices }) => (grade ? t(grade) : (offices[0] ?? '—')) },
     { key: 'standing', title: t('servants.standing'), cell: (servant) => <PromotionStatusBadge servant={servant} /> },
-    { key: 'retires', title: t('servants.retires'), cell: ({ retires }) => retires?.month ?? '—', spare: true },
+    { key: 'retires', title: t('servants.retires'), cell: ({ retires }) => retires?.month ?? '—', hideWhenNarrow: true },
   ]
 }
 

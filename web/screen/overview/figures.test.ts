@@ -31,7 +31,7 @@ test('the share and shade are null, not zero, when no duties are due', () => {
 test('uses five shades and reserves the highest for 100 per cent', () => {
   expect(shadeOf('attendance', { ...measures, expected: 10, present: 10 })).toBe(4)
   expect(shadeOf('attendance', { ...measures, expected: 10, present: 3 })).toBe(0)
-  expect(shadeOf('attendance', { ...measures, expected: 1000, present: 999 }), 'one is missing').toBe(3)
+  expect(shadeOf('attendance', { ...measures, expected: 1000, present: 999 }), 'one member is absent').toBe(3)
   expect(shadeOf('gatherings', measures)).toBe(2)
 })
 
@@ -83,5 +83,5 @@ test('the sparkline series matches the selected figure', () => {
     [3, 2],
     [20, 12],
   ])
-  expect(seriesOf('duties', data), 'the month shown ends where its figure stands').toEqual([0.75, dutyShare(measures)])
+  expect(seriesOf('duties', data), 'the series ends with the displayed figure').toEqual([0.75, dutyShare(measures)])
 })

@@ -134,7 +134,7 @@ test('only the panel, the unit and the office can join the video during the sess
   const unitMember = await signInUnitMemberAtOffice()
   const seat = await unitMember.call(enterRoom, entering)
   const ofFellow = { params: { seatId: seat.seatId }, secret: seat.key }
-  expect(await unitMember.refusal(endRoom, ofFellow), 'of the office, and of the unit').toMatchObject({ code: 'NOT_HOST' })
+  expect(await unitMember.refusal(endRoom, ofFellow), 'a member of the assessed unit is not a host').toMatchObject({ code: 'NOT_HOST' })
   const { seatId, key } = await third.call(enterRoom, entering)
   await office.call(putConflict, {
     params: { ...ofOffice, accountId: third.accountId, unitId: ofUnit.organisationId },

@@ -5,6 +5,8 @@ import { sessionSteps } from '#contract/appraisal/sessions'
 import { conflictGrounds, expertStates } from '#contract/appraisal/panels'
 import type { TableDefinition } from '#platform'
 
+// `open` gives the reason why a table needs no row-level security.
+
 const byCounty = { placement: 'distributed', by: 'county' } as const
 
 export const tables: TableDefinition[] = [

@@ -90,7 +90,7 @@ describe('a subsidy application', () => {
       ['finance', 'pay'],
     ]
     for (const [who, step, answers] of steps) {
-      expect(await pendingCaseIds(who), `${who} is to ${step}`).toContain(id)
+      expect(await pendingCaseIds(who), `${who} has the pending step ${step}`).toContain(id)
       await takeStepAs(who, id, step, answers)
     }
     expect(await pendingCaseIds('finance')).not.toContain(id)
@@ -164,10 +164,11 @@ describe('a subsidy application', () => {
     await takeStepAs('head', id, 'opine')
     expect(await stepError('head', id, 'opine')).toMatchObject({ code: 'WRONG_STATE' })
     await takeStepAs('federation', id, 'object', { reason: '残疾等级已变更' })
-    expect([...(await pendingCaseIds('head')), ...(await pendingCaseIds('civil'))], 'who judged it, and who does not decide').not.toContain(
-      id,
-    )
-    expect(await pendingCaseIds('government'), 'nobody else heads the office').toContain(id)
+    expect(
+      [...(await pendingCaseIds('head')), ...(await pendingCaseIds('civil'))],
+      'the earlier decider and the officer get no task',
+    ).not.toContain(id)
+    expect(await pendingCaseIds('government'), 'escalated because the office has no other head').toContain(id)
     expect(await stepError('head', id, 'grant', { monthly: 10000 })).toMatchObject({ code: 'SAME_PERSON' })
     await takeStepAs('government', id, 'refuse', { reason: '残疾等级已变更' })
   })

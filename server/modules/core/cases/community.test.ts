@@ -100,7 +100,7 @@ test('each kind of whistle has its own deadlines', async () => {
   ] as const) {
     const { entries, waitsFor } = await readCase(urgent)
     const left = Date.parse(`${waitsFor[0]?.due}T${waitsFor[0]?.time}+08:00`) - Date.parse(entries[0]?.at ?? '')
-    expect(Math.ceil(left / 60_000), 'from the call').toBe(minutes)
+    expect(Math.ceil(left / 60_000), 'the deadline counts from the call').toBe(minutes)
     const [turn] = (await readCase(hard)).waitsFor
     expect(turn?.due).toBe(nextWorkingDay(turn?.since ?? '', county, days))
     setClock(new Date(Date.now() + 3 * 60_000))

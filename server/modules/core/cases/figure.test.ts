@@ -56,7 +56,7 @@ test("a branch that disputes a township's figure gets an explanation and can app
   expect(await above.waiting()).toEqual(['数字不对：待上级核对'])
   await above.take(id, 'confirm', { explanation: '同镇里的说明' })
   expect(await readOwnCase(recorder.person, id)).toMatchObject({ end: 'refused' })
-  expect(await readLatestDocument(testApp, recorder.person, id), 'signed by who checked').toMatch(
+  expect(await readLatestDocument(testApp, recorder.person, id), 'signed by the checking office').toMatch(
     /数据核对说明.*同镇里的说明.*甲县委（盖章）/s,
   )
 })

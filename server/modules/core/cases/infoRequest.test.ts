@@ -63,7 +63,7 @@ test('a request for data that the platform already has is rejected at once with 
     end: 'refused',
     stateWords: { zh: expect.stringContaining('平台上已经有') as string },
   })
-  expect(await desks.head.waiting(), 'nobody decides on it').toEqual([])
+  expect(await desks.head.waiting(), 'no approval task is created').toEqual([])
 })
 
 test.each([
@@ -94,7 +94,7 @@ test('a request can address selected units, and one with no recipient is rejecte
     expect(fields).toMatchObject([{ path: `body.answers.${Object.keys(more)[0]}` }])
   }
   const opened = await desks.clerk.person.call(contract.openCase, sent({ units: 1 }))
-  expect(opened.entries[0]?.answers, 'nobody sets their own price').toMatchObject({ units: 14 })
+  expect(opened.entries[0]?.answers, 'the server calculates the unit count').toMatchObject({ units: 14 })
   expect((await desks.clerk.person.call(contract.openCase, sent({ units: 1 }))).id, 'sent again').toBe(opened.id)
   await desks.clerk.take(opened.id, 'stop')
 })
@@ -109,7 +109,7 @@ test("a prefecture department's request goes to the same department in the count
 
 test('a second person sees the workload and approves the request, then the addressed units see it and submit', async () => {
   const id = await desks.head.open('info-request', { ...requestAnswers, until })
-  expect(await desks.head.waiting(), 'whoever wrote it does not agree to it').toEqual([])
+  expect(await desks.head.waiting(), 'the author cannot approve').toEqual([])
   expect((await desks.government.person.call(listMyTasks)).items).toMatchObject([
     { title: { zh: '向下级要材料：待同意' }, note: { zh: expect.stringContaining('独居老人用火安全情况') as string } },
   ])
@@ -118,8 +118,8 @@ test('a second person sees the workload and approves the request, then the addre
   await desks.government.take(id, 'agree')
   expect(await visibleRequests(desks.town)).toMatchObject([{ id, name: requestAnswers.rest, organisationName: '金平县民政局' }])
   expect(await visibleRequests(desks.elsewhere), 'another county').toEqual([])
-  expect([await desks.town.waiting(), await desks.government.waiting()], 'those below, and not those above').toEqual([[taskTitle], []])
-  expect(await desks.village.waiting(), 'nor those further below').toEqual([])
+  expect([await desks.town.waiting(), await desks.government.waiting()], 'only subordinates get the task').toEqual([[taskTitle], []])
+  expect(await desks.village.waiting(), 'villages get no task').toEqual([])
   expect(await readLatestDocument(testApp, desks.clerk.person, id, desks.clerk.organisationId)).toMatch(
     /报送材料通知.*请报送：独居老人.*等14个单位.*金平县民政局/s,
   )
@@ -127,7 +127,7 @@ test('a second person sees the workload and approves the request, then the addre
 
   const request = { entryId: id, name: requestAnswers.rest, organisationId: desks.clerk.organisationId }
   const answer = await desks.town.open('info-answer', { request, text: '共 23 户，3 户电线老化，已经换了' })
-  expect(await desks.town.waiting(), 'it is written').toEqual([])
+  expect(await desks.town.waiting(), 'answering completes the task').toEqual([])
   expect(await readCase(desks.clerk, answer)).toMatchObject({ end: 'done', entries: [{ answers: { text: expect.any(String) as string } }] })
   const { items } = await desks.clerk.person.call(contract.listCases, {
     params: { organisationId: desks.clerk.organisationId },
@@ -155,10 +155,10 @@ test('a recipient objects anonymously, the requester replies, and the next level
 test('excusing the objecting unit leaves the request active for the others', async () => {
   const id = await createApprovedRequest()
   const nameless = await openObjection(id)
-  expect(await desks.head.refused(nameless, 'excuse'), 'nobody knows who').toContain('按现有情况不能')
+  expect(await desks.head.refused(nameless, 'excuse'), 'an anonymous objector cannot be excused').toContain('按现有情况不能')
   const objection = await openObjection(id, { own: true })
   expect(JSON.stringify(await readCase(desks.head, objection))).toContain('金水河镇便民服务中心')
-  expect(await desks.town.waiting(), 'not before it is decided').toEqual([taskTitle])
+  expect(await desks.town.waiting(), 'the task stays until the objection is decided').toEqual([taskTitle])
   await desks.head.take(objection, 'excuse')
   expect(await readCase(desks.head, objection)).toMatchObject({ end: 'done', stateWords: { zh: '您这里不用报，别处照报' } })
   expect([await desks.town.waiting(), await desks.neighbour.waiting()]).toEqual([[], [taskTitle]])
@@ -179,9 +179,9 @@ test('a recurring request creates a task for each due date', async () => {
   await report()
   expect([await dueAt(4), await dueAt(5), await dueAt(9)]).toEqual([[], [day(8)], [day(8)]])
   await report()
-  expect([await dueAt(9), await dueAt(12)], 'a late report is not the next').toEqual([[], [day(15)]])
+  expect([await dueAt(9), await dueAt(12)], 'a late report does not count for the next period').toEqual([[], [day(15)]])
   await report()
-  expect(await dueAt(20), 'three times were asked for').toEqual([])
+  expect(await dueAt(20), 'all three reports are submitted').toEqual([])
   await desks.clerk.take(id, 'stop')
 })
 
@@ -216,7 +216,7 @@ test('a party organisation can make requests in the same way', async () => {
     firstOn: addDays(until, 30),
     until: addDays(until, 30),
   })
-  expect(await above.waiting(), 'nobody else heads the committee').toContain('向下级要材料：待同意')
+  expect(await above.waiting(), 'escalated because the committee has no other head').toContain('向下级要材料：待同意')
   await above.take(id, 'agree')
   const secretary = deskOf(await testApp.signIn('BRANCH_SECRETARY', '甲村党支部'), testApp.node('甲村党支部').id)
   expect(await visibleRequests(secretary)).toMatchObject([{ id, organisationName: '甲镇党委' }])

@@ -55,7 +55,7 @@ test('a disclosure becomes public only after a second person approves it', async
   }
   await recorder.call(contract.openCase, { params: caseParams(), body: { procedure: 'disclosure', version: 1, answers } })
   const theirs = { params: { ...caseParams(), caseId: randomUUID() }, body: { procedure: 'disclosure', version: 1, answers } }
-  expect(await secretary.refusal(contract.openCase, theirs), 'a file of somebody else').toMatchObject({
+  expect(await secretary.refusal(contract.openCase, theirs), 'a file of another user').toMatchObject({
     fields: [{ path: 'body.answers.files' }],
   })
   const read = (who: Person) => who.ask(getShownFile, { params: { caseId, fileId } })
@@ -73,7 +73,7 @@ test('a disclosure becomes public only after a second person approves it', async
   expect(await titles(testApp.stranger, { county: '532530', procedure: 'disclosure' })).toEqual(['三季度集体收支'])
   expect(await titles(testApp.stranger, { county: '530602' }), 'another county').toEqual([])
   const shown = await testApp.stranger.call(getShown, { params: { caseId } })
-  expect(JSON.stringify(shown), 'what its people told each other').not.toContain('少写了一笔')
+  expect(JSON.stringify(shown), 'internal comments are hidden').not.toContain('少写了一笔')
   expect(shown).toMatchObject({
     organisationName: village,
     forms: { content: { income: 1_280_000 } },
@@ -139,7 +139,10 @@ test('a retracted disclosure and its questions are hidden while it awaits correc
   expect(await recorder.call(contract.takeStep, stepRequest('takeBack', 4, { reason: '数字有误' }))).toMatchObject({ state: 'TAKEN_BACK' })
   expect(await titles(testApp.stranger, { procedure: 'disclosure' })).toEqual([])
   for (const gone of [caseId, questionId])
-    expect((await testApp.stranger.refusal(getShown, { params: { caseId: gone } })).status, 'nor is what was asked about it').toBe(404)
+    expect(
+      (await testApp.stranger.refusal(getShown, { params: { caseId: gone } })).status,
+      'the item and its question are both hidden',
+    ).toBe(404)
   expect(await titles(testApp.stranger, { about: caseId })).toEqual([])
 })
 

@@ -88,18 +88,19 @@ test('an article from a village with two officers is reviewed by the secretary, 
   expect(await titles(testApp.stranger, 'article')).toEqual([])
   expect(await openCaseIds()).toEqual([driver.caseId])
   expect(await driver.take(people.county, '资讯：待终审', 'final', pass, county)).toBe('SHOWN')
-  expect(await openCaseIds(), 'nobody is waited for').toEqual([])
+  expect(await openCaseIds(), 'no task is pending').toEqual([])
   const shown = await testApp.stranger.call(getShown, { params: { caseId: driver.caseId } })
   expect(shown).toMatchObject({ name: article.title, organisationName: village, forms: { article } })
-  expect(JSON.stringify(shown), 'what reviewers wrote').not.toContain('老李家')
+  expect(JSON.stringify(shown), 'review comments are hidden').not.toContain('老李家')
 
   const poster = await driver.paper(secretary)
   expect(poster).toMatch(/进村路口装了路灯.*六盏路灯亮了.*甲村党支部/s)
-  expect(poster, 'it answers nobody').not.toMatch(/白云芬|通过/)
+  expect(poster, 'the poster omits review details').not.toMatch(/白云芬|通过/)
 
-  expect(await driver.take(people.county, null, 'recall', { reason: '是五盏灯', again: true }), 'by a superior, at the village').toBe(
-    'RETURNED',
-  )
+  expect(
+    await driver.take(people.county, null, 'recall', { reason: '是五盏灯', again: true }),
+    'a superior can recall a village article',
+  ).toBe('RETURNED')
   expect((await testApp.stranger.refusal(getShown, { params: { caseId: driver.caseId } })).status).toBe(404)
   expect(await titles(testApp.stranger, 'article')).toEqual([])
 })
@@ -136,17 +137,19 @@ async function createReviewedFilm(title: string) {
 test('a film goes from proposal to release, and is unpublished automatically when its licence ends', async () => {
   const { county: maker, editor, director } = people
   const driver = await createReviewedFilm('草果怎么种')
-  expect(await driver.refusal(maker, 'release', rights), 'its author').toBe('SAME_PERSON')
-  expect(await driver.refusal(editor, 'release', { ...rights, agreed: false }), 'somebody has not agreed').toBe('INVALID')
+  expect(await driver.refusal(maker, 'release', rights), 'the author cannot release the film').toBe('SAME_PERSON')
+  expect(await driver.refusal(editor, 'release', { ...rights, agreed: false }), 'consent is missing').toBe('INVALID')
   expect(await driver.take(editor, '党员教育片：待核授权', 'release', rights)).toBe('SHOWN')
   expect(await driver.paper(editor)).toMatch(/播出单.*课程《草果怎么种》.*初审：钱编导；复审：孙主任；终审：王海燕.*授字2026-12号.*甲县委/s)
-  expect(await driver.refusal(director, 'renew', { licence: rights.licence, ends: addDays(today, -1) }), 'it has run out').toBe('INVALID')
+  expect(await driver.refusal(director, 'renew', { licence: rights.licence, ends: addDays(today, -1) }), 'the licence has expired').toBe(
+    'INVALID',
+  )
   expect(await driver.take(director, null, 'renew', { licence: rights.licence, ends: addDays(ends, 1) })).toBe('SHOWN')
   const other = await createReviewedFilm('草果怎么卖')
   await other.take(editor, '党员教育片：待核授权', 'release', rights)
   expect((await titles(testApp.stranger, 'film')).toSorted()).toEqual(['草果怎么卖', '草果怎么种'])
   const { forms } = await testApp.stranger.call(getShown, { params: { caseId: driver.caseId } })
-  expect(Object.keys(forms), 'neither the licence nor the reviews').toEqual(['topic', 'film'])
+  expect(Object.keys(forms), 'the licence and reviews are hidden').toEqual(['topic', 'film'])
   expect(await other.take(maker, null, 'recall', { reason: '价格过时了', again: false })).toBe('RECALLED')
 
   await testApp.passTime(new Date(`${addDays(ends, 1)}T12:00:00+08:00`))

@@ -95,7 +95,7 @@ describe('a rectification item', () => {
       detail: expect.stringContaining('白云芬') as string,
     })
     expect(await countPendingNotices(recorder)).toBe(1)
-    expect(await countPendingNotices(secretary), 'it is about themselves').toBe(0)
+    expect(await countPendingNotices(secretary), 'the subject of the case is not notified').toBe(0)
     expect((await recorder.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('整改事项：待核实')
     await recorder.call(contract.takeStep, officeStepRequest(id, 'sendBack', { verdict: '还差一户' }))
     expect(await countPendingNotices(recorder)).toBe(0)

@@ -91,7 +91,7 @@ test('civil servants cannot apply, and a person can apply only once a year', asy
     params: { caseId: own.id, entryId: randomUUID() },
     body: { step: 'correct', seen: 3, answers: (await applicationRequest(n)).body.answers },
   })
-  expect((await another.refusal(contract.moveMyCase, await correct(1))).fields, 'nor by a number that is corrected').toHaveLength(1)
+  expect((await another.refusal(contract.moveMyCase, await correct(1))).fields, 'a corrected number is also checked').toHaveLength(1)
   await another.call(contract.moveMyCase, await correct(2))
   await another.call(contract.moveMyCase, { params: { caseId: own.id, entryId: randomUUID() }, body: { step: 'withdraw', seen: 4 } })
   const withdraw = { params: { caseId: id, entryId: randomUUID() }, body: { step: 'withdraw', seen: 1 } }
@@ -110,9 +110,9 @@ test('an application leads to an award, followed by yearly reports until the sup
   const [notice] = (await testApp.stranger.call(listShown, { query: { procedure: 'talent' } })).items
   expect(notice).toMatchObject({ id, name: line, organisationName: '云南省人力资源和社会保障厅' })
   const read = await testApp.stranger.call(getShown, { params: { caseId: id } })
-  expect(read.forms, 'two answers and no more').toEqual({ apply: { programme: 'DOCTOR', line } })
+  expect(read.forms, 'only two answers are public').toEqual({ apply: { programme: 'DOCTOR', line } })
   await advanceDays(id, 12)
-  expect(await desks.province.waiting(), 'whoever chose them does not award it').toEqual([])
+  expect(await desks.province.waiting(), 'the selector cannot grant the award').toEqual([])
   expect(await desks.head.waiting()).toEqual(['申报兴滇英才支持计划：公示期满，待审定'])
   await desks.head.take(id, 'award', { decision: '12月1日，云人才〔2026〕8号' })
   expect(await readLatestDocument(testApp, applicant, id)).toMatch(/入选通知书.*同志：.*您入选.*专项.*云人才〔2026〕8号/s)
@@ -135,7 +135,7 @@ test('when an objection is upheld, the applicant can respond before being disqua
   const body = { procedure: 'talent-objection', version: 1, answers: { notice, text: '论文不是本人写的，原作者在州医院' } }
   const objection = await neighbour.call(contract.openMyCase, { params: { caseId: randomUUID() }, body })
   await advanceDays(id, 12)
-  expect(await desks.head.refused(id, 'award'), 'the objection first').toContain('还有1件“对公示人选提异议”没有办结')
+  expect(await desks.head.refused(id, 'award'), 'an open objection blocks the award').toContain('还有1件“对公示人选提异议”没有办结')
   expect(await desks.province.waiting()).toEqual(['对公示人选提异议：核实中'])
   await desks.province.take(objection.id, 'uphold', { finding: '经核实，署名有误' })
   await desks.province.take(id, 'question', { charge: '两篇论文的署名有误' })
@@ -185,7 +185,7 @@ test('the talent card is issued on signing, lists the eligible services, and is 
   expect(entries.at(-1)?.answers).toMatchObject({ paid: 15_000_000 })
   await advanceDays(id, 800)
   expect(await refused('HOUSING')).toContain('限领卡后24个月内')
-  expect(await desks.province.refused(id, 'pay', { amount: 1, voucher: '拨3号' }), 'a report is owed').not.toBe('')
+  expect(await desks.province.refused(id, 'pay', { amount: 1, voucher: '拨3号' }), 'a missing report blocks payment').not.toBe('')
 
   await desks.head.take(id, 'stop', { reason: '已调出云南' })
   expect((await applicant.call(getMyCertificate, { params: { caseId: id } })).certificate?.state).toBe('TAKEN_BACK')

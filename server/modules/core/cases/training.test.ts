@@ -96,7 +96,7 @@ async function runTriggeredSteps() {
 
 test('a branch reports a training need and gets a task when a class is offered', async () => {
   await open(recorder, branch, needId, 'training-need', { subject: '怎么开好组织生活会', people: 3 })
-  expect(await taskTitles(organiser), 'past the general branch').toEqual(['培训需求：待答复'])
+  expect(await taskTitles(organiser), 'the request skips the general branch').toEqual(['培训需求：待答复'])
   for (const openBy of [addDays(today, -365), addDays(today, 730)])
     expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, needId, 'plan', { openBy }))).fields).toMatchObject([
       { path: 'body.answers.openBy' },
@@ -163,7 +163,7 @@ describe('an enrolled member', () => {
       member: { memberId: member(0).memberId, name: member(0).name },
     })
     const { detail } = await organiser.refusal(contract.takeStep, officeStepRequest(town, newcomer, 'place'))
-    expect(detail, 'whoever waits comes first').toBe('还有1件是“候补”，请先给它们办“递补”。')
+    expect(detail, 'the waiting list has priority').toBe('还有1件是“候补”，请先给它们办“递补”。')
     await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[2], 'moveUp'))
     expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, newcomer, 'place'))).detail).toContain('已经满了')
     await organiser.call(contract.takeStep, officeStepRequest(town, newcomer, 'queue'))
@@ -201,7 +201,7 @@ describe('an enrolled member', () => {
     await member(2).person.call(contract.moveMyCase, memberStepRequest(enrolments[2], 'object', { fault: '第一天我在' }))
     expect(await taskTitles(organiser)).toEqual(['培训报名：待登记是否参加'])
     const { fields } = await organiser.refusal(contract.takeStep, officeStepRequest(town, enrolments[2], 'attended', { part: 80 }))
-    expect(fields, 'more than the class had').toMatchObject([{ path: 'body.answers.part' }])
+    expect(fields, 'attendance exceeds the class length').toMatchObject([{ path: 'body.answers.part' }])
     await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[2], 'attended', { part: 4 }))
     expect(await ledger(2)).toMatchObject({ learning: { tenths: 40 } })
     const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)

@@ -67,13 +67,15 @@ test('a school accepts a proposed date, visits and leaves feedback', async () =>
   const seen = () => teacher.call(contract.getMyCase, { params: { caseId } })
   expect(await seen()).toMatchObject({ agreed: false, waitsFor: [{ yours: true }] })
   await takeVisitorStep('agree')
-  expect(await seen(), 'the hall owes no answer any more').toMatchObject({ agreed: true, waitsFor: [] })
+  expect(await seen(), 'the hall has no pending step').toMatchObject({ agreed: true, waitsFor: [] })
   expect((await teacher.call(contract.listMyCases)).items).toMatchObject([{ due: addDays(today, 4), agreed: true }])
   expect(await readLatestDocument(testApp, teacher, caseId)).toMatch(/参观预约单.*已约好\d+年.*参观.*集合地点和电话/s)
   const day = { zh: expect.stringMatching(/\d+月\d+日/) }
-  expect(await caseTasks(guide), 'on that day, not by it').toMatchObject([{ title: { zh: '预约参观展厅：已约好' }, note: day, due: null }])
+  expect(await caseTasks(guide), 'the task has a date but no deadline').toMatchObject([
+    { title: { zh: '预约参观展厅：已约好' }, note: day, due: null },
+  ])
   await takeHallStep(guide, caseId, 'guided', { came: 40 })
-  expect(await caseTasks(teacher), 'nobody has to say anything').toEqual([])
+  expect(await caseTasks(teacher), 'feedback is optional').toEqual([])
   expect(await takeVisitorStep('remark', { remark: '孩子们问还能不能再来' })).toMatchObject({ end: 'done' })
   const { items } = await guide.call(contract.listCases, { params: { organisationId: hall.organisationId }, query: { view: 'all' } })
   expect(items).toMatchObject([{ said: { came: 40, remark: '孩子们问还能不能再来' } }])

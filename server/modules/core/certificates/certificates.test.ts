@@ -54,7 +54,7 @@ async function downloadCertificate(caseId: string): Promise<{ text: string; page
   const source = file.toString('latin1')
   const token = /\/URI \(http:[^)]+\/verify\/certificate#([^)]+)\)/.exec(source)?.[1] ?? ''
   expect(/\/Type \/EmbeddedFile.*?\nstream\n(.*?)\nendstream/s.exec(source)?.[1] ?? '', 'attached to the file').toBe(token)
-  expect(certificateIn(file) ?? '', 'as the page finds it').toBe(token)
+  expect(certificateIn(file) ?? '', 'the verification page extracts the same token').toBe(token)
   return { ...readPdf(file), token }
 }
 
@@ -92,7 +92,7 @@ test('a third-party library accepts the token, which has no full name or identit
   const claims = await verifyWithLibrary(token)
   expect(claims).toMatchObject({ vct: 'urn:yigongli:certificate:1', title: '老年人优待证', name: '李*香', office, number, edition: 1 })
   expect(`${text}${JSON.stringify(claims)}`).not.toContain(person.identityNumber)
-  expect(await verifyWithLibrary(again.token), 'fetched twice at once, it is one edition').toEqual(claims)
+  expect(await verifyWithLibrary(again.token), 'concurrent downloads give the same certificate').toEqual(claims)
   expect(await verifyToken(token)).toBe('GENUINE')
 
   const { jwks } = await testApp.stranger.call(contract.getCertificateIssuer)
@@ -179,12 +179,12 @@ test('a certificate granted on a promise stays valid until it is revoked after a
   const { text, token } = await downloadCertificate(id)
   expect(text).toMatch(/申请人的承诺.*小二理发店/)
   const { office } = await verifyWithLibrary(token)
-  expect(office, 'of the office that decides, not of the window that accepted it').toContain('卫')
+  expect(office, 'the issuer is the deciding office').toContain('卫')
   expect(await chief.person.refusal(contract.takeBackCertificate, officeRequest(chief, id, '不符'))).toMatchObject({ code: 'WRONG_STATE' })
 
   await officer.take(id, 'check', { fits: false })
   await testApp.catchUp()
-  expect(await verifyToken(token), 'nothing is decided yet').toBe('GENUINE')
+  expect(await verifyToken(token), 'valid until revoked').toBe('GENUINE')
   await head.take(id, 'revoke', { reason: '没有消毒设施' })
   await testApp.catchUp()
   expect(await verifyToken(token)).toBe('TAKEN_BACK')
@@ -281,7 +281,7 @@ test('after key rotation both tokens verify, and after the old key is removed on
   const { certificate: _, ...earlier } = keys
   writeKeys(`${path}.earlier`, earlier as typeof keys)
   const { certificates, certifiers } = new Secrets(readKeys(`${path}.earlier`, testApp.dataDir))
-  expect(certificates, 'a key file from before there were certificates serves').toHaveLength(1)
+  expect(certificates, 'an old key file without certificate keys works').toHaveLength(1)
   expect(certificates[0]?.publicKey.x).not.toBe(certifiers[0]?.publicKey.x)
 })
 
@@ -309,5 +309,5 @@ test('a certificate is valid through its last day, and cannot be reissued after 
   await runJobToEnd(testApp.app, 'cases.pack')
   expect(await testApp.inside((ctx) => ctx.query(sql`select from cases.packed where case_id = ${id}`))).toHaveLength(1)
   const packed = await downloadCertificate(id)
-  expect([packed.text, packed.token.split('.')[1]], 'packed, its case gives the same').toEqual([text, token.split('.')[1]])
+  expect([packed.text, packed.token.split('.')[1]], 'archiving does not change the certificate').toEqual([text, token.split('.')[1]])
 })

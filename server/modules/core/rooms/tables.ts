@@ -1,6 +1,8 @@
 import { pictureUses, ringStates, roomParts } from '#contract/core/rooms'
 import type { TableDefinition } from '#platform'
 
+// `open` gives the reason why a table needs no row-level security.
+
 const byCounty = { placement: 'distributed', by: 'county' } as const
 
 export const tables: TableDefinition[] = [

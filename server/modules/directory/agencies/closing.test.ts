@@ -117,7 +117,7 @@ test('closing a station moves mandates and cases to its successor, cancels booki
   expect((await resident.refusal(openMyCase, book())).fields[0]?.path).toBe('body.answers.station')
   expect((await old.person.call(me)).posts).toEqual([])
   expect(await notificationTitles(old.person)).toContain('已经撤销')
-  expect(await notificationTitles(desks.deputy.person), 'nothing waits for them any more').not.toContain('请您同意')
+  expect(await notificationTitles(desks.deputy.person), 'the approval request is removed').not.toContain('请您同意')
 
   // Now close the successor too.
   await closeWithApproval(desks.chief, next.organisationId, agencyId(town))

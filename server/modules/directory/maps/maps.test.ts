@@ -66,7 +66,7 @@ test('a point resolves to the smallest active grid that contains it, accurate to
   expect(await gridAt([103.14, 22.61])).toBeUndefined()
   await head.call(undoEntries, { params: sheet })
   expect(await gridAt([103.14, 22.61])).toBe('大')
-  expect((await head.call(listEntries, { params: at, query: { q: '103' } })).total, 'degrees are no words').toBe(0)
+  expect((await head.call(listEntries, { params: at, query: { q: '103' } })).total, 'search ignores coordinates').toBe(0)
 })
 
 test('a grid must be a valid polygon and belong to a village', async () => {

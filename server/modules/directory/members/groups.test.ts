@@ -84,7 +84,7 @@ test('saving a member list from a stale version is rejected', async () => {
   const answers = await Promise.all([ask([fourth, fifth]), ask([])])
   expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200, 409]))
   await saveGroup(groupId, '流动党小组', [fourth, fifth])
-  expect((await ask([fourth, fifth])).status, 'the same again').toBe(200)
+  expect((await ask([fourth, fifth])).status, 'a repeated request succeeds').toBe(200)
   expect((await ask([fourth])).body).toMatchObject({ code: 'STALE_VERSION' })
   // Moving a member to another group also changes this group's version.
   const seen = await versionOf(groupId)

@@ -1,6 +1,8 @@
 import { memberChanges, contacts, genders, memberships, mobilities, stages } from '#contract/directory/members'
 import type { TableDefinition } from '#platform'
 
+// `open` gives the reason why a table needs no row-level security.
+
 export const tables: TableDefinition[] = [
   {
     table: 'members.member',

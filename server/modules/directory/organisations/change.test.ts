@@ -270,12 +270,16 @@ describe('a move', () => {
 describe('a document', () => {
   test('preview reports a reused number, a name taken by a sibling, and the need for a second approver', async () => {
     const change = { kind: 'RENAME', name: '西镇中心学校党支部', shortName: '中心学校党支部' } as const
-    const seen = await inTransaction((ctx) => previewChangeDocument(ctx, node('独村党支部'), document(change)), await adminAt('西镇党委'))
-    expect(seen.effects.map(({ zh }) => zh).join('')).toContain(
+    const preview = await inTransaction(
+      (ctx) => previewChangeDocument(ctx, node('独村党支部'), document(change)),
+      await adminAt('西镇党委'),
+    )
+    expect(preview.effects.map(({ zh }) => zh).join('')).toContain(
       '文号金组发〔2026〕3号已经用过：大村党总支（2026-03-31）、学校党支部（2026-03-31）',
     )
-    expect(seen.blockers.map(({ zh }) => zh)).toEqual(['同一上级之下已有中心学校党支部，请换一个简称。'])
-    expect(seen.takesTwo).toBe(true)
+    expect(preview.blockers.map(({ zh }) => zh)).toEqual(['同一上级之下已有中心学校党支部，请换一个简称。'])
+    // `takesTwo`: the change needs a second person's approval.
+    expect(preview.takesTwo).toBe(true)
   })
 
   test('cannot be entered before its effective day', async () => {
@@ -391,10 +395,10 @@ test('after founding a branch and all earlier changes, paths and counters match 
     const stored = await ctx.query(counters)
     await recountAll(ctx)
     expect(await ctx.query(counters)).toEqual(stored)
-    const astray = await ctx.query(sql`
+    const rowsWithWrongPath = await ctx.query(sql`
       select o.id from organisations.organisation o left join organisations.organisation p on p.id = o.parent_id
       where o.path <> coalesce(p.path, '') || right(o.id::text, 8) || '/'`)
-    expect(astray).toEqual([])
+    expect(rowsWithWrongPath).toEqual([])
     const disagreeing = await ctx.query(sql`
       select o.id from organisations.organisation o left join organisations.affiliation a on a.organisation_id = o.id and a.valid_to is null
       where (o.dissolved_on is null) is distinct from (a.path is not null) or (a.path <> o.path) or a.parent_id is distinct from o.parent_id and o.dissolved_on is null`)

@@ -1,6 +1,8 @@
 import { changeKinds, datePrecisions, organisationKinds, sectors, unitSituations } from '#contract/directory/organisations'
 import type { TableDefinition } from '#platform'
 
+// `open` gives the reason why a table needs no row-level security.
+
 export const tables: TableDefinition[] = [
   {
     table: 'organisations.organisation',

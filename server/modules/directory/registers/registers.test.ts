@@ -72,17 +72,17 @@ test('a sheet can be previewed, imported, searched by pinyin and undone, except 
   const batchId = randomUUID()
   const verdicts = ['added', 'added', 'wrong', 'wrong', 'wrong'].map((verdict) => ({ verdict }))
   expect((await county.call(contract.putEntries, send(true, batchId))).verdicts).toMatchObject(verdicts)
-  expect(await entryNames(county, '甲县委', { q: 'dlt' }), 'only tried').toEqual([])
+  expect(await entryNames(county, '甲县委', { q: 'dlt' }), 'a dry run saves nothing').toEqual([])
   expect((await county.call(contract.putEntries, send(false, batchId))).verdicts).toMatchObject(verdicts)
   expect((await county.call(contract.putEntries, send(false, batchId))).verdicts, 'sent again').toMatchObject(verdicts)
   expect((await county.call(contract.putEntries, send(false, randomUUID()))).verdicts[0]).toMatchObject({ verdict: 'same' })
   expect(await entryNames(county, '甲县委', { q: 'dlt' })).toEqual(['甲县委 大礼堂'])
   expect(await entryNames(county, '甲县委', { q: '乙村 会议' })).toEqual(['乙村党支部 会议室'])
-  expect(await entryNames(secretary, '甲村党支部'), 'a branch sees its own').toEqual([])
+  expect(await entryNames(secretary, '甲村党支部'), 'a branch sees only its own entries').toEqual([])
 
   expect(
     (await secretary.refusal(contract.undoEntries, { params: { ...registerParams('甲村党支部'), batchId } })).status,
-    "another's sheet",
+    'a batch of another organisation',
   ).toBe(404)
   const [hall] = (await county.call(contract.listEntries, { params: registerParams('甲县委'), query: { q: '大礼堂' } })).items
   const changed = { params: { ...registerParams('甲县委'), entryId: hall?.id ?? '' }, body: { answers: room('大礼堂', 280), version: 0 } }
@@ -105,7 +105,7 @@ test('exhibits can be read without signing in, but rooms cannot', async () => {
   expect((await testApp.stranger.call(contract.listOpenEntries, { params: { register: 'exhibits' }, query })).total).toBe(1)
   expect((await testApp.stranger.refusal(contract.listOpenEntries, { params: { register: 'rooms' } })).status).toBe(404)
   await county.call(contract.putEntry, { params, body: { answers, until: '2026-01-01', version: 0 } })
-  expect((await testApp.stranger.refusal(contract.getOpenEntry, read)).status, 'no longer there').toBe(404)
+  expect((await testApp.stranger.refusal(contract.getOpenEntry, read)).status, 'an ended entry is hidden').toBe(404)
 })
 
 test('undo removes an entry that the same batch wrote twice', async () => {
@@ -135,9 +135,9 @@ test('a row with a stale version does not overwrite a newer entry, but a row wit
     return [verdicts[0]?.verdict, answers['seats'], verdicts[0]?.why?.zh]
   }
   expect(await send(20, 0)).toEqual(['newer', 35, '导出后改过。座位：现在是“35”，表里是“20”'])
-  expect(await send(35, 0), 'it says the same by now').toEqual(['same', 35, undefined])
-  expect(await send(36, 1), 'nobody was quicker').toEqual(['changed', 36, undefined])
-  expect(await send(20), 'a sheet that does not say').toEqual(['changed', 20, undefined])
+  expect(await send(35, 0), 'the stale row matches the current value').toEqual(['same', 35, undefined])
+  expect(await send(36, 1), 'no concurrent edit').toEqual(['changed', 36, undefined])
+  expect(await send(20), 'a row without a version').toEqual(['changed', 20, undefined])
 })
 
 /** Parses and sends a sheet as a dry run, as the console does. Returns the outcome of each row. */
@@ -178,7 +178,7 @@ test('an invalid cell fails only its own row', async () => {
   const long = Array.from({ length: 80 }, (_, n) => [`展品${n}`, '序厅', '长'.repeat(20_001)])
   const { name, place: where, text } = findRegister('exhibits')?.fields ?? {}
   const outcomes = await dryRun('exhibits', [[name, where, text].map((field) => field?.words.zh ?? ''), ...long])
-  expect(outcomes, 'more than one request can carry').toHaveLength(80)
+  expect(outcomes, 'the rows exceed the size of one request').toHaveLength(80)
 })
 
 test('a phone field accepts only valid phone numbers', async () => {
@@ -210,7 +210,7 @@ test("a station's details can be edited singly or by sheet, and residents see th
   expect(answers).toEqual({ name: '金水河镇便民服务中心' })
   const card = { ...answers, address: '金水河街1号', phone: '0873-5221234', hours: '赶集天照常' }
   const correction = { params, body: { answers: card, version } }
-  expect((await officer.refusal(contract.putEntry, correction)).status, 'only the head speaks for an office').toBe(403)
+  expect((await officer.refusal(contract.putEntry, correction)).status, 'only the head may edit the entry').toBe(403)
   await head.call(contract.putEntry, correction)
   const read = (id: string) => testApp.stranger.call(getAgency, { params: { agencyId: id } })
   expect(await read(town)).toMatchObject(card)

@@ -60,7 +60,7 @@ test('an application is checked on the extranet and reviewed blind on the intran
   const [one, two, three, four] = reviewers
   const { caseId, params, text, giving, own } = await submitApplication('李春华', 1)
   const province = await deskAt(extranet, '李省人社', '530000000000', 'LABOUR')
-  expect(await province.waiting(), 'nobody outside types the result').toEqual([])
+  expect(await province.waiting(), 'extranet users cannot enter the result').toEqual([])
   expect([text, await taskTitles(officer)]).toEqual(['某某在某某十二年，看了六万名儿童', ['1份人才申报待请专家']])
 
   const colleague = await signInReviewer(intranet, extranet.node('省委'), '周同事', '金平县人民医院')
@@ -79,7 +79,10 @@ test('an application is checked on the extranet and reviewed blind on the intran
   expect((await one.refusal(contract.getJudged, { params })).code).toBe('NOT_ALLOWED')
   await reviewAll(two, organisationId, 'AGAINST', '没有论文')
   await three.call(contract.declareTies, { params: { organisationId }, body: { unit: '云南省第一人民医院', ties: '李春华' } })
-  expect([await reviewsOf(three), await taskTitles(officer)], 'who declares a tie stands aside').toEqual([[], ['1份人才申报待请专家']])
+  expect([await reviewsOf(three), await taskTitles(officer)], 'an expert with a conflict of interest is removed').toEqual([
+    [],
+    ['1份人才申报待请专家'],
+  ])
   expect((await head.refusal(contract.decideJudged, { params, body: { chosen: true } })).detail).toContain('现在有2份')
   expect(await refused(giving([four], '另一份材料'))).toContain('不能再改')
   await officer.call(contract.putReviewers, giving([four]))

@@ -88,7 +88,7 @@ test('a promotion one day early is rejected, also counting from 29 February, and
   const caseIds = await Promise.all(two.map((person) => openProcedure('grade-promotion', promotion(person))))
   expect(
     (await head.refusal(cases.takeStep, await caseStepRequest(head, office, caseIds[0] ?? '', 'approve', paper))).code,
-    'it is posted',
+    'the public notice period is still running',
   ).toBe('WRONG_STATE')
   await advanceTo('2026-03-12')
   expect(await tasksOf(head)).toContain('晋升职级')

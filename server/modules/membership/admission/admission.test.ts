@@ -4,6 +4,8 @@
  *
  * These tests fail if probation is counted from the approval date, if a resolution title is not checked for other names, or if the
  * projection ignores member events.
+ *
+ * In the API, `amiss` is a rule violation. The step `spoil` voids an application booklet (`book`), which then counts as `spoilt`.
  */
 import { randomUUID } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
@@ -44,6 +46,26 @@ import { smallTree } from '../../../test/tree.ts'
 let testApp: TestApp
 let firstBranch: AdmissionActors
 let secondBranch: AdmissionActors
+/** Positions among the 25 admission steps. `advanceAdmission` stops before the given step. */
+const stepNumber = {
+  talk: 2,
+  chooseActivist: 3,
+  fileActivist: 4,
+  assignMentors: 5,
+  examine: 6,
+  proposeTarget: 7,
+  confirmTarget: 8,
+  train: 11,
+  branchReview: 12,
+  preliminaryReview: 13,
+  fillBooklet: 14,
+  admissionVote: 15,
+  approve: 17,
+  reportToSuperior: 18,
+  requestFullMembership: 22,
+  finished: 26,
+}
+
 const today = dayOf(new Date())
 
 async function setUpBranch(name: string, admin: Person, members: number): Promise<AdmissionActors> {
@@ -108,38 +130,43 @@ const createTarget = async (where: AdmissionActors, name: string) =>
 test('an applicant becomes a full member, can see their own progress, and ends with a complete file', async () => {
   const phone = '19800000001'
   const { id, memberId, next } = await applyForAdmission(secondBranch, '刀玉香', '2022-01-31', nextApplicantIdentityNumber(), phone)
-  expect(next).toMatchObject({ number: 2, by: '乙村党支部', late: true, latest: { day: '2022-02-28' } })
+  expect(next).toMatchObject({ number: stepNumber.talk, by: '乙村党支部', late: true, latest: { day: '2022-02-28' } })
   expect(await listTaskTitles(secondBranch.secretary)).toContain('发展党员：待派人谈话')
   expect(await getStepError(secondBranch, id, 'talk', { talkedOn: '2022-01-30', gist: '谈了。' })).toContain('2022年1月31日，不能比它早')
-  await advanceAdmission(secondBranch, id, 4)
+  await advanceAdmission(secondBranch, id, stepNumber.fileActivist)
   expect(await listTaskTitles(secondBranch.admin)).toContain('发展党员：积极分子待党委备案')
-  await advanceAdmission(secondBranch, id, 6)
+  await advanceAdmission(secondBranch, id, stepNumber.examine)
   expect(await listTaskTitles(secondBranch.recorder)).toContain('发展党员：刀玉香，培养教育考察')
   expect(await getStepError(secondBranch, id, 'propose', { proposedOn: '2023-01-30', heard: '同意。' })).toContain('最早2023年1月31日')
 
   const own = await signInAsApplicant(testApp.app, '刀玉香', phone)
   const mine = await own.call(contract.getMyAdmission)
-  expect(mine).toMatchObject({ organisationName: '乙村党支部', next: { number: 6 }, ask: [{ words: { zh: '培养联系人' } }] })
-  expect(JSON.stringify(mine), 'nothing of what was written about them').not.toContain('橡胶')
+  expect(mine).toMatchObject({
+    organisationName: '乙村党支部',
+    next: { number: stepNumber.examine },
+    ask: [{ words: { zh: '培养联系人' } }],
+  })
+  expect(JSON.stringify(mine), 'assessments are hidden from the candidate').not.toContain('橡胶')
   expect(await (await signInAsApplicant(testApp.app, '刀玉香', '19800000002')).call(contract.getMyAdmission)).toBeNull()
 
-  await advanceAdmission(secondBranch, id, 11)
+  await advanceAdmission(secondBranch, id, stepNumber.train)
   expect(await getStepError(secondBranch, id, 'train', { trainedOn: '2023-02-01', days: 2, hours: 23 })).toContain('不到3天或24学时')
-  await advanceAdmission(secondBranch, id, 13)
+  await advanceAdmission(secondBranch, id, stepNumber.preliminaryReview)
   expect(await getStepError(secondBranch, id, 'preview', { previewedOn: '2023-02-01', bookNumber: '1234' })).toContain(
     '不在甲镇党委的库存里',
   )
-  await advanceAdmission(secondBranch, id, 14)
+  await advanceAdmission(secondBranch, id, stepNumber.fillBooklet)
   await take(secondBranch, id, 'spoil', { reason: '写错了姓名' })
   await take(secondBranch, id, 'reissue')
-  expect(await getStepError(secondBranch, id, 'fill', { filledOn: '2023-02-01', postedOn: '2023-01-01' }), 'a notice').toContain(
-    '不能比它早',
-  )
+  expect(
+    await getStepError(secondBranch, id, 'fill', { filledOn: '2023-02-01', postedOn: '2023-01-01' }),
+    'the public notice date is too early',
+  ).toContain('不能比它早')
   // 1 February is a Wednesday, so the five working days are 2, 3, 6, 7 and 8 February.
   await take(secondBranch, id, 'fill', { filledOn: '2023-02-01', postedOn: '2023-02-01' })
   expect(await getPrintedText(secondBranch, id, 'notice')).toContain('2023年2月1日至2023年2月8日')
   expect((await getPrintedText(secondBranch, id, 'ballots')).match(/票决单/g)).toHaveLength(3)
-  await advanceAdmission(secondBranch, id, 17)
+  await advanceAdmission(secondBranch, id, stepNumber.approve)
   await take(secondBranch, id, 'approve', { approvedOn: '2023-04-20' })
   expect(await getMemberRecord(secondBranch, memberId)).toMatchObject({
     stage: 'PROBATIONARY',
@@ -147,10 +174,10 @@ test('an applicant becomes a full member, can see their own progress, and ends w
     signIn: 'OPEN',
     counts: false,
   })
-  await advanceAdmission(secondBranch, id, 22)
+  await advanceAdmission(secondBranch, id, stepNumber.requestFullMembership)
   expect(await listTaskTitles(own)).toEqual(['预备期快满了：请写转正申请书交给支部'])
   await take(secondBranch, id, 'observe', { observedOn: '2023-08-09', findings: '带头调解纠纷。' })
-  expect(await advanceAdmission(secondBranch, id, 26)).toMatchObject({ state: 'ARCHIVED', next: null })
+  expect(await advanceAdmission(secondBranch, id, stepNumber.finished)).toMatchObject({ state: 'ARCHIVED', next: null })
   expect(await getMemberRecord(secondBranch, memberId)).toMatchObject({ stage: 'FULL', fullMemberOn: '2024-02-09', counts: true })
   const file = await getPrintedText(secondBranch, id)
   expect(file).toMatch(
@@ -195,13 +222,14 @@ test('the printed file shows the dates that the test vectors expect', async () =
 describe('meetings', () => {
   const ready = async (names: readonly string[]) => {
     const ids: string[] = []
-    for (const name of names) ids.push((await advanceAdmission(firstBranch, (await createTarget(firstBranch, name)).id, 12)).id)
+    for (const name of names)
+      ids.push((await advanceAdmission(firstBranch, (await createTarget(firstBranch, name)).id, stepNumber.branchReview)).id)
     await holdAdmissionMeeting(
       firstBranch,
       '2023-03-01',
       ids.map((admissionId) => ({ admissionId, motion: 'REVIEW' })),
     )
-    for (const id of ids) await advanceAdmission(firstBranch, id, 15)
+    for (const id of ids) await advanceAdmission(firstBranch, id, stepNumber.admissionVote)
     return ids
   }
   const getVoteError = async (id: string) => (await readAdmission(firstBranch, id)).meeting?.amiss?.zh
@@ -234,24 +262,24 @@ describe('meetings', () => {
     const body = { field: 'votes' as const, of: agenda[0]?.id ?? '', new: '1 3 0', reason: '票数抄错了' }
     const amendment = { params: { ...params, amendmentId: randomUUID() }, body }
     await withApproval(firstBranch.admin, () => firstBranch.secretary.call(amendGathering, amendment))
-    await advanceAdmission(firstBranch, third, 17)
+    await advanceAdmission(firstBranch, third, stepNumber.approve)
     expect(await getStepError(firstBranch, third, 'approve', { approvedOn: '2023-04-01' })).toContain('更正以后')
   })
 
   test('an approval after three months needs a reason, and after six months the admission is repeated with a new application book', async () => {
     const [first = '', second = ''] = ids
-    await advanceAdmission(firstBranch, first, 17)
+    await advanceAdmission(firstBranch, first, stepNumber.approve)
     expect(await getStepError(firstBranch, first, 'approve', { approvedOn: '2023-07-01' })).toContain('请写明特殊情况')
     await take(firstBranch, first, 'approve', { approvedOn: '2023-09-30', delay: '汛期道路中断' })
-    const { facts } = await advanceAdmission(firstBranch, second, 17)
+    const { facts } = await advanceAdmission(firstBranch, second, stepNumber.approve)
     expect(await getStepError(firstBranch, second, 'approve', { approvedOn: '2023-10-01', delay: '忘了' })).toContain('重新履行入党手续')
     await take(firstBranch, second, 'redo', { returnedOn: '2023-10-01', reason: '超过六个月' })
     await settleAdmissions(testApp.app)
-    expect(await readAdmission(firstBranch, second), 'the old meetings decide nothing').toMatchObject({
-      next: { number: 12 },
+    expect(await readAdmission(firstBranch, second), 'earlier votes no longer count').toMatchObject({
+      next: { number: stepNumber.branchReview },
       returned: '超过六个月',
     })
-    expect((await advanceAdmission(firstBranch, second, 14)).facts).not.toEqual(facts)
+    expect((await advanceAdmission(firstBranch, second, stepNumber.fillBooklet)).facts).not.toEqual(facts)
   })
 
   test('probation can be extended once, by six to twelve months, and can then be cancelled', async () => {
@@ -332,16 +360,19 @@ test('a disqualified person can reapply in any branch from the date of disqualif
     testApp.inside((ctx) => ctx.query(sql`select from platform.audit where subject_id = ${memberId} and row_count = 0`))
   const { length } = await listAuditRows()
   expect(await refusal('岩再来', addDays(today, -1), identityNumber)).toBe('DATES_DISAGREE')
-  expect(await listAuditRows(), 'whoever learns of it is on record').toHaveLength(length + 1)
+  expect(await listAuditRows(), 'the rejected attempt is audited').toHaveLength(length + 1)
   expect((await applyForAdmission(secondBranch, '岩再来', today, identityNumber, phone)).facts).toMatchObject([
     { words: { zh: '曾有党籍，至' }, value: today },
   ])
-  expect(await getMemberRecord(firstBranch, memberId), 'the past stays').toMatchObject({ stage: 'FORMER', joinedOn: '2023-01-10' })
+  expect(await getMemberRecord(firstBranch, memberId), 'the former membership record is kept').toMatchObject({
+    stage: 'FORMER',
+    joinedOn: '2023-01-10',
+  })
   expect(await own.call(contract.getMyAdmission)).toMatchObject({ organisationName: '乙村党支部' })
   const params = { organisationId: firstBranch.branch.id, memberId }
   expect(await firstBranch.secretary.call(revealIdentity, { params, purpose: '核对档案材料' })).toMatchObject({ identityNumber })
   const back = { params, body: { stage: 'PROBATIONARY', membership: 'NORMAL', reason: '录错了' } } as const
-  expect((await firstBranch.secretary.refusal(putStanding, back)).detail, 'one person is not on file twice').toContain('重新申请')
+  expect((await firstBranch.secretary.refusal(putStanding, back)).detail, 'a person cannot have two active records').toContain('重新申请')
 })
 
 test('a date correction records its reason, needs the committee once it has used the date, and cannot make a later step too early', async () => {
@@ -353,7 +384,7 @@ test('a date correction records its reason, needs the committee once it has used
   await take(secondBranch, id, 'talk', { talkedOn: '2022-01-20', gist: '谈了。' })
   await take(secondBranch, id, 'choose', { activistOn: '2022-05-01' })
   await take(secondBranch, id, 'file', { filedOn: '2022-06-01' })
-  await advanceAdmission(secondBranch, id, 8)
+  await advanceAdmission(secondBranch, id, stepNumber.confirmTarget)
   const { person, asked } = await buildAdmissionStep(secondBranch, id, 'amend', amending('proposedOn', '2023-05-02'))
   const early = { ...asked, body: { ...asked.body, answers: amending('activistOn', '2022-02-01') } }
   expect((await person.refusal(takeStep, early)).detail).toContain('请党委更正')
@@ -368,15 +399,19 @@ test('a date correction records its reason, needs the committee once it has used
 
 test('the admission file moves with the candidate on a transfer and on a branch merger', async () => {
   const small = await setUpBranch('丁村党支部', firstBranch.admin, 3)
-  const { id, memberId } = await advanceAdmission(secondBranch, (await applyForAdmission(secondBranch, '白春兰', '2024-01-10')).id, 4)
+  const { id, memberId } = await advanceAdmission(
+    secondBranch,
+    (await applyForAdmission(secondBranch, '白春兰', '2024-01-10')).id,
+    stepNumber.fileActivist,
+  )
   await firstBranch.admin.call(transferMember, {
     params: { organisationId: firstBranch.committee.id, memberId },
     body: { branchId: small.branch.id, since: today },
   })
-  expect(await getStepError(secondBranch, id, 'file', {}), 'before it has followed').toContain('已经转走')
+  expect(await getStepError(secondBranch, id, 'file', {}), 'after the transfer, before the file has moved').toContain('已经转走')
   await settleAdmissions(testApp.app)
   expect((await readAdmission(secondBranch, id)).state).toBe('MOVED')
-  expect((await listBranchAdmissions(small)).items).toMatchObject([{ memberId, next: { number: 4 } }])
+  expect((await listBranchAdmissions(small)).items).toMatchObject([{ memberId, next: { number: stepNumber.fileActivist } }])
 
   const [department, province] = [
     await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '何部长' }),
@@ -392,7 +427,7 @@ test('the admission file moves with the candidate on a transfer and on a branch 
   await withApproval(province, () => department.call(putChange, merger))
   await settleAdmissions(testApp.app)
   const here = (await listBranchAdmissions(firstBranch)).items.find((row) => row.memberId === memberId)
-  await advanceAdmission(firstBranch, here?.id ?? '', 5)
+  await advanceAdmission(firstBranch, here?.id ?? '', stepNumber.assignMentors)
   expect(await getPrintedText(firstBranch, here?.id ?? '')).toMatch(
     /连同材料转入：乙村党支部.*连同材料转入：丁村党支部.*参加巡边三年.*经乙村党支部2024年1月10日研究/,
   )
@@ -400,7 +435,11 @@ test('the admission file moves with the candidate on a transfer and on a branch 
 })
 
 test('an activist who transfers to another county keeps their progress', async () => {
-  const { memberId } = await advanceAdmission(secondBranch, (await applyForAdmission(secondBranch, '普志强', '2024-01-10')).id, 7)
+  const { memberId } = await advanceAdmission(
+    secondBranch,
+    (await applyForAdmission(secondBranch, '普志强', '2024-01-10')).id,
+    stepNumber.proposeTarget,
+  )
   const there = testApp.node('丙村党支部')
   const province = await testApp.signIn('ORG_DEPARTMENT', '省委')
   await province.call(transferMember, {
@@ -435,10 +474,14 @@ test('users cannot decide their own request, handle their own admission, or name
   const praise = { step: 'observe', answers: { observedOn: today, findings: '很好。' }, seen: 2 }
   expect((await own.refusal(takeStep, { params, body: praise })).status).toBe(404)
   expect((await own.refusal(contract.getAdmission, { params: { ...params, admissionId: id } })).status).toBe(404)
-  const other = await advanceAdmission(secondBranch, (await applyForAdmission(secondBranch, '李阿文', '2025-01-10')).id, 5)
+  const other = await advanceAdmission(
+    secondBranch,
+    (await applyForAdmission(secondBranch, '李阿文', '2025-01-10')).id,
+    stepNumber.assignMentors,
+  )
   expect(await getStepError(secondBranch, other.id, 'mentor', { mentor: { memberId, name: '张玉珍' } })).toContain('不是有表决权的正式党员')
   const both = { ...secondBranch, secretary: secondBranch.admin }
-  const asked = await advanceAdmission(secondBranch, (await applyForAdmission(both, '李阿武', '2025-01-10')).id, 3)
+  const asked = await advanceAdmission(secondBranch, (await applyForAdmission(both, '李阿武', '2025-01-10')).id, stepNumber.chooseActivist)
   await take(secondBranch, asked.id, 'choose')
   await expect(take(secondBranch, asked.id, 'file')).rejects.toThrow('nobody is offered')
 })
@@ -447,7 +490,7 @@ test('the quota set by the superior is displayed but not enforced', async () => 
   const quota = { params: { organisationId: firstBranch.committee.id }, body: { year: Number(today.slice(0, 4)), planned: 1 } }
   expect((await firstBranch.admin.refusal(contract.putQuota, quota)).code).toBe('SAME_PERSON')
   await (await testApp.signIn('ORG_DEPARTMENT', '甲县委')).call(contract.putQuota, quota)
-  await advanceAdmission(secondBranch, (await createTarget(secondBranch, '马秀英')).id, 18, today)
+  await advanceAdmission(secondBranch, (await createTarget(secondBranch, '马秀英')).id, stepNumber.reportToSuperior, today)
   expect((await listBranchAdmissions(secondBranch)).quota).toMatchObject({
     planned: 1,
     admitted: 1,
@@ -482,13 +525,13 @@ describe('a vote has no effect on an admission', () => {
   })
 
   test('when it is about another subject', async () => {
-    const { id: admissionId } = await advanceAdmission(secondBranch, (await createTarget(secondBranch, '玉波')).id, 12)
+    const { id: admissionId } = await advanceAdmission(secondBranch, (await createTarget(secondBranch, '玉波')).id, stepNumber.branchReview)
     await holdAdmissionMeeting(secondBranch, '2024-06-02', [{ admissionId, motion: 'REVIEW', title: '审查玉波的低保申请' }])
     expect((await readAdmission(secondBranch, admissionId)).state).toBe('TRAINED')
   })
 
   test('when the corrected record shows that the review did not pass', async () => {
-    const { id: admissionId } = await advanceAdmission(secondBranch, (await createTarget(secondBranch, '玉光')).id, 12)
+    const { id: admissionId } = await advanceAdmission(secondBranch, (await createTarget(secondBranch, '玉光')).id, stepNumber.branchReview)
     const { params, agenda } = await holdAdmissionMeeting(secondBranch, '2024-06-03', [{ admissionId, motion: 'REVIEW' }])
     const body = { field: 'votes' as const, of: agenda[0]?.id ?? '', new: '1 0 0', reason: '票数抄错了' }
     const amendment = { params: { ...params, amendmentId: randomUUID() }, body }

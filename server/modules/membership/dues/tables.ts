@@ -1,6 +1,8 @@
 import { entryKinds, uses, ways } from '#contract/membership/dues'
 import type { TableDefinition } from '#platform'
 
+// `open` gives the reason why a table needs no row-level security.
+
 export const tables: TableDefinition[] = [
   { table: 'dues.book', placement: 'distributed', by: 'county', open: 'ids of officers; read by members and by those below' },
   { table: 'dues.assessment', placement: 'distributed', by: 'county', sealed: [{ column: 'sealed' }] },

@@ -185,9 +185,9 @@ test('a village election runs from the request to the reply, which transfers the
     /由党员大会选举委员3名，委员会全体会议选举书记1名。.*五分之四.*超过应到会有选举权人数的半数/,
   )
   expect(await textOf(election, '委员选票')).toContain('王伟（1993年7月入党）王伟（1994年7月入党）李阿普盘文亮')
-  expect(await textOf(election, '书记选票'), 'as approved, not by strokes').toContain('盘文亮李阿普')
+  expect(await textOf(election, '书记选票'), 'in the approved order, not stroke order').toContain('盘文亮李阿普')
   const asMember = { params: { organisationId: branch.at.id, caseId: election.caseId }, query: {} }
-  expect((await member.person.ask(getElection, asMember)).status, 'who is ill is not for every member').toBe(404)
+  expect((await member.person.ask(getElection, asMember)).status, 'ordinary members cannot read absence reasons').toBe(404)
 
   const params = { organisationId: branch.at.id, gatheringId: randomUUID() }
   const at = earlierToday()
@@ -251,7 +251,7 @@ test('a village election runs from the request to the reply, which transfers the
       { role: '委员', memberId: otherWang },
     ],
   })
-  expect((await branch.person.ask(getElection, asMember)).status, 'the old post opens nothing').toBeGreaterThan(400)
+  expect((await branch.person.ask(getElection, asMember)).status, 'the ended post gives no access').toBeGreaterThan(400)
   expect(await textOf({ ...election, branch: town }, '任职批复')).toContain('同意盘文亮同志任书记')
 })
 
@@ -456,7 +456,7 @@ describe('special cases', () => {
       ['委员', g, 'ELECTED'],
     ])
     const third = await startElection(branch, 0, { what: 'BY_ELECTION', deputy: true })
-    expect(await electionStepError(third, 'nominate', slate([], [])), 'an election of nobody').toContain('请提名副书记候选人')
+    expect(await electionStepError(third, 'nominate', slate([], [])), 'at least one candidate is required').toContain('请提名副书记候选人')
   })
 
   test('a candidate cannot approve any step, and an annulled election restarts at nomination', async () => {
@@ -491,7 +491,7 @@ describe('special cases', () => {
       state: 'LAPSED',
     })
     const twins = await startElection(branchOfSize(11).branch, 0)
-    expect(await electionStepError(twins, 'nominate', slate([], ids.slice(1, 2))), 'one name, one month of joining').toContain(
+    expect(await electionStepError(twins, 'nominate', slate([], ids.slice(1, 2))), 'two members share a name and joining month').toContain(
       '编入不同的党小组',
     )
     await takeElectionStep(twins, 'withdraw')
@@ -540,10 +540,12 @@ test('a post is not granted to a phone number that only one person has verified'
   await holdSitting(election)
   await submitTally(election, { [winner]: 3 })
   await takeElectionStep(election, 'report', { duties: [{ memberId: recorder, role: '组织委员' }] })
-  expect(JSON.stringify((await fetchElection(election)).advice), 'of any seat').toContain('岩组织登录用的手机号198****0074')
+  expect(JSON.stringify((await fetchElection(election)).advice), 'the advice covers every committee seat').toContain(
+    '岩组织登录用的手机号198****0074',
+  )
   expect(await electionStepError(election, 'reply', { secretaryPhone })).toContain('body.answers.secretaryPhone')
   await withApproval(town.person, () => renumber(branch, 0, secretaryPhone, 2))
-  expect((await intruder.ask(listMyTasks)).status, 'he does not stay signed in').toBe(401)
+  expect((await intruder.ask(listMyTasks)).status, 'the intruder is signed out').toBe(401)
   expect(await electionStepError(election, 'reply', { secretaryPhone, recorderPhone: ofTown })).toContain('您本人改的')
   await takeElectionStep(election, 'reply', { secretaryPhone })
   expect(await postsAt(branch)).not.toContain('岩组织 RECORDER')

@@ -257,7 +257,9 @@ test('a disposition goes through hearing, correction period, request to resign a
     params: { organisationId: branch.id, caseId: randomUUID() },
     body: admissionApplication(member.name, '2036-03-01', identityNumber),
   }
-  expect((await secretary.refusal(cases.openCase, forged)).code, 'no application takes the appeal away').toBe('IDENTITY_NUMBER_TAKEN')
+  expect((await secretary.refusal(cases.openCase, forged)).code, 'a new application cannot cancel the right to appeal').toBe(
+    'IDENTITY_NUMBER_TAKEN',
+  )
   await takeMemberStep('appeal', { appeal: '我请过假' })
   await department.refusal(cases.takeStep, await caseStepRequest(department, county, id, 'uphold', { reason: '无误' }))
   await takeCaseStep(await province.elsewhere(testApp.app), testApp.node('省委'), id, 'overturn', { reason: '确有请假' })

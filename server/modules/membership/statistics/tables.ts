@@ -1,5 +1,7 @@
 import type { TableDefinition } from '#platform'
 
+// `open` gives the reason why a table needs no row-level security.
+
 export const tables: TableDefinition[] = [
   { table: 'statistics.closed', placement: 'distributed', by: 'county', open: 'organisations, and the officer who locked their year' },
   { table: 'statistics.person', placement: 'distributed', by: 'county' },

@@ -311,7 +311,7 @@ test('the help list shows missed and due duties per branch in area order, with a
   const { items: longest } = await getHelpList({ order: 'waiting' })
   expect(
     longest.map((of) => of.organisationName),
-    'what has waited longest on top',
+    'the longest wait is listed first',
   ).toEqual([other, nearest])
   await testApp.inside((ctx) => recompute(ctx, [testApp.node(nearest).id]))
 })

@@ -368,7 +368,7 @@ describe('at the host', () => {
     })
     expect(check.sentence.zh).toContain('证明信')
     const arrival = { params: { organisationId: host, stepId: randomUUID() }, body: { presented, on: today } }
-    expect(await hostCommittee.refusal(takeIn, arrival), 'to belong there takes a pass').toMatchObject({ code: 'WRONG_STATE' })
+    expect(await hostCommittee.refusal(takeIn, arrival), 'joining the host requires a pass').toMatchObject({ code: 'WRONG_STATE' })
     await confirmHostGathering(story, gatheringId)
     await testApp.catchUp()
     const { items } = await secretary.call(listParticipations, { params: { organisationId: home }, query: { memberId } })

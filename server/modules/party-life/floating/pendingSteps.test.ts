@@ -81,7 +81,7 @@ test('updating a host place with a stale version is rejected', async () => {
   const [one, other] = [await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委'), await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委')]
   const first = { address: '街上1号', hours: '每天', takesIn: true }
   const { version } = await one.call(putHostPlace, { params, body: first })
-  expect((await other.call(putHostPlace, { params, body: first })).version, 'the same again').toBe(version)
+  expect((await other.call(putHostPlace, { params, body: first })).version, 'a repeated request keeps the version').toBe(version)
   expect(await other.refusal(putHostPlace, { params, body: { ...first, hours: '周一' } })).toMatchObject({ code: 'STALE_VERSION' })
   await one.call(putHostPlace, { params, body: { ...first, address: '街上2号', version } })
   const late = { params, body: { ...first, hours: '周一', version } }
@@ -141,7 +141,7 @@ test('for a short absence the branch writes a letter, and the member has it on t
   const { text } = readPdf((await member.ask(getMyLetter)).body as Buffer)
   for (const said of [`〔${today.slice(0, 4)}〕第1号`, '起外出务工', '本信有效期30天']) expect(text).toContain(said)
   const [other = ''] = await testApp.addMembers('甲村党支部', 1)
-  expect(await write(await registerDeparture(story, other)), 'that takes a pass').toMatchObject({ status: 409 })
+  expect(await write(await registerDeparture(story, other)), 'a pass is required').toMatchObject({ status: 409 })
 })
 
 test('a letter can be written before departure, and becomes invalid if the absence dates change', async () => {
@@ -202,7 +202,7 @@ test('letter numbers are unique per branch, and a letter ends with the absence o
   await testApp.catchUp()
   // A letter does not follow a transfer, because the new branch has its own numbering.
   const gone = await testApp.signIn('MEMBER', '乙村党支部', { memberId: first })
-  expect((await gone.ask(getMyLetter)).status, 'the letter of the branch before').toBe(404)
+  expect((await gone.ask(getMyLetter)).status, 'a letter from the previous branch').toBe(404)
   // The app must stop offering the letter too.
   const offers = async (person: Person) => (await person.call(getMyFloating)).registration?.hasLetter
   expect(await offers(gone)).toBe(false)

@@ -4,6 +4,8 @@ import { copyKinds } from '#contract/party-life/passes'
 import type { TableDefinition } from '#platform'
 import { floatActions, floatStates } from '#rules'
 
+// `open` gives the reason why a table needs no row-level security.
+
 const distributedByCounty = (table: string) => ({ table, placement: 'distributed', by: 'county' }) as const
 
 export const tables: TableDefinition[] = [

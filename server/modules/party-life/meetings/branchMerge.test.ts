@@ -82,7 +82,7 @@ test('a merge previews open work, cancels future gatherings, ends posts, moves r
   expect(toRing).toMatchObject([
     { id: params.gatheringId, calledOff: true, people: expect.arrayContaining([expect.objectContaining({ memberId: memberIds[2] })]) },
   ])
-  expect(notices.find(({ title }) => title.zh.startsWith('活动取消'))?.href, 'a page they may open').toBe('/meetings')
+  expect(notices.find(({ title }) => title.zh.startsWith('活动取消'))?.href, 'the link leads to an accessible page').toBe('/meetings')
   expect((await town.call(listPosts, { params: { organisationId: from.id } })).items).toEqual([])
   const atHome = await town.call(listFloating, { params: { organisationId: into.id }, query: {} })
   expect(atHome.items.map(({ id }) => id)).toContain(away.registrationId)

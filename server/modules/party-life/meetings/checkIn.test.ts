@@ -94,9 +94,12 @@ describe('check-in with the displayed code', () => {
     const { digits: right, token } = await codeOf(gatheringId)
     const wrong = String((Number(right) + 1) % 1_000_000).padStart(6, '0')
     for (let n = 0; n < 11; n += 1) await typed(person(3), wrong)
-    expect(await typed(person(3), right), 'guessed at last').toMatchObject({ status: 409, body: { code: 'CODE_EXPIRED' } })
-    expect(await typed(person(4), right), 'somebody else').toMatchObject({ status: 200 })
-    expect(await typed(person(3), token), 'by the picture').toMatchObject({ status: 200 })
+    expect(await typed(person(3), right), 'the correct code fails after too many guesses').toMatchObject({
+      status: 409,
+      body: { code: 'CODE_EXPIRED' },
+    })
+    expect(await typed(person(4), right), 'another member is not blocked').toMatchObject({ status: 200 })
+    expect(await typed(person(3), token), 'the QR code still works').toMatchObject({ status: 200 })
   })
 
   test('a code from another gathering, an invented code and a missing code are rejected', async () => {

@@ -34,7 +34,7 @@ test("undoing a start keeps the members' replies, and the gathering can be start
   await member.call(askLeave, { params: { ...params, memberId: member.memberId }, body: { reason: 'ILLNESS' } })
   await start(params)
   expect(await secretary.call(takeBackStart, { params })).toMatchObject({ state: 'NOTIFIED', actualStart: null, heldOn: null })
-  expect(await secretary.call(takeBackStart, { params }), 'twice is once').toMatchObject({ state: 'NOTIFIED' })
+  expect(await secretary.call(takeBackStart, { params }), 'a repeated request changes nothing').toMatchObject({ state: 'NOTIFIED' })
   const { state, roster } = await start(params)
   expect([state, roster.find(({ memberId }) => memberId === member.memberId)?.state]).toEqual(['IN_PROGRESS', 'LEAVE'])
 })

@@ -11,6 +11,8 @@ import {
 } from '#contract/party-life/meetings'
 import type { TableDefinition } from '#platform'
 
+// `open` gives the reason why a table needs no row-level security.
+
 export const tables: TableDefinition[] = [
   {
     table: 'meetings.gathering',

@@ -110,7 +110,7 @@ test('an attacker with the database, logs and keys guesses votes no better than 
     ],
     accomplices: new Map([...truth].slice(0, voterCount / 5)),
   })
-  expect(opened, 'the thief opens what everybody wrote about themselves').toBeGreaterThanOrEqual(voterCount)
+  expect(opened, 'the attacker can decrypt all self-assessments').toBeGreaterThanOrEqual(voterCount)
   // If a method has no guess for a voter, toss a coin.
   const coin = () => (Math.random() < 0.5 ? 'EXCELLENT' : 'QUALIFIED')
   const scores = [...guesses].map(([way, guessed]) => ({

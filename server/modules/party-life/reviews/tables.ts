@@ -1,6 +1,8 @@
 import { amendedFields, grades, reviewStates } from '#contract/party-life/reviews'
 import type { TableDefinition } from '#platform'
 
+// `open` gives the reason why a table needs no row-level security.
+
 export const tables: TableDefinition[] = [
   {
     table: 'reviews.review',

@@ -40,17 +40,19 @@ test('a request with the same document number replaces the first, which can no l
   const decision = { params: { agreementId: first?.id ?? '' }, body: { agreed: true } }
   expect(await county.refusal(decideAgreement, decision)).toMatchObject({ code: 'NOT_FOUND' })
   await requestRename('果蔬党支部', '甲镇党发〔2026〕33号')
-  expect(await listPending(), 'another document is another matter').toHaveLength(2)
+  expect(await listPending(), 'each document needs its own approval').toHaveLength(2)
 })
 
 test('the requester can withdraw a request until it is decided', async () => {
   const [first, second] = await listPending()
   const withdraw = (id = '') => ({ params: { agreementId: id } })
-  expect(await county.refusal(withdrawAgreement, withdraw(first?.id)), 'not what others asked for').toMatchObject({ code: 'NOT_FOUND' })
+  expect(await county.refusal(withdrawAgreement, withdraw(first?.id)), 'only the requester can withdraw').toMatchObject({
+    code: 'NOT_FOUND',
+  })
   await town.call(withdrawAgreement, withdraw(first?.id))
   await town.call(withdrawAgreement, withdraw(first?.id))
   expect(await listPending()).toMatchObject([{ id: second?.id }])
-  expect(await listApprovalNotifications(), 'nobody is asked for it any more').toHaveLength(1)
+  expect(await listApprovalNotifications(), 'the withdrawn request has no notification').toHaveLength(1)
   await county.call(decideAgreement, { ...withdraw(second?.id), body: { agreed: false, reason: '重名' } })
   expect(await town.refusal(withdrawAgreement, withdraw(second?.id))).toMatchObject({ code: 'NOT_FOUND' })
 })

@@ -184,7 +184,7 @@ test.each([
 test('a department counts the cases it handled; above county level, reports have counts but no list', async () => {
   expect((await today(desks.emergency)).systems[0]?.figures.opened).toBe(1)
   const idle = await today(await deskAt(testApp, '钱晓敏', city, 'LABOUR'))
-  expect(idle.systems, 'its own line stands there before it has a case').toMatchObject([{ code: 'talent', figures: { open: 0 } }])
+  expect(idle.systems, 'an office without cases still sees its row').toMatchObject([{ code: 'talent', figures: { open: 0 } }])
   for (const desk of [desks.governor, desks.department])
     expect((await today(desk)).reports).toMatchObject({ figures: { open: 15 }, opens: false })
 })
@@ -204,7 +204,7 @@ test('the migration backfills case and report counters without logging drift', a
       update overview.own set numbers = numbers - array(select key from jsonb_object_keys(numbers) key where key ~ '^(cases|reports)[.]')`)
     await ctx.query(sql.raw(upgrade))
   })
-  expect(await drift(), 'the check after every test file sees them').not.toEqual([])
+  expect(await drift(), 'the consistency check detects stale counts').not.toEqual([])
   await runQueuedJobs(testApp.app, 'overview.countAgain')
   expect({ ...(await getBoard(desks.governor)), asOf: null }).toEqual({ ...before, asOf: null })
   expect(await testApp.inside((ctx) => ctx.query(sql`select from overview.drift`))).toEqual([])

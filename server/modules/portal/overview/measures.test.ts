@@ -163,7 +163,7 @@ test.each([...areaCodes, ...levels])('every case count at %s matches its list, i
       const { items } = await person.call(listCases, { params, query: { view, system } })
       expect([view, items.length]).toEqual([view, figures[view]])
     }
-  expect(Math.min(...Object.values(systems[0]?.figures ?? {})), 'each was counted').toBeGreaterThan(0)
+  expect(Math.min(...Object.values(systems[0]?.figures ?? {})), 'every figure is above zero').toBeGreaterThan(0)
 })
 
 test('case counts have no drift, also for agencies', async () => {

@@ -1,5 +1,7 @@
 import type { TableDefinition } from '#platform'
 
+// `open` gives the reason why a table needs no row-level security.
+
 /** See docs/adr/0007-rollups.md for the design. */
 export const tables: TableDefinition[] = [
   { table: 'overview.place', placement: 'distributed', by: 'county', open: 'no persons' },

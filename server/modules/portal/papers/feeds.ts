@@ -1,6 +1,10 @@
 /**
  * Calendar subscriptions (日历订阅) at private URLs. The user's device generates the token and the server stores only its keyed hash, so a
  * URL can be revoked but not shown again. Each read uses the owner's current permissions, so a feed stops when the post ends.
+ * The exception is a personal feed: it works without a member's post as long as `calendarEntriesHook` returns entries.
+ *
+ * `listCallerGatherings` lists a person's gatherings; `listOwnGatherings` lists an organisation's own gatherings.
+ * `secrets.lookup` hashes with the newest key, for storing; `secrets.lookups` hashes with every key, for searching.
  */
 import type { z } from 'zod'
 import type * as contract from '#contract/portal/papers'
@@ -110,7 +114,7 @@ export async function readFeed(ctx: Context, services: Services, token: string):
   const { accountId: owner, name, subjectId } = feed
   const today = dayOf(ctx.now)
   await ctx.query(sql`update papers.feed set read_on = ${today} where id = ${feed.id} and read_on is distinct from ${today}`)
-  const asOwner = <T>(post: Post | null, work: (part: Context) => Promise<T>) =>
+  const asOwner = <T>(post: Post | null, work: (ownerCtx: Context) => Promise<T>) =>
     ctx.as(onBehalfOf({ id: owner, name, subjectId, posts }, post), work)
   if (feed.organisationId === null) {
     const home = posts.find((post) => post.role === 'MEMBER')
@@ -119,7 +123,7 @@ export async function readFeed(ctx: Context, services: Services, token: string):
     // A guest's gatherings are stored in the host's county.
     const counties = [...new Set(posts.filter(({ role }) => role === 'MEMBER' || role === 'GUEST').map(({ node }) => node.county))]
     const { items } =
-      home === undefined ? { items: [] } : await asOwner(home, (part) => listCallerGatherings(part, counties, { limit: maxRows }))
+      home === undefined ? { items: [] } : await asOwner(home, (ownerCtx) => listCallerGatherings(ownerCtx, counties, { limit: maxRows }))
     return writeCalendar('我的组织生活', items, await revisionsOf(ctx, items), entries)
   }
   const node = await services.hierarchy.find(ctx, feed.organisationId)
@@ -127,6 +131,6 @@ export async function readFeed(ctx: Context, services: Services, token: string):
   if (node === undefined || post === undefined) throw new DomainError('NOT_FOUND')
   const span = { from: addDays(today, -windowDays), until: addDays(today, windowDays), limit: maxRows }
   const branch = await getMeetingScope(ctx, node)
-  const { items } = await asOwner(post, (part) => listOwnGatherings(part, { ...branch, path: node.path }, span))
+  const { items } = await asOwner(post, (ownerCtx) => listOwnGatherings(ownerCtx, { ...branch, path: node.path }, span))
   return writeCalendar(node.name, items, await revisionsOf(ctx, items))
 }

@@ -574,5 +574,5 @@ test('rendering long minutes does not block other requests', async () => {
     await pause(5)
   }
   expect((await paper).status).toBe(200)
-  expect(answered, 'answers meanwhile').toBeGreaterThan(50)
+  expect(answered, 'the server responds while generating the document').toBeGreaterThan(50)
 })

@@ -1,6 +1,8 @@
 import { yearbookForms, yearbookStates } from '#contract/portal/papers'
 import type { TableDefinition } from '#platform'
 
+// `open` gives the reason why a table needs no row-level security.
+
 export const tables: TableDefinition[] = [
   {
     table: 'papers.yearbook',

@@ -1,6 +1,8 @@
 import { keeps, outcomes } from '#contract/portal/sync'
 import type { TableDefinition } from '#platform'
 
+// `open` gives the reason why a table needs no row-level security.
+
 export const tables: TableDefinition[] = [
   {
     table: 'sync.act',

@@ -189,7 +189,7 @@ test('Open311 supports form bodies and XML, and updates can be listed and posted
   expect(await postUpdate(app)).toEqual(await postUpdate(app))
   expect(await rowOf(service_request_id)).toMatchObject({ source: 'PARTNER', reopened: true, entries: 4 })
   const latest = async () => (await open311('servicerequestupdates.json', { api_key: app.secret })).at(-1)
-  expect(await latest(), 'known as its own').toMatchObject((await postUpdate(app))[0] ?? {})
+  expect(await latest(), 'the partner can recognise its own update').toMatchObject((await postUpdate(app))[0] ?? {})
   await urban.take(id, 'fix', { note: '又清了' })
   await open311('servicerequestupdates.json', { ...update, update_id: '2', api_key: app.secret }, 'POST')
   expect(await latest(), 'disputed').toMatchObject({ status: 'OPEN' })
@@ -398,7 +398,7 @@ test('a webhook is not sent to an origin that was removed from the allowlist', a
   await deliver()
   await waitUntil(async () => expect(await hotline.deliveries('WAITING')).toMatchObject([{ failure: 'NOT_ALLOWED' }]))
   await runJobToEnd(testApp.app, 'partners.forgetOld')
-  expect(await hotline.deliveries('WAITING'), 'what has not arrived is kept').toHaveLength(1)
+  expect(await hotline.deliveries('WAITING'), 'undelivered messages are kept').toHaveLength(1)
 })
 
 test("the reporter's identity appears in no response, webhook, table or log, even when a request is rejected or fails", async () => {

@@ -1,6 +1,8 @@
 import { deliveryFailures, deliveryStates, deliveryTypes, partnerKinds } from '#contract/public-services/partners'
 import type { TableDefinition } from '#platform'
 
+// `open` gives the reason why a table needs no row-level security.
+
 const byCounty = { placement: 'distributed', by: 'county', open: 'ids and numbers only' } as const
 
 export const tables: TableDefinition[] = [

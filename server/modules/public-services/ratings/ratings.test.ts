@@ -79,7 +79,7 @@ async function getPublishedStatistics({ person, organisationId }: Desk) {
   const [now, early] = [new Date(), await person.call(countRatings, request)]
   expect(
     [early.all, ...early.below].flatMap(({ given }) => given ?? []),
-    'nothing is shown while one more can come',
+    'results are hidden while rating is open',
   ).toEqual([])
   setClock(`${early.publishedOn}T00:00:00+08:00`)
   return person.call(countRatings, request).finally(() => setClock(now))
@@ -111,7 +111,7 @@ describe('a rating', () => {
       expect(await holder.call(getRating, link)).toMatchObject({ state: 'NOT_HERE' })
       expect(await holder.refusal(putRating, { ...link, body: { level: 'VERY_GOOD' } })).toMatchObject({ code: 'NOT_ALLOWED' })
     }
-    expect(await onlyClerk.person.call(getRating, link), 'staff of another office are residents here').toMatchObject({ state: 'OPEN' })
+    expect(await onlyClerk.person.call(getRating, link), 'staff of another office may rate').toMatchObject({ state: 'OPEN' })
     expect(await read()).toMatchObject({ state: 'OPEN' })
   })
 

@@ -4,15 +4,18 @@ import { leadsLocalArea, answersMentionName } from '#modules/core/cases'
 import { type Context, sql, validationError } from '#platform'
 import type { Answers } from '#procedures'
 import { mentionsMisconduct, allegesCorruption, mayBeAboutPerson } from '#procedures/reports'
-import { asChosen, isCurrentPost, townshipOf } from './places.ts'
+import { toOfficeAnswer, isCurrentPost, townshipOf } from './places.ts'
+
+/** The number of leading digits of an area code that identify the county, the prefecture and the province. */
+const areaPrefixLengths = [6, 4, 2]
 
 interface ScreeningResult {
   /** The text is clearly an accusation, or names a person who can read all reports. Only the discipline office may receive it. */
   isComplaint: boolean
   /** The text names a person at an office that could be assigned the report. */
-  names: boolean
+  namesOfficial: boolean
   /** The text may be an accusation. Staff at the centre must review it before any unit reads it. */
-  mentions: boolean
+  needsReview: boolean
 }
 
 /**
@@ -22,7 +25,7 @@ interface ScreeningResult {
  */
 export async function screenForAccusation(ctx: Context, area: string, words: string, reporterName = ''): Promise<ScreeningResult> {
   const [centre] = await officesFor(ctx, area, [{ matter: 'ANY', level: 'COUNTY' }])
-  const areaCodes = [area, townshipOf(area), ...[6, 4, 2].map((digits) => area.slice(0, digits).padEnd(12, '0'))]
+  const areaCodes = [area, townshipOf(area), ...areaPrefixLengths.map((digits) => area.slice(0, digits).padEnd(12, '0'))]
   const people = await ctx.query(sql<{ name: string; readsAll: boolean }>`
     select a.name, n.reads_all from (
       select id, starts_with(${centre?.path ?? ''}, path) as reads_all from agencies.agency where area_code = any(${areaCodes}::text[])
@@ -33,22 +36,23 @@ export async function screenForAccusation(ctx: Context, area: string, words: str
   const named = mentioned.filter(({ name }) => name.length > 2 || mentionsMisconduct(words))
   return {
     isComplaint: allegesCorruption(words) || named.some(({ readsAll }) => readsAll),
-    names: named.length > 0,
-    mentions: mentioned.length > 0 || mayBeAboutPerson(words),
+    namesOfficial: named.length > 0,
+    needsReview: mentioned.length > 0 || mayBeAboutPerson(words),
   }
 }
 
 /** Joins the free-text answers of a report. */
-export const freeTextOf = ({ what, address, called }: Answers): string =>
-  [what, address, called].filter((part) => typeof part === 'string').join(' ')
+export const freeTextOf = ({ what, address, called: pseudonym }: Answers): string =>
+  [what, address, pseudonym].filter((part) => typeof part === 'string').join(' ')
 
 /**
  * Chooses the nearest discipline office whose staff the complaint does not name, and the next such office above it. Staffed offices are
- * preferred. Local rules cannot override the choice.
+ * preferred. Local rules cannot override the choice. If the complaint is about every office, the provincial office receives it.
+ * If no higher office qualifies, `above` is the chosen office itself.
  * @throws DomainError NO_OFFICE when the complaint is about every discipline office of an installation below the province
  */
 export async function chooseDisciplineOffices(ctx: Context, area: string, answers: Answers): Promise<Answers> {
-  const ids = [6, 4, 2].map((digits) => agencyId(area.slice(0, digits).padEnd(12, '0'), 'DISCIPLINE'))
+  const ids = areaPrefixLengths.map((digits) => agencyId(area.slice(0, digits).padEnd(12, '0'), 'DISCIPLINE'))
   const offices = await ctx.query(sql<Office & { people: string[]; staffed: boolean }>`
     select g.id, g.name, ${isStaffed(sql`g.id`)} as staffed, array(select a.name from platform.post p join platform.account a on a.id = p.account_id
       where p.node_id = g.id and ${isCurrentPost}) as people
@@ -65,5 +69,5 @@ export async function chooseDisciplineOffices(ctx: Context, area: string, answer
     )
   const firstStaffed = impartial.findIndex(({ staffed }) => staffed)
   const [office = offices.at(-1), above = office] = impartial.slice(Math.max(0, firstStaffed))
-  return office === undefined || above === undefined ? {} : { office: asChosen(office), above: asChosen(above) }
+  return office === undefined || above === undefined ? {} : { office: toOfficeAnswer(office), above: toOfficeAnswer(above) }
 }

@@ -58,7 +58,9 @@ test("a signed-in reporter's name, phone, account, device, IP address and camera
   await submitted.say({ step: 'reopen', note: '金丝雀说还在' })
   await testApp.catchUp()
   const canaries = [reporter.name, reporter.phone, '7766 5544', 'CANARY-', '203.0.113.77', submitted.token.secret]
-  expect(await findTablesContaining(testApp.url, ['桥头有垃圾']), 'the search finds what is there').toEqual(['reports.report'])
+  expect(await findTablesContaining(testApp.url, ['桥头有垃圾']), 'the search finds text that is known to be stored').toEqual([
+    'reports.report',
+  ])
   expect(await findTablesContaining(testApp.url, canaries)).toEqual([])
   expect(await findTablesContaining(testApp.url, own)).toEqual(before)
   expect(before.filter((table) => /event|audit|file|cases|reports/.test(table))).toEqual([])
@@ -114,7 +116,7 @@ test('only the discipline office reads a complaint, or the next higher one if th
   await county.person.refusal(office.unsealReporter, { ...caseParams(county, id), purpose: '核实检举' })
   expect(JSON.stringify(await mayor.person.call(listAgreements))).not.toContain('核实检举')
   const moved = await deskAt(testApp, '钱大有', city, 'DISCIPLINE')
-  expect((await moved.person.ask(cases.getCase, caseParams(moved, id))).status, 'also in a new post').toBe(404)
+  expect((await moved.person.ask(cases.getCase, caseParams(moved, id))).status, 'still hidden after a change of post').toBe(404)
   const misfiled = await submitTestReport(testApp.stranger, { what: '高 正清不办事' })
   await centre.take(misfiled.id, 'divert')
   expect([await prefecture.waiting(), (await misfiled.follow()).category]).toEqual([['检举控告：纪委监委已收到'], 'PERSON'])
@@ -142,7 +144,9 @@ test('the public and joiners see no text or photo until the centre publishes it,
   expect([(await listPublicItems())[0]?.summary, await photo()]).toEqual(['***乱倒垃圾', [200, 200]])
   await centre.take((await submitTestReport(stranger, { areaCode: '532301102210', spot: [101.55, 25.1] })).id, 'dispatch', rubbish)
   expect(await listPublicItems('532301102210')).toMatchObject([{ areaName: '东瓜镇', spot: null }])
-  expect(await listPublicItems('532301102203'), 'asking village by village tells nothing').toEqual(await listPublicItems('532301102210'))
+  expect(await listPublicItems('532301102203'), 'filtering by village does not reveal the location').toEqual(
+    await listPublicItems('532301102210'),
+  )
 })
 
 test('a report that names centre staff becomes a complaint, and a joiner sees neither the exact time nor the village', async () => {
@@ -158,7 +162,7 @@ test('a report that names centre staff becomes a complaint, and a joiner sees ne
   const { areaName, line, before } = await submitted.follow()
   const read = JSON.stringify(await (await joinTestReport(stranger, submitted.id)).follow())
   expect([areaName, line[0]?.at ?? ''].filter((part) => read.includes(part))).toEqual([])
-  expect(await station.refused(submitted.id, 'fix', { note: '好了', after: before }), 'her photo is no after-photo').toBe(
+  expect(await station.refused(submitted.id, 'fix', { note: '好了', after: before }), 'the original photo cannot prove the repair').toBe(
     'body.answers.after',
   )
 })
@@ -184,7 +188,9 @@ test('invalid input is rejected with its field, a rotated photo is turned uprigh
     params: { caseId: randomUUID() },
     body: { procedure: 'report', version: 1, areaCode: community, answers: { category: 'E0102' } },
   }
-  expect((await urban.person.refusal(cases.openMyCase, direct)).fields[0]?.path, 'never in the name of an account').toBe('body.procedure')
+  expect((await urban.person.refusal(cases.openMyCase, direct)).fields[0]?.path, 'a report cannot be linked to an account').toBe(
+    'body.procedure',
+  )
 })
 
 test('a burst from one network is rate limited without affecting other networks', async () => {

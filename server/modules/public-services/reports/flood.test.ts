@@ -58,7 +58,7 @@ test('a full queue returns 503 without parsing the body, and all queued requests
   const sent = send(26, { from: one })
   await expect.poll(() => statusOf(one)).toBe(503)
   expect((await sendMalformedReport(one)).json()).toMatchObject({ code: 'BUSY', title: expect.stringContaining('您前面的几项') })
-  expect(await statusOf(other), 'one network fills a quarter').toBe(400)
+  expect(await statusOf(other), 'one network can use only a quarter of the capacity').toBe(400)
 
   sent.push(...send(75))
   await expect.poll(() => statusOf(other)).toBe(503)
@@ -76,7 +76,7 @@ test('a full queue returns 503 without parsing the body, and all queued requests
     [503, 'close'],
   ])
   const metrics = await testApp.app.http.inject({ url: '/metrics', headers: { authorization: 'Bearer the operator of this test' } })
-  expect(metrics.body, 'the operator sees it').toContain(`operation="${putReport.id}",status="5xx"`)
+  expect(metrics.body, 'rejections appear in the metrics').toContain(`operation="${putReport.id}",status="5xx"`)
 
   await tokens.open()
   expect(new Set((await Promise.all(sent)).map(({ status }) => status))).toEqual(new Set([200]))

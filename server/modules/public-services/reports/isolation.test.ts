@@ -108,7 +108,7 @@ test('the first reporter cannot read the follow-ups of a merged report or overri
   const fileId = await photo('olive')
   await hers.say({ step: 'reopen', note: '从阳台看还在', fileIds: [fileId] })
   expect(JSON.stringify(await his.follow())).not.toMatch(new RegExp(`阳台|${fileId}`))
-  expect((await hers.follow()).now?.zh, 'nor is a minute told').not.toMatch(/\d:\d/)
+  expect((await hers.follow()).now?.zh, 'the exact time is hidden').not.toMatch(/\d:\d/)
   await urban.take(his.id, 'fix', note)
   await his.say({ step: 'confirm' })
   expect((await read(centre, his.id)).row.state).toBe('CHECK')

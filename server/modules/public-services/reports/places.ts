@@ -95,7 +95,7 @@ export const isCurrentPost = sql`(p.until_day is null or p.until_day >= platform
 
 export const defaultOwnership = (area: string): string => (isCommunity(area) ? 'PUBLIC' : 'COLLECTIVE')
 
-export const asChosen = ({ id, name }: Pick<Office, 'id' | 'name'>): Chosen => ({ entryId: id, name, organisationId: id })
+export const toOfficeAnswer = ({ id, name }: Pick<Office, 'id' | 'name'>): Chosen => ({ entryId: id, name, organisationId: id })
 
 /**
  * Returns the office for a handling unit. An unstaffed village station or township centre falls back to the local party organisation. If
@@ -154,5 +154,5 @@ export const findCommittee = (ctx: Context, area: string): Promise<Pick<Office, 
 /** Finds the leader of a joint assignment: the township's party committee, or else the county government. */
 export async function findJointLeader(ctx: Context, area: string): Promise<Chosen | undefined> {
   const leader = (await findCommittee(ctx, townshipOf(area))) ?? (await findPlaces(ctx, [agencyId(`${area.slice(0, 6)}000000`)]))[0]
-  return leader && asChosen(leader)
+  return leader && toOfficeAnswer(leader)
 }

@@ -84,7 +84,7 @@ test('a report is reassigned, reopened and confirmed; each office gets its task,
   expect((await submitted.follow()).now?.zh).toMatch(/^楚雄市城市管理局应在.*起4个工作小时/)
   expect(await housing.refused(submitted.id, 'fix', note)).toContain('别的部门')
   await urban.take(submitted.id, 'fix', note)
-  expect(await centre.refused(submitted.id, 'confirm'), 'no office confirms for her').toContain('别的部门')
+  expect(await centre.refused(submitted.id, 'confirm'), 'an office cannot confirm for the reporter').toContain('别的部门')
   advanceHours(100)
   await submitted.say({ step: 'reopen', note: '只清了一半' })
   expect(Date.parse((await read(submitted.id)).row.dueAt ?? '')).toBeGreaterThan(Date.now())
@@ -184,7 +184,7 @@ test('a withdrawn report is erased, unless others joined it, in which case the f
   await urban.take(shared.id, 'fix', note)
   await neighbour.say({ step: 'confirm' })
   expect(await getFinalState(shared.id)).toBe('CONFIRMED')
-  expect((await read(shared.id)).story.what, 'erased at its end').toBe('')
+  expect((await read(shared.id)).story.what, 'the text is erased when the report closes').toBe('')
 })
 
 test('a report can be relocated, even to another county, and its token still works', async () => {
@@ -264,7 +264,9 @@ test('each count equals the length of its list, and paging skips no report', asy
 test('a reopened report stays in the rates after the centre refers it elsewhere', async () => {
   const submitted = await createAssignedReport({}, { to: 'URBAN' })
   await urban.take(submitted.id, 'fix', note)
-  await expect(submitted.say({ step: 'reopen', note: '罗有才受贿' }), 'he would read it').rejects.toThrow('纪委监委')
+  await expect(submitted.say({ step: 'reopen', note: '罗有才受贿' }), 'the accused official could read the note').rejects.toThrow(
+    '纪委监委',
+  )
   await submitted.say({ step: 'reopen', note: '还在' })
   await centre.take(submitted.id, 'recall', note)
   await centre.take(submitted.id, 'elsewhere', { ...note, owner: '别人' })
@@ -306,7 +308,7 @@ test("a whistle gives the called units access and appears in the timeline, but d
   for (const step of ['acknowledge', 'arrive']) await water.take(id, step)
   await water.take(id, 'finish', { result: '疏通了' })
   await secretary.take(id, 'rate', { solved: 'PARTLY', remark: '只给单位看' })
-  expect(await listReportIds(water, { view: 'all', q }), 'while it lasts').toEqual([])
+  expect(await listReportIds(water, { view: 'all', q }), 'not listed while the case is open').toEqual([])
   expect((await sent.follow()).line.slice(2).map((step) => step.note.zh)).toEqual([
     '社区党支部已吹哨，请楚雄市水务局、楚雄市住房和城乡建设局一起来办。',
     '楚雄市水务局已办完，社区党支部认为解决了一部分。',
@@ -317,7 +319,7 @@ test("a whistle gives the called units access and appears in the timeline, but d
   })
   const body = { step: 'fix', answers: note, seen: 2 }
   await urban.person.call(takeStep, { params: { ...officeParams(urban), caseId: sent.id, entryId: crypto.randomUUID() }, body })
-  await expect(openWhistle(sent.id), 'she would not hear of it').rejects.toThrow('没有这个编号')
+  await expect(openWhistle(sent.id), 'the reporter would not be notified').rejects.toThrow('没有这个编号')
 })
 
 test('responses count as on time or late, and a late report stays late after it is rejected', async () => {

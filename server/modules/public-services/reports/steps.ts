@@ -10,7 +10,7 @@ import { screenForAccusation, freeTextOf } from './accused.ts'
 import { returnToCentre, forwardReport } from './reopen.ts'
 import { getRoutingRules } from './routingRules.ts'
 import { queueReporterUpdates } from './jobs.ts'
-import { type Area, asChosen, findArea, findJointLeader, getHandlingOffice, getPublicLocation, defaultOwnership } from './places.ts'
+import { type Area, toOfficeAnswer, findArea, findJointLeader, getHandlingOffice, getPublicLocation, defaultOwnership } from './places.ts'
 import { linkRepeat } from './repeats.ts'
 import { dueAt, hasNumber, getReportRow, deriveStatusColumns, type StoredReport, selectReports, unfixedStates } from './row.ts'
 import { collectReporterContent } from './timeline.ts'
@@ -33,7 +33,7 @@ async function resolveAssignment(ctx: Context, detail: CaseDetail, input: Answer
       'This is on the negative list: it is not sent down to a community. Choose a department.',
     )
   const { time, timeIn } = getCategorySettings(rules, category)
-  return { to, unit: asChosen(await getHandlingOffice(ctx, row.areaCode, to)), time, timeIn }
+  return { to, unit: toOfficeAnswer(await getHandlingOffice(ctx, row.areaCode, to)), time, timeIn }
 }
 
 /** Returns the area of the chosen station. @throws DomainError INVALID */
@@ -108,8 +108,8 @@ const beforeStep: Record<string, (ctx: Context, detail: CaseDetail, input: Answe
         '这件事已在县之间转过两次，不能再转。请先办，再和邻县商量。',
         'Counties have passed it on twice. See to it, and settle it with them afterwards.',
       )
-    const { names } = await screenForAccusation(ctx, code, freeTextOf(collectReporterContent(detail)))
-    return { village: name, abroad, mentions: names || detail.life.answers['mentions'] === true }
+    const { namesOfficial } = await screenForAccusation(ctx, code, freeTextOf(collectReporterContent(detail)))
+    return { village: name, abroad, mentions: namesOfficial || detail.life.answers['mentions'] === true }
   },
   close(_ctx, { rows, county, openedOn }) {
     const last = rows.at(-1)?.step

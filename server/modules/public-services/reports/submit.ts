@@ -91,7 +91,7 @@ export async function fileReport(ctx: Context, keys: Services, token: NewToken, 
   const area = await findArea(ctx, input)
   if (area === undefined) throw areaRequiredError()
   const county = area.code.slice(0, 6)
-  const { mentions, ...screening } = await screenForAccusation(
+  const { needsReview, ...screening } = await screenForAccusation(
     ctx,
     area.code,
     freeTextOf({ what: input.what, address: input.address, called: input.called }),
@@ -124,7 +124,7 @@ export async function fileReport(ctx: Context, keys: Services, token: NewToken, 
   const category = getCategorySettings(await getRoutingRules(ctx, county), chosen).ended ? fallbackCategoryCode : chosen
   const detail = isComplaint
     ? await openComplaint(ctx, keys, area, Object.fromEntries(content))
-    : await openReport(ctx, keys, area, { ...Object.fromEntries(content), category, mentions }, { source, spot, photoHash })
+    : await openReport(ctx, keys, area, { ...Object.fromEntries(content), category, mentions: needsReview }, { source, spot, photoHash })
   await addToken(ctx, keys, token, { county, caseId: detail.id, part: 'REPORTED' })
   return detail.number
 }
@@ -225,11 +225,11 @@ export async function continueAsNewCase(
   tokens: RawBuilder<unknown>,
   extraColumns: ({ spot: Spot | null } & Record<string, unknown>) | null,
 ): Promise<CaseDetail> {
-  const { isComplaint, mentions } = await screenForAccusation(ctx, area.code, freeTextOf(content))
+  const { isComplaint, needsReview } = await screenForAccusation(ctx, area.code, freeTextOf(content))
   const detail =
     extraColumns === null || isComplaint
       ? await openComplaint(ctx, keys, area, content)
-      : await openReport(ctx, keys, area, { ...content, category, mentions }, extraColumns)
+      : await openReport(ctx, keys, area, { ...content, category, mentions: needsReview }, extraColumns)
   // Only the reporter's token moves to a complaint. Residents who joined must not read it.
   const may = detail.procedure === 'report' ? sql`true` : sql`part = 'REPORTED'`
   await ctx.query(sql`update reports.token set case_id = ${detail.id} where ${tokens} and ${may}`)

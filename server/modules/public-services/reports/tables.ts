@@ -1,6 +1,8 @@
 import { sources } from '#contract/public-services/reports'
 import type { TableDefinition } from '#platform'
 
+// `open` gives the reason why a table needs no row-level security.
+
 const byCounty = { placement: 'distributed', by: 'county' } as const
 
 export const tables: TableDefinition[] = [

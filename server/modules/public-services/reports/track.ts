@@ -178,8 +178,8 @@ export async function respondToReport(
   const { defined } = detail
   const side = 'reporter'
   await assertStepAllowed(ctx, detail, { step, side })
-  const { isComplaint, names } = await screenForAccusation(ctx, (await getReportRow(ctx, detail)).areaCode, note)
-  if (isComplaint || names || accusesOfficial(note))
+  const { isComplaint, namesOfficial } = await screenForAccusation(ctx, (await getReportRow(ctx, detail)).areaCode, note)
+  if (isComplaint || namesOfficial || accusesOfficial(note))
     throw validationError(
       'INVALID',
       'body.note',

@@ -143,7 +143,7 @@ test('a running case keeps its version when the item is changed and then cancell
   )
   await withApproval(deputy.person, () => head.person.call(putAmendment, request))
   await expect.poll(() => getItemVersions('old-age-allowance').length).toBe(2)
-  expect(await faultsOf(stale), 'a workbook that has lain about').toEqual([expect.stringContaining('现在是第2版，表里是第1版')])
+  expect(await faultsOf(stale), 'an outdated workbook').toEqual([expect.stringContaining('现在是第2版，表里是第1版')])
   const corrected = await changed('承诺时限', '3个工作日')
   expect(await head.person.refusal(putAmendment, amendment(corrected, '2026-03-04'))).toMatchObject({ fields: [{ path: 'body.from' }] })
   await amend(corrected, '2026-03-05')
@@ -158,7 +158,7 @@ test('a running case keeps its version when the item is changed and then cancell
     params: { organisationId: counter.organisationId, caseId: randomUUID() },
     body: replaced,
   })
-  expect(late.fields[0]?.path, 'a version that never began').toBe('body.version')
+  expect(late.fields[0]?.path, 'a version that never took effect').toBe('body.version')
   setClock('2026-03-06T10:00:00+08:00')
   expect(await testApp.stranger.call(getItemRecord, { params: { code: allowance } })).toMatchObject({
     status: 'CANCELLED',

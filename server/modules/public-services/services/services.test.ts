@@ -162,7 +162,7 @@ describe('an application', () => {
   test('for an instant item is completed immediately', async () => {
     const id = await desks.station.open('service.residence-proof', { applicant: person('白\u{30edd}'), purpose: '孩子入学' }, village)
     await desks.station.take(id, 'issue')
-    expect(await readLastStepDocument(desks.station, id), 'a letter that no font has').toContain('白[U+30EDD]')
+    expect(await readLastStepDocument(desks.station, id), 'a character missing from all fonts').toContain('白[U+30EDD]')
     expect(await read(desks.station, id)).toMatchObject({ end: 'done', entries: [{}, { paper: { zh: '在本村居住情况证明' } }] })
   })
 
@@ -304,11 +304,11 @@ test('a service complaint lets the bureau read the case, is hidden from the hand
   expect(await read(above, running.id)).toMatchObject({ state: 'STOPPED' })
   await above.take(caseId, 'review', { answer: '重新受理' })
   expect(await getOwnCase(caseId)).toMatchObject({ end: 'done' })
-  expect(await hidden(bureau, running.id), 'once it is over').toBe('NOT_FOUND')
+  expect(await hidden(bureau, running.id), 'hidden after the case ends').toBe('NOT_FOUND')
   const privately = { params: { caseId: randomUUID() }, body: buildOpenBody('service-complaint', about(others.number)) }
   expect((await desks.window.person.refusal(cases.openMyCase, privately)).fields[0]?.path).toBe('body.answers.number')
   const written = await desks.window.open('service-complaint', about(running.number), village)
-  expect(await hidden(desks.window, written), 'who handled it').toBe('NOT_FOUND')
+  expect(await hidden(desks.window, written), 'hidden from the original handler').toBe('NOT_FOUND')
   expect(await desks.colleague.refused(written, 'withdraw')).toContain('本人撤回')
   await desks.window.take(others.id, 'stop', { reason: '不办了' })
 })

@@ -118,9 +118,11 @@ test('one account can have one booking per day at a station, and four in total',
 
 test('booking a closed day is rejected with the next open day', async () => {
   const [usual, old] = [await nodeAnswer(testApp, centre.organisationId), { first: true }]
-  expect(await getBookingError(resident, { day: '2026-03-17', ...old }), 'a Tuesday, and then its own closing').toContain('3月23日')
+  expect(await getBookingError(resident, { day: '2026-03-17', ...old }), 'skips Tuesday and the closure of the station').toContain(
+    '3月23日',
+  )
   expect(await getBookingError(resident, { day: '2026-04-05' }), 'a Sunday that is a holiday').toContain('4月10日')
-  expect(await getBookingError(resident, { day: '2026-04-04', station: usual }), 'working days, where it has not said').toContain('4月7日')
+  expect(await getBookingError(resident, { day: '2026-04-04', station: usual }), 'opening days default to working days').toContain('4月7日')
 })
 
 test('booking is rejected at an unstaffed station or too far ahead', async () => {
@@ -238,7 +240,9 @@ test('the township inspects, the station fixes, the township confirms; a station
 test("an unfixed finding is escalated to the inspector's superior, who settles it", async () => {
   const government = await deskAt(testApp, '段县长', '532530000000')
   const caseId = await centre.open('inspection', { station, seenOn: today, amiss: true, findings: '常年不开门' })
-  expect(await centre.refused(caseId, 'reportSilence', { left: '没有动静' }), 'the station has its time').toContain('最早')
+  expect(await centre.refused(caseId, 'reportSilence', { left: '没有动静' }), 'the deadline of the station has not passed').toContain(
+    '最早',
+  )
   await clerk.take(caseId, 'fix', { done: '没有人手' })
   await centre.take(caseId, 'report', { left: '还是不开门' })
   expect(await government.waiting()).toEqual(['站点检查：没有改好，待上级处理'])
@@ -253,7 +257,7 @@ test('a post is offered only the procedures that it can open', async () => {
   for (const codes of [atBranch, atStation]) expect(codes.filter((code) => ['inspection', 'info-request'].includes(code))).toEqual([])
   expect([atBranch, atStation]).toEqual([expect.arrayContaining(['promise']), expect.arrayContaining(['handover'])])
   expect(await offered(centre.person, centre.organisationId)).toEqual(expect.arrayContaining(['inspection', 'info-request']))
-  expect(await offered(committee, testApp.node('甲县委').id), 'a county leads no community').not.toContain('whistle')
+  expect(await offered(committee, testApp.node('甲县委').id), 'a county cannot open a community request').not.toContain('whistle')
 })
 
 test('low stock shows a task until it is refilled', async () => {

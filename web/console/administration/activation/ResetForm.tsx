@@ -11,7 +11,7 @@ export function ResetForm({ person, onClose }: { person: { id: string; name: str
   const [reason, setReason] = useState('')
   const { run, busy, problem } = useAction(resetAccount)
   const isWaiting = problem?.code === 'AGREEMENT_NEEDED'
-  // The form stands above the list; the focus scrolls it into view.
+  // The form is rendered above the list and may be off screen. Focusing the input scrolls it into view.
   useEffect(() => input.current?.focus(), [])
   return (
     <Card size="small" title={t('activation.resetTitle', { name: person.name })}>

@@ -52,7 +52,7 @@ function UnitResults(chosen: SelectedAssessment) {
     {
       key: 'until',
       title: t('results.until'),
-      spare: true,
+      hideWhenNarrow: true,
       cell: ({ appealUntil }) => appealUntil && formatMonthDay(appealUntil, language),
     },
   ]

@@ -49,7 +49,7 @@ function SessionProgress(chosen: SelectedAssessment) {
             { key: 'unit', title: t('sessions.office.unit'), cell: ({ unitName }) => unitName },
             {
               key: 'time',
-              spare: true,
+              hideWhenNarrow: true,
               title: t('sessions.office.time'),
               cell: ({ startsAt }) => startsAt && formatDateTime(startsAt, language),
             },
@@ -59,7 +59,12 @@ function SessionProgress(chosen: SelectedAssessment) {
               cell: stateOf,
             },
             { key: 'given', title: t('sessions.office.given'), cell: formatSubmitted },
-            { key: 'awaited', spare: true, title: t('sessions.office.awaited'), cell: (row) => pendingNames(row).join(t('sessions.and')) },
+            {
+              key: 'awaited',
+              hideWhenNarrow: true,
+              title: t('sessions.office.awaited'),
+              cell: (row) => pendingNames(row).join(t('sessions.and')),
+            },
           ]}
         />
       }

@@ -185,7 +185,7 @@ function useColumns(waiting: boolean): Column<Row>[] {
           formatDeadline(due, time, language)
         ),
     },
-    { key: 'number', title: t('console.cases.number'), cell: ({ number }) => numberInParts(number), spare: true },
+    { key: 'number', title: t('console.cases.number'), cell: ({ number }) => numberInParts(number), hideWhenNarrow: true },
   ]
 }
 

@@ -63,6 +63,6 @@ function useColumns(): Column<Agency>[] {
       cell: (agency) => agency.matters.map((each) => t(matters.words[each])).join('、') || '—',
     },
     { key: 'phone', title: t('console.agencies.phone'), cell: ({ phone }) => phone || '—' },
-    { key: 'hours', title: t('console.agencies.hours'), cell: ({ hours }) => hours || '—', spare: true },
+    { key: 'hours', title: t('console.agencies.hours'), cell: ({ hours }) => hours || '—', hideWhenNarrow: true },
   ]
 }

@@ -43,7 +43,7 @@ export function useMemberColumns({ children }: { children: number }): Column<Mem
       cell: (row) => <StatusBadge tone={stageTones[row.stage]}>{t(stages.words[row.stage])}</StatusBadge>,
     },
     { key: 'counts', title: t('console.member.counts'), cell: (row) => t(row.counts ? 'console.yes' : 'console.no') },
-    { key: 'gender', title: t('console.member.gender'), cell: (row) => t(genders.words[row.gender]), spare: true },
+    { key: 'gender', title: t('console.member.gender'), cell: (row) => t(genders.words[row.gender]), hideWhenNarrow: true },
     {
       key: 'mobility',
       title: t('console.member.mobility'),
@@ -67,7 +67,7 @@ export function useMemberColumns({ children }: { children: number }): Column<Mem
         ) : (
           <StatusBadge tone="late">{t(contacts.words.LOST_CONTACT)}</StatusBadge>
         ),
-      spare: true,
+      hideWhenNarrow: true,
     },
     {
       key: 'membership',
@@ -78,15 +78,20 @@ export function useMemberColumns({ children }: { children: number }): Column<Mem
         ) : (
           <StatusBadge tone="wait">{t(memberships.words[row.membership])}</StatusBadge>
         ),
-      spare: true,
+      hideWhenNarrow: true,
     },
     {
       key: 'joinedOn',
       title: t('console.member.joinedOn'),
       cell: (row) => formatMonthOnly(row, 'joinedOn', language) ?? row.joinedOn ?? '—',
     },
-    me.zone !== 'intranet' && { key: 'phone', title: t('console.member.phone'), cell: (row) => row.phoneMasked || '—', spare: true },
-    children > 0 && { key: 'branch', title: t('console.member.branch'), cell: (row) => row.organisationName, spare: true },
+    me.zone !== 'intranet' && {
+      key: 'phone',
+      title: t('console.member.phone'),
+      cell: (row) => row.phoneMasked || '—',
+      hideWhenNarrow: true,
+    },
+    children > 0 && { key: 'branch', title: t('console.member.branch'), cell: (row) => row.organisationName, hideWhenNarrow: true },
   ]
   return columns.filter((column) => column !== false)
 }

@@ -59,7 +59,7 @@ function useRuleColumns(): Column<EffectiveRule>[] {
   return [
     { key: 'name', title: t('console.rule.name'), cell: ({ name }) => <b>{name}</b> },
     { key: 'says', title: t('console.rules.says'), cell: ({ params }) => localize(formatRuleParameters(params)) || '—' },
-    { key: 'source', title: t('console.rule.citation'), cell: ({ citation }) => citation, spare: true },
+    { key: 'source', title: t('console.rule.citation'), cell: ({ citation }) => citation, hideWhenNarrow: true },
     {
       key: 'own',
       title: t('console.rules.provisions'),

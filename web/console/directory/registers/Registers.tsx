@@ -152,7 +152,7 @@ function useColumns(register: Register | undefined): Column<Entry>[] {
         title: localize(field.short ?? field.words),
         cell: n === 0 ? (entry) => <b>{cell(entry)}</b> : cell,
         number: field.type === 'number',
-        spare: n > 3,
+        hideWhenNarrow: n > 3,
       }
     }),
     ...(register?.isPlace === true

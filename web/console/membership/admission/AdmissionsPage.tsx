@@ -65,10 +65,12 @@ function useColumns(items: readonly Row[], organisationId: string, ended: boolea
   const showsBranch = items.some((row) => row.organisationId !== organisationId)
   return [
     { key: 'name', title: t('admission.name'), cell: (row) => <b>{nameAmong(row, items)}</b> },
-    ...(showsBranch ? [{ key: 'branch', title: t('admission.branch'), spare: true, cell: (row: Row) => row.organisationName }] : []),
-    { key: 'stands', title: t('admission.stands'), spare: !ended, cell: ({ stateWords }) => t(stateWords) },
+    ...(showsBranch
+      ? [{ key: 'branch', title: t('admission.branch'), hideWhenNarrow: true, cell: (row: Row) => row.organisationName }]
+      : []),
+    { key: 'stands', title: t('admission.stands'), hideWhenNarrow: !ended, cell: ({ stateWords }) => t(stateWords) },
     { key: 'next', title: t('admission.next'), cell: ({ next }) => (next === null ? '—' : stepInWords(next)) },
-    { key: 'by', title: t('admission.by'), spare: true, cell: ({ next }) => next?.by ?? '—' },
+    { key: 'by', title: t('admission.by'), hideWhenNarrow: true, cell: ({ next }) => next?.by ?? '—' },
     {
       key: 'when',
       title: t('admission.when'),
@@ -78,7 +80,7 @@ function useColumns(items: readonly Row[], organisationId: string, ended: boolea
         </span>
       ),
     },
-    { key: 'missing', title: t('admission.missing'), spare: true, cell: (row) => lacking(row) || '—' },
+    { key: 'missing', title: t('admission.missing'), hideWhenNarrow: true, cell: (row) => lacking(row) || '—' },
   ]
 }
 

@@ -73,8 +73,8 @@ function useColumns(organisationId: string): Column<Difference>[] {
   const t = useT()
   return [
     { key: 'name', title: t('statistics.national.person'), cell: (row) => row.name },
-    { key: 'number', title: t(nationalItems.words.identityNumber), spare: true, cell: (row) => row.identityMasked },
-    { key: 'branch', title: t('statistics.branch'), spare: true, cell: (row) => row.organisationName },
+    { key: 'number', title: t(nationalItems.words.identityNumber), hideWhenNarrow: true, cell: (row) => row.identityMasked },
+    { key: 'branch', title: t('statistics.branch'), hideWhenNarrow: true, cell: (row) => row.organisationName },
     {
       key: 'kind',
       title: t('statistics.national.kind'),

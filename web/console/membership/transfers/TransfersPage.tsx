@@ -107,8 +107,8 @@ function useColumns(): Column<Row>[] {
         </>
       ),
     },
-    { key: 'due', title: t('transfers.due'), cell: ({ due }) => day(due), spare: true },
-    { key: 'validUntil', title: t('transfers.validUntil'), cell: ({ validUntil }) => day(validUntil), spare: true },
+    { key: 'due', title: t('transfers.due'), cell: ({ due }) => day(due), hideWhenNarrow: true },
+    { key: 'validUntil', title: t('transfers.validUntil'), cell: ({ validUntil }) => day(validUntil), hideWhenNarrow: true },
   ]
 }
 

@@ -40,7 +40,12 @@ export function useDutyColumns(showsOrganisation: boolean): Column<Duty>[] {
     },
     // In a list of several branches a count would invite comparison, so it appears only in the detail pane.
     !showsOrganisation && { key: 'done', title: t('console.duties.done'), cell: (row) => `${row.done} / ${row.required}`, number: true },
-    { key: 'why', title: t('console.duties.sentence'), cell: (row) => <span className="quiet">{localize(row.why)}</span>, spare: true },
+    {
+      key: 'why',
+      title: t('console.duties.sentence'),
+      cell: (row) => <span className="quiet">{localize(row.why)}</span>,
+      hideWhenNarrow: true,
+    },
   ]
   return columns.filter((column) => column !== false)
 }

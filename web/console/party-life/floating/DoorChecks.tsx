@@ -73,9 +73,9 @@ function useDoorColumns(): Column<DoorCheck>[] {
     },
     { key: 'admitted', title: t('console.floating.door.decision'), cell: (row) => <AdmittedBadge admitted={row.admitted} /> },
     { key: 'outcome', title: t('console.floating.door.outcome'), cell: (row) => localize(row.sentence) },
-    { key: 'branch', title: t('console.floating.homeBranch'), cell: (row) => row.branch || '—', spare: true },
-    { key: 'note', title: t('console.floating.note'), cell: (row) => row.note || '—', spare: true },
-    { key: 'by', title: t('console.floating.door.by'), cell: (row) => row.byName, spare: true },
+    { key: 'branch', title: t('console.floating.homeBranch'), cell: (row) => row.branch || '—', hideWhenNarrow: true },
+    { key: 'note', title: t('console.floating.note'), cell: (row) => row.note || '—', hideWhenNarrow: true },
+    { key: 'by', title: t('console.floating.door.by'), cell: (row) => row.byName, hideWhenNarrow: true },
   ]
 }
 

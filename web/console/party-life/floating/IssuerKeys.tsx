@@ -75,7 +75,7 @@ function useKeyColumns(showsOwner: boolean): Column<TrustedKey>[] {
       key: 'until',
       title: t('console.floating.keys.validUntil'),
       cell: (row) => (row.validUntil === null ? '' : formatDate(row.validUntil, language)),
-      spare: true,
+      hideWhenNarrow: true,
     },
     { key: 'passes', title: t('console.floating.keys.passes'), cell: (row) => row.passes, number: true },
   ]

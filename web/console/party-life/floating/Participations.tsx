@@ -111,8 +111,8 @@ export function useParticipationColumns(): Column<Participation>[] {
     { key: 'title', title: t('console.floating.took.what'), cell: (row) => <ParticipationTitle participation={row} /> },
     { key: 'attendance', title: t('console.floating.took.how'), cell: (row) => <AttendanceBadge attendance={row.attendance} /> },
     { key: 'dispute', title: t('console.floating.took.dispute'), cell: (row) => <DisputeBadge dispute={row.dispute} /> },
-    { key: 'host', title: t('console.floating.host'), cell: (row) => row.hostName, spare: true },
-    { key: 'home', title: t('console.floating.homeBranch'), cell: (row) => row.homeName, spare: true },
+    { key: 'host', title: t('console.floating.host'), cell: (row) => row.hostName, hideWhenNarrow: true },
+    { key: 'home', title: t('console.floating.homeBranch'), cell: (row) => row.homeName, hideWhenNarrow: true },
   ]
 }
 

@@ -31,23 +31,23 @@ export function useRegistrationColumns(side: Side, showsHomeBranch: boolean): Co
       key: 'host',
       title: t('console.floating.host'),
       cell: (row) => row.branchName || row.hostName || '—',
-      spare: true,
+      hideWhenNarrow: true,
     },
     side === 'IN' && {
       key: 'branch',
       title: t('console.floating.inBranch'),
       cell: (row) => row.branchName || <StatusBadge tone="wait">{t('console.floating.toAssign')}</StatusBadge>,
-      spare: true,
+      hideWhenNarrow: true,
     },
     {
       key: 'pass',
       title: t('console.floating.pass.title'),
       cell: (row) =>
         row.passState === null ? '—' : <StatusBadge tone={passTones[row.passState]}>{t(passStates.words[row.passState])}</StatusBadge>,
-      spare: true,
+      hideWhenNarrow: true,
     },
-    side === 'OUT' && showsHomeBranch && { ...home, spare: true },
-    side === 'IN' && { key: 'place', title: t('console.floating.workPlace'), cell: placeOf, spare: true },
+    side === 'OUT' && showsHomeBranch && { ...home, hideWhenNarrow: true },
+    side === 'IN' && { key: 'place', title: t('console.floating.workPlace'), cell: placeOf, hideWhenNarrow: true },
   ]
   return columns.filter((column) => column !== false)
 }

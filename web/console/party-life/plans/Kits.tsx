@@ -52,8 +52,8 @@ function useColumns(): Column<Kit>[] {
   return [
     { key: 'month', title: t('console.kits.month'), cell: (kit) => kit.month },
     { key: 'title', title: t('console.kits.name'), cell: (kit) => kit.title },
-    { key: 'agenda', title: t('console.kits.agenda'), cell: (kit) => kit.agenda.length, number: true, spare: true },
-    { key: 'files', title: t('console.files.title'), cell: (kit) => kit.files.length, number: true, spare: true },
+    { key: 'agenda', title: t('console.kits.agenda'), cell: (kit) => kit.agenda.length, number: true, hideWhenNarrow: true },
+    { key: 'files', title: t('console.files.title'), cell: (kit) => kit.files.length, number: true, hideWhenNarrow: true },
     {
       key: 'state',
       title: t('console.kits.state'),

@@ -24,9 +24,14 @@ export function useReviewedColumns(state: Review['state'], showsVotes: boolean):
             key: 'peers',
             title: t(state === 'RATING' ? 'console.reviews.paper' : 'console.reviews.peers'),
             cell: (row: ReviewedMember) => formatVotes(row.peers ?? row.paper),
-            spare: true,
+            hideWhenNarrow: true,
           },
-          { key: 'masses', title: t('console.reviews.masses'), cell: (row: ReviewedMember) => formatVotes(row.masses), spare: true },
+          {
+            key: 'masses',
+            title: t('console.reviews.masses'),
+            cell: (row: ReviewedMember) => formatVotes(row.masses),
+            hideWhenNarrow: true,
+          },
         ]
       : []),
     { key: 'grade', title: t('console.reviews.grade'), cell: (row) => (row.grade === null ? '—' : t(grades.words[row.grade])) },

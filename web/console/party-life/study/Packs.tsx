@@ -63,11 +63,16 @@ function useColumns(): Column<PackRow>[] {
       title: t('console.study.state'),
       cell: (row) => <StatusBadge tone={stateOf(row).tone}>{t(`console.study.${stateOf(row).name}`)}</StatusBadge>,
     },
-    { key: 'published', title: t('console.study.published'), spare: true, cell: (row) => formatDateTime(row.publishedAt, language) },
+    {
+      key: 'published',
+      title: t('console.study.published'),
+      hideWhenNarrow: true,
+      cell: (row) => formatDateTime(row.publishedAt, language),
+    },
     {
       key: 'expires',
       title: t('console.study.expires'),
-      spare: true,
+      hideWhenNarrow: true,
       cell: (row) => (row.expiresOn === null ? t('console.study.noEnd') : formatDate(row.expiresOn, language)),
     },
   ]

@@ -16,7 +16,7 @@ import { type Partner, PartnerRecord } from './PartnerRecord.tsx'
 
 const columnsOf = (t: typeof translate): Column<Partner>[] => [
   { key: 'name', title: t('console.partners.name'), cell: ({ name }) => <b>{name}</b> },
-  { key: 'kind', title: t('console.partners.kind'), spare: true, cell: ({ kind }) => t(partnerKinds.words[kind]) },
+  { key: 'kind', title: t('console.partners.kind'), hideWhenNarrow: true, cell: ({ kind }) => t(partnerKinds.words[kind]) },
   {
     key: 'state',
     title: t('console.partners.state'),

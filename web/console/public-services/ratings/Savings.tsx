@@ -71,10 +71,10 @@ function CaseSavings({ input }: Pick<ViewProps, 'input'>) {
           more={request.hasNextPage ? { busy: request.isFetchingNextPage, fetch: () => void request.fetchNextPage() } : undefined}
           columns={[
             { key: 'what', title: t('ratings.saved.each'), cell: ({ words }) => t(words) },
-            { key: 'number', title: t('console.cases.number'), cell: ({ number }) => numberInParts(number), spare: true },
+            { key: 'number', title: t('console.cases.number'), cell: ({ number }) => numberInParts(number), hideWhenNarrow: true },
             { key: 'day', title: t('ratings.saved.day'), cell: ({ closedOn }) => closedOn },
             { key: 'sum', title: t('ratings.saved.arithmetic'), cell: arithmeticOf },
-            { key: 'version', title: t('ratings.saved.version'), cell: ({ cost }) => cost.version, spare: true },
+            { key: 'version', title: t('ratings.saved.version'), cell: ({ cost }) => cost.version, hideWhenNarrow: true },
             { key: 'fen', title: t('ratings.saved.amount'), number: true, cell: ({ fen }) => inYuan(fen) },
           ]}
         />

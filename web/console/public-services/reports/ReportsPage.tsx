@@ -163,13 +163,13 @@ function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: stri
     {
       key: 'place',
       title: t('reports.place'),
-      spare: true,
+      hideWhenNarrow: true,
       cell: ({ areaName, address }) => <span className="report-words">{`${areaName} ${address}`}</span>,
     },
     {
       key: 'state',
       title: t('console.cases.state'),
-      spare: true,
+      hideWhenNarrow: true,
       cell: (row) => <StatusBadge tone={reportTone(row)}>{t(row.stateWords)}</StatusBadge>,
     },
     {
@@ -202,7 +202,7 @@ function useColumns(ticked: readonly string[] | undefined, setTicked: (ids: stri
     {
       key: 'more',
       title: t('reports.besides'),
-      spare: true,
+      hideWhenNarrow: true,
       cell: ({ others, repeats, reopened }) =>
         [
           reopened && t(reportCounts.words.reopened),

@@ -9,7 +9,7 @@ export interface Column<Row> {
   /** Aligns the column to the right. */
   number?: boolean
   /** Hides the column when space is limited. */
-  spare?: boolean
+  hideWhenNarrow?: boolean
 }
 
 export interface DataTableProps<Row> {
@@ -63,7 +63,12 @@ export function DataTable<Row>({ label, columns, rows, idOf, openId, onOpen, mor
         <thead>
           <tr>
             {columns.map((column) => (
-              <th key={column.key} scope="col" data-number={column.number ? '' : undefined} data-spare={column.spare ? '' : undefined}>
+              <th
+                key={column.key}
+                scope="col"
+                data-number={column.number ? '' : undefined}
+                data-hide-when-narrow={column.hideWhenNarrow ? '' : undefined}
+              >
                 {column.title}
               </th>
             ))}
@@ -85,7 +90,11 @@ export function DataTable<Row>({ label, columns, rows, idOf, openId, onOpen, mor
                 }}
               >
                 {columns.map((column) => (
-                  <td key={column.key} data-number={column.number ? '' : undefined} data-spare={column.spare ? '' : undefined}>
+                  <td
+                    key={column.key}
+                    data-number={column.number ? '' : undefined}
+                    data-hide-when-narrow={column.hideWhenNarrow ? '' : undefined}
+                  >
                     {column.cell(row)}
                   </td>
                 ))}

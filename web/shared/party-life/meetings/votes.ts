@@ -45,7 +45,7 @@ export function useVote(gathering: Gathering, vote: Vote) {
   const papers = vote.papers ?? { given: present, returned: present, invalid: 0 }
   const kinds = resolutionKindsAt({ aboveBranches: deciders.who === 'COMMITTEE' })
   return {
-    about: {
+    motionFields: {
       title: { type: 'text', label: t('shared.vote.text'), longest: 200, wide: true },
       ballot: {
         type: 'one of',
@@ -56,7 +56,7 @@ export function useVote(gathering: Gathering, vote: Vote) {
       },
     } satisfies Questions<Vote>,
     /** The ballot paper counts, for a secret ballot only. */
-    papers: vote.ballot === 'SECRET_PAPER' && {
+    ballotPapers: vote.ballot === 'SECRET_PAPER' && {
       value: papers,
       fields: {
         given: { type: 'count', label: t('shared.vote.given'), short: true },
@@ -78,10 +78,12 @@ export function useVote(gathering: Gathering, vote: Vote) {
       writtenOpinions: vote.kind === 'ADMISSION' && { type: 'count', label: t('shared.vote.writtenOpinions') },
     } satisfies Questions<Vote>,
     /** The error message if the numbers do not add up. */
-    amiss: violation && localize(violation.sentence),
+    countError: violation && localize(violation.sentence),
     passed,
     ruleId,
-    word: t(passed ? 'shared.vote.passed' : 'shared.vote.notPassed'),
-    sum: [localize(sentence), vote.papers && localize(describeBallotCounts(vote.papers, deciders).sentence)].filter(Boolean).join(' '),
+    resultLabel: t(passed ? 'shared.vote.passed' : 'shared.vote.notPassed'),
+    calculation: [localize(sentence), vote.papers && localize(describeBallotCounts(vote.papers, deciders).sentence)]
+      .filter(Boolean)
+      .join(' '),
   }
 }

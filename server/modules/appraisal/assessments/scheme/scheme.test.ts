@@ -236,7 +236,7 @@ describe('a scheme', () => {
     ])
     expect(await publishError()).toContain('还有1个单位没有回复')
 
-    await expect(save({ '1.3': { weight: 1600 } }), 'units see no faults').rejects.toThrow('多了2分')
+    await expect(save({ '1.3': { weight: 1600 } }), 'an invalid scheme cannot reach the units').rejects.toThrow('多了2分')
     await save({ '1.3': { weight: 1600 }, '1.1': { weight: 1200 } })
     expect((await noticesOf(second)).map((notice) => notice.body.zh).join()).toContain('1.3 主题党日：分值 14 → 16')
     await advanceToDay(addDays((await readProgress()).commentsUntil ?? '', 1))
@@ -293,7 +293,10 @@ describe('the records', () => {
       '09-30 true',
       '07-01 false',
     ])
-    expect(await second.refusal(contract.listUnitRows, { params: at, query: { fact: 'admissions' } }), 'not of the scheme').toMatchObject({
+    expect(
+      await second.refusal(contract.listUnitRows, { params: at, query: { fact: 'admissions' } }),
+      'a fact that the scheme does not use',
+    ).toMatchObject({
       status: 400,
     })
   })

@@ -1,4 +1,9 @@
-/** Demo cases of every kind in several counties, some waiting for the demo users. The other files in this folder hold their content. */
+/**
+ * Demo cases of every kind in several counties, some waiting for the demo users. The other files in this folder hold their content.
+ *
+ * `opens` is a procedure's opening step, and also the hook that runs for that step.
+ * A `brought` field is filled in by the server, not by the user.
+ */
 import { findPlaces } from '#modules/directory/agencies'
 import { rosterOf } from '#modules/directory/members'
 import { demoId } from '#modules/directory/organisations'
@@ -12,7 +17,7 @@ import { dispatchCases, dutyAccounts } from './dispatch.ts'
 import { communityCases } from './community.ts'
 import { disclosureCases } from './disclosures.ts'
 import { publicationCases } from './published.ts'
-import { serviceCases as served } from './services.ts'
+import { serviceCases } from './services.ts'
 import { talentCases } from './talents.ts'
 import { type DemoCase, demoCaseId } from './demoCase.ts'
 import { trainingCases } from './training.ts'
@@ -28,19 +33,21 @@ const demoCases: readonly DemoCase[] = [
   ...reportingCases,
   ...talentCases,
   ...communityCases,
-  ...served,
+  ...serviceCases,
 ]
 
 export async function seed(ctx: Context, services: Services): Promise<void> {
   const today = dayOf(ctx.now)
-  const places = new Map((await findPlaces(ctx, [...new Set(demoCases.map(({ at }) => at))])).map((place) => [place.id, place]))
+  const places = new Map(
+    (await findPlaces(ctx, [...new Set(demoCases.map(({ at: organisationId }) => organisationId))])).map((place) => [place.id, place]),
+  )
   const counts = new Map<string, number>()
-  for (const { procedure, at, area, steps } of demoCases) {
-    const [organisation, defined] = [places.get(at), findProcedure(procedure)]
-    if (organisation === undefined || defined === undefined) continue
-    const n = counts.get(`${procedure} ${at}`) ?? 0
-    counts.set(`${procedure} ${at}`, n + 1)
-    const id = demoCaseId(procedure, at, n)
+  for (const { procedure, at: organisationId, area, steps } of demoCases) {
+    const [organisation, definition] = [places.get(organisationId), findProcedure(procedure)]
+    if (organisation === undefined || definition === undefined) continue
+    const n = counts.get(`${procedure} ${organisationId}`) ?? 0
+    counts.set(`${procedure} ${organisationId}`, n + 1)
+    const id = demoCaseId(procedure, organisationId, n)
     // Link steps to the branch members' accounts, so that a demo user is not asked to review their own work.
     const members = organisation.kind === 'BRANCH' ? await rosterOf(ctx, organisation) : []
     const accounts = new Map([...dutyAccounts, ...members.map(({ name, memberId }) => [name, demoId('account', memberId)] as const)])
@@ -48,16 +55,16 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
     for (const [i, [step, side, name, daysAgo, answers = {}]] of steps.entries()) {
       const on = addDays(today, -daysAgo)
       const stepAnswers = typeof answers === 'function' ? answers(today, members) : answers
-      const opens =
+      const hookAnswers =
         step === 'open'
           ? await findStepHooks(ctx, procedure)?.opens?.(
               ctx,
               services,
-              { defined, organisation, areaCode: area, atOffice: true, on },
+              { defined: definition, organisation, areaCode: area, atOffice: true, on },
               stepAnswers,
             )
           : undefined
-      const form = defined.forms[(step === 'open' ? defined.opens : defined.steps[step])?.form ?? ''] ?? {}
+      const form = definition.forms[(step === 'open' ? definition.opens : definition.steps[step])?.form ?? ''] ?? {}
       rows.push({
         id: demoId('step', id, `${i}`),
         step,
@@ -71,7 +78,7 @@ export async function seed(ctx: Context, services: Services): Promise<void> {
           form,
           stepAnswers,
           on,
-          opens ?? Object.fromEntries(Object.entries(stepAnswers).filter(([key]) => form[key]?.brought)),
+          hookAnswers ?? Object.fromEntries(Object.entries(stepAnswers).filter(([key]) => form[key]?.brought)),
         ),
       })
     }

@@ -70,12 +70,12 @@ function PanelsContent(props: PanelsProps) {
               onOpen={({ accountId }) => open(accountId)}
               columns={[
                 { key: 'name', title: t('panels.pool.name'), cell: ({ name }) => name },
-                { key: 'about', title: t('panels.pool.about'), cell: ({ about }) => about, spare: true },
+                { key: 'about', title: t('panels.pool.about'), cell: ({ about }) => about, hideWhenNarrow: true },
                 {
                   key: 'fields',
                   title: t('panels.pool.fields'),
                   cell: ({ fields }) => fields.map((field) => t(expertFields.words[field])).join(t('panels.and')),
-                  spare: true,
+                  hideWhenNarrow: true,
                 },
                 {
                   key: 'conflicts',

@@ -193,10 +193,10 @@ function SchemeTabs({ work, params }: Props) {
           onChange={(typed) => draft.change({ scheme: typed })}
         />
       )}
-      {part === 'units' && <UnitsTab work={work} draft={draft} isLocked={isLocked} />}
+      {part === 'units' && <UnitsTab detail={work} draft={draft} isLocked={isLocked} />}
       {part === 'simulation' && <SimulationResults work={work} params={params} />}
-      {part === 'comments' && <CommentsTab work={work} params={params} />}
-      {part === 'editions' && <EditionsTab work={work} params={params} onOpen={isLocked ? undefined : reopen} />}
+      {part === 'comments' && <CommentsTab detail={work} params={params} />}
+      {part === 'editions' && <EditionsTab detail={work} params={params} onOpen={isLocked ? undefined : reopen} />}
       <DuplicateEntryMeter meter={work.meter} />
     </div>
   )

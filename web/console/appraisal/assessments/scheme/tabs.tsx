@@ -1,4 +1,8 @@
-/** The units, comments and versions tabs of the scheme page. */
+/**
+ * The units, comments and versions tabs of the scheme page.
+ *
+ * The API calls a saved version of a scheme an `edition`. `hasSpoken` is true if the unit replied in the latest consultation.
+ */
 import { Button, Checkbox, Input } from 'antd'
 import { useState } from 'react'
 import { answerSchemeComment, getSchemeEdition } from '#contract/appraisal/schemes'
@@ -14,11 +18,11 @@ import type { SelectedAssessment } from '../WithAssessment.tsx'
 import type { SchemeInput, SchemeDetail } from './edit.ts'
 
 interface Props {
-  work: SchemeDetail
+  detail: SchemeDetail
   params: SelectedAssessment['params']
 }
 
-export function UnitsTab({ work: { units }, draft, isLocked }: { work: SchemeDetail; draft: Draft<SchemeInput>; isLocked: boolean }) {
+export function UnitsTab({ detail: { units }, draft, isLocked }: { detail: SchemeDetail; draft: Draft<SchemeInput>; isLocked: boolean }) {
   const t = useT()
   const { title, unitIds } = draft.value
   return (
@@ -79,7 +83,7 @@ function CommentReplyForm({ params, commentId }: Pick<Props, 'params'> & { comme
   )
 }
 
-export function CommentsTab({ work: { comments, commentsUntil, units, assessment }, params }: Props) {
+export function CommentsTab({ detail: { comments, commentsUntil, units, assessment }, params }: Props) {
   const t = useT()
   if (commentsUntil === null) return <Empty text={t('schemes.comments.notYet')} />
   const unitsWithoutReply = units.filter(({ isChosen, hasSpoken }) => isChosen && !hasSpoken).map(({ name }) => name)
@@ -94,7 +98,7 @@ export function CommentsTab({ work: { comments, commentsUntil, units, assessment
           </SchemeCommentItem>
         ))}
       {unitsWithoutObjection.length > 0 && (
-        <p className="quiet">{t('schemes.comments.content', { names: [...new Set(unitsWithoutObjection)].join(' · ') })}</p>
+        <p className="quiet">{t('schemes.comments.unitsWithoutObjection', { names: [...new Set(unitsWithoutObjection)].join(' · ') })}</p>
       )}
       {unitsWithoutReply.length > 0 && (
         <p className="quiet">
@@ -109,10 +113,10 @@ export function CommentsTab({ work: { comments, commentsUntil, units, assessment
 
 /** @param onOpen loads an earlier version into the editor; undefined once the scheme is locked */
 export function EditionsTab({
-  work: { editions, edition },
+  detail: { editions, edition },
   params,
   onOpen,
-}: Props & { onOpen: ((was: Pick<SchemeInput, 'title' | 'scheme'>) => void) | undefined }) {
+}: Props & { onOpen: ((earlierVersion: Pick<SchemeInput, 'title' | 'scheme'>) => void) | undefined }) {
   const [t, language] = [useT(), useLanguage()]
   const { run, problem } = useAsyncAction((number: number) => call(getSchemeEdition, { params, query: { number } }))
   return (

@@ -119,9 +119,9 @@ function useColumns(): Column<Row>[] {
   const t = useT()
   return [
     { key: 'name', title: t('directory.name'), cell: ({ name }) => <b>{name}</b> },
-    { key: 'kind', title: t('directory.kind'), cell: ({ kind }) => t(`directory.kinds.${kind}`), spare: true },
-    { key: 'area', title: t('directory.area'), cell: ({ areaName }) => areaName, spare: true },
-    { key: 'phone', title: t('directory.phone'), cell: ({ phone }) => phone || '—', spare: true },
+    { key: 'kind', title: t('directory.kind'), cell: ({ kind }) => t(`directory.kinds.${kind}`), hideWhenNarrow: true },
+    { key: 'area', title: t('directory.area'), cell: ({ areaName }) => areaName, hideWhenNarrow: true },
+    { key: 'phone', title: t('directory.phone'), cell: ({ phone }) => phone || '—', hideWhenNarrow: true },
     {
       key: 'staff',
       title: t('directory.staff'),

@@ -83,9 +83,9 @@ function useChangeColumns(): Column<ChangeRow>[] {
     { key: 'no', title: t('console.change.documentNo'), cell: (row) => <b>{row.documentNo}</b> },
     { key: 'kind', title: t('console.change.kind'), cell: (row) => t(changeKinds.words[row.change.kind]) },
     { key: 'organisation', title: t('console.change.organisation'), cell: (row) => row.organisationName },
-    { key: 'decided', title: t('console.change.decidedOn'), cell: (row) => row.decidedOn, spare: true },
+    { key: 'decided', title: t('console.change.decidedOn'), cell: (row) => row.decidedOn, hideWhenNarrow: true },
     { key: 'effective', title: t('console.change.effectiveOn'), cell: (row) => row.effectiveOn },
-    { key: 'by', title: t('console.change.byName'), cell: (row) => row.byName, spare: true },
-    { key: 'at', title: t('console.change.at'), cell: (row) => formatDateTime(row.at, language), spare: true },
+    { key: 'by', title: t('console.change.byName'), cell: (row) => row.byName, hideWhenNarrow: true },
+    { key: 'at', title: t('console.change.at'), cell: (row) => formatDateTime(row.at, language), hideWhenNarrow: true },
   ]
 }

@@ -21,22 +21,23 @@ import { TreeItem } from './TreeItem.tsx'
 export function OrganisationTree({ rootId, selectedId }: { rootId: string; selectedId: string }) {
   const t = useT()
   const mayImport = useMayImport()
-  const [q, setQ] = useState('')
+  const [searchText, setSearchText] = useState('')
   const [open, setOpen] = useState<ReadonlySet<string>>(new Set([rootId]))
   const [path, navigate] = useLocation()
   const root = useOperation(getOrganisation, { params: { organisationId: rootId }, query: {} })
   const selected = useOperation(getOrganisation, { params: { organisationId: selectedId }, query: {} }, { enabled: selectedId !== '' })
+  // `trail` lists the selection's ancestors. Expand them only when it changes, so that the user can collapse them again.
   const trail = selected.data?.trail
-  const [shownTrail, setShownTrail] = useState<typeof trail>()
-  if (trail !== shownTrail) {
-    setShownTrail(trail)
+  const [expandedTrail, setExpandedTrail] = useState<typeof trail>()
+  if (trail !== expandedTrail) {
+    setExpandedTrail(trail)
     if (trail) setOpen(new Set([...open, ...trail.map(({ id }) => id).filter((id) => id !== selectedId)]))
   }
 
-  const toggle = (id: string, to?: boolean) =>
+  const toggle = (id: string, shouldOpen?: boolean) =>
     setOpen((before) => {
       const next = new Set(before)
-      if (to ?? !next.has(id)) next.add(id)
+      if (shouldOpen ?? !next.has(id)) next.add(id)
       else next.delete(id)
       return next
     })
@@ -45,13 +46,13 @@ export function OrganisationTree({ rootId, selectedId }: { rootId: string; selec
   return (
     <>
       <div className="tree-search">
-        <SearchField label={t('console.tree.search')} value={q} onSearch={setQ} maxLength={60} />
+        <SearchField label={t('console.tree.search')} value={searchText} onSearch={setSearchText} maxLength={60} />
       </div>
-      {q.trim() !== '' ? (
+      {searchText.trim() !== '' ? (
         <TreeSearchResults
-          q={q}
+          q={searchText}
           onChoose={(id) => {
-            setQ('')
+            setSearchText('')
             choose(id)
           }}
         />

@@ -69,7 +69,7 @@ export function Minutes({ gathering }: { gathering: Gathering }) {
         <Fields fields={fields} value={record} change={change} error={error} />
       </fieldset>
       <AgendaMinutes recording={recording} />
-      <Speeches recording={recording} />
+      <Speeches recordForm={recording} />
       <Fields
         fields={{
           minutes: {

@@ -5,8 +5,8 @@ import { NativeSelect } from '../../../ui/field/NativeSelect.tsx'
 import { LongText } from '../../../ui/field/LongText.tsx'
 import { useToast } from '../../../ui/toast.tsx'
 
-/** Edits the speeches: one line each, with the speaker and a summary. */
-export function Speeches({ recording: { gathering, record, change, speeches, error: errorOf } }: { recording: RecordFormState }) {
+/** Edits the speeches: one line each, with the speaker and a summary (`gist`). The shared CSS class `wrong` styles an error message. */
+export function Speeches({ recordForm: { gathering, record, change, speeches, error: errorOf } }: { recordForm: RecordFormState }) {
   const t = useT()
   const toast = useToast()
   return (

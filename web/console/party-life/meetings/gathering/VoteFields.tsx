@@ -18,25 +18,31 @@ interface VoteFieldsProps {
 /** Edits one vote, and shows the result and its calculation as the user types. */
 export function VoteFields({ gathering, vote, error, onChange, onRemove }: VoteFieldsProps) {
   const t = useT()
-  const { about, papers, counts, amiss, passed, ruleId, word, sum } = useVote(gathering, vote)
+  const { motionFields, ballotPapers, counts, countError, passed, ruleId, resultLabel, calculation } = useVote(gathering, vote)
   return (
     <fieldset className="resolution">
       <legend>{t('shared.vote.title')}</legend>
-      <Fields fields={about} value={vote} change={onChange} error={error} />
-      {papers && <Fields {...papers} change={(part) => onChange({ papers: { ...papers.value, ...part } })} error={() => error('papers')} />}
+      <Fields fields={motionFields} value={vote} change={onChange} error={error} />
+      {ballotPapers && (
+        <Fields
+          {...ballotPapers}
+          change={(part) => onChange({ papers: { ...ballotPapers.value, ...part } })}
+          error={() => error('papers')}
+        />
+      )}
       <Fields fields={counts} value={vote} change={onChange} error={error} />
       <div className="field resolution-end">
         <Button onClick={onRemove}>{t('console.remove')}</Button>
       </div>
-      <div className="judged" data-wide="" role="status">
-        {amiss === undefined ? (
+      <div className="vote-result" data-wide="" role="status">
+        {countError === undefined ? (
           <>
-            <StatusBadge tone={passed ? 'ok' : 'late'}>{word}</StatusBadge>
-            <span>{sum}</span>
+            <StatusBadge tone={passed ? 'ok' : 'late'}>{resultLabel}</StatusBadge>
+            <span>{calculation}</span>
             <RuleExplanation ruleId={ruleId} />
           </>
         ) : (
-          <span className="wrong">{amiss}</span>
+          <span className="wrong">{countError}</span>
         )}
       </div>
     </fieldset>

@@ -21,9 +21,9 @@ export function useGatheringColumns(showsOrganisation: boolean): Column<Gatherin
       key: 'organisation',
       title: t('console.gathering.organisation'),
       cell: (row) => row.organisationName,
-      spare: true,
+      hideWhenNarrow: true,
     },
-    { key: 'place', title: t('console.gathering.place'), cell: (row) => row.place || '—', spare: true },
+    { key: 'place', title: t('console.gathering.place'), cell: (row) => row.place || '—', hideWhenNarrow: true },
     {
       key: 'state',
       title: t('console.gathering.state'),
@@ -35,8 +35,8 @@ export function useGatheringColumns(showsOrganisation: boolean): Column<Gatherin
       ),
     },
     {
-      key: 'heads',
-      title: t('console.gathering.heads'),
+      key: 'attendanceCount',
+      title: t('console.gathering.attendanceCount'),
       cell: (row) => (row.expected === 0 ? '—' : `${row.present} / ${row.expected}`),
       number: true,
     },

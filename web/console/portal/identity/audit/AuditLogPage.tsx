@@ -89,7 +89,7 @@ function useEntryColumns(): Column<Entry>[] {
       title: t('console.looked.post'),
       cell: (row) => (row.roleName === null ? '—' : `${localize(row.roleName)} · ${row.organisationName}`),
     },
-    { key: 'purpose', title: t('console.looked.purpose'), cell: (row) => row.purpose ?? '—', spare: true },
-    { key: 'rows', title: t('console.audit.rows'), cell: (row) => row.rows, number: true, spare: true },
+    { key: 'purpose', title: t('console.looked.purpose'), cell: (row) => row.purpose ?? '—', hideWhenNarrow: true },
+    { key: 'rows', title: t('console.audit.rows'), cell: (row) => row.rows, number: true, hideWhenNarrow: true },
   ]
 }

@@ -35,7 +35,7 @@ function useBatchColumns(open: (batchId: string) => void): Column<z.output<typeo
       cell: (batch) => batch.counts.reduce((sum, { count }) => sum + count, 0),
     },
     { key: 'proposer', title: t('postBatches.proposer'), cell: (batch) => batch.proposerName },
-    { key: 'at', title: t('postBatches.createdAt'), spare: true, cell: (batch) => formatDateTime(batch.createdAt, language) },
+    { key: 'at', title: t('postBatches.createdAt'), hideWhenNarrow: true, cell: (batch) => formatDateTime(batch.createdAt, language) },
     {
       key: 'state',
       title: t('postBatches.state'),

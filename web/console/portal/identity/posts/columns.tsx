@@ -18,13 +18,13 @@ export function usePostColumns(first: 'person' | 'place'): Column<PostAssignment
       cell: (row) => (first === 'person' ? localize(row.roleName) : <b>{localize(row.roleName)}</b>),
     },
     ...(first === 'place' ? [place, person] : []),
-    { key: 'phone', title: t('console.posts.phone'), cell: (row) => row.phoneMasked, spare: true },
+    { key: 'phone', title: t('console.posts.phone'), cell: (row) => row.phoneMasked, hideWhenNarrow: true },
     { key: 'from', title: t('console.from'), cell: (row) => formatDate(row.from, language) },
     {
       key: 'until',
       title: t('console.until'),
       cell: (row) => (row.until === null ? t('console.posts.open') : formatDate(row.until, language)),
-      spare: true,
+      hideWhenNarrow: true,
     },
   ]
 }

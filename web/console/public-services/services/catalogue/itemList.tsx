@@ -34,16 +34,16 @@ export function useItemColumns(): Column<Row>[] {
         </>
       ),
     },
-    { key: 'category', title: t('catalogue.category'), cell: ({ category }) => labelOf(categories, category), spare: true },
+    { key: 'category', title: t('catalogue.category'), cell: ({ category }) => labelOf(categories, category), hideWhenNarrow: true },
     { key: 'type', title: t('catalogue.type'), cell: ({ type }) => (type === null ? t('catalogue.life') : labelOf(itemTypes, type)) },
-    { key: 'level', title: t('catalogue.level'), cell: ({ level }) => labelOf(itemLevels, level), spare: true },
+    { key: 'level', title: t('catalogue.level'), cell: ({ level }) => labelOf(itemLevels, level), hideWhenNarrow: true },
     {
       key: 'kind',
       title: t('catalogue.kind'),
       cell: ({ instant }) => t(instant ? 'catalogue.instant' : 'catalogue.promised'),
-      spare: true,
+      hideWhenNarrow: true,
     },
-    { key: 'version', title: t('catalogue.versions'), cell: ({ version }) => version, number: true, spare: true },
+    { key: 'version', title: t('catalogue.versions'), cell: ({ version }) => version, number: true, hideWhenNarrow: true },
     {
       key: 'status',
       title: t('catalogue.status'),

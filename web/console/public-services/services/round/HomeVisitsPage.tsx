@@ -49,7 +49,7 @@ function useColumns(): Column<Errand>[] {
     {
       key: 'due',
       title: t('stations.round.due'),
-      spare: true,
+      hideWhenNarrow: true,
       cell: ({ due }) => due !== null && <span className={due < today ? 'late' : undefined}>{formatDate(due, language)}</span>,
     },
   ]

@@ -14,25 +14,25 @@ interface VoteFieldsProps {
 
 export function VoteFields({ gathering, vote, error, onChange, onRemove }: VoteFieldsProps) {
   const t = useT()
-  const { about, papers, counts, amiss, passed, word, sum } = useVote(gathering, vote)
+  const { motionFields, ballotPapers, counts, countError, passed, resultLabel, calculation } = useVote(gathering, vote)
   const fieldProps = { value: vote, change: onChange }
   return (
     <fieldset className="vote inset">
       <legend>{t('shared.vote.title')}</legend>
-      <Fields {...fieldProps} fields={about} error={(name) => (name === 'title' && amiss === undefined ? error : undefined)} />
-      {papers && <Fields {...papers} change={(part) => onChange({ papers: { ...papers.value, ...part } })} />}
+      <Fields {...fieldProps} fields={motionFields} error={(name) => (name === 'title' && countError === undefined ? error : undefined)} />
+      {ballotPapers && <Fields {...ballotPapers} change={(part) => onChange({ papers: { ...ballotPapers.value, ...part } })} />}
       <Fields {...fieldProps} fields={counts} />
-      {amiss === undefined ? (
+      {countError === undefined ? (
         <p className="note sum" role="status">
           <b className={passed ? 'ok' : 'late'}>
             <i aria-hidden="true">{passed ? '✓ ' : '! '}</i>
-            {word}
+            {resultLabel}
           </b>{' '}
-          {sum}
+          {calculation}
         </p>
       ) : (
         <p className="note bad" role={error === undefined ? 'status' : 'alert'}>
-          {amiss}
+          {countError}
         </p>
       )}
       <button type="button" className="text quiet" onClick={onRemove}>
