@@ -24,6 +24,7 @@ function storeDraft(name: string, value: unknown): void {
 
 /**
  * Returns the id for a new record. It stays the same until the draft is saved or discarded, so that reopening the form restores the draft.
+ * The draft's name must end with this id; otherwise the next record gets the same id.
  * @param kind the record's kind and location, such as `member.<branch>`
  */
 export function newIdFor(kind: string): string {
