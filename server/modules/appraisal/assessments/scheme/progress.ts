@@ -5,7 +5,7 @@ import { directlyBelow } from '#modules/directory/organisations'
 import { type Context, type RawBuilder, sql } from '#platform'
 import { formatDay, dayOf, type LocalizedText } from '#rules'
 import { measureBurden } from './burden.ts'
-import { type Fault, formatSchemeFault, findSchemeFaults } from './validate.ts'
+import { type Fault, formatSchemeFault, findRangeFaults, findSchemeFaults } from './validate.ts'
 import { type Assessment, serializeAssessment } from '../read.ts'
 
 export type SchemeProgress = z.output<typeof SchemeWork>
@@ -94,13 +94,15 @@ export async function loadSchemeProgress(ctx: Context, assessment: Assessment): 
     listSchemeComments(ctx, assessment, sql`s.assessment_id = ${id}`),
   ])
   const chosenById = new Map(chosen.map((unit) => [unit.id, unit]))
+  const simulation = editions[0]?.simulation ?? null
+  const rangeFaults = simulation === null || state === 'PUBLISHED' ? [] : findRangeFaults(scheme, simulation)
   const progress = {
     assessment: serializeAssessment(assessment),
     edition: editions[0]?.number ?? 1,
     editions: editions.map(({ simulation: _simulation, ...each }) => each),
     units: offered.map((unit) => ({ ...unit, isChosen: chosenById.has(unit.id), hasSpoken: chosenById.get(unit.id)?.hasSpoken ?? false })),
-    faults: state === 'BEGUN' || state === 'CLOSED' ? [] : [...findSchemeFaults(scheme), ...findUnitFaults(chosen)],
-    simulation: editions[0]?.simulation ?? null,
+    faults: state === 'BEGUN' || state === 'CLOSED' ? [] : [...findSchemeFaults(scheme), ...rangeFaults, ...findUnitFaults(chosen)],
+    simulation,
     commentsUntil,
     comments,
     meter: measureBurden(scheme),

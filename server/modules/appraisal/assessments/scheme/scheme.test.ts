@@ -349,4 +349,16 @@ describe('the records', () => {
     const at = { ...params, sessionId: worse?.sessionId ?? '' }
     expect(await office.call(contract.listSimulatedRows, { params: at, query: { fact: 'themeOwed' } })).toMatchObject({ count: 6 })
   })
+
+  test.for([
+    ['1.3', 'themeMet / themeOwed * 100', '乙镇的结果是33.3333'],
+    ['1.3', 'floatingTookPart / floatingOut * 100', '各项记录都为1时的结果是100'],
+    ['4.1', 'themeMet - themeOwed', '乙镇的结果是-4'],
+  ] as const)('that put %s = %s out of range make the simulation name the formula as faulty', async ([code, formula, says]) => {
+    const { edition } = await save({ '1.3': { formula: 'themeMet / themeOwed' }, [code]: { formula } })
+    const { faults, next } = await office.call(contract.simulateScheme, { params, body: { edition } })
+    expect(faults.map((fault) => fault.says.zh)).toEqual([expect.stringContaining(says)])
+    expect(next?.says.zh).toContain(code)
+    expect(await office.refusal(contract.publishScheme, { params, body: { edition } })).toMatchObject({ code: 'SCHEME_FAULTY' })
+  })
 })

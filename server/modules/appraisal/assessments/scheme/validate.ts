@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { z } from 'zod'
 import type { Indicator as Declared, Scheme as Whole } from '#contract/appraisal/assessments'
 import { factsIn } from '#contract/appraisal/facts'
-import type { SchemeFault } from '#contract/appraisal/schemes'
+import type { SchemeFault, Simulation } from '#contract/appraisal/schemes'
 import { fullMarks, formatPoints, type LocalizedText } from '#rules'
 import { findUnnegatedMatch, indicatorTexts } from './burden.ts'
 import { FormulaError } from './formula.ts'
@@ -95,6 +95,40 @@ export function findSchemeFaults({ indicators, bands }: Scheme): Fault[] {
     ...schemeFaults.map((each) => ({ place: null, ...each })),
     ...indicators.flatMap((indicator, place) => findIndicatorFaults(indicator, place, indicators).map((each) => ({ place, ...each }))),
   ]
+}
+
+/**
+ * Finds formulas whose simulated result scoring would have to clamp: a share outside 0 to 1, or negative points. If no unit has a result,
+ * as in the first year, the formula is tried with each fact at 1.
+ */
+export function findRangeFaults({ indicators }: Scheme, { units }: z.output<typeof Simulation>): Fault[] {
+  return indicators.flatMap((indicator, place) => {
+    if (indicator.formula === undefined) return []
+    const [evaluate, used, isShare] = [compileIndicatorFormula(indicator), factsIn(indicator.formula), indicator.kind === 'RECORDS']
+    const tryWith = (zh: string, en: string, counts: Readonly<Record<string, number | null>> = {}) => {
+      const result = evaluate(Object.fromEntries(used.map((fact) => [fact, counts[fact] ?? 1])))
+      return result === null ? [] : [{ zh, en, value: Number(result.toFixed(4)) }]
+    }
+    const simulated = units.flatMap(({ name, measured }) => tryWith(name, `For ${name}`, measured))
+    const results = simulated.length > 0 || !isShare ? simulated : tryWith('各项记录都为1时', 'With each fact at 1')
+    const wrong = results.find(({ value }) => value < 0 || (isShare && value > 1))
+    if (wrong === undefined) return []
+    const remedy =
+      wrong.value < 0
+        ? { zh: '不能小于0。请修改公式，或写成 max(0, …)。', en: 'which is below 0. Correct it, or write max(0, …).' }
+        : {
+            zh: '应在0到1之间。比例不要乘以100；需要封顶请写成 min(1, …)。',
+            en: 'not a share from 0 to 1. Do not multiply by 100; to cap it, write min(1, …).',
+          }
+    return {
+      place,
+      ...fieldFault(
+        'formula',
+        `公式有误：${wrong.zh}的结果是${wrong.value}，${remedy.zh}`,
+        `${wrong.en} the formula gives ${wrong.value}, ${remedy.en}`,
+      ),
+    }
+  })
 }
 
 /** Formats a fault, prefixed with its indicator. */

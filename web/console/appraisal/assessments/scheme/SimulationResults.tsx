@@ -21,7 +21,7 @@ const renderOutcome = (of: { total: number | null; band: Band | null } | null) =
   )
 
 export function SimulationResults({
-  work: { simulation, assessment },
+  work: { simulation, assessment, faults },
   params,
 }: {
   work: SchemeDetail
@@ -43,6 +43,11 @@ export function SimulationResults({
           {t('schemes.simulation.of', { year })}
           {formerTitle !== null && t('schemes.simulation.moved', { count: moved })}
         </p>
+        {faults.map(({ place, says }) => (
+          <p key={`${place} ${says.zh}`} className="late">
+            {assessment.scheme.indicators[place ?? -1]?.name} {t(says)}
+          </p>
+        ))}
         {indicatorsWithoutData.length > 0 && (
           <p className="quiet">
             {t('schemes.simulation.idle', { names: indicatorsWithoutData.map(({ code, name }) => `${code} ${name}`).join(' · ') })}
