@@ -228,7 +228,12 @@ export const putPad = operation({
   summary: { zh: '暂存本人评分草稿', en: 'Save my draft marks' },
   ...expertRoute,
   /** Send only the changes, so that two devices do not overwrite each other. Null removes a mark. */
-  body: z.strictObject({ marks: byIndicator(Points.nullable()), reasons: byIndicator(text(300)) }),
+  body: z.strictObject({
+    marks: byIndicator(Points.nullable()),
+    reasons: byIndicator(text(300)),
+    /** When each indicator was edited, on the server's clock. Default: now. An edit older than the stored one is ignored. */
+    editedAt: byIndicator(Moment).optional(),
+  }),
   returns: MarksWithReasons,
   fails: [...sessionErrors, 'WRONG_STATE', 'ALREADY_GIVEN', 'WENT_ON_WITHOUT'],
 })

@@ -219,6 +219,20 @@ test('marks, notes and values derived from them stay private until all experts h
   })
 })
 
+test('a draft mark that arrives late does not replace a newer one, and a fast clock blocks no later edit', async () => {
+  const { params } = await createEndedSession([chair, second, third])
+  const save = async (marks: Record<string, number | null>, minutesAgo: number) => {
+    const at = new Date(Date.now() - minutesAgo * 60_000).toISOString()
+    const editedAt = Object.fromEntries(Object.keys(marks).map((code) => [code, at]))
+    return (await second.call(contract.putPad, { params, body: { marks, reasons: {}, editedAt } })).marks
+  }
+  await save({ 1: 9000 }, 5)
+  expect(await save({ 1: 7000, 2: 7000 }, 10)).toEqual({ 1: 9000, 2: 7000 })
+  await save({ 2: null }, -60)
+  expect(await save({ 2: 7000 }, 10)).toEqual({ 1: 9000 })
+  expect(await save({ 2: 8000 }, -1)).toEqual({ 1: 9000, 2: 8000 })
+})
+
 test('draft marks continue on another device; marks submitted offline are stored once and cannot change', async () => {
   const { params } = await createEndedSession([chair, second, third])
   await second.call(contract.putPad, { params, body: { marks: { 1: 8800, 2: 100 }, reasons: { 1: '扎实' } } })

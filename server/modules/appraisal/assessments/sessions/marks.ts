@@ -70,11 +70,22 @@ export async function saveDraftMarks(ctx: Context, seated: ExpertSession, change
   assertValidMarks(seated, changes)
   if ((await listOwnScoreRevisions(ctx, seated)).length > 0) throw alreadySubmittedError()
   const before = await readDraftMarks(ctx, seated)
-  const pad = {
-    marks: withoutEmpty({ ...before.marks, ...changes.marks }),
-    reasons: withoutEmpty({ ...before.reasons, ...changes.reasons }),
+  const stored = await ctx.find(
+    sql<{ editedAt: Record<string, number> }>`select edited_at from assessments.pad where ${matchesSeat(seated)}`,
+  )
+  const editedAt = { ...stored?.editedAt }
+  const [marks, reasons] = [{ ...changes.marks }, { ...changes.reasons }]
+  for (const code of Object.keys({ ...marks, ...reasons })) {
+    // A device whose clock is fast must not block later edits.
+    const at = Math.min(new Date(changes.editedAt?.[code] ?? ctx.now).getTime(), ctx.now.getTime())
+    if (at >= (editedAt[code] ?? 0)) editedAt[code] = at
+    else for (const part of [marks, reasons]) delete part[code]
   }
-  await ctx.query(put('assessments.pad', ['county', 'sessionId', 'accountId'], { ...seatColumns(seated), ...pad }))
+  const pad = {
+    marks: withoutEmpty({ ...before.marks, ...marks }),
+    reasons: withoutEmpty({ ...before.reasons, ...reasons }),
+  }
+  await ctx.query(put('assessments.pad', ['county', 'sessionId', 'accountId'], { ...seatColumns(seated), ...pad, editedAt }))
   return pad
 }
 

@@ -5,6 +5,7 @@ import { getSeatedSession, putPad } from '#contract/appraisal/sessions'
 import { call } from '../../../client.ts'
 import { loadDraft, saveDraft } from '../../../offline/drafts.ts'
 import { openAccountStore } from '../../../offline/offline.ts'
+import { getSyncState } from '../../../offline/syncState.ts'
 import { useSync } from '../../../offline/useSync.ts'
 import { useOperation } from '../../../query.ts'
 import { useSession } from '../../../session.tsx'
@@ -46,6 +47,7 @@ export function useSessionCommands({ id }: Operation, { sessionId }: At) {
 interface PadChanges {
   marks: Record<string, number | null>
   reasons: Record<string, string>
+  editedAt?: Record<string, string>
 }
 
 const debounceMilliseconds = 600
@@ -54,8 +56,8 @@ const noChanges: PadChanges = { marks: {}, reasons: {} }
 const isEmpty = ({ marks, reasons }: PadChanges) => Object.keys({ ...marks, ...reasons }).length === 0
 
 /**
- * Returns the server's draft marks with unsent local edits applied on top. Only the edits are sent, so two devices merge without comparing
- * clocks.
+ * Returns the server's draft marks with unsent local edits applied on top. Only the edits are sent, each with its time, so two devices merge
+ * and the newer edit of an indicator wins.
  * @param isOpen false once the marks are submitted or no longer accepted
  * @param refetch reloads the session
  */
@@ -89,7 +91,14 @@ export function useScoringDraft(params: At, { own }: Seated, isOpen: boolean, re
     marks: { ...own.marks, ...unsent.marks },
     reasons: { ...own.reasons, ...unsent.reasons },
     isSent: isEmpty(unsent),
-    write: ({ marks, reasons }: Partial<PadChanges>) =>
-      setUnsent((now) => ({ marks: { ...now.marks, ...marks }, reasons: { ...now.reasons, ...reasons } })),
+    write: ({ marks, reasons }: Partial<PadChanges>) => {
+      const at = new Date(Date.now() + (getSyncState().offsetMs ?? 0)).toISOString()
+      const editedAt = Object.fromEntries(Object.keys({ ...marks, ...reasons }).map((code) => [code, at]))
+      setUnsent((now) => ({
+        marks: { ...now.marks, ...marks },
+        reasons: { ...now.reasons, ...reasons },
+        editedAt: { ...now.editedAt, ...editedAt },
+      }))
+    },
   }
 }
