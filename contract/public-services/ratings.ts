@@ -1,5 +1,6 @@
 /** Ratings (好差评): the person served may rate the service once. Offices see totals. Source: 国办发〔2019〕51号. */
 import { z } from 'zod'
+import { caseNumberParams } from '../core/cases.ts'
 import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Day, Id, idParams, Month, Sentence, text } from '../schemas.ts'
@@ -81,6 +82,30 @@ export const putRating = operation({
   fails,
 })
 
+/** Only for an application at a counter without a phone number; other cases are `NONE`. `order` is always null. */
+export const getReceiptRating = operation({
+  id: 'ratings.getReceiptRating',
+  method: 'GET',
+  path: '/followed/:number/rating',
+  summary: { zh: '凭回执查询评价状态', en: "Get a case's rating status by receipt" },
+  access: { secret: true },
+  params: caseNumberParams,
+  returns: Rating,
+  fails: ['NOT_FOUND'],
+})
+
+export const putReceiptRating = operation({
+  id: 'ratings.putReceiptRating',
+  method: 'PUT',
+  path: '/followed/:number/rating',
+  summary: { zh: '凭回执提交评价（以第一次为准）', en: 'Rate a case by receipt; only the first rating counts' },
+  access: { secret: true },
+  params: caseNumberParams,
+  body: RatingInput,
+  returns: Rating,
+  fails,
+})
+
 export const getMyRating = operation({
   id: 'ratings.getMyRating',
   method: 'GET',
@@ -133,6 +158,8 @@ const RatingFigures = z.object({
       reasons: z.record(z.enum(ratingReasons), z.object({ good: z.int(), bad: z.int() })),
     })
     .nullable(),
+  /** Ratings by receipt, which `given` and `excluded` omit. Null under the same rules as `given`. */
+  byReceipt: z.object({ rated: z.int(), satisfied: z.int(), excluded: z.int() }).nullable(),
 })
 
 export const countRatings = operation({

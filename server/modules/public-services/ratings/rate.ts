@@ -19,9 +19,13 @@ interface RatingRow {
 
 export const hashOfSecret = (secret: string): Buffer => hash('sha256', secret, 'buffer')
 
-async function loadRating(ctx: Context, keys: Keys, caseId: string, deviceId: string) {
+/** The clerk has seen the receipt code, so it must not use up the rating of an applicant who has a link or an account. */
+const isWalkInWithoutPhone = ({ whole, applicant }: RatableCase): boolean => Boolean(whole.rows[0]?.nodeId) && !applicant?.phone
+
+async function loadRating(ctx: Context, keys: Keys, caseId: string, deviceId: string, byReceipt: boolean) {
   const whole = await readCaseDetail(ctx, keys, sql`k.id = ${caseId}`)
-  const served = await findRatableCase(ctx, keys, whole)
+  const ratable = await findRatableCase(ctx, keys, whole)
+  const served = ratable && (!byReceipt || isWalkInWithoutPhone(ratable)) ? ratable : undefined
   const kept = await ctx.find(
     sql<RatingRow>`select level, reasons, order_id from ratings.rating where county = ${whole.county} and id = ${caseId}`,
   )
@@ -40,15 +44,16 @@ async function getRatingState(
   return served.lastDay < dayOf(ctx.now) ? 'OVER' : 'OPEN'
 }
 
-export async function getRatingView(ctx: Context, keys: Keys, caseId: string, deviceId: string): Promise<Rating> {
-  const { whole, served, kept, state } = await loadRating(ctx, keys, caseId, deviceId)
+export async function getRatingView(ctx: Context, keys: Keys, caseId: string, deviceId: string, byReceipt = false): Promise<Rating> {
+  const { whole, served, kept, state } = await loadRating(ctx, keys, caseId, deviceId, byReceipt)
   return {
     state,
     words: whole.defined.words,
     until: served?.lastDay ?? null,
     offices: served?.offices.map(({ id, name }) => ({ id, name })) ?? [],
     canRing: Boolean(served?.applicant?.phone),
-    order: state === 'GIVEN' && kept?.orderId ? await getOrderStatus(ctx, keys, kept.orderId) : null,
+    // An order would tell the clerk which applicant gave the bad review.
+    order: state === 'GIVEN' && !byReceipt && kept?.orderId ? await getOrderStatus(ctx, keys, kept.orderId) : null,
   }
 }
 
@@ -60,12 +65,20 @@ const errorsByState = {
 } as const
 
 /** Saves a rating and opens an order for a bad review. Idempotent. @throws DomainError WRONG_STATE, NOT_ALLOWED, INVALID */
-export async function saveRating(ctx: Context, keys: Services, caseId: string, deviceId: string, input: RatingInput): Promise<void> {
+export async function saveRating(
+  ctx: Context,
+  keys: Services,
+  caseId: string,
+  deviceId: string,
+  input: RatingInput,
+  byReceipt = false,
+): Promise<void> {
   const normalized = { ...input, words: input.words.trim(), reasons: ratingReasons.filter((reason) => input.reasons.includes(reason)) }
   const { level, reasons } = normalized
   await advisoryLock(ctx, `rating ${caseId}`)
-  const { whole, served, kept, state } = await loadRating(ctx, keys, caseId, deviceId)
-  if (state === 'GIVEN' && kept?.level === level && kept.reasons.join() === reasons.join()) return
+  const { whole, served, kept, state } = await loadRating(ctx, keys, caseId, deviceId, byReceipt)
+  // By receipt every repeat gets the same response, so that the clerk cannot find the level by trying each.
+  if (state === 'GIVEN' && (byReceipt || (kept?.level === level && kept.reasons.join() === reasons.join()))) return
   if (state !== 'OPEN' || served === undefined) {
     const [code, zh, en] = errorsByState[state === 'OPEN' ? 'NONE' : state]
     throw domainError(code, zh, en)
@@ -75,8 +88,9 @@ export async function saveRating(ctx: Context, keys: Services, caseId: string, d
   const orderId = isBad(level) ? await openOrder(ctx, keys, served, normalized) : null
   const { county, id, receivedBy } = whole
   await ctx.query(sql`
-    insert into ratings.rating (county, id, last_day, level, reasons, order_id) values (${county}, ${id}, ${served.lastDay}, ${level}, ${reasons}::text[], ${orderId})
-    on conflict (county, id) do update set level = excluded.level, reasons = excluded.reasons, order_id = excluded.order_id`)
+    insert into ratings.rating (county, id, last_day, level, reasons, order_id, by_receipt)
+    values (${county}, ${id}, ${served.lastDay}, ${level}, ${reasons}::text[], ${orderId}, ${byReceipt})
+    on conflict (county, id) do update set level = excluded.level, reasons = excluded.reasons, order_id = excluded.order_id, by_receipt = excluded.by_receipt`)
   ctx.emit({ type: 'ratings.rating.given', county, nodeId: receivedBy, path: '', subjectId: id })
   ctx.audit({ operation: 'ratings.putRating', county, subjectId: null, rows: 1 })
 }

@@ -4,7 +4,15 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { agencyId } from '#modules/directory/agencies'
 import { getCase, getMyCase, listCases, openCase, openMyCase } from '#contract/core/cases'
 import type { BodyIn } from '#contract/operation'
-import { countRatings, getMyRating, getRating, putMyRating, putRating } from '#contract/public-services/ratings'
+import {
+  countRatings,
+  getMyRating,
+  getRating,
+  getReceiptRating,
+  putMyRating,
+  putRating,
+  putReceiptRating,
+} from '#contract/public-services/ratings'
 import { putProvision } from '#contract/directory/provisions'
 import { countSavings, listMySavings, listSavings } from '#contract/public-services/savings'
 import { createTestApp, type TestApp } from '#test-app'
@@ -73,9 +81,9 @@ async function orderAt({ person, organisationId }: Desk) {
 }
 
 /** Returns this month's statistics as they appear on their publication day. */
-async function getPublishedStatistics({ person, organisationId }: Desk) {
+async function getPublishedStatistics({ person, organisationId }: Desk, day = today) {
   await testApp.catchUp()
-  const request = { params: { organisationId }, query: { month: today.slice(0, 7) } }
+  const request = { params: { organisationId }, query: { month: day.slice(0, 7) } }
   const [now, early] = [new Date(), await person.call(countRatings, request)]
   expect(
     [early.all, ...early.below].flatMap(({ given }) => given ?? []),
@@ -316,4 +324,24 @@ test('an expired link is rejected and purged, unless it tracks a bad review', as
   await runJobToEnd(testApp.app, 'ratings.forgetLinks')
   expect(await device().refusal(getRating, silent.link)).toMatchObject({ code: 'NOT_FOUND' })
   expect(await angry.read()).toMatchObject({ state: 'GIVEN', order: { answer: null } })
+})
+
+test('only a walk-in without a phone rates by receipt, which never reveals the rating, and such ratings are counted apart', async () => {
+  const day = addDays(today, 32)
+  setClock(new Date(`${day}T11:00+08:00`))
+  const desk = await deskAt(testApp, '新窗口', town)
+  const receiptOf = async (phone?: string) => ({
+    params: { number: (await applyAtCounter(desk, makeApplicant(phone))).number },
+    secret: receiptSecret,
+  })
+  const [receipt, withPhone, body] = [await receiptOf(''), await receiptOf(), { level: 'GOOD' as const }]
+  expect(await device().call(getReceiptRating, receipt)).toMatchObject({ state: 'OPEN' })
+  expect(await device().refusal(putReceiptRating, { ...withPhone, body })).toMatchObject({ code: 'WRONG_STATE' })
+  expect(await device().refusal(putReceiptRating, { ...receipt, secret: 'ABCDEFGH24', body })).toMatchObject({ code: 'NOT_FOUND' })
+  expect(await desk.person.refusal(putReceiptRating, { ...receipt, body })).toMatchObject({ code: 'NOT_ALLOWED' })
+  for (const level of ['BAD', 'GOOD'] as const)
+    expect(await device().call(putReceiptRating, { ...receipt, body: { level } })).toMatchObject({ state: 'GIVEN', order: null })
+  expect((await getPublishedStatistics(desk, day)).all.byReceipt, 'fewer than five').toBeNull()
+  for (let n = 0; n < 4; n += 1) await device().call(putReceiptRating, { ...(await receiptOf('')), body })
+  expect((await getPublishedStatistics(desk, day)).all).toMatchObject({ given: null, byReceipt: { rated: 5, satisfied: 4, excluded: 0 } })
 })

@@ -1,3 +1,4 @@
+import { findCaseByReceipt } from '#modules/core/cases'
 import * as contract from '#contract/public-services/ratings'
 import { countSavings, listMySavings, listSavings } from '#contract/public-services/savings'
 import { type Context, handle, type RouteHandler, handleWithSecret, type Services, sql } from '#platform'
@@ -32,6 +33,14 @@ export const routes = (services: Services): RouteHandler[] => [
   handleWithSecret(contract.putRating, services, findByLink, async (ctx, { params, device, body }) => {
     await saveRating(ctx, services, params.caseId, device.id, body)
     return getRatingView(ctx, services, params.caseId, device.id)
+  }),
+  handleWithSecret(contract.getReceiptRating, services, findCaseByReceipt(services), (ctx, { device }) =>
+    getRatingView(ctx, services, ctx.caller.record ?? '', device.id, true),
+  ),
+  handleWithSecret(contract.putReceiptRating, services, findCaseByReceipt(services), async (ctx, { device, body }) => {
+    const caseId = ctx.caller.record ?? ''
+    await saveRating(ctx, services, caseId, device.id, body, true)
+    return getRatingView(ctx, services, caseId, device.id, true)
   }),
   handle(contract.getMyRating, (ctx, { params: { caseId }, device }) =>
     withOwnCase(ctx, caseId, (caseCtx) => getRatingView(caseCtx, services, caseId, device.id)),

@@ -30,6 +30,7 @@ export function Satisfaction({ input, hrefOf }: ViewProps) {
     { key: 'satisfaction', title: t('ratings.satisfaction'), number: true, cell: formatSatisfaction },
     { key: 'response', title: t('ratings.response'), number: true, cell: formatResponseRate },
     { key: 'excluded', title: t('ratings.excluded'), number: true, cell: ({ excluded }) => excluded },
+    { key: 'receipt', title: t('ratings.receipt.title'), number: true, cell: ({ byReceipt }) => byReceipt?.rated ?? '—' },
   ]
   return (
     <QueryBoundary request={request}>
@@ -53,6 +54,12 @@ export function Satisfaction({ input, hrefOf }: ViewProps) {
               {t('ratings.excluded')}
               <b>{all.excluded}</b>
               <small>{t('ratings.excludedMeans')}</small>
+            </li>
+            <li className="card">
+              {t('ratings.receipt.title')}
+              <b>{all.byReceipt?.rated ?? '—'}</b>
+              {all.byReceipt !== null && <p>{t('ratings.receipt.figures', all.byReceipt)}</p>}
+              <small>{t('ratings.receipt.means')}</small>
             </li>
           </ul>
           {all.given !== null && <RatingBreakdown given={all.given} />}

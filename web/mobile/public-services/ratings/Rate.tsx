@@ -1,7 +1,17 @@
 /** Service rating (好差评), from an SMS link without sign-in or below the user's own case. Only the rating level is required. */
 import { useState } from 'react'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
-import { getMyRating, getRating, isBad, putMyRating, putRating, ratingLevels, ratingReasons } from '#contract/public-services/ratings'
+import {
+  getMyRating,
+  getRating,
+  getReceiptRating,
+  isBad,
+  putMyRating,
+  putRating,
+  putReceiptRating,
+  ratingLevels,
+  ratingReasons,
+} from '#contract/public-services/ratings'
 import { listMySavings } from '#contract/public-services/savings'
 import { call } from '../../../shared/client.ts'
 import { formatDate } from '../../../shared/dates.ts'
@@ -58,16 +68,25 @@ export function OwnCaseRating({ caseId }: { caseId: string }) {
   )
 }
 
+/** Rating section below a case opened by its receipt. Empty unless the applicant came to a counter and gave no phone number. */
+export function ReceiptRating({ number, secret }: { number: string; secret: string }) {
+  const receipt = { params: { number }, secret }
+  const rating = useOperation(getReceiptRating, receipt).data
+  if (rating === undefined || rating.state === 'NONE' || rating.state === 'OVER') return null
+  return <RatingStatus byReceipt rating={rating} send={(body) => call(putReceiptRating, { ...receipt, body })} />
+}
+
 interface RatingProps {
+  byReceipt?: boolean
   rating: Rating
   send: (input: RatingInput) => Promise<unknown>
 }
 
-function RatingStatus({ rating, send }: RatingProps) {
+function RatingStatus({ rating, send, byReceipt = false }: RatingProps) {
   const t = useT()
   const language = useLanguage()
   const { state, order } = rating
-  if (state === 'OPEN') return <RatingForm rating={rating} send={send} />
+  if (state === 'OPEN') return <RatingForm rating={rating} send={send} byReceipt={byReceipt} />
   return (
     <section className="card stands" role="status">
       <h2>{order === null ? t(`ratings.state.${state}`) : t('ratings.order.title', { stands: t(order.stateWords) })}</h2>
@@ -83,7 +102,7 @@ function RatingStatus({ rating, send }: RatingProps) {
   )
 }
 
-function RatingForm({ rating: { words, until, offices, canRing }, send }: RatingProps) {
+function RatingForm({ rating: { words, until, offices, canRing }, send, byReceipt }: RatingProps) {
   const t = useT()
   const isLargeText = useLargeText()
   const language = useLanguage()
@@ -142,7 +161,9 @@ function RatingForm({ rating: { words, until, offices, canRing }, send }: Rating
           change={(part) => setMore({ ...more, ...part })}
         />
       )}
-      <p className="note">{bad ? t(more.mayRing ? 'ratings.known' : 'ratings.unknown') : voluntaryNote}</p>
+      <p className="note">
+        {bad ? t(byReceipt ? 'ratings.receipt.bad' : more.mayRing ? 'ratings.known' : 'ratings.unknown') : voluntaryNote}
+      </p>
       <ErrorMessage problem={sending.problem} />
       {level !== '' && (
         <button type="submit" className="button wide" disabled={sending.busy}>

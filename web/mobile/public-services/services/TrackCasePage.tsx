@@ -2,7 +2,7 @@
  * Case tracking (查办件) by case number and receipt code, without an account. A link carries the code after `#`, so that it is never sent
  * as part of a URL.
  */
-import { useState, type FormEvent } from 'react'
+import { lazy, Suspense, useState, type FormEvent } from 'react'
 import { useLocation, useSearch } from 'wouter'
 import { getFollowedPaper } from '#contract/core/caseDocuments'
 import { followCase, takeFollowedStep } from '#contract/core/cases'
@@ -15,6 +15,14 @@ import { Page } from '../../ui/Page.tsx'
 import { ErrorMessage } from '../../ui/ErrorMessage.tsx'
 import { CaseStatusView } from './CaseStatusView.tsx'
 import { StepForm } from './StepForm.tsx'
+
+// The chunk may fail to load offline. Rating needs a connection anyway, so render nothing.
+const ReceiptRating = lazy(() =>
+  import('../ratings/Rate.tsx').then(
+    ({ ReceiptRating: section }) => ({ default: section }),
+    () => ({ default: () => <></> }),
+  ),
+)
 
 interface ReceiptCredentials {
   number: string
@@ -103,6 +111,7 @@ export function TrackCasePage() {
           paper={(entryId) => callForFile(getFollowedPaper, { params: { number, entryId }, secret })}
         />
       )}
+      <Suspense>{caseData?.end && <ReceiptRating number={number} secret={secret} />}</Suspense>
     </Page>
   )
 }
