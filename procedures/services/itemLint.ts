@@ -12,9 +12,9 @@ export interface ItemFinding {
   says: LocalizedText
 }
 
-/** Field keys reserved for the standard forms (application.ts, service.ts). */
+/** Field keys reserved for the standard forms (application.ts, service.ts, lifeEvent.ts, typoCorrection.ts). */
 const reservedKeys = new Set(
-  'applicant by proxy unproven official situations scans delivery address originals mandated lacking supplyBy promise life parts what reason where amount fits view doubt receiver tracking link until found supplied'.split(
+  'applicant by proxy unproven official situations scans delivery address originals mandated lacking supplyBy promise life parts what reason where amount fits view doubt receiver tracking link until found supplied infant slip mended miswritten established ordered difference despite notBegun'.split(
     ' ',
   ),
 )
