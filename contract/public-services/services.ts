@@ -66,6 +66,8 @@ const RequiredDocument = z.object({
   original: z.boolean(),
 })
 
+const Conditions = z.array(z.object({ says: Sentence, basis: z.string() }))
+
 export const getItem = operation({
   id: 'services.getItem',
   method: 'GET',
@@ -78,7 +80,7 @@ export const getItem = operation({
   returns: ItemRow.extend({
     from: Day,
     basis: z.array(z.string()),
-    conditions: z.array(z.object({ says: Sentence, basis: z.string() })),
+    conditions: Conditions,
     /** The situations that determine the required documents, keyed as in the form field `situations`. */
     situations: z.record(z.string(), Sentence),
     papers: z.array(RequiredDocument),
@@ -119,7 +121,7 @@ export const listItemForms = operation({
   access: { public: true },
   query: PageQuery,
   /** Excludes demo-only items. */
-  returns: page(getProcedure.returns.extend({ spelt: z.string() })),
+  returns: page(getProcedure.returns.extend({ spelt: z.string(), conditions: Conditions })),
 })
 
 /** Tasks of the station's agent (代办员) on a home visit. */

@@ -26,6 +26,7 @@ export {
   findDuplicateFormerNumbers,
 } from './pastCase.ts'
 export { formatLegalBasis } from './application.ts'
+export { listUnmetConditions } from './eligibility.ts'
 export { describeNewItem, describeItemChanges } from './itemDifference.ts'
 export {
   codeElement,

@@ -108,11 +108,11 @@ function standardReviewFragment(item: Item, form: Form): ProcedureFragment {
       examination,
       despite: {
         difference: {
-          words: say('已有别的办件，这一件为什么仍可批准？', 'Another case speaks against it: why can it still be granted?'),
+          words: say('核对预警后仍可批准的理由', 'Reason to grant despite the warnings'),
           short: say('仍可批准的理由', 'Why all the same'),
           type: 'text',
         },
-        despite: { words: say('已核对的办件', 'Cases compared'), type: 'text', brought: true },
+        despite: { words: say('已核对的办件和条件', 'Cases and conditions checked'), type: 'text', brought: true },
       },
       again: { doubt: { words: say('要再查什么？', 'What is to be looked at again?'), type: 'text' } },
       ...(isRuling ? { ruling: { ...ruling, ...(item.pays && amount) } } : item.pays && { amount }),

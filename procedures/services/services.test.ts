@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { lintProcedure } from '../engine/lint.ts'
 import { builtInItems } from './catalogue/index.ts'
 import { findItem, itemsOn, lifeEventsOn } from './catalogueCache.ts'
+import { listUnmetConditions } from './eligibility.ts'
 import type { Item } from './item.ts'
 import { findDepartmentDocuments, lintItem } from './itemLint.ts'
 import { lifeEvents, buildLifeEventProcedure } from './lifeEvent.ts'
@@ -62,4 +63,45 @@ test.each<[string, Partial<Item>, string]>([
   expect(lintItem({ ...allowance, ...change }, departmentDocuments).map((finding) => finding.says.zh)).toEqual([
     expect.stringContaining(says),
   ])
+})
+
+test('no question may use the key of a field in a standard form', () => {
+  const items = allItems.slice(0, builtInItems.length)
+  const questionKeys = new Set(items.flatMap(({ questions = {} }) => Object.keys(questions)))
+  const procedures = [...items.map(buildServiceProcedure), ...lifeEventsOn(day).map(buildLifeEventProcedure)]
+  const keys = new Set(procedures.flatMap(({ forms }) => Object.values(forms).flatMap((form) => Object.keys(form))))
+  const question = { type: 'text', words: allowance.name, why: allowance.about } as const
+  const isAllowed = (key: string) => lintItem({ ...allowance, questions: { [key]: question } }).length === 0
+  expect([...keys].filter((key) => !questionKeys.has(key) && isAllowed(key))).toEqual([])
+})
+
+const man = (born: string) => ({ name: '甲', identityNumber: `530000${born}0010`, phone: '' })
+const woman = (born: string) => ({ ...man(born), identityNumber: `530000${born}0020` })
+const turning = (age: number, who = man) => [{ applicant: who(`${2026 - age}0101`) }, { applicant: who(`${2026 - age}0102`) }] as const
+const child = (childBorn: string) => ({ applicant: man('19900101'), childName: '乙', childBorn })
+
+test.each<[string, Record<string, unknown>, Record<string, unknown>]>([
+  ['old-age-allowance', ...turning(80)],
+  ['old-age-allowance', { applicant: man('19900231') }, { applicant: man('19900228') }],
+  ['elder-check-up', ...turning(65)],
+  ['home-adaptation', ...turning(60)],
+  ['rural-family-award', ...turning(60)],
+  ['rural-veteran-allowance', ...turning(60)],
+  ['resident-pension-enrolment', ...turning(16)],
+  ['training-enrolment', ...turning(16)],
+  ['unemployment-registration', ...turning(16)],
+  ['marriage-registration', ...turning(22)],
+  ['marriage-registration', { spouse: woman('20060101') }, { spouse: woman('20060102') }],
+  ['special-family-help', { applicant: man('19770102') }, turning(49, woman)[1]],
+  ['adoption-registration', child('2025-01-01'), turning(30)[1]],
+  ['childcare-subsidy', child('2023-01-02'), child('2023-01-01')],
+  ['orphan-allowance', child('2008-01-02'), child('2008-01-01')],
+  ['school-enrolment', child('2020-08-31'), child('2020-09-01')],
+  ['work-injury-recognition', { happenedOn: '2025-01-01' }, { happenedOn: '2024-12-31' }],
+])('%s warns only when the answers contradict a condition', (item, fitting, unfitting) => {
+  const code = `service.${item}`
+  const counts = [{}, fitting, unfitting].map(
+    (answers) => listUnmetConditions(findItem(code)?.conditions ?? [], { code, answers, appliedOn: day, today: day }).length,
+  )
+  expect(counts).toEqual([0, 0, 1])
 })

@@ -8,7 +8,7 @@ import { ageOn, type Answers, calculateDueDate, pickVisibleAnswers, isPerson, ge
 import { findItem, findLifeEvent, getItemVersions } from '#procedures/definitions'
 import { typoCorrectionSteps } from '#procedures/services'
 import { addYears, dayOf } from '#rules'
-import { assertNoConflicts, assertErasable, acknowledgeConflicts } from './conflicts.ts'
+import { assertNoConflicts, assertErasable, acknowledgeConflicts, listWarnings } from './conflicts.ts'
 import { recordMandateUse } from './mandates.ts'
 import { reissueCorrectedCertificate, applyTypoCorrection, assertOnlyTypo } from './correctTypos.ts'
 import { assertWithinRequestLimit } from './homeVisits.ts'
@@ -162,6 +162,7 @@ export const applicationHooks: Partial<StepHooks> = {
     return { ...getSupplyDeadline(input, areaCode, on), ...(!atOffice && { unproven: 'SAID' }) }
   },
   erased: assertErasable,
+  warnings: listWarnings,
   async brings(ctx, detail, step, input) {
     const { areaCode, life } = detail
     if (step === 'distinguish') return acknowledgeConflicts(ctx, detail)

@@ -4,10 +4,10 @@
  */
 import { findCasesOfPerson, type StepHooks, type CaseDetail } from '#modules/core/cases'
 import { numberInParts } from '#contract/core/cases'
-import { domainError, type Context, advisoryLock, type RawBuilder, sql } from '#platform'
+import { domainError, type Context, type LocalizedText, advisoryLock, type RawBuilder, sql } from '#platform'
 import { type Answers, findCaseSubject, resolveTimeLimit } from '#procedures'
-import { findItem } from '#procedures/definitions'
-import { pastProcedureCodeOf } from '#procedures/services'
+import { findItem, findLifeEvent } from '#procedures/definitions'
+import { listUnmetConditions, pastProcedureCodeOf, procedureCodeOf } from '#procedures/services'
 import { addDays, dayOf } from '#rules'
 
 const isGranted = sql`k.state in ('GRANTED', 'AT_STATION', 'ISSUED', 'DELIVERED', 'KEPT', 'CHECKING', 'DOUBTED', 'CONFIRMED')`
@@ -33,14 +33,76 @@ async function listOtherCaseNumbers(ctx: Context, detail: CaseDetail, field: str
 export const listCasesForSameChild = (ctx: Context, detail: CaseDetail): Promise<string[]> =>
   listOtherCaseNumbers(ctx, detail, 'childName', sql`k.procedure = ${detail.procedure} and (k.closed_on is null or ${isGranted})`)
 
+/** A reason to hold a grant. Once the head overrides it, the answer `despite` contains its `keys`. */
+interface Conflict {
+  keys: string[]
+  says: LocalizedText
+}
+
+const caseConflict = (numbers: string[], zh: string, en: string): Conflict[] =>
+  numbers.length === 0 ? [] : [{ keys: numbers, says: { zh: `${zh}（${numbers.join('、')}）`, en: `${en} (${numbers.join(', ')})` } }]
+
+/** SQL condition: case `k` has the same person in this field. */
+const hasSame = (detail: CaseDetail, field: string) =>
+  sql`k.id in (select s.case_id from cases.concerning(array(${identityHashQuery(detail, field)})) s where s.field = ${field})`
+
+/** Lists this item's cases that may be for the same child, who has no identity number. @param which SQL condition on case `k` */
+async function listSimilarChildCases(ctx: Context, detail: CaseDetail, which: RawBuilder<unknown>) {
+  if (findCaseSubject(detail.life.answers)?.[0] !== 'childName') return { otherBirthday: [], otherApplicant: [] }
+  const isRecent = sql`k.procedure = ${detail.procedure} and ${which}
+    and coalesce(k.closed_on, 'infinity') >= ${lookBackStart(ctx, detail.county, 'paid')}`
+  const hasOtherBirthday = sql`services.same_child_name(${detail.county}, ${detail.id}, k.county, k.id) and not ${hasSame(detail, 'childName')}`
+  return {
+    otherBirthday: await listOtherCaseNumbers(ctx, detail, 'applicant', sql`c.field = 'applicant' and ${isRecent} and ${hasOtherBirthday}`),
+    otherApplicant: await listOtherCaseNumbers(ctx, detail, 'childName', sql`${isRecent} and not ${hasSame(detail, 'applicant')}`),
+  }
+}
+
+const otherBirthdayConflict = (numbers: string[]) =>
+  caseConflict(
+    numbers,
+    '同一申请人为同名孩子申请过本事项，但出生日期不同',
+    'This applicant also applied for a child of this name with another birthday',
+  )
+
+const otherApplicantNote: LocalizedText = {
+  zh: '申请人不同，仅孩子的姓名和出生日期相同，请核实是否为同一个孩子',
+  en: 'has another applicant, and only the child’s name and birthday agree; check whether it is the same child',
+}
+
+/** Lists the unmet conditions of a case's item, or of the selected items of a life event. */
+function listCaseUnmetConditions(ctx: Context, { procedure, version, openedOn, life: { answers } }: CaseDetail): LocalizedText[] {
+  const { parts } = answers
+  const selected = findLifeEvent(procedure, version)?.parts.filter(({ item }) => Array.isArray(parts) && parts.includes(item.code))
+  return (selected?.map(({ item }) => item) ?? [findItem(procedure, version) ?? []].flat()).flatMap(({ code, conditions }) =>
+    listUnmetConditions(conditions, { code: procedureCodeOf(code), answers, appliedOn: openedOn, today: dayOf(ctx.now) }),
+  )
+}
+
+/** Lists the warnings on an open case. An applicant learns nothing about other cases. */
+export async function listWarnings(ctx: Context, detail: CaseDetail, isApplicant: boolean): Promise<LocalizedText[]> {
+  const unmet = listCaseUnmetConditions(ctx, detail)
+  if (isApplicant) return unmet
+  const { otherBirthday, otherApplicant } = await listSimilarChildCases(ctx, detail, sql`(k.closed_on is null or ${isGranted})`)
+  const similar = [
+    ...otherBirthdayConflict(otherBirthday),
+    ...caseConflict(otherApplicant, `另一办件的${otherApplicantNote.zh}`, `A similar case ${otherApplicantNote.en}`),
+  ]
+  return [...unmet, ...similar.map(({ says }) => says)]
+}
+
 /**
  * Finds the numbers of cases that conflict with a grant. `twins`: the same item was granted for the same child, deceased or applicant.
- * `deaths`: a death was certified for the applicant, or for the child that a payment is for.
+ * `deaths`: a death was certified for the applicant. `childDeaths`: the same for the child that a payment is for.
  */
-export async function findConflictingCases(ctx: Context, detail: CaseDetail): Promise<{ twins: string[]; deaths: string[] }> {
+export async function findConflictingCases(
+  ctx: Context,
+  detail: CaseDetail,
+): Promise<Record<'twins' | 'deaths' | 'childDeaths', string[]>> {
   const [field = ''] = findCaseSubject(detail.life.answers) ?? []
   // Serialize concurrent grants, so that the second sees the first.
-  await advisoryLock(ctx, `grant ${detail.procedure} ${(await ctx.find(identityHashQuery(detail, field)))?.hash.toString('hex')}`)
+  for (const locked of field === 'childName' ? ['applicant', field] : [field])
+    await advisoryLock(ctx, `grant ${detail.procedure} ${(await ctx.find(identityHashQuery(detail, locked)))?.hash.toString('hex')}`)
   // Items that pay money have a longer look-back period. Other items conflict only if both cases were open at the same time.
   const { code = '', pays } = findItem(detail.procedure, detail.version) ?? {}
   const since = pays ? lookBackStart(ctx, detail.county, 'paid') : detail.openedOn
@@ -50,9 +112,24 @@ export async function findConflictingCases(ctx: Context, detail: CaseDetail): Pr
   const twins = await listOtherCaseNumbers(ctx, detail, field, sql`((${isDuplicate}) or (${isPast}))`)
   const ofApplicant = field === 'applicant' ? [] : await listOtherCaseNumbers(ctx, detail, 'applicant', isPast)
   const deaths = await listOtherCaseNumbers(ctx, detail, 'applicant', sql`c.field = 'deceased' and ${isGranted}`)
-  if (pays && field === 'childName')
-    deaths.push(...(await listOtherCaseNumbers(ctx, detail, field, sql`k.procedure = 'service.death-certificate' and ${isGranted}`)))
-  return { twins: [...new Set([...twins, ...ofApplicant])], deaths }
+  const isDeath = sql`k.procedure = 'service.death-certificate' and ${isGranted}`
+  const childDeaths = pays && field === 'childName' ? await listOtherCaseNumbers(ctx, detail, field, isDeath) : []
+  return { twins: [...new Set([...twins, ...ofApplicant])], deaths, childDeaths }
+}
+
+async function listConflicts(ctx: Context, detail: CaseDetail): Promise<Conflict[]> {
+  const { twins, deaths, childDeaths } = await findConflictingCases(ctx, detail)
+  const { otherBirthday, otherApplicant } = await listSimilarChildCases(ctx, detail, isGranted)
+  const possible = twins.filter((number) => otherApplicant.includes(number))
+  const certain = twins.filter((number) => !possible.includes(number))
+  return [
+    ...caseConflict(deaths, '申请人已经办过身后事', 'The applicant is on record as deceased'),
+    ...caseConflict(childDeaths, '姓名和出生日期相同的孩子办过身后事', 'A child of this name and birthday is on record as deceased'),
+    ...caseConflict(certain, '同一个人的同一事项已经批准过', 'The same was granted for this person already'),
+    ...caseConflict(possible, `已经批准过的一件${otherApplicantNote.zh}`, `A granted case ${otherApplicantNote.en}`),
+    ...otherBirthdayConflict(otherBirthday),
+    ...listCaseUnmetConditions(ctx, detail).map((says) => ({ keys: [says.zh], says })),
+  ]
 }
 
 /**
@@ -60,9 +137,13 @@ export async function findConflictingCases(ctx: Context, detail: CaseDetail): Pr
  * @throws DomainError WRONG_STATE if there are none
  */
 export async function acknowledgeConflicts(ctx: Context, detail: CaseDetail): Promise<Answers> {
-  const conflicts = Object.values(await findConflictingCases(ctx, detail)).flat()
+  const conflicts = (await listConflicts(ctx, detail)).flatMap(({ keys }) => keys)
   if (conflicts.length > 0) return { despite: conflicts.join('、') }
-  throw domainError('WRONG_STATE', '没有查到重复的办件，可以直接决定。', 'No other case speaks against it; just decide.')
+  throw domainError(
+    'WRONG_STATE',
+    '没有查到重复的办件或不符合的条件，可以直接决定。',
+    'No other case or condition speaks against it; just decide.',
+  )
 }
 
 /** Blocks a grant that has unacknowledged conflicts. @throws DomainError WRONG_STATE, which rolls back the step */
@@ -71,18 +152,20 @@ export const assertNoConflicts: StepHooks['moved'] = async (ctx, _keys, detail, 
   if (!onPromise && taken?.step !== 'grant') return
   const wasUntrue = sql`c.field = 'applicant' and k.state = 'REVOKED' and k.closed_on >= ${lookBackStart(ctx, detail.county, 'untrue')}`
   const untrue = onPromise ? await listOtherCaseNumbers(ctx, detail, 'applicant', wasUntrue) : []
-  const { twins, deaths } = await findConflictingCases(ctx, detail)
   const { despite = '' } = detail.life.answers as { despite?: string }
   const why = [
-    { numbers: untrue, zh: '申请人曾因承诺不实被撤销', en: 'An earlier promise of theirs was untrue' },
-    { numbers: deaths, zh: '申请人或孩子已经办过身后事', en: 'The applicant or the child is on record as deceased' },
-    { numbers: twins, zh: '同一个人的同一事项已经批准过', en: 'The same was granted for this person already' },
-  ].find(({ numbers }) => numbers.some((number) => !despite.includes(number)))
-  if (why === undefined) return
+    ...caseConflict(untrue, '申请人曾因承诺不实被撤销', 'An earlier promise of theirs was untrue'),
+    ...(await listConflicts(ctx, detail)),
+  ].filter(({ keys }) => keys.some((key) => !despite.includes(key)))
+  if (why.length === 0) return
   const [zh, en] = onPromise
     ? ['请用“按一般程序受理”，或不予受理', 'Use “Accept the usual way”, or do not accept it']
     : ['请不予批准，或先办“说明为什么仍可批准”', 'Refuse it, or first use “Say why it can still be granted”']
-  throw domainError('WRONG_STATE', `${why.zh}（${why.numbers.join('、')}）。${zh}。`, `${why.en} (${why.numbers.join(', ')}). ${en}.`)
+  throw domainError(
+    'WRONG_STATE',
+    `${why.map(({ says }) => says.zh).join('。')}。${zh}。`,
+    `${why.map(({ says }) => says.en).join('. ')}. ${en}.`,
+  )
 }
 
 /** Blocks erasure during the look-back period, because it would allow a second payment. @throws DomainError WRONG_STATE */

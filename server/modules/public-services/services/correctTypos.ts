@@ -51,8 +51,8 @@ export async function applyTypoCorrection(ctx: Context, detail: CaseDetail, step
   if (duplicateNumber !== undefined)
     throw fieldError(
       'slip',
-      `另一件（${duplicateNumber}）也是给这个孩子办的。如果是两个孩子，请撤回写错的那件，重新申请。`,
-      `Another case (${duplicateNumber}) is for this child too. If they are two, withdraw the one that is miswritten and apply anew.`,
+      `另一件（${duplicateNumber}）的孩子姓名等信息与本件相同。如果是两个孩子，请撤回写错的那件，重新申请。`,
+      `Another case (${duplicateNumber}) may be for this child too. If they are two, withdraw the one that is miswritten and apply anew.`,
     )
   // These fields together identify a child.
   const child = isOfChild ? { applicant, childName, ...(childBorn !== undefined && { childBorn }) } : {}
@@ -102,8 +102,8 @@ export const reissueCorrectedCertificate: StepHooks['moved'] = async (ctx, _keys
   if (duplicateNumber !== undefined)
     throw fieldError(
       'mended',
-      `这样写就是另一件（${duplicateNumber}）里的孩子了，请核对。`,
-      `That is the child of another case (${duplicateNumber}); check it.`,
+      `更正后孩子的姓名等信息与另一件（${duplicateNumber}）相同，请核对。`,
+      `That may be the child of another case (${duplicateNumber}); check it.`,
     )
   await reissueEdition(ctx, certificate, { actId: taken.id, reason: '更正笔误' }, true)
 }

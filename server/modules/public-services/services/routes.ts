@@ -5,6 +5,7 @@ import * as past from '#contract/public-services/pastCases'
 import * as contract from '#contract/public-services/services'
 import { assertTopOrganisation } from '#modules/directory/organisations'
 import { done, handle, type RouteHandler, handleAuditedRead, type Services } from '#platform'
+import { findItem } from '#procedures/definitions'
 import { dayOf } from '#rules'
 import { putAmendment, tryAmendment } from './amend.ts'
 import { getServiceReadiness, listDirectory } from './directory.ts'
@@ -28,7 +29,14 @@ export const routes = (services: Services): RouteHandler[] => [
   handle(contract.getItem, (ctx, { params, query }) => getGuide(ctx, params.code, query, services.demo)),
   handle(contract.listItemForms, (ctx, { query }) => {
     const { items, next } = paginateRows(searchCatalogue(listCatalogueRows(dayOf(ctx.now), false), { view: 'offered' }), query)
-    return Promise.resolve({ items: items.map(({ code, version, spelt }) => ({ ...getProcedureGuide(code, version), spelt })), next })
+    return Promise.resolve({
+      items: items.map(({ code, version, spelt }) => ({
+        ...getProcedureGuide(code, version),
+        spelt,
+        conditions: [...(findItem(code, version)?.conditions ?? [])],
+      })),
+      next,
+    })
   }),
   handleAuditedRead(contract.listRound, services, async (ctx, { node }) => ({ items: await listHomeVisits(ctx, services, node) })),
   handle(catalogue.getItemRecord, (ctx, { params }) => loadItemRecord(ctx, params.code, services.demo)),

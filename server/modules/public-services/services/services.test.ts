@@ -458,6 +458,47 @@ async function createChildSubsidy(child: object): Promise<string> {
   return id
 }
 
+describe('a warning', () => {
+  const warningsAt = async (desk: Desk, id: string) => ((await read(desk, id)).warnings ?? []).map(({ zh }) => zh).join()
+  const payment = { amount: 5000 }
+
+  test('names an unmet condition at intake and to the head, who must give a reason to grant', async () => {
+    const id = await desks.station.open(allowance, allowanceAnswers({ applicant: person('孙试一', '19900102') }), village)
+    expect(await warningsAt(desks.station, id)).toContain('年满80周岁')
+    await desks.window.take(id, 'accept')
+    await desks.civil.take(id, 'examine', { fits: true })
+    expect(await warningsAt(desks.civilHead, id)).toContain('年满80周岁')
+    expect(await desks.civilHead.refused(id, 'grant', payment)).toContain('年满80周岁')
+    await desks.civilHead.take(id, 'distinguish', { difference: '派出所证明号码中的年份有误' })
+    await desks.civilHead.take(id, 'grant', payment)
+    const { items } = await testApp.stranger.call(listItemForms, { query: { limit: 200 } })
+    expect(items.find(({ code }) => code === allowance)?.conditions[0]?.says.zh, 'for an offline counter').toBe('年满80周岁')
+  })
+
+  test("holds one mother's second application for a child of the same name with another birthday", async () => {
+    const child = { applicant: person('孙阿妈', '19950102'), childName: '孙试三' }
+    await desks.healthHead.take(await createChildSubsidy({ ...child, childBorn: '2025-06-11' }), 'grant', payment)
+    const second = await createChildSubsidy({ ...child, childBorn: '2025-06-12' })
+    expect(await desks.healthHead.refused(second, 'grant', payment)).toContain('出生日期不同')
+    expect(await warningsAt(desks.healthHead, second)).toContain('出生日期不同')
+    await desks.healthHead.take(second, 'distinguish', { difference: '前一件日期有误，款项已退回' })
+    await desks.healthHead.take(second, 'grant', payment)
+  })
+
+  test("says that only name and birthday agree for two mothers' children, and tells no applicant", async () => {
+    const child = { childName: '孙试四', childBorn: '2025-06-11' }
+    await desks.healthHead.take(await createChildSubsidy(child), 'grant', payment)
+    const second = await createChildSubsidy(child)
+    for (const text of [await desks.healthHead.refused(second, 'grant', payment), await warningsAt(desks.healthHead, second)]) {
+      expect(text).toContain('仅孩子的姓名和出生日期相同')
+      expect(text).not.toContain('同一个人')
+    }
+    const own = await apply('service.childcare-subsidy', allowanceAnswers(child))
+    expect(own.warnings).toEqual([])
+    await desks.window.take(own.id, 'stop', { reason: '重复申请' })
+  })
+})
+
 describe('a typo correction', () => {
   const typoCorrection = (where: string, mended: string) => ({ slip: where, mended, reason: '与身份证核对' })
 

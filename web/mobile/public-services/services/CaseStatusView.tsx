@@ -91,6 +91,11 @@ export function CaseStatusView({ whole, guide, stepAt, partAt, atOnce, paper, fi
             {line} {late !== '' && <span className="flag late">{late}</span>}
           </p>
         ))}
+        {whole.warnings?.map((warning) => (
+          <p key={warning.zh} className="late">
+            {localize(warning)}
+          </p>
+        ))}
         {whole.notice && <p className="note">{localize(whole.notice)}</p>}
         {isOwn && whole.procedure === 'transfer' && whole.state === 'ACCEPTED' && <p className="lead">{t('mobile.members.report')}</p>}
         {isOwn && whole.procedure === 'talent' && whole.state === 'INSIDE' && <p>{t('mobile.services.judged')}</p>}

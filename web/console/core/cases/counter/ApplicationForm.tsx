@@ -2,11 +2,13 @@
 import { Button } from 'antd'
 import { useState } from 'react'
 import type { Answers } from '#procedures'
+import { listUnmetConditions } from '#procedures/services'
 import { Problem } from '../../../../shared/client.ts'
 import { useLocalize, useT } from '../../../../shared/i18n.ts'
 import type { CommandNotice } from '../../../../shared/offline/syncProtocol.ts'
 import { useAsyncAction } from '../../../../shared/query.ts'
 import { Field } from '../../../ui/field/Field.tsx'
+import { useToday } from '../../../ui/field/today.ts'
 import { AreaField } from '../../../party-life/floating/AreaField.tsx'
 import { DuplicateWarning } from './OtherCounters.tsx'
 import type { CounterCatalogue, CounterItem, NearbyArea } from './catalogue.ts'
@@ -48,7 +50,8 @@ interface ApplicationFormProps {
 export function ApplicationForm({ desk, kit, offered, filling, onFilling, onTaken, onLeave }: ApplicationFormProps) {
   const t = useT()
   const localize = useLocalize()
-  const { code, version, form } = offered
+  const { code, version, form, conditions = [] } = offered
+  const today = useToday()
   const { answers, areaCode, known, corrects } = filling
   const refused = desk.taken.find(({ caseId }) => caseId === corrects)?.refused
   const [isConfirming, setConfirming] = useState(false)
@@ -73,6 +76,16 @@ export function ApplicationForm({ desk, kit, offered, filling, onFilling, onTake
         <p className="quiet">{localize(offered.about)}</p>
       </div>
       <DuplicateWarning desk={desk} code={code} answers={answers} />
+      {listUnmetConditions(conditions, {
+        code,
+        answers: { ...('childName' in form && { childName: '' }), ...answers },
+        appliedOn: today,
+        today,
+      }).map((warning) => (
+        <p key={warning.zh} className="late" role="status">
+          {localize(warning)}
+        </p>
+      ))}
       <CounterForm
         code={code}
         form={form}

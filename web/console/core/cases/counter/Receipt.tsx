@@ -86,6 +86,11 @@ export function Receipt({ desk, kit: { office, places, offered }, taken, onCase 
             </button>
           </p>
         ))}
+        {caseDetail?.warnings?.map((warning) => (
+          <p key={warning.zh} className="late">
+            {localize(warning)}
+          </p>
+        ))}
         {caseDetail !== undefined && caseDetail.alike.length > 0 && (
           <p className="late">{t('console.cases.alike', { numbers: caseDetail.alike.map(numberInParts).join('、') })}</p>
         )}

@@ -5,6 +5,7 @@ import type { ReturnsOf } from '#contract/operation'
 import { getProcedure, listProcedures } from '#contract/core/procedures'
 import { listItemForms } from '#contract/public-services/services'
 import { type CompiledCondition, buildSearchKeys, searchByKeys, type Form } from '#procedures'
+import type { Item } from '#procedures/services'
 import { formOf, type Guide } from '../../../../shared/core/cases/caseAnswers.ts'
 import { isCounterProcedure } from '../../../../shared/core/cases/useCanOpenCase.ts'
 import { call } from '../../../../shared/client.ts'
@@ -12,6 +13,7 @@ import { call } from '../../../../shared/client.ts'
 /** A service item or procedure, reduced to the fields that a counter needs. */
 export interface CounterItem extends Pick<Guide, 'code' | 'version' | 'words' | 'about' | 'promised'> {
   spelt: string
+  conditions?: Item['conditions']
   form: Form<CompiledCondition>
   /** The step with which this office can complete the case immediately. */
   spot?: { step: string; words: Guide['words']; form: Form<CompiledCondition> }
@@ -57,7 +59,7 @@ export async function fetchCounterCatalogue(agencyId: string): Promise<CounterCa
   const offered: CounterItem[] = []
   for (let cursor: string | null | undefined; cursor !== null;) {
     const page: ReturnsOf<typeof listItemForms> = await call(listItemForms, { query: { limit: 200, cursor } })
-    offered.push(...page.items.map((guide) => toCounterItem(office, guide, guide.spelt)))
+    offered.push(...page.items.map((guide) => ({ ...toCounterItem(office, guide, guide.spelt), conditions: guide.conditions })))
     cursor = page.next
   }
   const served = others.filter(isCounterProcedure)
