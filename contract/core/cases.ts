@@ -101,6 +101,8 @@ export const Case = z.object({
   certified: z.boolean().optional(),
   /** For an office: the same person's other open cases for the same service, in any county. */
   alike: z.array(z.string()),
+  /** While the case is open: unmet conditions and, for an office, possible duplicates. */
+  warnings: z.array(Sentence).optional(),
   /**
    * The steps that the caller may take now. `quiet`: the case does not wait for this step. `again`: the form is prefilled with the earlier
    * values.
@@ -193,7 +195,7 @@ export const moveMyCase = operation({
 })
 
 const CaseNumber = z.string().regex(/^\d{17}$/, '办件编号是 17 位数字 / a case number has 17 digits')
-const caseNumberParams = z.strictObject({ number: CaseNumber })
+export const caseNumberParams = z.strictObject({ number: CaseNumber })
 
 export const followCase = operation({
   id: 'cases.followCase',

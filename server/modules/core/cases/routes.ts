@@ -303,7 +303,7 @@ async function getOwnBranch(ctx: Context): Promise<Node> {
 const bulkEntryId = (batchId: string, caseId: string): string => uuidFromHash(hashOf([batchId, caseId]))
 
 /** Builds a lookup that returns the id of the case with this number, if the secret matches. */
-const findBySecret =
+export const findBySecret =
   (services: Services, forWrite = false) =>
   async (ctx: Context, { params }: { params: { number: string } }, secret: string): Promise<string | undefined> => {
     const found = await ctx.find(sql<{ id: string }>`

@@ -25,6 +25,7 @@ import { changesBetween, formatDay, dayOf, maskIdentity, maskPhone } from '#rule
 import { caseKindSql } from './measures.ts'
 import { findCasesOfPerson } from './otherCases.ts'
 import { findMemberOnSide, type CaseReader } from './workflow/parties.ts'
+import { findStepHooks } from './workflow/stepHooks.ts'
 import { getProcedureDefinition, type CaseDetail, listOwnerSides } from './caseDetail.ts'
 
 /** Removes the list of excluded accounts, which no reader may see. */
@@ -127,13 +128,14 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
   const state = defined.states[getCaseState(life)]
   const today = dayOf(ctx.now)
   const names = new Map([...offices.values()].map((office) => [office.id, office.name]))
-  const [turns, alike] = await Promise.all([
+  const [turns, alike, warnings] = await Promise.all([
     ctx.query(sql<{ side: string; nodeId: string; standsInFor: string | null; unstaffed: boolean }>`
       select side, node_id, stands_in_for,
         exists (select from agencies.agency g where g.id = t.node_id and not ${isStaffed(sql`g.id`, sql`t.may`)}) as unstaffed
       from cases.turn t
       where county = ${county} and case_id = ${id} and done_on is null and node_id is not null order by length(path) desc`),
     reader.own ? [] : findSimilarCaseNumbers(ctx, detail),
+    state?.end === undefined ? findStepHooks(ctx, defined.code)?.warnings?.(ctx, detail, reader.own) : undefined,
   ])
   const others = [...rows, ...turns].flatMap(({ nodeId }) => (nodeId === null || names.has(nodeId) ? [] : [nodeId]))
   for (const place of others.length === 0 ? [] : await findPlaces(ctx, others)) names.set(place.id, place.name)
@@ -209,6 +211,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
     personal: detail.key === undefined ? 'erased' : reader.keeps === true && state?.end !== undefined ? 'here' : 'kept',
     certified: rows.some((row) => defined.states[row.state]?.certificate !== undefined),
     alike,
+    ...(warnings && { warnings }),
     ...(kindOf(defined.code) === 'life' && { parts: await listBundleParts(ctx, detail) }),
     entries: rows.map((row, i) => {
       const [step, side] = [defined.steps[row.step], defined.sides[row.side]]

@@ -130,6 +130,11 @@ function CaseContent({ organisationId, whole, guide }: { organisationId: string;
         </p>
       ))}
       {whole.notice && <p className="quiet">{localize(whole.notice)}</p>}
+      {whole.warnings?.map((warning) => (
+        <p key={warning.zh} className="late">
+          {localize(warning)}
+        </p>
+      ))}
       {whole.alike.length > 0 && <p className="late">{t('console.cases.alike', { numbers: whole.alike.map(numberInParts).join('、') })}</p>}
       {whole.parts?.map(({ id, words, stateWords }) => (
         <p key={id}>

@@ -1,5 +1,5 @@
 /** Step hooks: the owning module runs a step's side effects in the same transaction. A hook that throws rejects the step. */
-import { type Context, defineHook, type Node, type Services } from '#platform'
+import { type Context, defineHook, type LocalizedText, type Node, type Services } from '#platform'
 import { type Answers, kindOf } from '#procedures'
 import type { EntryRow, CaseDetail } from '../caseDetail.ts'
 
@@ -36,6 +36,8 @@ export interface StepHooks {
    * @returns the page footer that identifies this copy
    */
   seen?(ctx: Context, services: Services, detail: CaseDetail, paper?: string): Promise<string>
+  /** Returns the warnings to show on an open case. */
+  warnings?(ctx: Context, detail: CaseDetail, isApplicant: boolean): Promise<LocalizedText[]>
   erased(ctx: Context, detail: Pick<CaseDetail, 'county' | 'id'>, keys: Pick<Services, 'secrets'>): Promise<void>
 }
 
