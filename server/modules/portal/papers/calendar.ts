@@ -44,7 +44,8 @@ export function writeCalendar(
       start,
       end: new Date(start.getTime() + minutesOf(row) * 60_000),
       ...(revision === undefined ? {} : { sequence: revision.number, stamp: revision.at, lastModified: revision.at }),
-      summary: row.title,
+      // Some calendar apps ignore STATUS, so the title also says it.
+      summary: row.state === 'CANCELLED' ? `已取消：${row.title}` : row.title,
       ...(row.place === '' ? {} : { location: row.place }),
       status: row.state === 'CANCELLED' ? ICalEventStatus.CANCELLED : ICalEventStatus.CONFIRMED,
     })

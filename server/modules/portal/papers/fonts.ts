@@ -13,7 +13,10 @@ export interface Fonts {
   bold: Buffer
   /** Returns the fallback subset for a character. Undefined if the main font has it, or no font does. */
   sliceWith: (character: string) => FontSubset | undefined
-  /** Replaces characters that no font has with their code point, such as `[U+30EDD]`. An empty box would make a name ambiguous. */
+  /**
+   * Replaces Word's bullets with standard ones, and other characters that no font has with their code point, such as `[U+30EDD]`. An empty
+   * box would make a name ambiguous.
+   */
   spelt: (text: string) => string
 }
 
@@ -28,6 +31,22 @@ const paths = [
   require.resolve('@expo-google-fonts/noto-serif-sc/600SemiBold/NotoSerifSC_600SemiBold.ttf'),
 ] as const
 const subsetFolder = dirname(require.resolve('hanamin/HanaMin.css'))
+
+/** Word pastes list bullets as private-use code points: U+F000 plus their position in the Wingdings or Symbol font. */
+const wordBullets: Record<number, string> = {
+  0xf06c: '●',
+  0xf06e: '■',
+  0xf06f: '□',
+  0xf075: '◆',
+  0xf076: '❖',
+  0xf0a7: '▪',
+  0xf0ab: '★',
+  0xf0b2: '◇',
+  0xf0b7: '•',
+  0xf0d8: '▶',
+  0xf0e0: '→',
+  0xf0fc: '✓',
+}
 
 let cachedFonts: Promise<Fonts> | undefined
 
@@ -50,7 +69,9 @@ export function fonts(): Promise<Fonts> {
     const spelt = (text: string) =>
       text.replaceAll(/[\p{L}\p{Co}\p{Cn}]/gu, (letter) => {
         const point = letter.codePointAt(0) ?? 0
-        return common.hasGlyphForCodePoint(point) || sliceWith(letter) ? letter : `[U+${point.toString(16).toUpperCase()}]`
+        return common.hasGlyphForCodePoint(point) || sliceWith(letter)
+          ? letter
+          : (wordBullets[point] ?? `[U+${point.toString(16).toUpperCase()}]`)
       })
     return { regular, bold, sliceWith, spelt }
   })

@@ -108,7 +108,7 @@ async function holdGeneralMeeting() {
         { id: items[1], title: '表决冬季巡边排班' },
       ],
       speeches: [{ memberId: memberIds[1] ?? '', gist: '界碑在，家就在。看到生面孔先问清楚。' }],
-      minutes: '讨论明确：发现异常10分钟内报告。',
+      minutes: '讨论明确：发现异常10分钟内报告。\n\uF06C\t清扫村道\n\uF0FC\t检查界桩',
       resolutions: [{ itemId: items[1], title: '通过冬季巡边排班', ballot: 'HANDS', agree: 4, against: 0, abstain: 0 }],
       fileIds: [fileId],
       version,
@@ -153,6 +153,8 @@ describe('PDFs', () => {
       '应到会有表决权党员5人，实到4人；赞成4票，反对0票，弃权0票。表决通过。',
       `${names.get(memberIds[1] ?? '')}：界碑在，家就在。看到生面孔先问清楚。`,
       '发现异常10分钟内报告',
+      '●清扫村道',
+      '✓检查界桩',
       '经李书记确认',
       '1. 巡边排班表.pdf'.replaceAll(' ', ''),
       '— 1 —'.replaceAll(' ', ''),
@@ -334,7 +336,12 @@ describe('calendar feeds', () => {
       const moment = (name: string) => Date.parse((event?.[name] ?? '').replace(/(....)(..)(..)T(..)(..)(..)Z/, '$1-$2-$3T$4:$5:$6Z'))
       expect(event?.['LAST-MODIFIED']).toBe(event?.['DTSTAMP'])
       expect(moment('DTSTAMP')).toBeLessThanOrEqual(Date.now())
-      return { number: Number(event?.['SEQUENCE']), minutes: (moment('DTEND') - moment('DTSTART')) / 60_000, status: event?.['STATUS'] }
+      return {
+        number: Number(event?.['SEQUENCE']),
+        minutes: (moment('DTEND') - moment('DTSTART')) / 60_000,
+        status: event?.['STATUS'],
+        title: event?.['SUMMARY'],
+      }
     }
     const body = { title: '支委会', segments: [{ id: randomUUID(), kind: 'THEME_DAY' as const }], mode: 'ONSITE' as const, place: '活动室' }
     const plannedStart = hoursFromNow(200)
@@ -346,9 +353,9 @@ describe('calendar feeds', () => {
     await recorder.call(meetings.notifyGathering, { params })
     const later = { plannedStart: hoursFromNow(220), plannedEnd: hoursFromNow(222), reason: '大雨' }
     await recorder.call(meetings.postponeGathering, { params, body: later })
-    expect(await seen()).toMatchObject({ number: 2, minutes: 120, status: 'CONFIRMED' })
+    expect(await seen()).toMatchObject({ number: 2, minutes: 120, status: 'CONFIRMED', title: '支委会' })
     await secretary.call(meetings.cancelGathering, { params, body: { reason: '封路' } })
-    expect(await seen()).toMatchObject({ number: 3, status: 'CANCELLED' })
+    expect(await seen()).toMatchObject({ number: 3, status: 'CANCELLED', title: '已取消：支委会' })
   })
 
   // The organisation filter must apply before the row limit.
