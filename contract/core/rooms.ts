@@ -76,7 +76,7 @@ const roomParams = idParams('roomId')
 const seatParams = idParams('seatId')
 const selfAccess = { self: true } as const
 const seatKeyAccess = { secret: true } as const
-const roomErrors = ['NOT_FOUND', 'ROOM_ENDED', 'REMOVED'] as const
+const roomErrors = ['NOT_FOUND', 'ROOM_ENDED', 'REMOVED', 'INVITATION_OVER'] as const
 const rateLimitedErrors = [...roomErrors, 'TOO_MANY_ATTEMPTS'] as const
 const hostErrors = [...rateLimitedErrors, 'NOT_HOST'] as const
 
@@ -148,7 +148,7 @@ export const enterAsGuest = operation({
   params: idParams('invitationId', 'guestId'),
   body: z.strictObject({ name: line(30) }),
   returns: Seat,
-  fails: [...roomErrors, 'INVITATION_OVER'],
+  fails: roomErrors,
 })
 
 export const getRoom = operation({
@@ -159,7 +159,7 @@ export const getRoom = operation({
   access: seatKeyAccess,
   params: seatParams,
   returns: RoomView,
-  fails: ['NOT_FOUND'],
+  fails: ['NOT_FOUND', 'INVITATION_OVER'],
 })
 
 export const getGrant = operation({

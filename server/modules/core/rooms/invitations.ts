@@ -2,7 +2,7 @@
 import { domainError, type Context, DomainError, hashOf, uuidFromHash, insert, type Services, sql } from '#platform'
 import { syncEngineAfterCommit, type VideoServices } from './engine.ts'
 import { announce, recordRoomEvent, inRoom, roomKey, assertRoomOpen, belongsToRoom, type Room } from './room.ts'
-import { getSeat, removedError, getRoomIdBySecret, type Seat, deriveRoomSecret } from './seats.ts'
+import { getSeat, isSeatConnected, removedError, getRoomIdBySecret, type Seat, deriveRoomSecret } from './seats.ts'
 
 /** The maximum links per room, and guests per link. */
 const limits = { links: 20, guests: 30 }
@@ -48,6 +48,18 @@ const invitationExpiredError = () =>
     '这个邀请已过期或已作废，请向邀请您的人要一个新的。',
     'This invitation has expired or was revoked; ask for a new one.',
   )
+
+/**
+ * After their link expires, a guest may stay connected, but cannot connect again or act while disconnected.
+ * @throws DomainError INVITATION_OVER
+ */
+export async function assertStillInvited(ctx: Context, room: Room, seat: Seat, isConnecting = false): Promise<void> {
+  if (seat.part !== 'GUEST' || seat.removed || room.endedAt !== null) return
+  const invitation = await ctx.find(sql`
+    select from rooms.invitation where ${belongsToRoom(room)} and until > ${ctx.now}
+      and id = (select invitation_id from rooms.seat where ${belongsToRoom(room)} and id = ${seat.id})`)
+  if (invitation === undefined && (isConnecting || !(await isSeatConnected(ctx, room, seat)))) throw invitationExpiredError()
+}
 
 /**
  * Runs `work` for the holder of a valid invitation. Validity is checked after any wait for the room lock, because the link may be revoked

@@ -222,6 +222,18 @@ describe('in a room', () => {
     await expect.poll(() => back.ending, pollOptions).toBe('thrownOut')
   })
 
+  test('after a link expires, a connected guest may stay, but no guest can connect again', async () => {
+    const { host } = await createAnsweredCall()
+    const { url } = await invite(host)
+    const [present, away] = [await enterByLink(testApp.stranger, url, '来宾'), await enterByLink(testApp.stranger, url, '另一个')]
+    await connectAndWait(present, host)
+    await runSql(sql`update rooms.invitation set until = until - interval '5 hours' where id = ${parseInvitationLink(url).invitationId}`)
+    await present.says('还在')
+    for (const guest of [present, away]) expect(await guest.refusal(rooms.getGrant)).toMatchObject({ code: 'INVITATION_OVER' })
+    await expect(away.sees()).rejects.toThrow('INVITATION_OVER')
+    await expect(away.says('回来了')).rejects.toThrow('INVITATION_OVER')
+  })
+
   test('a participant who loses their post or session is disconnected, and so are the guests if a host loses their post', async () => {
     const leaving = await testApp.signIn('RECORDER', '甲村党支部', { name: '卸任的' })
     const { roomId, host } = await ringBranch()

@@ -15,7 +15,7 @@ import {
 import { endRoom, recordConsent, setRecording, setRemoved, postChatMessage } from './actions.ts'
 import { startCall } from './calls.ts'
 import { syncEngine, notifyRoom } from './engine.ts'
-import { enterAsGuest, createInvitation, withInvitation, revokeInvitation } from './invitations.ts'
+import { assertStillInvited, enterAsGuest, createInvitation, withInvitation, revokeInvitation } from './invitations.ts'
 import { getRoomRecord, openRoomFile } from './retention.ts'
 import { stopSharing, putPicture } from './pictures.ts'
 import { createRingNotifier, declineRing } from './rings.ts'
@@ -46,6 +46,7 @@ export function routes(services: Services): RouteHandler[] {
     const inOpenRoom: SeatWork<T> = async (ctx, room, seat) => {
       assertRoomOpen(room)
       if (seat.removed) throw removedError()
+      if (action !== 'refusal') await assertStillInvited(ctx, room, seat, action === 'grant')
       if (action === 'change' || action === 'grant')
         await rateLimit(ctx, `room-${action}`, secrets.passing('seat', seat.id), limitsPerMinute[action], 60)
       if (action === 'change') notifyRoom(ctx, services, room)
@@ -81,9 +82,13 @@ export function routes(services: Services): RouteHandler[] {
       withInvitation(ctx, services, params.invitationId, (_ctx, { title }, byName) => Promise.resolve({ title, byName })),
     ),
     handle(contract.enterAsGuest, (ctx, { params, body }) => enterAsGuest(ctx, services, params.invitationId, params.guestId, body.name)),
-    handle(contract.getRoom, (outer, { params }) =>
-      atSeat(outer, secrets, params.seatId, (ctx, room, seat) => getRoomView(ctx, services, room, seat), false),
-    ),
+    handle(contract.getRoom, (outer, { params }) => {
+      const view: SeatWork<ReturnsOf<typeof contract.getRoom>> = async (ctx, room, seat) => {
+        await assertStillInvited(ctx, room, seat)
+        return getRoomView(ctx, services, room, seat)
+      }
+      return atSeat(outer, secrets, params.seatId, view, false)
+    }),
     handleInSteps(contract.getGrant, async ({ params }, within) => {
       const grant = await within((ctx) =>
         runAtSeat(ctx, params.seatId, 'grant', ({ caller }, room, { id, name, part }) =>

@@ -55,6 +55,7 @@ function RoomLoader({ roomId, watch = false, small = false, after, again }: Room
 export function JoinedRoom({ seat, small = false, after, again }: Pick<RoomProps, 'small' | 'after'> & RetryProps & { seat: Seat }) {
   const t = useT()
   const { room, error, line, act, problem } = useSeat(seat)
+  if (error?.code === 'INVITATION_OVER') return <RoomEnded words={error.message} small={small} after={after} />
   if (room === undefined || line === undefined) return error ? <Failed problem={error} retry={again} /> : <Loading />
   const me = room.people.find(({ seatId }) => seatId === seat.seatId)
   if (me === undefined)
