@@ -1,12 +1,14 @@
 /** Files: type sniffing, removal of location and device metadata, and deduplication. */
 import { createHash, randomUUID } from 'node:crypto'
-import { readdir, stat, utimes } from 'node:fs/promises'
-import { join, relative } from 'node:path'
+import { mkdir, readdir, readFile, stat, utimes, writeFile } from 'node:fs/promises'
+import { dirname, join, relative } from 'node:path'
+import { buffer } from 'node:stream/consumers'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import sharp from 'sharp'
 import { getFile, putFile } from '#contract/portal/files'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { sql, anonymousOwner } from '#platform'
+import { readStoredFile } from '../operations/ranges.ts'
 import { createTaggedAudio, createTaggedMp3, createWavTone } from '../../test/audio.ts'
 
 let testApp: TestApp
@@ -213,6 +215,48 @@ describe('a file', () => {
     const { headers } = await testApp.app.http.inject({ url: `/api/files/${idOf(response)}/content`, headers: person.headers })
     expect(headers).toMatchObject({ 'content-type': 'image/png', 'x-content-type-options': 'nosniff', 'cache-control': 'no-store' })
     expect(headers['content-security-policy']).toContain("default-src 'none'")
+  })
+})
+
+describe('encryption of anonymous uploads', () => {
+  const openFile = (id: string) => testApp.inside((ctx) => testApp.app.services.files.openHeld(ctx, id))
+
+  test('a photo is unreadable on disk, and is served whole or in part, also when it was uploaded twice', async () => {
+    const { files } = testApp.app.services
+    const ids = [randomUUID(), randomUUID()]
+    for (const id of ids) {
+      const prepared = await files.prepare(await picture(61, 62).png().toBuffer(), anonymousOwner)
+      await testApp.inside((ctx) => files.put(ctx, id, 'a.jpg', prepared, anonymousOwner))
+    }
+    for (const id of ids) {
+      const file = await openFile(id)
+      await expect(sharp(await readFile(file.path)).metadata()).rejects.toThrow('unsupported')
+      const content = await buffer(readStoredFile(file))
+      expect(createHash('sha256').update(content).digest('hex')).toBe(file.sha256)
+      expect(await buffer(readStoredFile(file, 17, 40))).toEqual(content.subarray(17, 41))
+    }
+  })
+
+  test('the sweep encrypts a file of an earlier release, and deletes the plain copy a day later', async () => {
+    const { files } = testApp.app.services
+    const [id, content] = [randomUUID(), await picture(63, 64).jpeg().toBuffer()]
+    const source = createHash('sha256').update(content).digest()
+    const prepared = { mediaType: 'image/jpeg', bytes: content.length, sha256: source.toString('hex'), source }
+    await testApp.inside((ctx) => files.put(ctx, id, 'a.jpg', prepared, anonymousOwner))
+    const plain = await openFile(id)
+    await mkdir(dirname(plain.path), { recursive: true })
+    await writeFile(plain.path, content)
+    const sweepNextDay = async () => {
+      const yesterday = new Date(Date.now() - 25 * 3_600_000)
+      for (const { path } of [plain, await openFile(id)]) await utimes(path, yesterday, yesterday)
+      await files.sweep((work) => testApp.inside(work))
+    }
+    await sweepNextDay()
+    expect(await readFile((await openFile(id)).path)).not.toEqual(content)
+    expect(await buffer(readStoredFile(plain)), 'a running backup still finds it').toEqual(content)
+    await sweepNextDay()
+    await expect(stat(plain.path)).rejects.toThrow('ENOENT')
+    expect(await buffer(readStoredFile(await openFile(id)))).toEqual(content)
   })
 })
 

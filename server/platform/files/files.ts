@@ -1,10 +1,10 @@
 /**
  * Content-addressed file storage. Types are sniffed from the bytes; images, audio and video lose their location, device and author
- * metadata.
+ * metadata. Anonymous uploads are encrypted, because any of them can become part of a complaint.
  */
 import { createHash, randomUUID } from 'node:crypto'
 import { createWriteStream } from 'node:fs'
-import { mkdir, open, readdir, rename, rm, stat, utimes } from 'node:fs/promises'
+import { mkdir, open, readdir, readFile, rename, rm, stat, utimes } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { type Readable, Transform } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
@@ -15,6 +15,8 @@ import { type RawBuilder, sql } from '../db/database.ts'
 import { domainError, DomainError, validationError } from '../runtime/errors.ts'
 import type { RunInTransaction } from '../operations/handle.ts'
 import type { FileOnDisk } from '../operations/ranges.ts'
+import type { Secrets } from '../runtime/secrets.ts'
+import { encryptFile } from './encryption.ts'
 import type { StripResult } from './mediaMetadata.ts'
 import { WorkerThread } from '../load/workerThread.ts'
 
@@ -26,6 +28,9 @@ sharp.unblock({ operation: ['VipsForeignLoadJpeg', 'VipsForeignLoadPng', 'VipsFo
 export const anonymousOwner = 'ffffffff-ffff-4fff-bfff-ffffffffffff'
 /** Owner of an anonymous upload once a record claims it. The file stays in the same folder but leaves the anonymous quota. */
 export const claimedFileOwner = 'ffffffff-ffff-4fff-bfff-fffffffffffe'
+const isAnonymousOwner = (accountId: string): boolean => [anonymousOwner, claimedFileOwner].includes(accountId)
+/** Subfolders for anonymous uploads. Only earlier releases wrote to the plain one. */
+const [plainFolder, encryptedFolder] = ['strangers', 'strangers-encrypted']
 /** Quota in bytes for one account, or for all anonymous uploads together. */
 const quotaOf = (accountId: string): number => (accountId === anonymousOwner ? 20 : 2) * 1024 ** 3
 const maxPixels = 50_000_000
@@ -149,11 +154,12 @@ const dayMilliseconds = 86_400_000
 
 const listFolder = (folder: string): Promise<string[]> => readdir(folder).catch(() => [])
 
-/** Which of these file names have a row in `platform.blob`? */
-async function findReferenced(ctx: Context, names: readonly string[]): Promise<Set<string>> {
+/** Which of these file names have a row in `platform.blob`? An encrypted copy replaces the one in `plainFolder`. */
+async function findReferenced(ctx: Context, names: readonly string[], subfolder: string): Promise<Set<string>> {
   const hashes = names.filter((name) => /^[0-9a-f]{64}$/.test(name)).map((name) => Buffer.from(name, 'hex'))
   const rows = await ctx.query(sql<{ name: string }>`
-    select encode(sha256, 'hex') as name from platform.blob where sha256 = any(${hashes}::bytea[])`)
+    select encode(sha256, 'hex') as name from platform.blob
+    where sha256 = any(${hashes}::bytea[]) ${subfolder === plainFolder ? sql`and key_sealed is null` : sql``}`)
   return new Set(rows.map(({ name }) => name))
 }
 
@@ -173,17 +179,21 @@ export interface PreparedFile {
   bytes: number
   sha256: string
   source: Buffer
+  /** Present if the file was encrypted. */
+  key?: Buffer
 }
 
 export class Files {
   readonly #folder: string
+  readonly #secrets: Secrets
 
-  constructor(folder: string) {
+  constructor(folder: string, secrets: Secrets) {
     this.#folder = folder
+    this.#secrets = secrets
   }
 
-  #path(sha256: string, accountId: string): string {
-    return join(this.#folder, ...([anonymousOwner, claimedFileOwner].includes(accountId) ? ['strangers'] : []), sha256.slice(0, 2), sha256)
+  #path(sha256: string, subfolder = ''): string {
+    return join(this.#folder, subfolder, sha256.slice(0, 2), sha256)
   }
 
   /**
@@ -196,8 +206,10 @@ export class Files {
     const { mediaType, content } = await sanitizeFile(upload, accountId === anonymousOwner)
     if (accountId === anonymousOwner && !/^(image|audio)\//.test(mediaType)) throw anonymousFileTypeError()
     const sha256 = createHash('sha256').update(content).digest('hex')
-    await this.#store(this.#path(sha256, accountId), content)
-    return { mediaType, bytes: content.length, sha256, source: createHash('sha256').update(upload).digest() }
+    const prepared = { mediaType, bytes: content.length, sha256, source: createHash('sha256').update(upload).digest() }
+    if (isAnonymousOwner(accountId)) return { ...prepared, key: await this.#storeEncrypted(sha256, content) }
+    await this.#store(this.#path(sha256), content)
+    return prepared
   }
 
   /**
@@ -235,9 +247,10 @@ export class Files {
   async put(ctx: Context, id: string, name: string, prepared: PreparedFile, accountId = ctx.account.id): Promise<StoredFile> {
     const before = await this.find(ctx, id, prepared, accountId)
     if (before !== undefined) return before
-    const { mediaType, bytes, sha256, source } = prepared
+    const { mediaType, bytes, sha256, source, key } = prepared
     await ctx.query(sql`
       insert into platform.blob (sha256, bytes, media_type) values (decode(${sha256}, 'hex'), ${bytes}, ${mediaType}) on conflict do nothing`)
+    if (key !== undefined) await this.#saveKey(ctx, sha256, key)
     await ctx.query(sql`
       insert into platform.file (id, account_id, sha256, source_sha256, name, media_type, bytes)
       values (${id}, ${accountId}, decode(${sha256}, 'hex'), ${source}, ${name}, ${mediaType}, ${bytes})`)
@@ -257,7 +270,7 @@ export class Files {
     })
     const sha256 = hash.digest('hex')
     const { size } = await stat(tempPath)
-    const path = this.#path(sha256, systemOwner)
+    const path = this.#path(sha256)
     await mkdir(dirname(path), privateFolderOptions)
     await rename(tempPath, path)
     return { ...file, bytes: size, sha256 }
@@ -284,27 +297,58 @@ export class Files {
   }
 
   async #find(ctx: Context, condition: RawBuilder<unknown>): Promise<FileOnDisk> {
-    const { accountId, ...rest } = await ctx.get(sql<Omit<FileOnDisk, 'path'> & { accountId: string }>`
-      select encode(sha256, 'hex') as sha256, bytes, media_type, account_id from platform.file where ${condition}`)
-    return { path: this.#path(rest.sha256, accountId), ...rest }
+    const { accountId, keySealed, ...rest } = await ctx.get(sql<
+      Omit<FileOnDisk, 'path' | 'key'> & { accountId: string; keySealed: Buffer | null }
+    >`
+      select encode(sha256, 'hex') as sha256, bytes, media_type, account_id, (select key_sealed from platform.blob b where b.sha256 = f.sha256)
+      from platform.file f where ${condition}`)
+    if (!isAnonymousOwner(accountId)) return { path: this.#path(rest.sha256), ...rest }
+    if (keySealed === null) return { path: this.#path(rest.sha256, plainFolder), ...rest }
+    return { path: this.#path(rest.sha256, encryptedFolder), key: Buffer.from(this.#secrets.open(keySealed), 'base64'), ...rest }
   }
 
   /**
-   * Deletes unreferenced files older than a day, left by rejected uploads or crashed processes.
-   * @returns their count
+   * Deletes unreferenced files older than a day, left by rejected uploads or crashed processes. Also encrypts the anonymous uploads of
+   * earlier releases.
+   * @returns the number of deleted files
+   * @throws AggregateError at the end, if some files could not be encrypted
    */
   async sweep(within: RunInTransaction): Promise<number> {
     let deleted = 0
-    for (const subfolder of ['', 'strangers'])
+    const failures: unknown[] = []
+    for (const subfolder of ['', plainFolder, encryptedFolder])
       for (const part of await listFolder(join(this.#folder, subfolder))) {
         const path = join(this.#folder, subfolder, part)
         if (part.startsWith('making-') && (await removeIfOld(path))) deleted += 1
         if (!/^[0-9a-f]{2}$/.test(part)) continue
         const names = await listFolder(path)
-        const referenced = await within((ctx) => findReferenced(ctx, names))
+        const referenced = await within((ctx) => findReferenced(ctx, names, subfolder))
         for (const name of names) if (!referenced.has(name) && (await removeIfOld(join(path, name)))) deleted += 1
+        if (subfolder === plainFolder)
+          for (const name of referenced) await this.#encryptExisting(within, name).catch((error: unknown) => failures.push(error))
       }
+    if (failures.length > 0) throw new AggregateError(failures, `could not encrypt ${failures.length} files: ${String(failures[0])}`)
     return deleted
+  }
+
+  /** Encrypts a plain file. The plain copy stays for another day, because a running backup or download may still need it. */
+  async #encryptExisting(within: RunInTransaction, sha256: string): Promise<void> {
+    const path = this.#path(sha256, plainFolder)
+    const key = await this.#storeEncrypted(sha256, await readFile(path))
+    await utimes(path, new Date(), new Date())
+    await within((ctx) => this.#saveKey(ctx, sha256, key))
+  }
+
+  /** Writes the encrypted copy of an anonymous upload. @returns its key */
+  async #storeEncrypted(sha256: string, content: Buffer): Promise<Buffer> {
+    const { key, encrypted } = encryptFile(content)
+    await this.#store(this.#path(sha256, encryptedFolder), encrypted)
+    return key
+  }
+
+  async #saveKey(ctx: Context, sha256: string, key: Buffer): Promise<void> {
+    await ctx.query(sql`
+      update platform.blob set key_sealed = ${this.#secrets.seal(key.toString('base64'))} where sha256 = decode(${sha256}, 'hex') and key_sealed is null`)
   }
 
   /** Writes atomically: temporary file, fsync, rename. An existing file is only touched, so that `sweep` keeps it. */
