@@ -36,6 +36,8 @@ export const Me = z.object({
   sessionId: Id,
   /** A password is set; without one the person signs in by code only. */
   hasPassword: z.boolean(),
+  /** Present until the user replaces a password that the operator issued. Other operations fail with PASSWORD_CHANGE_NEEDED. */
+  mustChangePassword: z.literal(true).optional(),
   demo: z.boolean(),
   zone: z.enum(zones),
   withoutSms,

@@ -129,9 +129,10 @@ export class Identity {
         personId: string | null
         stale: boolean
         provenAt: string
+        mustChangePassword: boolean
       }
     >`
-      select asked.n::int, s.id as "sessionId", s.proven_at, s.account_id, a.name, a.subject_id, a.person_id,
+      select asked.n::int, s.id as "sessionId", s.proven_at, s.account_id, a.name, a.subject_id, a.person_id, a.must_change_password,
         s.used_on < platform.today() as stale, ${postColumns}
       from unnest(${lookups.map(({ token }) => sha256(token))}::bytea[], ${lookups.map(({ deviceId }) => deviceId)}::uuid[])
         with ordinality as asked(token_hash, device_id, n)
@@ -155,8 +156,8 @@ export class Identity {
     return lookups.map((one, i) => {
       const row = found.get(i + 1)
       if (row?.accountId !== one.accountId) return undefined
-      const { accountId, name, subjectId, personId, sessionId, provenAt } = row
-      return { id: accountId, name, subjectId, personId, sessionId, provenAt, posts: posts.get(accountId) ?? [] }
+      const { accountId, name, subjectId, personId, sessionId, provenAt, mustChangePassword } = row
+      return { id: accountId, name, subjectId, personId, sessionId, provenAt, mustChangePassword, posts: posts.get(accountId) ?? [] }
     })
   }
 
@@ -193,7 +194,7 @@ export class Identity {
   /** Sets the password, or with null removes it; every other device is signed out. */
   async setPassword(ctx: Context, passwordHash: string | null): Promise<void> {
     const { id, sessionId } = ctx.account
-    await ctx.query(sql`update platform.account set password_hash = ${passwordHash} where id = ${id}`)
+    await ctx.query(sql`update platform.account set password_hash = ${passwordHash}, must_change_password = false where id = ${id}`)
     await ctx.query(sql`
       update platform.session set revoked_at = platform.now() where account_id = ${id} and id <> ${sessionId} and revoked_at is null`)
   }
@@ -226,7 +227,7 @@ export class Identity {
 
   /** Revokes all sessions and removes the password, leaving only sign-in by SMS code. */
   async shutOut(ctx: Context, accountId: string): Promise<void> {
-    await ctx.query(sql`update platform.account set password_hash = null where id = ${accountId}`)
+    await ctx.query(sql`update platform.account set password_hash = null, must_change_password = false where id = ${accountId}`)
     await ctx.query(sql`update platform.session set revoked_at = platform.now() where account_id = ${accountId} and revoked_at is null`)
   }
 

@@ -28,6 +28,7 @@ import {
   sql,
   notifyAll,
   type RunInTransaction,
+  validationError,
 } from '#platform'
 import { auditActionLabel } from './auditActions.ts'
 import { changePhone, isSamePerson, createAccountForPhone } from './phoneNumbers.ts'
@@ -36,8 +37,8 @@ import { serializePost } from './posts.ts'
 const smsState = async (ctx: Context, { outgoing }: Services) => ((await outgoing.canSend(ctx)) ? {} : { withoutSms: true as const })
 
 async function serializeMe(ctx: Context, services: Services, accountId: string, sessionId: string): Promise<z.output<typeof contract.Me>> {
-  const account = await ctx.get(sql<{ name: string; subjectId: string | null; hasPassword: boolean }>`
-    select name, subject_id, password_hash is not null as "hasPassword" from platform.account where id = ${accountId}`)
+  const account = await ctx.get(sql<{ name: string; subjectId: string | null; hasPassword: boolean; mustChangePassword: boolean }>`
+    select name, subject_id, password_hash is not null as "hasPassword", must_change_password from platform.account where id = ${accountId}`)
   const posts = await services.identity.posts(ctx, accountId)
   const home = posts.find((post) => post.role === 'MEMBER')?.node
   return {
@@ -50,6 +51,7 @@ async function serializeMe(ctx: Context, services: Services, accountId: string, 
     posts: posts.map(serializePost),
     sessionId,
     hasPassword: account.hasPassword,
+    ...(account.mustChangePassword && { mustChangePassword: true as const }),
     demo: services.demo,
     zone: services.zone,
     ...(await smsState(ctx, services)),
@@ -80,6 +82,15 @@ export async function startSession(
     update platform.session set revoked_at = platform.now()
     where account_id = ${accountId} and device_id = ${body.deviceId} and id <> ${id} and revoked_at is null`)
   return serializeMe(ctx, services, accountId, id)
+}
+
+/** @throws DomainError INVALID if the new password is the issued one */
+async function assertPasswordDiffers(within: RunInTransaction, accountId: string, password: string): Promise<void> {
+  const { passwordHash } = await within((ctx) =>
+    ctx.get(sql<{ passwordHash: string | null }>`select password_hash from platform.account where id = ${accountId}`),
+  )
+  if (await verifyPassword('known', accountId, passwordHash, password))
+    throw validationError('INVALID', 'body.password', '新密码不能与初始密码相同。', 'Choose a password other than the initial one.')
 }
 
 /** Sets or removes the password, and notifies the owner in case another person did it. */
@@ -262,6 +273,7 @@ export function routes(services: Services): RouteHandler[] {
       return { done: true as const }
     }),
     handleInSteps(contract.setPassword, async ({ body, caller }, within) => {
+      if (caller.account?.mustChangePassword === true) await assertPasswordDiffers(within, caller.account.id, body.password)
       const hashed = await hashPassword(caller.account?.id ?? '', body.password)
       return within((ctx) => changePassword(ctx, services, hashed))
     }),
