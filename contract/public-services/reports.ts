@@ -82,6 +82,8 @@ export const ReportStory = z.object({
   address: z.string(),
   called: z.string(),
   before: z.array(Attachment),
+  /** Links to photos on a partner's site (Open311 `media_url`). */
+  mediaUrls: z.array(z.string()).optional(),
   /** Photos of the latest fix. */
   after: z.array(Attachment),
   /** The current handler and the deadline with its calculation; null once the report is closed. */

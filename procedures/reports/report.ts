@@ -15,6 +15,7 @@ export const reporterFields = {
   photos: { words: say('照片和录音', 'Photos and voice'), type: 'files', optional: true, why: locationPurpose },
   address: { words: say('具体位置', 'Where exactly'), type: 'text', optional: true, why: locationPurpose },
   called: { words: say('化名', 'Pseudonym'), type: 'text', optional: true, why: say('答复时好称呼您。', 'To address you by.') },
+  mediaUrls: { words: say('外部照片链接', 'External photo links'), type: 'text', optional: true, brought: true },
 } as const satisfies Form
 
 const to = { words: say('交给谁办？', 'Who sees to it?'), type: 'one of', options: handlingUnits } as const

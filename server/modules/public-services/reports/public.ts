@@ -13,11 +13,14 @@ import { areaName, isInArea, excludedStates, reportStateLabel, unfixedStates, un
 export type PublicReport = z.output<typeof contract.PublicReport>
 
 /**
- * SQL condition: report `r` is public. A possible accusation is not. Outside urban communities a report is public only after assignment,
+ * SQL condition: report `r` was published. A possible accusation is not. Outside urban communities a report is public only after assignment,
  * because the moment it appears could identify the reporter.
  */
-export const isPublic = sql`(r.shown_area is not null and not r.mentions and r.state <> all(${excludedStates}::text[])
-  and (r.answer_by is not null or r.state <> 'NEW' or substr(r.shown_area, 10) between '001' and '199'))`
+const wasPublished = sql`(r.shown_area is not null and not r.mentions
+  and (r.answer_by is not null or r.state <> all(${['NEW', ...excludedStates]}::text[]) or substr(r.shown_area, 10) between '001' and '199'))`
+
+/** SQL condition: report `r` is public now. */
+export const isPublic = sql`(${wasPublished} and r.state <> all(${excludedStates}::text[]))`
 
 /** The unit's name is omitted if it would reveal a hidden village. */
 const publicColumns = sql`r.id, r.number, r.category, r.state, r.is_open, ${areaName(sql`r.shown_area`)} as area_name, r.shown_spot as spot, r.summary,
@@ -43,6 +46,16 @@ export async function readPublic(ctx: Context, which: RawBuilder<unknown>, limit
     select ${publicColumns} from reports.report r where ${isPublic} and ${which} order by r.made_at desc, r.id desc limit ${limit} offset ${offset}`)
   return rows.map((row) => ({ ...row, stateWords: reportStateLabel(row.state) }))
 }
+
+type DelistedReport = Pick<PublicReport, 'number' | 'state' | 'madeOn'> & { mergedInto: string | null }
+
+/** Finds the status of a report that has left the public lists, if it was published or was merged into a published report. */
+export const findDelisted = (ctx: Context, which: RawBuilder<unknown>): Promise<DelistedReport | undefined> =>
+  ctx.find(sql<DelistedReport>`
+    select r.number, r.state, (r.made_at at time zone 'Asia/Shanghai')::date as made_on, original.number as merged_into
+    from reports.report r left join reports.token t on t.own_case_id = r.id
+    left join (select r.id, r.number from reports.report r where ${wasPublished}) original on original.id = t.case_id
+    where ${which} and r.state = any(${excludedStates}::text[]) and not r.mentions and (${wasPublished} or original.id is not null) limit 1`)
 
 export async function listPublic(
   ctx: Context,

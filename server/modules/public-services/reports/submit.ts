@@ -32,7 +32,11 @@ import { type Area, findArea, getPublicLocation, defaultOwnership } from './plac
 import { deriveStatusColumns, type StoredReport, selectReports, unfixedStates } from './row.ts'
 import { addToken, storedSecretHash, type Keys, type NewToken, withRecordAccess, maskReporter } from './tokens.ts'
 
-export type ReportSubmission = Omit<BodyOf<typeof putReport>, 'secret' | 'reporter' | 'helped'> & { source: (typeof sources)[number] }
+export type ReportSubmission = Omit<BodyOf<typeof putReport>, 'secret' | 'reporter' | 'helped'> & {
+  source: (typeof sources)[number]
+  /** Links to photos on a partner's site. The server never fetches them. */
+  mediaUrls?: string[]
+}
 
 const areaRequiredError = () =>
   validationError('INVALID', 'body.areaCode', '请选一下在哪个村（社区）或乡镇。', 'Choose the village, community or township.')
@@ -120,6 +124,7 @@ export async function fileReport(ctx: Context, keys: Services, token: NewToken, 
     address: redact(address),
     called: redact(called),
     photos: await claimReportFiles(ctx, fileIds),
+    mediaUrls: input.mediaUrls?.join('\n') ?? '',
   }).filter(([, { length }]) => length > 0)
   const category = getCategorySettings(await getRoutingRules(ctx, county), chosen).ended ? fallbackCategoryCode : chosen
   const detail = isComplaint

@@ -99,6 +99,7 @@ export function buildReportTimeline(detail: CaseDetail, view: z.output<typeof Ca
     address: textOf(opening['address']),
     called: textOf(opening['called']),
     before: getAttachedFiles(opening),
+    mediaUrls: textOf(opening['mediaUrls']).split('\n').filter(Boolean),
     after: getAttachedFiles(fix?.answers ?? {}),
     now: formatCurrentStatus(detail, view),
     late: (dueAt(detail) ?? now) < now && view.state !== 'FIXED' && view.waitsFor.length > 0,

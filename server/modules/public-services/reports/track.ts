@@ -142,6 +142,7 @@ function redactForJoiner(all: TrackedReport, { rows }: CaseDetail, row: Row): Tr
     what: row.summary,
     address: '',
     called: '',
+    mediaUrls: [],
     before: all.before.filter(isPublic),
     after: all.after.filter(isPublic),
     now: all.now === null || row.state === 'NEW' ? null : redactLocalized(all.now),

@@ -10,10 +10,10 @@ interface TimelineProps {
   fetch: (fileId: string) => Promise<File>
 }
 
-export function BeforeAfter({ story: { before, after }, fetch }: TimelineProps) {
+export function BeforeAfter({ story: { before, after, mediaUrls = [] }, fetch }: TimelineProps) {
   const t = useT()
   const sides = Object.entries({ before, after }).filter(([, files]) => files.length > 0)
-  if (sides.length === 0) return null
+  if (sides.length === 0 && mediaUrls.length === 0) return null
   return (
     <div className="before-after">
       {sides.map(([side, files]) => (
@@ -21,6 +21,11 @@ export function BeforeAfter({ story: { before, after }, fetch }: TimelineProps) 
           <figcaption className="quiet">{t(dynamicKey(`reports.side.${side}`))}</figcaption>
           <Attachments answers={{ files }} fetch={fetch} />
         </figure>
+      ))}
+      {mediaUrls.map((url) => (
+        <a key={url} href={url} target="_blank" rel="noreferrer">
+          {t('reports.mediaLink')} ({new URL(url).host})
+        </a>
       ))}
     </div>
   )
