@@ -1,6 +1,6 @@
 /**
  * Open311 GeoReport v2 with FixMyStreet's updates extension, using the standard's names. A jurisdiction is a county. Unlisted parameters
- * are ignored, including `device_id`, `account_id` and `media_url`. The standard sends the API key as a parameter, so the handlers check
+ * are ignored, including `device_id` and `account_id`. The standard sends the API key as a parameter, so the handlers check
  * it: see `fails`.
  */
 import { z } from 'zod'
@@ -39,6 +39,8 @@ const postRoute = <T extends z.ZodType>(fields: T) =>
   ({ ...getRoute, method: 'POST', query: fields, body: fields, bodyType: 'form', fails: ['KEY_REFUSED', 'NOT_FOUND'] }) as const
 const submissionFields = query
   .extend({ api_key: text(100), description: text(4000), first_name: text(30), last_name: text(30), phone: text(30), email: text(200) })
+  // FixMyStreet repeats the parameter for several photos.
+  .extend({ media_url: z.union([z.string(), z.array(z.string())]) })
   .partial()
 const Degrees = z.string().regex(/^-?\d{1,3}(\.\d{1,30})?$/, '经纬度是小数 / degrees as a decimal number')
 
@@ -163,7 +165,9 @@ export const postUpdate = operation({
   path: '/open311/v2/servicerequestupdates.:format',
   summary: { zh: 'Open311：反馈问题是否解决（需要 api_key）', en: "Open311: submit the reporter's feedback (needs api_key)" },
   ...postRoute(
-    submissionFields.extend({ service_request_id: text(100), update_id: text(100), status: z.enum(['OPEN', 'FIXED']) }).partial(),
+    submissionFields
+      .extend({ service_request_id: text(100), update_id: text(100), status: z.enum(['OPEN', 'FIXED', 'REOPEN', 'CLOSED']) })
+      .partial(),
   ),
   returns: z.array(strings('update_id')),
 })

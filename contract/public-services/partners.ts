@@ -103,7 +103,7 @@ export const replayDeliveries = operation({
   returns: z.object({ count: z.int() }),
 })
 
-const byKey = { access: { secret: true }, fails: ['KEY_REFUSED', 'NOT_FOUND'] } as const
+const byKey = { access: { secret: true }, fails: ['KEY_REFUSED', 'NOT_FOUND', 'NOT_ALLOWED'] } as const
 const stepByKey = { ...byKey, returns: Done, fails: [...byKey.fails, 'WRONG_STATE', 'ID_TAKEN', 'FILE_MISSING'] }
 export const OrderNumber = z.string().regex(/^[\w-]{1,64}$/, '工单号最多 64 位字母、数字或短横 / up to 64 letters, digits and hyphens')
 const orderParams = z.strictObject({ orderNumber: OrderNumber })

@@ -13,10 +13,10 @@ import {
 import type { BodyOf, QueryOf, ReturnsOf } from '#contract/operation'
 import * as contract from '#contract/public-services/partners'
 import { holds } from '#contract/roles'
-import { domainError, type Context, DomainError, onBehalfOf, isId, pageOf, type Services, sql, invalidCursor } from '#platform'
+import { type Context, DomainError, onBehalfOf, isId, pageOf, type Services, sql, invalidCursor } from '#platform'
 import { getAttachedFiles, list } from '#procedures'
 import { dayOf } from '#rules'
-import { type Partner, authenticatePartner } from './partners.ts'
+import { type Partner, authenticatePartner, renewKeyError } from './partners.ts'
 
 type Keys = Pick<Services, 'secrets'>
 
@@ -25,13 +25,6 @@ const sidesOf = ({ agencyId }: Partner, { offices }: CaseDetail) =>
 
 /** SQL condition: a partner system may handle task `t`. Escalated tasks and read-only access are for people only. */
 export const isPartnerTask = sql`t.side in ('window', 'department', 'head', 'station') and not t.raised`
-
-const renewKeyError = () =>
-  domainError(
-    'NOT_ALLOWED',
-    '请本单位现任负责人换一个新密钥，再办理办件。',
-    'For cases, have the key renewed by a present head of this agency.',
-  )
 
 /**
  * Authenticates a department's system. The user who received its key must still head the agency.

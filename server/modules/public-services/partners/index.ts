@@ -4,6 +4,7 @@ import { webhookProjection } from './announce.ts'
 import { purgeDeliveriesJob, listDeadLetterTasks } from './deliveries.ts'
 import { open311Routes } from './open311.ts'
 import { openDataRoutes } from './openData.ts'
+import { listKeyRenewalTasks } from './partners.ts'
 import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 import { deliverWebhooksJob } from './webhooks.ts'
@@ -12,7 +13,7 @@ export const partners: Module = {
   name: 'partners',
   tables,
   handlers: (services) => [...routes(services), ...open311Routes(services), ...openDataRoutes],
-  tasks: listDeadLetterTasks,
+  tasks: async (...input) => [...(await listDeadLetterTasks(...input)), ...(await listKeyRenewalTasks(...input))],
   projections: [webhookProjection],
   jobs: (services) => [deliverWebhooksJob(services), purgeDeliveriesJob],
 }

@@ -6,20 +6,20 @@ import { assertServed, findServedArea } from '#modules/directory/agencies'
 import type * as contract from '#contract/public-services/georeport'
 import type { BodyOf, QueryOf } from '#contract/operation'
 import { OrderNumber } from '#contract/public-services/partners'
+import { mostPhotos } from '#contract/public-services/reports'
 import { type Context, hashOf, uuidFromHash, type Services, sql, validationError } from '#platform'
 import { categoryOf } from '#procedures/reports'
 import { findArea, type Keys, type Reporter, maskReporter } from '#modules/public-services/reports'
 import { getJurisdiction, missingParameterError, unknownParameterError } from './open311Public.ts'
 import { answerOrder, getOrder, isOrderOf, putOrder } from './orders.ts'
-import { authenticatePartner } from './partners.ts'
+import { authenticatePartner, authenticateSubmitter } from './partners.ts'
 
 type ServiceRequestInput = BodyOf<typeof contract.postRequest>
 
 const notice = {
-  zh: '已收到。media_url 不会被读取。紧急情况请打110、119或120。',
-  en: 'Received. media_url is not fetched. In an emergency ring 110, 119 or 120.',
+  zh: '已收到。media_url 仅保存 http(s) 链接，不会被读取。紧急情况请打110、119或120。',
+  en: 'Received. An http(s) media_url is kept as a link and is not fetched. In an emergency ring 110, 119 or 120.',
 }
-const maxUpdates = 100
 const dayMilliseconds = 86_400_000
 
 function reporterIn({ first_name: first = '', last_name: last = '', phone = '' }: ServiceRequestInput): Reporter {
@@ -33,6 +33,14 @@ const redactReporter = (input: ServiceRequestInput, text = '') =>
     maskReporter(maskReporter(text, { name: input.email ?? '' }), reporterIn(input)),
   )
 
+/** Returns the web links in `media_url`. Other values are dropped, so that a bad link does not lose the report. */
+const mediaUrlsIn = ({ media_url: links = [] }: ServiceRequestInput): string[] =>
+  [links]
+    .flat()
+    .flatMap((link) => URL.parse(link)?.href ?? [])
+    .filter((link) => /^https?:.{1,500}$/.test(link))
+    .slice(0, mostPhotos)
+
 function attributeOf(input: ServiceRequestInput, code: 'township' | 'external_id'): string | undefined {
   const pair = [input.attribute ?? []].flat().find((each) => each.startsWith(`${code}=`))
   return input[`attribute[${code}]`] || pair?.slice(code.length + 1) || undefined
@@ -43,7 +51,7 @@ function attributeOf(input: ServiceRequestInput, code: 'township' | 'external_id
  * @throws DomainError KEY_REFUSED, INVALID, NOT_FOUND
  */
 export async function postRequest(ctx: Context, services: Services, origin: string, input: ServiceRequestInput) {
-  const partner = await authenticatePartner(ctx, input.api_key)
+  const partner = await authenticateSubmitter(ctx, input.api_key)
   const county = await getJurisdiction(ctx, input)
   const served = await findServedArea(ctx)
   if (served?.code.startsWith(county) === false) assertServed(served, `${county}000000`, 'INVALID')
@@ -63,12 +71,24 @@ export async function postRequest(ctx: Context, services: Services, origin: stri
   if (!OrderNumber.optional().safeParse(orderNumber).success)
     throw validationError('INVALID', 'body.attribute[external_id]', '最多 64 位字母、数字或短横。', 'Up to 64 letters, digits and hyphens.')
   const texts = { what: redactReporter(input, input.description), address: redactReporter(input, input.address_string) }
-  const order = { ...texts, orderNumber, category, areaCode: area.code, spot, fileIds: [], reporter: reporterIn(input) }
+  const order = {
+    ...texts,
+    orderNumber,
+    category,
+    areaCode: area.code,
+    spot,
+    fileIds: [],
+    mediaUrls: mediaUrlsIn(input),
+    reporter: reporterIn(input),
+  }
   const { number, tokenId } = await putOrder(ctx, services, partner, origin, order)
   return [{ service_request_id: number, token: tokenId, service_notice: notice[ctx.caller.language] }]
 }
 
-/** Lists the status of each order last updated in the time range, oldest first. The default range is the last 24 hours. */
+/**
+ * Lists the status of each order last updated in the time range, oldest first. The default range is the last 24 hours. There is no limit,
+ * because FixMyStreet asks once per range and does not page.
+ */
 export async function listUpdates(ctx: Context, keys: Keys, query: QueryOf<typeof contract.listUpdates>) {
   const partner = await authenticatePartner(ctx, query.api_key)
   const county = await getJurisdiction(ctx, query)
@@ -78,7 +98,7 @@ export async function listUpdates(ctx: Context, keys: Keys, query: QueryOf<typeo
   const moved = await ctx.query(sql<{ orderNumber: string; at: string; entries: number }>`
     select o.order_number, max(r.moved_at) as at, sum(r.entries)::int as entries
     from partners.order o join reports.token t on t.id = o.token_id join reports.report r on r.id in (t.case_id, o.case_id)
-    where ${isOrderOf(partner)} and starts_with(o.number, ${county}) group by 1 having max(r.moved_at) between ${from} and ${until} order by at limit ${maxUpdates}`)
+    where ${isOrderOf(partner)} and starts_with(o.number, ${county}) group by 1 having max(r.moved_at) between ${from} and ${until} order by at`)
   const { language } = ctx.caller
   const updates = []
   for (const { orderNumber, at, entries } of moved) {
@@ -101,7 +121,7 @@ export async function listUpdates(ctx: Context, keys: Keys, query: QueryOf<typeo
 }
 
 /**
- * Applies the reporter's response: OPEN reopens or objects, and FIXED confirms. Idempotent by `update_id`.
+ * Applies the reporter's response: OPEN and REOPEN reopen or object, and FIXED and CLOSED confirm. Idempotent by `update_id`.
  * @throws DomainError WRONG_STATE while the report is still being handled
  */
 export async function postUpdate(ctx: Context, keys: Services, input: BodyOf<typeof contract.postUpdate>) {
@@ -113,7 +133,8 @@ export async function postUpdate(ctx: Context, keys: Services, input: BodyOf<typ
   const entryId = uuidFromHash(hashOf([partner.id, order.orderNumber, input.update_id]))
   const { report } = await getOrder(ctx, keys, partner, order.orderNumber)
   const objectionStep = (['dispute', 'object'] as const).find((step) => report?.steps.includes(step)) ?? 'reopen'
-  const response = { step: input.status === 'OPEN' ? objectionStep : 'confirm', note: redactReporter(input, input.description) } as const
+  const note = [redactReporter(input, input.description), ...mediaUrlsIn(input)].join('\n').trim()
+  const response = { step: input.status === 'OPEN' || input.status === 'REOPEN' ? objectionStep : 'confirm', note } as const
   if (!report?.line.some(({ id }) => id === entryId)) await answerOrder(ctx, keys, partner, { ...order, entryId }, response)
   return [{ update_id: entryId }]
 }

@@ -1,10 +1,10 @@
 /** GeoReport v2 endpoints that need no API key. They read reports through `readPublic` and filter only on public fields. */
 import { actsAsCounty } from '#modules/directory/areas'
 import type * as contract from '#contract/public-services/georeport'
-import type { QueryOf } from '#contract/operation'
+import type { QueryOf, ReturnsOf } from '#contract/operation'
 import { type Context, DomainError, isId, sql, validationError } from '#platform'
 import { categories, categoryOf, categoryGroups, fallbackCategoryCode, getCategorySettings } from '#procedures/reports'
-import { getRoutingRules, type PublicReport, readPublic, reportStateLabel } from '#modules/public-services/reports'
+import { findDelisted, getRoutingRules, type PublicReport, readPublic, reportStateLabel } from '#modules/public-services/reports'
 import { addDays, dayOf } from '#rules'
 
 /** Source: GeoReport v2, GET Service Requests. */
@@ -118,10 +118,25 @@ async function findPartnerRequest(ctx: Context, origin: string, number: string) 
   }
 }
 
-/** Returns one service request. @throws DomainError NOT_FOUND, also for a non-public report from the mobile app */
+/** Finds a request that the public list lacks: a partner's order, or a published report that was merged, rejected or referred. */
+async function findUnlistedRequest(ctx: Context, origin: string, number: string) {
+  const order = await findPartnerRequest(ctx, origin, number)
+  if (order !== undefined) return order
+  const report = await findDelisted(ctx, hasNumber([number]))
+  if (report === undefined) return undefined
+  return {
+    service_request_id: number,
+    service_code: fallbackCategoryCode,
+    requested_datetime: startOfDay(report.madeOn),
+    status: 'closed',
+    status_notes: `${reportStateLabel(report.state)[ctx.caller.language]} ${report.mergedInto ?? ''}`.trim(),
+  }
+}
+
+/** Returns one service request. @throws DomainError NOT_FOUND, also for an unpublished or withdrawn report from the mobile app */
 export async function getRequest(ctx: Context, origin: string, number: string) {
   const [one] = await readPublic(ctx, hasNumber([number]), 1)
-  const found = one === undefined ? await findPartnerRequest(ctx, origin, number) : toServiceRequest(ctx, origin, one)
+  const found = one === undefined ? await findUnlistedRequest(ctx, origin, number) : toServiceRequest(ctx, origin, one)
   if (found === undefined) throw unknownParameterError('service_request_id')
   return found
 }
@@ -144,19 +159,36 @@ function inDateRange({ now }: Context, dates: (string | undefined)[]) {
   return sql`r.made_at >= ${startOfDay(first)}::timestamptz and r.made_at < ${startOfDay(addDays(last, 1))}::timestamptz`
 }
 
+/** Lists the requests with these numbers, the public ones first. */
+async function listRequestsByNumber(ctx: Context, origin: string, numbers: string[]) {
+  const listed = await readPublic(ctx, hasNumber(numbers), numbers.length)
+  const requests: ReturnsOf<typeof contract.listRequests> = listed.map((one) => toServiceRequest(ctx, origin, one))
+  for (const number of new Set(numbers)) {
+    const unlisted = listed.some((one) => one.number === number) ? undefined : await findUnlistedRequest(ctx, origin, number)
+    if (unlisted !== undefined) requests.push(unlisted)
+  }
+  return requests
+}
+
+/**
+ * Only the day of an update is public, and FixMyStreet drops a request whose update time is before the hour that it asked for. So an update
+ * on the first day of the range is dated at the start of the range.
+ */
+const updateTimeOf = ({ movedOn }: PublicReport, start?: string): string =>
+  start && dayOf(new Date(start)) === movedOn ? start : startOfDay(movedOn)
+
 export async function listRequests(ctx: Context, origin: string, query: QueryOf<typeof contract.listRequests>) {
-  const { service_request_id: numbers, service_code: codes, status } = query
-  const which = numbers
-    ? [hasNumber(numbers.split(/,\s*/))]
-    : [
-        sql`r.county = ${await getJurisdiction(ctx, query)}`,
-        inDateRange(ctx, [query.start_date, query.end_date]),
-        ...(codes ? [sql`r.category = any(${codes.split(/,\s*/)}::text[])`] : []),
-        ...(status === 'open' || status === 'closed' ? [sql`r.is_open = ${status === 'open'}`] : []),
-      ]
-  return (await readPublic(ctx, sql.join(which, sql` and `), query.page_size, (query.page - 1) * query.page_size)).map((one) =>
-    toServiceRequest(ctx, origin, one),
-  )
+  const { service_request_id: numbers, service_code: codes, status, page_size: limit } = query
+  const offset = (query.page - 1) * limit
+  if (numbers) return (await listRequestsByNumber(ctx, origin, numbers.match(/\d{12,}/g) ?? [])).slice(offset, offset + limit)
+  const which = [
+    sql`r.county = ${await getJurisdiction(ctx, query)}`,
+    inDateRange(ctx, [query.start_date, query.end_date]),
+    ...(codes ? [sql`r.category = any(${codes.split(/,\s*/)}::text[])`] : []),
+    ...(status === 'open' || status === 'closed' ? [sql`r.is_open = ${status === 'open'}`] : []),
+  ]
+  const reports = await readPublic(ctx, sql.join(which, sql` and `), limit, offset)
+  return reports.map((one) => ({ ...toServiceRequest(ctx, origin, one), updated_datetime: updateTimeOf(one, query.start_date) }))
 }
 
 /**

@@ -130,7 +130,7 @@ const post = (format: string, more: Values = {}) => {
     service_code: 'E0102',
     address_id: community,
     description: `${textWithIdentity} ${person.email}`,
-    media_url: `${partnerOrigin}/canary.jpg`,
+    media_url: `${partnerOrigin}/photo.jpg`,
   }
   return open311(`requests.${format}`, { api_key: app.secret, lat: '', ...thing, ...person, ...more }, 'POST')
 }
@@ -268,6 +268,90 @@ test('the request list supports CORS, paging and common date formats', async () 
   expect(await part('&page=2&page_size=1')).toEqual([all[1]])
   for (const time of ['', 'T00:00', 'T00:00:00+0800']) expect(await part(`&start_date=${today}${time}`)).toEqual(all)
   expect((await fetch(list)).headers.get('access-control-allow-origin')).toBe('*')
+})
+
+test("FixMyStreet's hourly import keeps a request: it has coordinates and an update time within the hour", async () => {
+  for (const hour of [2, 7]) {
+    const [start_date, end_date] = [`${today}T0${hour}:00:00Z`, `${today}T0${hour + 1}:00:00Z`]
+    const [request] = await open311('requests.json', { service_code: 'E0101', start_date, end_date })
+    expect(request).toMatchObject({ lat: 25.056, long: 101.516 })
+    expect(Date.parse(request?.['updated_datetime'] ?? '')).toBe(Date.parse(start_date))
+  }
+})
+
+test('all updates in the range are listed, because FixMyStreet does not page', async () => {
+  const list = () => open311('servicerequestupdates.json', { api_key: app.secret })
+  const before = await list()
+  await runStatement(
+    testApp.url,
+    `insert into partners.order select county, partner_id, 'copy' || n, token_id, case_id, number
+    from partners.order, generate_series(1, 100) n where order_number = '17'`,
+  )
+  const after = await list()
+  await runStatement(testApp.url, `delete from partners.order where order_number like 'copy%'`)
+  expect(after).toHaveLength(before.length + 100)
+})
+
+test('the statuses REOPEN and CLOSED reopen and confirm a fixed report', async () => {
+  const [{ service_request_id = '' } = {}] = await post('json')
+  const { id } = await rowOf(service_request_id)
+  await centre.take(id, 'dispatch', rubbish)
+  for (const status of ['REOPEN', 'CLOSED']) {
+    await urban.take(id, 'fix', { note: '清了' })
+    const update = { api_key: app.secret, service_request_id, update_id: status, status, description: '看过了' }
+    await open311('servicerequestupdates.xml', update, 'POST')
+    expect(await rowOf(service_request_id)).toMatchObject({ reopened: true, solved: status === 'CLOSED' })
+  }
+})
+
+test('media_url is kept as a link for the handling unit, and is neither fetched nor published', async () => {
+  const link = `${partnerOrigin}/photo.jpg`
+  for (const [media_url, mediaUrls] of [
+    [link, [link]],
+    ['data:text/html,x', []],
+  ] as const) {
+    const [{ service_request_id } = {}] = await post('json', { media_url })
+    const { id: caseId } = await rowOf(service_request_id)
+    await centre.take(caseId, 'dispatch', rubbish)
+    expect(await anonymous.call(contract.getGiven, { secret: cleaners.secret, params: { caseId } })).toMatchObject({ mediaUrls })
+    expect(await open311(`request/${service_request_id}.json`)).not.toHaveProperty('media_url')
+    await centre.take((await rowOf((await submitOrder(caseId)).number)).id, 'duplicate', { original: service_request_id })
+    expect(await anonymous.call(contract.getOrder, orderRequest(caseId)), 'another reporter').toHaveProperty('report.mediaUrls', [])
+  }
+  expect(receivedWebhooks.map(({ path }) => path)).not.toContain('/photo.jpg')
+})
+
+test('a published number stays as closed after a merge or rejection, and an unpublished one stays unknown', async () => {
+  const submit = (areaCode = community) => submitTestReport(anonymous, { what: '路灯不亮', areaCode })
+  const [first, merged, rejected, unpublished] = [await submit(), await submit(), await submit(), await submit(township)]
+  await centre.take(merged.id, 'duplicate', { original: first.number })
+  for (const { id } of [rejected, unpublished]) await centre.take(id, 'reject', { note: '没有这回事' })
+  const closed = { service_request_id: merged.number, status: 'closed', status_notes: `已并入同一件 ${first.number}` }
+  expect(await open311(`requests/${merged.number}.json`)).toMatchObject([closed])
+  const service_request_id = [first, merged, rejected, unpublished].map(({ number }) => number).join()
+  expect(await open311('requests.json', { service_request_id })).toMatchObject([{ status: 'open' }, closed, { status: 'closed' }])
+})
+
+test("a dismissed head's key only submits reports, and the next head gets a task to renew it", async () => {
+  const former = await deskAt(testApp, '前局长', city, 'URBAN', 'AGENCY_HEAD')
+  const { secret, params, body } = await register(former, 'DEPARTMENT', '/former')
+  await testApp.inside((ctx) => testApp.app.services.identity.endPost(ctx, former.person.postId))
+  const order = { secret, params: { orderNumber: 'F-1' } }
+  const { number } = await anonymous.call(contract.putOrder, { ...order, body: { what: '垃圾', areaCode: community } })
+  const { id: caseId } = await rowOf(number)
+  await centre.take(caseId, 'dispatch', rubbish)
+  const fix = { params: { caseId, entryId: randomUUID() }, body: { step: 'fix' as const, note: '清了' } }
+  for (const refusal of [
+    await anonymous.refusal(contract.moveGiven, { ...fix, secret }),
+    await anonymous.refusal(contract.listGiven, { secret }),
+    await anonymous.refusal(contract.getOrder, order),
+  ])
+    expect(refusal).toMatchObject({ status: 403, code: 'NOT_ALLOWED' })
+  const tasks = async () => (await urban.person.call(listMyTasks)).items.filter(({ kind }) => kind === 'partners.renewKey')
+  expect(await tasks()).toHaveLength(1)
+  const { keys } = await urban.person.call(contract.putPartner, { params, body: { ...body, webhook: '', renew: true, version: 0 } })
+  await anonymous.call(contract.moveGiven, { ...fix, secret: keys?.key ?? '' })
+  expect(await tasks()).toEqual([])
 })
 
 test('a hotline order passes through two department systems, and the caller confirms the result', async () => {

@@ -2,7 +2,21 @@
 import { randomBytes } from 'node:crypto'
 import type { BodyOf, ReturnsOf } from '#contract/operation'
 import type * as contract from '#contract/public-services/partners'
-import { type Context, DomainError, type Node, save, checkIdempotency, type Services, sql, update, validationError } from '#platform'
+import { holds } from '#contract/roles'
+import {
+  type Context,
+  DomainError,
+  domainError,
+  isCurrentPostSql,
+  type TaskSource,
+  type Node,
+  save,
+  checkIdempotency,
+  type Services,
+  sql,
+  update,
+  validationError,
+} from '#platform'
 import { hashOfSecret, isCentre } from '#modules/public-services/reports'
 import { isActivePartner } from './deliveries.ts'
 import { isAllowedWebhookUrl } from './webhooks.ts'
@@ -23,17 +37,61 @@ const invalidKeyMessage = {
   en: 'The key is wrong, revoked, or not for this interface. Ask the agency that registered it.',
 }
 
+export const renewKeyError = (): DomainError =>
+  domainError('NOT_ALLOWED', '请本单位现任负责人在“系统对接”中换发密钥。', 'Have the key renewed by a current head of this agency.')
+
+/** SQL condition: the user who received the key of partner `p` no longer heads its agency or a superior one. */
+const needsRenewal = sql`(p.keyed_by is not null and not exists (
+  select from (select * from platform.post p where ${isCurrentPostSql}) post
+  join agencies.agency headed on headed.id = post.node_id join agencies.agency own on starts_with(own.path, headed.path)
+  where post.account_id = p.keyed_by and post.role = 'AGENCY_HEAD' and own.id = p.agency_id))`
+
+const invalidKeyError = () => new DomainError('KEY_REFUSED', { status: 403, sentence: invalidKeyMessage })
+
 /**
- * Authenticates a partner. A key has 256 random bits, so failed attempts need no rate limit.
- * @param kind the required kind of partner; any kind by default
+ * Authenticates a partner that submits a report. A former head's key still works, so that no resident's report is lost. A key has 256
+ * random bits, so failed attempts need no rate limit.
  * @throws DomainError KEY_REFUSED
  */
-export async function authenticatePartner(ctx: Context, key = ctx.caller.secret ?? '', kind?: Partner['kind']): Promise<Partner> {
-  const partner = await ctx.find(
-    sql<Partner>`select * from partners.partner p where key_hash = ${hashOfSecret(key)} and ${isActivePartner}`,
-  )
-  if (partner !== undefined && partner.kind === (kind ?? partner.kind)) return partner
-  throw new DomainError('KEY_REFUSED', { status: 403, sentence: invalidKeyMessage })
+export async function authenticateSubmitter(ctx: Context, key = ctx.caller.secret ?? ''): Promise<Partner & { needsRenewal: boolean }> {
+  const partner = await ctx.find(sql<Partner & { needsRenewal: boolean }>`
+    select *, ${needsRenewal} as needs_renewal from partners.partner p where key_hash = ${hashOfSecret(key)} and ${isActivePartner}`)
+  if (partner === undefined) throw invalidKeyError()
+  return partner
+}
+
+/**
+ * Authenticates a partner that reads or takes a step.
+ * @param kind the required kind of partner; any kind by default
+ * @throws DomainError KEY_REFUSED, and NOT_ALLOWED for a former head's key
+ */
+export async function authenticatePartner(ctx: Context, key?: string, kind?: Partner['kind']): Promise<Partner> {
+  const partner = await authenticateSubmitter(ctx, key)
+  if (partner.kind !== (kind ?? partner.kind)) throw invalidKeyError()
+  if (partner.needsRenewal) throw renewKeyError()
+  return partner
+}
+
+/** Gives the agency's head a task for each key that a former head received. */
+export const listKeyRenewalTasks: TaskSource = async (ctx) => {
+  const { post } = ctx.caller
+  if (post === null || !holds(post.role, 'change:agency', true)) return []
+  const partners = await ctx.query(sql<Pick<Partner, 'id' | 'name'>>`
+    select id, name from partners.partner p where agency_id = ${post.node.id} and ${isActivePartner} and ${needsRenewal}`)
+  return partners.map(({ id, name }) => ({
+    key: `renew-${id}`,
+    kind: 'partners.renewKey',
+    title: { zh: `${name}的对接密钥待换发`, en: `Renew the key of ${name}` },
+    note: {
+      zh: '原领取人已离任，换发前该系统不能查询或办理。',
+      en: 'Its holder has left. Until then the system cannot read or handle anything.',
+    },
+    act: { zh: '换发密钥', en: 'Renew the key' },
+    href: '/console/partners',
+    postId: post.id,
+    since: null,
+    due: null,
+  }))
 }
 
 const deliveryCount = (state: string) =>

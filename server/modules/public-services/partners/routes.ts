@@ -4,7 +4,7 @@ import { listDeliveries, requeueDeliveries } from './deliveries.ts'
 import { serializeAssignedReport, listAssignedReports, takeAssignedReportStep, withAssignedReport } from './assignedReports.ts'
 import { serializeAssignedCase, hasFile, listAssignedCases, takeAssignedCaseStep, withAssignedCase } from './assignedCases.ts'
 import { answerOrder, getOrder, putOrder } from './orders.ts'
-import { listPartners, authenticatePartner, putPartner, revokePartnerKey } from './partners.ts'
+import { listPartners, authenticatePartner, authenticateSubmitter, putPartner, revokePartnerKey } from './partners.ts'
 
 export const routes = (services: Services): RouteHandler[] => [
   handle(contract.listPartners, async (ctx, { node }) => ({ items: await listPartners(ctx, node) })),
@@ -13,7 +13,7 @@ export const routes = (services: Services): RouteHandler[] => [
   handle(contract.listDeliveries, (ctx, { node, params, query }) => listDeliveries(ctx, node, params.partnerId, query)),
   handle(contract.replayDeliveries, (ctx, { node, params, body }) => requeueDeliveries(ctx, node, params.partnerId, body.deliveryId)),
   handle(contract.putOrder, async (ctx, { params, body, origin }) => {
-    const { number } = await putOrder(ctx, services, await authenticatePartner(ctx), origin, { ...params, ...body })
+    const { number } = await putOrder(ctx, services, await authenticateSubmitter(ctx), origin, { ...params, ...body })
     return { number }
   }),
   handle(contract.getOrder, async (ctx, { params }) => getOrder(ctx, services, await authenticatePartner(ctx), params.orderNumber)),
