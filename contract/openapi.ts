@@ -22,7 +22,11 @@ function listErrorCodes(operation: Operation): string[] {
   return [
     ...(input === undefined ? [] : ['INVALID']),
     ...(operation.body === undefined && operation.bodyType === undefined ? [] : ['NOT_JSON', 'BODY_TYPE', 'TOO_LARGE']),
-    ...('public' in access ? [] : 'secret' in access ? ['SECRET_NEEDED', 'TOO_MANY_ATTEMPTS'] : ['NOT_SIGNED_IN', 'NOT_ALLOWED']),
+    ...('public' in access
+      ? []
+      : 'secret' in access
+        ? ['SECRET_NEEDED', 'TOO_MANY_ATTEMPTS']
+        : ['NOT_SIGNED_IN', 'NOT_ALLOWED', 'PASSWORD_CHANGE_NEEDED']),
     ...('within' in access && access.within !== 'post' ? ['NOT_FOUND'] : []),
     ...('side' in access ? ['NOT_YOURS'] : []),
     ...('notSameAs' in access ? ['SAME_PERSON'] : []),

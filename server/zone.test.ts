@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { removePassword, requestCode, signIn } from '#contract/portal/identity'
+import { me as getMe, removePassword, requestCode, setPassword, signIn } from '#contract/portal/identity'
 import { listNotifications, putPush, putSms } from '#contract/portal/notifications'
 import { createTestDatabase, type TestDatabase } from '#test-app'
 import { type App, newKeys, readConfig, sql, transact, writeKeys } from '#platform'
@@ -60,6 +60,17 @@ test('an operator-issued password signs the user in, revokes old sessions and is
   )
   expect(rows).toHaveLength(1)
   await expect(issuePassword(intranetApp, '19700000002')).rejects.toThrow('还没有账号')
+})
+
+test('an operator-issued password must be replaced by a different one before any other work', async () => {
+  const password = (await issuePassword(intranetApp, phone)).split(' ').at(-1) ?? ''
+  const user = await officer.elsewhere(intranetApp)
+  expect(await user.refusal(listNotifications, { query: {} })).toMatchObject({ status: 403, code: 'PASSWORD_CHANGE_NEEDED' })
+  expect(await user.call(getMe)).toMatchObject({ mustChangePassword: true })
+  expect(await user.refusal(setPassword, { body: { password } })).toHaveProperty('fields.0.path', 'body.password')
+  await user.call(setPassword, { body: { password: 'known only to me' } })
+  expect(await user.call(getMe)).not.toHaveProperty('mustChangePassword')
+  await user.call(listNotifications, { query: {} })
 })
 
 test('an intranet database cannot be started as an extranet', async () => {

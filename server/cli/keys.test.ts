@@ -22,6 +22,7 @@ import {
   sql,
   writeKeys,
 } from '#platform'
+import { solidColourPhoto, uploadReportFile } from '../test/reporting.ts'
 import { modules } from '../modules.ts'
 import { withApproval } from '../test/approvals.ts'
 import { registerMembers } from '../test/membership.ts'
@@ -69,9 +70,14 @@ test('sign-in and lookups keep working while keys are added, data is re-encrypte
   const post = { params: { organisationId, postId: randomUUID() }, body }
   await withApproval(await testApp.signIn('ORG_DEPARTMENT', '省委'), () => securityAdmin.call(grantPost, post))
   const roots = async () => (await openTrust(new Uint8Array((await testApp.stranger.ask(getPassTrust)).body as Buffer))).roots.length
+  const photoId = await uploadReportFile(testApp.stranger, await solidColourPhoto('red').toBuffer())
+  const photoKey = async () => (await testApp.inside((ctx) => testApp.app.services.files.openHeld(ctx, photoId))).key
+  const originalKey = await photoKey()
+  expect(originalKey).toHaveLength(32)
 
   /** Checks everyday operations that depend on the keys. */
   const expectOperationsWork = async (when: string) => {
+    expect(await photoKey(), when).toEqual(originalKey)
     await testApp.stranger.call(requestCode, { body: { phone } })
     const code = /\d{6}/.exec(testApp.messages.at(-1)?.text ?? '')?.[0] ?? ''
     expect((await testApp.stranger.call(signIn, { body: { phone, code, deviceId: randomUUID() } })).name, when).toBe('李阿普')

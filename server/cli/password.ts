@@ -28,7 +28,9 @@ export async function issuePassword({ jobsPool, services }: App, phone: string):
         '这个号码还没有账号：请先由安全管理员授予岗位 / this number has no account: ask a security administrator to grant a post first',
       )
     const { name } = await ctx.get(
-      sql<{ name: string }>`update platform.account set password_hash = ${hashed} where id = ${id} returning name`,
+      sql<{
+        name: string
+      }>`update platform.account set password_hash = ${hashed}, must_change_password = true where id = ${id} returning name`,
     )
     await ctx.query(sql`update platform.session set revoked_at = platform.now() where account_id = ${id} and revoked_at is null`)
     ctx.after(() => services.forget(id))

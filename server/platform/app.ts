@@ -147,7 +147,7 @@ export async function createApp(options: AppOptions): Promise<App> {
     perform,
     performTogether,
     secrets: options.secrets,
-    files: new Files(join(options.dataDir, 'files')),
+    files: new Files(join(options.dataDir, 'files'), options.secrets),
     video,
     metrics,
     hierarchy,

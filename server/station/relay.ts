@@ -52,6 +52,8 @@ async function relayNextParcel(disk: StationStore, upstream: Upstream, sessions:
     ? upstream.ask(putPackedFile, session, { params: { fileId: id }, query, body: sealed })
     : upstream.ask(putPackage, session, { params: { packageId }, query, body: { sealed } }))
   if (response === undefined) return false
+  // The parcel waits until the clerk has replaced an issued password.
+  if ((response.body as { code?: string }).code === 'PASSWORD_CHANGE_NEEDED') return false
   if (response.status === 401) {
     sessions.forget(session)
     return true

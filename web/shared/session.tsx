@@ -15,6 +15,7 @@ import { Failed, Loading } from './states.tsx'
 
 /** Rarely needed, so it loads after the page. */
 const ReauthPrompt = lazy(async () => ({ default: (await import('./ReauthPrompt.tsx')).ReauthPrompt }))
+const InitialPasswordPage = lazy(async () => ({ default: (await import('./portal/identity/InitialPasswordPage.tsx')).InitialPasswordPage }))
 
 export type Me = z.output<typeof MeShape>
 export type Post = z.output<typeof PostShape>
@@ -162,8 +163,9 @@ export function SessionGate({ face, prefers, outside, children }: SessionGatePro
   if (warned) return <SignOutWarning count={countPendingCommands()} stay={() => setWarned(false)} leave={() => void completeSignOut()} />
   return (
     <SessionContext value={session}>
-      {children}
+      {me.mustChangePassword !== true && children}
       <Suspense>
+        {me.mustChangePassword === true && <InitialPasswordPage onChanged={() => void queries.resetQueries()} signOut={session.signOut} />}
         <ReauthPrompt hasPassword={me.hasPassword} hasCodes={(me.zone !== 'intranet' || me.demo) && me.withoutSms !== true} />
       </Suspense>
     </SessionContext>

@@ -36,6 +36,8 @@ export interface Account {
   sessionId: string
   /** When the user last authenticated on this device; null for work done on their behalf. */
   provenAt: string | null
+  /** The operator issued the password, so the user can do nothing but replace it. */
+  mustChangePassword?: boolean
   posts: Post[]
 }
 

@@ -8,6 +8,15 @@ const emptyNode: Node = { id: '', path: '', county: '', name: '', kind: '', pare
 
 const recentAuthMilliseconds = 600_000
 
+/** The operations that a user needs to replace an issued password. */
+const allowedBeforePasswordChange = new Set([
+  'identity.me',
+  'identity.requestProof',
+  'identity.prove',
+  'identity.setPassword',
+  'identity.signOut',
+])
+
 /** @throws DomainError PROOF_NEEDED */
 export function requireRecentAuth({ provenAt }: Account): void {
   if (provenAt === null || Date.parse(provenAt) < Date.now() - recentAuthMilliseconds) throw new DomainError('PROOF_NEEDED')
@@ -19,7 +28,7 @@ export function requireRecentAuth({ provenAt }: Account): void {
  * @returns the node that the call acts on
  */
 export async function authorize(
-  { access, method }: Operation,
+  { id: operationId, access, method }: Operation,
   { account, post, purpose, secret }: Caller,
   urlInput: { params: unknown; query: unknown },
   find: (id: string) => Promise<Node | undefined>,
@@ -30,6 +39,7 @@ export async function authorize(
     return emptyNode
   }
   if (account === null) throw new DomainError('NOT_SIGNED_IN')
+  if (account.mustChangePassword === true && !allowedBeforePasswordChange.has(operationId)) throw new DomainError('PASSWORD_CHANGE_NEEDED')
   if ('self' in access) {
     if (access.fresh === true) requireRecentAuth(account)
     return post?.node ?? emptyNode

@@ -3,7 +3,10 @@
  * file that has changed, gets the whole file.
  */
 import { createReadStream } from 'node:fs'
+import { readFile } from 'node:fs/promises'
+import { Readable } from 'node:stream'
 import type { FastifyReply, FastifyRequest } from 'fastify'
+import { decryptFile } from '../files/encryption.ts'
 
 /** An immutable, content-addressed file on disk. */
 export interface FileOnDisk {
@@ -12,6 +15,17 @@ export interface FileOnDisk {
   mediaType: string
   /** The content hash, used as `ETag`. */
   sha256: string
+  /** Present if the file at `path` is encrypted. */
+  key?: Buffer
+}
+
+/** Streams a file's content from byte `first` to byte `last`. An encrypted file is small, and is decrypted in memory. */
+export function readStoredFile({ path, bytes, key }: FileOnDisk, first = 0, last = bytes - 1): Readable {
+  if (key === undefined) return createReadStream(path, { start: first, end: last })
+  const decrypt = async function* () {
+    yield decryptFile(key, await readFile(path)).subarray(first, last + 1)
+  }
+  return Readable.from(decrypt(), { objectMode: false })
 }
 
 /** The first and last requested byte; `whole` for a missing or unsupported header, `none` for a range outside the file. */
@@ -29,8 +43,9 @@ export function parseRange(header: string | undefined, bytes: number): { first: 
   return first >= bytes ? 'none' : { first, last }
 }
 
-/** Sends the file, or the part of it that is asked for, without holding it in memory. */
-export function sendStoredFile(request: FastifyRequest, reply: FastifyReply, { path, bytes, mediaType, sha256 }: FileOnDisk): void {
+/** Sends the file, or the part of it that is asked for. */
+export function sendStoredFile(request: FastifyRequest, reply: FastifyReply, file: FileOnDisk): void {
+  const { bytes, mediaType, sha256 } = file
   const tag = `"${sha256}"`
   const condition = request.headers['if-range']
   const range = condition !== undefined && condition !== tag ? 'whole' : parseRange(request.headers.range, bytes)
@@ -38,5 +53,5 @@ export function sendStoredFile(request: FastifyRequest, reply: FastifyReply, { p
   if (range === 'none') return void reply.status(416).header('content-range', `bytes */${bytes}`).send()
   const { first, last } = range === 'whole' ? { first: 0, last: bytes - 1 } : range
   if (range !== 'whole') reply.status(206).header('content-range', `bytes ${first}-${last}/${bytes}`)
-  reply.header('content-length', last - first + 1).send(createReadStream(path, { start: first, end: last }))
+  reply.header('content-length', last - first + 1).send(readStoredFile(file, first, last))
 }

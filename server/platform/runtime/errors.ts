@@ -96,6 +96,7 @@ const standardErrors = {
     'Say why you need to see it; the purpose is recorded and shown to the person.',
   ],
   SECRET_NEEDED: [401, '请填写回执上的查询码。', 'Enter the code that stands on the receipt.'],
+  PASSWORD_CHANGE_NEEDED: [403, '请先修改初始密码。', 'Change your initial password first.'],
   PROOF_NEEDED: [
     403,
     '这一步需要再次确认是您本人：请输入短信验证码或密码。',

@@ -6,7 +6,7 @@ import { getSyncState } from './syncState.ts'
 
 /** Returns whether an error is unrelated to the request's content, so that the request should be retried. */
 export const isRetryableProblem = ({ code, status }: Problem): boolean =>
-  code === 'OFFLINE' || status === 401 || status === 429 || status >= 500
+  code === 'OFFLINE' || code === 'PASSWORD_CHANGE_NEEDED' || status === 401 || status === 429 || status >= 500
 
 /** The request timeout. Without a signal, a connection can appear open for 15 minutes and block the queue. */
 const requestTimeoutMilliseconds = 120_000
