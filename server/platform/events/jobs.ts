@@ -1,6 +1,6 @@
 /** Jobs commit with the data: a job is a row, run by graphile-worker after the transaction that added it. */
 import { setTimeout as pause } from 'node:timers/promises'
-import { Logger as WorkerLogger, parseCronItems, run, type Runner } from 'graphile-worker'
+import { type JobHelpers, Logger as WorkerLogger, parseCronItems, run, type Runner } from 'graphile-worker'
 import pg from 'pg'
 import type { Logger } from 'pino'
 import { clockAhead } from '../runtime/clock.ts'
@@ -10,12 +10,17 @@ import { isDatabaseUnavailable, type Pool, sql } from '../db/database.ts'
 import type { RunInTransaction } from '../operations/handle.ts'
 import { summarizeError } from '../runtime/log.ts'
 import { loginUrl } from '../db/roles.ts'
+import { currentRun, type JobRun } from './jobItems.ts'
+import { JobRecovery } from './jobRecovery.ts'
+import { queueMissedRuns } from './missedRuns.ts'
 
 export type Job = {
   /** `module.verb`. */
   name: string
   /** Schedule as a crontab pattern in UTC (Asia/Shanghai is UTC+8); runs never overlap. Absent: runs only when added. */
   cron?: string
+  /** Scheduled runs in one queue keep their order, also when they catch up. Default: the job's name. */
+  queue?: string
   /** Takes many seconds, so it runs in a separate worker and never blocks quick jobs. */
   slow?: true
 } & (
@@ -48,8 +53,15 @@ export async function addJob(
 }
 
 /** Runs one batch of a job. */
-export const runJobBatch = (pool: Pool, job: Job, payload: Record<string, unknown> = {}): Promise<void | 'again'> =>
-  'steps' in job ? job.steps((work) => transact(pool, work), payload) : transact(pool, (ctx) => job.work(ctx, payload))
+export const runJobBatch = (
+  pool: Pool,
+  job: Job,
+  payload: Record<string, unknown> = {},
+  jobRun: JobRun = { name: job.name },
+): Promise<void | 'again'> =>
+  currentRun.run(jobRun, () =>
+    'steps' in job ? job.steps((work) => transact(pool, work), payload) : transact(pool, (ctx) => job.work(ctx, payload)),
+  )
 
 const restartMilliseconds = 2000
 const sleepRatio = 4
@@ -57,8 +69,30 @@ const sleepRatio = 4
 /** Concurrency of the quick and the slow worker. */
 const workerConcurrency = { quick: 3, slow: 1 }
 
-/** Runs jobs until stopped, and resumes after a database outage. */
-export async function runJobs(url: string, pool: Pool, jobs: readonly Job[], log: Logger): Promise<{ stop(): Promise<void> }> {
+const schedulesOf = (jobs: readonly Job[]) =>
+  parseCronItems(
+    jobs.flatMap(({ name, cron, queue = name }) =>
+      cron === undefined ? [] : [{ task: name, match: cron, options: { queueName: queue } }],
+    ),
+  )
+
+/** Runs jobs until stopped, and resumes after a database outage. @param checkMilliseconds how often to look for dead workers */
+export async function runJobs(
+  url: string,
+  pool: Pool,
+  jobs: readonly Job[],
+  log: Logger,
+  checkMilliseconds?: number,
+): Promise<{ stop(): Promise<void> }> {
+  const schedules = schedulesOf(jobs)
+  const catchUp = () =>
+    transact(pool, (ctx) => queueMissedRuns(ctx, schedules)).catch((error: unknown) =>
+      log.warn({ from: 'jobs', error }, 'cannot queue missed runs'),
+    )
+  await catchUp()
+  // The scheduler also skips the runs that fall into a database outage.
+  const catchUpTimer = setInterval(() => void catchUp(), 60_000).unref()
+  const recovery = new JobRecovery(loginUrl(url, 'jobs'), log, checkMilliseconds)
   // Our own pool handles connection errors until the last one is released; graphile-worker removes its own listeners too early.
   const connections = new pg.Pool({ connectionString: loginUrl(url, 'jobs'), max: 4 })
   connections.on('error', () => {})
@@ -70,6 +104,7 @@ export async function runJobs(url: string, pool: Pool, jobs: readonly Job[], log
       pool,
       jobs.filter(({ slow }) => slow !== true),
       workerConcurrency.quick,
+      recovery,
       log,
     ),
     await superviseWorker(
@@ -77,12 +112,15 @@ export async function runJobs(url: string, pool: Pool, jobs: readonly Job[], log
       pool,
       jobs.filter(({ slow }) => slow === true),
       workerConcurrency.slow,
+      recovery,
       log,
     ),
   ]
   return {
     async stop() {
+      clearInterval(catchUpTimer)
       await Promise.all(workers.map((stop) => stop()))
+      await recovery.stop()
       await connections.end()
       process.off('unhandledRejection', rethrowUnlessOutage)
     },
@@ -95,6 +133,7 @@ async function superviseWorker(
   pool: Pool,
   jobs: readonly Job[],
   concurrency: number,
+  recovery: JobRecovery,
   log: Logger,
 ): Promise<() => Promise<void>> {
   if (jobs.length === 0) return () => Promise.resolve()
@@ -106,12 +145,14 @@ async function superviseWorker(
       pollInterval: 1000,
       // The queue's SQL uses real time; only Node's time follows a test clock.
       useNodeTime: clockAhead() !== 0,
-      parsedCronItems: parseCronItems(
-        jobs.flatMap(({ name, cron }) => (cron === undefined ? [] : [{ task: name, match: cron, options: { queueName: name } }])),
-      ),
+      parsedCronItems: schedulesOf(jobs),
       logger: quietLogger(log),
       taskList: Object.fromEntries(
-        jobs.map((job) => [job.name, (payload: unknown) => runJob(pool, job, (payload ?? {}) as Record<string, unknown>, log)]),
+        jobs.map((job) => [
+          job.name,
+          (payload: unknown, helpers: JobHelpers) =>
+            recovery.hold(helpers.job.id, () => runJob(pool, job, (payload ?? {}) as Record<string, unknown>, log)),
+        ]),
       ),
     })
   const stopping = new AbortController()
@@ -143,10 +184,13 @@ function rethrowUnlessOutage(error: unknown): void {
  * worker stores omits the values that PostgreSQL quotes.
  */
 async function runJob(pool: Pool, job: Job, payload: Record<string, unknown>, log: Logger): Promise<void> {
+  const jobRun: JobRun = { name: job.name, log }
   try {
-    for (let startedAt = performance.now(); (await runJobBatch(pool, job, payload)) === 'again'; startedAt = performance.now()) {
+    for (let startedAt = performance.now(); (await runJobBatch(pool, job, payload, jobRun)) === 'again'; startedAt = performance.now()) {
       await pause((performance.now() - startedAt) * sleepRatio)
     }
+    // No later run would pick these items up.
+    if (jobRun.hasFailedItems === true && job.cron === undefined && 'steps' in job) throw new Error('some items failed')
   } catch (error) {
     log.error({ job: job.name, error }, 'job failed and will be tried again')
     throw new Error(summarizeError(error), { cause: error })

@@ -4,6 +4,7 @@
  */
 import type { Context } from '../db/context.ts'
 import { sql } from '../db/database.ts'
+import { forEachItem } from './jobItems.ts'
 import type { Job } from './jobs.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import type { TableDefinition, EncryptedColumn } from '../db/tables.ts'
@@ -70,9 +71,20 @@ async function reencryptBatch(
     select array[${sql.join(keys.map(({ name }) => sql`${ref(name)}::text`))}] as key, ${ref(target.column)} as sealed from ${sql.table(target.table)}
     where ${afterCursor} and ${ref(target.column)} is not null and ${usesOldKeySql(target, secrets.numbers)} order by ${columns} limit ${batchSize} for update`)
   const { hash } = target
-  const texts = rows.map(({ sealed }) => secrets.open(sealed))
+  const readable: typeof rows = []
+  const texts: string[] = []
+  // An unreadable row keeps its old key, so `npm run keys` still counts it.
+  const items = rows.map((row) => ({ id: `${qualifiedName(target)} ${row.key.join(' ')}`, row }))
+  await forEachItem(
+    (step) => step(ctx),
+    items,
+    ({ row }) => {
+      texts.push(secrets.open(row.sealed))
+      readable.push(row)
+    },
+  )
   const arrays = [
-    ...keys.map(({ type }, n) => sql`${rows.map(({ key }) => key[n])}::text[]::${sql.raw(type)}[]`),
+    ...keys.map(({ type }, n) => sql`${readable.map(({ key }) => key[n])}::text[]::${sql.raw(type)}[]`),
     sql`${texts.map((text) => secrets.seal(text))}::bytea[]`,
     sql`${texts.map((text) => (hash === undefined ? null : secrets.lookup(hash.kind, hash.of?.(text) ?? text)))}::bytea[]`,
   ]

@@ -94,7 +94,7 @@ function skipIrrelevantEventsSql(projections: readonly Projection[]) {
         where (transaction, position) > (${first('transaction')}, ${first('position')}) and transaction < pg_snapshot_xmin(pg_current_snapshot())
         order by transaction, position limit ${maxScanned}) e
       order by type, transaction desc, position desc)
-    update platform.projection p set transaction = last.transaction, position = last.position, moved_at = platform.now()
+    update platform.projection p set transaction = last.transaction, position = last.position, moved_at = platform.now(), failure = null
     from own, (select * from latest order by transaction desc, position desc limit 1) last
     where p.name = own.name and (own.transaction, own.position) < (last.transaction, last.position) and not exists (
       select from latest e join unnest(${listened.map(({ name }) => name)}::text[], ${listened.map(({ type }) => type)}::text[]) as l (name, type)
