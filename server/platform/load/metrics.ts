@@ -35,6 +35,7 @@ export class Metrics {
     labelNames: ['outcome'],
     registers: [this.registry],
   })
+  readonly #collectors = new Set<() => Promise<void>>()
 
   constructor(pool: Pool) {
     collectDefaultMetrics({ register: this.registry })
@@ -52,6 +53,24 @@ export class Metrics {
         this.set({ state: 'waiting' }, waiting)
       },
     })
+  }
+
+  /** Calls `collect` before each scrape. @returns a stop function */
+  onScrape(collect: () => Promise<void>): () => void {
+    this.#collectors.add(collect)
+    return () => void this.#collectors.delete(collect)
+  }
+
+  async scrape(): Promise<string> {
+    for (const collect of this.#collectors) await collect()
+    return this.registry.metrics()
+  }
+
+  /** Sets a module's own gauge, and registers it on first use. */
+  setGauge(name: string, help: string, value: number): void {
+    const known = this.registry.getSingleMetric(name)
+    const gauge = known instanceof Gauge ? known : new Gauge({ name, help, registers: [this.registry] })
+    gauge.set(value)
   }
 
   request(operation: string, status: number, seconds: number): void {
