@@ -71,6 +71,7 @@ import * as schemes from './appraisal/schemes.ts'
 import * as tasks from './portal/tasks.ts'
 import * as holidays from './directory/holidays.ts'
 import * as sms from './administration/sms.ts'
+import * as status from './administration/status.ts'
 import * as activation from './administration/activation.ts'
 import * as postbatches from './portal/postBatches.ts'
 import * as directory from './directory/directory.ts'
@@ -149,6 +150,7 @@ export const contracts: object[] = [
   audit,
   holidays,
   sms,
+  status,
   activation,
   postbatches,
   directory,

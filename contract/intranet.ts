@@ -15,7 +15,7 @@ export const innerContracts: object[] = [appointments, cadres, dossier, servants
 export const innerOperations: Operation[] = operationsOf(innerContracts)
 
 /** Modules that the intranet serves in full, because each zone has its own accounts, audit log and rules. */
-const sharedModules = ['identity', 'audit', 'notifications', 'tasks', 'files', 'areas', 'provisions', 'holidays', 'exchange']
+const sharedModules = ['identity', 'audit', 'notifications', 'tasks', 'files', 'areas', 'provisions', 'holidays', 'exchange', 'status']
 
 /** Modules whose master data is on the extranet. The intranet has a read-only copy. */
 const readOnlyModules = ['organisations', 'agencies', 'members']

@@ -26,6 +26,7 @@ const activeModules = [
   'cases',
   'exchange',
   'identity',
+  'status',
 ]
 
 /** Modules whose demo data both zones need before the first exchange. */

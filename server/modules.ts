@@ -39,6 +39,7 @@ import { activation } from '#modules/administration/activation'
 import { holidays } from '#modules/directory/holidays'
 import { imports } from '#modules/administration/imports'
 import { setup } from '#modules/administration/setup'
+import { status } from '#modules/administration/status'
 import { sms } from '#modules/administration/sms'
 
 export const modules: readonly Module[] = [
@@ -82,6 +83,7 @@ export const modules: readonly Module[] = [
   activation,
   imports,
   setup,
+  status,
 ]
 
 registerMeasures(modules)

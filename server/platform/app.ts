@@ -139,9 +139,11 @@ export async function createApp(options: AppOptions): Promise<App> {
   const pubsub = openPubSub(options.url, 'video')
   const sign = (text: string) => options.secrets.passing('video', text)
   const video = new Video({ folder: join(options.dataDir, 'video'), sign, log, settings: options.video, intercom: pubsub })
+  const projections = modules.flatMap((m) => m.projections ?? [])
   const services: Services = {
     zone: options.zone ?? 'extranet',
     operations: options.operations,
+    projectionNames: projections.map(({ name }) => name),
     identity,
     audit,
     perform,
@@ -194,7 +196,6 @@ export async function createApp(options: AppOptions): Promise<App> {
     options.operations,
     handlers,
   )
-  const projections = modules.flatMap((m) => m.projections ?? [])
   const jobs = [...platformJobs(options, services), smsOutbox.job, ...modules.flatMap((m) => m.jobs?.(services) ?? [])]
   addHealthRoutes(http, pool, metrics, projections, options.metricsToken)
   const appOrigin = new Origin(http, options.publicUrl)
@@ -248,6 +249,7 @@ function platformJobs({ secrets, modules }: AppOptions, { audit, files, digests 
       async work(ctx) {
         await ctx.query(sql`delete from platform.attempt where window_start < platform.now() - interval '1 day'`)
         await ctx.query(sql`delete from platform.one_time_code where expires_at < platform.now() - interval '1 day'`)
+        await ctx.query(sql`delete from platform.job_failure where failed_at < platform.now() - interval '7 days'`)
       },
     },
   ]
@@ -278,6 +280,6 @@ function addHealthRoutes(
     const digest = (text: string) => createHash('sha256').update(text).digest()
     if (token === undefined || !timingSafeEqual(digest(authorization), digest(`Bearer ${token}`))) return reply.callNotFound()
     for (const { name } of projections) metrics.lag(name, await projectionLag(pool, name))
-    return reply.type(metrics.registry.contentType).send(await metrics.registry.metrics())
+    return reply.type(metrics.registry.contentType).send(await metrics.scrape())
   })
 }

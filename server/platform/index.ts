@@ -70,6 +70,7 @@ export {
 export { KnownDevice, knownDeviceCookie } from './auth/knownDevices.ts'
 export { noSmsLimits, type SmsGateway, type SmsLimits, type SmsMessage } from './notifications/sms.ts'
 export { type Claimant, hashPassword, verifyPassword, signInRefusedError } from './auth/credentials.ts'
+export { forAllInSavepoint, forEachInSavepoint, forEachItem, notRecentlyFailed, withSavepoint } from './events/jobItems.ts'
 export { addJob, runJobBatch, type Job } from './events/jobs.ts'
 export { migrate } from './db/migrate.ts'
 export type { Module, Services } from './module.ts'

@@ -54,6 +54,8 @@ export interface Services {
   tasks: (ctx: Context) => Promise<Task[]>
   /** All operations that this app serves. */
   operations: readonly Operation[]
+  /** The projections that are active in this zone. */
+  projectionNames: readonly string[]
   demo: boolean
   /** Scheme and host of this platform, for a link that is sent outside a request. */
   origin: () => string

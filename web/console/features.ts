@@ -3,6 +3,7 @@ import { activation } from './administration/activation/manifest.ts'
 import { imports } from './administration/imports/manifest.ts'
 import { setup } from './administration/setup/manifest.ts'
 import { sms } from './administration/sms/manifest.ts'
+import { status } from './administration/status/manifest.ts'
 import { assessments } from './appraisal/assessments/manifest.ts'
 import { cases } from './core/cases/manifest.ts'
 import { exchange } from './core/exchange/manifest.ts'
@@ -38,6 +39,7 @@ export const features = [
   imports,
   setup,
   sms,
+  status,
   assessments,
   cases,
   exchange,

@@ -9,7 +9,7 @@ import type { Feature, Page } from '../console/ui/feature.ts'
 import { areas } from './areas.ts'
 
 const intranetFeatures: Feature[] = [appointments, files, judging, rights, servants]
-const sharedPages = ['today', 'organisation', 'members', 'rules', 'exchange', 'holidays']
+const sharedPages = ['today', 'organisation', 'members', 'rules', 'exchange', 'holidays', 'status']
 
 export const features: Feature[] = [...consoleFeatures, ...intranetFeatures]
 

@@ -29,6 +29,7 @@ export interface EncryptedColumn {
 
 export const platformTables: TableDefinition[] = [
   { table: 'platform.event', placement: 'distributed', by: 'county', open: 'ids only, read by projections' },
+  { table: 'platform.job_failure', placement: 'local', open: 'no persons' },
   { table: 'platform.rekeyed', placement: 'local', open: 'no persons' },
   { table: 'platform.projection', placement: 'local', open: 'no persons' },
   { table: 'platform.audit', placement: 'distributed', by: 'county', open: 'written for every caller, read by subject' },

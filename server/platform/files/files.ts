@@ -12,6 +12,7 @@ import sharp from 'sharp'
 import type { Context } from '../db/context.ts'
 import { assertNoTransaction } from '../db/transact.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
+import { forEachItem } from '../events/jobItems.ts'
 import { domainError, DomainError, validationError } from '../runtime/errors.ts'
 import type { RunInTransaction } from '../operations/handle.ts'
 import type { FileOnDisk } from '../operations/ranges.ts'
@@ -302,7 +303,10 @@ export class Files {
         if (!/^[0-9a-f]{2}$/.test(part)) continue
         const names = await listFolder(path)
         const referenced = await within((ctx) => findReferenced(ctx, names))
-        for (const name of names) if (!referenced.has(name) && (await removeIfOld(join(path, name)))) deleted += 1
+        const unused = names.filter((name) => !referenced.has(name)).map((id) => ({ id }))
+        await forEachItem(within, unused, async ({ id }) => {
+          if (await removeIfOld(join(path, id))) deleted += 1
+        })
       }
     return deleted
   }

@@ -1,6 +1,6 @@
 /** Runs a batch so that a row which makes it throw fails alone. */
 import type { Words } from '#contract/vocabulary'
-import { type Context, DomainError, inLanguage, type Services, sql, toDomainError } from '#platform'
+import { type Context, DomainError, inLanguage, type Services, toDomainError, withSavepoint } from '#platform'
 
 /** The result of a row that made its batch throw. */
 export class Thrown {
@@ -25,19 +25,6 @@ export function explainError(error: unknown, { log }: Services): Words {
   const explain = (language: 'zh' | 'en') =>
     [...new Set([error.sentence[language], ...error.fields.map(({ message }) => inLanguage(message, language))])].join(' ')
   return { zh: explain('zh'), en: explain('en') }
-}
-
-/** Rolls back the writes, events and audit rows of `work` when it throws. `ctx.as` alone does so only for a DomainError. */
-export async function withSavepoint<T>(ctx: Context, work: (part: Context) => Promise<T>): Promise<T> {
-  await ctx.query(sql`savepoint import_batch`)
-  try {
-    return await ctx.as(ctx.caller, work)
-  } catch (error) {
-    await ctx.query(sql`rollback to savepoint import_batch`)
-    throw error
-  } finally {
-    await ctx.query(sql`release savepoint import_batch`)
-  }
 }
 
 type BatchWork<Value, Result> = (ctx: Context, values: readonly Value[]) => Promise<Result[]>

@@ -11,6 +11,8 @@ import {
   sql,
   transact,
   type RunInTransaction,
+  forEachInSavepoint,
+  notRecentlyFailed,
 } from '#platform'
 import { explainError, isTransient } from './isolate.ts'
 import { definitions } from './kinds/index.ts'
@@ -104,13 +106,13 @@ export function jobs(services: Services): Job[] {
         const expired = await ctx.find(sql<ImportRecord>`
           select * from imports.import
           where layout_sealed is not null and state not in ('IMPORTING', 'UNDOING')
-            and uploaded_at < (platform.today() - ${importRetentionDays - 1}::int)::timestamptz
+            and ${notRecentlyFailed('id')} and uploaded_at < (platform.today() - ${importRetentionDays - 1}::int)::timestamptz
           limit 1 for update skip locked`)
         if (expired !== undefined) {
-          await deleteRows(ctx, expired)
+          await forEachInSavepoint(ctx, [expired], deleteRows)
           return 'again'
         }
-        // The queue keeps the job of a killed process locked for four hours.
+        // Resumes an import whose job is lost or waits long for a retry.
         const stalled = await ctx.query(sql<{ id: string }>`
           select id from imports.import
           where layout_sealed is not null and state = any(${runningImportStates}::text[]) and updated_at < platform.now() - interval '2 minutes'`)

@@ -5,7 +5,7 @@
 import { lstat, mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { mostBytes } from '#contract/core/exchange'
-import { DomainError, type Job, type Services, sql, type RunInTransaction } from '#platform'
+import { DomainError, type Job, type Services, sql, type RunInTransaction, forEachItem } from '#platform'
 import { importPackageFile } from './inbound.ts'
 import { parseEnvelope } from './envelope.ts'
 import { writePackage, writeReceipt, type PackageFile } from './outbound.ts'
@@ -25,16 +25,14 @@ async function importFromFolder(within: RunInTransaction, services: Services, fo
     // Treat an unreadable file as an invalid one, so that it is logged and blocks no others.
     const file = stat.size > mostBytes ? Buffer.alloc(0) : await readFile(path).catch(() => Buffer.alloc(0))
     if (typeof parseEnvelope(file) === 'string' && Date.now() - stat.mtimeMs < settleMilliseconds) continue
-    try {
+    // A file that fails is retried in a minute.
+    await forEachItem(within, [{ id: name }], async () => {
       await within(async (ctx) => {
         await importPackageFile(ctx, services, file)
         ctx.audit({ operation: 'exchange.file.imported', ...auditFields })
       })
       await rename(path, join(folder, 'seen', name))
-    } catch (error) {
-      // The file is retried in a minute. Other imports and exports continue.
-      services.log.error({ error }, 'a file of EXCHANGE_IN could not be imported')
-    }
+    })
   }
 }
 
@@ -49,15 +47,15 @@ async function exportToFolder(within: RunInTransaction, services: Services, fold
   const due = await within((ctx) =>
     ctx.query(sql<{ id: string }>`select id from exchange.package where approved_by_name is not null and not has_left order by number`),
   )
-  for (const { id } of due) {
-    await within(async (ctx) => {
+  await forEachItem(within, due, ({ id }) =>
+    within(async (ctx) => {
       await writeAtomically(folder, await writePackage(ctx, services, id))
       ctx.audit({ operation: 'exchange.getPackageFile', ...auditFields, subjectId: id })
     }).catch((error: unknown) => {
       // The package stays on 今天, and downloading it shows the error.
       if (!(error instanceof DomainError)) throw error
-    })
-  }
+    }),
+  )
   await within(async (ctx) => {
     if (!(await lockLink(ctx)).owesReceipt) return
     await writeAtomically(folder, await writeReceipt(ctx, services))

@@ -13,7 +13,19 @@ import {
   superiorPaths,
   affectedOrganisationIds,
 } from '#modules/directory/organisations'
-import { domainError, type Context, type Job, type Node, type Projection, Scope, type Secrets, type Services, sql } from '#platform'
+import {
+  domainError,
+  type Context,
+  type Job,
+  type Node,
+  type Projection,
+  Scope,
+  type Secrets,
+  type Services,
+  sql,
+  forAllInSavepoint,
+  notRecentlyFailed,
+} from '#platform'
 import { keyCardOf } from './envelope.ts'
 import { findLink, saveLink } from './pairing.ts'
 import { isAtTop } from './status.ts'
@@ -120,16 +132,16 @@ export const sendRostersJob = (services: Services): Job => ({
   slow: true,
   async work(ctx) {
     const due = await ctx.query(sql<{ id: string }>`
-      delete from exchange.roster_due where organisation_id in (select organisation_id from exchange.roster_due limit ${batchSize} for update)
-      returning organisation_id as id`)
+      select organisation_id as id from exchange.roster_due where ${notRecentlyFailed('organisation_id')} limit ${batchSize} for update`)
     if (due.length === 0) return undefined
-    const copies = await listOrganisationCopies(
-      ctx,
-      due.map(({ id }) => id),
-    )
-    const members = await copyRosters(ctx, services.secrets, copies)
-    for (const { id, ...copy } of copies)
-      await sendToOtherZone(ctx, services, rosterStream, id, { ...copy, members: members.get(id) ?? [] })
+    await forAllInSavepoint(ctx, due, async (part, some) => {
+      const ids = some.map(({ id }) => id)
+      await part.query(sql`delete from exchange.roster_due where organisation_id = any(${ids}::uuid[])`)
+      const copies = await listOrganisationCopies(part, ids)
+      const members = await copyRosters(part, services.secrets, copies)
+      for (const { id, ...copy } of copies)
+        await sendToOtherZone(part, services, rosterStream, id, { ...copy, members: members.get(id) ?? [] })
+    })
     return 'again'
   },
 })

@@ -1,5 +1,5 @@
 /** A media connection outlives the request that authorised it, so every participant's access is rechecked each minute. */
-import { type Context, DomainError, onBehalfOf, type Job, type Services } from '#platform'
+import { type Context, DomainError, onBehalfOf, type Job, type Services, forEachItem } from '#platform'
 import { revokeAllInvitations } from './invitations.ts'
 import { inRoom, type Room } from './room.ts'
 import { getSeat, getRoomRole } from './seats.ts'
@@ -23,10 +23,14 @@ export const expireAccessJob = (services: Services): Job => ({
   cron: '* * * * *',
   async steps(within) {
     for (const { room: id, present } of await services.video.list())
-      for (const { person, basis } of present) {
-        if (basis === undefined) continue
-        const stays = await within((outer) => inRoom(outer, id, (ctx, room) => mayStay(ctx, services, room, person, basis), true))
-        if (!stays) await services.video.throwOut(id, person)
-      }
+      await forEachItem(
+        within,
+        present.map((one, index) => ({ ...one, id: `${id} #${index + 1}` })),
+        async ({ person, basis }) => {
+          if (basis === undefined) return
+          const stays = await within((outer) => inRoom(outer, id, (ctx, room) => mayStay(ctx, services, room, person, basis), true))
+          if (!stays) await services.video.throwOut(id, person)
+        },
+      )
   },
 })

@@ -1,7 +1,7 @@
 /** Access to a room's recordings and snapshots, and their deletion after the retention period (ROOM-KEEP). */
 import type { z } from 'zod'
 import type { RoomRecord } from '#contract/core/rooms'
-import { type Context, DomainError, deleteFiles, type Job, type Services, sql } from '#platform'
+import { type Context, DomainError, deleteFiles, type Job, type Services, sql, forEachInSavepoint } from '#platform'
 import { endRoom } from './actions.ts'
 import { inRoom, retentionMonths, belongsToRoom, type Room, roomKindsHook } from './room.ts'
 
@@ -84,6 +84,6 @@ export const endAbandonedRoomsJob = (services: Services): Job => ({
       where r.ended_at is null and (r.kind = 'call' or s.last > r.opened_at)
         and greatest(s.last, r.opened_at) < ${ctx.now}::timestamptz - case r.kind when 'call' then interval '30 minutes' else interval '12 hours' end
         and not exists (select from rooms.invitation i where i.county = r.county and i.room_id = r.id and i.until > ${ctx.now})`)
-    for (const { id } of abandoned) await inRoom(ctx, id, (roomCtx, room) => endRoom(roomCtx, services, room), true)
+    await forEachInSavepoint(ctx, abandoned, (part, { id }) => inRoom(part, id, (roomCtx, room) => endRoom(roomCtx, services, room), true))
   },
 })

@@ -22,6 +22,7 @@ import {
   sql,
   notifyAll,
   validationError,
+  forEachInSavepoint,
 } from '#platform'
 import { type Answers, getCaseState } from '#procedures'
 import { addYears, type ElectionProgress } from '#rules'
@@ -157,13 +158,9 @@ export const endLapsedElectionsJob = (services: Services): Job => ({
       const lapsed = await ctx.query(sql<{ county: string; id: string }>`
         select k.county, k.id from organisations.organisation o join cases.case k on k.received_by = o.id
         where o.dissolved_on is not null and k.closed_on is null and k.procedure = 'election'`)
-      for (const { county, id } of lapsed)
-        await applyAutomaticStep(
-          ctx,
-          services,
-          await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true),
-          'lapse',
-        )
+      await forEachInSavepoint(ctx, lapsed, async (part, { county, id }) =>
+        applyAutomaticStep(part, services, await readCaseDetail(part, services, sql`k.county = ${county} and k.id = ${id}`, true), 'lapse'),
+      )
     })
   },
 })

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { applyAutomaticStep, readCaseDetail, type CaseDetail } from '#modules/core/cases'
 import { findNode, updatePathsAfterMove } from '#modules/directory/organisations'
-import { addJob, type Context, type Job, type Projection, type Services, sql } from '#platform'
+import { addJob, type Context, type Job, type Projection, type Services, sql, forEachItem } from '#platform'
 import { getCaseState } from '#procedures'
 import { addDays, dayOf } from '#rules'
 import { getCurrentAffiliation } from './outbound.ts'
@@ -70,20 +70,19 @@ async function recheckTransfer(ctx: Context, services: Services, { county, id }:
 export const recheckTransfersJob = (services: Services): Job => ({
   name: 'transfers.look',
   cron: '5 16 * * *',
+  queue: 'cases.keepTime',
   async steps(within) {
     const due = await within((ctx) =>
       ctx.query(sql<{ county: string; id: string }>`
         select county, id from transfers.transfer where is_open and look_on <= ${dayOf(ctx.now)} limit ${batchSize}`),
     )
-    for (const one of due)
-      await within((ctx) => recheckTransfer(ctx, services, one)).catch(async (error: unknown) => {
-        services.log.error({ case: one.id, error }, 'failed to recheck a transfer; retrying tomorrow')
-        await within((ctx) =>
-          ctx.query(
-            sql`update transfers.transfer set look_on = ${addDays(dayOf(ctx.now), 1)} where county = ${one.county} and id = ${one.id}`,
-          ),
-        )
-      })
+    const failed = await forEachItem(within, due, (one) => within((ctx) => recheckTransfer(ctx, services, one)))
+    for (const one of failed)
+      await within((ctx) =>
+        ctx.query(
+          sql`update transfers.transfer set look_on = ${addDays(dayOf(ctx.now), 1)} where county = ${one.county} and id = ${one.id}`,
+        ),
+      )
     return due.length === batchSize ? 'again' : undefined
   },
 })

@@ -2,7 +2,18 @@
 import { type Role, roleNames } from '#contract/roles'
 import { type PlannedGathering, plannedGatherings } from '#modules/party-life/meetings'
 import { findNode } from '#modules/directory/organisations'
-import { type Context, listPostHolders, type Job, isOutsideQuietHours, type Node, type Notice, notify, sql } from '#platform'
+import {
+  type Context,
+  listPostHolders,
+  type Job,
+  isOutsideQuietHours,
+  type Node,
+  type Notice,
+  notify,
+  sql,
+  forAllInSavepoint,
+  notRecentlyFailed,
+} from '#platform'
 import {
   activityOf,
   addDays,
@@ -30,10 +41,13 @@ export const jobs: Job[] = [
  */
 export async function recomputeDueOrganisations(ctx: Context): Promise<void | 'again'> {
   const due = await ctx.query(sql<{ id: string }>`
-    select organisation_id as id from duties.outlook where look_again_on <= ${dayOf(ctx.now)} order by look_again_on, path limit ${dutyBatchSize}`)
-  await recompute(
-    ctx,
-    due.map(({ id }) => id),
+    select organisation_id as id from duties.outlook where look_again_on <= ${dayOf(ctx.now)} and ${notRecentlyFailed('organisation_id')}
+    order by look_again_on, path limit ${dutyBatchSize}`)
+  await forAllInSavepoint(ctx, due, (part, some) =>
+    recompute(
+      part,
+      some.map(({ id }) => id),
+    ),
   )
   if (due.length === dutyBatchSize) return 'again'
 }
@@ -76,22 +90,24 @@ export async function sendDutyReminders(ctx: Context, batchSize = dutyBatchSize)
     where ${endsSoon} and d.organisation_id = any(${branches.map(({ id }) => id)}::uuid[])`)
   const items = Map.groupBy(endings, ({ organisationId }) => organisationId)
   const planned = Map.groupBy(await listPlannedForDuties(ctx, endings), ({ organisationId }) => organisationId)
-  const notices = await Promise.all(
-    branches.map(async ({ id }) => {
-      const [node, recipients] = await Promise.all([findNode(ctx, id), listPostHolders(ctx, id, roles)])
-      const reminders = (items.get(id) ?? []).map((item) => {
-        const days = daysBefore.findLast((n) => item.periodEnd <= addDays(today, n)) ?? 0
-        return buildReminder(
-          node,
-          item,
-          days,
-          suggestForDuty({ ...item, kind: gatheringKindForRule(item.ruleId) ?? '' }, planned.get(id) ?? [], today),
-        )
-      })
-      return recipients.flatMap((accountId) => reminders.map((each) => ({ accountId, ...each })))
-    }),
-  )
-  await notify(ctx, notices.flat())
+  await forAllInSavepoint(ctx, branches, async (part, some) => {
+    const notices = await Promise.all(
+      some.map(async ({ id }) => {
+        const [node, recipients] = await Promise.all([findNode(part, id), listPostHolders(part, id, roles)])
+        const reminders = (items.get(id) ?? []).map((item) => {
+          const days = daysBefore.findLast((n) => item.periodEnd <= addDays(today, n)) ?? 0
+          return buildReminder(
+            node,
+            item,
+            days,
+            suggestForDuty({ ...item, kind: gatheringKindForRule(item.ruleId) ?? '' }, planned.get(id) ?? [], today),
+          )
+        })
+        return recipients.flatMap((accountId) => reminders.map((each) => ({ accountId, ...each })))
+      }),
+    )
+    await notify(part, notices.flat())
+  })
   if (branches.length === batchSize) return 'again'
 }
 

@@ -1,5 +1,5 @@
 /** Scheduled jobs: send reminders for overdue deadlines, refresh deadlines each new year, expire passes and purge old entry checks. */
-import { type Context, type Job, isOutsideQuietHours, sql } from '#platform'
+import { type Context, type Job, isOutsideQuietHours, sql, forEachInSavepoint, notRecentlyFailed } from '#platform'
 import { ruleInteger, dayOf, nationalDefault, type FloatClock, floatClocks } from '#rules'
 import { notifyParties } from './notifications.ts'
 import { refreshDeadlines, selectRegistrations, type StoredRegistration, isAbsenceOver } from './rows.ts'
@@ -22,17 +22,17 @@ export async function sendDeadlineReminders(ctx: Context, batchSize = defaultBat
   const today = dayOf(ctx.now)
   const rows = await selectRegistrations(
     ctx,
-    sql`not ${isAbsenceOver} and r.reminded_on is distinct from ${today}
+    sql`not ${isAbsenceOver} and r.reminded_on is distinct from ${today} and ${notRecentlyFailed('r.id')}
       and (exists (select from jsonb_each_text(r.clocks) c where c.value < ${today}) or left(r.clocked_on::text, 4) <> ${today.slice(0, 4)})`,
     sql`order by r.county, r.id limit ${batchSize}`,
   )
-  for (const registration of rows) {
-    await refreshDeadlines(ctx, registration)
-    for (const clock of floatClocks(registration, today)) if (clock.late) await notifyOverdueDeadline(ctx, registration, clock)
-    await ctx.query(
+  await forEachInSavepoint(ctx, rows, async (part, registration) => {
+    await refreshDeadlines(part, registration)
+    for (const clock of floatClocks(registration, today)) if (clock.late) await notifyOverdueDeadline(part, registration, clock)
+    await part.query(
       sql`update floating.registration set reminded_on = ${today} where county = ${registration.county} and id = ${registration.id}`,
     )
-  }
+  })
   if (rows.length === batchSize) return 'again'
 }
 

@@ -2,7 +2,7 @@
  * Heartbeats and failover for ballot stores. When a store disappears, its boxes are replaced and their voters are notified once. Uses real
  * time instead of the application clock, because liveness does not follow a simulated clock.
  */
-import { type Context, type Services, sql, transact } from '#platform'
+import { type Context, type Services, sql, transact, forEachInSavepoint } from '#platform'
 import { findNodes } from '#modules/directory/organisations'
 import { BallotStore } from './ballotStore.ts'
 import { ofReview } from './read.ts'
@@ -57,10 +57,10 @@ export async function replaceLostBoxes(ctx: Context): Promise<void | 'again'> {
     ctx,
     lost.map(({ organisationId }) => organisationId),
   )
-  for (const { id, year, ...box } of lost) {
-    const voters = await ctx.query(sql<{ memberId: string }>`select member_id from reviews.voter where ${ofReview({ ...box, year })}`)
+  await forEachInSavepoint(ctx, lost, async (part, { id, year, ...box }) => {
+    const voters = await part.query(sql<{ memberId: string }>`select member_id from reviews.voter where ${ofReview({ ...box, year })}`)
     const branch = branches.find((node) => node.id === box.organisationId)
-    if (branch !== undefined) await notifyReviewedMembers(ctx, branch, year, voters, 'lost', `:${id}`)
-  }
+    if (branch !== undefined) await notifyReviewedMembers(part, branch, year, voters, 'lost', `:${id}`)
+  })
   if (lost.length === batchSize) return 'again'
 }

@@ -1,6 +1,16 @@
 /** Compares the rollups with the records, and repairs and logs any drift. A healthy system has none. */
 import { selectPastAndPresentSubtreeIds } from '#modules/directory/organisations'
-import { type Context, type Event, lockProjection, type Job, type RawBuilder, type Services, sql, unreadEvents } from '#platform'
+import {
+  type Context,
+  type Event,
+  lockProjection,
+  type Job,
+  type RawBuilder,
+  type Services,
+  sql,
+  unreadEvents,
+  forEachItem,
+} from '#platform'
 import { nodesInCounty, placesExpected, placesOfCases } from './places.ts'
 import { firstRetainedDay, expectedCounts, rollupsName, groupMeasures } from './records.ts'
 import { recomputeSums, raiseWorkMem, syncAncestors, recountRollups, expectedSums, type OrganisationPeriod } from './rollups.ts'
@@ -142,7 +152,8 @@ const backfillJob: Job = {
   name: 'overview.countAgain',
   slow: true,
   async steps(within) {
-    for (const county of await within(countiesOf)) {
+    const counties = (await within(countiesOf)).map((id) => ({ id }))
+    await forEachItem(within, counties, async ({ id: county }) => {
       const missing = await within((ctx) => driftIn(ctx, county))
       const places = [...Map.groupBy(missing, ({ organisationId }) => organisationId).values()]
       for (let from = 0; from < places.length; from += nodesPerBatch) {
@@ -151,7 +162,7 @@ const backfillJob: Job = {
           await recountRollups(ctx, places.slice(from, from + nodesPerBatch).flat())
         })
       }
-    }
+    })
   },
 }
 

@@ -4,7 +4,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import { smsContent } from '#contract/administration/smsTemplates'
-import { addJob, rateLimit, type Context, DomainError, type Job, notify, type Projection, type Services, sql } from '#platform'
+import { addJob, rateLimit, type Context, DomainError, type Job, notify, type Projection, type Services, sql, forEachItem } from '#platform'
 import { dayOf } from '#rules'
 import { hashOfSecret } from './rate.ts'
 import { findRatableCase, isRatable, isStaffPhone, readCase } from './ratable.ts'
@@ -65,7 +65,8 @@ async function sendLink(ctx: Context, services: Services, id: string): Promise<v
 const sendLinksJob = (services: Services): Job => ({
   name: 'ratings.sendLinks',
   async steps(within, { ids }) {
-    for (const id of ids as string[]) await within((ctx) => sendLink(ctx, services, id))
+    const cases = (ids as string[]).map((id) => ({ id }))
+    await forEachItem(within, cases, ({ id }) => within((ctx) => sendLink(ctx, services, id)))
   },
 })
 

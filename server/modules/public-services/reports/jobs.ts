@@ -1,7 +1,18 @@
 /** SMS updates for reporters who gave a phone number, and jobs that purge expired data. */
 import type { CaseDetail } from '#modules/core/cases'
 import { smsContent } from '#contract/administration/smsTemplates'
-import { addJob, rateLimit, type Context, DomainError, deleteFiles, type Job, type Services, sql, anonymousOwner } from '#platform'
+import {
+  addJob,
+  rateLimit,
+  type Context,
+  DomainError,
+  deleteFiles,
+  type Job,
+  type Services,
+  sql,
+  anonymousOwner,
+  forEachInSavepoint,
+} from '#platform'
 import { getCaseState } from '#procedures'
 import { linkSecret, type NewToken, decryptReporter } from './tokens.ts'
 
@@ -70,10 +81,14 @@ export const notifyReportersJob = (services: Services): Job => ({
   async work(ctx, { ids, text, number }) {
     // A job that an earlier version queued has no number.
     const content = typeof number === 'string' ? smsContent('REPORT_NEWS', { number }, { text: String(text) }) : String(text)
-    const rows = await ctx.query(sql<{ sealed: Buffer }>`
-      select p.sealed from reports.token t join reports.reporter p on p.county = t.county and p.id = t.id where t.id = any(${ids}::uuid[])`)
-    for (const phone of new Set(rows.map(({ sealed }) => decryptReporter(services, sealed).phone)))
-      await sendMessage(ctx, services, 'step', phone, content)
+    const rows = await ctx.query(sql<{ id: string; sealed: Buffer }>`
+      select t.id, p.sealed from reports.token t join reports.reporter p on p.county = t.county and p.id = t.id where t.id = any(${ids}::uuid[])`)
+    const sent = new Set<string>()
+    await forEachInSavepoint(ctx, rows, async (part, { sealed }) => {
+      const { phone } = decryptReporter(services, sealed)
+      if (!sent.has(phone)) await sendMessage(part, services, 'step', phone, content)
+      sent.add(phone)
+    })
   },
 })
 

@@ -1,5 +1,5 @@
 /** Notifies participants of their sessions: when the schedule is announced, when their session changes, the day before, and on the day. */
-import { domainError, type Context, DomainError, type Job, type Notice, notify, sql, update } from '#platform'
+import { domainError, type Context, DomainError, type Job, type Notice, notify, sql, update, forEachInSavepoint } from '#platform'
 import { formatShanghaiTime, dayOf, momentOn, type LocalizedText } from '#rules'
 import { type Assessment, isVoid, officeOf } from '../read.ts'
 import { findOpenClashes, requireCompletePlan, loadScheduleState, unannouncedSlots } from './plan.ts'
@@ -101,14 +101,18 @@ export const sessionReminderJob: Job = {
       ctx,
       sql`state = 'WAITING' and not ${isVoid} and starts_at >= ${from} and starts_at < ${from}::timestamptz + interval '24 hours'`,
     )
-    for (const [id, sessions] of Map.groupBy(units, ({ assessmentId }) => assessmentId)) {
-      const notices = await buildSessionNotifications(ctx, sessions, sessions, {
+    const assessments = Array.from(
+      Map.groupBy(units, ({ assessmentId }) => assessmentId),
+      ([id, sessions]) => ({ id, sessions }),
+    )
+    await forEachInSavepoint(ctx, assessments, async (part, { id, sessions }) => {
+      const notices = await buildSessionNotifications(part, sessions, sessions, {
         kind: 'assessments.reminder',
         title: isToday ? { zh: '今天有考核', en: 'An assessment today' } : { zh: '明天有考核', en: 'An assessment tomorrow' },
         because: { zh: '日程里有您的场次。', en: 'The schedule has a session of yours.' },
         once: `assessments.reminder:${id}:…:${day}${isToday ? '' : '-eve'}`,
       })
-      await notify(ctx, notices)
-    }
+      await notify(part, notices)
+    })
   },
 }

@@ -1,5 +1,5 @@
 /** Nightly job that packs old closed public-service cases into one compressed row each (ADR 0028). */
-import { type Context, type Job, type Services, sql } from '#platform'
+import { type Context, type Job, type Services, sql, forAllInSavepoint, notRecentlyFailed } from '#platform'
 import { addDays, ruleInteger, dayOf, nationalDefault } from '#rules'
 import { decryptCaseKey } from './answers.ts'
 import { type EntryRow, type EncryptedRow, decryptTimelineRow, packEntries, timelineRows } from './packed.ts'
@@ -20,10 +20,20 @@ export const packClosedCasesJob = (services: Services): Job => ({
   work: (ctx) => packBatch(ctx, services),
 })
 
-async function packBatch(ctx: Context, services: Pick<Services, 'secrets' | 'log'>): Promise<void | 'again'> {
+async function packBatch(ctx: Context, services: Pick<Services, 'secrets'>): Promise<void | 'again'> {
   const until = addDays(dayOf(ctx.now), -ruleInteger('CASE-PACKED', 'days', nationalDefault))
   const due = await ctx.query(sql<{ county: string; id: string; keySealed: Buffer }>`
-    select county, id, key_sealed from cases.case k where ${isPackable} and closed_on <= ${until} order by closed_on limit ${batchSize} for update skip locked`)
+    select county, id, key_sealed from cases.case k where ${isPackable} and closed_on <= ${until} and ${notRecentlyFailed('k.id')}
+    order by closed_on limit ${batchSize} for update skip locked`)
+  await forAllInSavepoint(ctx, due, (part, some) => packCases(part, services, some))
+  return due.length === batchSize ? 'again' : undefined
+}
+
+async function packCases(
+  ctx: Context,
+  services: Pick<Services, 'secrets'>,
+  due: readonly { county: string; id: string; keySealed: Buffer }[],
+): Promise<void> {
   const keysOf = (cases: readonly { county: string; id: string }[]) =>
     sql`(select * from unnest(${cases.map(({ county }) => county)}::text[], ${cases.map(({ id }) => id)}::uuid[]))`
   const entries = await ctx.query(sql<EncryptedRow<Omit<EntryRow, 'answers'>> & { caseId: string }>`
@@ -31,14 +41,9 @@ async function packBatch(ctx: Context, services: Pick<Services, 'secrets' | 'log
     from ${timelineRows} e where (county, case_id) in ${keysOf(due)} order by place`)
   const byCase = Map.groupBy(entries, ({ caseId }) => caseId)
   const packs = due.flatMap(({ county, id, keySealed }) => {
-    try {
-      const key = decryptCaseKey(services, keySealed)
-      const rows = (byCase.get(id) ?? []).flatMap((row) => decryptTimelineRow(key, row))
-      return key === undefined ? [] : [{ county, id, sealed: packEntries(key, id, rows) }]
-    } catch (error) {
-      services.log.error({ case: id, error }, 'cannot decrypt case; leaving it unpacked')
-      return []
-    }
+    const key = decryptCaseKey(services, keySealed)
+    const rows = (byCase.get(id) ?? []).flatMap((row) => decryptTimelineRow(key, row))
+    return key === undefined ? [] : [{ county, id, sealed: packEntries(key, id, rows) }]
   })
   if (packs.length === 0) return
   await Promise.all([
@@ -54,5 +59,4 @@ async function packBatch(ctx: Context, services: Pick<Services, 'secrets' | 'log
           and (f.node_id, f.person_id) is not distinct from (t.node_id, t.person_id))`),
     ctx.query(sql`update cases.case set packed = true where (county, id) in ${keysOf(packs)}`),
   ])
-  return due.length === batchSize ? 'again' : undefined
 }

@@ -3,7 +3,7 @@
  * applies to both clocks of a case and to every turn. Steps already taken are not undone.
  */
 import { refreshCalendar } from '#modules/directory/holidays'
-import { addJob, type Job, type Services, sql } from '#platform'
+import { addJob, type Job, type Services, sql, forEachItem } from '#platform'
 import { recomputeCaseDeadlines } from './applyStep.ts'
 import { readCaseDetail } from '../caseDetail.ts'
 
@@ -30,8 +30,9 @@ export const recomputeDeadlinesJob = (services: Services): Job => ({
   async steps(within, payload) {
     // A different process may have detected the change, so reload the calendar here.
     await within(refreshCalendar)
-    for (const id of payload['ids'] as string[]) {
-      await within(async (ctx) => {
+    const cases = (payload['ids'] as string[]).map((id) => ({ id }))
+    await forEachItem(within, cases, ({ id }) =>
+      within(async (ctx) => {
         const isLate = sql<{ late: boolean }>`select late from cases.case where id = ${id} and closed_on is null for update`
         const before = await ctx.find(isLate)
         if (before === undefined) return
@@ -42,7 +43,7 @@ export const recomputeDeadlinesJob = (services: Services): Job => ({
         // The statistics listen to these events.
         const type = late ? 'cases.promise.passed' : 'cases.promise.postponed'
         ctx.emit({ type, county: detail.county, nodeId: detail.receivedBy, path: '', subjectId: id })
-      }).catch((error: unknown) => services.log.error({ case: id, error }, 'failed to recompute case deadlines for the new calendar'))
-    }
+      }),
+    )
   },
 })

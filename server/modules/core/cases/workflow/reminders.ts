@@ -1,5 +1,16 @@
 /** Reminds assigned members before a deadline, on the days that the procedure's rule sets. */
-import { findAccountsBySubject, type Context, type Job, isOutsideQuietHours, type Notice, notify, type Services, sql } from '#platform'
+import {
+  findAccountsBySubject,
+  type Context,
+  type Job,
+  isOutsideQuietHours,
+  type Notice,
+  notify,
+  type Services,
+  sql,
+  forEachInSavepoint,
+  notRecentlyFailed,
+} from '#platform'
 import { getCaseTitle, getEarliestDueDate, citeTimeLimit, getCaseState } from '#procedures'
 import { dayOf, countDaysInclusive } from '#rules'
 import { nextReminderDate } from './assignments.ts'
@@ -23,22 +34,23 @@ export async function remindMembers(ctx: Context, services: Pick<Services, 'secr
   if (!isOutsideQuietHours(ctx.now)) return
   const today = dayOf(ctx.now)
   const due = await ctx.query(sql<{ county: string; id: string; caseId: string; personId: string | null }>`
-    select county, id, case_id, person_id from cases.turn where done_on is null and remind_on <= ${today} limit ${batchSize} for update skip locked`)
+    select county, id, case_id, person_id from cases.turn where done_on is null and remind_on <= ${today} and ${notRecentlyFailed('id')}
+    limit ${batchSize} for update skip locked`)
   const accounts = await findAccountsBySubject(
     ctx,
     due.flatMap(({ personId }) => personId ?? []),
   )
   const notices: Notice[] = []
-  for (const { county, id, caseId, personId } of due) {
-    const detail = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${caseId}`)
+  await forEachInSavepoint(ctx, due, async (part, { county, id, caseId, personId }) => {
+    const detail = await readCaseDetail(part, services, sql`k.county = ${county} and k.id = ${caseId}`)
     const { defined, life } = detail
-    await ctx.query(
+    await part.query(
       sql`update cases.turn set remind_on = ${nextReminderDate(detail, today, today)}::date where county = ${county} and id = ${id}`,
     )
     const accountId = accounts.get(personId ?? '')
     const until = getEarliestDueDate(defined, life)?.day
     const { remind: rule } = defined.states[getCaseState(life)] ?? {}
-    if (accountId === undefined || until === undefined || rule === undefined || until < today) continue
+    if (accountId === undefined || until === undefined || rule === undefined || until < today) return
     const title = getCaseTitle(defined, life.answers)
     const source = citeTimeLimit(rule)
     notices.push({
@@ -50,7 +62,7 @@ export async function remindMembers(ctx: Context, services: Pick<Services, 'secr
       href: `/cases/${caseId}`,
       once: `cases.due:${caseId}:${until}:${countDaysInclusive(today, until)}`,
     })
-  }
+  })
   await notify(ctx, notices)
   if (due.length === batchSize) return 'again'
 }

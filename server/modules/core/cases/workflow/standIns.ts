@@ -1,7 +1,7 @@
 /** Cases that wait at an agency without staff: they move to the next staffed office, or the top administrators get a task. */
 import { isStaffed, type Office, receiverOf } from '#modules/directory/agencies'
 import { isTopAdministrator } from '#modules/directory/organisations'
-import { type Context, type Job, sql, type Task } from '#platform'
+import { type Context, type Job, sql, type Task, forEachItem, notRecentlyFailed } from '#platform'
 
 /**
  * SQL: `from` and `where` for the open turns `t` that no post at their agency `g` can take, unless another office is handling the same
@@ -49,9 +49,9 @@ export const moveStrandedJob: Job = {
       ctx.query(sql<MovableTurn>`
         select s.county, s.id, s.case_id, ${origin} as origin_id, to_json(r) as receiver
         from (select t.* ${strandedTurns}) s cross join lateral (${receiverOf(origin, sql`s.may`, { accounts: hands, subjects: hands })}) r
-        limit ${batchSize}`),
+        where ${notRecentlyFailed('s.id')} limit ${batchSize}`),
     )
-    for (const turn of movable) await within((ctx) => moveTurn(ctx, turn))
+    await forEachItem(within, movable, (turn) => within((ctx) => moveTurn(ctx, turn)))
     return movable.length === batchSize ? 'again' : undefined
   },
 }

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { findPlaces, findStandIn, type Office } from '#modules/directory/agencies'
 import type { OpenWork } from '#modules/directory/organisations'
-import { type Context, type Job, type RawBuilder, type Services, sql } from '#platform'
+import { type Context, type Job, type RawBuilder, type Services, sql, forEachItem } from '#platform'
 import {
   calculateCaseClocks,
   getEarliestDueDate,
@@ -26,15 +26,13 @@ export const dailyTimeoutsJob = (services: Services): Job => ({
   name: 'cases.keepTime',
   cron: '10 16 * * *',
   async steps(within) {
-    await within(reassignRemainingTurns)
+    await forEachItem(within, [{ id: 'closed agencies' }], () => within(reassignRemainingTurns))
     const due = await within((ctx) => listDueCases(ctx, sql`look_on <= ${dayOf(ctx.now)} order by look_on`))
-    for (const one of due) {
-      await within((ctx) => processTimeout(ctx, services, one)).catch(async (error: unknown) => {
-        services.log.error({ case: one.id, error }, 'failed to process case timeout; retrying tomorrow')
-        await within((ctx) =>
-          ctx.query(sql`update cases.case set look_on = ${addDays(dayOf(ctx.now), 1)} where county = ${one.county} and id = ${one.id}`),
-        )
-      })
+    const failed = await forEachItem(within, due, (one) => within((ctx) => processTimeout(ctx, services, one)))
+    for (const one of failed) {
+      await within((ctx) =>
+        ctx.query(sql`update cases.case set look_on = ${addDays(dayOf(ctx.now), 1)} where county = ${one.county} and id = ${one.id}`),
+      )
     }
     if (due.length === batchSize) return 'again'
     return (await within(markLateCases)).length === batchSize ? 'again' : undefined
@@ -55,21 +53,20 @@ export const minuteTimeoutsJob = (services: Services): Job => ({
   cron: '* * * * *',
   async steps(within) {
     const due = await within((ctx) => listDueCases(ctx, sql`due_at <= ${ctx.now} order by due_at`))
-    for (const { county, id } of due) {
-      const passed = (ctx: Context) => sql`
+    const passed = (ctx: Context, { county, id }: CaseKey) => sql`
         update cases.case set due_at = (select min(due_at) from cases.turn where county = ${county} and case_id = ${id} and done_on is null and due_at > ${ctx.now})
         where county = ${county} and id = ${id} and due_at <= ${ctx.now} returning id`
-      await within(async (ctx) => {
+    const failed = await forEachItem(within, due, ({ county, id }) =>
+      within(async (ctx) => {
         // Lock the case and check again, so that an office that has just acted is not escalated.
         const detail = await readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`, true)
-        if ((await ctx.query(passed(ctx))).length === 0) return
+        if ((await ctx.query(passed(ctx, { county, id }))).length === 0) return
         await escalate(ctx, detail, await listNewlyOverdueSides(ctx, detail))
         if (calculateCaseClocks(detail.defined, detail.life).length === 0) await setLate(ctx, [detail], sql`closed_on is null and not late`)
-      }).catch(async (error: unknown) => {
-        services.log.error({ case: id, error }, 'failed to escalate case; leaving it to the nightly job')
-        await within((ctx) => ctx.query(passed(ctx)))
-      })
-    }
+      }),
+    )
+    // The nightly job escalates these.
+    for (const one of failed) await within((ctx) => ctx.query(passed(ctx, one)))
     return due.length === batchSize ? 'again' : undefined
   },
 })
