@@ -12,6 +12,7 @@ import sharp from 'sharp'
 import type { Context } from '../db/context.ts'
 import { assertNoTransaction } from '../db/transact.ts'
 import { type RawBuilder, sql } from '../db/database.ts'
+import { forEachItem } from '../events/jobItems.ts'
 import { domainError, DomainError, validationError } from '../runtime/errors.ts'
 import type { RunInTransaction } from '../operations/handle.ts'
 import type { FileOnDisk } from '../operations/ranges.ts'
@@ -311,11 +312,9 @@ export class Files {
    * Deletes unreferenced files older than a day, left by rejected uploads or crashed processes. Also encrypts the anonymous uploads of
    * earlier releases.
    * @returns the number of deleted files
-   * @throws AggregateError at the end, if some files could not be encrypted
    */
   async sweep(within: RunInTransaction): Promise<number> {
     let deleted = 0
-    const failures: unknown[] = []
     for (const subfolder of ['', plainFolder, encryptedFolder])
       for (const part of await listFolder(join(this.#folder, subfolder))) {
         const path = join(this.#folder, subfolder, part)
@@ -323,11 +322,13 @@ export class Files {
         if (!/^[0-9a-f]{2}$/.test(part)) continue
         const names = await listFolder(path)
         const referenced = await within((ctx) => findReferenced(ctx, names, subfolder))
-        for (const name of names) if (!referenced.has(name) && (await removeIfOld(join(path, name)))) deleted += 1
-        if (subfolder === plainFolder)
-          for (const name of referenced) await this.#encryptExisting(within, name).catch((error: unknown) => failures.push(error))
+        const unused = names.filter((name) => !referenced.has(name)).map((id) => ({ id }))
+        await forEachItem(within, unused, async ({ id }) => {
+          if (await removeIfOld(join(path, id))) deleted += 1
+        })
+        const unencrypted = subfolder === plainFolder ? [...referenced].map((id) => ({ id })) : []
+        await forEachItem(within, unencrypted, ({ id }) => this.#encryptExisting(within, id))
       }
-    if (failures.length > 0) throw new AggregateError(failures, `could not encrypt ${failures.length} files: ${String(failures[0])}`)
     return deleted
   }
 
