@@ -12,7 +12,7 @@ function canOpen(secrets: Secrets, sealed: Buffer): boolean {
 
 /** Tries several accounts, so that one damaged row does not stop the start. @param url a migrated database @throws Error with the remedy */
 export async function assertKeysMatch(url: string, secrets: Secrets, keyFile: string): Promise<void> {
-  const pool = openPool(url, 'jobs', 1)
+  const pool = openPool(url, 'owner', 1)
   const sample = sql<{ phoneSealed: Buffer }>`select phone_sealed from platform.account limit 20`
   const accounts = await transact(pool, (ctx) => ctx.query(sample), { reads: true }).finally(() => pool.end())
   if (accounts.length === 0 || accounts.some(({ phoneSealed }) => canOpen(secrets, phoneSealed))) return

@@ -50,7 +50,7 @@ export async function openYigongli(config: Config, url: string, witness?: () => 
   const demo = await isDemo(url, config)
   const sms = gatewayOf(config, demo)
   const secrets = readSecrets(config.keyFile, config.dataDir)
-  if (!demo) await assertKeysMatch(url, secrets, keyFileOf(config.keyFile, config.dataDir))
+  await assertKeysMatch(url, secrets, keyFileOf(config.keyFile, config.dataDir))
   const witnessEndpoint = witness ?? (config.witness === undefined ? undefined : () => config.witness)
   const app = await createApp({
     zone: config.zone,

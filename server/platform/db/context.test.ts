@@ -363,3 +363,8 @@ test('array parameters round-trip unchanged for any strings', async () => {
     { numRuns: 300 },
   )
 })
+
+test('a full database disk gives STORAGE_FULL', () => {
+  const error = Object.assign(new Error('could not extend file'), { code: '53100' })
+  expect(toDomainError(error)).toMatchObject({ status: 507, code: 'STORAGE_FULL' })
+})

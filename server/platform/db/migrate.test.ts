@@ -185,8 +185,25 @@ test('an owner who may create roles can migrate without being a superuser', asyn
     expect(await transact(pool, (ctx) => ctx.get(sql`select current_user as "user"`))).toEqual({ user: `${owner}_web` })
     await transact(pool, (ctx) => ctx.query(sql`select platform.add_job('test.nothing', '{}', null)`))
     await pool.end()
+    await query(url.href, `revoke yigongli_app from ${owner}_web`)
+    await expect(migrate(url.href, [])).rejects.toThrow(`grant yigongli_app to "${owner}_web"`)
   } finally {
     for (const name of createdDatabases.splice(0)) await runAsAdmin(`drop database if exists ${name} with (force)`)
     await runAsAdmin(`drop role ${owner}_web, ${owner}_worker, ${owner}`)
   }
+})
+
+test.each([
+  ['a generated policy is missing', 'drop policy scope on extra.scoped', /scope on extra\.scoped.*npm run restore/s],
+  ['the policy of a migration is missing', 'drop policy own on extra.scoped', /own on extra\.scoped.*npm run restore/s],
+  ['row-level security is off', 'alter table extra.scoped disable row level security', /on extra\.scoped.*npm run restore/s],
+  ['the database is newer than the code', `insert into migration.applied values ('later/001.sql', '')`, /newer than.*later\/001\.sql/],
+])('the start is refused with a remedy when %s', async (_state, damage, message) => {
+  const url = databaseUrl(inject('adminUrl'), await createEmptyDatabase())
+  const extra = await createMigrationFolder({
+    '001_a.sql': 'create schema extra; create table extra.scoped (path text); create policy own on extra.scoped using (false)',
+  })
+  await migrate(url, [extra])
+  await query(url, damage)
+  await expect(migrate(url, [extra])).rejects.toThrow(message)
 })

@@ -11,7 +11,7 @@ import pg from 'pg'
 export type DatabaseRole = 'app' | 'jobs' | 'owner'
 
 /** The `nologin` roles that hold the privileges: `app` is bound by row-level security, `jobs` sees all rows. */
-const groupRoles = { app: 'yigongli_app', jobs: 'yigongli_jobs' } as const
+export const groupRoles = { app: 'yigongli_app', jobs: 'yigongli_jobs' } as const
 type RuntimeRole = keyof typeof groupRoles
 const runtimeRoles = Object.keys(groupRoles) as RuntimeRole[]
 /** Suffixes added to the owner's name to form the login names. */
