@@ -2,6 +2,7 @@
 import { createServer } from 'node:net'
 import { type Config, type App, readConfig, setClock, sql, transact, type WitnessEndpoint } from '#platform'
 import { buildPages } from './build.ts'
+import { describeFailure } from './describeFailure.ts'
 import { servePages } from './staticPages.ts'
 import { openYigongli } from './open.ts'
 import { loadZone } from './zoneModules.ts'
@@ -107,6 +108,6 @@ async function stop(code: number): Promise<void> {
 
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => void stop(0))
 start().catch((error: unknown) => {
-  console.error(`\n${(error as Error).message}`)
+  console.error(`\n${describeFailure(error)}`)
   return stop(1)
 })

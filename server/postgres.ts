@@ -9,6 +9,7 @@ import { join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
 import pg from 'pg'
 import { z } from 'zod'
+import { isDiskFull } from './describeFailure.ts'
 import { ownerOf, folderInUseError, releaseOwnership, takeOwnership } from './postgres/owner.ts'
 import {
   bareEnvironment,
@@ -84,6 +85,8 @@ export async function startPostgres(options: PostgresOptions): Promise<RunningPo
     return { url: urlOf(password, port, database), stop: () => (stopping ??= stop()) }
   } catch (error) {
     await releaseOwnership(dataDir)
+    // The advice to reset would be wrong here.
+    if (isDiskFull(error)) throw error
     throw new Error(
       `数据库无法从 ${dataDir} 启动。若只是演示数据，可运行 npm run reset 后重来；否则请查看日志。\n` +
         `The database cannot start from that folder. If it holds only the demo, run npm run reset and start again.\n${programs.postgres}: ${(error as Error).message}`,
@@ -108,6 +111,27 @@ export async function useDatabase({
   const folder = resolve(dataDir)
   const port = (await ownerOf(folder)) === undefined ? undefined : await lastUsedPort(folder)
   return port === undefined ? startPostgres({ dataDir }) : { url: urlOf(await ensurePassword(folder), port, database), stop }
+}
+
+/** Like `useDatabase`, but never creates a database. @throws Error if the data folder has none */
+export async function useExistingDatabase(config: Parameters<typeof useDatabase>[0]): Promise<RunningPostgres> {
+  if (config.databaseUrl !== undefined || existsSync(join(config.dataDir, 'postgres.password'))) return useDatabase(config)
+  throw new Error(`${config.dataDir} 里没有数据库，请检查 DATA_DIR 或 DATABASE_URL / holds no database; check DATA_DIR or DATABASE_URL`)
+}
+
+/** Runs `work` on a connection of its own, without time limits. A transaction that is left open is rolled back. */
+export async function withConnection<T>(url: string, work: (client: pg.Client) => Promise<T>): Promise<T> {
+  // A lost connection also fails the next query, which reports it.
+  const client = new pg.Client({ connectionString: url }).on('error', () => {})
+  await client.connect().catch((cause: Error) => {
+    throw new Error(`连不上数据库，请检查 DATABASE_URL / cannot connect to the database; check DATABASE_URL: ${cause.message}`, { cause })
+  })
+  try {
+    await client.query('set statement_timeout = 0; set idle_in_transaction_session_timeout = 0')
+    return await work(client)
+  } finally {
+    await client.end()
+  }
 }
 
 /**

@@ -35,7 +35,7 @@ export async function assertZone(url: string, zone: Zone): Promise<void> {
 }
 
 /** A database with accounts but no mark is older than zones and counts as an extranet; `migrate` writes that mark. */
-async function findZone(client: pg.Client): Promise<Zone | undefined> {
+export async function findZone(client: pg.Client): Promise<Zone | undefined> {
   const exists = async (table: string) => (await client.query('select where to_regclass($1) is not null', [table])).rowCount === 1
   const [mark] = (await exists('migration.zone')) ? (await client.query<{ zone: Zone }>('select zone from migration.zone')).rows : []
   if (mark !== undefined) return mark.zone

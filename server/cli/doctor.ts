@@ -1,0 +1,63 @@
+/** `npm run doctor`: checks the settings, disk, database, keys and external witness, and changes no data. Exit code 1 if a check fails. */
+import { access, constants, statfs } from 'node:fs/promises'
+import { checkDatabase, type Config, hasTable, keyFileOf, migrationFolders, readConfig, readSecrets, Witness } from '#platform'
+import { assertKeysMatch } from '../checkKeys.ts'
+import { isDemo } from '../demo.ts'
+import { describeFailure } from '../describeFailure.ts'
+import { useExistingDatabase, withConnection } from '../postgres.ts'
+import { assertZone, findZone } from '../zone.ts'
+import { loadZone } from '../zoneModules.ts'
+
+const minFreeMegabytes = 500
+
+/** Prints one check's outcome. @returns its result, or undefined if it failed */
+async function check<T>(label: string, run: () => T | Promise<T>): Promise<T | undefined> {
+  try {
+    const result = await run()
+    console.log(`✓ ${label}`)
+    return result
+  } catch (error) {
+    console.log(`✗ ${label}\n${describeFailure(error).replaceAll(/^/gm, '    ')}`)
+    process.exitCode = 1
+    return undefined
+  }
+}
+
+async function assertDataFolder(dataDir: string): Promise<void> {
+  await access(dataDir, constants.W_OK).catch(() => {
+    throw new Error(
+      `${dataDir} 不存在或不可写，请检查 DATA_DIR，新安装请运行 npm run setup / is missing or not writable; check DATA_DIR, or run npm run setup for a new installation`,
+    )
+  })
+  const { bavail, bsize } = await statfs(dataDir)
+  const free = Math.floor((bavail * bsize) / 1e6)
+  if (free < minFreeMegabytes) throw new Error(`磁盘只剩 ${free} MB，请腾出空间 / only ${free} MB are left; free some space`)
+}
+
+async function checkInstallation(config: Config): Promise<void> {
+  const folders = migrationFolders((await loadZone(config.zone)).modules)
+  const keyFile = keyFileOf(config.keyFile, config.dataDir)
+  const database = await useExistingDatabase(config)
+  const { url } = database
+  await withConnection(url, async (client) => {
+    if (!(await hasTable(client, 'platform.account')))
+      throw new Error('数据库是空的，请运行 / the database is empty; run npm run setup / npm run restore')
+    const pending = await check('版本、角色和策略 / version, roles and policies', async () => {
+      if ((await findZone(client)) !== undefined) await assertZone(url, config.zone)
+      return checkDatabase(client, url, folders)
+    })
+    if (pending === 0) await check('演示或正式模式 / demo or real mode', () => isDemo(url, config))
+    else if (pending !== undefined)
+      console.log(
+        `  下次启动将执行 ${pending} 个迁移，届时才检查角色和策略，请先备份 / the next start applies ${pending} migrations, and only then checks roles and policies; back up first`,
+      )
+    await check('密钥 / keys', () => assertKeysMatch(url, readSecrets(keyFile, config.dataDir), keyFile))
+  }).finally(() => database.stop())
+}
+
+const settings = await check('配置 / settings', () => readConfig(process.env))
+if (settings !== undefined) {
+  await check('数据目录和磁盘 / data folder and disk', () => assertDataFolder(settings.dataDir))
+  await check('数据库连接 / database connection', () => checkInstallation(settings))
+  if (settings.witness !== undefined) await check('审计见证 / witness', () => new Witness(() => settings.witness).end())
+}

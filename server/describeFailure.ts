@@ -1,0 +1,14 @@
+/** The text that a command prints when it fails. */
+
+/** Recognises the errors of Node and PostgreSQL, also when they are quoted from a log. */
+export const isDiskFull = (error: unknown): boolean => /no space left on device|EDQUOT|disk quota exceeded/i.test(String(error))
+
+/** The error's message, with the remedy if a disk is full. */
+export function describeFailure(error: unknown): string {
+  const message = error instanceof Error ? error.message : String(error)
+  if (!isDiskFull(error)) return message
+  return (
+    `${message}\n磁盘已满，已保存的数据没有丢失。请腾出空间后重试，不要删除数据目录里的文件。\n` +
+    'The disk is full; saved data is intact. Free some space and try again. Delete nothing inside the data folder.'
+  )
+}
