@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from 'vitest'
 import { getFile, putFile } from '#contract/portal/files'
-import { type App, newKeys, readConfig, setClock, uploadAudit, verifyAudit, Witness, writeKeys } from '#platform'
+import { type App, newKeys, readConfig, setClock, transact, uploadAudit, verifyAudit, Witness, writeKeys } from '#platform'
 import { databaseUrl, runStatement, waitForOpenTransactions } from '#test-app'
 import { openWitness, type RunningWitness } from '#witness'
 import { createBackup, pruneBackups } from '../backup/createBackup.ts'
@@ -78,10 +78,11 @@ describe('a backup under writes', { timeout }, () => {
   let session: Session
   let folder: string
 
-  /** Uploads a file, and sends its audit row to the witness. */
+  /** Uploads a file, and sends a new audit row to the witness. */
   async function write(app: App, by: Session, to: RunningWitness): Promise<(typeof uploads)[number]> {
     const [fileId, content] = [randomUUID(), Buffer.concat([Buffer.from('%PDF-'), randomBytes(2000)])]
     await new Person(app.http, by).call(putFile, { params: { fileId }, query: { name: 'a.pdf' }, body: content })
+    await transact(app.jobsPool, async (ctx) => ctx.audit({ operation: putFile.id, county: '530000', subjectId: fileId, rows: 1 }))
     await uploadAudit(app.jobsPool, new Witness(() => to, app.services.secrets))
     return { fileId, content }
   }
@@ -109,6 +110,12 @@ describe('a backup under writes', { timeout }, () => {
     onTestFinished(() => writeFile(path, content))
     await writeFile(path, content.subarray(1))
     await expect(restoreBackup(embedded, folder, quiet)).rejects.toThrow('members.member.gz 缺失或已损坏')
+  })
+
+  test('reports the later rows that an external witness knows', async () => {
+    const target = { ...(await createExternalTarget('witnessed')), WITNESS_URL: witness.url, WITNESS_KEY: witness.publicKey }
+    const { audit } = await restoreBackup(target, folder, quiet)
+    expect([...new Set(audit?.findings.map(({ what }) => what))]).toEqual(['ROW_CUT_OFF'])
   })
 
   test('restores one moment: rows, policies, file bytes, sign-in and audit', async () => {
@@ -143,12 +150,6 @@ describe('a backup under writes', { timeout }, () => {
     expect(after.findings).toEqual([])
     expect(after.checked).toBeGreaterThan(audit?.checked ?? Number.NaN)
     await assertProjectionsConsistent(app)
-  })
-
-  test('reports the later rows that an external witness knows', async () => {
-    const target = { ...(await createExternalTarget('witnessed')), WITNESS_URL: witness.url, WITNESS_KEY: witness.publicKey }
-    const { audit } = await restoreBackup(target, folder, quiet)
-    expect([...new Set(audit?.findings.map(({ what }) => what))]).toEqual(['ROW_CUT_OFF'])
   })
 
   test('passes the doctor until a policy and the keys are lost', async () => {
