@@ -27,7 +27,7 @@ function listErrorCodes(operation: Operation): string[] {
     ...('side' in access ? ['NOT_YOURS'] : []),
     ...('notSameAs' in access ? ['SAME_PERSON'] : []),
     ...('purpose' in access && access.purpose === true ? ['PURPOSE_NEEDED'] : []),
-    ...(operation.method === 'GET' ? [] : ['WRONG_ORIGIN']),
+    ...(operation.method === 'GET' ? [] : ['WRONG_ORIGIN', 'STORAGE_FULL']),
     ...(operation.fails ?? []),
     'BUSY',
     'DATABASE_AWAY',

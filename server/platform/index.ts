@@ -71,7 +71,7 @@ export { KnownDevice, knownDeviceCookie } from './auth/knownDevices.ts'
 export { noSmsLimits, type SmsGateway, type SmsLimits, type SmsMessage } from './notifications/sms.ts'
 export { type Claimant, hashPassword, verifyPassword, signInRefusedError } from './auth/credentials.ts'
 export { addJob, runJobBatch, type Job } from './events/jobs.ts'
-export { migrate } from './db/migrate.ts'
+export { checkDatabase, hasTable, listApplied, migrate, recreateSchema } from './db/migrate.ts'
 export type { Module, Services } from './module.ts'
 export {
   Channels,

@@ -31,6 +31,7 @@ const apiErrorCodes: Record<string, string> = {
   FST_ERR_BAD_URL: 'BAD_ADDRESS',
   // A unique violation that remains after retries: the key belongs to another record.
   '23505': 'ID_TAKEN',
+  '53100': 'STORAGE_FULL',
   ENOSPC: 'STORAGE_FULL',
   EDQUOT: 'STORAGE_FULL',
 }

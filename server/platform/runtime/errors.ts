@@ -60,8 +60,8 @@ const standardErrors = {
   BUSY: [503, '现在办理的人很多，请稍候几秒再试，已填内容不会丢。', 'Very busy just now. Try again in a few seconds; nothing is lost.'],
   STORAGE_FULL: [
     507,
-    '服务器存储空间不足，文件没有保存。请联系系统管理员。',
-    'The server has no space left; the file was not kept. Tell the system administrator.',
+    '服务器存储空间不足，本次提交的内容没有保存。请联系系统管理员。',
+    'The server has no space left; this was not saved. Tell the system administrator.',
   ],
   DATABASE_AWAY: [
     503,

@@ -11,7 +11,7 @@ export class Thrown {
 }
 
 /** Checks whether a retry may succeed: the database was unavailable, or another transaction conflicted. */
-export const isTransient = (error: unknown): boolean => ['BUSY', 'DATABASE_AWAY'].includes(toDomainError(error).code)
+export const isTransient = (error: unknown): boolean => ['BUSY', 'DATABASE_AWAY', 'STORAGE_FULL'].includes(toDomainError(error).code)
 
 /** Converts an error to a message for the user. Logs unexpected errors. */
 export function explainError(error: unknown, { log }: Services): Words {
