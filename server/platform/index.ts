@@ -72,7 +72,7 @@ export { noSmsLimits, type SmsGateway, type SmsLimits, type SmsMessage } from '.
 export { type Claimant, hashPassword, verifyPassword, signInRefusedError } from './auth/credentials.ts'
 export { forAllInSavepoint, forEachInSavepoint, forEachItem, notRecentlyFailed, withSavepoint } from './events/jobItems.ts'
 export { addJob, runJobBatch, type Job } from './events/jobs.ts'
-export { migrate } from './db/migrate.ts'
+export { checkDatabase, hasTable, listApplied, migrate, recreateSchema } from './db/migrate.ts'
 export type { Module, Services } from './module.ts'
 export {
   Channels,
