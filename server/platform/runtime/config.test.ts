@@ -42,6 +42,10 @@ test('production requires a key file and does not turn on the demo', () => {
   expect(readConfig({ NODE_ENV: 'production', KEY_FILE: '/run/keys.json' })).toMatchObject({ demo: undefined, production: true })
 })
 
+test('NODE_ENV=staging is the same as development', () => {
+  expect(readConfig({ NODE_ENV: 'staging' })).toEqual(readConfig({ NODE_ENV: 'development' }))
+})
+
 test('a misspelled NODE_ENV is rejected', () => {
   expect(() => readConfig({ NODE_ENV: 'prod' })).toThrow('NODE_ENV')
 })

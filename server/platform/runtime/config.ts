@@ -79,7 +79,7 @@ const Environment = z.object({
   WEB_DIST: z.string().min(1).optional(),
   LOG_LEVEL: z.enum(['fatal', 'error', 'warn', 'info', 'debug', 'silent']).default('info'),
   // A misspelled value must not disable the production safeguards.
-  NODE_ENV: z.enum(['production', 'development', 'test'], 'must be production, development or test').optional(),
+  NODE_ENV: z.enum(['production', 'staging', 'development', 'test'], 'must be production, staging, development or test').optional(),
   CLOCK: z
     .string()
     .refine(
