@@ -1,19 +1,21 @@
 /** Data from released versions upgrades to this version without loss. The fixtures come from makeFixture.ts; add one for each release. */
-import { randomBytes } from 'node:crypto'
+import { randomBytes, randomUUID } from 'node:crypto'
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest'
+import { putAct } from '#contract/portal/sync'
 import { databaseUrl, createTestDatabase, runStatement } from '#test-app'
 import { type App, migrate, migrationFolders, platformTables, readConfig, setClock } from '#platform'
 import { modules } from '../../modules.ts'
 import { openYigongli } from '../../open.ts'
 import { assertZone } from '../../zone.ts'
 import { runQueuedJobs } from '../passTime.ts'
+import { Person } from '../person.ts'
 import { assertProjectionsConsistent } from '../projectionConsistency.ts'
 import { type Fixture, readFixture, restoreFixture } from './fixture.ts'
 import { describeSchema, query, summariseTables } from './inspect.ts'
-import { readVisible, signInSecretary } from './secretary.ts'
+import { readVisible, type Session, signInSecretary } from './secretary.ts'
 
 /** Their rows become cases (server/modules/party-life/reviews/migrations/005_cases.sql). */
 const replacedSince148b933 = ['reviews.follow_up', 'reviews.promise', 'reviews.rectification']
@@ -66,8 +68,21 @@ describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced 
     expect(await summariseTables(url)).toEqual(before)
   })
 
+  test.runIf(release === '148b933')('stops and names the review whose ballots are not counted yet', async () => {
+    await runStatement(
+      url,
+      `
+      with open as (update reviews.review set state = 'RATING' where state = 'PREPARING' returning *)
+      insert into reviews.ballot (county, organisation_id, year, path, sealed) select county, organisation_id, year, path, 'x' from open`,
+    )
+    await expect(migrate(url, migrationFolders(modules))).rejects.toThrow(/隔界村.* 2026: 1 票.*\n数据库未作任何改动/)
+    // The review stays open: with an empty box it must not stop the upgrade below.
+    expect(await query(url, 'delete from reviews.ballot returning id')).toHaveLength(1)
+  })
+
   describe('after the upgrade', () => {
     let upgraded: App
+    let session: Session
 
     beforeAll(async () => {
       upgraded = await openYigongli(readConfig({ DATA_DIR: dataDir, DEMO: '1', LOG_LEVEL: 'error' }), url)
@@ -110,7 +125,24 @@ describe.each(startingPoints)('data of $name', ({ release, isStranded, replaced 
       expect(Math.min(fixture.visible.members.length, fixture.visible.gatherings.length)).toBeGreaterThan(5)
       // Session tokens changed their format after 148b933, so its users sign in again.
       if (release !== '148b933') expect(await readVisible(upgraded.app, fixture.session)).toEqual(fixture.visible)
-      expect(await readVisible(upgraded.app, await signInSecretary(upgraded.app))).toEqual(fixture.visible)
+      session = await signInSecretary(upgraded.app)
+      expect(await readVisible(upgraded.app, session)).toEqual(fixture.visible)
+    })
+
+    // The phone keeps a command that gets 401: web/shared/offline/offline.test.ts.
+    test.runIf(release === '148b933')('applies a command from before the upgrade once, after the new sign-in', async () => {
+      const { madeAt, session: old } = fixture
+      const params = { organisationId: old.branchId, gatheringId: randomUUID() }
+      const body = { title: '离线安排', segments: [{ id: randomUUID(), kind: 'THEME_DAY' }], mode: 'ONSITE', plannedStart: madeAt }
+      const command = {
+        params: { actId: randomUUID() },
+        body: { operation: 'meetings.putGathering', params, body, postId: old.postId, seq: 1, deviceAt: madeAt, offsetMs: 0 },
+      }
+      expect(await new Person(upgraded.app, old).refusal(putAct, command)).toMatchObject({ status: 401, code: 'NOT_SIGNED_IN' })
+      expect(session.accountId, 'the name of the store on the phone').toBe(old.accountId)
+      for (const repeated of [false, true])
+        expect(await new Person(upgraded.app, session).call(putAct, command)).toMatchObject({ outcome: 'DONE', repeated })
+      expect((await readVisible(upgraded.app, session)).gatherings).toContain(`${params.gatheringId} 离线安排 PLANNED`)
     })
 
     test('has a case for each promise and rectification, once the queued jobs have run', async () => {

@@ -1,0 +1,56 @@
+/** Runs the real sync loop, transport and client. The network and IndexedDB are replaced. */
+import { afterEach, expect, test, vi } from 'vitest'
+import type { PendingCommand } from './syncProtocol.ts'
+
+afterEach(() => {
+  vi.useRealTimers()
+  vi.unstubAllGlobals()
+  vi.resetModules()
+})
+
+test('unsent commands survive a session that the server ended, and are sent after the next sign-in', { timeout: 60_000 }, async () => {
+  vi.resetModules()
+  vi.stubGlobal('BroadcastChannel', undefined)
+  const { EncryptedStore } = await import('./encryptedStore.ts')
+  const { startAccountSync, startOffline } = await import('./offline.ts')
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+  for (const name of ['window', 'document', 'navigator']) vi.stubGlobal(name, new EventTarget())
+
+  const command = { operation: 'meetings.putGathering', params: {}, postId: null, deviceAt: new Date().toISOString(), offsetMs: null }
+  let outbox: PendingCommand[] = ['first', 'second'].map((id, seq) => ({ ...command, id, seq }))
+  const nothing = () => Promise.resolve(undefined)
+  const store = {
+    waiting: async () => outbox,
+    arrived: async (id: string) => void (outbox = outbox.filter((each) => each.id !== id)),
+    told: async () => [],
+    shelf: async () => new Map(),
+    drafts: async () => new Map(),
+    ...Object.fromEntries(['word', 'keepWord', 'cursor', 'keep', 'keepPosts', 'close'].map((name) => [name, nothing])),
+  }
+  vi.spyOn(EncryptedStore, 'open').mockResolvedValue(store as never)
+  const forget = vi.spyOn(EncryptedStore, 'forget').mockResolvedValue()
+  const signIn = () => startAccountSync('account', [], () => {})
+
+  const refuse = vi.fn<typeof fetch>(async () =>
+    Response.json({ code: 'NOT_SIGNED_IN', status: 401, title: '', fields: [] }, { status: 401 }),
+  )
+  vi.stubGlobal('fetch', refuse)
+  startOffline(
+    () => true,
+    () => false,
+  )
+  await signIn()
+  expect(refuse).toHaveBeenCalledOnce()
+  expect(outbox).toHaveLength(2)
+  expect(forget).not.toHaveBeenCalled()
+
+  const delivered: string[] = []
+  vi.stubGlobal('fetch', async (url: string, { method }: RequestInit) => {
+    if (method === 'GET') return Response.json({ entries: [], held: null, cursor: '' })
+    delivered.push(url)
+    return Response.json({ outcome: 'DONE', answer: null })
+  })
+  await signIn()
+  expect(delivered).toEqual(['/api/me/acts/first', '/api/me/acts/second'])
+  expect(outbox).toEqual([])
+})
