@@ -9,15 +9,21 @@ import { openapi } from '#contract/openapi'
 import type { Operation } from '#contract/operation'
 import project from '../../../package.json' with { type: 'json' }
 import { type ApiDocument, listBreakingChanges } from './breakingChanges.ts'
+import { knownDifferences } from './knownDifferences.ts'
 import { assertPublishedResponse, published } from './published.ts'
 import type { Snapshot } from './snapshot.ts'
 
-describe.each(['07f4d08c'])('release %s', (name) => {
+describe.each(Object.entries(knownDifferences))('release %s', (name, known) => {
   const released = JSON.parse(brotliDecompressSync(readFileSync(new URL(`./${name}.json.br`, import.meta.url))).toString()) as Snapshot
 
-  test.each(['extranet', 'intranet'] as const)('the API of the %s has no breaking change', (zone) => {
-    expect(Object.keys(released[zone].paths).length).toBeGreaterThan(100)
-    expect(listBreakingChanges(released[zone], published[zone])).toEqual([])
+  const apis = (['extranet', 'intranet'] as const).flatMap((zone) => {
+    const api = released[zone]
+    return api === undefined ? [] : [{ zone, api }]
+  })
+
+  test.each(apis)('the API of the $zone has no breaking change', ({ zone, api }) => {
+    expect(Object.keys(api.paths).length).toBeGreaterThan(100)
+    expect(listBreakingChanges(api, published[zone]).toSorted()).toEqual(known.api.toSorted())
   })
 
   test('every npm script exists', () => {
@@ -31,7 +37,10 @@ describe.each(['07f4d08c'])('release %s', (name) => {
       for (const name of names) if (!(name in exported)) console.log(from, name)
     }`
     expect(released.exports['#platform']).toContain('openHouse')
-    expect(execFileSync(process.execPath, ['--input-type=module'], { input, cwd: import.meta.dirname, encoding: 'utf8' })).toBe('')
+    const missing = Object.entries(known.exports).flatMap(([from, names]) => names.map((each) => `${from} ${each}\n`))
+    expect(execFileSync(process.execPath, ['--input-type=module'], { input, cwd: import.meta.dirname, encoding: 'utf8' })).toBe(
+      missing.join(''),
+    )
   })
 })
 

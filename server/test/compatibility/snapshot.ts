@@ -2,7 +2,7 @@
  * Records the public interface of a release: `node start.mjs server/test/compatibility/snapshot.ts CHECKOUT NAME` writes `NAME.json.br` here.
  * The checkout needs its packages. Its contract is described by today's generator, since that of 07f4d08c confused schemas of one name.
  */
-import { globSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { brotliCompressSync } from 'node:zlib'
 import { openapi } from '#contract/openapi'
@@ -11,7 +11,8 @@ import type { ApiDocument } from './breakingChanges.ts'
 
 export interface Snapshot {
   extranet: ApiDocument
-  intranet: ApiDocument
+  /** Absent for a release that had no intranet. */
+  intranet?: ApiDocument
   scripts: string[]
   /** The runtime exports of each `#` import. */
   exports: Record<string, string[]>
@@ -32,6 +33,7 @@ for (const [specifier, target] of Object.entries(imports)) {
     exports[specifier.replace('*', path.slice(prefix.length, -suffix.length))] = Object.keys(await load(path))
 }
 const extranet = openapi((await load('contract/index.ts'))['operations'] ?? [])
-const intranet = openapi((await load('contract/intranet.ts'))['intranetOperations'] ?? [])
+const hasIntranet = existsSync(join(checkout, 'contract/intranet.ts'))
+const intranet = hasIntranet ? openapi((await load('contract/intranet.ts'))['intranetOperations'] ?? []) : undefined
 const snapshot = JSON.stringify({ extranet, intranet, scripts: Object.keys(scripts), exports })
 writeFileSync(join(import.meta.dirname, `${name}.json.br`), brotliCompressSync(snapshot))

@@ -1,0 +1,3 @@
+/** `#contract/passes`, with the exports that it had in release 148b933. */
+export * from '../../party-life/passes.ts'
+export * from '../passes.ts'
