@@ -11,7 +11,7 @@ const returningReview = [
   'putReview',
   'putTallies',
 ]
-const returningRegistration = ['getRegistration', 'putRegistration', 'takeIn', 'takeStep']
+const returningRegistration = ['getRegistration', 'issuePass', 'putRegistration', 'setPassState', 'takeIn', 'takeStep']
 const returningOwnRegistration = ['getMyFloating', 'registerMyself', 'takeMyStep']
 
 const response = (id: string) => `${id} response.application/json`
