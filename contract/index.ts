@@ -31,6 +31,7 @@ import * as groups from './directory/groups.ts'
 import * as hosts from './party-life/hosts.ts'
 import * as hybrid from './party-life/hybrid.ts'
 import * as identity from './portal/identity.ts'
+import { legacyContracts, withLegacyFields } from './legacy/index.ts'
 import * as life from './party-life/anniversaries.ts'
 import * as maps from './directory/maps.ts'
 import * as meetings from './party-life/meetings.ts'
@@ -146,6 +147,7 @@ export const contracts: object[] = [
   ratings,
   savings,
   talents,
+  ...legacyContracts,
   audit,
   holidays,
   sms,
@@ -165,7 +167,7 @@ export const operationsOf = (modules: readonly object[]): Operation[] =>
   modules.flatMap((contract) => Object.values(contract).filter(isOperation))
 
 /** All operations of the extranet, in the order of the modules. */
-export const operations: Operation[] = operationsOf(contracts)
+export const operations: Operation[] = operationsOf(contracts).map(withLegacyFields)
 
 /** The optional exports of a contract file, besides its operations and schemas. */
 interface ContractMetadata {

@@ -6,6 +6,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { z } from 'zod'
 import { contracts, operations, tagsOf } from './index.ts'
+import { extendedSchemas } from './legacy/fields.ts'
 import type { Operation } from './operation.ts'
 import * as words from './schemas.ts'
 
@@ -41,7 +42,8 @@ function listErrorCodes(operation: Operation): string[] {
 function registerSchemas(modules: readonly object[]): Registry {
   const registry = z.registry<{ id: string }>()
   const ids = new Set<string>()
-  for (const [name, schema] of modules.flatMap((module) => Object.entries(module))) {
+  for (const [name, declared] of modules.flatMap((module) => Object.entries(module))) {
+    const schema: unknown = extendedSchemas.get(declared) ?? declared
     if (!(schema instanceof z.ZodType) || registry.has(schema)) continue
     const id = schema.meta()?.id ?? name
     if (ids.has(id)) throw new Error(`two schemas are called ${id}: rename the new one`)
@@ -179,6 +181,7 @@ function describeOperation(schemas: SchemaCollector, operation: Operation): Json
     tags: [operation.id.split('.')[0] ?? ''],
     summary: operation.summary.zh,
     description: operation.summary.en,
+    ...(operation.replacedBy === undefined ? {} : { deprecated: true, 'x-replaced-by': operation.replacedBy }),
     ...('public' in operation.access || 'secret' in operation.access ? { security: [] } : {}),
     parameters: [
       ...parametersOf(schemas, operation.params, 'path'),

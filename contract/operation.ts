@@ -101,6 +101,8 @@ export interface Operation<
   nameless?: true
   /** Allows cross-origin reads (CORS). Only for responses that are the same for every caller. */
   anySite?: true
+  /** Marks the operation as deprecated, and gives the id of the operation to use instead. */
+  replacedBy?: string
   example?: unknown
 }
 

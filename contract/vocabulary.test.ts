@@ -28,8 +28,11 @@ const vocabularies = new Map(
 
 /** Enums that need no vocabulary: pages word them in context, or only programs read them. */
 const unlabelledEnums: readonly (readonly string[])[] = [
-  floatStates,
-  floatActions,
+  [...floatStates, 'TRANSFERRED'],
+  [...floatActions, 'TRANSFER'],
+  ['CERTIFICATE', 'TRANSFER'],
+  ['OPEN', 'CLOSED'],
+  ['OPEN', 'DONE', 'VERIFIED'],
   [...gatheringStates, 'BEGUN'],
   ['CODE', 'ONLINE'],
   ['HOST', 'RECORDER'],

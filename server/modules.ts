@@ -11,6 +11,7 @@ import { elections } from '#modules/membership/elections'
 import { exchange } from '#modules/core/exchange'
 import { floating } from '#modules/party-life/floating'
 import { identity } from '#modules/portal/identity'
+import { legacy } from '#modules/administration/legacy'
 import { maps } from '#modules/directory/maps'
 import { meetings } from '#modules/party-life/meetings'
 import { members } from '#modules/directory/members'
@@ -78,6 +79,7 @@ export const modules: readonly Module[] = [
   overview,
   ratings,
   identity,
+  legacy,
   sms,
   activation,
   imports,

@@ -175,7 +175,8 @@ export async function createApp(options: AppOptions): Promise<App> {
       if (accountId === undefined) hierarchy.forget()
     },
   }
-  const handlers = modules.flatMap((m) => m.handlers?.(services) ?? [])
+  const ownHandlers = modules.flatMap((m) => m.handlers?.(services) ?? [])
+  const handlers = modules.reduce((all, m) => m.adaptHandlers?.(all, services) ?? all, ownHandlers)
   const lowPriority = new LowPriorityScheduler()
   const http = buildHttp(
     {

@@ -74,6 +74,8 @@ export interface Module {
   name: string
   tables: readonly TableDefinition[]
   handlers?(services: Services): RouteHandler[]
+  /** Wraps the handlers of all modules, to keep deprecated inputs and response fields. @returns the complete new list */
+  adaptHandlers?(handlers: RouteHandler[], services: Services): RouteHandler[]
   /** Implementations of its own hooks and those of earlier modules, which may not import this one. */
   hooks?: readonly HookImplementation[]
   /** @deprecated Use `hooks`. Called when the app is created. */

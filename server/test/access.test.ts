@@ -220,6 +220,8 @@ const queries: Record<string, Record<string, string>> = {
   'assessments.listResultRows': { fact: 'gatherings' },
   'assessments.getEvidenceRecord': { gatheringId: randomUUID() },
   'assessments.getEvidencePicture': { gatheringId: randomUUID(), fileId: randomUUID() },
+  'reviews.listPromises': { year: '2025' },
+  'reviews.listRectifications': { year: '2025' },
   'reviews.listTalks': { year: '2025' },
   'reviews.getPartyDays': { month: '2025-07' },
 }

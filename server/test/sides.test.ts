@@ -53,6 +53,8 @@ afterAll(() => testApp.close())
 const bodies = (): Record<string, unknown> => ({
   'floating.putRegistration': departureBody(scenario.memberId),
   'floating.takeStep': { action: 'CONTACT', on: today, how: 'PHONE' },
+  'floating.issuePass': { issuedOn: today },
+  'floating.setPassState': { state: 'ACTIVE', reason: '核对过' },
   'floating.putOpinion': { text: '表现良好' },
   'floating.answerDispute': { outcome: 'STANDS', text: '核对过' },
 })

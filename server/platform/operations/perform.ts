@@ -73,11 +73,11 @@ export function createPerformer(
     perform: (ctx, operation, caller, input) =>
       ctx.as(caller, async (nested) => {
         const h = handlerOf(operation)
-        const call = await prepareCall(nested, operation, caller, input)
+        const call = await prepareCall(nested, h.operation, caller, input)
         const outcome =
           h.kind === 'batch' ? (await h.work(nested, [call]))[0] : await (h as Extract<RouteHandler, { kind: 'one' }>).work(nested, call)
         if (outcome instanceof DomainError) throw outcome
-        return check(operation, outcome)
+        return check(h.operation, outcome)
       }),
     async performTogether(ctx, operation, input) {
       const h = handlerOf(operation)

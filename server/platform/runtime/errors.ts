@@ -89,6 +89,7 @@ const standardErrors = {
     '这里已经撤销，不能再登记新的内容；原有的记录仍可查阅和办完。',
     'This place has ended and takes nothing new; what is on record there can be read and finished.',
   ],
+  REPLACED: [410, '该办理方式已停用，请更新程序。', 'This is no longer supported; update the program.'],
   WRONG_STATE: [409, '当前状态不能这样办理。', 'Not possible in the present state.'],
   PURPOSE_NEEDED: [
     400,
