@@ -4,7 +4,7 @@ import { operation } from '../operation.ts'
 import { vocabulary } from '../vocabulary.ts'
 import { Done, Id, idParams } from '../schemas.ts'
 
-/** The province's bounding box, in degrees. */
+/** @deprecated Yunnan's bounding box. Use `bounds` of `getMap`. */
 export const province = { west: 97, east: 107, south: 20.5, north: 30 }
 export const tileZooms = { least: 5, most: 18 }
 export const baseKinds = vocabulary({ BOUNDARIES: { zh: '官方边界', en: 'Official boundaries' }, TILES: { zh: '天地图', en: 'Tianditu' } })
@@ -30,6 +30,8 @@ export const getMap = operation({
     boundaries: z.array(z.object({ name: z.string(), rings: z.array(Outline), own: z.boolean() })),
     /** The base maps that apply here, each with the area it was loaded for and its approval number (审图号). */
     bases: z.array(z.object({ kind: z.enum(baseKinds), areaCode: z.string(), approval: z.string() })),
+    /** The rectangle around the area's province, in degrees. Base maps are limited to it. */
+    bounds: z.object({ west: z.number(), east: z.number(), south: z.number(), north: z.number() }),
   }),
   fails: ['NOT_FOUND'],
 })

@@ -44,6 +44,12 @@ const provinces: Readonly<Record<string, BoundingBox>> = {
   65: [73.3, 96.6, 34.1, 49.4],
 }
 
+/** Returns the bounding box of an area's province with a margin of one degree, because a map also shows the land across the border. */
+export function getMapBounds(areaCode: string): Bounds {
+  const [west, east, south, north] = provinces[areaCode.slice(0, 2)] ?? china
+  return { west: west - 1, east: east + 1, south: south - 1, north: north + 1 }
+}
+
 /** Returns the bounding box entered for the served area, or that of its province by default. */
 export async function getBounds(ctx: Context, areaCode: string): Promise<Bounds> {
   const [west, east, south, north] = provinces[areaCode.slice(0, 2)] ?? china

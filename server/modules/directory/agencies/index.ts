@@ -22,7 +22,7 @@ export {
 export { getAgencyAreaCode, listResponsibleAgencies, type Office, officesFor, updateAgencyContacts } from './read.ts'
 export { assertServed, findCatalogueOffice, findServedArea, findTopArea } from './servedArea.ts'
 export { findStandIn, isStaffed, receiverOf, staffOf } from './staffing.ts'
-export { getBounds } from './bounds.ts'
+export { getBounds, getMapBounds } from './bounds.ts'
 export {
   type AgencyDetails,
   type AgencyRecord,

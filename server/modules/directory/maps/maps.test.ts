@@ -4,6 +4,7 @@ import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
 import { getMap, putBase, removeBase } from '#contract/directory/maps'
 import { listEntries, putEntries, putEntry, undoEntries } from '#contract/directory/registers'
 import { agencyId } from '#modules/directory/agencies'
+import { putAreas } from '#modules/directory/areas'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { sql } from '#platform'
 import { parseCoordinates, type Spot } from '#procedures'
@@ -144,4 +145,23 @@ test('tiles are fetched only from 天地图, must be small images of the provinc
   }
   await head.call(removeBase, { params, query: { kind: 'TILES' } })
   expect((await tile(805)).statusCode).toBe(404)
+})
+
+// This test must be last because it moves the county's government to 广东.
+test('boundaries and tiles are limited to the province of their own area', async () => {
+  const code = '440106000000'
+  await testApp.inside(async (ctx) => {
+    await putAreas(ctx, [], '44')
+    await ctx.query(sql`update agencies.agency set area_code = ${code} where id = ${params.agencyId}`)
+  })
+  const request = (corners: string) => ({ params, body: { kind: 'BOUNDARIES' as const, approval, source: geoJson(feature({}, corners)) } })
+  await head.call(putBase, request('113.3,23.1 113.4,23.1 113.3,23.2'))
+  expect((await head.refusal(putBase, request(triangle))).fields).toMatchObject([{ path: 'body.source' }])
+  expect((await mapOf(code)).bounds).toMatchObject({ south: 19, north: 26.8 })
+
+  vi.stubGlobal('fetch', () => Promise.resolve(new Response(Buffer.from('89504e470d0a1a0a', 'hex'))))
+  const source = `https://t0.tianditu.gov.cn/vec_w/wmts?tk=${'k'.repeat(32)}`
+  await head.call(putBase, { params, body: { kind: 'TILES', approval, source } })
+  const statusOf = async (x: number) => (await testApp.app.http.inject(`/api/maps/${code}/tile?layer=ground&z=10&y=444&x=${x}`)).statusCode
+  expect([await statusOf(834), await statusOf(805)]).toEqual([200, 404])
 })

@@ -1,5 +1,6 @@
 import type * as contract from '#contract/directory/maps'
 import type { ReturnsOf } from '#contract/operation'
+import { getMapBounds } from '#modules/directory/agencies'
 import { areaCodePrefix } from '#modules/directory/areas'
 import { type Context, sql } from '#platform'
 import { listMapEntries } from '#modules/directory/registers'
@@ -23,6 +24,7 @@ export async function getMap(ctx: Context, code: string): Promise<MapView> {
     sites: entries.flatMap(({ id, name, spot }) => (spot === null ? [] : { id, name, spot })),
     boundaries: from === undefined ? [] : await listBoundaries(ctx, from, code, above),
     bases,
+    bounds: getMapBounds(code),
   }
 }
 

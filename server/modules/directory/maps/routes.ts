@@ -14,7 +14,7 @@ export function routes({ secrets }: Services): RouteHandler[] {
       contract.getTile,
       async ({ params, query, answer }, within) => {
         const encryptedUrl = await within((ctx) => getEncryptedTileUrl(ctx, params.code))
-        const { bytes, mediaType } = await tiles.get(secrets.open(encryptedUrl), query)
+        const { bytes, mediaType } = await tiles.get(secrets.open(encryptedUrl), query, params.code)
         answer.bytes(bytes, mediaType)
       },
       { atOnce: 16, mostWaiting: 400 },

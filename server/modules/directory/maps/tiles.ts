@@ -1,6 +1,7 @@
 /** A proxy for Tianditu (天地图) tiles, so that browsers never contact another host or see the API key. */
-import { type getTile, province } from '#contract/directory/maps'
+import type { getTile } from '#contract/directory/maps'
 import type { QueryOf } from '#contract/operation'
+import { getMapBounds } from '#modules/directory/agencies'
 import { DomainError, assertNoTransaction, validationError } from '#platform'
 
 type TileQuery = QueryOf<typeof getTile>
@@ -44,7 +45,8 @@ function buildTileUrl(address: string, { layer, z, x, y }: TileQuery): string {
 }
 
 /** Prevents use of the API key for tiles outside the province. */
-function touchesProvince({ z, x, y }: TileQuery): boolean {
+function touchesProvince({ z, x, y }: TileQuery, areaCode: string): boolean {
+  const province = getMapBounds(areaCode)
   const eastAt = (column: number) => (column / 2 ** z) * 360 - 180
   const northAt = (row: number) => (Math.atan(Math.sinh(Math.PI * (1 - (2 * row) / 2 ** z))) * 180) / Math.PI
   return eastAt(x) < province.east && eastAt(x + 1) > province.west && northAt(y) > province.south && northAt(y + 1) < province.north
@@ -73,9 +75,9 @@ export class TileCache {
   #bytes = 0
 
   /** @throws DomainError NOT_FOUND, without the cause, which may contain the key */
-  async get(base: string, query: TileQuery): Promise<Tile> {
+  async get(base: string, query: TileQuery, areaCode: string): Promise<Tile> {
     assertNoTransaction('a tile of a map')
-    if (!touchesProvince(query)) throw new DomainError('NOT_FOUND')
+    if (!touchesProvince(query, areaCode)) throw new DomainError('NOT_FOUND')
     const address = buildTileUrl(base, query)
     const tile = this.#kept.get(address) ?? (await download(address).catch(() => undefined))
     if (tile === undefined) throw new DomainError('NOT_FOUND', { sentence: tileUnavailableMessage })

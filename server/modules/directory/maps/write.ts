@@ -1,7 +1,7 @@
 /** Uploading and removing a government's base maps for its area. */
-import * as contract from '#contract/directory/maps'
+import type * as contract from '#contract/directory/maps'
 import type { BodyOf } from '#contract/operation'
-import { getAgencyAreaCode } from '#modules/directory/agencies'
+import { getAgencyAreaCode, getMapBounds } from '#modules/directory/agencies'
 import { domainError, type Context, insert, advisoryLock, type Node, type Secrets, sql, validationError } from '#platform'
 import { parseGeoJsonBoundaries } from '#procedures'
 import { parseTileUrl } from './tiles.ts'
@@ -12,7 +12,7 @@ type BaseMapInput = BodyOf<typeof contract.putBase>
 const maxVertices = 50_000
 
 /** @throws DomainError INVALID */
-function parseBoundaryFile(text: string) {
+function parseBoundaryFile(text: string, areaCode: string) {
   const sourceError = (zh: string, en: string) => validationError('INVALID', 'body.source', zh, en)
   const boundaries = parseGeoJsonBoundaries(text)
   if ('zh' in boundaries) throw sourceError(boundaries.zh, boundaries.en)
@@ -22,7 +22,7 @@ function parseBoundaryFile(text: string) {
       `文件超过${maxVertices}个点，请向提供单位要简化版。`,
       `The file has over ${maxVertices} corners; ask its makers for a simpler one.`,
     )
-  const { west, east, south, north } = contract.province
+  const { west, east, south, north } = getMapBounds(areaCode)
   if (corners.some(([e, n]) => e < west || e > east || n < south || n > north))
     throw sourceError(
       '文件里有远在省外的边界，请只导出本地的。',
@@ -57,7 +57,8 @@ async function clearBaseMap(ctx: Context, node: Node, kind: BaseMapInput['kind']
 export async function putBaseMap(ctx: Context, secrets: Secrets, node: Node, { kind, source, approval }: BaseMapInput): Promise<void> {
   const areaCode = await clearBaseMap(ctx, node, kind)
   const addressSealed = kind === 'TILES' ? secrets.seal(parseTileUrl(source)) : null
-  const boundaries = kind === 'TILES' ? [] : parseBoundaryFile(source).map((boundary, place) => ({ areaCode, place, ...boundary }))
+  const boundaries =
+    kind === 'TILES' ? [] : parseBoundaryFile(source, areaCode).map((boundary, place) => ({ areaCode, place, ...boundary }))
   await ctx.query(insert('maps.base', { areaCode, kind, approval, addressSealed }))
   await ctx.query(insert('maps.boundary', boundaries))
   ctx.happened('maps.base.loaded', node, node.id, { person: null, data: { kind, approval } })

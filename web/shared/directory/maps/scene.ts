@@ -1,5 +1,5 @@
 /** Projects a map's data into a scene that is ready to draw. */
-import { type getMap, province } from '#contract/directory/maps'
+import type { getMap } from '#contract/directory/maps'
 import type { ReturnsOf } from '#contract/operation'
 import type { Outline, Spot } from '#procedures'
 import { boundingBox, projectSpot } from './view.ts'
@@ -20,7 +20,7 @@ function projectShape(name: string, outlines: readonly Outline[]) {
 }
 
 export function buildScene(map: ReturnsOf<typeof getMap> | undefined, marks: readonly MapMark[] = []) {
-  const { grids = [], sites = [], boundaries = [], bases = [] } = map ?? {}
+  const { grids = [], sites = [], boundaries = [], bases = [], bounds } = map ?? {}
   const tilesOf = bases.find(({ kind }) => kind === 'TILES')?.areaCode
   const drawn = {
     grids: grids.map(({ name, outline }) => projectShape(name, [outline])),
@@ -29,7 +29,10 @@ export function buildScene(map: ReturnsOf<typeof getMap> | undefined, marks: rea
     marks: marks.map((mark) => ({ ...mark, at: projectSpot(mark.spot) })),
   }
   const shapes = [...drawn.grids, ...drawn.boundaries.filter(({ own }) => own)]
-  const tiled = tilesOf === undefined ? [] : [projectSpot([province.west, province.north]), projectSpot([province.east, province.south])]
+  const tiled =
+    tilesOf === undefined || bounds === undefined
+      ? []
+      : [projectSpot([bounds.west, bounds.north]), projectSpot([bounds.east, bounds.south])]
   return {
     ...drawn,
     tilesOf,
