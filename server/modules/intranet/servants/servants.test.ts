@@ -117,6 +117,15 @@ test('a sanction during the notice period blocks the promotion', async () => {
   expect(detail).toContain('警告处分期间，到2026年9月30日为止不得晋升')
 })
 
+test('the heaviest sanction of a year decides the allowed outcomes', async () => {
+  const unit = await createUnit('林草局', 10)
+  const person = await createServant('何试二', unit)
+  for (const [from, sanction] of Object.entries({ '2026-01-05': 'WARNING', '2026-01-10': 'GRAVE_DEMERIT', '2026-01-20': 'DEMERIT' }))
+    await addCadreFact(officer, fileParams(person), { kind: 'SANCTION', from, answers: { sanction, by: '县监委' } })
+  const { items } = await officer.call(servants.getYearlySheet, { params: { ...params, unitId: unit.entryId, year: 2026 } })
+  expect(items).toMatchObject([{ may: ['UNDETERMINED', 'UNFIT', 'BASIC'], why: { zh: '记大过处分期间，一般不定等次' } }])
+})
+
 test('a recruit needs a vacancy to register, and gets a grade and the registration form after a year', async () => {
   await advanceTo('2026-05-06')
   const [unit, full] = [await createUnit('民政局', 1), await createUnit('统计局', 0)]

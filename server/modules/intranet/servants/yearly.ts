@@ -10,6 +10,7 @@ import { listOpenServantCases, optionsOf, type Person, factText, sanctionsOf, lo
 
 const outcomes = optionsOf('ASSESSMENT', 'outcome')
 const lowerOutcomes: Outcome[] = ['BASIC', 'UNFIT', 'UNDETERMINED']
+const heaviestFirst = ['REMOVAL', 'DEMOTION', 'GRAVE_DEMERIT', 'DEMERIT', 'WARNING']
 
 /**
  * Returns the outcomes allowed for a person. A recruit's first year has no outcome, and a sanctioned person cannot be 优秀. Source:
@@ -19,7 +20,9 @@ function allowedOutcomes(person: Person, year: number, at: string) {
   const { registration } = person
   if (registration && factText(registration, 'way') === 'RECRUITED' && recruitProbationEnd(registration.from, at) > `${year}-12-31`)
     return { may: ['UNDETERMINED'], why: { zh: '试用期内，只写评语，不定等次', en: 'On probation: no outcome is given' } }
-  const sanction = sanctionsOf(person).find(({ name, from, until }) => (name === 'WARNING' ? from : until) >= `${year}-01-01`)
+  const sanction = sanctionsOf(person)
+    .toSorted((a, b) => heaviestFirst.indexOf(a.name) - heaviestFirst.indexOf(b.name))
+    .find(({ name, from, until }) => (name === 'WARNING' ? from : until) >= `${year}-01-01`)
   if (sanction === undefined) return { may: ['COMPETENT', 'EXCELLENT', ...lowerOutcomes], why: null }
   return sanction.name === 'WARNING'
     ? { may: ['COMPETENT', ...lowerOutcomes], why: { zh: '当年受警告处分，不得确定为优秀', en: 'Warned this year: not excellent' } }
