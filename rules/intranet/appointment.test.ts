@@ -46,3 +46,8 @@ test('finds relatives in a direct reporting line without any move', () => {
     findKinConflicts(seats, findMoveVector('two relatives move, with one finding')[1], when).map(({ sentence }) => sentence.zh),
   ).toEqual(['A（副镇长）与B（镇长）是亲属，有直接上下级领导关系，应当回避。《公务员法》第七十四条'])
 })
+
+test('a waiting period that ends tomorrow has one day left', () => {
+  const [, holders, written] = findMoveVector('one day short of two years as deputy')
+  expect(checkMoves(seats, holders, written.map(parseMove), when)[0]?.sentence.en).toContain('in 1 day;')
+})

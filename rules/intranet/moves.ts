@@ -161,13 +161,13 @@ function checkPromotion(holder: Holder, to: Seat, when: RuleContext): UncitedFin
     ]
   const first = addYears(since, years)
   if (when.on >= first) return found
-  const days = countDaysInclusive(when.on, first)
+  const days = countDaysInclusive(when.on, first) - 1
   return [
     ...found,
     [
       'YEARS',
       `${name}自${formatDayWithYear(since).zh}起任现层次，到${formatDayWithYear(first).zh}才满${years}年；此前提拔是破格，须事先报上级批准`,
-      `${name} is at this level since ${formatDayWithYear(since).en}: ${years} years are full on ${formatDayWithYear(first).en}, in ${days} days; before that it needs approval from above`,
+      `${name} is at this level since ${formatDayWithYear(since).en}: ${years} years are full on ${formatDayWithYear(first).en}, in ${days} ${days === 1 ? 'day' : 'days'}; before that it needs approval from above`,
     ],
   ]
 }
