@@ -166,11 +166,13 @@ export async function changeMemberStatus(
   if (kind === 'MADE_FULL' && approvedOn > on) await recordRightsSuspension(ctx, county, memberId, on, addDays(approvedOn, -1))
 }
 
-/** Records a period without voting rights. Replaces all entries from `from` on, so it can also restore rights early. */
+/** Records a period without voting rights. It ends the period running on `from`, so it can restore rights early. Later periods stay. */
 async function recordRightsSuspension(ctx: Context, county: string, memberId: string, from: string, until: string): Promise<void> {
   const matchesMember = sql`county = ${county} and member_id = ${memberId}`
-  await ctx.query(sql`delete from members.rest where ${matchesMember} and from_day >= ${from}`)
-  await ctx.query(sql`update members.rest set until_day = ${from}::date - 1 where ${matchesMember} and until_day >= ${from}`)
+  await ctx.query(sql`delete from members.rest where ${matchesMember} and from_day = ${from}`)
+  await ctx.query(
+    sql`update members.rest set until_day = ${from}::date - 1 where ${matchesMember} and from_day < ${from} and until_day >= ${from}`,
+  )
   await ctx.query(sql`insert into members.rest (county, member_id, from_day, until_day) values (${county}, ${memberId}, ${from}, ${until})`)
 }
 
@@ -181,7 +183,9 @@ async function recordRightsSuspension(ctx: Context, county: string, memberId: st
 export async function suspendVotingRights(ctx: Context, county: string, memberId: string, from: string, until: string): Promise<void> {
   const member = await lockMember(ctx, county, memberId)
   await recordRightsSuspension(ctx, county, memberId, from, until)
-  await ctx.query(sql`update members.member set rights_suspended_until = ${until} where county = ${county} and id = ${memberId}`)
+  await ctx.query(sql`
+    update members.member m set rights_suspended_until = (select max(until_day) from members.rest r where r.county = m.county and r.member_id = m.id)
+    where county = ${county} and id = ${memberId}`)
   await saveStatus(ctx, await branchOf(ctx, member), memberId, member)
   ctx.audit({ operation: 'members.putStanding', county, subjectId: memberId, rows: 1 })
 }

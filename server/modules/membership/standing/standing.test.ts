@@ -185,6 +185,15 @@ test('voting rights are suspended for a date range without recording a reason', 
   expect(await votes('2032-06-01', '2033-06-01', '2034-02-09', '2034-02-10')).toEqual([false, true, false, true])
 })
 
+test('a backdated suspension of voting rights leaves a later one in force', async () => {
+  await setDay('2034-02-10')
+  const member = await createMember()
+  await openAndApprove(member, 'RIGHTS_REST', { on: '2034-02-01', until: '2035-01-31', document: '金纪〔2034〕4号' })
+  await openAndApprove(member, 'RIGHTS_REST', { on: '2032-05-01', until: '2033-04-30', document: '金纪〔2032〕8号' })
+  const rosters = await Promise.all(['2032-06-01', '2033-06-01', '2034-02-10'].map((day) => findOnRoster(member, day)))
+  expect(rosters).toMatchObject([{ hasVote: false }, { hasVote: true }, { hasVote: false }])
+})
+
 test('a new full member votes from the approval date, although seniority counts from the end of probation', async () => {
   await setDay('2034-09-10')
   const member = await createMember({ stage: 'PROBATIONARY', joinedOn: '2033-07-01', fullMemberOn: null })
