@@ -152,6 +152,8 @@ export const DuesBook = z.object({
       name: z.string(),
       apart: Sentence.nullable(),
       paidUntil: Month.nullable(),
+      /** 党费交至 on the transfer letter of a member who has no assessment yet. */
+      letterPaidUntil: Month.optional(),
       /** The first unpaid month, which may be in the future. Null if the member is not assessed or is exempt. */
       openFrom: Month.nullable(),
       /** For the fee clerk only: `months` are the unsettled months, and `proposed` is the suggested assessment if this year has none. */
@@ -360,13 +362,24 @@ export const putEntry = operation({
     z.strictObject({ kind: z.literal('RECEIVED'), remittanceId: Id, fen: Fen, note: Reason.optional() }),
     /** Only for money from the party centre, which has no ledger on the platform. */
     z.strictObject({ kind: z.literal('ALLOTTED'), fen: Amount, note: Reason }),
+    /** The opening balance. It and its reversal need a second person's approval. */
     z.strictObject({ kind: z.literal('CARRIED'), fen: Amount, note: Reason }),
     /** `toId` is the recipient of an allotment. */
     z.strictObject({ kind: z.literal('USED'), use: z.enum(uses), toId: Id.optional(), fen: Amount, note: Reason }),
     z.strictObject({ kind: z.literal('REVERSAL'), entryId: Id, note: Reason }),
   ]),
   returns: DuesEntry,
-  fails: [...clerkErrors, 'NOT_FOUND', 'NOT_ON_ROSTER', 'NOT_THE_AMOUNT', 'REASON_NEEDED', 'WRONG_STATE', 'SAME_PERSON', 'ID_TAKEN'],
+  fails: [
+    ...clerkErrors,
+    'NOT_FOUND',
+    'NOT_ON_ROSTER',
+    'NOT_THE_AMOUNT',
+    'REASON_NEEDED',
+    'WRONG_STATE',
+    'SAME_PERSON',
+    'ID_TAKEN',
+    'AGREEMENT_NEEDED',
+  ],
 })
 
 export const getAccount = operation({

@@ -37,7 +37,7 @@ export const routes = (services: Services): RouteHandler[] => [
   }),
   handle(contract.putEntry, async (ctx, { node, params, body }) => {
     await requireClerk(ctx, node)
-    return writeLedgerEntry(ctx, node, params.entryId, body)
+    return writeLedgerEntry(ctx, services, node, params.entryId, body)
   }),
   handle(contract.getAccount, async (ctx, { node, params: { memberId } }) => {
     await requireClerk(ctx, node)

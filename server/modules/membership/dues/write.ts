@@ -2,10 +2,22 @@
  * Writes single ledger entries: voluntary contribution, remittance, allotment, confirmation of receipt, spending, opening balance and
  * reversal.
  */
-import type { putEntry } from '#contract/membership/dues'
+import { putEntry } from '#contract/membership/dues'
 import type { BodyOf } from '#contract/operation'
 import { findNode } from '#modules/directory/organisations'
-import { domainError, type Context, DomainError, hashOf, advisoryLock, type Node, sql, notifyAll, validationError } from '#platform'
+import {
+  domainError,
+  type Context,
+  DomainError,
+  hashOf,
+  advisoryLock,
+  type Node,
+  requireApproval,
+  type Services,
+  sql,
+  notifyAll,
+  validationError,
+} from '#platform'
 import { formatFenAsYuan, voluntaryDues } from '#rules'
 import { lockAccounts, lockAndLoadAccounts, ruleContextAt } from './accounts.ts'
 import { listLedgersBelow, centralDepartmentName, collectsDues, findSuperior, getLedgerSettings } from './clerks.ts'
@@ -181,10 +193,36 @@ function buildEntry(ctx: Context, node: Node, input: EntryInput): EntryContent |
 }
 
 /**
- * Validates and records one entry, and sends its notifications. Idempotent.
- * @throws DomainError NOT_FOUND, NOT_ON_ROSTER, NOT_THE_AMOUNT, REASON_NEEDED, WRONG_STATE, SAME_PERSON, ID_TAKEN
+ * No other ledger confirms an opening balance, so a committee or department administrator approves it and its reversal.
+ * @throws DomainError AGREEMENT_NEEDED
  */
-export async function writeLedgerEntry(ctx: Context, node: Node, id: string, input: EntryInput): Promise<Entry> {
+function requireOpeningApproval(
+  ctx: Context,
+  services: Services,
+  node: Node,
+  { id, fen, note = '' }: NewEntry,
+  body: EntryInput,
+): Promise<void> {
+  const [zh, en] = body.kind === 'REVERSAL' ? ['冲销', 'Reverse'] : ['登记', 'Record']
+  const yuan = formatFenAsYuan(Math.abs(fen))
+  return requireApproval(ctx, services, {
+    operation: putEntry,
+    needs: 'change:organisation',
+    node,
+    about: {
+      zh: `${zh}${node.name}的党费期初余额${yuan}元（${note}）。请核对原账簿或银行对账单。`,
+      en: `${en} the opening dues balance of ${node.name}, ${yuan} yuan (${note}). Check it against the old ledger or the bank statement.`,
+    },
+    asked: { params: { organisationId: node.id, entryId: id }, body },
+    matter: [node.id],
+  })
+}
+
+/**
+ * Validates and records one entry, and sends its notifications. Idempotent.
+ * @throws DomainError NOT_FOUND, NOT_ON_ROSTER, NOT_THE_AMOUNT, REASON_NEEDED, WRONG_STATE, SAME_PERSON, ID_TAKEN, AGREEMENT_NEEDED
+ */
+export async function writeLedgerEntry(ctx: Context, services: Services, node: Node, id: string, input: EntryInput): Promise<Entry> {
   await lockActiveLedger(ctx, node)
   await advisoryLock(ctx, `book of ${node.id}`)
   const contentHash = hashOf([node.id, input])
@@ -192,6 +230,7 @@ export async function writeLedgerEntry(ctx: Context, node: Node, id: string, inp
   if (existing?.contentHash.equals(contentHash) === false) throw new DomainError('ID_TAKEN')
   if (existing !== undefined) return getEntry(ctx, id)
   const entry = { ...(await buildEntry(ctx, node, input)), id, contentHash }
+  if (entry.kind === 'CARRIED') await requireOpeningApproval(ctx, services, node, entry, input)
   await recordEntries(ctx, node, [entry])
   await notifyPayers(ctx, [entry])
   if (typeof entry.aboutId === 'string') await notifySender(ctx, node, entry)

@@ -9,8 +9,9 @@ import { useFileDownload } from '../../download.ts'
 
 export function DuesErrorMessage({ problem }: { problem: Problem | null }) {
   if (problem === null) return null
+  const isWaiting = problem.code === 'AGREEMENT_NEEDED'
   return (
-    <p className="bad" role="alert">
+    <p className={isWaiting ? 'wait' : 'bad'} role={isWaiting ? 'status' : 'alert'}>
       {problem.fields[0]?.message ?? problem.message}
     </p>
   )
