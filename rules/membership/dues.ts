@@ -169,7 +169,7 @@ export interface MonthPart {
 }
 
 export interface DuesFacts {
-  /** Assessments in the order recorded. A later one overrides all earlier ones from its first month on. */
+  /** Assessments in the order recorded. Each applies until the next start month; of two with the same start, the later one applies. */
   assessed: readonly { from: string; monthly: number }[]
   /** Reductions 减免: the maximum monthly amount in these months. */
   relieved: readonly { from: string; until: string; monthly: number }[]
@@ -194,10 +194,11 @@ export function duesMonths({ assessed, relieved, joinedOn, stays, paid }: DuesFa
   const isAtHome = (month: string) =>
     stays.every(({ from }) => from.slice(0, 7) > month) ||
     stays.some(({ from, to }) => from.slice(0, 7) <= month && (to === null || to > `${month}-01`))
+  const byStart = assessed.toSorted((a, b) => a.from.localeCompare(b.from))
   const months: DuesMonth[] = []
   for (let month = known[0] ?? through; month <= (known.at(-1) ?? through); month = monthAfter(month)) {
     const now = month
-    const assessment = now >= joinedOn.slice(0, 7) && isAtHome(now) ? assessed.findLast(({ from }) => from <= now) : undefined
+    const assessment = now >= joinedOn.slice(0, 7) && isAtHome(now) ? byStart.findLast(({ from }) => from <= now) : undefined
     const relief = relieved.findLast(({ from, until }) => from <= now && now <= until)
     const sum = sums.get(now) ?? 0
     if (sum !== 0 || (assessment !== undefined && now <= through))

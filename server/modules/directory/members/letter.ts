@@ -27,6 +27,7 @@ export const getIntroductionDetails = (ctx: Context, county: string, memberId: s
 
 /**
  * Registers an incoming member in this branch from today, recorded as a transfer.
+ * @returns the new member id
  * @throws DomainError IDENTITY_NUMBER_TAKEN, DATES_DISAGREE
  */
 export async function transferIn(
@@ -35,10 +36,11 @@ export async function transferIn(
   branch: Node,
   person: IntroductionDetails & { identityNumber: string; phone: string | null },
   paper: string,
-): Promise<void> {
+): Promise<string> {
   const id = randomUUID()
   const status = { membership: 'NORMAL', contact: 'IN_CONTACT', mobility: 'RESIDENT' }
   const input = MemberInput.parse({ ...person, ...status, work: '', address: '', sharesPhone: true, branchSince: dayOf(ctx.now) })
   await saveMember(ctx, services, branch, id, input)
   await ctx.query(sql`update members.change set kind = 'MOVED_IN', paper = ${paper} where county = ${branch.county} and member_id = ${id}`)
+  return id
 }

@@ -1,8 +1,9 @@
 /** Members' dues accounts, month by month. Rows are read by member id across all counties, so a transfer copies no data. */
 import type { z } from 'zod'
 import type { DuesAccount, DuesAssessment } from '#contract/membership/dues'
+import { withBranchScope } from '#modules/directory/members'
 import { nameOf } from '#modules/directory/organisations'
-import { type Context, type Node, type RawBuilder, type Secrets, sql, validationError } from '#platform'
+import { type Context, insert, type Node, type RawBuilder, type Secrets, sql, validationError } from '#platform'
 import {
   dayOf,
   type DuesMonth,
@@ -44,12 +45,14 @@ interface Payer {
   probationary: boolean
   /** Whether the member belongs to a branch today. */
   isAtHome: boolean
+  /** 党费交至 on the member's latest transfer letter, `YYYY-MM`. */
+  letterPaidUntil: string | null
 }
 
 export interface Account extends Payer {
   /** All assessments and reliefs in insertion order. */
   written: AssessmentRow[]
-  /** The effective assessments: those since the last restart (`anew`). */
+  /** The effective assessments: those since the last restart (`anew`), by start month. */
   assessed: AssessmentRow[]
   stays: Affiliation[]
   /** The months up to the last one that may be paid today. */
@@ -66,7 +69,8 @@ const isInBranch = sql`(m.stage in ('FULL', 'PROBATIONARY') and m.membership = '
 /** Loads dues accounts. @param which an SQL condition on member `m` */
 async function readAccounts(ctx: Context, which: RawBuilder<unknown>): Promise<Account[]> {
   const payers = await ctx.query(sql<Payer>`
-    select m.id as "memberId", m.name, m.county, m.organisation_id, m.joined_on, m.stage = 'PROBATIONARY' as probationary, ${isInBranch} as is_at_home
+    select m.id as "memberId", m.name, m.county, m.organisation_id, m.joined_on, m.stage = 'PROBATIONARY' as probationary, ${isInBranch} as is_at_home,
+      (select l.paid_until from dues.letter l where l.member_id = m.id order by l.place desc limit 1) as letter_paid_until
     from members.member m where ${which} and m.joined_on is not null order by is_at_home desc, m.pinyin, m.id`)
   const ids = payers.map(({ memberId }) => memberId)
   if (ids.length === 0) return []
@@ -87,15 +91,13 @@ async function readAccounts(ctx: Context, which: RawBuilder<unknown>): Promise<A
   return payers.map((payer) => {
     const own = { written: writtenOf(payer), stays: staysOf(payer) }
     const all = own.written.filter(({ until }) => until === null)
-    const assessed = all.slice(
-      Math.max(
-        0,
-        all.findLastIndex(({ anew }) => anew),
-      ),
-    )
+    const restart = all.findLastIndex(({ anew }) => anew)
+    const assessed = all.slice(Math.max(0, restart)).toSorted((a, b) => a.from.localeCompare(b.from))
     const facts = { ...payer, ...own, assessed, relieved: reliefsIn(own.written), paid: paidOf(payer) }
     const months = duesMonths(facts, lastPayableMonth(ruleContextAt(ctx, payer)))
-    return { ...payer, ...own, assessed, months, paidUntil: paidThrough(months, thisMonth(ctx)) }
+    const { letterPaidUntil } = payer
+    const paidBefore = letterPaidUntil !== null && assessed[0]?.from === monthAfter(letterPaidUntil) ? letterPaidUntil : null
+    return { ...payer, ...own, assessed, months, paidUntil: paidThrough(months, thisMonth(ctx)) ?? paidBefore }
   })
 }
 
@@ -127,6 +129,16 @@ export async function paidUntil(ctx: Context, county: string, memberId: string):
   const first = account?.months.find(({ month, due }) => due > 0 && month <= thisMonth(ctx))
   return account?.paidUntil ?? (first === undefined ? null : monthAfter(first.month, -1))
 }
+
+/** Records 党费交至 of a member who has arrived at this branch. `id` is the transfer case, and `day` is any day of the last paid month. */
+export const recordLetterDues = (
+  ctx: Context,
+  branch: Node,
+  { id, memberId, day }: Record<'id' | 'memberId' | 'day', string>,
+): Promise<unknown> =>
+  withBranchScope(ctx, branch, (branchCtx) =>
+    branchCtx.query(insert('dues.letter', { county: branch.county, id, memberId, paidUntil: day.slice(0, 7) })),
+  )
 
 /** Locks these members' accounts against writes from any branch until the transaction ends. */
 export const lockAccounts = (ctx: Context, memberIds: readonly string[]): Promise<unknown> =>

@@ -16,7 +16,7 @@ import {
   sql,
   validationError,
 } from '#platform'
-import { validateDuesDeclaration, duesCategories, fixedDues, monthlyDues, formatMonthRange, type RuleContext } from '#rules'
+import { validateDuesDeclaration, duesCategories, fixedDues, monthAfter, monthlyDues, formatMonthRange, type RuleContext } from '#rules'
 import {
   type Account,
   assertNotTooFarAhead,
@@ -39,9 +39,16 @@ export const isAssessed = ({ assessed }: Account, month: string): boolean => ass
 const getEarliestMonth = ({ joinedOn }: Account, { on }: RuleContext) =>
   [joinedOn.slice(0, 7), `${Number(on.slice(0, 4)) - 1}-01`].toSorted().at(-1) ?? ''
 
+/** Returns the month in which a transferred member's first assessment starts: the first that their letter leaves unpaid. */
+function findStartAfterLetter(account: Account, when: RuleContext): string | undefined {
+  const { assessed, letterPaidUntil } = account
+  if (assessed.length > 0 || letterPaidUntil === null) return undefined
+  return [monthAfter(letterPaidUntil), getEarliestMonth(account, when)].toSorted().at(-1)
+}
+
 /**
  * Proposes an assessment for each member not yet assessed this year: their previous one, or the usual farmer's amount in a rural branch. A
- * new member pays from the admission meeting.
+ * new member pays from the admission meeting, and a transferred member from where their letter ends.
  */
 export async function proposeAssessments(
   ctx: Context,
@@ -61,7 +68,8 @@ export async function proposeAssessments(
     if (last !== undefined) return { category: last.category, fen: last.fen, from: januaryOf(now) }
     const earliest = getEarliestMonth(account, when)
     // Dues of the months before go-live were collected on paper.
-    const from = account.probationary && goLiveMonth < now ? (earliest > goLiveMonth ? earliest : goLiveMonth) : now
+    const usualStart = account.probationary && goLiveMonth < now ? (earliest > goLiveMonth ? earliest : goLiveMonth) : now
+    const from = findStartAfterLetter(account, when) ?? usualStart
     return isRural ? { category: 'FARMER', fen: usual, from } : { category: null, fen: null, from }
   })
 }
@@ -75,7 +83,8 @@ function assertValidAssessment(
   const { name } = account
   const violation = validateDuesDeclaration(item, when)
   if (violation !== undefined) throw validationError('INVALID', `${path}.fen`, `${name}：${violation.zh}`, `${name}: ${violation.en}`)
-  assertNotTooFarAhead(from, when, `${path}.from`)
+  const letterStart = findStartAfterLetter(account, when)
+  if (from !== letterStart) assertNotTooFarAhead(from, when, `${path}.from`)
   if (from < getEarliestMonth(account, when)) {
     const { zh, en } = formatMonthRange(getEarliestMonth(account, when))
     throw validationError(
@@ -83,6 +92,15 @@ function assertValidAssessment(
       `${path}.from`,
       `${name}最早从${zh}算起：党费从支部大会通过入党的那个月交起，这里最早记到去年1月。`,
       `${name} pays from ${en} at the earliest: from the month of the admission meeting, and here from January of last year.`,
+    )
+  }
+  if (reason === undefined && letterStart !== undefined && from !== letterStart) {
+    const { zh, en } = formatMonthRange(letterStart)
+    throw validationError(
+      'REASON_NEEDED',
+      'body.reason',
+      `按组织关系介绍信，${name}的党费应从${zh}起交纳。如需调整起始月份，请填写原因。`,
+      `By the transfer letter, ${name} pays from ${en}. To start in another month, give a reason.`,
     )
   }
   if (reason === undefined && (anew === true || isAssessed(account, from)))

@@ -39,7 +39,7 @@ const townOrganisation = (name: string, kind: TestOrganisation['kind'] = 'BRANCH
   county: '532530',
 })
 const otherCountyBranch = '丙村党支部'
-const names = Array.from({ length: 14 }, (_, n) => `第${n}党支部`)
+const names = Array.from({ length: 16 }, (_, n) => `第${n}党支部`)
 const secondTown: TestOrganisation[] = [
   { ...townOrganisation('丁镇党委', 'GRASSROOTS_COMMITTEE'), above: '甲县委' },
   { ...townOrganisation('丁村党总支', 'GENERAL_BRANCH'), above: '丁镇党委' },
@@ -96,6 +96,10 @@ async function reorganise({ id }: Node, change: BodyIn<typeof putChange>['change
   const params = { organisationId: id, changeId: randomUUID() }
   const body = { documentNo: `甲组${id.slice(-4)}号`, decidedOn: payingOn, effectiveOn: payingOn, change }
   return withApproval(other, () => department.call(putChange, { params, body }))
+}
+function addApprovedEntry(clerk: Person, approver: Person, { id }: Node, body: BodyIn<typeof contract.putEntry>) {
+  const params = { organisationId: id, entryId: randomUUID() }
+  return withApproval(approver, () => clerk.call(contract.putEntry, { params, body }))
 }
 const fen = (yuan: string) => parseYuanToFen(yuan) ?? null
 
@@ -180,6 +184,28 @@ test('dues are assessed once a year and a change needs a reason; a new member pa
   expect(await collectDues(clerk, branch, [one])).toMatchObject([{ fen: 3000 }])
   expect(await refused({ from: '2026-07' }, anew)).toBe('DATES_DISAGREE body.anew')
   expect(await listTaskKinds(member)).toEqual([])
+})
+
+test('a backdated assessment ends where the next one begins', async () => {
+  const { branch, clerk, one, member } = await newBranch(1)
+  for (const [from, wage] of Object.entries({ '2025-09': '4000', '2026-01': '6000', '2025-10': '4200' }))
+    await assessDues(clerk, branch, one, { from, fen: fen(wage), reason: '调资' })
+  const { months, assessments } = await getOwnAccount(member)
+  expect(months.slice(0, 5).map(({ due }) => due)).toEqual([4000, 4200, 4200, 4200, 9000])
+  expect(assessments.map(({ from }) => from)).toEqual(['2026-01', '2025-10', '2025-09'])
+})
+
+test('an opening balance and its reversal each need a second person', async () => {
+  const { branch, clerk, refused } = await newBranch(1)
+  const balance = async () => (await fetchDuesLedger(clerk, branch)).money?.balance
+  const opening = { kind: 'CARRIED', fen: 5000, note: '对账单' } as const
+  expect([await refused(opening), await balance()]).toEqual(['AGREEMENT_NEEDED', 0])
+  const { id: entryId, byName } = await addApprovedEntry(clerk, admin, branch, opening)
+  const reversal = { kind: 'REVERSAL', entryId, note: '记错' } as const
+  expect([byName, await refused(reversal), await balance()]).toEqual(['白云芬', 'AGREEMENT_NEEDED', 5000])
+  await addApprovedEntry(clerk, admin, branch, reversal)
+  expect(await balance()).toBe(0)
+  await expect(addApprovedEntry(admin, admin, town, opening)).rejects.toThrow('AGREEMENT_NEEDED')
 })
 
 test('only the member and the clerk can see the dues base and amount', async () => {
@@ -354,9 +380,9 @@ test('a merged branch passes on its ledger and unpaid months; a branch with a ba
   const decide = (change: BodyIn<typeof putChange>['change']) => reorganise(from.branch, change)
   await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费账上还有结余')
   // Entering a false opening balance, spending it and reversing it gives a zero balance, but the dues are still not remitted.
-  const { id: entryId } = await addDuesEntry(from.clerk, from.branch, { kind: 'CARRIED', fen: 1500, note: '编的' })
+  const { id: entryId } = await addApprovedEntry(from.clerk, admin, from.branch, { kind: 'CARRIED', fen: 1500, note: '编的' })
   await addDuesEntry(from.clerk, from.branch, { kind: 'USED', use: 'TRAINING', fen: 1500, note: '用了' })
-  await addDuesEntry(from.clerk, from.branch, { kind: 'REVERSAL', entryId, note: '记错' })
+  await addApprovedEntry(from.clerk, admin, from.branch, { kind: 'REVERSAL', entryId, note: '记错' })
   await expect(decide({ kind: 'DISSOLVE' })).rejects.toThrow('党费账上还有结余')
   // A temporary branch has no ledger to receive the balance.
   await expect(decide({ kind: 'MERGE', into: testApp.node('临时党支部').id })).rejects.toThrow('临时党支部')
@@ -405,7 +431,7 @@ test('the sender records an allotment and the recipient confirms it, so both led
   const giver = await testApp.signIn('COMMITTEE_ADMIN', committee)
   expect(await refused({ kind: 'ALLOTTED', fen: 5000, note: '自己记的' })).toBe('KIND_NOT_APPLICABLE')
   const openingBalance = { kind: 'CARRIED', fen: 5000, note: '对账单' } as const
-  await addDuesEntry(giver, committee, openingBalance)
+  await addApprovedEntry(giver, await testApp.signIn('ORG_DEPARTMENT', '甲县委', { name: '王五' }), committee, openingBalance)
   await expect(addDuesEntry(giver, committee, openingBalance)).rejects.toThrow('只记一次')
   const allotment = { kind: 'USED', use: 'ALLOTMENT', fen: 5000, note: '订报' } as const
   for (const toId of [undefined, town.id]) await expect(addDuesEntry(giver, committee, { ...allotment, toId })).rejects.toThrow('body.toId')

@@ -8,7 +8,7 @@ import { routes } from './routes.ts'
 import { tables } from './tables.ts'
 import { listDuesTasks } from './tasks.ts'
 
-export { paidUntil } from './accounts.ts'
+export { paidUntil, recordLetterDues } from './accounts.ts'
 
 export const dues: Module = {
   name: 'dues',

@@ -38,11 +38,12 @@ async function listPaymentStatuses(ctx: Context, secrets: Secrets, branch: Node,
     disambiguateNames(ctx, branch.county, accounts, true),
     isClerk ? proposeAssessments(ctx, secrets, branch, accounts) : [],
   ])
-  return accounts.map(({ memberId, name, paidUntil, months }, n) => ({
+  return accounts.map(({ memberId, name, paidUntil, letterPaidUntil, assessed, months }, n) => ({
     memberId,
     name,
     apart: nameHints.get(memberId) ?? null,
     paidUntil,
+    ...(assessed.length === 0 && letterPaidUntil !== null && { letterPaidUntil }),
     openFrom: months.find(({ due, paid }) => paid < due)?.month ?? null,
     months: isClerk ? months.filter(({ due, paid }) => due !== paid) : [],
     proposed: proposed[n] ?? null,

@@ -7,6 +7,7 @@ export const tables: TableDefinition[] = [
   { table: 'dues.book', placement: 'distributed', by: 'county', open: 'ids of officers; read by members and by those below' },
   { table: 'dues.assessment', placement: 'distributed', by: 'county', sealed: [{ column: 'sealed' }] },
   { table: 'dues.entry', placement: 'distributed', by: 'county', values: { kind: entryKinds, way: ways, use: uses } },
+  { table: 'dues.letter', placement: 'distributed', by: 'county' },
   { table: 'dues.order', placement: 'distributed', by: 'county' },
   { table: 'dues.publication', placement: 'distributed', by: 'county', open: 'sums that were published to the members below' },
 ]

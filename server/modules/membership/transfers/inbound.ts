@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { type StepHooks, canTransferMembers } from '#modules/core/cases'
 import { withBranchScope, assertIdentityNumberFree, transferIn } from '#modules/directory/members'
+import { recordLetterDues } from '#modules/membership/dues'
 import { type Context, hashOf, advisoryLock, type Node, type Services, sql, validationError } from '#platform'
 import { type Answers, type Person, getCaseState } from '#procedures'
 import { formatDayWithYear, dayOf, endOfMonth, letterValidity, transferReceiptDeadline } from '#rules'
@@ -90,8 +91,9 @@ export const inboundHooks: Partial<StepHooks> = {
       joinedOn: input('joinedOn'),
       fullMemberOn: input('fullMemberOn') || null,
     }
-    await withBranchScope(ctx, branch, (branchCtx) =>
+    const memberId = await withBranchScope(ctx, branch, (branchCtx) =>
       transferIn(branchCtx, services, branch, person, `${input('issuer')}介绍信${input('letterNo')}`),
     )
+    await recordLetterDues(ctx, branch, { id: detail.id, memberId, day: input('duesUntil') })
   },
 }

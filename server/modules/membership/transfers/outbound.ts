@@ -1,6 +1,6 @@
 /** Outbound transfer of a member. The letter is filled from the records, and the home branch changes on arrival or on receipt. */
 import { findNearestCommittee, type StepHooks, type EntryRow, type CaseDetail } from '#modules/core/cases'
-import { paidUntil } from '#modules/membership/dues'
+import { paidUntil, recordLetterDues } from '#modules/membership/dues'
 import {
   withBranchScope,
   holdsMembers,
@@ -143,6 +143,7 @@ async function changeHomeBranch(ctx: Context, services: Services, detail: CaseDe
   ctx.audit({ operation: 'members.transferMember', county: branch.county, subjectId: member.memberId, rows: 1 })
   ctx.after(() => services.forget())
   if (to === undefined) return
+  await recordLetterDues(ctx, to, { id: detail.id, memberId: member.memberId, day: textAnswer(answers, 'duesUntil') })
   const senders = (await listAlternateApprovers(ctx, committee, 'decide:case', { accounts: [] })).filter(
     ({ organisationId }) => organisationId === committee.id,
   )

@@ -45,6 +45,9 @@ function AssessmentFields({ typed, onChange }: { typed: AssessmentInput; onChang
   const declared = category === '' ? undefined : { category, fen: parseYuanToFen(amount) ?? null }
   const base = declared && duesCategories[declared.category].base
   const violation = declared && validateDuesDeclaration(declared, ruleContext)
+  // A member who paid ahead before a transfer can start later than the prepayment limit.
+  const [proposedFrom] = useState(from)
+  const startMonths = monthOptions(`${Number(ruleContext.on.slice(0, 4)) - 1}-01`, lastPayableMonth(ruleContext))
   const choose = (next: string) =>
     onChange({ from, category: next as DuesCategory, amount: next === 'FARMER' ? formatFenAsYuan(fixedDues(ruleContext).least) : '' })
   return (
@@ -69,7 +72,7 @@ function AssessmentFields({ typed, onChange }: { typed: AssessmentInput; onChang
         label={t('dues.assess.from')}
         value={from}
         onChange={(next) => onChange({ ...typed, from: next })}
-        options={monthOptions(`${Number(ruleContext.on.slice(0, 4)) - 1}-01`, lastPayableMonth(ruleContext))}
+        options={proposedFrom > lastPayableMonth(ruleContext) ? [...monthOptions(proposedFrom, proposedFrom), ...startMonths] : startMonths}
       />
       {declared !== undefined && (
         <p className={violation === undefined ? 'quiet' : 'wait'}>
@@ -91,6 +94,9 @@ export function AssessDuesForm({ book, organisationId, onDone }: LedgerProps & {
     return { payer, typed, item: toRequestItem(typed, ruleContext) }
   })
   const items = rows.flatMap(({ payer: { memberId }, item }) => (item === undefined ? [] : { memberId, ...item }))
+  const differsFromLetter = rows.some(
+    ({ payer, item }) => payer.letterPaidUntil !== undefined && item && item.from !== payer.proposed?.from,
+  )
   const year = ruleContext.on.slice(0, 4)
   if (rows.length === 0) return <p className="card">{t('dues.assess.done', { year })}</p>
   return (
@@ -100,8 +106,8 @@ export function AssessDuesForm({ book, organisationId, onDone }: LedgerProps & {
       <DuesForm
         act={t('dues.assess.act', { count: items.length })}
         ready={items.length > 0}
-        send={async (_field, batchId) => {
-          await call(putAssessments, { params: { organisationId, batchId }, body: { items } })
+        send={async (field, batchId) => {
+          await call(putAssessments, { params: { organisationId, batchId }, body: { items, reason: field('reason') || undefined } })
           if (items.length === rows.length) onDone()
         }}
       >
@@ -111,6 +117,9 @@ export function AssessDuesForm({ book, organisationId, onDone }: LedgerProps & {
               <summary className="dues-line">
                 <span>
                   {payerName(payer)}
+                  {payer.letterPaidUntil !== undefined && (
+                    <small>{t('dues.assess.letter', { month: months(payer.letterPaidUntil) })}</small>
+                  )}
                   {item && (
                     <small>{t('dues.assess.since', { category: t(categories.words[item.category]), month: months(item.from) })}</small>
                   )}
@@ -125,6 +134,7 @@ export function AssessDuesForm({ book, organisationId, onDone }: LedgerProps & {
             </details>
           ))}
         </div>
+        {differsFromLetter && <DuesField label={t('dues.assess.letterReason')} name="reason" />}
       </DuesForm>
     </section>
   )
