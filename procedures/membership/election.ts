@@ -109,6 +109,7 @@ export const election = procedure({
     },
     paper: { documentNo },
     reply: {
+      noted: progressFields.noted,
       documentNo,
       secretaryPhone: { words: say('书记本人说的手机号', 'The telephone that the secretary told you'), ...confirmedPhoneField },
       recorderPhone: {

@@ -2,6 +2,7 @@
 import { memberCountsHook, memberNamesHook, openWorkHook } from '#modules/directory/organisations'
 import type { Module } from '#platform'
 import { branchChangesProjection, findGroupMemberBlockers } from './projections.ts'
+import { seatNamesProjection } from './nameCopies.ts'
 import { namesOf } from './read.ts'
 import { measures, memberCounts } from './roster.ts'
 import { routes } from './routes.ts'
@@ -41,6 +42,7 @@ export {
   getMemberPhone,
   listRostersInScope,
 } from './bulkRead.ts'
+export { createMemberNamesProjection } from './nameCopies.ts'
 export { nameDots } from './list.ts'
 export { namesOf as memberNamesOf, ownCounties } from './read.ts'
 export { canEndSubordinatePost } from './membership.ts'
@@ -59,7 +61,7 @@ export const members: Module = {
     openWorkHook.implement('members', findGroupMemberBlockers),
   ],
   measures,
-  projections: [branchChangesProjection, missingSecretaryProjection],
+  projections: [branchChangesProjection, missingSecretaryProjection, seatNamesProjection],
   seed,
 }
 

@@ -43,7 +43,17 @@ export { type ElectionHandover, assignPostsHook, syncCommitteeGuestPosts } from 
 export { search as searchOrganisations } from './search.ts'
 export { assertTopOrganisation, isTopAdministrator } from './top.ts'
 export { withAlternateApprovers, isCallerOnCommittee, type AlternateApprover, listAlternateApprovers } from './alternateApprovers.ts'
-export { endSeats, findTerm, selectSeatTitles, type CommitteeSeat, seatsOf, setSeats, type CommitteeTerm, termYears } from './terms.ts'
+export {
+  endSeats,
+  findTerm,
+  renameSeats,
+  selectSeatTitles,
+  type CommitteeSeat,
+  seatsOf,
+  setSeats,
+  type CommitteeTerm,
+  termYears,
+} from './terms.ts'
 
 export const organisations: Module = {
   name: 'organisations',

@@ -64,6 +64,18 @@ export async function endSeats(ctx: Context, memberIds: readonly string[], from:
   }
 }
 
+/** Copies members' current names to their seats in the latest term of their branch and of the organisations above it. */
+export async function renameSeats(ctx: Context, members: readonly Record<'id' | 'path' | 'name', string>[]): Promise<void> {
+  const paths = [...new Set(members.flatMap(({ path }) => [...superiorPaths(path), path]))]
+  const names = JSON.stringify(Object.fromEntries(members.map(({ id, name }) => [id, { name }])))
+  const renamed = sql`(select jsonb_agg(seat || coalesce(${names}::jsonb -> (seat ->> 'memberId'), '{}') order by n)
+    from jsonb_array_elements(t.seats) with ordinality s(seat, n))`
+  await ctx.query(sql`
+    update organisations.term t set seats = ${renamed} from organisations.organisation o
+    where o.id = t.organisation_id and o.path = any(${paths}::text[]) and t.seats <> ${renamed}
+      and t.seq = (select max(seq) from organisations.term where organisation_id = o.id)`)
+}
+
 /** Lists the occupied seats of these organisations on a day, by default today. */
 export async function seatsOf(
   ctx: Context,

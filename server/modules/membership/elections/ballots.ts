@@ -1,7 +1,7 @@
 /** PDFs for the election meeting: ballots and counting sheets (blank or completed). A ballot has no serial number or identifying mark. */
 import { electedOffices } from '#contract/membership/elections'
 import { type Cell, centred, formatDay, note, type PdfDocument, small } from '#modules/portal/papers'
-import { evaluateCount, type Round, describeVotesToWin } from '#rules'
+import { compareByStrokes, evaluateCount, type Round, describeVotesToWin } from '#rules'
 import { getRecordedNames, requestOf, listStepAnswers, type listVoteCounts, type ElectionHistory, ruleContextOf } from './history.ts'
 
 export const formatRoundTitle = ({ office, why }: Round): string =>
@@ -15,7 +15,9 @@ export function writeBallot(pdf: PdfDocument, history: ElectionHistory, round: R
   pdf.title(requestOf(history).whose, `${formatRoundTitle(round)}选票`)
   pdf.centred(`候选人${candidates.length}名，应选${seats}名（${office === 'MEMBER' ? '按姓氏笔画为序' : '按上级批准的顺序排列'}）`, small)
   pdf.gap(10)
-  const rows = candidates.map((id) => [centred(names[id] ?? '', true), centred('')])
+  const printed = candidates.map((id) => names[id] ?? '')
+  // A corrected name can change the stroke order.
+  const rows = (office === 'MEMBER' ? printed.toSorted(compareByStrokes) : printed).map((name) => [centred(name, true), centred('')])
   const height = candidates.length > 6 ? 26 : 34
   pdf.table([260, 188], rows, { head: head('候选人', '符号'), height })
   pdf.gap(8)

@@ -116,6 +116,7 @@ async function startElection(branch: ElectionActor, seats: number, more = {}): P
 beforeAll(async () => {
   const others = [
     townOrganisation('渐增党支部'),
+    townOrganisation('更名党支部'),
     townOrganisation('指挥部临时党支部', 'TEMP_BRANCH'),
     { ...townOrganisation('园区党工委', 'WORK_COMMITTEE'), above: '甲县委' },
     { ...townOrganisation('局党组', 'PARTY_GROUP'), above: '甲县委' },
@@ -550,6 +551,29 @@ test('a post is not granted to a phone number that only one person has verified'
   await takeElectionStep(election, 'reply', { secretaryPhone })
   expect(await postsAt(branch)).not.toContain('岩组织 RECORDER')
   expect(await postsAt(branch)).toContain('岩当选 BRANCH_SECRETARY')
+})
+
+test('a corrected name reaches the ballot, in stroke order, the count and the committee seat', async () => {
+  const [at, body] = ['更名党支部', memberBody({ name: '杨试四' })]
+  const ids = await register(at, [body, { name: '李试一' }, { name: '赵试二' }, { name: '黄试三' }, { name: '岩监票' }])
+  const [memberId = ''] = ids
+  await setTerm(at, addMonths(today, 2), [['书记', memberId]])
+  const branch = await actingAt('RECORDER', at, { name: '白记录' })
+  const election = await startElection(branch, 3)
+  await nominate(election, slate(ids.slice(0, 4), [memberId]))
+  const rename = async (name: string, version: number) => {
+    const request = { params: { organisationId: branch.at.id, memberId }, body: { ...body, name, version } }
+    await withApproval(await testApp.signIn('ORG_DEPARTMENT', '甲县委'), () => town.person.call(putMember, request))
+    await testApp.catchUp()
+  }
+  await rename('扬试四', 1)
+  expect.soft(await textOf(election, '委员选票')).toMatch(/扬试四.*李试一/)
+  expect.soft((await termAt(branch))?.seats).toMatchObject([{ name: '扬试四' }])
+  await holdSitting(election)
+  await submitTally(election, Object.fromEntries(ids.slice(0, 3).map((id) => [id, 5])))
+  await takeElectionStep(election, 'stop', { why: '另行安排' })
+  await rename('羊试四', 2)
+  expect(await textOf(election, '委员计票结果'), 'a closed election keeps its names').toContain('扬试四')
 })
 
 // This test must be last because it moves the clock to the year of the test vectors.

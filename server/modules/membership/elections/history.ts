@@ -1,4 +1,4 @@
-/** Derives an election's state from its case entries. Each step stores a roster snapshot in `noted`, so its documents never change. */
+/** Derives an election's state from its case entries. Each step stores a roster snapshot in `noted`, so a closed election never changes. */
 import type { z } from 'zod'
 import type { EntryRow, CaseDetail } from '#modules/core/cases'
 import type { Consent, Duties, ElectionOutlook, HeadCount, Leaving, Nomination, Tally } from '#contract/membership/elections'
@@ -44,7 +44,11 @@ export interface StepAnswers {
 }
 
 type Row = Pick<EntryRow, 'id' | 'step' | 'on' | 'answers'>
-export type ElectionHistory = Pick<CaseDetail, 'county' | 'openedOn'> & { rows: readonly Row[] }
+export type ElectionHistory = Pick<CaseDetail, 'county' | 'openedOn'> & {
+  rows: readonly Row[]
+  /** Names that the roster has corrected since they were recorded. Set only while the election is open. */
+  correctedNames?: Names
+}
 
 const stepAliases: Readonly<Record<string, string>> = { renominate: 'nominate', meetAgain: 'meet' }
 export const kindOfStep = (step: string): string => stepAliases[step] ?? step
@@ -69,8 +73,8 @@ export const historyUpTo = <S extends ElectionHistory>(history: S, entryId: stri
 /** An election uses the rules in force on the day of its request. */
 export const ruleContextOf = ({ county, openedOn }: ElectionHistory): RuleContext => ({ on: openedOn, at: county })
 
-export const getRecordedNames = ({ rows }: ElectionHistory): Names =>
-  Object.assign({}, ...rows.map(({ answers }) => (answers['noted'] as { names?: Names } | undefined)?.names)) as Names
+export const getRecordedNames = ({ rows, correctedNames }: ElectionHistory): Names =>
+  Object.assign({}, ...rows.map(({ answers }) => (answers['noted'] as { names?: Names } | undefined)?.names), correctedNames) as Names
 
 function toElectionEvents(history: ElectionHistory, { id, step, on }: Row): ElectionEvent[] {
   const snapshot = historyUpTo(history, id)

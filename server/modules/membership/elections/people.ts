@@ -37,6 +37,17 @@ export async function listElectable(ctx: Context, node: Node, day: string): Prom
   return { ids: named.map(([id]) => id), names: Object.fromEntries(named) }
 }
 
+/** Adds the names that differ on today's roster to an open election, for `getRecordedNames`. */
+export async function withCorrectedNames(ctx: Context, detail: CaseDetail): Promise<CaseDetail & { correctedNames?: Names }> {
+  if (detail.closedOn !== null) return detail
+  const recorded = getRecordedNames(detail)
+  const { names } = await listElectable(ctx, await organisationOf(ctx, detail), dayOf(ctx.now))
+  return {
+    ...detail,
+    correctedNames: Object.fromEntries(Object.entries(names).filter(([id, name]) => id in recorded && recorded[id] !== name)),
+  }
+}
+
 /** Lists the voters, possible write-in candidates (`others`) and attendance for the next round on a given day. */
 export async function getElectionDay(
   ctx: Context,

@@ -16,7 +16,7 @@ import {
   ruleContextOf,
 } from './history.ts'
 import { listElectionDocuments } from './documents.ts'
-import { getElectionDay, organisationOf, plannedDay } from './people.ts'
+import { getElectionDay, organisationOf, plannedDay, withCorrectedNames } from './people.ts'
 import { listRequestAdvice } from './request.ts'
 import { listPhoneReminders, listPhoneWarnings } from './seat.ts'
 import { listBlockers } from './steps.ts'
@@ -27,7 +27,7 @@ export async function readElection(ctx: Context, services: Services, at: Node, c
   if (whole.procedure !== 'election') throw domainError('WRONG_STATE', '这个办件不是换届选举。', 'This case is no election.')
   if (whole.key === undefined) throw new DomainError('ENDED')
   ctx.audit({ operation: 'cases.getCase', county: whole.county, subjectId: whole.id, rows: 1 })
-  return whole
+  return withCorrectedNames(ctx, whole)
 }
 
 /** Returns the date of the current meeting, or the most likely date of the next one. */

@@ -28,7 +28,16 @@ import {
   findLastAnswers,
   ruleContextOf,
 } from './history.ts'
-import { getElectionDay, dropOutAdvice, listElectable, describeIneligible, organisationOf, plannedDay, listLostQuorums } from './people.ts'
+import {
+  getElectionDay,
+  dropOutAdvice,
+  listElectable,
+  describeIneligible,
+  organisationOf,
+  plannedDay,
+  listLostQuorums,
+  withCorrectedNames,
+} from './people.ts'
 import { validateElectionRequest } from './request.ts'
 import { applyElectionStep } from './seat.ts'
 
@@ -235,7 +244,8 @@ const checks: Readonly<Record<string, (at: StepContext) => unknown>> = { nominat
 const forwardSteps = ['approve', 'nominate', 'consent', 'meet', 'count', 'report', 'reply']
 const maxDocumentNoLength = 40
 
-async function beforeStep(ctx: Context, whole: CaseDetail, taken: string, said: Answers): Promise<Answers> {
+async function beforeStep(ctx: Context, detail: CaseDetail, taken: string, said: Answers): Promise<Answers> {
+  const whole = await withCorrectedNames(ctx, detail)
   const step = kindOfStep(taken)
   const form = whole.defined.forms[whole.defined.steps[taken]?.form ?? ''] ?? {}
   const [node, course] = [await organisationOf(ctx, whole), getElectionState(whole)]
@@ -245,7 +255,8 @@ async function beforeStep(ctx: Context, whole: CaseDetail, taken: string, said: 
       'documentNo',
       localized(`文号最多${maxDocumentNoLength}个字。`, `The number has ${maxDocumentNoLength} characters at most.`),
     )
-  const noted = await checks[step]?.({ ctx, whole, node, course, said })
+  const snapshot = (await checks[step]?.({ ctx, whole, node, course, said })) as { names?: Names } | undefined
+  const noted = { ...snapshot, names: { ...whole.correctedNames, ...snapshot?.names } }
   const afterStep = { ...whole, rows: [...whole.rows, { id: '', step, on: dayOf(ctx.now), answers: { ...said, noted } }] }
   const { next, mayReduce, mayStrike, elected } = getElectionState(afterStep)
   const names = getRecordedNames(afterStep)

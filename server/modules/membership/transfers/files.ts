@@ -137,7 +137,7 @@ async function importLetter(ctx: Context, services: Services, node: Node, file: 
 
 /**
  * Imports a receipt, which the destination province must have signed. It may refer to any letter of the case, because the member may have
- * used a letter that was reported lost.
+ * used a letter that was reported lost. It may also have the member's name from before a correction.
  */
 async function importReceipt(ctx: Context, services: Services, node: Node, file: string): Promise<string> {
   const { partner, content } = await verifyTrustedFile(ctx, file, fileTypes.receipt, Receipt)
@@ -148,7 +148,12 @@ async function importReceipt(ctx: Context, services: Services, node: Node, file:
   const read = found && (await readOfficeCase(ctx, services, node, found.id, true))
   const isItsLetter = read?.whole.rows.some(({ answers }) => answers['letterNo'] === letterNo) === true
   const { member, province } = read?.whole.life.answers ?? {}
-  if (read === undefined || !isItsLetter || (member as Member).name !== name || province !== partner.area)
+  if (
+    read === undefined ||
+    !isItsLetter ||
+    ![(member as Member).name, ...(read.whole.formerNames ?? [])].includes(name) ||
+    province !== partner.area
+  )
     throw validationError(
       'NOT_FOUND',
       'body.file',

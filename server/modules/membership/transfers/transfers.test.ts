@@ -12,7 +12,7 @@ import { getMember, getMyMember, listMembers, putMember } from '#contract/direct
 import { listNotifications } from '#contract/portal/notifications'
 import { getOrganisation, putChange } from '#contract/directory/organisations'
 import { putPartner, rotateIssuerKey, withdrawKey } from '#contract/party-life/passes'
-import { putMyAssessment, putReview } from '#contract/party-life/reviews'
+import { getReview, putMyAssessment, putReview } from '#contract/party-life/reviews'
 import { listChoices } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
 import { getTransferFile, importTransferFile, listProposals, listTransfers } from '#contract/membership/transfers'
@@ -23,7 +23,7 @@ import type { Member } from '#procedures'
 import { addDays, addMonths, formatDay, dayOf } from '#rules'
 import { letterVectors, receiptVectors } from '#rules/vectors'
 import { withApproval } from '../../../test/approvals.ts'
-import { assessDues, collectDues, appointDuesClerks } from '../../../test/dues.ts'
+import { assessDues, collectDues, appointDuesClerks, fetchDuesLedger } from '../../../test/dues.ts'
 import { bindPassToPhone, presentPass } from '../../../test/floating.ts'
 import { memberBody } from '../../../test/membership.ts'
 import { runJobToEnd } from '../../../test/passTime.ts'
@@ -411,6 +411,71 @@ describe('inside the province', () => {
       200, 404,
     ])
   })
+})
+
+describe('dues continue from the month on the letter', () => {
+  const monthIn = (months: number) => addMonths(today(), months).slice(0, 7)
+  const getPayer = async (name: string) =>
+    (await fetchDuesLedger(actors.home.who, node('丙村党支部'))).people.find((one) => one.name === name) ?? expect.unreachable()
+  beforeAll(async () => void (await appointDuesClerks(actors.home.who, node('丙村党支部'))))
+
+  test.each([
+    ['钱欠交', -4, 4],
+    ['钱预交', 5, 0],
+  ])('from another province: %s, paid until %i months from now', async (name, offset, owedMonths) => {
+    const { receiver, home } = actors
+    const caseId = await openCaseAs(receiver, 'transfer-in', inboundLetter(name, { duesUntil: `${monthIn(offset)}-01` }))
+    await acceptTransfer(receiver, caseId, home.at)
+    await confirmArrival(home, caseId)
+    const { memberId, proposed } = await getPayer(name)
+    expect(proposed?.from).toBe(monthIn(offset + 1))
+    const assess = (from: string) => assessDues(home.who, node('丙村党支部'), memberId, { fen: 300_000, from })
+    await expect(assess(monthIn(0))).rejects.toThrow('REASON_NEEDED')
+    await assess(monthIn(offset + 1))
+    const { paidUntil, months } = await getPayer(name)
+    expect([paidUntil, months.filter(({ month }) => month <= monthIn(0)).length]).toEqual([monthIn(offset), owedMonths])
+  })
+
+  test('from a branch that keeps dues on paper', async () => {
+    await drive.transferMember(await createMember('钱纸账'), actors)
+    expect((await getPayer('钱纸账')).proposed?.from).toBe(monthIn(1))
+  })
+})
+
+test('a corrected name reaches the open case, its letter, the floating registration and the review, but no closed case', async () => {
+  const { branch, sender } = actors
+  const body = memberBody({ name: '杨试四', branchSince: '2020-01-01' })
+  const member = await createMember(body.name, body)
+  const [{ memberId }, organisationId] = [member, branch.at.id]
+  const rename = async (name: string) => {
+    const params = { organisationId, memberId }
+    const { version, mobility, flowDestination } = await sender.who.call(getMember, { params })
+    await sender.who.call(putMember, { params, body: { ...body, name, version, mobility, flowDestination } })
+    await testApp.catchUp()
+  }
+  const review = { params: { organisationId, year: '2025' } }
+  const registration = { params: { organisationId, registrationId: randomUUID() } }
+  const destination = { areaCode: '530602', place: '某某厂', fixed: true }
+  await branch.who.call(putReview, { ...review, body: {} })
+  await branch.who.call(putRegistration, { ...registration, body: { memberId, reason: 'WORK', destination, outOn: today() } })
+  const closedId = await requestTransfer(branch, member, node('乙镇党委'))
+  await takeStepAs(sender, closedId, 'decline', { reason: '去向没有定' })
+  const caseId = await requestTransfer(branch, member, '中共东莞市长安镇委员会')
+  const { number } = await approveTransfer(sender, caseId)
+  await testApp.catchUp()
+  await rename('扬试四')
+  const copies = {
+    letter: await textOf(sender, caseId, 'issue'),
+    list: await listInTransit(sender),
+    registration: await branch.who.call(getRegistration, registration),
+    review: await branch.who.call(getReview, review),
+  }
+  expect(Object.entries(copies).flatMap(([key, copy]) => (JSON.stringify(copy).includes('扬试四') ? [] : key))).toEqual([])
+  expect(JSON.stringify(await readCase(sender, closedId))).not.toContain('扬试四')
+  // The letter that the member carries still has the old name.
+  const receipt = { letterNo: `${number}-1`, name: '杨试四', receiver: '长安镇党委', receivedOn: today() }
+  await importFile(sender, await signAsPartner('yigongli-transfer-receipt+jws', receipt))
+  expect(await textOf(sender, caseId, 'issue')).toContain('扬试四')
 })
 
 describe('outside the province', () => {
