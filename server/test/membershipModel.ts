@@ -11,7 +11,7 @@ interface MembershipPeriod {
 export class MemberModel {
   readonly stretches: MembershipPeriod[] = []
   readonly rests: { from: string; until: string }[] = []
-  /** Salaries in 分, each from a month on. A later entry overrides earlier ones from its month on. */
+  /** Salaries in 分, each from its month until the next one's. Of two for the same month, the later entry counts. */
   readonly bases: { from: string; fen: number }[] = []
   paid = 0
   /** The last day on which their branch met. */
@@ -55,7 +55,7 @@ export class MemberModel {
         const month = `${year}-${String(n).padStart(2, '0')}`
         const wasMember =
           this.homeOn(`${month}-01`) !== null || this.stretches.some(({ from, home }) => home !== null && from.startsWith(month))
-        const base = this.bases.findLast(({ from }) => from <= month)
+        const base = this.bases.toSorted((a, b) => a.from.localeCompare(b.from)).findLast(({ from }) => from <= month)
         if (month <= until && wasMember && base !== undefined) sum += monthlyDues(base.fen)
       }
     return sum

@@ -233,6 +233,7 @@ describe('personal data', () => {
       `with assessed as (
          insert into dues.assessment (county, id, member_id, place, from_month, monthly, sealed, by_name, on_day)
          select county, id, id, 1, '2026-01', 20, '', '白云芬', platform.today() from members.member),
+       arrived as (insert into dues.letter (county, id, member_id, paid_until) select county, id, id, '2025-12' from members.member),
        ordered as (
          insert into dues.order (county, id, organisation_id, path, organisation_name, member_id, name, account_id, provider, fen, months, content_hash)
          select county, id, organisation_id, path, '甲村', id, name, id, 'test', 20, '[]', '' from members.member)

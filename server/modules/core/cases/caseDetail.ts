@@ -12,6 +12,7 @@ import {
   type Procedure,
 } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
+import { correctMemberNames } from './memberNames.ts'
 import { decryptCaseKey } from './storage/answers.ts'
 import { type EntryRow, type EncryptedRow, decryptTimelineRow, timelineRows } from './storage/packed.ts'
 
@@ -40,6 +41,8 @@ export interface CaseDetail extends StoredCase {
   key: Buffer | undefined
   rows: readonly EntryRow[]
   life: CaseHistory
+  /** Member names as they were entered, if the roster has corrected them since. */
+  formerNames?: readonly string[]
   /** The responsible office, by side name. Sides that are not offices are absent. */
   offices: ReadonlyMap<string, Office>
 }
@@ -143,13 +146,15 @@ export async function readCaseDetail(
   // Row-level security hides the entries of a case that the caller may not read.
   if (rows.length === 0) throw new DomainError('NOT_FOUND')
   const key = decryptCaseKey(services, stored.keySealed)
-  const entries = rows.flatMap((row): EntryRow[] => decryptTimelineRow(key, row))
+  const decrypted = rows.flatMap((row): EntryRow[] => decryptTimelineRow(key, row))
+  const { entries, formerNames } = await correctMemberNames(ctx, stored, decrypted)
   const life = toCaseHistory(defined, entries, county)
   return {
     ...stored,
     defined,
     key,
     rows: entries,
+    formerNames,
     life,
     offices: await (earlyOffices ?? resolveOffices(ctx, defined, stored, life.answers)),
   }

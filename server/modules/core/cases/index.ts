@@ -10,6 +10,7 @@ import { builtInChoiceProviders } from './community.ts'
 import { caseStepsHook } from './workflow/stepHooks.ts'
 import { choicesHook } from './choiceProviders.ts'
 import { agencyClosedProjection } from './workflow/reassign.ts'
+import { memberNamesProjection } from './memberNames.ts'
 import { measures } from './measures.ts'
 import { packClosedCasesJob } from './storage/pack.ts'
 import { migrateLegacyCaseJob } from './storage/migrateLegacy.ts'
@@ -62,6 +63,7 @@ export const cases: Module = {
   handlers: routes,
   projections: [
     agencyClosedProjection,
+    memberNamesProjection,
     caseNotificationsProjection,
     relatedCasesProjection,
     createMovePathsProjection('cases', ['cases.turn', ['cases.case', 'shown_below']]),

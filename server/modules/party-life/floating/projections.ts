@@ -115,7 +115,7 @@ async function onRegistrationChanged(ctx: Context, { county, subjectId, nodeId, 
 }
 
 /**
- * Copies a changed phone number to the registration for the host. If the membership has ended, revokes the pass and closes the
+ * Copies a changed name or phone number to the registration for the host. If the membership has ended, revokes the pass and closes the
  * registration.
  */
 async function onMemberChanged(ctx: Context, { county, subjectId }: Event): Promise<void> {
@@ -124,7 +124,9 @@ async function onMemberChanged(ctx: Context, { county, subjectId }: Event): Prom
   if (open === undefined) return
   const member = await findMemberInCounty(ctx, county, subjectId)
   if (member?.attends === true) {
-    await ctx.query(sql`update floating.registration r set phone_masked = ${member.phoneMasked} where ${ofMember} and not ${isAbsenceOver}`)
+    await ctx.query(
+      sql`update floating.registration r set name = ${member.name}, phone_masked = ${member.phoneMasked} where ${ofMember} and not ${isAbsenceOver}`,
+    )
     return
   }
   const note = '不再是党员'

@@ -1,6 +1,6 @@
 /** Annual member reviews (民主评议), talks (谈心谈话) and admission anniversaries (政治生日). */
 import type { Module } from '#platform'
-import { memberTransfersProjection, organisationMovesProjection } from './projections.ts'
+import { memberNamesProjection, memberTransfersProjection, organisationMovesProjection } from './projections.ts'
 import { replaceLostBoxes, startBallotStoreHeartbeat } from './ballotStoreHealth.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
@@ -15,7 +15,7 @@ export const reviews: Module = {
   tables,
   handlers: routes,
   whileServing: startBallotStoreHeartbeat,
-  projections: [organisationMovesProjection, memberTransfersProjection],
+  projections: [organisationMovesProjection, memberNamesProjection, memberTransfersProjection],
   jobs: () => [{ name: 'reviews.replaceLostBoxes', cron: '* * * * *', work: (ctx) => replaceLostBoxes(ctx) }],
   tasks: listReviewTasks,
   seed,

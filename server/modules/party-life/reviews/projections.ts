@@ -1,4 +1,5 @@
 /** Updates paths when a branch moves, and carries a transferred member's self-assessment to the new branch. */
+import { createMemberNamesProjection } from '#modules/directory/members'
 import { createMovePathsProjection } from '#modules/directory/organisations'
 import { type Projection, sql } from '#platform'
 
@@ -10,6 +11,13 @@ export const organisationMovesProjection = createMovePathsProjection('reviews', 
   'reviews.talk',
   'reviews.oath',
 ])
+
+export const memberNamesProjection = createMemberNamesProjection('reviews', (ctx, members) =>
+  ctx.query(sql`
+    update reviews.person p set name = m.name from ${members} m, reviews.review r
+    where p.county = m.county and p.member_id = m.id and p.name <> m.name
+      and (r.county, r.organisation_id, r.year) = (p.county, p.organisation_id, p.year) and r.state <> 'CLOSED'`),
+)
 
 /**
  * Adds a transferred member, with their self-assessment from an open review, to the review that the new branch is preparing. The old branch

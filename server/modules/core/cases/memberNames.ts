@@ -1,0 +1,30 @@
+/** Corrected member names. Entries never change, so the current name is kept in `cases.concerned` and applied when a case is read. */
+import { createMemberNamesProjection } from '#modules/directory/members'
+import { type Context, sql } from '#platform'
+import { getMemberAnswers, type Member } from '#procedures'
+import type { EntryRow } from './storage/packed.ts'
+
+export const memberNamesProjection = createMemberNamesProjection('cases', (ctx, members) =>
+  ctx.query(sql`
+    update cases.concerned c set name = m.name from ${members} m, cases.case k
+    where c.county = m.county and c.member_id = m.id and c.name <> m.name and k.county = c.county and k.id = c.case_id and k.closed_on is null`),
+)
+
+/** Returns the entries with corrected member names, and the names that were replaced. */
+export async function correctMemberNames(
+  ctx: Context,
+  { county, id }: { county: string; id: string },
+  rows: EntryRow[],
+): Promise<{ entries: EntryRow[]; formerNames: string[] }> {
+  const entered = rows.flatMap(({ answers }) => getMemberAnswers(answers).map(([, member]) => member))
+  if (entered.length === 0) return { entries: rows, formerNames: [] }
+  const current = await ctx.query(sql<Member>`select member_id, name from cases.concerned where county = ${county} and case_id = ${id}`)
+  const correct = (member: Member): Member => current.find(({ memberId }) => memberId === member.memberId) ?? member
+  return {
+    entries: rows.map((row) => {
+      const corrected = getMemberAnswers(row.answers).map(([field, member]) => [field, correct(member)] as const)
+      return { ...row, answers: { ...row.answers, ...Object.fromEntries(corrected) } }
+    }),
+    formerNames: entered.filter((member) => correct(member).name !== member.name).map(({ name }) => name),
+  }
+}
