@@ -134,10 +134,10 @@ async function onMemberChanged(ctx: Context, { county, subjectId }: Event): Prom
   await endPosts(ctx, [subjectId])
 }
 
-/** SQL: the latest step up to `day`, ignoring ISSUE, CERTIFY, CONTACT and REPORT_BACK. Used to decide whether the member was at a host. */
+/** SQL: the latest step up to `day`, ignoring steps on the pass, letters and contacts. Used to decide whether the member was at a host. */
 const lastMove = (day: string) => sql`(
   select e.action from floating.entry e where e.county = r.county and e.registration_id = r.id and e.on_day <= ${day}
-    and e.action not in ('ISSUE', 'CERTIFY', 'CONTACT', 'REPORT_BACK') order by e.at desc limit 1)`
+    and e.action not in ('ISSUE', 'SUSPEND', 'RESUME', 'REVOKE', 'CERTIFY', 'CONTACT', 'REPORT_BACK') order by e.at desc limit 1)`
 
 /** Provides guests and absent members to the meetings module. A guest who has since left is not returned, even for past days. */
 export const floatingPeopleProvider: FloatingPeople = {

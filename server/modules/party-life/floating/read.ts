@@ -5,6 +5,13 @@ import { contains, type Context, isDay, isId, type Node, Scope, sql, invalidCurs
 import { addMonths, dayOf, floatStates } from '#rules'
 import { isAbsenceOver, serializeRegistrationRows, selectRegistrations, type StoredRegistration } from './rows.ts'
 
+/** Removes the empty levels from an area code. Levels end after 2, 4, 6 and 9 digits, so 532500 gives 5325 and 532530 stays whole. */
+const areaPrefix = (code: string): string =>
+  code.slice(
+    0,
+    [0, 2, 4, 6, 9].find((digits) => /^0*$/.test(code.slice(digits))),
+  )
+
 export async function list(
   ctx: Context,
   node: Node,
@@ -28,7 +35,7 @@ export async function list(
     sql`${inScope} and ${query.all === 'true' ? sql`true` : sql`not ${isAbsenceOver}`}
       and ${query.state === undefined ? sql`true` : sql`r.state = ${query.state}`}
       and ${query.clock === undefined ? sql`true` : sql`r.clocks ->> ${query.clock} < ${addMonths(today, 1)}`}
-      and ${query.areaCode === undefined ? sql`true` : sql`starts_with(r.area_code, ${query.areaCode.replace(/0+$/, '')})`}
+      and ${query.areaCode === undefined ? sql`true` : sql`starts_with(r.area_code, ${areaPrefix(query.areaCode)})`}
       and ${query.q === '' ? sql`true` : sql`(${contains(sql`r.name`, query.q)} or ${contains(sql`r.unit`, query.q)} or ${contains(sql`r.place`, query.q)})`}
       and ${state === undefined ? sql`true` : sql`(1 - ${late}, r.out_on, r.id) > (${Number(state)}, ${day}::date, ${id}::uuid)`}`,
     sql`order by 1 - ${late}, r.out_on, r.id limit ${query.limit + 1}`,

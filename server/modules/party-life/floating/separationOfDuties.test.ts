@@ -5,7 +5,15 @@
 import { randomUUID } from 'node:crypto'
 import { exportJWK, generateKeyPair } from 'jose'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { getRegistration, listFloatTurns, putRegistration, registerMyself, takeMyStep, takeStep } from '#contract/party-life/floating'
+import {
+  getRegistration,
+  listFloating,
+  listFloatTurns,
+  putRegistration,
+  registerMyself,
+  takeMyStep,
+  takeStep,
+} from '#contract/party-life/floating'
 import { getMember, putStanding } from '#contract/directory/members'
 import type { BodyIn } from '#contract/operation'
 import { answerDispute, disputeParticipation, getMyLedger, putOpinion } from '#contract/party-life/participations'
@@ -28,6 +36,7 @@ import {
   reportInAtHost,
   today,
 } from '../../../test/floating.ts'
+import { floatingPeopleProvider } from './projections.ts'
 
 let testApp: TestApp
 let story: FloatingScenario
@@ -114,6 +123,28 @@ test('a guest who is secretary of the host branch cannot answer their own disput
   const opinion = { params: { organisationId: story.branch, registrationId, year }, body: { text: '优秀' } }
   expect(await leading.refusal(putOpinion, opinion)).toMatchObject({ code: 'SAME_PERSON' })
   expect(await story.hostBranch.call(answerDispute, answer)).toMatchObject({ attendance: 'PRESENT' })
+})
+
+test('a hosted member stays excused at home when the pass is suspended, resumed or revoked', async () => {
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
+  const registrationId = await registerDeparture(story, memberId)
+  await issueTestPass(testApp, story, registrationId)
+  await reportInAtHost(story, await bindPassToPhone(await testApp.signIn('MEMBER', '甲村党支部', { memberId })))
+  for (const action of ['SUSPEND', 'RESUME', 'REVOKE'] as const) {
+    await story.committee.call(takeStep, passStepRequest(testApp, registrationId, action))
+    expect(await testApp.inside((ctx) => floatingPeopleProvider.awayFrom(ctx, testApp.node('甲村党支部'), today))).toContain(memberId)
+  }
+})
+
+test('the area filter matches a destination and the areas that contain it, but not its neighbours', async () => {
+  const [memberId = ''] = await testApp.addMembers('甲村党支部', 1)
+  const id = await registerDeparture(story, memberId, { destination: { areaCode: '532531', place: '工地', unit: '公司', fixed: false } })
+  const matching: string[] = []
+  for (const areaCode of ['532530', '532530000000', '500000', '532531', '532531000000', '532500', '530000']) {
+    const { items } = await story.secretary.call(listFloating, { params: { organisationId: story.home }, query: { areaCode } })
+    if (items.some((item) => item.id === id)) matching.push(areaCode)
+  }
+  expect(matching).toEqual(['532531', '532531000000', '532500', '530000'])
 })
 
 test('ending a membership revokes the pass and closes the registration', async () => {
