@@ -85,7 +85,7 @@ test('an attacker with the database, logs and keys guesses votes no better than 
 
   const urls: string[] = []
   for (const [n, { member, params }] of shuffled(voters).entries()) {
-    if (n === voterCount / 2) urls.push(await snapshotDatabase(copies[0] ?? ''))
+    if (n === Math.floor(voterCount / 2)) urls.push(await snapshotDatabase(copies[0] ?? ''))
     const { review } = await member.call(getMyLife)
     await member.call(reviews.putMyAssessment, { params: { year }, body: { text: '护边没有缺过班。', ownGrade: 'QUALIFIED' } })
     const grade = truth.get(member.memberId) ?? null
@@ -97,6 +97,7 @@ test('an attacker with the database, logs and keys guesses votes no better than 
     await secretary.call(reviews.closeRatings, { params, body: { version } })
   }
   urls.push(await snapshotDatabase(copies[1] ?? ''))
+  expect(urls, 'one copy during the vote and one after it').toHaveLength(2)
 
   const { guesses, opened } = await guessVotes({
     copies: urls,
