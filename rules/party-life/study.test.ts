@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { formatStudyHours, calculateStudyProgress, classMinutesInYear, creditedStudyMinutes } from './study.ts'
+import { capDailyStudy, formatStudyHours, calculateStudyProgress, classMinutesInYear, creditedStudyMinutes } from './study.ts'
 
 const at = '532530'
 
@@ -40,4 +40,12 @@ test('a class is split between calendar years and counts at most eight hours a d
   const day = { firstDay: '2026-03-10', lastDay: '2026-03-10' }
   expect([4, 8, 80].map((hours) => classMinutesInYear({ ...day, hours }, '2026', at) / 60)).toEqual([4, 8, 8])
   expect(classMinutesInYear({ ...day, hours: 8 }, '2025', at)).toBe(0)
+})
+
+test("gatherings and classes share a day's eight hours, and a longer class uses its other days of the year", () => {
+  const gathering = { heldOn: '2026-12-30', minutes: 120 }
+  const cap = (lastDay: string, minutes: number) => capDailyStudy([gathering, { firstDay: '2026-12-30', lastDay, minutes }], '2026', at)
+  expect(cap('2026-12-30', 480)).toEqual([120, 360])
+  expect(cap('2026-12-31', 480)).toEqual([120, 480])
+  expect(cap('2027-01-02', 960)).toEqual([120, 840])
 })

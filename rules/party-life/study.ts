@@ -3,7 +3,7 @@
  * reading does not. Hours do not carry over.
  */
 import { withCitation } from '../cite.ts'
-import { countDaysInclusive } from '../dates.ts'
+import { addDays, countDaysInclusive } from '../dates.ts'
 import { ruleInteger, type CitedVerdict, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** Study at one confirmed gathering. */
@@ -11,6 +11,8 @@ export interface StudyCredit {
   minutes: number
   /** 集中培训 rather than 集体学习. */
   training: boolean
+  /** True if `capDailyStudy` reduced the minutes. */
+  capped?: boolean
 }
 
 export interface StudyProgress extends CitedVerdict {
@@ -52,6 +54,31 @@ export function classMinutesInYear({ firstDay, lastDay, hours }: ClassAttendance
   return Math.round((counted * ruleInteger('EDU-HOUR-LENGTH', 'minutes', when) * within) / days)
 }
 
+/** Study at a gathering, or in a class of one or more days. */
+type DatedStudy = { minutes: number } & ({ heldOn: string } | { firstDay: string; lastDay: string })
+
+/**
+ * Returns the minutes that count for each of one member's records, so that no day exceeds the daily limit. A class has no timetable, so
+ * its minutes may fall on any of its days. Placing the earliest ending record first gives the highest total. Source: EDU-TRAINING-DAY.
+ */
+export function capDailyStudy(records: readonly DatedStudy[], year: string, at: string): number[] {
+  const when = { on: `${year}-01-01`, at }
+  const limit = ruleInteger('EDU-TRAINING-DAY', 'hours', when) * ruleInteger('EDU-HOUR-LENGTH', 'minutes', when)
+  const spans = records.map((record) => {
+    const { firstDay, lastDay } = 'heldOn' in record ? { firstDay: record.heldOn, lastDay: record.heldOn } : record
+    return { firstDay, lastDay, minutes: record.minutes, counted: 0 }
+  })
+  const freeMinutes = new Map<string, number>()
+  for (const span of spans.toSorted((a, b) => a.lastDay.localeCompare(b.lastDay)))
+    for (let day = span.firstDay; day <= span.lastDay; day = addDays(day, 1)) {
+      const free = freeMinutes.get(day) ?? (day.startsWith(year) ? limit : 0)
+      const minutes = Math.min(free, span.minutes - span.counted)
+      freeMinutes.set(day, free - minutes)
+      span.counted += minutes
+    }
+  return spans.map(({ counted }) => counted)
+}
+
 /** Converts minutes to tenths of a study hour 学时, rounded down. Source: EDU-HOUR-LENGTH. */
 export const toStudyHourTenths = (minutes: number, when: RuleContext): number =>
   Math.trunc((minutes * 10) / ruleInteger('EDU-HOUR-LENGTH', 'minutes', when))
@@ -83,7 +110,14 @@ export function calculateStudyProgress(
   const trainings = record.filter(({ training }) => training).length
   const trainingsMissing = leads ? Math.max(0, ruleInteger(ruleId, 'concentrated', when) - trainings) : 0
   const message = describeProgress({ year, leads, tenths, requiredTenths, missingTenths, trainingsMissing, over: year < today.slice(0, 4) })
-  return { tenths, requiredTenths, missingTenths, trainingsMissing, ...withCitation(ruleId, when, message) }
+  const daily = ruleInteger('EDU-TRAINING-DAY', 'hours', when)
+  const explained = record.some(({ capped }) => capped === true)
+    ? {
+        zh: `${message.zh}；同一天最多计${daily}学时，超出部分未计入`,
+        en: `${message.en}; hours beyond ${daily} on one day were not counted`,
+      }
+    : message
+  return { tenths, requiredTenths, missingTenths, trainingsMissing, ...withCitation(ruleId, when, explained) }
 }
 
 interface ProgressFacts {

@@ -6,8 +6,8 @@ import { getGatheringSummaries } from '#modules/party-life/meetings'
 import { rosterOf } from '#modules/directory/members'
 import { findTerm } from '#modules/directory/organisations'
 import { type Context, type Node, type Services, sql } from '#platform'
-import { dayOf, nationalDefault, calculateStudyProgress } from '#rules'
-import { listAttendedClasses } from './training.ts'
+import { capDailyStudy, dayOf, nationalDefault, calculateStudyProgress } from '#rules'
+import { type AttendedClass, listAttendedClasses } from './training.ts'
 
 interface Row {
   county: string
@@ -32,6 +32,16 @@ async function leadersOf(ctx: Context, organisationId: string, year: string): Pr
   return new Set(term?.seats.map(({ memberId }) => memberId) ?? [])
 }
 
+/** Applies the daily limit to one member's gatherings and classes. */
+function withDailyLimit(
+  records: readonly (Row | AttendedClass)[],
+  year: string,
+  at: string,
+): ((Row | AttendedClass) & { capped: boolean })[] {
+  const counted = capDailyStudy(records, year, at)
+  return records.map((record, n) => ({ ...record, minutes: counted[n] ?? 0, capped: counted[n] !== record.minutes }))
+}
+
 /** Returns the caller's home branch, whichever post they act in. */
 export const homeOf = (ctx: Context): Node | undefined => ctx.account.posts.find(({ role }) => role === 'MEMBER')?.node
 
@@ -47,12 +57,18 @@ export async function myLedger(ctx: Context, services: Pick<Services, 'secrets'>
   const isLeader = home !== undefined && memberId !== null && (await leadersOf(ctx, home.id, year)).has(memberId)
   const at = home?.county ?? nationalDefault.at
   const classes = memberId === null ? [] : await listAttendedClasses(ctx, services, [memberId], year, at)
-  const learning = calculateStudyProgress([...rows, ...classes], isLeader, year, dayOf(ctx.now), at)
+  const records = withDailyLimit([...rows, ...classes], year, at)
+  const learning = calculateStudyProgress(records, isLeader, year, dayOf(ctx.now), at)
   return {
     year,
     learning,
-    items: await serializeLedgerRows(ctx, rows),
-    classes: classes.map(({ memberId: _member, training: _training, ...row }) => row),
+    items: await serializeLedgerRows(
+      ctx,
+      records.filter((record) => 'gatheringId' in record),
+    ),
+    classes: records
+      .filter((record) => 'caseId' in record)
+      .map(({ memberId: _member, training: _training, capped: _capped, ...row }) => row),
   }
 }
 
@@ -96,7 +112,8 @@ export async function listBranchLedgers(
     items: roster.map(({ memberId, name }) => {
       const credits = byMember.get(memberId) ?? []
       const trained = classes.filter((one) => one.memberId === memberId)
-      const learning = calculateStudyProgress([...credits, ...trained], leaders.has(memberId), year, dayOf(ctx.now), branch.county)
+      const records = withDailyLimit([...credits, ...trained], year, branch.county)
+      const learning = calculateStudyProgress(records, leaders.has(memberId), year, dayOf(ctx.now), branch.county)
       return { memberId, name, gatherings: credits.length, classes: trained.length, learning }
     }),
   }

@@ -56,5 +56,5 @@ export async function listAttendedClasses(
         training: true,
       })
   }
-  return [...byMemberAndClass.values()].toSorted((a, b) => (a.lastDay < b.lastDay ? 1 : -1))
+  return [...byMemberAndClass.values()].toSorted((a, b) => b.lastDay.localeCompare(a.lastDay) || a.caseId.localeCompare(b.caseId))
 }
