@@ -43,6 +43,8 @@ interface PublicCaseRow {
   organisationId: string
   organisationName: string
   on: string
+  /** Selected only to order lists. */
+  shownAt?: string
   until: string | null
   /** Set only for notices released from the intranet, which are listed together with the cases. */
   title: string | null
@@ -73,7 +75,7 @@ function publicAnswers(defined: Procedure<CompiledCondition>, answers: Answers):
 }
 
 function serializePublicCase({ state, title, ...row }: PublicCaseRow, answers: Answers): PublicCase {
-  const { county: _county, ...publicCase } = row
+  const { county: _county, shownAt: _shownAt, ...publicCase } = row
   if (title !== null) return { ...publicCase, words: notice.words, column: notice.words, state: notice.state, name: title, said: {} }
   const defined = getProcedureDefinition(row.procedure, row.version)
   const listed = new Set(Object.values(defined.forms).flatMap((form) => Object.keys(form).filter((key) => form[key]?.listed === true)))
@@ -112,20 +114,23 @@ const queryPublicCases = (
 ): Promise<PublicCaseRow[]> => {
   const [day, id] = cursor === undefined ? [] : decodeDateCursor(cursor)
   const around = county ?? postedAt?.slice(0, 6)
+  // Notices have no time of day, so they come last within their day.
+  const [dayOnly, shownAt] = [sql`'epoch'::timestamptz`, sql`coalesce(k.shown_at, 'epoch')`]
+  const position = sql`(${day}::date, coalesce((select max(shown_at) from cases.case where id = ${id}), ${dayOnly}), ${id}::uuid)`
   return ctx.query(sql<PublicCaseRow>`
-    (select ${columns} from cases.case k
+    (select ${columns}, ${shownAt} as shown_at from cases.case k
     where ${isPublishedToCaller} and k.procedure = any(${procedure !== undefined ? [procedure] : about === undefined ? standaloneProcedures : procedures.map(({ code }) => code)}::text[])
       and ${county === undefined ? sql`true` : sql`(k.shown_below <> '' or k.county = any(${countyAndAncestors(county)}::text[]))`}
       and ${area === undefined ? sql`true` : belongsToLocalArea(area)}
       and ${postedAt === undefined ? sql`true` : isPostedAt(postedAt)}
       and ${about === undefined ? sql`true` : sql`k.about_id = ${about}`}
-      and ${day === undefined ? sql`true` : sql`(k.shown_on, k.id) < (${day}::date, ${id}::uuid)`}
-    order by k.shown_on desc, k.id desc limit ${limit + 1})
-    union all select ${noticeColumns} from ${activeNotices} n
+      and ${day === undefined ? sql`true` : sql`(k.shown_on, ${shownAt}, k.id) < ${position}`}
+    order by k.shown_on desc, ${shownAt} desc, k.id desc limit ${limit + 1})
+    union all select ${noticeColumns}, ${dayOnly} from ${activeNotices} n
     where ${(procedure ?? area ?? about) === undefined}
       and ${around === undefined ? sql`true` : sql`n.county = any(${countyAndAncestors(around)}::text[])`}
-      and ${day === undefined ? sql`true` : sql`(n.from_on, n.id) < (${day}::date, ${id}::uuid)`}
-    order by "on" desc, id desc limit ${limit + 1}`)
+      and ${day === undefined ? sql`true` : sql`(n.from_on, ${dayOnly}, n.id) < ${position}`}
+    order by "on" desc, shown_at desc, id desc limit ${limit + 1}`)
 }
 
 /** Returns the ids of the newest cases published to the caller. */

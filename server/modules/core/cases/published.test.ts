@@ -33,8 +33,7 @@ const today = dayOf(new Date())
 const pass = { verdict: 'PASS' }
 
 /** Creates a test driver for one case. Before each step it checks that the user has the task on 今天. */
-function createCaseDriver(procedure: string, at: string) {
-  const caseId = randomUUID()
+function createCaseDriver(procedure: string, at: string, caseId: string = randomUUID()) {
   let seen = 0
   const act = (step: string, where: string, answers?: Answers) => ({
     params: { organisationId: testApp.node(where).id, caseId, entryId: randomUUID() },
@@ -103,6 +102,21 @@ test('an article from a village with two officers is reviewed by the secretary, 
   ).toBe('RETURNED')
   expect((await testApp.stranger.refusal(getShown, { params: { caseId: driver.caseId } })).status).toBe(404)
   expect(await titles(testApp.stranger, 'article')).toEqual([])
+})
+
+test('articles of one day are listed by the time of publication, also across pages', async () => {
+  const ids = [randomUUID(), randomUUID(), randomUUID()].toSorted()
+  const drivers = ids.map((id) => createCaseDriver('article', village, id))
+  for (const driver of drivers) await driver.open(people.recorder, article)
+  for (const driver of drivers.toReversed()) {
+    await driver.take(people.secretary, null, 'first', pass)
+    await driver.take(people.town, null, 'second', pass, town)
+    await driver.take(people.county, null, 'final', pass, county)
+  }
+  const first = await testApp.stranger.call(listShown, { query: { limit: 2 } })
+  const second = await testApp.stranger.call(listShown, { query: { limit: 2, cursor: first.next ?? '' } })
+  for (const driver of drivers) await driver.take(people.county, null, 'recall', { reason: '重复', again: false })
+  expect([...first.items, ...second.items].map(({ id }) => id)).toEqual(ids)
 })
 
 test('an article for members is visible only in the publishing organisation and below', async () => {

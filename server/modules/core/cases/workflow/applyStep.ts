@@ -213,13 +213,14 @@ function updateCaseRow(ctx: Context, { defined, county, id, life, rows, closedOn
       look_on = ${closedOn !== null || stateDue === null ? null : addDays(stateDue.day, 1)},
       trips_before = ${trips?.before ?? null}, trips_now = ${trips?.now ?? null},
       filed = ${typeof filed === 'string' ? filed : null}, about_id = ${getChosenRecords(life.answers)[0]?.[1].entryId ?? null},
+      shown_at = case when ${below}::text is null then shown_at else ${entriesInCurrentState(life)[0]?.at ?? null}::timestamptz end,
       shown_on = case when ${below}::text is null then null else ${entriesInCurrentState(life)[0]?.on ?? dayOf(ctx.now)}::date end, shown_below = ${below}
     where county = ${county} and id = ${id}`)
 }
 
 /** Removes from `cases.concerned` the people whom a correction removed from the answers. */
 async function deleteRemovedPeople(ctx: Context, { county, id, life }: CaseDetail, next: CaseDetail): Promise<void> {
-  const gone = [...getPersonAnswers(life.answers), ...getChildAnswer(life.answers)].flatMap(([field]) =>
+  const gone = [...getPersonAnswers(life.answers), ...getChildAnswer(life.answers), ...getMemberAnswers(life.answers)].flatMap(([field]) =>
     field in next.life.answers ? [] : [field],
   )
   if (gone.length > 0)
