@@ -97,6 +97,8 @@ export const Case = z.object({
   entries: z.array(Entry),
   /** State of the personal data. `here`: the caller may erase it. `erased`: it has been erased. */
   personal: z.enum(['kept', 'here', 'erased']),
+  /** During the retention period: the first day on which the caller may erase the personal data. */
+  erasableOn: Day.optional(),
   /** True if one of the documents is a certificate (contract/core/certificates.ts). */
   certified: z.boolean().optional(),
   /** For an office: the same person's other open cases for the same service, in any county. */

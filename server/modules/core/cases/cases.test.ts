@@ -8,9 +8,10 @@ import { putCharge } from '#contract/directory/agencies'
 import { createTestApp, type TestApp, type Person } from '#test-app'
 import { agencyId } from '#modules/directory/agencies'
 import { sql } from '#platform'
-import { checkCharacter, dayOf } from '#rules'
+import { addDays, addMonths, checkCharacter, dayOf } from '#rules'
 import { seedOffices } from '../../../test/offices.ts'
 import { runJobToEnd } from '../../../test/passTime.ts'
+import { endRetention } from '../../../test/retention.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
 let testApp: TestApp
@@ -159,6 +160,7 @@ describe('a subsidy application', () => {
   test('cannot be granted by its reviewer, and is escalated when the office has no other head', async () => {
     const { id } = await apply()
     await takeStepAs('town', id, 'accept')
+    await expect(takeStepAs('town', id, 'plan', { visitOn: addDays(dayOf(new Date()), -200) })).rejects.toThrow('不能早于')
     await takeStepAs('town', id, 'plan', { visitOn: dayOf(new Date()) })
     await takeStepAs('town', id, 'visit', { found: '情况属实', fits: true })
     await takeStepAs('head', id, 'opine')
@@ -377,6 +379,10 @@ test('after erasure no answer, name or identity number is recoverable, even with
       }
       return found
     })
+  expect((await people.chief.refusal(contract.eraseCase, erase)).detail).toContain('保存期')
+  const erasableOn = addDays(addMonths(dayOf(new Date()), 6), 1)
+  expect(await people.chief.call(contract.getCase, { params })).toMatchObject({ personal: 'kept', erasableOn })
+  await endRetention(testApp, params.caseId)
   expect((await findTraces()).length).toBeGreaterThan(2)
   expect((await people.chief.call(contract.getCase, { params })).personal).toBe('here')
   const { gone } = await people.chief.call(contract.eraseCase, erase)

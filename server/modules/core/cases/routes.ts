@@ -27,6 +27,7 @@ import { findOwnMember } from '#modules/directory/members'
 import { ensureOwnPerson, ensureVerifiedPerson, declareIdentityNumber } from '#modules/directory/persons'
 import { type Answers, getAttachedFiles, pickVisibleAnswers, isOffice, isOfOrganisation, list, getPersonAnswers } from '#procedures'
 import { findItem, findProcedure, proceduresForZone } from '#procedures/definitions'
+import { dayOf } from '#rules'
 import { getProvince } from '#modules/directory/provisions'
 import { findStepHooks } from './workflow/stepHooks.ts'
 import {
@@ -38,6 +39,7 @@ import {
   resolveStepTime,
 } from './counter.ts'
 import { eraseCase } from './storage/erase.ts'
+import { assertRetentionOver } from './storage/retention.ts'
 import { getProcedureGuide, summarizeProcedure } from './guide.ts'
 import { isOwnCase, listOfficeCases, listOwnCases } from './list.ts'
 import { assertNotOwnCase } from './workflow/validateStep.ts'
@@ -223,6 +225,7 @@ export function routes(services: Services): RouteHandler[] {
       if (reader.keeps !== true) throw new DomainError('NOT_FOUND')
       if (whole.closedOn === null || whole.key === undefined) throw new DomainError('WRONG_STATE')
       await assertNotOwnCase(ctx, whole, true)
+      assertRetentionOver(whole, dayOf(ctx.now))
       return { gone: await eraseCase(ctx, services, whole) }
     }),
     handle(contract.takeStep, async (ctx, { node, params, body }) => {

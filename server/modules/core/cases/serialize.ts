@@ -26,6 +26,7 @@ import { caseKindSql } from './measures.ts'
 import { findCasesOfPerson } from './otherCases.ts'
 import { findMemberOnSide, type CaseReader } from './workflow/parties.ts'
 import { getProcedureDefinition, type CaseDetail, listOwnerSides } from './caseDetail.ts'
+import { findErasableDate } from './storage/retention.ts'
 
 /** Removes the list of excluded accounts, which no reader may see. */
 export function omitExcludedAccounts({ defined }: Pick<CaseDetail, 'defined'>, answers: Answers): Answers {
@@ -126,6 +127,7 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
   const { defined, life, rows, offices, id, county, number } = detail
   const state = defined.states[getCaseState(life)]
   const today = dayOf(ctx.now)
+  const erasableOn = reader.keeps === true && detail.key !== undefined ? findErasableDate(detail, today) : undefined
   const names = new Map([...offices.values()].map((office) => [office.id, office.name]))
   const [turns, alike] = await Promise.all([
     ctx.query(sql<{ side: string; nodeId: string; standsInFor: string | null; unstaffed: boolean }>`
@@ -206,7 +208,9 @@ export async function serializeCase(ctx: Context, detail: CaseDetail, reader: Ca
       due: clock.due?.day ?? null,
       provisional: clock.due?.provisional ?? false,
     })),
-    personal: detail.key === undefined ? 'erased' : reader.keeps === true && state?.end !== undefined ? 'here' : 'kept',
+    personal:
+      detail.key === undefined ? 'erased' : reader.keeps === true && state?.end !== undefined && erasableOn === undefined ? 'here' : 'kept',
+    ...(erasableOn !== undefined && { erasableOn }),
     certified: rows.some((row) => defined.states[row.state]?.certificate !== undefined),
     alike,
     ...(kindOf(defined.code) === 'life' && { parts: await listBundleParts(ctx, detail) }),

@@ -270,6 +270,8 @@ function ErasePersonalData({ organisationId, whole }: { organisationId: string; 
       </p>
     )
   }
+  if (whole.erasableOn !== undefined)
+    return <p className="quiet">{t('console.cases.retained', { day: formatDate(whole.erasableOn, language) })}</p>
   if (whole.personal === 'kept') return null
   if (reason === undefined) {
     return (
