@@ -174,6 +174,8 @@ function checkReferences(
   for (const [name, step] of Object.entries(steps)) {
     for (const from of list(step.from)) for (const state of [from, ...waysOf(step, from)]) exists(states, state, name, 'state')
     for (const side of [...list(step.by), ...Object.keys(step.whenBy ?? {})]) exists(sides, side, name, 'side')
+    if (step.onDeparture !== undefined && typeOf(step.onDeparture) !== 'member')
+      report('error', 'unknown-name', name, `no question for a member “${step.onDeparture}”`)
     if (step.form !== undefined) exists(forms, step.form, name, 'form')
     for (const other of [...(step.notWhoDid ?? []), ...(step.notBefore === undefined ? [] : [step.notBefore.after])])
       if (other !== 'open') exists(steps, other, name, 'step')
@@ -263,7 +265,7 @@ function checkFieldsAndConditions(
     const earlierKeys: string[] = []
     for (const [key, field] of Object.entries(fields)) {
       const { when, must, why, reckoned, type, notBefore, lies, within } = field
-      if ((notBefore ?? lies ?? within) !== undefined && type !== 'day')
+      if ((notBefore ?? lies ?? within ?? field.sinceOpening) !== undefined && type !== 'day')
         report('error', 'no-day', `${form}.${key}`, 'date constraints need a field of type “day”')
       checkCondition(when, `${form}.${key}`)
       checkCondition(must?.hold, `${form}.${key}`)

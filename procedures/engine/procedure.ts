@@ -135,6 +135,8 @@ export interface Field<C = Condition> {
   notBefore?: 'today'
   /** For `day`: must be today or later (`ahead`), or today or earlier (`back`). Applies to office staff too. */
   lies?: 'ahead' | 'back'
+  /** For `day`: must not be before the day on which the case was opened. Applies to office staff too. */
+  sinceOpening?: true
   /** For `day`: the maximum distance from today, in either direction. */
   within?: TimeRule
   /**
@@ -313,6 +315,10 @@ export interface Step<C = Condition> {
    * The machine takes this step when the named step is taken in a linked case: `class.callOff` (field.step). The case does not wait for it.
    */
   follows?: string
+  /** The machine takes this `anytime` step when the member in this field dies, leaves the party or the province, or is suspended. */
+  onDeparture?: string
+  /** The organisation has a task to take this `anytime` step while a member in its form is no longer on the organisation's roster. */
+  replacesMembers?: true
   /**
    * Limits the number of cases in the target state to a capacity in a linked case: `class.places`. With `anytime`, the step promotes a case
    * from a waiting list, and waiting cases have priority.

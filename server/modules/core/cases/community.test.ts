@@ -243,6 +243,15 @@ test('confirmed volunteer hours produce a certificate, and no organisation can l
   expect(await readLatestDocument(testApp, member, caseId)).toMatch(/兹证明.*参加志愿服务，计.*小时/)
 })
 
+test('the volunteer hours of one day cannot add up to more than the day has', async () => {
+  const service = { community: await asChoice(community), what: '防汛值守', hours: 16, day: inDays(-3) }
+  const { id } = await openAsMember('volunteer-hours', service)
+  await community.take(id, 'confirm')
+  await expect(openAsMember('volunteer-hours', service)).rejects.toThrow('已记录16小时')
+  await expect(openAsMember('volunteer-hours', { ...service, day: '1926-05-01' })).rejects.toThrow('请核对年份')
+  await community.take((await openAsMember('volunteer-hours', { ...service, hours: 8 })).id, 'confirm')
+})
+
 test('every stage of a topic is public, but insulting comments are hidden', async () => {
   const id = await community.open('topic', { what: '后巷总有垃圾', why: '三个月清了四次' })
   await postComment(id, '都怪老王', true)

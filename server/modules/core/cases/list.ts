@@ -350,7 +350,7 @@ export const isOwnCase = (ctx: Context): RawBuilder<boolean> =>
 export async function listOwnCases(ctx: Context, services: Keys): Promise<ReturnsOf<typeof listMyCases>> {
   const rows = await ctx.query(sql<CaseListRow>`
     select ${columns}, k.due_on as due, '' as key from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
-    where t.person_id = any(${callerIds(ctx)}::uuid[]) and t.first order by k.opened_on desc, k.id limit 200`)
+    where t.person_id = any(${callerIds(ctx)}::uuid[]) and t.first order by k.opened_on desc, k.id desc limit 200`)
   const { subjectId } = ctx.account
   const actsFor: ActsForSide = (side, member) => side === 'applicant' || (member !== undefined && member === subjectId)
   return { items: await serializeCaseRows(ctx, services, rows, actsFor) }
@@ -363,13 +363,13 @@ export async function listOwnCases(ctx: Context, services: Keys): Promise<Return
 export async function listMemberCaseAnswers(
   ctx: Context,
   services: Keys,
-  { procedure, states }: { procedure: string; states: readonly string[] },
+  { procedure, states, extraFields }: { procedure: string; states: readonly string[]; extraFields?: readonly string[] },
   memberIds: readonly string[],
 ): Promise<{ id: string; memberId: string; said: Answers }[]> {
   const rows = await ctx.query(sql<{ id: string; memberId: string; county: string; procedure: string; version: number }>`
     select k.id, t.person_id as "memberId", k.county, k.procedure, k.version from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
     where t.person_id = any(${memberIds}::uuid[]) and t.first and k.procedure = ${procedure} and k.state = any(${states}::text[])`)
-  const answers = await loadListedAnswers(ctx, services, rows)
+  const answers = await loadListedAnswers(ctx, services, rows, extraFields)
   return rows.flatMap(({ id, memberId }) => (answers.has(id) ? [{ id, memberId, said: answers.get(id) ?? {} }] : []))
 }
 
@@ -377,7 +377,7 @@ export async function listMemberCaseAnswers(
 export async function listOwnOpenCaseIds(ctx: Context): Promise<string[]> {
   const rows = await ctx.query(sql<{ id: string }>`
     select k.id from cases.turn t join cases.case k on k.county = t.county and k.id = t.case_id
-    where t.person_id = any(${callerIds(ctx)}::uuid[]) and t.first and k.closed_on is null order by k.opened_on desc, k.id limit 20`)
+    where t.person_id = any(${callerIds(ctx)}::uuid[]) and t.first and k.closed_on is null order by k.opened_on desc, k.id desc limit 20`)
   return rows.map(({ id }) => id)
 }
 

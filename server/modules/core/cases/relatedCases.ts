@@ -13,8 +13,9 @@ import {
   type Projection,
   type Services,
   sql,
+  validationError,
 } from '#platform'
-import { list, getMemberAnswers, partsOf } from '#procedures'
+import { type Answers, list, getMemberAnswers, partsOf } from '#procedures'
 import { procedures } from '#procedures/definitions'
 import { applyAutomaticStep } from './workflow/applyStep.ts'
 import { findSelectedCase, readCaseDetail, type CaseDetail } from './caseDetail.ts'
@@ -58,6 +59,35 @@ export async function assertCapacity(ctx: Context, services: Keys, detail: CaseD
               }
             : undefined
   if (sentence !== undefined) throw new DomainError('WRONG_STATE', { sentence })
+}
+
+/** The fields that limit how many cases of another procedure can be in a state (`room` in the definition). */
+const capacities = procedures.flatMap(({ code, forms, steps }) =>
+  Object.values(steps).flatMap(({ room, to }) => {
+    const { field, name } = partsOf(room ?? '')
+    const { among } = Object.values(forms).find((form) => Object.hasOwn(form, field))?.[field] ?? {}
+    return among !== undefined && 'shown' in among ? [{ owner: among.shown, key: name, procedure: code, state: to }] : []
+  }),
+)
+
+/**
+ * Checks that a changed capacity still covers the places already given. The caller must have locked the case.
+ * @throws DomainError INVALID
+ */
+export async function assertCapacityCoversPlaces(ctx: Context, detail: CaseDetail, answers: Answers): Promise<void> {
+  for (const { owner, key, procedure, state } of capacities) {
+    const places = answers[key]
+    if (owner !== detail.procedure || typeof places !== 'number') continue
+    const { taken } = await ctx.get(sql<{ taken: number }>`
+      select count(*)::int as taken from cases.case where about_id = ${detail.id} and procedure = ${procedure} and state = ${state}`)
+    if (places < taken)
+      throw validationError(
+        'INVALID',
+        `body.answers.${key}`,
+        `已安排${taken}人，名额不能少于${taken}个。如需减少，请先让学员让出名额。`,
+        `${taken} places are taken. Enter at least ${taken}, or have places given back first.`,
+      )
+  }
 }
 
 /** Steps that are triggered by a step of another procedure (`follows` in the definition). */

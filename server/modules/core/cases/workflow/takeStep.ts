@@ -6,9 +6,9 @@ import type { BodyOf } from '#contract/operation'
 import { type Context, DomainError, hashOf, uuidFromHash, type Node, type Services, sql } from '#platform'
 import { type Answers, pickVisibleAnswers, list, getPersonAnswers, validateStep } from '#procedures'
 import { dayOf } from '#rules'
-import { assertCapacity } from '../relatedCases.ts'
+import { assertCapacity, assertCapacityCoversPlaces } from '../relatedCases.ts'
 import { applyStep } from './applyStep.ts'
-import { assertStepAllowed, assertValidAnswers, assertNoCounterOnlyFields } from './validateStep.ts'
+import { assertStepAllowed, assertDatesSinceOpening, assertValidAnswers, assertNoCounterOnlyFields } from './validateStep.ts'
 import { assertOncePerYear, assertMembersOnRoster } from '../open.ts'
 import { assertValidChoicesAndFiles } from '../publicCases.ts'
 import { officeReader, fileSubjectId, isExcludedFromCase, mayReadProcedure, answersMentionName, type CaseReader } from './parties.ts'
@@ -109,11 +109,13 @@ export async function performStep(
   if (node !== null && !detail.rows.slice(seen).every((row) => isParallel(row) || isInformational(row)))
     throw new DomainError('STALE_VERSION')
   assertValidAnswers(detail.defined, side, form, answers, today, detail.life.answers)
+  assertDatesSinceOpening(form, answers, detail.openedOn)
   if (node === null) assertNoCounterOnlyFields(form, answers)
   const [organisation] = detail.organisationId === null ? [] : await findPlaces(ctx, [detail.organisationId])
   if (organisation !== undefined) await assertMembersOnRoster(ctx, organisation, form, answers)
   await assertValidChoicesAndFiles(ctx, services, form, answers, detail.life.answers, detail.organisationId)
   await assertCapacity(ctx, services, detail, step)
+  await assertCapacityCoversPlaces(ctx, detail, answers)
   if (getPersonAnswers(answers).length > 0) await assertOncePerYear(ctx, services, detail, answers)
   ctx.audit({ operation: node === null ? 'cases.moveMyCase' : 'cases.takeStep', county: detail.county, subjectId: detail.id, rows: 1 })
   return applyStep(ctx, services, detail, { entryId, step, side, nodeId: node?.id ?? null, answers })

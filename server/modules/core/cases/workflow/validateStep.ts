@@ -19,7 +19,7 @@ import {
   resolveTimeLimit,
 } from '#procedures'
 import { findProcedure } from '#procedures/definitions'
-import { dayOf, nationalDefault } from '#rules'
+import { dayOf, formatDayWithYear, nationalDefault } from '#rules'
 import { listBarredIds, toContributors, isDecision, interestedPartyIds, recusedAccountIds } from './parties.ts'
 import { type EntryRow, toCaseHistory, type CaseDetail } from '../caseDetail.ts'
 import type { StepInput } from './applyStep.ts'
@@ -49,6 +49,20 @@ export function assertNoCounterOnlyFields(form: Form<CompiledCondition>, answers
   const key = Object.keys(pickVisibleAnswers(form, answers)).find((one) => form[one]?.atCounter === true)
   if (key !== undefined)
     throw validationError('INVALID', `body.answers.${key}`, '这一项只在窗口填写，请去掉。', 'Only a counter answers this; leave it out.')
+}
+
+/** @throws DomainError INVALID if a date marked `sinceOpening` lies before the case was opened */
+export function assertDatesSinceOpening(form: Form<CompiledCondition>, answers: Answers, openedOn: string): void {
+  for (const [key, day] of Object.entries(pickVisibleAnswers(form, answers))) {
+    if (form[key]?.sinceOpening !== true || String(day) >= openedOn) continue
+    const { zh, en } = formatDayWithYear(openedOn)
+    throw validationError(
+      'INVALID',
+      `body.answers.${key}`,
+      `不能早于申请日期（${zh}），请核对。`,
+      `The case was opened on ${en}; choose that day or a later one.`,
+    )
+  }
 }
 
 /** Finds a date that is further from today than its rule allows. Checked on the server, because clients do not have the rules. */
