@@ -4,6 +4,7 @@
  */
 import { procedure } from '../engine/procedure.ts'
 import { communityField, helpCategories, reasonForm, helpTimeSlots, residentGroup } from './community.ts'
+import { departureOf } from '../engine/departure.ts'
 
 const sides = { member: { named: 'member' }, community: { may: 'take:case', whose: 'community' }, machine: 'machine' } as const
 const voluntaryDefaults = { version: 1, ...residentGroup, basis: 'VOL-FREE', voluntary: true, sides, whole: [] } as const
@@ -49,6 +50,7 @@ export const neighbour = procedure({
     welcome: { words: { zh: '已联系', en: 'We are in touch' }, from: 'REPORTED', by: 'community', to: 'KNOWN' },
     keep: { words: { zh: '记入名单', en: 'Put on the list' }, from: 'REPORTED', by: 'machine', to: 'KNOWN' },
     expire: { words: { zh: '期满', en: 'Its time is over' }, from: 'KNOWN', by: 'machine', to: 'OVER' },
+    depart: { ...departureOf('member'), from: ['REPORTED', 'KNOWN'], to: 'OVER' },
     leave: { words: { zh: '退出', en: 'Leave' }, from: ['REPORTED', 'KNOWN'], by: 'member', to: 'OVER', anytime: true },
   },
 })
@@ -66,7 +68,14 @@ export const volunteerHours = procedure({
       member,
       community: communityField,
       what: { words: { zh: '做了什么？', en: 'What did you do?' }, short: { zh: '服务内容', en: 'Service' }, type: 'text', listed: true },
-      day: { words: { zh: '哪一天？', en: 'On which day?' }, short: { zh: '日期', en: 'Day' }, type: 'day', lies: 'back', listed: true },
+      day: {
+        words: { zh: '哪一天？', en: 'On which day?' },
+        short: { zh: '日期', en: 'Day' },
+        type: 'day',
+        lies: 'back',
+        within: 'DAY-RANGE.longest',
+        listed: true,
+      },
       hours: {
         words: { zh: '做了几个小时？', en: 'For how many hours?' },
         short: { zh: '小时数', en: 'Hours' },

@@ -4,6 +4,13 @@
  */
 import { procedure } from '../engine/procedure.ts'
 
+const closeWithRequest = {
+  words: { zh: '材料已停报', en: 'The request has ended' },
+  from: ['MADE', 'ANSWERED', 'APPEALED'],
+  by: 'machine',
+  to: 'REQUEST_ENDED',
+} as const
+
 export const infoObjection = procedure({
   code: 'info-objection',
   version: 1,
@@ -74,6 +81,7 @@ export const infoObjection = procedure({
     UPHELD: { words: { zh: '意见成立，已停报', en: 'You are right: it has stopped' }, end: 'done' },
     EXCUSED: { words: { zh: '您这里不用报，别处照报', en: 'You need not report it; others do' }, end: 'done' },
     SETTLED: { words: { zh: '已答复，还要报', en: 'Answered: it goes on' }, end: 'refused' },
+    REQUEST_ENDED: { words: { zh: '已停报，无需处理', en: 'Closed: the request has ended' }, end: 'withdrawn' },
     WITHDRAWN: { words: { zh: '已撤回', en: 'Withdrawn' }, end: 'withdrawn' },
   },
   steps: {
@@ -127,6 +135,8 @@ export const infoObjection = procedure({
       form: 'ruling',
       notWhoDid: ['answer'],
     },
+    requestStopped: { ...closeWithRequest, follows: 'request.stop' },
+    requestExpired: { ...closeWithRequest, follows: 'request.end' },
     withdraw: { words: { zh: '撤回', en: 'Withdraw' }, from: 'MADE', by: 'objector', to: 'WITHDRAWN', anytime: true },
   },
   whole: [],

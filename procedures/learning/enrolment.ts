@@ -3,6 +3,7 @@
  * member's study ledger automatically (server/modules/party-life/study/training.ts).
  */
 import { procedure } from '../engine/procedure.ts'
+import { departureOf } from '../engine/departure.ts'
 
 export const enrolment = procedure({
   code: 'enrolment',
@@ -117,6 +118,8 @@ export const enrolment = procedure({
       to: 'GIVEN_BACK',
       anytime: true,
     },
+    depart: { ...departureOf('member'), from: ['ASKED', 'WAITING'], to: 'WITHDRAWN' },
+    vacate: { ...departureOf('member'), from: 'PLACED', to: 'GIVEN_BACK' },
     noted: { words: { zh: '知道了', en: 'Noted' }, from: 'GIVEN_BACK', by: 'holder', to: 'WITHDRAWN', bulk: true },
     free: { words: { zh: '名额已空出', en: 'The place is free' }, from: 'GIVEN_BACK', by: 'machine', to: 'WITHDRAWN' },
     changed: {

@@ -77,6 +77,14 @@ export const trainingNeed = procedure({
       to: 'REFUSED',
       form: 'reason',
     },
+    callOff: {
+      words: { zh: '培训班已取消', en: 'The class was cancelled' },
+      from: 'OFFERED',
+      by: 'machine',
+      to: 'ASKED',
+      follows: 'class.callOff',
+      most: 9,
+    },
     enrolled: { words: { zh: '报好名了', en: 'We have enrolled' }, from: 'OFFERED', by: 'unit', to: 'ANSWERED' },
     close: { words: { zh: '报名时间已过', en: 'The time to enrol is over' }, from: 'OFFERED', by: 'machine', to: 'ANSWERED' },
     withdraw: {

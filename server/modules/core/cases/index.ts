@@ -18,6 +18,8 @@ import { routes } from './routes.ts'
 import { caseRemindersJob } from './workflow/reminders.ts'
 import { seed } from './demo/seed.ts'
 import { moveStrandedJob, staffingTasks } from './workflow/standIns.ts'
+import { applyDepartureJob, departuresProjection, findDeparturesJob } from './workflow/departures.ts'
+import { volunteerHoursHooks } from './volunteerHours.ts'
 import { tables } from './tables.ts'
 import { listCaseTasks } from './tasks.ts'
 import { caseNotificationsProjection } from './notifications.ts'
@@ -64,6 +66,7 @@ export const cases: Module = {
     agencyClosedProjection,
     caseNotificationsProjection,
     relatedCasesProjection,
+    departuresProjection,
     createMovePathsProjection('cases', ['cases.turn', ['cases.case', 'shown_below']]),
   ],
   tasks: async (ctx, keys) => [...(await listCaseTasks(ctx, keys)), ...(await staffingTasks(ctx))],
@@ -71,6 +74,7 @@ export const cases: Module = {
     openWorkHook.implement('cases', describePendingCases),
     ...Object.entries(builtInChoiceProviders).map(([name, finder]) => choicesHook.implement(name as Found, finder)),
     caseStepsHook.implement('training-class', trainingClassHooks),
+    caseStepsHook.implement('volunteer-hours', volunteerHoursHooks),
     caseStepsHook.implement('info-request', infoRequestHooks),
     caseStepsHook.implement('info-objection', infoObjectionHooks),
   ],
@@ -84,6 +88,8 @@ export const cases: Module = {
     recomputeDeadlinesJob(services),
     caseRemindersJob(services),
     triggeredStepJob(services),
+    findDeparturesJob,
+    applyDepartureJob(services),
     migrateLegacyCaseJob(services),
     packClosedCasesJob(services),
   ],

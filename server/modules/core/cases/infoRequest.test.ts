@@ -9,6 +9,7 @@ import { setClock } from '#platform'
 import { addDays, addMonths, dayOf } from '#rules'
 import { smallTree } from '../../../test/tree.ts'
 import { type Desk, deskAt, deskOf, seedOffices, readLatestDocument } from '../../../test/offices.ts'
+import { runQueuedJobs } from '../../../test/passTime.ts'
 
 const [county, town, elsewhere] = ['532530000000', '532530102000', '530602104000']
 const areas: Record<string, string> = { 甲镇党委: town, 甲村党支部: '532530102201', 乙村党支部: '532530102202' }
@@ -163,6 +164,15 @@ test('excusing the objecting unit leaves the request active for the others', asy
   expect(await readCase(desks.head, objection)).toMatchObject({ end: 'done', stateWords: { zh: '您这里不用报，别处照报' } })
   expect([await desks.town.waiting(), await desks.neighbour.waiting()]).toEqual([[], [taskTitle]])
   await desks.clerk.take(id, 'stop')
+})
+
+test('stopping a request closes the objections to it', async () => {
+  const id = await createApprovedRequest()
+  const objection = await openObjection(id)
+  await desks.clerk.take(id, 'stop')
+  await testApp.catchUp()
+  await runQueuedJobs(testApp.app, 'cases.follow')
+  expect(await readCase(desks.head, objection)).toMatchObject({ state: 'REQUEST_ENDED' })
 })
 
 test('a recurring request creates a task for each due date', async () => {

@@ -4,6 +4,7 @@ import { addJob, type Context, type Event, deleteNotifications, notify, type Pro
 import { isOffice, list, getAwaitedSteps } from '#procedures'
 import { overdueOfficesSql, formatStillWaiting } from './workflow/overdue.ts'
 import { getProcedureDefinition } from './caseDetail.ts'
+import { hasDeparted } from './workflow/departures.ts'
 
 interface MovedCase {
   county: string
@@ -51,7 +52,9 @@ export const caseNotificationsProjection: Projection = {
           from cases.turn t join platform.account a on a.subject_id = t.person_id and a.closed_at is null where t.county = k.county and t.case_id = k.id
         union all select e.account_id, 'writer', 4 from cases.entry e where e.county = k.county and e.case_id = k.id and e.place = 1 and k.applicant_id is null
         order by n limit 1) who on who.account_id is not null
-      where k.id = any(${ids}::uuid[]) and not k.packed`)
+      where k.id = any(${ids}::uuid[]) and not k.packed and not exists (
+        select from cases.concerned c join platform.account a on a.subject_id = c.member_id
+        where c.county = k.county and c.case_id = k.id and a.id = who.account_id and ${hasDeparted})`)
     await notifyApplicants(ctx, moved, events)
     for (const event of events) if (event.type === 'cases.case.raised') await notifyFollowers(ctx, event)
     const offices = await ctx.query(sql<{ nodeId: string }>`

@@ -69,7 +69,50 @@ export async function listCaseTasks(ctx: Context, keys: Parameters<TaskSource>[1
     rows.filter(({ count }) => count === 1),
   )
   const submissions = await listDueSubmissions(ctx, keys, post.node, post.id)
-  return [...rows.map((row) => toTask(ctx, row, (row.count === 1 && listedAnswers.get(row.id)) || {})), ...submissions]
+  return [
+    ...rows.map((row) => toTask(ctx, row, (row.count === 1 && listedAnswers.get(row.id)) || {})),
+    ...submissions,
+    ...(await listReplacementTasks(ctx)),
+  ]
+}
+
+/** One row for each state and field of a step marked `replacesMembers`. */
+const replaceableRoles = procedures.flatMap(({ code, version, forms, steps }) =>
+  Object.entries(steps).flatMap(([step, { replacesMembers, from, form = '' }]) =>
+    replacesMembers === true
+      ? list(from).flatMap((state) => Object.keys(forms[form] ?? {}).map((field) => ({ code, version, step, state, field })))
+      : [],
+  ),
+)
+
+/** Asks an organisation to replace the members who have a role in its cases, such as mentors, and have left its roster. */
+async function listReplacementTasks(ctx: Context): Promise<Task[]> {
+  const { id: postId, node } = ctx.post
+  if (isAgency(node)) return []
+  const rows = await ctx.query(sql<{ id: string; procedure: string; version: number; step: string; names: string }>`
+    select k.id, k.procedure, k.version, r.step, string_agg(c.name, '、' order by c.field) as names
+    from cases.case k join cases.concerned c on c.county = k.county and c.case_id = k.id
+    join jsonb_to_recordset(${JSON.stringify(replaceableRoles)}::jsonb) as r(code text, version int, step text, state text, field text)
+      on (r.code, r.version, r.state, r.field) = (k.procedure, k.version, k.state, c.field)
+    where k.received_by = ${node.id} and k.organisation_id = ${node.id} and k.closed_on is null and not exists (
+      select from members.member m where m.id = c.member_id and m.organisation_id = ${node.id} and m.left_on is null
+        and m.membership = 'NORMAL' and m.stage <> 'FORMER')
+    group by k.id, k.procedure, k.version, r.step order by k.id limit ${maxSingleTasks}`)
+  return rows.map(({ id, procedure, version, step, names }) => {
+    const defined = getProcedureDefinition(procedure, version)
+    const act = defined.steps[step]?.words ?? defined.words
+    return {
+      key: `cases ${postId} ${step} ${id}`,
+      kind: 'cases.replace',
+      title: { zh: `${defined.words.zh}：${act.zh}`, en: `${defined.words.en}: ${act.en}` },
+      note: { zh: `${names}已不在本支部党员名册中。`, en: `No longer on the roster of this branch: ${names}.` },
+      act,
+      href: taskHref(defined, { id, count: 1 }, node),
+      postId,
+      since: null,
+      due: null,
+    }
+  })
 }
 
 const listPendingRows = (ctx: Context): Promise<TaskRow[]> =>
@@ -168,7 +211,7 @@ function actionLabel(defined: Procedure<CompiledCondition>, { stands, count, fol
 }
 
 /** Returns the task's link. Applications to an agency open in the console. Other cases open in the user's current app. */
-function taskHref({ code, page, area }: Procedure<CompiledCondition>, { id, count }: TaskRow, node: Node): string {
+function taskHref({ code, page, area }: Procedure<CompiledCondition>, { id, count }: Pick<TaskRow, 'id' | 'count'>, node: Node): string {
   if (page?.startsWith('/console/') === true) return `${page}?kind=${code}&${count > 1 ? 'view=waiting' : `case=${id}`}`
   if (page !== undefined) return `${page}${count > 1 ? '' : `/${id}`}?of=${node.id}`
   if (count > 1) return `/organisation/cases?kind=${code}&area=${area ?? 'services'}`

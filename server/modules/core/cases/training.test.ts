@@ -10,13 +10,13 @@ import { putEntry } from '#contract/directory/registers'
 import { listShown } from '#contract/core/publicCases'
 import { getMyLedger, getMyLedgerPaper, listLedgers } from '#contract/party-life/study'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type TestApp, createTestApp, type Person } from '#test-app'
-import { runJobBatch, sql } from '#platform'
+import { type TestApp, createTestApp, type Person, runStatement } from '#test-app'
+import { runJobBatch, setClock, sql } from '#platform'
 import type { Chosen } from '#procedures'
 import { addDays, formatDay, dayOf } from '#rules'
 import { readLatestDocument } from '../../../test/offices.ts'
 import { smallTree } from '../../../test/tree.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
+import { runJobToEnd, runQueuedJobs } from '../../../test/passTime.ts'
 
 /** The branch's parent is a general branch, which does not run classes. */
 const tree = [
@@ -238,4 +238,85 @@ test('cancelling a class closes its enrolments and shows the reason', async () =
   const off = await member(0).person.call(contract.getMyCase, { params: { caseId } })
   expect(off).toMatchObject({ end: 'withdrawn', stateWords: { zh: '培训班取消了' } })
   expect(off.entries.at(-1)?.answers).toEqual({ off: '进村的路塌方' })
+})
+
+/** Announces a class of eight hours for today, and gives these members a place. */
+async function fillClass(attendees: readonly number[]) {
+  const [id, on] = [randomUUID(), dayOf(new Date())]
+  const answers = content({ firstDay: on, lastDay: on, hours: 8, places: attendees.length })
+  await open(organiser, town, id, 'training-class', answers)
+  const choice = { ...classChoice(), entryId: id }
+  const enrol = async (n: number, step: string) => {
+    const caseId = randomUUID()
+    await open(recorder, branch, caseId, 'enrolment', { class: choice, member: memberAnswer(n) })
+    await organiser.call(contract.takeStep, officeStepRequest(town, caseId, step))
+    return caseId
+  }
+  const placed: string[] = []
+  for (const n of attendees) placed.push(await enrol(n, 'place'))
+  return { id, answers, choice, enrol, placed }
+}
+const memberAnswer = (n: number) => ({ memberId: member(n).memberId, name: member(n).name })
+const stateOf = async (caseId: string) =>
+  (await testApp.inside((ctx) => ctx.get(sql<{ state: string }>`select state from cases.case where id = ${caseId}`))).state
+
+test('a class cannot have fewer places than it has given', async () => {
+  const { id, answers } = await fillClass([0, 1, 2])
+  const change = (places: number) => officeStepRequest(town, id, 'change', { ...answers, places })
+  expect((await organiser.refusal(contract.takeStep, change(2))).fields).toMatchObject([{ path: 'body.answers.places' }])
+  await organiser.call(contract.takeStep, change(3))
+})
+
+test('a training need goes back to the organiser when the offered class is cancelled', async () => {
+  const [{ id, choice }, caseId] = [await fillClass([0]), randomUUID()]
+  await open(recorder, branch, caseId, 'training-need', { subject: '电脑使用', people: 3 })
+  await organiser.call(contract.takeStep, officeStepRequest(town, caseId, 'offer', { class: choice }))
+  await organiser.call(contract.takeStep, officeStepRequest(town, id, 'callOff', { reason: '停电' }))
+  await runTriggeredSteps()
+  expect(await taskTitles(organiser)).toContain('培训需求：待答复')
+})
+
+test('two classes of eight hours on one day count as eight hours', async () => {
+  const on = dayOf(new Date())
+  const placed = [...(await fillClass([0])).placed, ...(await fillClass([0])).placed]
+  setClock(`${addDays(on, 1)}T08:00:00+08:00`)
+  await runJobToEnd(testApp.app, 'cases.keepTime')
+  await runTriggeredSteps()
+  for (const caseId of placed) await organiser.call(contract.takeStep, officeStepRequest(town, caseId, 'attended'))
+  const query = { year: on.slice(0, 4) }
+  const { learning } = await member(0).person.call(getMyLedger, { query })
+  expect(learning.tenths).toBe(80)
+  expect(learning.sentence.zh).toContain('同一天最多计8学时')
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
+  const { items } = await secretary.call(listLedgers, { params: { organisationId: testApp.node(branch).id }, query })
+  expect(items.find(({ memberId }) => memberId === member(0).memberId)?.learning).toEqual(learning)
+})
+
+test("a member's death frees their place, closes their requests and returns their work to the branch", async () => {
+  const on = dayOf(new Date())
+  const next = await (await fillClass([2])).enrol(0, 'queue')
+  const waiting = await (await fillClass([0])).enrol(2, 'queue')
+  const [pledge, item, death] = [randomUUID(), randomUUID(), randomUUID()]
+  const work = { year: on.slice(0, 4), problem: '排班晚', measure: '提前排', dueOn: addDays(on, 5) }
+  await open(recorder, branch, pledge, 'promise', { member: memberAnswer(2), text: '修路' })
+  await open(recorder, branch, item, 'rectification', { ...work, owner: memberAnswer(2) })
+  const secretary = await testApp.signIn('BRANCH_SECRETARY', branch)
+  await open(secretary, branch, death, 'standing', { member: memberAnswer(2), what: 'DIED', on, grounds: '家属告知' })
+  await organiser.call(contract.takeStep, officeStepRequest(town, death, 'approve'))
+  await testApp.catchUp()
+  await runQueuedJobs(testApp.app, 'cases.applyDeparture')
+  expect(await Promise.all([waiting, pledge, item].map(stateOf))).toEqual(['WITHDRAWN', 'CLOSED', 'UNASSIGNED'])
+  expect(await taskTitles(organiser)).toContain('培训报名：让出了名额，可以安排候补')
+  await organiser.call(contract.takeStep, officeStepRequest(town, next, 'moveUp'))
+  expect(await taskTitles(recorder)).toContain('整改事项：待变更责任人')
+  await recorder.call(contract.takeStep, officeStepRequest(branch, item, 'reassign', { ...work, owner: memberAnswer(0) }))
+  expect(await taskTitles(member(0).person)).toContain('整改事项：整改中')
+})
+
+test('the nightly check frees the place of a member who has left the province, and no other place', async () => {
+  const { placed } = await fillClass([0, 1])
+  await runStatement(testApp.url, `update members.member set left_on = current_date where id = '${member(1).memberId}'`)
+  await runJobToEnd(testApp.app, 'cases.findDepartures')
+  await runQueuedJobs(testApp.app, 'cases.applyDeparture')
+  expect(await Promise.all(placed.map(stateOf))).toEqual(['PLACED', 'GIVEN_BACK'])
 })

@@ -1,0 +1,59 @@
+/** Takes the `onDeparture` steps of open cases whose member has died, left the party or the province, or been suspended. */
+import { addJob, type Context, type Job, type Projection, type RawBuilder, type Services, sql } from '#platform'
+import { list } from '#procedures'
+import { procedures } from '#procedures/definitions'
+import { getProcedureDefinition, readCaseDetail } from '../caseDetail.ts'
+import { applyAutomaticStep } from './applyStep.ts'
+
+const dependentProcedures = procedures.flatMap(({ code, steps }) =>
+  Object.values(steps).some(({ onDeparture }) => onDeparture !== undefined) ? [code] : [],
+)
+
+/** SQL: true if case `k` reacts to departures, and its concerned member `c` is on no roster. */
+export const hasDeparted = sql`k.procedure = any(${dependentProcedures}::text[]) and c.member_id is not null and not exists (
+  select from members.member m where m.id = c.member_id and m.left_on is null and m.membership = 'NORMAL' and m.stage <> 'FORMER')`
+
+/** Lists the departure steps that are due. @param filter a condition on case `k` and concerned member `c` */
+async function listDueSteps(ctx: Context, filter: RawBuilder<unknown>): Promise<{ county: string; id: string; step: string }[]> {
+  const rows = await ctx.query(sql<{ county: string; id: string; procedure: string; version: number; state: string; field: string }>`
+    select k.county, k.id, k.procedure, k.version, k.state, c.field
+    from cases.concerned c join cases.case k on k.county = c.county and k.id = c.case_id
+    where ${filter} and k.closed_on is null and ${hasDeparted}`)
+  return rows.flatMap(({ county, id, procedure, version, state, field }) =>
+    Object.entries(getProcedureDefinition(procedure, version).steps)
+      .filter(([, { onDeparture, from }]) => onDeparture === field && list(from).includes(state))
+      .map(([step]) => ({ county, id, step })),
+  )
+}
+
+async function queueDepartures(ctx: Context, filter: RawBuilder<unknown>): Promise<void> {
+  for (const { county, id } of await listDueSteps(ctx, filter)) await addJob(ctx, 'cases.applyDeparture', { county, id })
+}
+
+export const departuresProjection: Projection = {
+  name: 'cases.followMembers',
+  listens: ['members.member.changed', 'members.member.transferred', 'members.member.removed'],
+  apply: (ctx, events) => queueDepartures(ctx, sql`c.member_id = any(${events.map(({ subjectId }) => subjectId)}::uuid[])`),
+  // Steps already taken are not undone.
+  async reset() {},
+  refills: true,
+}
+
+/** Nightly job for the cases that no event reports, such as work that is sent back to a member who has left since. */
+export const findDeparturesJob: Job = {
+  name: 'cases.findDepartures',
+  cron: '20 16 * * *',
+  work: (ctx) => queueDepartures(ctx, sql`true`),
+}
+
+/** Job for one case. It checks again under the lock, because the member may have been replaced or restored. */
+export const applyDepartureJob = (services: Services): Job => ({
+  name: 'cases.applyDeparture',
+  async work(ctx, payload) {
+    const { county, id } = payload as { county: string; id: string }
+    const isThisCase = sql`k.county = ${county} and k.id = ${id}`
+    const detail = await readCaseDetail(ctx, services, isThisCase, true)
+    const [due] = await listDueSteps(ctx, isThisCase)
+    if (due !== undefined) await applyAutomaticStep(ctx, services, detail, due.step)
+  },
+})
