@@ -158,10 +158,11 @@ export const proceduresForRole = (role: Role): readonly Procedure<CompiledCondit
 export const proceduresForZone = (zone: 'extranet' | 'intranet'): readonly Procedure<CompiledCondition>[] =>
   zone === 'intranet' ? intranetProcedures : procedures
 
-/** Finds a procedure by code. For an existing case, pass the version it was opened with. */
+/** Finds the newest version of a procedure. For an existing case, pass the version it was opened with. */
 export const findProcedure = (code: string, version?: number): Procedure<CompiledCondition> | undefined =>
-  compiled.find((each) => each.code === code && (version === undefined || each.version === version)) ??
-  findCatalogueProcedure(code, version)
+  compiled
+    .filter((each) => each.code === code && (version === undefined || each.version === version))
+    .toSorted((a, b) => b.version - a.version)[0] ?? findCatalogueProcedure(code, version)
 
 /** The registers (名册), in display order. */
 export const registers: readonly Register<CompiledCondition>[] = [

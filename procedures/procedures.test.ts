@@ -4,7 +4,7 @@ import { Environment } from '@marcbachmann/cel-js'
 import { addDays } from '#rules'
 import { describe, expect, test } from 'vitest'
 import { createConditionChecker, compileProcedure } from './engine/conditions.ts'
-import { findProcedure, findRegister, procedures, registers, written } from './definitions.ts'
+import { addProcedures, findProcedure, findRegister, procedures, registers, written } from './definitions.ts'
 import {
   type StepAttempt,
   after,
@@ -28,6 +28,7 @@ import { intranetProcedures } from './intranet/index.ts'
 import { lintProcedure } from './engine/lint.ts'
 import { type Field, type Form, partsOf, type Procedure } from './engine/procedure.ts'
 import published from './published.json' with { type: 'json' }
+import { validateAnswer } from './engine/form.ts'
 
 const allDefinitions = [...written, ...intranetProcedures]
 
@@ -502,4 +503,18 @@ describe('a form', () => {
     const card = compileProcedure(written[1] as Procedure).forms['apply'] ?? {}
     expect(withDerivedAnswers(card, { person, age: 3 }, '2026-03-10')).toMatchObject({ age: 126 })
   })
+})
+
+test('a procedure is found in its newest version unless a version is given', () => {
+  addProcedures(written.slice(0, 1).flatMap((each) => [1, 3, 2].map((version) => ({ ...each, code: 'revised', version }))))
+  expect([undefined, 1, 4].map((version) => findProcedure('revised', version)?.version)).toEqual([3, 1, undefined])
+})
+
+test.each([
+  ['admission', 'training', 'hours', { days: 1, hours: 25 }, 24],
+  ['transfer-in', 'letter', 'joinedOn', { issuedOn: '2026-03-01', joinedOn: '2026-03-02' }, '2026-03-01'],
+])('%s rejects a value of %s.%s that contradicts another answer', (code, form, key, answers, limit) => {
+  const field = findProcedure(code)?.forms[form]?.[key]
+  expect(field && validateAnswer(key, field, answers)).toBeDefined()
+  expect(field && validateAnswer(key, field, { ...answers, [key]: limit })).toBeUndefined()
 })
