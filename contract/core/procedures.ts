@@ -37,6 +37,8 @@ export const Field = z.object({
   notBefore: z.literal('today').optional(),
   /** Date field, for all users: `ahead` is today or later, `back` is today or earlier. */
   lies: z.enum(['ahead', 'back']).optional(),
+  /** Date field: not before the day on which the case was opened. */
+  sinceOpening: z.literal(true).optional(),
   /** Date field: the rule that limits the distance from today. */
   within: z.string().optional(),
   /** Date field: the date of the shift selected in the named field. */

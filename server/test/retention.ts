@@ -2,8 +2,10 @@
 import { sql } from '#platform'
 import type { TestApp } from '#test-app'
 
-/** Backdates the closing of a case until its retention period (CASE-RETENTION) is over. */
-export const endRetention = (testApp: TestApp, caseId: string): Promise<unknown> =>
-  testApp.inside((ctx) =>
-    ctx.query(sql`update cases.case set closed_on = platform.today() - 190 where id = ${caseId} and closed_on > platform.today() - 190`),
-  )
+/** Runs `action` with the case's closing date moved back beyond CASE-RETENTION. Restores the date, because monthly counters depend on it. */
+export async function afterRetention<T>(testApp: TestApp, caseId: string, action: () => Promise<T>): Promise<T> {
+  const shift = (days: number) =>
+    testApp.inside((ctx) => ctx.query(sql`update cases.case set closed_on = closed_on + ${days}::int where id = ${caseId}`))
+  await shift(-190)
+  return action().finally(() => shift(190))
+}

@@ -11,7 +11,7 @@ import { sql } from '#platform'
 import { addDays, addMonths, checkCharacter, dayOf } from '#rules'
 import { seedOffices } from '../../../test/offices.ts'
 import { runJobToEnd } from '../../../test/passTime.ts'
-import { endRetention } from '../../../test/retention.ts'
+import { afterRetention } from '../../../test/retention.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
 let testApp: TestApp
@@ -382,10 +382,9 @@ test('after erasure no answer, name or identity number is recoverable, even with
   expect((await people.chief.refusal(contract.eraseCase, erase)).detail).toContain('保存期')
   const erasableOn = addDays(addMonths(dayOf(new Date()), 6), 1)
   expect(await people.chief.call(contract.getCase, { params })).toMatchObject({ personal: 'kept', erasableOn })
-  await endRetention(testApp, params.caseId)
   expect((await findTraces()).length).toBeGreaterThan(2)
-  expect((await people.chief.call(contract.getCase, { params })).personal).toBe('here')
-  const { gone } = await people.chief.call(contract.eraseCase, erase)
+  expect((await afterRetention(testApp, params.caseId, () => people.chief.call(contract.getCase, { params }))).personal).toBe('here')
+  const { gone } = await afterRetention(testApp, params.caseId, () => people.chief.call(contract.eraseCase, erase))
   expect(gone > new Date().toISOString().slice(0, 10)).toBe(true)
   expect(await findTraces()).toEqual([])
   // The steps and their dates remain readable.

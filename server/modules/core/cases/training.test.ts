@@ -10,7 +10,8 @@ import { putEntry } from '#contract/directory/registers'
 import { listShown } from '#contract/core/publicCases'
 import { getMyLedger, getMyLedgerPaper, listLedgers } from '#contract/party-life/study'
 import { listMyTasks } from '#contract/portal/tasks'
-import { type TestApp, createTestApp, type Person, runStatement } from '#test-app'
+import { type TestApp, createTestApp, type Person } from '#test-app'
+import { changeMemberStatus } from '#modules/directory/members'
 import { runJobBatch, setClock, sql } from '#platform'
 import type { Chosen } from '#procedures'
 import { addDays, formatDay, dayOf } from '#rules'
@@ -310,12 +311,13 @@ test("a member's death frees their place, closes their requests and returns thei
   await organiser.call(contract.takeStep, officeStepRequest(town, next, 'moveUp'))
   expect(await taskTitles(recorder)).toContain('整改事项：待变更责任人')
   await recorder.call(contract.takeStep, officeStepRequest(branch, item, 'reassign', { ...work, owner: memberAnswer(0) }))
-  expect(await taskTitles(member(0).person)).toContain('整改事项：整改中')
+  expect(await taskTitles(member(0).person)).toContain('整改事项：报办结')
 })
 
-test('the nightly check frees the place of a member who has left the province, and no other place', async () => {
+test('the nightly check frees the place of a member whose suspension no event has reported, and no other place', async () => {
   const { placed } = await fillClass([0, 1])
-  await runStatement(testApp.url, `update members.member set left_on = current_date where id = '${member(1).memberId}'`)
+  const decision = { kind: 'SUSPENDED', on: dayOf(new Date()), paper: '' } as const
+  await testApp.inside((ctx) => changeMemberStatus(ctx, testApp.app.services, '532530', member(1).memberId, decision))
   await runJobToEnd(testApp.app, 'cases.findDepartures')
   await runQueuedJobs(testApp.app, 'cases.applyDeparture')
   expect(await Promise.all(placed.map(stateOf))).toEqual(['PLACED', 'GIVEN_BACK'])

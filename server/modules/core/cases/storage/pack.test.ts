@@ -13,7 +13,7 @@ import { loadListedAnswers } from '../list.ts'
 import { measures } from '../measures.ts'
 import { applyStep } from '../workflow/applyStep.ts'
 import { readCaseDetail } from '../caseDetail.ts'
-import { endRetention } from '../../../../test/retention.ts'
+import { afterRetention } from '../../../../test/retention.ts'
 
 const [county, town, village, otherVillage] = ['532530000000', '532530102000', '532530102201', '532530102202']
 const posts = {
@@ -237,8 +237,7 @@ test('erasing a packed case leaves only steps and dates, even if another case ha
   const params = caseParams('chief', ids.paid)
   const before = await people.chief.call(contract.getCase, { params })
   await takeStepAs('town', ids.open, 'accept', {}, before.entries[1]?.id)
-  await endRetention(testApp, ids.paid)
-  await people.chief.call(contract.eraseCase, { params, purpose: '本人要求删除' })
+  await afterRetention(testApp, ids.paid, () => people.chief.call(contract.eraseCase, { params, purpose: '本人要求删除' }))
   await runJobToEnd(testApp.app, 'cases.pack')
   expect(await countRows(ids.paid)).toMatchObject({ entry: 8, packed: 0, concerned: 0 })
   const left = await people.chief.call(contract.getCase, { params })
