@@ -171,6 +171,7 @@ export {
   formatStudyHours,
   type StudyCredit,
   calculateStudyProgress,
+  capDailyStudy,
   classMinutesInYear,
   creditedStudyMinutes,
   toStudyHourTenths,

@@ -234,6 +234,7 @@ export const admission = procedure({
       ...optionalSameState,
       form: 'mentors',
       again: true,
+      replacesMembers: true,
     },
     changeIntroducers: {
       words: say('更换入党介绍人', 'Change the introducers'),
@@ -242,6 +243,7 @@ export const admission = procedure({
       ...optionalSameState,
       form: 'introducers',
       again: true,
+      replacesMembers: true,
     },
     spoil: {
       words: say('志愿书写坏或丢了', 'The book is spoilt or lost'),

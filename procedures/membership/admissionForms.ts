@@ -110,7 +110,15 @@ export const admissionForms = {
   training: {
     trainedOn: pastDateField('培训哪天结业？', 'When did the course end?'),
     days: { words: say('培训几天？', 'How many days?'), type: 'number', between: [0, 90] },
-    hours: { words: say('多少学时？', 'How many hours?'), type: 'number', between: [0, 720] },
+    hours: {
+      words: say('多少学时？', 'How many hours?'),
+      type: 'number',
+      between: [0, 720],
+      must: {
+        hold: 'answers.hours <= answers.days * 24.0',
+        says: say('学时与培训天数不符，请核对', 'The hours do not fit into the days; check both'),
+      },
+    },
   },
   review: { ...meetingFields, reviewedOn: suppliedField('day', '审查日期', 'Reviewed on') },
   preview: { previewedOn: pastDateField('党委哪天预审的？', 'When was the preliminary review?'), bookNumber, opinion },

@@ -3,6 +3,7 @@
  * committee approves it.
  */
 import { procedure } from '../engine/procedure.ts'
+import { departureOf } from '../engine/departure.ts'
 
 export const duesRelief = procedure({
   code: 'dues-relief',
@@ -18,6 +19,7 @@ export const duesRelief = procedure({
     clerk: { may: 'take:case' },
     branch: { may: 'decide:case' },
     superior: { may: 'decide:case', above: true },
+    machine: 'machine',
   },
   forms: {
     ask: {
@@ -98,6 +100,7 @@ export const duesRelief = procedure({
       notWhoDid: ['open', 'support'],
     },
     withdraw: { words: { zh: '撤回', en: 'Withdraw' }, from: ['ASKED', 'SUPPORTED'], by: 'member', to: 'WITHDRAWN', anytime: true },
+    depart: { ...departureOf('member'), from: ['ASKED', 'SUPPORTED'], to: 'WITHDRAWN' },
   },
   whole: [],
 })

@@ -1,5 +1,6 @@
 /** Public pledge (公开承诺): a member's pledge to the branch, with progress notes. It creates no tasks and is excluded from statistics. */
 import { procedure } from '../engine/procedure.ts'
+import { departureOf } from '../engine/departure.ts'
 
 export const promise = procedure({
   code: 'promise',
@@ -11,7 +12,7 @@ export const promise = procedure({
   },
   basis: 'LIFE-PROMISE',
   readers: 'read:commitment',
-  sides: { member: { named: 'member' }, branch: { may: 'write:review' } },
+  sides: { member: { named: 'member' }, branch: { may: 'write:review' }, machine: 'machine' },
   forms: {
     promise: {
       member: {
@@ -52,6 +53,7 @@ export const promise = procedure({
   steps: {
     follow: { words: { zh: '写进展', en: 'Say how it goes' }, from: 'OPEN', by: 'member', to: 'same', form: 'note', anytime: true },
     close: { words: { zh: '结束承诺', en: 'Close the promise' }, from: 'OPEN', by: 'member', to: 'CLOSED', form: 'closing', anytime: true },
+    depart: { ...departureOf('member'), from: 'OPEN', to: 'CLOSED' },
   },
   whole: [],
 })

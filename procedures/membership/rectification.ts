@@ -3,6 +3,7 @@
  * reported it done may verify it.
  */
 import { procedure } from '../engine/procedure.ts'
+import { departureOf } from '../engine/departure.ts'
 
 export const rectification = procedure({
   code: 'rectification',
@@ -15,7 +16,7 @@ export const rectification = procedure({
   basis: 'LIFE-RECTIFY',
   readers: 'read:commitment',
   filed: 'year',
-  sides: { branch: { may: 'write:review' }, owner: { named: 'owner' }, verifier: { may: 'verify:rectification' } },
+  sides: { branch: { may: 'write:review' }, owner: { named: 'owner' }, verifier: { may: 'verify:rectification' }, machine: 'machine' },
   forms: {
     item: {
       year: { words: { zh: '哪一年的整改？', en: 'Of which year?' }, short: { zh: '年度', en: 'Year' }, type: 'year' },
@@ -62,12 +63,15 @@ export const rectification = procedure({
   opens: { by: 'branch', form: 'item', state: 'OPEN' },
   states: {
     OPEN: { words: { zh: '整改中', en: 'Being put right' }, until: 'dueOn', remind: 'LIFE-RECTIFY.daysBefore' },
+    UNASSIGNED: { words: { zh: '待变更责任人', en: 'Needs a new owner' }, until: 'dueOn' },
     DONE: { words: { zh: '待核实', en: 'To be verified' }, within: 'LIFE-VERIFY.verify' },
     VERIFIED: { words: { zh: '已核实', en: 'Verified' }, end: 'done' },
   },
   steps: {
     finish: { words: { zh: '报办结', en: 'Report it done' }, from: 'OPEN', by: 'owner', to: 'DONE', form: 'done' },
     change: { words: { zh: '修改', en: 'Change it' }, from: 'OPEN', by: 'branch', to: 'same', form: 'item', anytime: true },
+    depart: { ...departureOf('owner'), from: 'OPEN', to: 'UNASSIGNED', most: 9 },
+    reassign: { words: { zh: '变更责任人', en: 'Change the owner' }, from: 'UNASSIGNED', by: 'branch', to: 'OPEN', form: 'item' },
     follow: {
       words: { zh: '记跟进', en: 'Add a note' },
       from: ['OPEN', 'DONE'],

@@ -50,7 +50,16 @@ export const transferIn = procedure({
         type: 'one of',
         options: stageOptions,
       },
-      joinedOn: { words: say('哪天入党的？', 'When did they join?'), short: say('入党日期', 'Joined on'), type: 'day', lies: 'back' },
+      joinedOn: {
+        words: say('哪天入党的？', 'When did they join?'),
+        short: say('入党日期', 'Joined on'),
+        type: 'day',
+        lies: 'back',
+        must: {
+          hold: 'answers.joinedOn <= answers.issuedOn',
+          says: say('入党日期不能晚于介绍信开出日期，请核对', 'They cannot have joined after the letter was issued; check both dates'),
+        },
+      },
       fullMemberOn: {
         words: say('哪天转正的？', 'When did they become a full member?'),
         short: say('转正日期', 'Full member since'),

@@ -97,6 +97,7 @@ export const disabilitySubsidy = procedure({
         words: { zh: '哪天上门？申请人会看到', en: 'On which day? The applicant is told' },
         short: { zh: '上门核查的日子', en: 'Day of the visit' },
         type: 'day',
+        sinceOpening: true,
         within: 'DAY-RANGE.longest',
       },
     },

@@ -18,6 +18,7 @@ import { addDays, addMonths, checkCharacter, dayOf } from '#rules'
 import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
 import { runJobToEnd } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
+import { afterRetention } from '../../../test/retention.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
 let testApp: TestApp
@@ -223,7 +224,7 @@ test('after the case is erased, the certificate stays valid and revocable but it
   await resident.call(contract.reissueMyCertificate, lossRequest(id))
   const { token } = await downloadCertificate(id)
   const params = { organisationId: chief.organisationId, caseId: id }
-  await chief.person.call(cases.eraseCase, { params, purpose: '本人要求' })
+  await afterRetention(testApp, id, () => chief.person.call(cases.eraseCase, { params, purpose: '本人要求' }))
   expect(await verifyToken(token)).toBe('GENUINE')
   const { certificate } = await chief.person.call(contract.getCertificate, { params })
   expect(certificate).toMatchObject({ changes: [{ reason: '' }], may: { reissue: false, takeBack: true } })

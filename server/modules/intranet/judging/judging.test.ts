@@ -9,6 +9,7 @@ import { sql } from '#platform'
 import { transferPackages, pairZones } from '../../../test/exchange.ts'
 import { deskAt, seedOffices } from '../../../test/offices.ts'
 import { applyAsTalent, checkTalent, reviewAll, signInReviewer, type TalentDesks, talentDesks } from '../../../test/talent.ts'
+import { afterRetention } from '../../../test/retention.ts'
 
 let extranet: TestApp
 let intranet: TestApp
@@ -124,7 +125,9 @@ test('erasing a decided case on the extranet also erases the application and ver
   await head.call(contract.decideJudged, { params, body: { chosen: false } })
   await transferPackages(intranet, extranet)
   const keeper = await deskAt(extranet, '吴厅长', '530000000000', 'LABOUR', 'AGENCY_HEAD')
-  await keeper.person.call(eraseCase, { params: { organisationId: keeper.organisationId, caseId }, purpose: '本人要求删除' })
+  await afterRetention(extranet, caseId, () =>
+    keeper.person.call(eraseCase, { params: { organisationId: keeper.organisationId, caseId }, purpose: '本人要求删除' }),
+  )
   await transferPackages(extranet, intranet)
   expect(JSON.stringify(await head.call(contract.getJudged, { params }))).not.toMatch(/张冬梅|六万名|成果不足/)
 })

@@ -539,3 +539,21 @@ describe('a vote has no effect on an admission', () => {
     expect(await getStepError(secondBranch, admissionId, 'preview')).toContain('更正以后')
   })
 })
+
+test('the branch has a task until it replaces a mentor who has died', async () => {
+  const { secretary, branch } = firstBranch
+  const { id } = await applyForAdmission(firstBranch, '联系试一', '2022-01-10')
+  await advanceAdmission(firstBranch, id, stepNumber.examine)
+  const { entries } = await secretary.call(getCase, { params: { organisationId: branch.id, caseId: id } })
+  const { mentor, secondMentor } = entries.find(({ step }) => step === 'mentor')?.answers ?? {}
+  const { memberId } = secondMentor as { memberId: string }
+  const hasTask = async () =>
+    (await secretary.call(listMyTasks)).items.some(({ kind, href }) => kind === 'cases.replace' && href.includes(id))
+  expect(await hasTask()).toBe(false)
+  await testApp.inside((ctx) =>
+    changeMemberStatus(ctx, testApp.app.services, branch.county, memberId, { kind: 'DIED', on: today, paper: '' }),
+  )
+  expect(await hasTask()).toBe(true)
+  await take(firstBranch, id, 'changeMentors', { mentor, secondMentor: undefined })
+  expect(await hasTask()).toBe(false)
+})

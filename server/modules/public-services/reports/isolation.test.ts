@@ -24,6 +24,7 @@ import {
   uploadReportFile,
 } from '../../../test/reporting.ts'
 import { createWavTone } from '../../../test/audio.ts'
+import { afterRetention } from '../../../test/retention.ts'
 
 let testApp: TestApp
 let centre: Desk, head: Desk, urban: Desk, housing: Desk, discipline: Desk
@@ -176,7 +177,9 @@ test("an erased reporter cannot be revealed, and erasure keeps a worker's photo 
     await say({ step: 'confirm' })
     if ((await read(centre, id)).row.state === 'CHECK') await centre.take(id, 'pass', note)
   }
-  await head.person.call(cases.eraseCase, { ...caseParams(head, submitted.id), purpose: '删除' })
+  await afterRetention(testApp, submitted.id, () =>
+    head.person.call(cases.eraseCase, { ...caseParams(head, submitted.id), purpose: '删除' }),
+  )
   expect((await centre.person.refusal(office.unsealReporter, { ...caseParams(centre, submitted.id), purpose: '核实' })).detail).toContain(
     '已经删除',
   )

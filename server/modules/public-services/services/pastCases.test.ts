@@ -15,6 +15,7 @@ import { parseSheetAnswers, type Cell, getColumnHeader, splitRowsIntoBatches, ty
 import { pastCaseColumns } from '#procedures/services'
 import { addDays, checkCharacter, dayOf } from '#rules'
 import { type Desk, deskAt, seedOffices } from '../../../test/offices.ts'
+import { afterRetention } from '../../../test/retention.ts'
 
 const size = Number(process.env['PAST_ROWS'] ?? 600)
 const timeout = 30_000 + size * 10
@@ -210,7 +211,7 @@ test('an imported payment within the last year blocks a second grant and erasure
   const { id: caseId = '', number = '' } = (await find(desks.head, { q: '近0' }))[0] ?? {}
   expect(await desks.head.refused(again, 'grant', { amount: 5000 })).toContain(`已经批准过（${cases.numberInParts(number)}）`)
   const erasing = { params: { organisationId: desks.head.organisationId, caseId }, purpose: '本人要求删除' }
-  expect((await desks.head.person.refusal(cases.eraseCase, erasing)).detail).toContain('核对期')
+  expect((await afterRetention(testApp, caseId, () => desks.head.person.refusal(cases.eraseCase, erasing))).detail).toContain('核对期')
   await desks.head.take(again, 'distinguish', { difference: '满90岁，提高标准' })
   await desks.head.take(again, 'grant', { amount: 10_000 })
 })

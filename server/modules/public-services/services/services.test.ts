@@ -20,6 +20,7 @@ import { withApproval } from '../../../test/approvals.ts'
 import { type Desk, deskAt, seedOffices, readLastStepDocument } from '../../../test/offices.ts'
 import { runQueuedJobs, runJobToEnd } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
+import { afterRetention } from '../../../test/retention.ts'
 
 const [county, town, village] = ['532530000000', '532530102000', '532530102201']
 const unreachableOrigin = 'http://127.0.0.1:9'
@@ -383,7 +384,7 @@ describe('abuse prevention', () => {
     await desks.civilHead.take(second, 'grant', { amount: 10_000 })
     const erasing = { params: { organisationId: desks.chief.organisationId, caseId: second }, purpose: '本人要求删除' }
     if ((await read(desks.chief, second)).end === null) await desks.station.take(second, 'handAtStation')
-    expect((await desks.chief.person.refusal(cases.eraseCase, erasing)).detail).toContain('核对期')
+    expect((await afterRetention(testApp, second, () => desks.chief.person.refusal(cases.eraseCase, erasing))).detail).toContain('核对期')
   })
 
   test('a child gets one birth certificate whichever parent applies, and a twin gets their own', async () => {
