@@ -1,4 +1,6 @@
 /** The names that these exports had in earlier releases, for code outside this repository. */
+import { nationalDefault, rule } from './rule.ts'
+
 /** @deprecated Use `formatDay`. */
 export { formatDay as dayInWords } from './dates.ts'
 /** @deprecated Use `SeededRandom`. */
@@ -331,3 +333,7 @@ export { dispositionAppealDeadline as appealBy } from './membership/standing.ts'
 export { correctionDeadline as mendedBy } from './membership/standing.ts'
 /** @deprecated Use `transferReceiptDeadline`. */
 export { transferReceiptDeadline as receiptBy } from './membership/transfer.ts'
+
+/** @deprecated Read `daysBefore` of the rule LIFE-RECTIFY. */
+export const rectifyRemindDays = (): number[] =>
+  (rule('LIFE-RECTIFY', nationalDefault).params['daysBefore'] as number[]).toSorted((a, b) => b - a)

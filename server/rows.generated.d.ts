@@ -13,6 +13,7 @@ declare module './platform/db/rows.ts' {
       createdAt: string
       closedAt: string | null
       personId: string | null
+      mustChangePassword: boolean
     }
     'platform.agreement': {
       county: string
@@ -64,6 +65,7 @@ declare module './platform/db/rows.ts' {
       bytes: number
       mediaType: string
       storedAt: string
+      keySealed: Buffer | null
     }
     'platform.event': {
       county: string
@@ -89,6 +91,12 @@ declare module './platform/db/rows.ts' {
       bytes: number
       createdAt: string
       ofOffice: boolean
+    }
+    'platform.job_failure': {
+      job: string
+      item: string
+      error: string
+      failedAt: string
     }
     'platform.notification': {
       accountId: string
@@ -560,6 +568,7 @@ declare module './platform/db/rows.ts' {
       tripsNow: number | null
       packed: boolean
       former: string | null
+      shownAt: string | null
     }
     'cases.concerned': {
       county: string
@@ -1469,6 +1478,13 @@ declare module './platform/db/rows.ts' {
       byName: string
       contentHash: Buffer
     }
+    'dues.letter': {
+      county: string
+      id: string
+      place: number
+      memberId: string
+      paidUntil: string
+    }
     'dues.order': {
       county: string
       id: string
@@ -1688,6 +1704,7 @@ declare module './platform/db/rows.ts' {
       path: string
       marks: unknown
       reasons: unknown
+      editedAt: unknown
     }
     'assessments.plan': {
       county: string
@@ -1908,6 +1925,7 @@ declare module './platform/db/rows.ts' {
       reasons: string[]
       orderId: string | null
       excluded: boolean
+      byReceipt: boolean
     }
     'identity.demo_person': {
       phone: string
@@ -2032,6 +2050,11 @@ declare module './platform/db/rows.ts' {
       linkHash: Buffer | null
       linkUntil: string | null
       inProgress: boolean
+    }
+    'status.backup': {
+      id: string
+      finishedAt: string
+      bytes: number
     }
     'cadres.fact': {
       county: string

@@ -1,5 +1,23 @@
 /** Public pledge (公开承诺): a member's pledge to the branch, with progress notes. It creates no tasks and is excluded from statistics. */
 import { procedure } from '../engine/procedure.ts'
+import { departureOf } from '../engine/departure.ts'
+
+const content = {
+  text: {
+    words: { zh: '承诺办一件什么实事？', en: 'What will be done for others?' },
+    short: { zh: '承诺', en: 'Promise' },
+    type: 'text',
+    listed: true,
+  },
+  dueOn: {
+    words: { zh: '什么时候办成？', en: 'Done by when?' },
+    short: { zh: '办成日期', en: 'By' },
+    type: 'day',
+    notBefore: 'today',
+    optional: true,
+    listed: true,
+  },
+} as const
 
 export const promise = procedure({
   code: 'promise',
@@ -11,7 +29,7 @@ export const promise = procedure({
   },
   basis: 'LIFE-PROMISE',
   readers: 'read:commitment',
-  sides: { member: { named: 'member' }, branch: { may: 'write:review' } },
+  sides: { member: { named: 'member' }, branch: { may: 'write:review' }, machine: 'machine' },
   forms: {
     promise: {
       member: {
@@ -20,21 +38,9 @@ export const promise = procedure({
         type: 'member',
         listed: true,
       },
-      text: {
-        words: { zh: '承诺办一件什么实事？', en: 'What will be done for others?' },
-        short: { zh: '承诺', en: 'Promise' },
-        type: 'text',
-        listed: true,
-      },
-      dueOn: {
-        words: { zh: '什么时候办成？', en: 'Done by when?' },
-        short: { zh: '办成日期', en: 'By' },
-        type: 'day',
-        notBefore: 'today',
-        optional: true,
-        listed: true,
-      },
+      ...content,
     },
+    content,
     note: { note: { words: { zh: '现在怎么样了？', en: 'How is it going?' }, short: { zh: '进展', en: 'Note' }, type: 'text' } },
     closing: {
       closing: {
@@ -52,6 +58,16 @@ export const promise = procedure({
   steps: {
     follow: { words: { zh: '写进展', en: 'Say how it goes' }, from: 'OPEN', by: 'member', to: 'same', form: 'note', anytime: true },
     close: { words: { zh: '结束承诺', en: 'Close the promise' }, from: 'OPEN', by: 'member', to: 'CLOSED', form: 'closing', anytime: true },
+    change: {
+      words: { zh: '修改承诺', en: 'Edit the promise' },
+      from: 'OPEN',
+      by: 'member',
+      to: 'same',
+      form: 'content',
+      again: true,
+      anytime: true,
+    },
+    depart: { ...departureOf('member'), from: 'OPEN', to: 'CLOSED' },
   },
   whole: [],
 })

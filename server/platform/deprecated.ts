@@ -1,4 +1,7 @@
 /** The names that these exports had in earlier releases, for code outside this repository. */
+import type { Context } from './db/context.ts'
+import { projectionStatus } from './events/projections.ts'
+
 /** @deprecated Use `rateLimit`. */
 export { rateLimit as attempt } from './load/rateLimit.ts'
 /** @deprecated Use `domainError`. */
@@ -171,3 +174,6 @@ export { consumeDailyQuota as isWithinDay } from './operations/readQuota.ts'
 export type { ErrorFormatter as Refusal } from './operations/handle.ts'
 /** @deprecated Use `stepProjection`. */
 export { stepProjection as step } from './events/projections.ts'
+
+/** @deprecated Use `projectionStatus`. */
+export const lagSeconds = async (ctx: Context, name: string): Promise<number> => (await projectionStatus(ctx, name)).lag

@@ -38,9 +38,8 @@ export const knownDifferences: Record<string, { api: string[]; exports: Record<s
       ...returningOwnRegistration.flatMap((name) => lostTransfer(`${response(`floating.${name}`)}.registration`)),
     ],
     exports: {
-      '#rules': ['rectifyRemindDays'],
-      '#platform': ['chainAudit', 'lagSeconds', 'listAudit'],
-      '#members': ['Dice', 'rosterOfOwnGroup'],
+      '#platform': ['chainAudit', 'listAudit'],
+      '#members': ['rosterOfOwnGroup'],
       '#meetings': ['hallOf', 'heldByDay', 'heldByMonth'],
       '#duties': ['dutiesByMonth'],
     },

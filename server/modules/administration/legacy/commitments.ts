@@ -40,9 +40,13 @@ function isTarget(ctx: Context, target: Target): RawBuilder<unknown> {
   return sql`k.id = ${caseId} and k.procedure = ${procedure} and ${scope}`
 }
 
+/** Leaves out erased cases, which have no content to present. */
 async function readCases(ctx: Context, services: Services, condition: RawBuilder<unknown>): Promise<CaseDetail[]> {
   const rows = await ctx.query(
-    sql<{ county: string; id: string }>`select county, id from cases.case k where ${condition} order by opened_on, id`,
+    sql<{
+      county: string
+      id: string
+    }>`select county, id from cases.case k where ${condition} and key_sealed is not null order by opened_on, id`,
   )
   return Promise.all(rows.map(({ county, id }) => readCaseDetail(ctx, services, sql`k.county = ${county} and k.id = ${id}`)))
 }
@@ -113,14 +117,19 @@ export function commitmentRoutes(services: Services): RouteHandler[] {
   async function putPromise(ctx: Context, target: Target, body: BodyOf<typeof promises.putMyPromise>, more: Answers = {}) {
     const [stored] = await readCases(ctx, services, isTarget(ctx, target))
     if (isRepeated(stored && toPromise(stored), body) && stored) return stored
-    if (stored)
+    const content = { text: body.text, ...(body.dueOn !== null && { dueOn: body.dueOn }) }
+    if (stored) {
+      const { year, memberId } = toPromise(stored)
+      if (body.year === year && (!('memberId' in body) || body.memberId === memberId))
+        return take(ctx, target, 'change', content, body.version)
       throw domainError(
         'WRONG_STATE',
-        '承诺公开后不能修改，请结束后重新填写。',
-        'A published pledge cannot be edited; close it and write a new one.',
+        '承诺人和年度不能修改，请结束后重新填写。',
+        'The member and year cannot change; close the pledge and write a new one.',
       )
+    }
     if (!dayOf(ctx.now).startsWith(body.year)) throw validationError('INVALID', 'body.year', '请填写本年度。', 'Give the current year.')
-    return open(ctx, target, { ...more, text: body.text, ...(body.dueOn !== null && { dueOn: body.dueOn }) })
+    return open(ctx, target, { ...more, ...content })
   }
 
   return [

@@ -14,6 +14,7 @@ import { getGathering } from '#contract/party-life/meetings'
 import { setPassword } from '#contract/portal/identity'
 import { getOverview } from '#contract/portal/overview'
 import { getLetter } from '#contract/portal/papers'
+import { changeMemberStatus } from '#modules/directory/members'
 import { sql } from '#platform'
 import { createTestApp, type TestApp } from '#test-app'
 import {
@@ -24,6 +25,7 @@ import {
   startHostGathering,
   today,
 } from '../../../test/floating.ts'
+import { runJobToEnd, runQueuedJobs } from '../../../test/passTime.ts'
 
 const year = today.slice(0, 4)
 const note = { text: '已办好' }
@@ -144,4 +146,23 @@ test('a ballot in a session and a transfer without approval are refused with the
     expect(problem).toMatchObject({ status: 410, code: 'REPLACED' })
     expect(JSON.stringify(problem)).toMatch(/reviews\.putBallot|cases\.openCase/)
   }
+})
+
+test('an open pledge can be edited, and its due date removed', async () => {
+  const params = { promiseId: randomUUID() }
+  const { version } = await scenario.member.call(promises.putMyPromise, { params, body: { year, text: '修路', dueOn: today } })
+  const edited = await scenario.member.call(promises.putMyPromise, { params, body: { year, text: '修桥', version } })
+  expect(edited).toMatchObject({ text: '修桥', dueOn: null, version: version + 1 })
+})
+
+test('an item whose owner has died is still listed as open', async () => {
+  const { secretary, home: organisationId } = scenario
+  const [ownerId = ''] = await testApp.addMembers('甲村党支部', 1)
+  const params = { organisationId, rectificationId: randomUUID() }
+  await secretary.call(items.putRectification, { params, body: { year, problem: '公示晚', measure: '按时公示', ownerId, dueOn: today } })
+  await testApp.inside((ctx) => changeMemberStatus(ctx, testApp.app.services, '532530', ownerId, { kind: 'DIED', on: today, paper: '' }))
+  await runJobToEnd(testApp.app, 'cases.findDepartures')
+  await runQueuedJobs(testApp.app, 'cases.applyDeparture')
+  const listed = await secretary.call(items.listRectifications, { params: { organisationId }, query: { year } })
+  expect(listed.items).toContainEqual(expect.objectContaining({ ownerId, state: 'OPEN', version: 2 }))
 })

@@ -10,7 +10,8 @@ const sharedFields = ({ id, organisationId, life, rows }: CaseDetail) => ({
   ...life.answers,
   id,
   organisationId,
-  state: rows.at(-1)?.state,
+  // That release has no state for an item whose owner has left.
+  state: rows.at(-1)?.state.replace('UNASSIGNED', 'OPEN'),
   version: rows.length,
   followUps: rows
     .filter(({ step }) => step === 'follow' || step === 'sendBack')

@@ -68,3 +68,5 @@ export { getIntroductionDetails as introduced } from './letter.ts'
 export { withBranchScope as atBranch } from './transfer.ts'
 /** @deprecated Use `transferMembersToBranch`. */
 export { transferMembersToBranch as transfer } from './transfer.ts'
+/** @deprecated Use `SeededRandom` from `#rules`. */
+export { SeededRandom as Dice } from '#rules'

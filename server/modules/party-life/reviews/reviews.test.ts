@@ -284,8 +284,8 @@ test('a pledge is visible to the branch, can be followed up and closed, and crea
     (await by.call(cases.listCases, { params: inBranch({}), query: { view: 'all', procedure: 'promise', filed: year, ...query } })).items
   const names = ({ steps }: { steps: readonly { step: string }[] }) => steps.map(({ step: name }) => name)
   const [mine] = (await member(2).call(cases.listMyCases)).items
-  expect(mine === undefined ? [] : names(mine)).toEqual(['follow', 'close'])
-  expect((await list(recorder)).map(names), 'for a member without a phone').toEqual([['follow', 'close']])
+  expect(mine === undefined ? [] : names(mine)).toEqual(['follow', 'close', 'change'])
+  expect((await list(recorder)).map(names), 'for a member without a phone').toEqual([['follow', 'close', 'change']])
   expect((await list(member(9))).map(names)).toEqual([[]])
   expect((await member(2).call(listMyTasks)).items.filter(({ kind }) => kind.startsWith('cases.'))).toEqual([])
   expect(await list(secretary, { view: 'open' })).toEqual([])
@@ -312,7 +312,9 @@ test('the branch can enter a pledge for a member without a phone', async () => {
       body: { procedure: 'promise', version: 1, answers: stranger },
     }),
   ).toMatchObject({ code: 'NOT_ON_ROSTER' })
-  expect(await member(6).call(cases.getMyCase, { params: { caseId } })).toMatchObject({ steps: [{ step: 'follow' }, { step: 'close' }] })
+  expect(await member(6).call(cases.getMyCase, { params: { caseId } })).toMatchObject({
+    steps: [{ step: 'follow' }, { step: 'close' }, { step: 'change' }],
+  })
 })
 
 test('a talk stores only the date and the two members, and the list shows which required talks are missing', async () => {
