@@ -89,7 +89,7 @@ export default defineConfig({
   test: {
     sequence: { sequencer: SlowestFirst },
     projects: [
-      { test: { name: 'gates', include: staticTests, testTimeout: 60_000, isolate, maxWorkers } },
+      { test: { name: 'gates', include: staticTests, experimental, testTimeout: 60_000, isolate, maxWorkers } },
       {
         test: {
           name: 'pure',

@@ -1,4 +1,4 @@
-/** Detects lost policies and role memberships, as after loading a dump into a server without the roles. Lists would be empty, with no error. */
+/** Detects lost policies and role grants, as after loading a dump into a server without the roles. Lists would be empty, with no error. */
 import pg from 'pg'
 import { groupRoles, loginUrl } from './roles.ts'
 
@@ -37,11 +37,11 @@ export async function assertPolicies(client: pg.Client, schemas: string[], migra
 export async function assertRoles(client: pg.Client, url: string): Promise<void> {
   for (const role of ['app', 'jobs'] as const) {
     const [login, group] = [decodeURIComponent(new URL(loginUrl(url, role)).username), groupRoles[role]]
-    const { rows } = await client.query<{ isMember: boolean }>(
-      `select pg_has_role(l.oid, g.oid, 'usage') as "isMember" from pg_roles l, pg_roles g where l.rolname = $1 and g.rolname = $2`,
+    const { rows } = await client.query<{ hasRole: boolean }>(
+      `select pg_has_role(l.oid, g.oid, 'usage') as "hasRole" from pg_roles l, pg_roles g where l.rolname = $1 and g.rolname = $2`,
       [login, group],
     )
-    if (rows[0]?.isMember === true) continue
+    if (rows[0]?.hasRole === true) continue
     const remedy = rows.length === 0 ? 'npm start' : `grant ${group} to ${pg.escapeIdentifier(login)}`
     throw new Error(`数据库账号 ${login} 缺少角色 ${group}，请执行 / the database account lacks this role; run: ${remedy}`)
   }

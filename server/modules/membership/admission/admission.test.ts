@@ -548,7 +548,7 @@ test('the branch has a task until it replaces a mentor who has died', async () =
   const { mentor, secondMentor } = entries.find(({ step }) => step === 'mentor')?.answers ?? {}
   const { memberId } = secondMentor as { memberId: string }
   const hasTask = async () =>
-    (await secretary.call(listMyTasks)).items.some(({ kind, href }) => kind === 'cases.replace' && href.includes(id))
+    (await secretary.call(listMyTasks)).items.some(({ kind, href }) => kind === 'cases.replace' && href?.includes(id) === true)
   expect(await hasTask()).toBe(false)
   await testApp.inside((ctx) =>
     changeMemberStatus(ctx, testApp.app.services, branch.county, memberId, { kind: 'DIED', on: today, paper: '' }),
