@@ -3,7 +3,7 @@
  * the county founds a branch by document. Also checks page states and accessibility.
  */
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { timeOf } from '../shared/dates.ts'
 import { a11yViolations, type TestSite, checkBothThemes, saveScreenshot, createTestSite, goToConsolePage } from './testSite.ts'
 
@@ -14,6 +14,7 @@ let site: TestSite
 beforeAll(async () => {
   site = await createTestSite()
 }, 180_000)
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 const wide = { size: 'console' } as const

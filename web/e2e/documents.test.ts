@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import exceljs from 'exceljs'
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { a11yViolations, type TestSite, saveScreenshot, checkPage, createTestSite, goToConsolePage } from './testSite.ts'
 
 let site: TestSite
@@ -10,6 +10,7 @@ let site: TestSite
 beforeAll(async () => {
   site = await createTestSite()
 })
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 /**

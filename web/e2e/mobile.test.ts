@@ -3,7 +3,7 @@
  * modes, and for fit at 320 px and at double text size. Also covers the keyboard, the empty and error states, and an offline second visit.
  */
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest'
 import { timeOf } from '../shared/dates.ts'
 import {
   a11yViolations,
@@ -24,6 +24,7 @@ let site: TestSite
 beforeAll(async () => {
   site = await createTestSite({ offline: true, dutyDue: true })
 })
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 const waitForHeading = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name }).waitFor()

@@ -6,7 +6,7 @@
  */
 import pg from 'pg'
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { demoId } from '#modules/directory/organisations'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded, goToConsolePage } from './testSite.ts'
 
@@ -14,6 +14,7 @@ let site: TestSite
 beforeAll(async () => {
   site = await createTestSite()
 }, 180_000)
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 const rows = (page: Page) => page.locator('.rows tbody tr')

@@ -42,6 +42,8 @@ export interface TestSite {
   open(path: string, display?: DisplayOptions, before?: (device: BrowserContext) => Promise<void>): Promise<Page>
   /** Opens a page and signs in as the demo user with this name. */
   openAs(name: string, path: string, display?: DisplayOptions): Promise<Page>
+  /** Closes every open page. Call it in `afterEach` where tests share none, because an open page keeps polling. */
+  closePages(): Promise<unknown>
   close(): Promise<void>
 }
 
@@ -129,6 +131,7 @@ export async function createTestSite({
       await page.locator('.sign-in').waitFor({ state: 'detached' })
       return page
     },
+    closePages: () => Promise.all(contexts.splice(0).map((context) => context.close())),
     async close() {
       await Promise.all(contexts.map((context) => context.close()))
       await browser.close()

@@ -6,7 +6,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import type { Page } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { dayOf } from '../shared/dates.ts'
 import { a11yViolations, type TestSite, saveScreenshot, createTestSite, waitForLoaded, goToConsolePage } from './testSite.ts'
 import { callApi } from './phone.ts'
@@ -15,6 +15,7 @@ let site: TestSite
 beforeAll(async () => {
   site = await createTestSite()
 }, 180_000)
+afterEach(() => site.closePages())
 afterAll(() => site.close())
 
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000).toISOString()
