@@ -1,11 +1,11 @@
 /** 系统状态: each check with its value and remedy, and the failed jobs. */
-import { CheckCircleOutlined, ExclamationCircleOutlined } from '@ant-design/icons'
 import { Alert, Card, Flex, Table } from 'antd'
 import { getSystemStatus, type JobFailure, type StatusCheck, statusChecks } from '#contract/administration/status'
 import { useLanguage, useT } from '../../../shared/i18n.ts'
 import { useOperation } from '../../../shared/query.ts'
 import { useSession } from '../../../shared/session.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
+import { StatusBadge } from '../../ui/list/StatusBadge.tsx'
 
 function formatValue(value: number, kind: StatusCheck['unit'], language: string): string {
   const inUnit = (unit: string, size: number) => (value / size).toLocaleString(language, { style: 'unit', unit, maximumFractionDigits: 1 })
@@ -26,7 +26,7 @@ export function StatusPage() {
         {({ checks, failures }) => {
           const count = checks.filter(({ ok }) => !ok).length
           return (
-            <Flex vertical gap={16}>
+            <Flex vertical gap={16} style={{ marginTop: 16 }}>
               <Alert
                 showIcon
                 type={count > 0 ? 'warning' : 'success'}
@@ -44,12 +44,7 @@ export function StatusPage() {
                   },
                   {
                     title: t('status.state'),
-                    render: (_, { ok }) => (
-                      <>
-                        {ok ? <CheckCircleOutlined aria-hidden /> : <ExclamationCircleOutlined aria-hidden />}{' '}
-                        {t(ok ? 'status.ok' : 'status.fault')}
-                      </>
-                    ),
+                    render: (_, { ok }) => <StatusBadge tone={ok ? 'ok' : 'bad'}>{t(ok ? 'status.ok' : 'status.fault')}</StatusBadge>,
                   },
                   { title: t('status.remedy'), render: (_, { key, ok }) => (ok ? '—' : t(`status.remedies.${key}`)) },
                 ]}
