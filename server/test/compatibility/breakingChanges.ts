@@ -1,4 +1,4 @@
-/** Compares two OpenAPI documents as a client of the older one would notice. Numeric limits and patterns are not compared. */
+/** Finds changes between two OpenAPI documents that can break an existing client. Numeric limits and patterns are not compared. */
 
 export interface Schema {
   $ref?: string
@@ -40,16 +40,16 @@ export const operationsIn = ({ paths }: ApiDocument): Map<string, ApiOperation> 
     ),
   )
 
-/** The alternatives that a schema allows, with references resolved and one type each. */
-function alternativesOf(schema: Schema, document: ApiDocument): Schema[] {
+/** The variants that a schema allows, with references resolved and one type each. */
+function variantsOf(schema: Schema, document: ApiDocument): Schema[] {
   const target = document.components.schemas[schema.$ref?.split('/').at(-1) ?? '']
   const byType = Array.isArray(schema.type) ? schema.type.map((type) => ({ ...schema, type })) : undefined
-  return (target ? [target] : (schema.anyOf ?? schema.oneOf ?? byType))?.flatMap((each) => alternativesOf(each, document)) ?? [schema]
+  return (target ? [target] : (schema.anyOf ?? schema.oneOf ?? byType))?.flatMap((each) => variantsOf(each, document)) ?? [schema]
 }
 
 const valuesOf = (schema: Schema): unknown[] | undefined => ('const' in schema ? [schema.const] : schema.enum)
 
-/** The schemas inside one, by what they add to its path. */
+/** Returns the nested schemas, keyed by path suffix: `.name`, `[]`, `.*` or `[0]`. */
 function childrenOf({ properties = {}, items, additionalProperties, prefixItems = [], allOf = [] }: Schema): Map<string, Schema> {
   const children = new Map(Object.entries(properties).map(([name, schema]) => [`.${name}`, schema]))
   if (typeof items === 'object') children.set('[]', items)
@@ -74,17 +74,19 @@ function requestOf({ parameters, requestBody }: ApiOperation): Schema {
 
 /** @returns one line for each change that can break a client of `released`; additions give none */
 export function listBreakingChanges(released: ApiDocument, current: ApiDocument): string[] {
-  /** @param ancestors the schemas being compared further up, to end recursive ones */
+  /** @param ancestors the enclosing schemas, used to stop at a recursive reference */
   function compare(before: Schema, after: Schema, path: string, isRequest: boolean, ancestors: readonly Schema[] = []): string[] {
     if (ancestors.includes(before)) return []
-    const [olds, news] = [alternativesOf(before, released), alternativesOf(after, current)]
+    const [oldVariants, newVariants] = [variantsOf(before, released), variantsOf(after, current)]
     const isNullable = (schemas: Schema[]) => schemas.some(({ type }) => type === 'null')
-    if (!isRequest && isNullable(news) && !isNullable(olds)) return [`${path} may now be null`]
+    if (!isRequest && isNullable(newVariants) && !isNullable(oldVariants)) return [`${path} may now be null`]
 
     function comparePair(old: Schema, next: Schema): string[] {
+      // A client breaks if a request field becomes required, or a response field becomes optional.
       const [stricter, looser] = isRequest ? [next, old] : [old, next]
       const children = childrenOf(next)
       const changed = (stricter.required ?? []).filter((name) => children.has(`.${name}`) && !looser.required?.includes(name))
+      // `(any)` marks an unrestricted request field, so that limiting it to an enum counts as a lost value.
       const lost = (valuesOf(old) ?? (isRequest ? ['(any)'] : [])).filter((value) => valuesOf(next)?.includes(value) === false)
       return [
         ...changed.map((name) => `${path}.${name} is now ${isRequest ? 'required' : 'optional'}`),
@@ -96,10 +98,10 @@ export function listBreakingChanges(released: ApiDocument, current: ApiDocument)
       ]
     }
 
-    // Each old alternative is judged by the new one that fits it best.
-    return olds.flatMap((old) => {
-      const fits = news.filter(({ type }) => type === old.type).map((next) => comparePair(old, next))
-      return fits.toSorted((a, b) => a.length - b.length)[0] ?? [`${path} is no longer of type ${String(old.type)}`]
+    // Match each old variant to the new variant of the same type with the fewest breaking changes.
+    return oldVariants.flatMap((old) => {
+      const changeLists = newVariants.filter(({ type }) => type === old.type).map((next) => comparePair(old, next))
+      return changeLists.toSorted((a, b) => a.length - b.length)[0] ?? [`${path} is no longer of type ${String(old.type)}`]
     })
   }
 

@@ -1,6 +1,8 @@
 /**
  * Decisions about one civil servant. The same function evaluates a case when it is opened and again, under the office's lock, when it is
- * approved.
+ * approved. `evaluators`, at the end, maps each procedure to its function.
+ *
+ * A fact is a dated entry in a personnel file. `office` is the organisation that handles the case; `person.offices` are positions held.
  */
 import {
   listConflictedAccounts,
@@ -35,6 +37,7 @@ import {
 export interface Evaluation {
   /** The ids of the files concerned. */
   about: string[]
+  /** Form values that the server fills in. `checked` is the summary of the checks. */
   brought: Answers
   /** The facts that approval ends, and their last day. */
   ends?: { facts: readonly (Fact | undefined)[]; until: string }
@@ -60,15 +63,16 @@ const concernedFileIds = (answers: Answers): string[] =>
 
 /**
  * Logs reading a case as file access, and downloading its PDF as an export.
+ * @param paper the PDF's title, if it is downloaded
  * @returns the watermark
  */
 async function logCaseAccess(ctx: Context, services: Services, office: Node, answers: Answers, paper?: string): Promise<string> {
   if (answers['person'] === undefined) return logCadreListAccess(ctx, office, 'GRADE', ['CONDUCT'], paper ?? null)
   // Joining a unit includes a check for relatives there, as in an appointment.
-  const moves = answers['unit'] !== undefined
-  const only = ['BASIC', 'CAREER', 'CONDUCT', ...(moves ? (['FAMILY'] as const) : [])] as const
+  const joinsUnit = answers['unit'] !== undefined
+  const only = ['BASIC', 'CAREER', 'CONDUCT', ...(joinsUnit ? (['FAMILY'] as const) : [])] as const
   return (
-    await readCadreFileAudited(ctx, services, office, selectedId(answers, 'person'), moves ? 'APPOINTMENT' : 'GRADE', { only, paper })
+    await readCadreFileAudited(ctx, services, office, selectedId(answers, 'person'), joinsUnit ? 'APPOINTMENT' : 'GRADE', { only, paper })
   ).watermark
 }
 
@@ -104,12 +108,13 @@ export const hooksForEvaluator = (evaluate: Evaluator): Partial<StepHooks> => ({
 
 type PersonEvaluator = (staff: Staff, person: Person, answers: Answers) => Omit<Evaluation, 'about'>
 
+/** Loads the selected person as of today, then evaluates the case. */
 const forPerson =
-  (evaluate: PersonEvaluator, isServant = true): Evaluator =>
+  (evaluate: PersonEvaluator, mustBeServant = true): Evaluator =>
   async (ctx, office, answers) => {
     const { id } = await getFile(ctx, office, selectedId(answers, 'person'))
     const staff = await loadStaffAsOf(ctx, office, dayOf(ctx.now))
-    const person = (isServant ? staff.servants : staff.people).find((each) => each.id === id)
+    const person = (mustBeServant ? staff.servants : staff.people).find((each) => each.id === id)
     if (person === undefined)
       throw answerError('person', {
         zh: '这位同志不是在职公务员，请先办理公务员登记。',
@@ -134,8 +139,8 @@ const newRegistration = ({ id }: Person, way: unknown, answers: Answers): NewFac
 })
 const employmentFacts = (person: Person) => [person.registration, person.graded, ...person.offices]
 
-function requireGradeVacancy(staff: Staff, unitId: string | null, now: Grade | null, to: Grade, field: string): LocalizedText {
-  const { met, sentence } = checkGradeVacancy(unitQuota(staff, unitId), now, to)
+function requireGradeVacancy(staff: Staff, unitId: string | null, from: Grade | null, to: Grade, field: string): LocalizedText {
+  const { met, sentence } = checkGradeVacancy(unitQuota(staff, unitId), from, to)
   if (!met) throw answerError(field, { zh: `${sentence.zh}。`, en: `${sentence.en}.` })
   return sentence
 }
@@ -157,7 +162,7 @@ function checkKinAvoidance(staff: Staff, person: Person, unit: { id: string; nam
   })
 }
 
-/** Checks that a person can join a unit: a vacancy in the establishment and in the grade quota, and avoidance of relatives. */
+/** Checks that a person can join a unit: a vacancy in its approved headcount (编制) and grade quota, and avoidance of relatives. */
 function checkCanJoinUnit(staff: Staff, person: Person, answers: Answers, grade: Grade | null): LocalizedText {
   const unit = staff.units.find(({ id }) => id === selectedId(answers, 'unit'))
   if (unit === undefined || unit.kind === 'INSTITUTION')
@@ -179,11 +184,11 @@ function checkCanJoinUnit(staff: Staff, person: Person, answers: Answers, grade:
 /** Returns the effective date, after checking that it is later than the facts that it ends. */
 function requireLaterDate(answers: Answers, facts: readonly (Fact | undefined)[], dayOfFact = (fact: Fact) => fact.from): string {
   const on = String(answers['on'])
-  const last = facts.flatMap((fact) => (fact ? [dayOfFact(fact)] : [])).find((day) => day >= on)
-  if (last === undefined) return on
+  const conflict = facts.flatMap((fact) => (fact ? [dayOfFact(fact)] : [])).find((day) => day >= on)
+  if (conflict === undefined) return on
   throw answerError('on', {
-    zh: `应在${formatDayWithYear(last).zh}之后，请核对日期。`,
-    en: `It must lie after ${formatDayWithYear(last).en}; check the day.`,
+    zh: `应在${formatDayWithYear(conflict).zh}之后，请核对日期。`,
+    en: `It must lie after ${formatDayWithYear(conflict).en}; check the day.`,
   })
 }
 
@@ -208,8 +213,8 @@ const endProbation: PersonEvaluator = (staff, person, answers) => {
   if (staff.on <= until) throw answerError('person', { zh: `${summary.zh}，期满后再办。`, en: `${summary.en}; come back after it.` })
   if (answers['result'] === 'FAILED') return { brought: { checked: summary }, ends: { facts: employmentFacts(person), until: staff.on } }
   const grade = answers['grade'] as Grade
-  const room = requireGradeVacancy(staff, person.unitId, null, grade, 'grade')
-  return { brought: { checked: joinMessages([summary, room]) }, adds: [newGrade(person, grade, addDays(until, 1), answers)] }
+  const vacancy = requireGradeVacancy(staff, person.unitId, null, grade, 'grade')
+  return { brought: { checked: joinMessages([summary, vacancy]) }, adds: [newGrade(person, grade, addDays(until, 1), answers)] }
 }
 
 const promote: PersonEvaluator = (staff, person, answers) => {
@@ -221,6 +226,7 @@ const promote: PersonEvaluator = (staff, person, answers) => {
       zh: `${formatDayWithYear(from).zh}起才能晋升：${summary.zh}。`,
       en: `Not before ${formatDayWithYear(from).en}. ${summary.en}.`,
     })
+  // On approval, `answers.to` is the grade computed when the case was opened.
   if ((answers['to'] ?? to) !== to)
     throw answerError('person', {
       zh: '公示以后职务或职级变了，请撤回重办。',
@@ -237,7 +243,8 @@ const promote: PersonEvaluator = (staff, person, answers) => {
   }
 }
 
-const exchange: PersonEvaluator = (staff, person, answers) => {
+/** Moves a civil servant to another unit (转任). */
+const transfer: PersonEvaluator = (staff, person, answers) => {
   if (leadingOffices(person).length > 0)
     throw answerError('what', { zh: '担任领导职务的，请通过选拔任用办理。', en: 'Whoever holds a leading office moves by an appointment.' })
   if (probationEndDate(person, staff.at) !== null)
@@ -252,9 +259,10 @@ const exchange: PersonEvaluator = (staff, person, answers) => {
   }
 }
 
+/** Lowers the grade by one step after an assessment as unfit (不称职). */
 const demote: PersonEvaluator = (_staff, person, answers) => {
-  const ladder = Object.keys(grades) as Grade[]
-  const [why, to] = [pendingUnfitAction(person), person.grade && ladder[ladder.indexOf(person.grade) + 1]]
+  const gradesHighToLow = Object.keys(grades) as Grade[]
+  const [why, to] = [pendingUnfitAction(person), person.grade && gradesHighToLow[gradesHighToLow.indexOf(person.grade) + 1]]
   if (why === null || !to)
     throw answerError('what', {
       zh: '没有待处理的不称职，或没有更低的职级。',
@@ -267,7 +275,7 @@ const demote: PersonEvaluator = (_staff, person, answers) => {
   return { brought: { checked }, ends: { facts: [person.graded], until: addDays(on, -1) }, adds: [newGrade(person, to, on, answers)] }
 }
 
-const leave: PersonEvaluator = (_staff, person, answers) => {
+const endEmployment: PersonEvaluator = (_staff, person, answers) => {
   const checked =
     answers['what'] === 'RETIRED' ? retirementFor(person)?.sentence : answers['what'] === 'DISMISSED' ? pendingUnfitAction(person) : null
   const facts = employmentFacts(person)
@@ -275,7 +283,7 @@ const leave: PersonEvaluator = (_staff, person, answers) => {
 }
 
 const change: PersonEvaluator = (staff, person, answers) =>
-  (answers['what'] === 'EXCHANGED' ? exchange : answers['what'] === 'LOWERED' ? demote : leave)(staff, person, answers)
+  (answers['what'] === 'EXCHANGED' ? transfer : answers['what'] === 'LOWERED' ? demote : endEmployment)(staff, person, answers)
 
 const resign: PersonEvaluator = ({ positions, on }, person) => {
   const leads = person.offices.some(({ positionId }) => positions.some((seat) => seat.id === positionId && seat.leads))

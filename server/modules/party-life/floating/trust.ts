@@ -1,6 +1,9 @@
 /**
  * Builds the trust bundle that verifiers store: root keys, the issuer list and each county's status lists, with a timestamp on each list.
  * The signed bundle is cached for 30 seconds or until its data changes.
+ *
+ * A status list has an entry for each copy of a pass, at index `place`: 0 valid, 1 revoked, 2 suspended.
+ * `secrets.certifiers` are our root key pairs, newest first. `kid` is a key id. The rule FLOW-PASS-LIST sets how long a list is valid.
  */
 import { namesOf } from '#modules/directory/organisations'
 import { kidOf, openTrust, packTrust, type RootKey, signIssuers, type Signer, signStatuses, signStatusesTwin, type Trust } from '#pass'
@@ -68,7 +71,7 @@ async function loadBundle(ctx: Context, { secrets }: { secrets: Secrets }): Prom
   const bytes = packTrust({
     roots,
     issuers: [await signIssuers({ uri: `ygl:${province.code}:issuers`, ...times, issuers }, root)],
-    statuses: await Promise.all(statuses.map(({ uri, statuses: of }) => signStatuses({ uri, ...times, statuses: of }, root))),
+    statuses: await Promise.all(statuses.map(({ uri, statuses: entries }) => signStatuses({ uri, ...times, statuses: entries }, root))),
   })
   const built = { bytes, trust: openTrust(bytes), at: ctx.now.getTime(), root: kid }
   // Changes by open transactions were not read. They invalidate the cache when they commit.

@@ -13,16 +13,16 @@ export type Span = MeasureSource['span']
 /** One organisation's counts for one period, by measure. Zeros are omitted. */
 export type MeasureCounts = Record<string, number>
 
-/** Subtracts sign-ins whose events are unprocessed, because the projection will add them later. */
-const pendingSignIns: MeasureSource = {
+/** Subtracts meeting check-ins (the `signIns` measure) whose events are unprocessed, because the projection will add them later. */
+const pendingCheckIns: MeasureSource = {
   span: 'day',
-  rows: (among, since) => sql`
+  rows: (nodes, since) => sql`
     select e.county, e.node_id as organisation_id, e.data ->> 'heldOn' as period, 'signIns' as measure, -1 as value
     from (${unreadEventsSql(rollupsName, checkInEventType)}) e
-    where e.data ->> 'heldOn' >= ${since} and ${among === undefined ? sql`true` : sql`(e.county, e.node_id) in (${among})`}`,
+    where e.data ->> 'heldOn' >= ${since} and ${nodes === undefined ? sql`true` : sql`(e.county, e.node_id) in (${nodes})`}`,
 }
 
-const sources: MeasureSource[] = [pendingSignIns]
+const sources: MeasureSource[] = [pendingCheckIns]
 
 /** Registers the measures of all modules. Called once, in server/modules.ts. */
 export function registerMeasures(modules: readonly Module[]): void {
@@ -31,20 +31,21 @@ export function registerMeasures(modules: readonly Module[]): void {
 
 /**
  * SQL: the expected rows of `overview.own` (`county`, `organisation_id`, `period`, `numbers`).
- * @param spans the spans to compute
- * @param among a relation (county, organisation_id), or undefined for all organisations
- * @param firstMonth rows for earlier months may be wrong
+ * That table has each organisation's own counts, without its subtree. Each module defines what it counts in `Module.measures`.
+ * @param spans the kinds of period to compute: `now` (current state), `month` or `day`
+ * @param nodes a relation (county, organisation_id), or undefined for all organisations
+ * @param firstMonth the first month needed, as YYYY-MM. Ignore rows for earlier months, because a source may omit its part of them
  */
 export function expectedCounts(
   ctx: Context,
   spans: readonly Span[],
-  among?: RawBuilder<unknown>,
+  nodes?: RawBuilder<unknown>,
   firstMonth = '1900-01',
 ): RawBuilder<unknown> {
   const since = (span: Span) => (span === 'day' ? firstRetainedDay(ctx) : `${firstMonth}-01`)
   const parts = sources
     .filter(({ span }) => spans.includes(span))
-    .map((source) => sql`select county, organisation_id, period, measure, value from (${source.rows(among, since(source.span))}) source`)
+    .map((source) => sql`select county, organisation_id, period, measure, value from (${source.rows(nodes, since(source.span))}) source`)
   return groupMeasures(sql`
     select county, organisation_id, period collate "C" as period, measure, sum(value)::int as value from (${sql.join(parts, sql` union all `)}) part
     group by 1, 2, 3, 4`)

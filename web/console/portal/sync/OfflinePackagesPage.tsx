@@ -40,19 +40,19 @@ export function OfflinePackagesPage() {
   const t = useT()
   const input = useRef<HTMLInputElement>(null)
   const [uploads, setUploads] = useState<readonly PackageUpload[]>([])
-  const opened = useRef(0)
+  const lastKey = useRef(0)
 
-  async function open(files: FileList | null) {
+  async function uploadFiles(files: FileList | null) {
     for (const file of files ?? []) {
       const sealed = (await file.text()).trim()
       const packageId = packageIdOf(sealed)
-      opened.current += 1
-      const one: PackageUpload = { key: opened.current, file: file.name, packageId }
-      if (packageId === undefined) one.refused = t('console.carry.notAPackage')
-      setUploads((before) => [one, ...before])
+      lastKey.current += 1
+      const upload: PackageUpload = { key: lastKey.current, file: file.name, packageId }
+      if (packageId === undefined) upload.refused = t('console.carry.notAPackage')
+      setUploads((before) => [upload, ...before])
       if (packageId === undefined) continue
       const result = await deliver(packageId, sealed)
-      setUploads((before) => before.map((each) => (each.key === one.key ? { ...each, ...result } : each)))
+      setUploads((before) => before.map((each) => (each.key === upload.key ? { ...each, ...result } : each)))
     }
     if (input.current !== null) input.current.value = ''
   }
@@ -63,15 +63,15 @@ export function OfflinePackagesPage() {
       <p className="note">{t('console.carry.note')}</p>
       <label className="carry-choice file-choice">
         <span>{t('console.carry.choose')}</span>
-        <input ref={input} type="file" accept=".txt,text/plain" multiple onChange={(event) => void open(event.target.files)} />
+        <input ref={input} type="file" accept=".txt,text/plain" multiple onChange={(event) => void uploadFiles(event.target.files)} />
       </label>
-      {uploads.length === 0 ? <Empty text={t('console.carry.none')} /> : <Results brought={uploads} />}
+      {uploads.length === 0 ? <Empty text={t('console.carry.none')} /> : <Results uploads={uploads} />}
       {receipts.length > 0 && <Receipts receipts={receipts} />}
     </>
   )
 }
 
-function Results({ brought }: { brought: readonly PackageUpload[] }) {
+function Results({ uploads }: { uploads: readonly PackageUpload[] }) {
   const t = useT()
   const language = useLanguage()
   return (
@@ -84,7 +84,7 @@ function Results({ brought }: { brought: readonly PackageUpload[] }) {
         </tr>
       </thead>
       <tbody aria-live="polite">
-        {brought.map(({ key, file, packageId, delivered, refused }) => (
+        {uploads.map(({ key, file, packageId, delivered, refused }) => (
           <tr key={key}>
             <td>{file}</td>
             <td>{packageId === undefined ? '—' : shortPackageId(packageId)}</td>

@@ -1,3 +1,4 @@
+/** Offline pages: the outbox, conflicts, and packages of offline commands that a person carries to a place with a network. */
 import { type Feature, page } from '../../ui/feature.ts'
 
 const carryChunk = () => import('../../pages/carry.ts')
