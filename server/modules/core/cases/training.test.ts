@@ -317,8 +317,8 @@ test("a member's death frees their place, closes their requests and returns thei
 test('the nightly check frees the place of a member whose suspension no event has reported, and no other place', async () => {
   const { placed } = await fillClass([0, 1])
   const decision = { kind: 'SUSPENDED', on: dayOf(new Date()), paper: '' } as const
-  await testApp.inside((ctx) => changeMemberStatus(ctx, testApp.app.services, '532530', member(1).memberId, decision))
+  await testApp.inside((ctx) => changeMemberStatus(ctx, testApp.app.services, '532530', member(0).memberId, decision))
   await runJobToEnd(testApp.app, 'cases.findDepartures')
   await runQueuedJobs(testApp.app, 'cases.applyDeparture')
-  expect(await Promise.all(placed.map(stateOf))).toEqual(['PLACED', 'GIVEN_BACK'])
+  expect(await Promise.all(placed.map(stateOf))).toEqual(['GIVEN_BACK', 'PLACED'])
 })

@@ -118,7 +118,7 @@ test('a sanction during the notice period blocks the promotion', async () => {
 })
 
 test('the heaviest sanction of a year decides the allowed outcomes', async () => {
-  const unit = await createUnit('林草局', 10)
+  const unit = await createUnit('地震局', 10)
   const person = await createServant('何试二', unit)
   for (const [from, sanction] of Object.entries({ '2026-01-05': 'WARNING', '2026-01-10': 'GRAVE_DEMERIT', '2026-01-20': 'DEMERIT' }))
     await addCadreFact(officer, fileParams(person), { kind: 'SANCTION', from, answers: { sanction, by: '县监委' } })

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { mkdtempSync, readFileSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import exceljs from 'exceljs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -214,41 +214,17 @@ test('verification reports no findings for an intact log, and reports a changed 
   expect((await state()).reports[0]).toMatchObject({ findings: [{ what: 'ROW_CHANGED', count: 1, rows }] })
 })
 
-/**
- * Scans the source for audit action names: `happened('x.y.z' …`, `audit({ operation: 'x.y' …`, and suffixes that helpers append to a
- * prefix.
- */
+/** Scans the source for the action names passed to `ctx.happened`, to its wrappers such as `recordRoomEvent`, and to `ctx.audit`. */
 function scanAuditActions(): string[] {
   const projectRoot = fileURLToPath(new URL('../../../..', import.meta.url))
-  const files = filesBelow(projectRoot, 'server/modules').filter((path) => !path.endsWith('.test.ts'))
-  const texts = new Map(files.map((path) => [path, readFileSync(join(projectRoot, path), 'utf8')]))
   const found = new Set<string>()
-  for (const [path, text] of texts) {
-    for (const [, named = ''] of text.matchAll(/\bhappened\(([^)]*)/g))
-      for (const [, act = ''] of named.matchAll(/'([\w.]+)'/g)) if (act.startsWith(`${basename(moduleOf(path))}.`)) found.add(act)
-    for (const match of text.matchAll(/\.audit\(\s*\{\s*operation(?:: (?:'([\w.]+)'|`([\w.]+)\$\{what\}`))?,/g)) {
-      const [, fullName, prefix = /operation = `([\w.]+)\$\{what\}`/.exec(text)?.[1]] = match
-      if (fullName !== undefined) found.add(fullName)
-      else if (prefix !== undefined)
-        for (const what of stringArgumentsOf(enclosingFunctionName(text, match.index), moduleOf(path), texts)) found.add(prefix + what)
-    }
+  for (const path of filesBelow(projectRoot, 'server/modules').filter((file) => !file.endsWith('.test.ts'))) {
+    const text = readFileSync(join(projectRoot, path), 'utf8')
+    for (const [, args = ''] of text.matchAll(/\b(?:happened|record\w+Event)\(([^)]*)/g))
+      for (const [, action = ''] of args.matchAll(/'([\w.]+)'/g)) if (action.startsWith(`${path.split('/')[3]}.`)) found.add(action)
+    for (const [, action = ''] of text.matchAll(/\.audit\(\s*\{\s*operation: '([\w.]+)',/g)) found.add(action)
   }
   return [...found]
-}
-
-const moduleOf = (path: string) => path.split('/').slice(0, 4).join('/')
-const enclosingFunctionName = (text: string, index: number) => [...text.slice(0, index).matchAll(/function (\w+)\(/g)].at(-1)?.[1] ?? ''
-
-/** Yields the first string argument of each call to a helper in its module; for a ternary, both strings. */
-function* stringArgumentsOf(helper: string, module: string, texts: ReadonlyMap<string, string>): Generator<string> {
-  for (const [path, text] of texts) {
-    if (moduleOf(path) !== module) continue
-    for (const [, chosen = '', rest = ''] of text.matchAll(new RegExp(`\\b${helper}\\(ctx, [^'()]*((?:'[\\w.]+'(?: : )?)+)(.*)`, 'g'))) {
-      // Skip calls that pass the full operation name.
-      if (/'\w+\.\w+'\)/.test(rest)) continue
-      for (const [, what = ''] of chosen.matchAll(/'([\w.]+)'/g)) yield what
-    }
-  }
 }
 
 test('every audit action in the source has a label', async () => {

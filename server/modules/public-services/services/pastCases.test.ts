@@ -174,7 +174,7 @@ test('a township can import any item, but only for its own villages', async () =
 test('only the importing office can undo an import, including erased cases; import and undo are audited', { timeout }, async () => {
   const { person, organisationId } = desks.head
   const caseId = (await find(desks.head, { q: '民〔2019〕2号' }))[0]?.id ?? ''
-  await person.call(cases.eraseCase, { params: { organisationId, caseId }, purpose: '本人要求删除' })
+  await afterRetention(testApp, caseId, () => person.call(cases.eraseCase, { params: { organisationId, caseId }, purpose: '本人要求删除' }))
   expect(countVerdicts(await importRows(desks.head, sheet.slice(2, 3)))).toEqual({ same: 1 })
   await desks.chief.person.call(undoPastSheet, { params: { organisationId: desks.chief.organisationId, batchId: firstBatchId } })
   expect(await countRows('cases.case')).toBe(size + 1)
