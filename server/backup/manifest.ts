@@ -51,7 +51,7 @@ export async function writeManifest(folder: string, manifest: Manifest, keys: Bu
 export async function readManifest(folder: string, passphrase: string): Promise<{ manifest: Manifest; keys: Buffer }> {
   if (!['manifest.json', 'keys.enc'].every((name) => existsSync(join(folder, name))))
     throw new Error(
-      `${folder} 不是完整的备份，请指定 npm run backup 给出的目录 / is not a complete backup; name the folder that npm run backup printed`,
+      `${folder} 里没有 manifest.json 或 keys.enc。请指定某一次备份的目录（yigongli-…），不是它的上级目录 / lacks manifest.json or keys.enc; name the folder of one backup (yigongli-…), not its parent`,
     )
   const text = await readFile(join(folder, 'manifest.json'))
   const keys = decryptKeys(await readFile(join(folder, 'keys.enc')), text, passphrase)

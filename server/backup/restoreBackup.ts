@@ -121,7 +121,9 @@ async function checkAudit(config: Config, url: string, progress: Progress): Prom
     await local?.ready
     const witness = new Witness(() => config.witness ?? local?.place(), readSecrets(config.keyFile, config.dataDir))
     if (local !== undefined) await uploadAudit(pool, witness)
-    return await verifyAudit(pool, witness, { progress: (done, total) => progress('审计 / audit', done, total) })
+    return await verifyAudit(pool, witness, {
+      progress: (done, total) => progress('见证方条目（含检查点） / witness entries, with checkpoints', done, total),
+    })
   } finally {
     await pool.end()
     await local?.stop()

@@ -22,7 +22,7 @@ try {
       console.log('  这是较早版本的数据，用本版本启动时会升级 / the data is of an earlier release; starting this one upgrades it')
     if (audit === undefined)
       console.log('  审计尚未核对，请在启动后运行 / the audit is not verified yet; after the start, run npm run audit:verify')
-    else if (audit.findings.length === 0) console.log(`  审计记录完整 / the audit log is intact: ${audit.checked}`)
+    else if (audit.findings.length === 0) console.log(`  审计记录完整 / the audit log is intact: ${audit.checked} 条 / rows`)
     else
       warn(
         '审计记录与见证方不符，例如缺少备份之后的记录 / the audit differs from the witness, for example by rows written after the backup: npm run audit:verify',
