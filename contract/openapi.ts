@@ -79,7 +79,7 @@ class SchemaCollector {
 
   /**
    * Returns the JSON Schema of a request. A named schema that differs from its response form (fields with defaults are optional) gets the
-   * suffix `ResolutionFields`.
+   * suffix `Sent`.
    */
   sent(schema: z.ZodType): JsonObject {
     const { own, definitions } = convertSchema(this.#registry, schema, 'input')

@@ -54,7 +54,7 @@ export async function memberCounts(ctx: Context, among: RawBuilder<unknown>): Pr
     where (county, organisation_id) in (${among})`)
 }
 
-/** SQL: counts per branch as a relation: `county`, `organisation_id`, `members`, `full_members`, `floatingMembers`. @param among a relation (county, organisation id) */
+/** SQL: counts per branch as a relation: `county`, `organisation_id`, `members`, `full_members`, `floating`. @param among a relation (county, organisation id) */
 export const talliesOf = (among?: RawBuilder<unknown>): RawBuilder<unknown> => sql`
   select t.county, t.organisation_id, t.all_members as members, t.full_members, t.floating from members.tally t
   where ${among === undefined ? sql`true` : sql`(t.county, t.organisation_id) in (${among})`}`
