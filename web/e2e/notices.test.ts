@@ -29,7 +29,7 @@ const isTransfersLink = (address: string) => /^\/console\/o\/.*\/transfers$/.tes
 const isAssessmentLink = (address: string) => /^\/console\/(scheme$|\w+\?assessment=)/.test(address)
 
 /** Pages of the administrators. */
-const isSettingsLink = (address: string) => /^\/console\/(holidays|post-batches|directory|setup|sms)\b/.test(address)
+const isSettingsLink = (address: string) => /^\/console\/(holidays|post-batches|directory|setup|sms|status)\b/.test(address)
 
 let site: TestSite
 beforeAll(async () => {

@@ -51,7 +51,7 @@ export function CaseRows({ rows, of }: CaseRowsProps) {
             <Icon name="forward" />
           </Link>
           {steps.length > 0 && (
-            <div>
+            <div style={{ flexWrap: 'wrap' }}>
               {steps.map(({ step, words: label }) => (
                 <Link key={step} href={casePath(id, step)} className="button outline small">
                   {localize(label)}
