@@ -1,0 +1,103 @@
+/** Detects an upload's type from its bytes, and removes location, device and author metadata from images, audio and video. */
+import sharp from 'sharp'
+import { DomainError } from '../runtime/errors.ts'
+import type { StripResult } from './mediaMetadata.ts'
+import { WorkerThread } from '../load/workerThread.ts'
+
+// Enable only the decoders of accepted formats, whatever type a file claims.
+sharp.block({ operation: ['VipsForeignLoad'] })
+sharp.unblock({ operation: ['VipsForeignLoadJpeg', 'VipsForeignLoadPng', 'VipsForeignLoadWebp'] })
+
+const maxPixels = 50_000_000
+/** Limit for anonymous non-JPEG images. Anonymous uploads share one queue, and only JPEG can be downscaled while decoding. */
+const maxNonJpegPixels = 4_000_000
+/** Longest edge of a stored image, in pixels. A page of text stays readable, and a large image takes about a second. */
+const longestEdge = 3200
+
+/** Audio and video are rewritten in a worker thread. */
+const mediaWorker = new WorkerThread<Uint8Array, StripResult>(new URL('./mediaMetadata.ts', import.meta.url), 'a recording', 15_000)
+
+/** Photo formats that use an MP4-like container: HEIC (iPhones and some others) and AVIF. */
+const heifBrands = new Set(['heic', 'heix', 'heim', 'heis', 'hevc', 'hevx', 'mif1', 'msf1', 'avif', 'avis'])
+
+/** Detects the type from the first bytes, ignoring the name and declared type. An unrecognised file may be audio or video. */
+function sniffMediaType(bytes: Buffer): string | undefined {
+  const head = bytes.toString('latin1', 0, 12)
+  if (head.startsWith('\xff\xd8\xff')) return 'image/jpeg'
+  if (head.startsWith('\x89PNG\r\n\x1a\n')) return 'image/png'
+  if (head.startsWith('RIFF') && head.endsWith('WEBP')) return 'image/webp'
+  if (head.startsWith('%PDF-')) return 'application/pdf'
+  if (head.slice(4, 8) === 'ftyp' && heifBrands.has(head.slice(8))) throw heifError()
+  return undefined
+}
+
+const heifError = () =>
+  new DomainError('FILE_TYPE_REFUSED', {
+    status: 415,
+    sentence: {
+      zh: '这是 HEIC 格式的照片，很多手机和电脑打不开。请用微信把它发给“文件传输助手”，保存收到的那张，再来上传。以后拍照前，可在苹果手机“设置—相机—格式”里选“兼容性最佳”。',
+      en: 'This photo is in the format HEIC, which many phones and computers cannot open. Save or export it as JPG and choose that. For later photos, choose “Most Compatible” in Settings, Camera, Formats of the iPhone.',
+    },
+  })
+
+const fileTypeError = () =>
+  new DomainError('FILE_TYPE_REFUSED', {
+    status: 415,
+    sentence: {
+      zh: '这种文件不能上传。请用 JPG、PNG、WebP 图片，PDF，MP3、M4A、WAV 音频或 MP4 视频。',
+      en: 'This kind of file is not accepted. Use a JPG, PNG or WebP picture, a PDF, MP3, M4A or WAV sound, or MP4 video.',
+    },
+  })
+
+/** Strips location, device and author metadata from audio or video. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
+async function stripMediaMetadata(upload: Buffer): Promise<{ mediaType: string; content: Buffer }> {
+  const rewritten = await mediaWorker.ask(upload)
+  if (rewritten === 'FORMAT') throw fileTypeError()
+  if (rewritten !== 'BROKEN') return { ...rewritten, content: Buffer.from(rewritten.content.buffer) }
+  throw new DomainError('FILE_NOT_READABLE', {
+    status: 400,
+    sentence: {
+      zh: '音频或视频打不开，可能没有传完整。请重新选择或重录。',
+      en: 'The recording cannot be opened; it may be incomplete. Choose it again or make another.',
+    },
+  })
+}
+
+/** Re-encodes a picture: upright, not larger than needed, without EXIF, location or thumbnail. @throws DomainError FILE_NOT_READABLE */
+async function reencodeImage(bytes: Buffer, mediaType: string, edge = longestEdge, pixels = maxPixels): Promise<Buffer> {
+  try {
+    const image = sharp(bytes, { limitInputPixels: pixels, failOn: 'error' })
+      .autoOrient()
+      .resize({ width: edge, height: edge, fit: 'inside', withoutEnlargement: true })
+      .timeout({ seconds: 10 })
+    if (mediaType === 'image/png') return await image.png().toBuffer()
+    if (mediaType === 'image/webp') return await image.webp({ quality: 85 }).toBuffer()
+    return await image.flatten({ background: '#fff' }).jpeg({ quality: 85 }).toBuffer()
+  } catch (error) {
+    if (String(error).includes('pixel limit'))
+      throw new DomainError('FILE_NOT_READABLE', {
+        status: 400,
+        sentence: { zh: '图片太大，请缩小或存成 JPG 再传。', en: 'The picture is too large; make it smaller or save it as JPG.' },
+      })
+    throw new DomainError('FILE_NOT_READABLE', {
+      status: 400,
+      sentence: {
+        zh: '图片打不开，可能没有传完整。请重新选择或重拍。',
+        en: 'The picture cannot be opened; it may be incomplete. Choose it again or take another.',
+      },
+    })
+  }
+}
+
+/** Returns a file's media type and the sanitised content to store. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
+export async function sanitizeFile(upload: Buffer, isAnonymous: boolean): Promise<{ mediaType: string; content: Buffer }> {
+  const mediaType = sniffMediaType(upload)
+  if (mediaType === undefined) return stripMediaMetadata(upload)
+  // A small PNG can become a very large one.
+  if (isAnonymous && mediaType.startsWith('image/'))
+    return {
+      mediaType: 'image/jpeg',
+      content: await reencodeImage(upload, 'image/jpeg', longestEdge / 2, mediaType === 'image/jpeg' ? maxPixels : maxNonJpegPixels),
+    }
+  return { mediaType, content: mediaType.startsWith('image/') ? await reencodeImage(upload, mediaType) : upload }
+}
