@@ -1,4 +1,5 @@
 /** The names that these exports had in earlier releases, for code outside this repository. */
+import { sql } from './db/database.ts'
 import type { Context } from './db/context.ts'
 import { projectionStatus } from './events/projections.ts'
 
@@ -177,3 +178,10 @@ export { stepProjection as step } from './events/projections.ts'
 
 /** @deprecated Use `projectionStatus`. */
 export const lagSeconds = async (ctx: Context, name: string): Promise<number> => (await projectionStatus(ctx, name)).lag
+
+/** The latest audit rows about a subject, newest first, with times in UTC. @deprecated Use `listAccessLog`. */
+export const listAudit = (ctx: Context, county: string, subjectId: string, limit: number): Promise<Record<string, unknown>[]> =>
+  ctx.query(sql<Record<string, unknown>>`
+    select county, id, to_char(at at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US') as at, operation, account_id, actor_name, post_id,
+      post_role, purpose, subject_id, row_count as rows
+    from platform.audit a where county = ${county} and subject_id = ${subjectId} order by a.at desc limit ${limit}`)

@@ -37,11 +37,7 @@ export const knownDifferences: Record<string, { api: string[]; exports: Record<s
       ...returningRegistration.flatMap((name) => lostTransfer(response(`floating.${name}`))),
       ...returningOwnRegistration.flatMap((name) => lostTransfer(`${response(`floating.${name}`)}.registration`)),
     ],
-    exports: {
-      '#platform': ['chainAudit', 'listAudit'],
-      '#members': ['rosterOfOwnGroup'],
-      '#meetings': ['hallOf', 'heldByDay', 'heldByMonth'],
-      '#duties': ['dutiesByMonth'],
-    },
+    // The operator could rewrite a chain kept in the database. `uploadAudit` sends the rows to the witness instead (docs/adr/0019).
+    exports: { '#platform': ['chainAudit'] },
   },
 }

@@ -15,7 +15,9 @@ import { setPassword } from '#contract/portal/identity'
 import { getOverview } from '#contract/portal/overview'
 import { getLetter } from '#contract/portal/papers'
 import { changeMemberStatus } from '#modules/directory/members'
-import { sql } from '#platform'
+import { dutiesByMonth } from '#modules/party-life/duties'
+import { heldByDay, heldByMonth } from '#modules/party-life/meetings'
+import { listAudit, sql, transact } from '#platform'
 import { createTestApp, type TestApp } from '#test-app'
 import {
   confirmHostGathering,
@@ -165,4 +167,16 @@ test('an item whose owner has died is still listed as open', async () => {
   await runQueuedJobs(testApp.app, 'cases.applyDeparture')
   const listed = await secretary.call(items.listRectifications, { params: { organisationId }, query: { year } })
   expect(listed.items).toContainEqual(expect.objectContaining({ ownerId, state: 'OPEN', version: 2 }))
+})
+
+test('the exported queries of that release run on the current tables', async () => {
+  await transact(testApp.app.jobsPool, async (ctx) => {
+    expect(await ctx.query(heldByMonth())).toContainEqual(expect.objectContaining({ period: today.slice(0, 7), gatherings: 1 }))
+    expect(await ctx.query(heldByDay(today))).toContainEqual(expect.objectContaining({ period: today }))
+    expect(await ctx.query(dutiesByMonth(sql`select '', null::uuid`))).toEqual([])
+    const { county, subjectId } = await ctx.get(
+      sql<{ county: string; subjectId: string }>`select county, subject_id from platform.audit where subject_id is not null limit 1`,
+    )
+    expect(await listAudit(ctx, county, subjectId, 1)).toMatchObject([{ subjectId }])
+  })
 })

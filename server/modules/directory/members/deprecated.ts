@@ -1,4 +1,8 @@
 /** The names that these exports had in earlier releases, for code outside this repository. */
+import { findNode } from '#modules/directory/organisations'
+import type { Context } from '#platform'
+import { type RosterMember, rosterOf } from './roster.ts'
+
 import { legacyHookSetter } from '#platform'
 import { transferGuardHook } from './transfer.ts'
 
@@ -70,3 +74,9 @@ export { withBranchScope as atBranch } from './transfer.ts'
 export { transferMembersToBranch as transfer } from './transfer.ts'
 /** @deprecated Use `SeededRandom` from `#rules`. */
 export { SeededRandom as Dice } from '#rules'
+
+/** @deprecated Use `rosterOf` with `groupId`. */
+export async function rosterOfOwnGroup(ctx: Context, county: string, groupId: string): Promise<RosterMember[]> {
+  const group = await findNode(ctx, groupId)
+  return group?.kind === 'GROUP' ? rosterOf(ctx, { county, path: group.path.replace(/[^/]+\/$/, '') }, { groupId }) : []
+}
