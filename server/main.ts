@@ -2,6 +2,7 @@
 import { createServer } from 'node:net'
 import { type Config, type App, readConfig, setClock, sql, transact, type WitnessEndpoint } from '#platform'
 import { buildPages } from './build.ts'
+import { assertFilesPresent } from './checkFiles.ts'
 import { describeFailure } from './describeFailure.ts'
 import { servePages } from './staticPages.ts'
 import { openYigongli } from './open.ts'
@@ -24,6 +25,8 @@ async function start(): Promise<void> {
   const url = config.databaseUrl ?? (await startLocalDatabase(config.dataDir))
   const app = await openYigongli(config, url, startLocalWitness(config))
   cleanups.push(() => app.close())
+  // Only a warning: if the files are lost for good, the other data must stay usable.
+  await assertFilesPresent(url, config.dataDir).catch((error: unknown) => console.error(`! ${describeFailure(error)}`))
   if (app.services.demo) {
     log('准备演示数据，首次约需十几秒… / preparing the demo; the first start takes a little longer…')
     const { modules } = await loadZone(config.zone)

@@ -16,6 +16,7 @@ import {
   type WitnessEndpoint,
 } from '#platform'
 import { createSmsGateway } from '#modules/administration/sms'
+import { assertRestoreFinished } from './backup/restoreMarker.ts'
 import { assertKeysMatch } from './checkKeys.ts'
 import { isDemo } from './demo.ts'
 import { loadZone } from './zoneModules.ts'
@@ -44,6 +45,7 @@ function gatewayOf({ keyFile, zone }: Config, demo: boolean): AppOptions['sms'] 
  * @throws Error with the remedy
  */
 export async function openYigongli(config: Config, url: string, witness?: () => WitnessEndpoint | undefined): Promise<App> {
+  assertRestoreFinished(config.dataDir)
   const { modules, operations } = await loadZone(config.zone)
   await assertZone(url, config.zone)
   await migrate(url, migrationFolders(modules))

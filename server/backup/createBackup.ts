@@ -1,7 +1,7 @@
 /** Backs up the database, files, local witness and keys, while the platform runs or is stopped. It never migrates. */
-import { existsSync, statSync } from 'node:fs'
+import { existsSync, realpathSync, statSync } from 'node:fs'
 import { mkdir, readdir, readFile, rename, rm, truncate } from 'node:fs/promises'
-import { basename, join } from 'node:path'
+import { basename, join, sep } from 'node:path'
 import type pg from 'pg'
 import { type Config, hasTable, keyFileOf, readConfig, readSecrets } from '#platform'
 import { entryBytes } from '#witness'
@@ -23,6 +23,7 @@ export async function createBackup(environment: NodeJS.ProcessEnv, parent: strin
   const passphrase = readPassphrase(environment)
   const config = readConfig(environment)
   const keyFile = keyFileOf(config.keyFile, config.dataDir)
+  await createParentFolder(parent, config.dataDir)
   const database = await useExistingDatabase(config)
   return withConnection(database.url, async (client) => {
     if (!(await hasTable(client, 'platform.account')))
@@ -48,6 +49,15 @@ export async function createBackup(environment: NodeJS.ProcessEnv, parent: strin
   }).finally(() => database.stop())
 }
 
+/** Inside the data folder, a backup would be lost with the data, and could contain all earlier backups. */
+async function createParentFolder(parent: string, dataDir: string): Promise<void> {
+  await mkdir(parent, { recursive: true, mode: 0o700 }).catch((cause: Error) => {
+    throw new Error(`无法创建 ${parent}，请指定可写的目录 / cannot be created; name a writable folder: ${cause.message}`, { cause })
+  })
+  const contains = (folder: string): boolean => existsSync(folder) && (realpathSync(parent) + sep).startsWith(realpathSync(folder) + sep)
+  if ([dataDir, join(dataDir, 'files')].some(contains)) throw new Error('备份目录须在 DATA_DIR 之外 / name a folder outside DATA_DIR')
+}
+
 /** Keys and files are read after the snapshot begins, because each is on disk before a row refers to it. */
 async function copySnapshot(client: pg.Client, { dataDir, keyFile }: Config, folder: string, progress: Progress) {
   // The witness runs ahead of the snapshot. The copy of its journal ends where it was beforehand, or at a later checkpoint in the snapshot.
@@ -69,12 +79,21 @@ async function copySnapshot(client: pg.Client, { dataDir, keyFile }: Config, fol
     }
     progress('文件 / files', index + 1, paths.length)
   }
-  const copied = new Set(files.map(({ path }) => basename(path)))
-  const { rows } = await client.query<{ name: string }>(`select distinct encode(sha256, 'hex') as name from platform.file`)
-  const missingFiles = rows.map(({ name }) => name).filter((name) => !copied.has(name))
+  const missingFiles = await listMissingFiles(client, files)
   const dump = await dumpDatabase(client, folder, progress)
   await client.query('commit')
   return { ...dump, files, missingFiles, keys }
+}
+
+/** Uploads without an intact copy. A file is named after its checksum; an encrypted one can only be checked by its length. */
+async function listMissingFiles(client: pg.Client, files: Manifest['files']): Promise<string[]> {
+  const copies = Map.groupBy(files, ({ path }) => basename(path))
+  const { rows } = await client.query<{ name: string; bytes: string }>(
+    `select distinct encode(sha256, 'hex') as name, bytes from platform.file`,
+  )
+  const isIntact = ({ name, bytes }: (typeof rows)[number]): boolean =>
+    (copies.get(name) ?? []).some((copy) => (copy.path.includes('-encrypted/') ? copy.bytes > Number(bytes) : copy.sha256 === name))
+  return rows.filter((row) => !isIntact(row)).map(({ name }) => name)
 }
 
 async function readLastCheckpoint(client: pg.Client): Promise<number> {

@@ -49,6 +49,7 @@ export async function writeManifest(folder: string, manifest: Manifest, keys: Bu
 
 /** @throws Error when the folder is no backup, the passphrase is wrong, or either file was changed */
 export async function readManifest(folder: string, passphrase: string): Promise<{ manifest: Manifest; keys: Buffer }> {
+  if (folder.endsWith('.partial')) throw new Error('该备份未完成，请换一份备份 / this backup is unfinished; use another')
   if (!['manifest.json', 'keys.enc'].every((name) => existsSync(join(folder, name))))
     throw new Error(
       `${folder} 里没有 manifest.json 或 keys.enc。请指定某一次备份的目录（yigongli-…），不是它的上级目录 / lacks manifest.json or keys.enc; name the folder of one backup (yigongli-…), not its parent`,

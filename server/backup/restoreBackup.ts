@@ -28,6 +28,7 @@ import { loadZone } from '../zoneModules.ts'
 import { advanceTransactionCounter, loadDatabase } from './database.ts'
 import { copyPrivateFile, journalPath, listDataFiles, verifyFiles } from './files.ts'
 import { type Manifest, type Progress, readManifest, readPassphrase } from './manifest.ts'
+import { assertRestoreFinished, restoreMarker } from './restoreMarker.ts'
 
 interface Restored {
   manifest: Manifest
@@ -61,7 +62,10 @@ export async function restoreBackup(
   const config = readConfig({ ...environment, KEY_FILE: keyFile })
   if (config.zone !== manifest.zone)
     throw new Error(`这是另一个网的备份，请设置 / this backup is of the other zone; set ZONE=${manifest.zone}`)
-  if ((await listDataFiles(dataDir)).length > 0) throw notEmptyError('DATA_DIR')
+  if ((await listDataFiles(dataDir)).length > 0) {
+    assertRestoreFinished(dataDir)
+    throw notEmptyError('DATA_DIR')
+  }
   const hasKeys = existsSync(keyFile)
   if (hasKeys && !keys.equals(await readFile(keyFile))) throw notEmptyError('KEY_FILE')
   const folders = migrationFolders((await loadZone(config.zone)).modules)
@@ -89,8 +93,11 @@ export async function restoreBackup(
   const database = await useDatabase(config)
   return withConnection(database.url, async (client) => {
     if (await hasTable(client, 'migration.applied')) throw notEmptyError(config.databaseUrl === undefined ? 'DATA_DIR' : 'DATABASE_URL')
+    await mkdir(dataDir, { recursive: true })
+    await writeFile(restoreMarker(dataDir), '', { flush: true })
     await advanceTransactionCounter(client, lastTransaction, progress)
     const pending = await recreateSchema(client, database.url, folders, manifest.migrations, () => load(client))
+    await rm(restoreMarker(dataDir))
     if (pending > 0) return { manifest, keyFile, pending, audit: undefined }
     await migrate(database.url, folders)
     return { manifest, keyFile, pending, audit: await checkAudit(config, database.url, progress) }

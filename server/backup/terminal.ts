@@ -27,7 +27,7 @@ export function printContents({ takenAt, tables, files, missingFiles }: Manifest
   console.log(`  ${takenAt}: ${tables.reduce((sum, { rows }) => sum + rows, 0)} 行 / rows, ${files.length} 个文件 / files`)
   if (missingFiles.length === 0) return
   warn(
-    `备份时 DATA_DIR/files 缺少 ${missingFiles.length} 个文件，见 manifest.json 的 missingFiles。请检查 DATA_DIR，或从更早的备份复制。\n` +
-      `DATA_DIR/files lacked ${missingFiles.length} files at backup time; see missingFiles in manifest.json. Check DATA_DIR, or copy them from an earlier backup.`,
+    `备份时 DATA_DIR/files 缺少或损坏 ${missingFiles.length} 个文件，见 manifest.json 的 missingFiles。请检查 DATA_DIR，或从更早的备份复制。\n` +
+      `DATA_DIR/files lacked intact copies of ${missingFiles.length} files at backup time; see missingFiles in manifest.json. Check DATA_DIR, or copy them from an earlier backup.`,
   )
 }

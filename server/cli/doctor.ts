@@ -1,6 +1,8 @@
 /** `npm run doctor`: checks the settings, disk, database, keys and external witness, and changes no data. Exit code 1 if a check fails. */
 import { access, constants, statfs } from 'node:fs/promises'
 import { checkDatabase, type Config, hasTable, keyFileOf, migrationFolders, readConfig, readSecrets, Witness } from '#platform'
+import { assertRestoreFinished } from '../backup/restoreMarker.ts'
+import { assertFilesPresent } from '../checkFiles.ts'
 import { assertKeysMatch } from '../checkKeys.ts'
 import { isDemo } from '../demo.ts'
 import { describeFailure } from '../describeFailure.ts'
@@ -35,6 +37,7 @@ async function assertDataFolder(dataDir: string): Promise<void> {
 }
 
 async function checkInstallation(config: Config): Promise<void> {
+  assertRestoreFinished(config.dataDir)
   const folders = migrationFolders((await loadZone(config.zone)).modules)
   const keyFile = keyFileOf(config.keyFile, config.dataDir)
   const database = await useExistingDatabase(config)
@@ -52,6 +55,7 @@ async function checkInstallation(config: Config): Promise<void> {
         `  下次启动将执行 ${pending} 个迁移，届时才检查角色和策略，请先备份 / the next start applies ${pending} migrations, and only then checks roles and policies; back up first`,
       )
     await check('密钥 / keys', () => assertKeysMatch(url, readSecrets(keyFile, config.dataDir), keyFile))
+    await check('上传文件 / uploads', () => assertFilesPresent(url, config.dataDir))
   }).finally(() => database.stop())
 }
 

@@ -1,7 +1,7 @@
 /** A backup taken under writes restores into a second PostgreSQL with the same rows, files, sign-in and audit. */
 import { execFile } from 'node:child_process'
-import { randomBytes, randomUUID } from 'node:crypto'
-import { chmod, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { hash, randomBytes, randomUUID } from 'node:crypto'
+import { chmod, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -114,7 +114,11 @@ describe('a backup under writes', { timeout }, () => {
 
   test('reports the later rows that an external witness knows', async () => {
     const target = { ...(await createExternalTarget('witnessed')), WITNESS_URL: witness.url, WITNESS_KEY: witness.publicKey }
-    const { audit } = await restoreBackup(target, folder, quiet)
+    let start: Promise<unknown> | undefined
+    const { audit } = await restoreBackup(target, folder, (step) => {
+      if (step.includes('files')) start ??= openYigongli(readConfig(target), target.DATABASE_URL).catch(String)
+    })
+    expect(await start, 'a start during the restore').toContain('is unfinished')
     expect([...new Set(audit?.findings.map(({ what }) => what))]).toEqual(['ROW_CUT_OFF'])
   })
 
@@ -152,15 +156,24 @@ describe('a backup under writes', { timeout }, () => {
     await assertProjectionsConsistent(app)
   })
 
-  test('passes the doctor until a policy and the keys are lost', async () => {
+  test('counts a damaged upload as missing, and refuses a target inside the data folder', async () => {
+    const name = hash('sha256', uploads[0]?.content ?? '')
+    await writeFile(join(embedded.DATA_DIR, 'files', name.slice(0, 2), name), '%PDF-')
+    expect((await createBackup(embedded, backups, quiet)).manifest.missingFiles).toContain(name)
+    await symlink(join(embedded.DATA_DIR, 'files'), join(root, 'link'))
+    await expect(createBackup(embedded, join(root, 'link/backups'), quiet)).rejects.toThrow('outside DATA_DIR')
+  })
+
+  test('passes the doctor until a policy, the keys and the files are lost', async () => {
     expect((await doctor(embedded)).stdout).toContain('✓ 密钥')
     writeKeys(join(embedded.DATA_DIR, 'keys.json'), newKeys())
     await expect(openYigongli(readConfig(embedded), second.url)).rejects.toThrow('does not belong')
     await expect(createBackup(embedded, backups, quiet)).rejects.toThrow('does not belong')
     await runStatement(second.url, 'drop policy scope on members.member')
+    await rm(join(embedded.DATA_DIR, 'files'), { recursive: true })
     await expect(doctor(embedded)).rejects.toMatchObject({
       code: 1,
-      stdout: expect.stringMatching(/scope on members\.member.*does not belong/s),
+      stdout: expect.stringMatching(/scope on members\.member.*does not belong.*lacks the uploaded files/s),
     })
   })
 })

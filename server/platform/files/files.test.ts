@@ -243,9 +243,12 @@ describe('encryption of anonymous uploads', () => {
     const source = createHash('sha256').update(content).digest()
     const prepared = { mediaType: 'image/jpeg', bytes: content.length, sha256: source.toString('hex'), source }
     await testApp.inside((ctx) => files.put(ctx, id, 'a.jpg', prepared, anonymousOwner))
+    const plainPath = join(testApp.app.services.dataDir, 'files/strangers', prepared.sha256.slice(0, 2), prepared.sha256)
+    await mkdir(dirname(plainPath), { recursive: true })
+    await writeFile(plainPath, content.subarray(1))
+    await expect(openFile(id), 'a file that is cut short').rejects.toThrow('NOT_FOUND')
+    await writeFile(plainPath, content)
     const plain = await openFile(id)
-    await mkdir(dirname(plain.path), { recursive: true })
-    await writeFile(plain.path, content)
     const sweepNextDay = async () => {
       const yesterday = new Date(Date.now() - 25 * 3_600_000)
       for (const { path } of [plain, await openFile(id)]) await utimes(path, yesterday, yesterday)

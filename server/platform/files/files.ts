@@ -195,7 +195,20 @@ export class Files {
     return this.#find(ctx, sql`id = ${id}`)
   }
 
+  /** @throws DomainError NOT_FOUND, also when the file is missing or cut short on disk */
   async #find(ctx: Context, condition: RawBuilder<unknown>): Promise<FileOnDisk> {
+    const file = await this.#locate(ctx, condition)
+    const onDisk = await stat(file.path).catch(() => undefined)
+    if (onDisk !== undefined && onDisk.size >= file.bytes) return file
+    throw new DomainError('NOT_FOUND', {
+      sentence: {
+        zh: '服务器上的文件缺失或已损坏，请联系系统管理员从备份恢复。',
+        en: 'The file is missing or damaged on the server. Ask the system administrator to restore it from a backup.',
+      },
+    })
+  }
+
+  async #locate(ctx: Context, condition: RawBuilder<unknown>): Promise<FileOnDisk> {
     const { accountId, keySealed, ...rest } = await ctx.get(sql<
       Omit<FileOnDisk, 'path' | 'key'> & { accountId: string; keySealed: Buffer | null }
     >`

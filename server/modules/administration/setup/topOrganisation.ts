@@ -36,6 +36,7 @@ export async function createTopOrganisation(ctx: Context, services: Services, to
     ...toFounding(null),
   }
   await addOrganisations(ctx, [organisation])
+  ctx.happened('organisations.organisation.created', organisation, id)
   await agencies.seed?.(ctx, services)
   return organisation
 }
