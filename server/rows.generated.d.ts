@@ -2050,6 +2050,7 @@ declare module './platform/db/rows.ts' {
       linkHash: Buffer | null
       linkUntil: string | null
       inProgress: boolean
+      brandColour: string | null
     }
     'status.backup': {
       id: string

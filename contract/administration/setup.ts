@@ -65,6 +65,8 @@ export const initialise = operation({
 export const Branding = z.object({
   /** Null: the product's own name. */
   displayName: z.string().nullable(),
+  /** `#rrggbb`; null: the default red. */
+  brandColour: z.string().nullable(),
   /** Changes with the picture; null: the product's own icon. */
   logoVersion: z.string().nullable(),
   /** No organisation exists yet, so nobody can sign in. */
@@ -105,10 +107,17 @@ export const putDisplayName = operation({
   id: 'setup.putDisplayName',
   method: 'PUT',
   path: '/organisations/:organisationId/display-name',
-  summary: { zh: '修改平台名称', en: 'Change the display name' },
+  summary: { zh: '修改平台名称和主题色', en: 'Change the display name and brand colour' },
   access: topAdministrators,
   params: idParams('organisationId'),
-  body: z.strictObject({ displayName: DisplayName }),
+  body: z.strictObject({
+    displayName: DisplayName,
+    brandColour: z
+      .string()
+      .regex(/^#[0-9a-fA-F]{6}$/, '请按 #C8161D 的格式填写颜色 / write the colour like #C8161D')
+      .nullable()
+      .optional(),
+  }),
   returns: Done,
   fails: ['KIND_NOT_APPLICABLE'],
 })

@@ -99,7 +99,7 @@ export class YearbookBundle {
 <meta http-equiv="content-security-policy" content="default-src 'none'; style-src 'unsafe-inline'"><title>${escapeHtml(title)}</title><style>
 body { font: 17px/1.7 'Noto Serif SC', 'Songti SC', SimSun, serif; max-width: 46rem; margin: 2rem auto; padding: 0 1rem; color: #17201d }
 h1 { text-align: center; font-size: 1.6rem } h2 { font-size: 1.15rem; margin: 2.2rem 0 .5rem; border-bottom: 1px solid #cbd3d0 }
-h3 { font-size: 1rem; margin: 1.4rem 0 .2rem } ul { margin: .2rem 0; padding-left: 1.4rem } a { color: #0b6e5b } p { margin: .2rem 0 }
+h3 { font-size: 1rem; margin: 1.4rem 0 .2rem } ul { margin: .2rem 0; padding-left: 1.4rem } a { color: #c8161d } p { margin: .2rem 0 }
 .note { color: #4a5652; font-size: .85rem; overflow-wrap: anywhere }
 </style></head><body><main><h1>${escapeHtml(title)}</h1>
 <p class="note">共 ${this.#records.length} 份已确认的记录。本页不需要网络；每个文件的校验值在 <a href="SHA256SUMS.txt">SHA256SUMS.txt</a>，可用 sha256sum -c 核对。</p>
