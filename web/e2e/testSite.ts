@@ -1,5 +1,5 @@
 /** End-to-end test fixture: the full application on its own copy of the demo database, with a real Chromium. */
-import { randomBytes } from 'node:crypto'
+import { randomBytes, randomUUID } from 'node:crypto'
 import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -7,6 +7,8 @@ import { fileURLToPath } from 'node:url'
 import type axe from 'axe-core'
 import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { expect, inject } from 'vitest'
+import type { ReturnsOf } from '#contract/operation'
+import { listDemoPeople, requestCode, signIn } from '#contract/portal/identity'
 import { demoId } from '#modules/directory/organisations'
 import { clockAhead, dateAhead, type App, readConfig } from '#platform'
 import { openWitness } from '#witness'
@@ -126,9 +128,8 @@ export async function createTestSite({
     browser,
     open,
     async openAs(person, path, display) {
-      const page = await open(path, display)
-      await page.locator('.sign-in-demo button', { hasText: person }).first().click()
-      await page.locator('.sign-in').waitFor({ state: 'detached' })
+      const page = await open(path, display, (context) => signInDevice(context, url, person))
+      await page.locator('.not-open-yet, .door').waitFor({ state: 'detached' })
       return page
     },
     closePages: () => Promise.all(contexts.splice(0).map((context) => context.close())),
@@ -143,6 +144,33 @@ export async function createTestSite({
         throw new Error(`pages tried what their content security policy forbids: ${[...cspViolations].join('; ')}`)
     },
   }
+}
+
+/** Signs a new device in as a demo user through the API, which saves rendering the sign-in page. @param person a name or a post label */
+export async function signInDevice(context: BrowserContext, url: string, person: string): Promise<void> {
+  const deviceId = randomUUID()
+  const send = async ({ method, path }: { method: string; path: string }, data?: object) =>
+    (
+      await context.request.fetch(`${url}/api${path}`, {
+        method,
+        data,
+        headers: { 'x-device-id': deviceId, origin: url },
+        failOnStatusCode: true,
+      })
+    ).json()
+  const { items } = (await send(listDemoPeople)) as ReturnsOf<typeof listDemoPeople>
+  const phone = items.find(({ name, post }) => name === person || post.includes(person))?.phone
+  if (phone === undefined) throw new Error(`${person} is not a demo user`)
+  const { demoCode } = (await send(requestCode, { phone })) as ReturnsOf<typeof requestCode>
+  await send(signIn, { phone, code: demoCode, deviceId, deviceName: 'Linux · Chrome' })
+  await context.addInitScript((id) => void (location.protocol === 'http:' && (localStorage['yigongli.device'] ??= id)), deviceId)
+}
+
+/** Signs in as a demo user on the open sign-in page. */
+export async function chooseDemoUser(page: Page, name: string): Promise<void> {
+  await page.locator('.sign-in-demo summary').click()
+  await page.locator('.demo-people button', { hasText: name }).first().click()
+  await page.locator('.sign-in').waitFor({ state: 'detached' })
 }
 
 /** Reports Content Security Policy violations, such as `eval`, which the browser otherwise blocks silently. */

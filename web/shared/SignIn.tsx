@@ -15,6 +15,7 @@ import './sign-in.css'
 addTranslations({ signIn: zh }, { signIn: en })
 
 const Activate = lazy(async () => ({ default: (await import('./Activate.tsx')).Activate }))
+const DemoSignIn = lazy(async () => ({ default: (await import('./demo/DemoSignIn.tsx')).DemoSignIn }))
 
 interface SignInProps {
   face: 'mobile' | 'console' | 'screen'
@@ -245,52 +246,24 @@ export function SignIn({ face, ended = false, above, onSignedIn }: SignInProps) 
             </form>
           </>
         )}
+        {!isIntranet && (
+          <p className="sign-in-sent">
+            <a href="/terms">{t('signIn.terms')}</a> · <a href="/privacy">{t('signIn.privacy')}</a> ·{' '}
+            <a href="/help/">{t('signIn.help')}</a>
+          </p>
+        )}
       </section>
-      <DemoPeople
-        face={face}
-        busy={signInAction.busy || codeRequest.busy}
-        onChoose={(number) => void signInAsDemoUser(number).catch(() => {})}
-      />
+      {siteInfo !== undefined && siteInfo.items.length > 0 && (
+        <Suspense>
+          <DemoSignIn
+            people={siteInfo.items}
+            app={face}
+            busy={signInAction.busy || codeRequest.busy}
+            onChoose={(number) => void signInAsDemoUser(number).catch(() => {})}
+          />
+        </Suspense>
+      )}
     </main>
-  )
-}
-
-/**
- * Lists demo users by scenario, in the order in which they act. Scenarios that use this app come first. Renders nothing outside demo mode.
- */
-function DemoPeople({ face, busy, onChoose }: { face: SignInProps['face']; busy: boolean; onChoose: (phone: string) => void }) {
-  const t = useT()
-  const people = useOperation(listDemoPeople, {}).data?.items ?? []
-  if (people.length === 0) return null
-  const stories = [...new Set(people.map((person) => person.tale))].map((tale) => ({
-    tale,
-    people: people.filter((person) => person.tale === tale),
-  }))
-  const usesThisApp = (story: (typeof stories)[number]) => story.people.some((person) => person.face === face)
-  return (
-    <section className="sign-in-demo" aria-label={t('shared.signIn.demo')}>
-      <h2>{t('shared.signIn.demo')}</h2>
-      <p>{t('shared.signIn.demoNote')}</p>
-      <div className="sign-in-stories">
-        {[...stories.filter(usesThisApp), ...stories.filter((story) => !usesThisApp(story))].map((story) => (
-          <section key={story.tale} aria-label={story.tale}>
-            <h3>{story.tale}</h3>
-            <ol>
-              {story.people.map((person) => (
-                <li key={person.phone}>
-                  <button type="button" disabled={busy} data-phone={person.phone} onClick={() => onChoose(person.phone)}>
-                    <b>{person.name}</b>
-                    <span>{person.post}</span>
-                    {person.face !== face && <i>{t(`shared.face.${person.face}`)}</i>}
-                    <small>{person.story}</small>
-                  </button>
-                </li>
-              ))}
-            </ol>
-          </section>
-        ))}
-      </div>
-    </section>
   )
 }
 
