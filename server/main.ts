@@ -93,7 +93,7 @@ async function printStartupBanner(app: App, address: string, demo: boolean): Pro
         ctx.query(sql<{ phone: string; name: string; post: string }>`select phone, name, post from identity.demo_person order by place`),
       { reads: true },
     )
-    log('\n演示人物（验证码由页面给出）/ demo users (the page shows the sign-in code):')
+    log('\n演示账号（验证码见登录页）/ demo users (the page shows the sign-in code):')
     for (const { phone, name, post } of people) log(`  ${phone}  ${name}  ${post}`)
   }
   const hasTop = await transact(app.jobsPool, (ctx) => ctx.find(sql`select from organisations.organisation limit 1`), { reads: true })

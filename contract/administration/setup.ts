@@ -151,7 +151,7 @@ export const checklistItems = vocabulary({
   sms: { zh: '短信', en: 'SMS' },
   organisations: { zh: '党组织', en: 'Organisations' },
   members: { zh: '党员名册', en: 'Members' },
-  posts: { zh: '岗位', en: 'Posts' },
+  posts: { zh: '岗位', en: 'Roles' },
   agencies: { zh: '办事机构', en: 'Agencies' },
   catalogue: { zh: '事项目录', en: 'Service catalogue' },
   holidays: { zh: '节假日', en: 'Holidays' },

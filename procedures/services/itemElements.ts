@@ -46,12 +46,12 @@ export const bilingualFormat: CellFormat = { ...text, says: (content: LocalizedT
 const key: CellFormat = {
   says: untranslated,
   read: (content) => (/^[a-z][a-z0-9-]{0,49}$/i.test(content) ? content : undefined),
-  may: { zh: '字母开头，只用字母、数字和短横，不超过50个', en: 'at most 50 letters, digits and hyphens, a letter first' },
+  may: { zh: '以字母开头，限字母、数字和短横线，最多50位', en: 'up to 50 letters, digits and hyphens, starting with a letter' },
 }
 const linesFormat: CellFormat = {
   says: (all: string[]) => untranslated(all.join('\n')),
   read: splitLines,
-  may: { zh: '一行一条', en: 'one on each line' },
+  may: { zh: '每行一条', en: 'one per line' },
 }
 const integerFormat: CellFormat = {
   says: untranslated,
@@ -64,13 +64,13 @@ const yuanFormat: CellFormat = {
     const amount = parseNumber(content, /^\d{1,7}(\.\d{1,2})?$/)
     return amount === undefined ? undefined : Math.round(amount * 100)
   },
-  may: { zh: '多少元，最多两位小数', en: 'yuan, with two decimals at most' },
+  may: { zh: '金额（元），最多两位小数', en: 'yuan, up to two decimal places' },
 }
 /** A cell containing 否 is treated as empty (itemWorkbook.ts). */
 export const flagFormat: CellFormat = {
   says: () => ({ zh: '是', en: 'yes' }),
   read: (content) => content === '是' || undefined,
-  may: { zh: '“是”，或者空着', en: '是, or nothing' },
+  may: { zh: '“是”或留空', en: '是, or nothing' },
 }
 
 export const formatItemLimit = ({ n, unit }: ItemTimeLimit): LocalizedText =>
@@ -102,7 +102,7 @@ function someOf(labels: Readonly<Record<string, LocalizedText>>): CellFormat {
       const values = splitLines(content.replaceAll(/[、,，;；]/g, '\n')).map(one.read)
       return values.includes(undefined) ? undefined : [...new Set(values)]
     },
-    may: { zh: `${one.may.zh}（可以写几个，用顿号隔开）`, en: `${one.may.en} (one or several)` },
+    may: { zh: `${one.may.zh}（可填多项，以顿号分隔）`, en: `${one.may.en} (one or more)` },
   }
 }
 
@@ -119,7 +119,7 @@ const optionsFormat: CellFormat = {
     const read = Object.fromEntries(all.map(([value = '', zh, en]) => [value, { zh, en: en || zh }]))
     return isRead && Object.keys(read).length === all.length ? read : undefined
   },
-  may: { zh: '一行一个，代码不重复：代码｜中文｜英文', en: 'one on each line, no code twice: code｜Chinese｜English' },
+  may: { zh: '每行一项，代码不可重复：代码｜中文｜英文', en: 'one per line with a unique code: code｜Chinese｜English' },
 }
 const rangeFormat: CellFormat = {
   says: ([min, max]: [number, number]) => untranslated(`${min}~${max}`),
@@ -252,7 +252,7 @@ export const describeItemEntry = (entry: object, part: ItemSection, { situations
     if (content === undefined) return []
     if (one.kind === flagFormat) return one.head
     const when = one.key === 'when' ? situations[content.zh] : undefined
-    if (when !== undefined) return { zh: `只在这时要：${when.zh}`, en: `Only where: ${when.en}` }
+    if (when !== undefined) return { zh: `适用情形：${when.zh}`, en: `Required if: ${when.en}` }
     const { zh, en } =
       'options' in entry && one.kind === optionsFormat ? joinLocalized(Object.values(entry.options as object), '、', ', ') : content
     return { zh: `${one.head.zh}：${zh}`, en: `${one.head.en}: ${en}` }

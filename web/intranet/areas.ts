@@ -4,7 +4,7 @@ import { type Area, areas as consoleAreas } from '../console/ui/areas.ts'
 
 export const areas = {
   ...consoleAreas,
-  cadres: { title: { zh: '干部', en: 'Cadres' }, order: 82, icon: FolderOpenOutlined },
-  appointments: { title: { zh: '任免', en: 'Appointing' }, order: 84, icon: SwapOutlined },
-  servants: { title: { zh: '公务员', en: 'Civil service' }, order: 86, icon: TeamOutlined },
+  cadres: { title: { zh: '干部管理', en: 'Cadres' }, order: 82, icon: FolderOpenOutlined },
+  appointments: { title: { zh: '干部任免', en: 'Appointments and removals' }, order: 84, icon: SwapOutlined },
+  servants: { title: { zh: '公务员管理', en: 'Civil service' }, order: 86, icon: TeamOutlined },
 } satisfies Record<string, Area>

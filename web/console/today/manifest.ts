@@ -5,7 +5,7 @@ import { TodayPage } from './TodayPage.tsx'
 export const today = defineFeature({
   pages: {
     today: {
-      title: { zh: '今天', en: 'Today' },
+      title: { zh: '工作台', en: 'Workbench' },
       keywords: 'jintian jt',
       area: areas.today,
       order: 10,

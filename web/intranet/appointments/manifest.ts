@@ -13,7 +13,7 @@ export const appointments = defineFeature({
       load: async () => (await import('./pages.tsx')).CadreAppointmentsPage,
     },
     establishment: {
-      title: { zh: '编制职数', en: 'Establishment' },
+      title: { zh: '编制职数', en: 'Staffing quotas' },
       keywords: 'establishment',
       area: areas.appointments,
       order: 20,

@@ -4,7 +4,7 @@ import { defineFeature } from '../../console/ui/feature.ts'
 export const files = defineFeature({
   pages: {
     files: {
-      title: { zh: '干部档案', en: 'Files' },
+      title: { zh: '干部档案', en: 'Personnel files' },
       keywords: 'files',
       area: areas.cadres,
       order: 10,

@@ -4,7 +4,7 @@ import { defineFeature } from '../../console/ui/feature.ts'
 export const judging = defineFeature({
   pages: {
     judging: {
-      title: { zh: '人才评审', en: 'Judging talents' },
+      title: { zh: '人才评审', en: 'Talent review' },
       keywords: 'judging',
       area: areas.talent,
       order: 20,

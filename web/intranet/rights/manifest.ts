@@ -4,7 +4,7 @@ import { defineFeature } from '../../console/ui/feature.ts'
 export const rights = defineFeature({
   pages: {
     looks: {
-      title: { zh: '查阅记录', en: 'Who looked' },
+      title: { zh: '查阅记录', en: 'Access log' },
       keywords: 'looks',
       area: areas.cadres,
       order: 20,

@@ -27,7 +27,7 @@ const levelLabels: Readonly<Record<Extract<Side, { matter: string }>['level'], L
   PROVINCE: { zh: '省级部门', en: 'the province' },
 }
 
-const publisher: LocalizedText = { zh: '发布的单位', en: 'whoever published it' }
+const publisher: LocalizedText = { zh: '发布单位', en: 'the publisher' }
 
 const describeSide = (side: Side | undefined): LocalizedText =>
   side === 'applicant' || side === undefined
@@ -35,13 +35,13 @@ const describeSide = (side: Side | undefined): LocalizedText =>
     : side === 'machine'
       ? { zh: '系统自动办理', en: 'the system' }
       : 'named' in side
-        ? { zh: '责任人', en: 'whoever was named' }
+        ? { zh: '责任人', en: 'the assignee' }
         : 'matter' in side
           ? levelLabels[side.level]
           : 'whose' in side
-            ? { zh: '对方单位', en: 'whose it is' }
+            ? { zh: '对方单位', en: 'the unit concerned' }
             : 'above' in side
-              ? { zh: '上级党组织', en: 'the superior organisation' }
+              ? { zh: '上级党组织', en: 'the parent organisation' }
               : { zh: '党组织', en: 'the organisation' }
 
 /** Summarises a procedure: its name, who may open it, and what its cases belong to. */

@@ -33,11 +33,11 @@ export async function openOrder(
     throw validationError(
       'INVALID',
       'body.officeId',
-      '这个单位没有办过这件事，请从列出的里面选。',
-      'This office had no hand in it; choose from the list.',
+      '该单位未参与办理，请从列表中选择。',
+      'This office did not handle the case. Choose from the list.',
     )
   if (mayRing && !applicant?.phone)
-    throw validationError('INVALID', 'body.mayRing', '办件里没有留电话，无法回访。', 'The case has no telephone to ring.')
+    throw validationError('INVALID', 'body.mayRing', '该办件未留联系电话，无法回访。', 'No phone number is on file for a follow-up call.')
   const answers = {
     level,
     ...(reasons.length > 0 && { reasons }),

@@ -6,7 +6,7 @@ export const cases = defineFeature({
   translations: () => import('./translations.ts'),
   pages: {
     moving: {
-      title: { zh: '转接', en: 'Transfers' },
+      title: { zh: '组织关系转接', en: 'Membership transfer' },
       keywords: 'zhuanjie zj 组织关系转接 转出 转入 介绍信 jieshaoxin',
       area: areas.affairs,
       order: 30,
@@ -25,7 +25,7 @@ export const cases = defineFeature({
       load: async () => (await import('./WorkAreaPage.tsx')).ElectionCasesPage,
     },
     standing: {
-      title: { zh: '党籍变动', en: 'Standing' },
+      title: { zh: '党籍变动', en: 'Membership status' },
       keywords: 'dangjibiandong djbd 失联 shilian 去世 qushi 出国 chuguo 退党 除名 chuming contact death died abroad resignation removal',
       area: areas.affairs,
       order: 60,
@@ -34,7 +34,7 @@ export const cases = defineFeature({
       load: async () => (await import('./WorkAreaPage.tsx')).MembershipCasesPage,
     },
     making: {
-      title: { zh: '制作和培训', en: 'Making and training' },
+      title: { zh: '制播与培训', en: 'Production and training' },
       keywords: 'zhizuohepeixun zzhpx',
       area: areas.education,
       order: 20,
@@ -43,7 +43,7 @@ export const cases = defineFeature({
       load: async () => (await import('./WorkAreaPage.tsx')).EducationCasesPage,
     },
     news: {
-      title: { zh: '资讯和公开', en: 'News and open affairs' },
+      title: { zh: '已发布内容', en: 'Published content' },
       keywords: 'zixunhegongkai zxhgk',
       area: areas.education,
       order: 30,
@@ -61,7 +61,7 @@ export const cases = defineFeature({
       load: async () => (await import('./CasesPage.tsx')).CasesPage,
     },
     counter: {
-      title: { zh: '窗口', en: 'Counter' },
+      title: { zh: '窗口受理', en: 'Counter' },
       keywords: 'chuangkou ck shoujian sj',
       area: areas.services,
       order: 20,
@@ -71,7 +71,7 @@ export const cases = defineFeature({
       load: async () => (await import('./counter/CounterPage.tsx')).CounterPage,
     },
     governing: {
-      title: { zh: '治理', en: 'Governance' },
+      title: { zh: '事件管理', en: 'Incident management' },
       keywords: 'zhili zl',
       area: areas.governance,
       order: 10,
@@ -80,7 +80,7 @@ export const cases = defineFeature({
       load: async () => (await import('./WorkAreaPage.tsx')).GovernanceCasesPage,
     },
     talent: {
-      title: { zh: '人才', en: 'Talent' },
+      title: { zh: '人才工作', en: 'Talent' },
       keywords: 'rencai rc',
       area: areas.talent,
       order: 10,
@@ -89,7 +89,7 @@ export const cases = defineFeature({
       load: async () => (await import('./WorkAreaPage.tsx')).TalentCasesPage,
     },
     figures: {
-      title: { zh: '数据和减负', en: 'Figures and burden' },
+      title: { zh: '基层减负', en: 'Burden reduction' },
       keywords: 'shujuhejianfu sjhjf',
       area: areas.data,
       order: 10,

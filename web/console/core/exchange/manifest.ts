@@ -4,7 +4,7 @@ import { defineFeature } from '../../ui/feature.ts'
 export const exchange = defineFeature({
   pages: {
     exchange: {
-      title: { zh: '内外网交换', en: 'Exchange' },
+      title: { zh: '内外网交换', en: 'Data exchange' },
       keywords: 'neiwaiwangjiaohuan nwwjh',
       area: areas.safety,
       order: 30,

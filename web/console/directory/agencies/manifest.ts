@@ -5,7 +5,7 @@ export const agencies = defineFeature({
   translations: () => import('./translations.ts'),
   pages: {
     agency: {
-      title: { zh: '本机构和部门', en: 'This agency and its departments' },
+      title: { zh: '机构与部门', en: 'Agency and departments' },
       keywords: 'benjigouhebumen bjghbm',
       area: areas.services,
       order: 70,

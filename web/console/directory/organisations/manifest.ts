@@ -16,7 +16,7 @@ export const organisations = defineFeature({
       component: OrganisationPage,
     },
     changes: {
-      title: { zh: '调整文件', en: 'Documents of change' },
+      title: { zh: '党组织设置与调整', en: 'Organisation changes' },
       keywords: 'tiaozhengwenjian tzwj',
       area: areas.organisation,
       order: 60,

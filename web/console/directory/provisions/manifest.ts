@@ -5,7 +5,7 @@ export const provisions = defineFeature({
   translations: () => import('./translations.ts'),
   pages: {
     rules: {
-      title: { zh: '规则', en: 'Rules' },
+      title: { zh: '制度规则配置', en: 'Rule settings' },
       keywords: 'guize gz',
       area: areas.organisation,
       order: 70,

@@ -5,7 +5,7 @@ export const registers = defineFeature({
   translations: () => import('./translations.ts'),
   pages: {
     registers: {
-      title: { zh: '名册', en: 'Registers' },
+      title: { zh: '基础台账', en: 'Registers' },
       keywords: 'mingce mc',
       area: areas.organisation,
       order: 40,
@@ -14,7 +14,7 @@ export const registers = defineFeature({
       load: async () => (await import('./Registers.tsx')).RegistersPage,
     },
     resources: {
-      title: { zh: '名册', en: 'Registers' },
+      title: { zh: '基础台账', en: 'Registers' },
       keywords: 'mingce mc',
       area: areas.services,
       order: 80,

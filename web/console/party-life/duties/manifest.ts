@@ -6,7 +6,7 @@ import './translations.ts'
 export const duties = defineFeature({
   pages: {
     duties: {
-      title: { zh: '应办事项', en: 'Duties' },
+      title: { zh: '组织生活督办', en: 'Meeting compliance' },
       keywords: 'yingbanshixiang ybsx',
       area: areas.activities,
       order: 30,

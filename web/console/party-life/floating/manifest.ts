@@ -5,7 +5,7 @@ export const floating = defineFeature({
   translations: () => import('./translations.ts'),
   pages: {
     floating: {
-      title: { zh: '流动党员', en: 'Floating' },
+      title: { zh: '流动党员', en: 'Floating members' },
       keywords: 'liudongdangyuan lddy',
       area: areas.organisation,
       order: 30,

@@ -7,7 +7,7 @@ import './translations.ts'
 export const meetings = defineFeature({
   pages: {
     gatherings: {
-      title: { zh: '会议和活动', en: 'Gatherings' },
+      title: { zh: '三会一课与主题党日', en: 'Meetings and theme days' },
       keywords: 'huiyihehuodong hyhhd',
       area: areas.activities,
       order: 10,

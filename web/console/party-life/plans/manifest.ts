@@ -6,7 +6,7 @@ import './translations.ts'
 export const plans = defineFeature({
   pages: {
     year: {
-      title: { zh: '年度安排', en: 'The year' },
+      title: { zh: '年度计划', en: 'Annual plan' },
       keywords: 'nianduanpai ndap',
       area: areas.activities,
       order: 20,

@@ -5,7 +5,7 @@ export const ratings = defineFeature({
   translations: () => import('../../../shared/public-services/ratings/translations.ts'),
   pages: {
     ratings: {
-      title: { zh: '评价和节省', en: 'Ratings and savings' },
+      title: { zh: '好差评与便民成效', en: 'Ratings and savings' },
       keywords: 'pingjiahejiesheng pjhjs haochaping hcp',
       area: areas.services,
       order: 90,

@@ -4,7 +4,7 @@ import { defineFeature } from '../../ui/feature.ts'
 export const services = defineFeature({
   pages: {
     round: {
-      title: { zh: '上门清单', en: 'Round' },
+      title: { zh: '上门清单', en: 'Home visits' },
       keywords: 'shangmenqingdan smqd 代办 daiban home visit houses agent',
       area: areas.services,
       order: 40,
@@ -14,7 +14,7 @@ export const services = defineFeature({
       load: async () => (await import('./round/HomeVisitsPage.tsx')).HomeVisitsPage,
     },
     catalogue: {
-      title: { zh: '事项目录', en: 'Catalogue of items' },
+      title: { zh: '事项目录', en: 'Service catalogue' },
       keywords: 'shixiangmulu sxml',
       area: areas.services,
       order: 50,

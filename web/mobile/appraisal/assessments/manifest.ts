@@ -20,7 +20,7 @@ export const assessments: Feature = {
       section: 'life',
       order: 50,
       href: '/assessing',
-      title: { zh: '我的考核安排', en: 'My sessions' },
+      title: { zh: '我的考核安排', en: 'My assessment schedule' },
       visible: ({ me }) => me.posts.some(({ role }) => role === 'EXPERT' || holds(role, 'answer:assessment', true)),
     },
   ],

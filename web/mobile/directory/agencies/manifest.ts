@@ -8,7 +8,7 @@ export const agencies: Feature = {
       section: 'services',
       order: 10,
       href: ({ me, post }) => `/agencies?in=${post?.county ?? me.member?.county ?? ''}`,
-      title: { zh: '办事找谁', en: 'Who to ask' },
+      title: { zh: '办事网点', en: 'Service locations' },
     },
   ],
 }

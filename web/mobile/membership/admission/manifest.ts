@@ -7,6 +7,6 @@ export const admission: Feature = {
   pages: [page('/admissions/*?', async () => (await chunk()).Admissions), page('/me/admission', async () => (await chunk()).Admissions)],
   menu: [
     { section: 'branch', order: 40, href: '/admissions', title: { zh: '发展党员', en: 'Admissions' }, visible: permitted('read:member') },
-    { section: 'life', order: 100, href: '/me/admission', title: { zh: '我的入党进程', en: 'My way to membership' } },
+    { section: 'life', order: 100, href: '/me/admission', title: { zh: '我的入党进程', en: 'My admission progress' } },
   ],
 }

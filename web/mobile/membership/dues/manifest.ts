@@ -8,7 +8,7 @@ export const dues: Feature = {
       section: 'branch',
       order: 30,
       href: '/dues/book',
-      title: { zh: '党费账', en: 'Dues book' },
+      title: { zh: '党费收缴', en: 'Dues collection' },
       visible: permittedInOwnOrganisation('keep:dues'),
     },
     { section: 'life', order: 40, href: '/dues', title: { zh: '我的党费', en: 'My dues' }, visible: isMember },

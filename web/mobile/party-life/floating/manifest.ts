@@ -11,14 +11,14 @@ export const floating: Feature = {
     page('/meetings/:organisationId/:gatheringId/door', async () => (await chunk()).DoorCheckPage, { switchPost: true }),
   ],
   menu: [
-    { section: 'services', order: 40, href: '/floating', title: { zh: '外出登记', en: 'Going away' }, visible: isMember },
-    { section: 'life', order: 60, href: '/pass', title: { zh: '我的活动证', en: 'My pass' }, visible: isMember },
-    { section: 'life', order: 70, href: '/floating/hosts', title: { zh: '找组织', en: 'Find a host' }, visible: isMember },
+    { section: 'services', order: 40, href: '/floating', title: { zh: '外出登记', en: 'Away registration' }, visible: isMember },
+    { section: 'life', order: 60, href: '/pass', title: { zh: '电子活动证', en: 'My pass' }, visible: isMember },
+    { section: 'life', order: 70, href: '/floating/hosts', title: { zh: '报到点查询', en: 'Find a host' }, visible: isMember },
     {
       section: 'life',
       order: 80,
       href: () => `/floating/year/${thisYear()}`,
-      title: { zh: '我的台账', en: 'My year away' },
+      title: { zh: '流动期间活动记录', en: 'Activity record' },
       visible: isMember,
     },
   ],

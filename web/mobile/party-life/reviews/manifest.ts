@@ -8,9 +8,9 @@ export const reviews: Feature = {
       section: 'branch',
       order: 100,
       href: '/reviews/branch',
-      title: { zh: '评议与承诺', en: 'Review and promises' },
+      title: { zh: '评议与承诺', en: 'Reviews and pledges' },
       visible: permitted('write:review'),
     },
-    { section: 'life', order: 30, href: '/reviews', title: { zh: '评议与承诺', en: 'Reviews and promises' }, visible: isMember },
+    { section: 'life', order: 30, href: '/reviews', title: { zh: '评议与承诺', en: 'Reviews and pledges' }, visible: isMember },
   ],
 }

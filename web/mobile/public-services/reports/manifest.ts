@@ -10,5 +10,5 @@ export const reports: Feature = {
     page('/near', async () => (await chunk()).NearbyPage),
     page('/reports/:caseId?', async () => (await chunk()).AssignedReportsPage),
   ],
-  menu: [{ section: 'services', order: 20, href: '/snap', title: { zh: '随手拍', en: 'Snap and report' } }],
+  menu: [{ section: 'services', order: 20, href: '/snap', title: { zh: '随手拍', en: 'Report an issue' } }],
 }

@@ -22,7 +22,7 @@ export const services: Feature = {
       section: 'branch',
       order: 60,
       href: '/organisation/cases/standing',
-      title: { zh: '去世、失联等变动', en: 'Death, lost contact and other changes' },
+      title: { zh: '党员信息变更', en: 'Member status changes' },
       visible: permitted('take:case', 'read:member'),
     },
     {

@@ -91,8 +91,8 @@ async function planRows(ctx: Context, rows: readonly ItemListRow[]): Promise<{ r
     if (seen.has(code)) {
       const problem = rowError(
         'name',
-        '与前面的一行是同一个事项，请合并，或填写不同的行使层级。',
-        'An earlier row means the same item. Merge them, or give different levels.',
+        '事项与前面的行重复，请合并或填写不同的行使层级。',
+        'This item is already in an earlier row. Merge them or enter different levels.',
       )
       return { result: { outcome: 'failed', problems: [problem] } }
     }

@@ -24,7 +24,7 @@ const fields = [
   field('basicCode', '事项编码', 'Code', ['基本编码', '实施编码', '事项代码', '编码']),
   field('type', '事项类型', 'Type', ['事项类别', '权力类型', '类型', '类别'], {
     options: itemTypes.map((type) => itemTypes.words[type].zh),
-    hint: { zh: '新增事项不填时为公共服务', en: 'A new item is a public service unless told' },
+    hint: { zh: '新增事项不填时为公共服务', en: 'New items default to public service' },
   }),
   field('category', '主题分类', 'Category', ['分类', '服务主题', '主题']),
   field('department', '实施部门', 'Department', [
@@ -189,7 +189,7 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
     if (category === undefined && typeAsCategory === undefined && !isBlank(cells.category ?? ''))
       warn(
         'category',
-        `平台没有“${cells.category}”这个分类，已使用原有或默认分类。`,
+        `分类“${cells.category}”不存在，已使用原有或默认分类。`,
         `There is no category “${cells.category}”; the present or default one is used.`,
       )
     const isInstant = read(

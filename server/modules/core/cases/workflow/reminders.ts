@@ -57,8 +57,8 @@ export async function remindMembers(ctx: Context, services: Pick<Services, 'secr
       accountId,
       kind: 'cases.due',
       title: { zh: `${until}到期：${title}`, en: `Due ${until}: ${title}` },
-      body: { zh: '点开就能办。', en: 'Open it and go on.' },
-      because: { zh: `现在等您办理。依据：${source.zh}`, en: `It waits for you. Source: ${source.en}` },
+      body: { zh: '请及时办理。', en: 'Please act before the deadline.' },
+      because: { zh: `待您办理。依据：${source.zh}`, en: `Your action is required. Source: ${source.en}` },
       href: `/cases/${caseId}`,
       once: `cases.due:${caseId}:${until}:${countDaysInclusive(today, until)}`,
     })
