@@ -1927,6 +1927,9 @@ declare module './platform/db/rows.ts' {
       excluded: boolean
       byReceipt: boolean
     }
+    'identity.demo_history': {
+      module: string
+    }
     'identity.demo_person': {
       phone: string
       name: string

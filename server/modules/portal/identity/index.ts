@@ -33,6 +33,7 @@ export const identity: Module = {
       values: { face: ['mobile', 'console', 'screen'] },
       open: 'invented people, shown on the sign-in page',
     },
+    { table: 'identity.demo_history', placement: 'reference', open: 'module names only' },
     { table: 'identity.post_batch', placement: 'local', values: { state: postBatchStates } },
     {
       table: 'identity.post_proposal',
