@@ -3,6 +3,7 @@
  * deadlines are in minutes.
  */
 import { holds, isAgency } from '#contract/roles'
+import { isOnRoster } from '#modules/directory/members'
 import { type Context, type Node, sql, type Task, type TaskSource } from '#platform'
 import {
   type Answers,
@@ -95,8 +96,7 @@ async function listReplacementTasks(ctx: Context): Promise<Task[]> {
     join jsonb_to_recordset(${JSON.stringify(replaceableRoles)}::jsonb) as r(code text, version int, step text, state text, field text)
       on (r.code, r.version, r.state, r.field) = (k.procedure, k.version, k.state, c.field)
     where k.received_by = ${node.id} and k.organisation_id = ${node.id} and k.closed_on is null and not exists (
-      select from members.member m where m.id = c.member_id and m.organisation_id = ${node.id} and m.left_on is null
-        and m.membership = 'NORMAL' and m.stage <> 'FORMER')
+      select from members.member m where m.id = c.member_id and m.organisation_id = ${node.id} and ${isOnRoster})
     group by k.id, k.procedure, k.version, r.step order by k.id limit ${maxSingleTasks}`)
   return rows.map(({ id, procedure, version, step, names }) => {
     const defined = getProcedureDefinition(procedure, version)

@@ -3,6 +3,9 @@ import { type Context, type MeasureSource, type Node, type RawBuilder, sql } fro
 import { dayOf } from '#rules'
 import { countsInVote } from './rights.ts'
 
+/** SQL: true if member `m` is on a roster now. */
+export const isOnRoster = sql`(m.left_on is null and m.membership = 'NORMAL' and m.stage <> 'FORMER')`
+
 export interface RosterMember {
   memberId: string
   name: string

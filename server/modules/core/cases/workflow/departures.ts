@@ -1,4 +1,5 @@
 /** Takes the `onDeparture` steps of open cases whose member has died, left the party or the province, or been suspended. */
+import { isOnRoster } from '#modules/directory/members'
 import { addJob, type Context, type Job, type Projection, type RawBuilder, type Services, sql } from '#platform'
 import { list } from '#procedures'
 import { procedures } from '#procedures/definitions'
@@ -11,7 +12,7 @@ const dependentProcedures = procedures.flatMap(({ code, steps }) =>
 
 /** SQL: true if case `k` reacts to departures, and its concerned member `c` is on no roster. */
 export const hasDeparted = sql`k.procedure = any(${dependentProcedures}::text[]) and c.member_id is not null and not exists (
-  select from members.member m where m.id = c.member_id and m.left_on is null and m.membership = 'NORMAL' and m.stage <> 'FORMER')`
+  select from members.member m where m.id = c.member_id and ${isOnRoster})`
 
 /** Lists the departure steps that are due. @param filter a condition on case `k` and concerned member `c` */
 async function listDueSteps(ctx: Context, filter: RawBuilder<unknown>): Promise<{ county: string; id: string; step: string }[]> {
