@@ -2,6 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { addDays } from '../dates.ts'
+import { electionReminderDay } from '../deadlines.ts'
 import { type DutyContext, calculateDuties, nextRecalculationDay, type RecordedSegment, type CalculatedDuty } from './duties.ts'
 import { committeePeriods } from '../directory/terms.ts'
 
@@ -351,4 +352,9 @@ describe('for any record', () => {
       { numRuns: 30 },
     )
   })
+})
+
+test('duties are recalculated on the day that the election reminder starts', () => {
+  const { day } = electionReminderDay('2029-01-10', { on: '2028-01-01', at: branch.county })
+  expect(nextRecalculationDay(branch, [], addDays(day, -2))).toBe(day)
 })

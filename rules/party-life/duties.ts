@@ -14,6 +14,7 @@
 import { type Threshold, parseThreshold, minimumFor } from '../thresholds.ts'
 import { withCitation as withSource } from '../cite.ts'
 import { addDays, addMonths, countDaysInclusive } from '../dates.ts'
+import { electionReminderDay } from '../deadlines.ts'
 import { datedFindings, type Headcount, type CheckedOrganisation } from '../directory/findings.ts'
 import { type GatheringKind, gatheringKinds, kindNames } from './gatheringKinds.ts'
 import {
@@ -438,13 +439,15 @@ function structuralDuties(organisation: DutyContext, today: string): CalculatedD
 
 /**
  * Returns the next day on which the duties must be recalculated even without new records: a duty becomes urgent or passes a deadline, an
- * exception or rule version changes, the platform goes live, or a month begins.
+ * exception or rule version changes, the election reminder starts, the platform goes live, or a month begins.
  */
 export function nextRecalculationDay(organisation: DutyContext, duties: readonly CalculatedDuty[], today: string): string {
   const newMonth = addDays(periodOf('MONTH', today).end, 1)
   const open = duties.filter(({ state }) => state === 'UPCOMING' || state === 'DUE_SOON')
+  const termEnd = organisation.term?.extendedTo ?? organisation.term?.nominalEndOn
   const days = [
     newMonth,
+    termEnd === undefined ? newMonth : electionReminderDay(termEnd, { on: today, at: organisation.county }).day,
     organisation.goLiveOn ?? newMonth,
     ...upcomingOverrideDays({ on: today, at: organisation.county }),
     ...open.flatMap(({ period, periodStart, periodEnd }) => {
