@@ -81,10 +81,17 @@ export function mergeRequiredDocuments(items: readonly Item[]): (RequiredDocumen
   })
 }
 
+/** Counts five working days for seven calendar days. Holidays are ignored, because the start day is unknown. An instant item takes one day. */
+function toWorkingDays(limit: Item['promised']): number {
+  if (limit === undefined) return 1
+  return limit.unit === 'days' ? Math.ceil((limit.n * 5) / 7) : limit.n
+}
+
 /** Calculates the working days until the last item is done, using the promised or statutory limits. */
 export function calculateLifeEventDays(parts: readonly LifeEventPart[], limit: 'promised' | 'statutory'): number {
   const done = new Map<string, number>()
-  for (const { item, after } of parts) done.set(item.code, Math.max(0, ...after.map((code) => done.get(code) ?? 0)) + (item[limit]?.n ?? 1))
+  for (const { item, after } of parts)
+    done.set(item.code, Math.max(0, ...after.map((code) => done.get(code) ?? 0)) + toWorkingDays(item[limit]))
   return Math.max(1, ...done.values())
 }
 

@@ -6,7 +6,7 @@ import { findItem, itemsOn, lifeEventsOn } from './catalogueCache.ts'
 import { listUnmetConditions } from './eligibility.ts'
 import type { Item } from './item.ts'
 import { findDepartmentDocuments, lintItem } from './itemLint.ts'
-import { lifeEvents, buildLifeEventProcedure } from './lifeEvent.ts'
+import { lifeEvents, buildLifeEventProcedure, calculateLifeEventDays } from './lifeEvent.ts'
 import { buildServiceProcedure } from './service.ts'
 
 const day = '2026-01-01'
@@ -104,4 +104,12 @@ test.each<[string, Record<string, unknown>, Record<string, unknown>]>([
     (answers) => listUnmetConditions(findItem(code)?.conditions ?? [], { code, answers, appliedOn: day, today: day }).length,
   )
   expect(counts).toEqual([0, 0, 1])
+})
+
+test.each([
+  [10, 'workingDays', 10],
+  [14, 'days', 10],
+] as const)('a life event counts %i %s as %i working days', (n, unit, expected) => {
+  const parts = allItems.slice(0, 1).map((item) => ({ item: { ...item, promised: { ...item.promised, n, unit } } as Item, after: [] }))
+  expect(calculateLifeEventDays(parts, 'promised')).toBe(expected)
 })
