@@ -5,6 +5,7 @@ import { calendarEntriesHook } from '#modules/portal/papers'
 import type { Module } from '#platform'
 import { roomKindsHook } from '#modules/core/rooms'
 import { assessmentAppealHooks } from './results/appeal.ts'
+import { memberNamesProjection } from './appraisal/memberNames.ts'
 import { appraisalRoutes } from './appraisal/routes.ts'
 import { appraisalTasks } from './appraisal/tasks.ts'
 import { assessmentRectificationHooks } from './results/rectification.ts'
@@ -43,6 +44,6 @@ export const assessments: Module = {
     caseStepsHook.implement('assessment-mending', assessmentRectificationHooks),
   ],
   jobs: () => [sessionReminderJob],
-  projections: [createMovePathsProjection('assessments', tablesWithPath)],
+  projections: [createMovePathsProjection('assessments', tablesWithPath), memberNamesProjection],
   seed,
 }

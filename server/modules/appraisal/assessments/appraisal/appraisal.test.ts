@@ -89,6 +89,23 @@ test('before the meeting: secretaries get a task, write only their own report an
   expect(await office.refusal(contract.getMyAppraisal, { params: myAppraisalParams })).toMatchObject({ code: 'NOT_FOUND' })
 })
 
+/** Corrects the roster names of one secretary and one voter, and counts the copies that follow. */
+async function countCorrectedNames(name: string): Promise<number> {
+  await testApp.inside(async (ctx) => {
+    const changed = await ctx.query(sql<Record<'county' | 'nodeId' | 'path' | 'subjectId', string>>`
+      update members.member set name = ${name} where id in (${secretaries[1]?.memberId}, ${voters[0]?.memberId})
+      returning county, organisation_id as node_id, path, id as subject_id`)
+    for (const member of changed) ctx.emit({ type: 'members.member.changed', ...member })
+  })
+  await testApp.catchUp()
+  return JSON.stringify(await office.call(contract.getAppraisal, { params })).split(name).length - 1
+}
+
+test('a corrected name reaches the reports and voters of an open appraisal', async () => {
+  expect(await countCorrectedNames('扬试四')).toBe(2)
+  await countCorrectedNames('书记1')
+})
+
 test('before the meeting: a secretary cannot choose voters from any account, and a closed assessment cannot open the ballot', async () => {
   const setState = (state: string) => testApp.inside((ctx) => ctx.query(sql`update assessments.assessment set state = ${state}`))
   await testApp.inside((ctx) => ctx.query(sql`update platform.account set name = '书记0' where id = ${secretaries[0]?.accountId}`))
@@ -168,4 +185,8 @@ test('after the meeting: secretaries cannot grade themselves, and see their own 
     ballot: 'CAST',
   })
   expect(await listVisibleTables(testApp, testApp.node('甲村党支部').path), 'the unit reads no votes').toEqual(['session'])
+})
+
+test('a finished appraisal keeps its names', async () => {
+  expect(await countCorrectedNames('羊试四')).toBe(0)
 })
