@@ -317,6 +317,8 @@ export interface Step<C = Condition> {
   follows?: string
   /** The machine takes this `anytime` step when the member in this field dies, leaves the party or the province, or is suspended. */
   onDeparture?: string
+  /** Limits `onDeparture` to an ended membership, so that a case about a suspended member goes on. */
+  onlyIfFormer?: boolean
   /** The organisation has a task to take this `anytime` step while a member in its form is no longer on the organisation's roster. */
   replacesMembers?: true
   /**

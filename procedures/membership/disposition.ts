@@ -2,6 +2,7 @@
  * Disposition of an unqualified member (不合格党员组织处置): hearing of the member, preliminary review by the committee, branch vote, then
  * approval. Ending a membership also needs the organisation department's approval. This is not a disciplinary procedure.
  */
+import { departureOf } from '../engine/departure.ts'
 import { procedure, say } from '../engine/procedure.ts'
 
 const replyLimit = { within: 'MEM-TIMES.answer' } as const
@@ -254,6 +255,12 @@ export const disposition = procedure({
       form: 'reason',
       anytime: true,
       judges: true,
+    },
+    depart: {
+      ...departureOf('member'),
+      onlyIfFormer: true,
+      from: ['HEARING', 'LOOKING', 'MEETING', 'ASKED', 'ABOVE', 'TO_MEND', 'TO_PERSUADE', 'TO_REMOVE', 'DOUBTED', 'MENDING', 'REVIEW'],
+      to: 'DROPPED',
     },
   },
   whole: [],

@@ -2,6 +2,7 @@
  * Membership status changes (党籍和状态变动): lost contact, stays abroad, suspension and termination. Each change produces a document. Date
  * checks and updates to the member record are in server/modules/membership/standing.
  */
+import { departureOf } from '../engine/departure.ts'
 import { procedure, say } from '../engine/procedure.ts'
 
 /** Changes that the branch records without approval. */
@@ -150,6 +151,7 @@ export const standing = procedure({
       judges: true,
       anytime: true,
     },
+    depart: { ...departureOf('member'), onlyIfFormer: true, from: ['MEETING', 'ASKED'], to: 'WITHDRAWN' },
   },
   whole: [],
 })

@@ -16,7 +16,7 @@ import { admissionApplication, nextApplicantIdentityNumber } from '../../../test
 import { withApproval } from '../../../test/approvals.ts'
 import { createTestGroup } from '../../../test/group.ts'
 import { memberBody, registerMembers } from '../../../test/membership.ts'
-import { runJobToEnd } from '../../../test/passTime.ts'
+import { runJobToEnd, runQueuedJobs } from '../../../test/passTime.ts'
 import { readPdf } from '../../../test/pdf.ts'
 import { branchCaseRequest, holdResolutionMeeting, caseStepRequest, takeCaseStep } from '../../../test/standing.ts'
 import { requestTransfer } from '../../../test/transfer.ts'
@@ -388,4 +388,15 @@ describe('safeguards', () => {
     for (const id of [await proposed(secretary, member), rest.id])
       expect.soft((await sent(own, branch, id, 'withdraw', { reason: '不必了' })).body).toMatchObject({ code: 'SAME_PERSON' })
   })
+})
+
+test("a death closes the member's undecided disposition and status change", async () => {
+  const member = await createMember()
+  const request = branchCaseRequest(branch, 'disposition', { member, grounds: '长期不参加组织生活', measure: 'MEND' })
+  const opened = [await secretary.call(cases.openCase, request), await openChange(member, 'RESIGNED')]
+  await openAndApprove(member, 'DIED', { on: '2025-12-28' })
+  await testApp.catchUp()
+  await runQueuedJobs(testApp.app, 'cases.applyDeparture')
+  const closed = opened.map(({ id }) => secretary.call(cases.getCase, { params: { organisationId: branch.id, caseId: id } }))
+  expect((await Promise.all(closed)).map(({ state }) => state)).toEqual(['DROPPED', 'WITHDRAWN'])
 })

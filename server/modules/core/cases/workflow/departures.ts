@@ -6,12 +6,19 @@ import { procedures } from '#procedures/definitions'
 import { getProcedureDefinition, readCaseDetail } from '../caseDetail.ts'
 import { applyAutomaticStep } from './applyStep.ts'
 
-const dependentProcedures = procedures.flatMap(({ code, steps }) =>
-  Object.values(steps).some(({ onDeparture }) => onDeparture !== undefined) ? [code] : [],
-)
+const listDependentProcedures = (formerOnly: boolean) =>
+  procedures.flatMap(({ code, steps }) =>
+    Object.values(steps).some(({ onDeparture, onlyIfFormer = false }) => onDeparture !== undefined && onlyIfFormer === formerOnly)
+      ? [code]
+      : [],
+  )
+
+/** Separate from `hasDeparted`, which also stops notifications: a removed member must still hear about an appeal. */
+const hasMembershipEnded = sql`k.procedure = any(${listDependentProcedures(true)}::text[]) and exists (
+  select from members.member m where m.county = c.county and m.id = c.member_id and m.stage = 'FORMER')`
 
 /** SQL: true if case `k` reacts to departures, and its concerned member `c` is on no roster. */
-export const hasDeparted = sql`k.procedure = any(${dependentProcedures}::text[]) and c.member_id is not null and not exists (
+export const hasDeparted = sql`k.procedure = any(${listDependentProcedures(false)}::text[]) and c.member_id is not null and not exists (
   select from members.member m where m.id = c.member_id and ${isOnRoster})`
 
 /** Lists the departure steps that are due. @param filter a condition on case `k` and concerned member `c` */
@@ -19,7 +26,7 @@ async function listDueSteps(ctx: Context, filter: RawBuilder<unknown>): Promise<
   const rows = await ctx.query(sql<{ county: string; id: string; procedure: string; version: number; state: string; field: string }>`
     select k.county, k.id, k.procedure, k.version, k.state, c.field
     from cases.concerned c join cases.case k on k.county = c.county and k.id = c.case_id
-    where ${filter} and k.closed_on is null and ${hasDeparted}`)
+    where ${filter} and k.closed_on is null and (${hasDeparted} or ${hasMembershipEnded})`)
   return rows.flatMap(({ county, id, procedure, version, state, field }) =>
     Object.entries(getProcedureDefinition(procedure, version).steps)
       .filter(([, { onDeparture, from }]) => onDeparture === field && list(from).includes(state))
