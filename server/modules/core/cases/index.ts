@@ -4,6 +4,7 @@ import type { Module } from '#platform'
 import type { Found } from '#procedures'
 import { recomputeDeadlinesJob, watchCalendarJob } from './workflow/recomputeDeadlines.ts'
 import { triggeredStepJob, relatedCasesProjection } from './relatedCases.ts'
+import { visitHooks } from './bookings.ts'
 import { trainingClassHooks } from './trainingClasses.ts'
 import { minuteTimeoutsJob, dailyTimeoutsJob, describePendingCases } from './workflow/timeouts.ts'
 import { builtInChoiceProviders } from './community.ts'
@@ -77,6 +78,8 @@ export const cases: Module = {
     openWorkHook.implement('cases', describePendingCases),
     ...Object.entries(builtInChoiceProviders).map(([name, finder]) => choicesHook.implement(name as Found, finder)),
     caseStepsHook.implement('training-class', trainingClassHooks),
+    caseStepsHook.implement('visit', visitHooks),
+    caseStepsHook.implement('branch-visit', visitHooks),
     caseStepsHook.implement('volunteer-hours', volunteerHoursHooks),
     caseStepsHook.implement('info-request', infoRequestHooks),
     caseStepsHook.implement('info-objection', infoObjectionHooks),

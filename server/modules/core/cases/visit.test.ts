@@ -6,17 +6,20 @@ import { putEntry } from '#contract/directory/registers'
 import { listChoices } from '#contract/core/publicCases'
 import { listMyTasks } from '#contract/portal/tasks'
 import { type TestApp, createTestApp, type Person } from '#test-app'
+import { setClock } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { readLatestDocument } from '../../../test/offices.ts'
 
 import { deskAt, seedOffices } from '../../../test/offices.ts'
 
 const [county, branch] = ['甲县委', '丙村党支部']
-const today = dayOf(new Date())
+let today = dayOf(new Date())
 const caseId = randomUUID()
+const hallAnswers = { name: '县党群展厅', address: '文化路 1 号', hours: '周二到周日', heads: 40, languages: ['zh', 'hni'], ramp: true }
 let testApp: TestApp
 let guide: Person
 const meet = '正门，0873-5220000'
+let hallVersion: number
 let teacher: Person
 let hall: { entryId: string; name: string; organisationId: string }
 
@@ -24,12 +27,12 @@ beforeAll(async () => {
   testApp = await createTestApp()
   guide = await testApp.signIn('ORG_DEPARTMENT', county, { name: '杨志强' })
   teacher = await testApp.signIn('GROUP_LEADER', branch, { name: '李老师' })
-  hall = { entryId: randomUUID(), name: '县党群展厅', organisationId: testApp.node(county).id }
-  const answers = { name: hall.name, address: '文化路 1 号', hours: '周二到周日', heads: 40, languages: ['zh', 'hni'], ramp: true }
-  await guide.call(putEntry, {
+  hall = { entryId: randomUUID(), name: hallAnswers.name, organisationId: testApp.node(county).id }
+  const saved = await guide.call(putEntry, {
     params: { organisationId: hall.organisationId, register: 'halls', entryId: hall.entryId },
-    body: { answers, until: null },
+    body: { answers: hallAnswers, until: null },
   })
+  hallVersion = saved.version
 })
 afterAll(() => testApp.close())
 
@@ -74,6 +77,9 @@ test('a school accepts a proposed date, visits and leaves feedback', async () =>
   expect(await caseTasks(guide), 'the task has a date but no deadline').toMatchObject([
     { title: { zh: '预约参观展厅：已约好' }, note: day, due: null },
   ])
+  await expect(takeHallStep(guide, caseId, 'guided', { came: 40 }), 'before the booked day').rejects.toThrow('WRONG_STATE')
+  today = addDays(today, 4)
+  setClock(`${today}T08:00:00Z`)
   await takeHallStep(guide, caseId, 'guided', { came: 40 })
   expect(await caseTasks(teacher), 'feedback is optional').toEqual([])
   expect(await takeVisitorStep('remark', { remark: '孩子们问还能不能再来' })).toMatchObject({ end: 'done' })
@@ -102,4 +108,19 @@ test("a booking made at a counter without an account appears in the hall's workl
   const id = await counter.open('visit', visitAnswers({ who: '老年协会' }))
   const { items } = await guide.call(contract.listCases, { params: { organisationId: hall.organisationId }, query: {} })
   expect(items.map((row) => row.id)).toContain(id)
+})
+
+test('a booking warns the visitor when its hall closes before the booked day', async () => {
+  const params = { caseId: randomUUID() }
+  await teacher.call(contract.openMyCase, { params, body: { procedure: 'visit', version: 1, answers: visitAnswers() } })
+  const closeAfter = async (days: number) => {
+    const saved = await guide.call(putEntry, {
+      params: { organisationId: hall.organisationId, register: 'halls', entryId: hall.entryId },
+      body: { answers: hallAnswers, until: addDays(today, days), version: hallVersion },
+    })
+    hallVersion = saved.version
+    return (await teacher.call(contract.getMyCase, { params })).warnings ?? []
+  }
+  expect(await closeAfter(3)).toEqual([])
+  expect(await closeAfter(2)).toMatchObject([{ zh: expect.stringContaining(hall.name) }])
 })
