@@ -98,7 +98,10 @@ export const putReceiptRating = operation({
   id: 'ratings.putReceiptRating',
   method: 'PUT',
   path: '/followed/:number/rating',
-  summary: { zh: '凭回执提交评价（以第一次为准）', en: 'Rate a case by receipt; only the first rating counts' },
+  summary: {
+    zh: '凭回执提交评价（以第一次为准）',
+    en: 'Rate a case by receipt; only the first rating counts, and it needs a random UUID in x-device-id',
+  },
   access: { secret: true },
   params: caseNumberParams,
   body: RatingInput,

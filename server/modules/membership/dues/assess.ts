@@ -96,6 +96,13 @@ function assertValidAssessment(
   }
   if (reason === undefined && letterStart !== undefined && from !== letterStart) {
     const { zh, en } = formatMonthRange(letterStart)
+    if (monthAfter(account.letterPaidUntil ?? letterStart) < letterStart)
+      throw validationError(
+        'REASON_NEEDED',
+        'body.reason',
+        `${name}在${zh}以前还有欠交的党费，请线下补交；本系统从${zh}起记账。如需调整起始月份，请填写原因。`,
+        `${name} also owes dues from before ${en}, which cannot be recorded here. To start in another month, give a reason.`,
+      )
     throw validationError(
       'REASON_NEEDED',
       'body.reason',

@@ -5,7 +5,7 @@ import { withBranchScope, assertIdentityNumberFree, transferIn } from '#modules/
 import { recordLetterDues } from '#modules/membership/dues'
 import { type Context, hashOf, advisoryLock, type Node, type Services, sql, validationError } from '#platform'
 import { type Answers, type Person, getCaseState } from '#procedures'
-import { formatDayWithYear, dayOf, endOfMonth, letterValidity, transferReceiptDeadline } from '#rules'
+import { addMonths, formatDayWithYear, dayOf, endOfMonth, letterValidity, transferReceiptDeadline } from '#rules'
 
 import { getReceivingBranch, saveTransferRow, requireCommittee, assertLetterNotExpired, textAnswer } from './row.ts'
 
@@ -42,12 +42,21 @@ export async function validateLetter(ctx: Context, services: Services, committee
     )
   }
   const bornOn = textAnswer(input, 'bornOn') || identityNumber.slice(6, 14).replace(/(\d{4})(\d\d)/, '$1-$2-')
-  if (textAnswer(input, 'joinedOn') <= bornOn)
+  // Below the age of 18 in 党章第一条, because some of the oldest members joined earlier.
+  if (textAnswer(input, 'joinedOn') < addMonths(bornOn, 14 * 12))
     throw validationError(
       'DATES_DISAGREE',
       'body.answers.joinedOn',
-      '入党日期应晚于出生日期，请核对。',
-      'The joining date must be after the date of birth.',
+      '入党时不满14周岁，请核对入党日期和出生日期。',
+      'The member would have joined before the age of 14; check both dates.',
+    )
+  const duesUntil = endOfMonth(textAnswer(input, 'duesUntil'))
+  if (duesUntil < addMonths(textAnswer(input, 'joinedOn'), -1) || duesUntil > endOfMonth(addMonths(dayOf(ctx.now), 12)))
+    throw validationError(
+      'DATES_DISAGREE',
+      'body.answers.duesUntil',
+      '党费交至月份早于入党时间或超过今后12个月，请核对介绍信。',
+      'The month is before the member joined or over 12 months ahead; check the letter.',
     )
   const hash = hashOfLetter(input)
   await advisoryLock(ctx, `letter ${hash.toString('hex')}`)
@@ -61,7 +70,7 @@ export async function validateLetter(ctx: Context, services: Services, committee
   await assertIdentityNumberFree(ctx, services, committee, identityNumber.toUpperCase(), randomUUID())
   // Source: GB 11643-1999, the seventeenth digit.
   const gender = textAnswer(input, 'gender') || (Number(identityNumber[16]) % 2 === 1 ? '1' : '2')
-  return { gender, bornOn, validUntil: day, duesUntil: endOfMonth(textAnswer(input, 'duesUntil')) }
+  return { gender, bornOn, validUntil: day, duesUntil }
 }
 
 export const inboundHooks: Partial<StepHooks> = {

@@ -436,6 +436,10 @@ describe('dues continue from the month on the letter', () => {
     expect([paidUntil, months.filter(({ month }) => month <= monthIn(0)).length]).toEqual([monthIn(offset), owedMonths])
   })
 
+  test.each([{ duesUntil: '2099-08-31' }, { duesUntil: '2001-01-31' }])('a letter with %o is refused', (dates) =>
+    expect(openCaseAs(actors.receiver, 'transfer-in', inboundLetter('钱有误', dates))).rejects.toThrow('DATES_DISAGREE'),
+  )
+
   test('from a branch that keeps dues on paper', async () => {
     await drive.transferMember(await createMember('钱纸账'), actors)
     expect((await getPayer('钱纸账')).proposed?.from).toBe(monthIn(1))

@@ -2,7 +2,13 @@
 import { openWorkHook } from '#modules/directory/organisations'
 import { roomKindsHook } from '#modules/core/rooms'
 import type { Module } from '#platform'
-import { cancelAfterEndProjection, organisationMovesProjection, rostersProjection, getOpenMeetingWork } from './projections.ts'
+import {
+  cancelAfterEndProjection,
+  organisationMovesProjection,
+  rostersProjection,
+  memberNamesProjection,
+  getOpenMeetingWork,
+} from './projections.ts'
 import { measures } from './measures.ts'
 import { routes } from './routes.ts'
 import { seed } from './demo/seed.ts'
@@ -42,7 +48,7 @@ export const meetings: Module = {
   hooks: [openWorkHook.implement('meetings', getOpenMeetingWork), roomKindsHook.implement('gathering', gatheringRoomKind)],
   tasks: listVideoTasks,
   measures,
-  projections: [organisationMovesProjection, cancelAfterEndProjection, rostersProjection],
+  projections: [organisationMovesProjection, cancelAfterEndProjection, rostersProjection, memberNamesProjection],
   seed,
 }
 export * from './deprecated.ts'

@@ -1,4 +1,5 @@
 /** Updates paths when an organisation moves, cancels future gatherings when it ends, and updates rosters when its members change. */
+import { createMemberNamesProjection } from '#modules/directory/members'
 import { findNode, createMovePathsProjection, type OpenWork, affectedOrganisationIds } from '#modules/directory/organisations'
 import { type Context, type Projection, type LocalizedText, sql } from '#platform'
 import { type MeetingScope, getMeetingScope } from './scope.ts'
@@ -9,6 +10,17 @@ import { cancelGathering } from './plan.ts'
 import { belongsToScope, loadGathering } from './read.ts'
 
 export const organisationMovesProjection = createMovePathsProjection('meetings', ['meetings.gathering', 'meetings.exemption'])
+
+/** Applies corrected names to meetings whose minutes are not confirmed yet. */
+export const memberNamesProjection = createMemberNamesProjection('meetings', async (ctx, members) => {
+  const isOpen = sql`g.state not in ('CONFIRMED', 'ARCHIVED', 'CANCELLED')`
+  await ctx.query(sql`
+    with renamed as (
+      update meetings.attendance a set name = m.name from ${members} m, meetings.gathering g
+      where a.county = m.county and a.member_id = m.id and a.name <> m.name and g.county = a.county and g.id = a.gathering_id and ${isOpen}
+      returning a.county, a.gathering_id, a.member_id, a.name)
+    update meetings.gathering g set host_name = r.name from renamed r where (g.county, g.id, g.host_id) = (r.county, r.gathering_id, r.member_id)`)
+})
 
 /** SQL condition: `g` is a future gathering of this branch or group that has not started. */
 const isUpcoming = (ctx: Context, branch: MeetingScope) => sql`

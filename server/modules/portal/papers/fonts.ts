@@ -32,8 +32,19 @@ const paths = [
 ] as const
 const subsetFolder = dirname(require.resolve('hanamin/HanaMin.css'))
 
-/** Word pastes list bullets as private-use code points: U+F000 plus their position in the Wingdings or Symbol font. */
+/** Substitutes for ticks and bullets that the font lacks. Word pastes its own as U+F000 plus their position in Wingdings or Symbol. */
 const wordBullets: Record<number, string> = {
+  0x2610: '□',
+  0x2611: '✓',
+  0x2612: '×',
+  0x2705: '✓',
+  0x2714: '✓',
+  0x27a2: '▶',
+  0x27a4: '▶',
+  0xf052: '✓',
+  0xf0a3: '□',
+  0xf0a8: '□',
+  0xf0fe: '✓',
   0xf06c: '●',
   0xf06e: '■',
   0xf06f: '□',
@@ -67,7 +78,7 @@ export function fonts(): Promise<Fonts> {
       return name === undefined ? undefined : { name, font: () => unpack(readFileSync(join(subsetFolder, name))) }
     }
     const spelt = (text: string) =>
-      text.replaceAll(/[\p{L}\p{Co}\p{Cn}]/gu, (letter) => {
+      text.replaceAll(/[\p{L}\p{So}\p{Co}\p{Cn}]/gu, (letter) => {
         const point = letter.codePointAt(0) ?? 0
         return common.hasGlyphForCodePoint(point) || sliceWith(letter)
           ? letter

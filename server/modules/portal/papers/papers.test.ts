@@ -108,12 +108,19 @@ async function holdGeneralMeeting() {
         { id: items[1], title: '表决冬季巡边排班' },
       ],
       speeches: [{ memberId: memberIds[1] ?? '', gist: '界碑在，家就在。看到生面孔先问清楚。' }],
-      minutes: '讨论明确：发现异常10分钟内报告。\n\uF06C\t清扫村道\n\uF0FC\t检查界桩',
+      minutes: '讨论明确：发现异常10分钟内报告。\n\uF06C\t清扫村道\n\uF0FC\t检查界桩\n☑已通知',
       resolutions: [{ itemId: items[1], title: '通过冬季巡边排班', ballot: 'HANDS', agree: 4, against: 0, abstain: 0 }],
       fileIds: [fileId],
       version,
     },
   })
+  // A name that is corrected while the minutes are a draft must reach the documents.
+  await testApp.inside(async (ctx) => {
+    const member = await ctx.get(sql<Record<'county' | 'nodeId' | 'path' | 'subjectId', string>>`
+      update members.member set name = '刁玉香' where id = ${memberIds[1]} returning county, organisation_id as node_id, path, id as subject_id`)
+    ctx.emit({ type: 'members.member.changed', ...member })
+  })
+  await testApp.catchUp()
   await secretary.call(recording.confirmGathering, { params, body: { version: recorded.version } })
   return params
 }
@@ -155,6 +162,8 @@ describe('PDFs', () => {
       '发现异常10分钟内报告',
       '●清扫村道',
       '✓检查界桩',
+      '✓已通知',
+      '刁玉香：',
       '经李书记确认',
       '1. 巡边排班表.pdf'.replaceAll(' ', ''),
       '— 1 —'.replaceAll(' ', ''),

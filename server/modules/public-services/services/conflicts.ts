@@ -65,6 +65,11 @@ const otherBirthdayConflict = (numbers: string[]) =>
     'This applicant also applied for a child of this name with another birthday',
   )
 
+const listDeathCases = (ctx: Context, detail: CaseDetail): Promise<string[]> =>
+  listOtherCaseNumbers(ctx, detail, 'applicant', sql`c.field = 'deceased' and ${isGranted}`)
+const deathConflict = (numbers: string[]): Conflict[] =>
+  caseConflict(numbers, '申请人已有身后事办理记录', 'The applicant is on record as deceased')
+
 const otherApplicantNote: LocalizedText = {
   zh: '申请人不同，仅孩子的姓名和出生日期相同，请核实是否为同一个孩子',
   en: 'has another applicant, and only the child’s name and birthday agree; check whether it is the same child',
@@ -85,6 +90,7 @@ export async function listWarnings(ctx: Context, detail: CaseDetail, isApplicant
   if (isApplicant) return unmet
   const { otherBirthday, otherApplicant } = await listSimilarChildCases(ctx, detail, sql`(k.closed_on is null or ${isGranted})`)
   const similar = [
+    ...deathConflict(await listDeathCases(ctx, detail)),
     ...otherBirthdayConflict(otherBirthday),
     ...caseConflict(otherApplicant, `另一办件的${otherApplicantNote.zh}`, `A similar case ${otherApplicantNote.en}`),
   ]
@@ -111,7 +117,7 @@ export async function findConflictingCases(
   const isPast = sql`k.procedure = ${pastProcedureCodeOf(code)} and ${wasDone} and k.closed_on >= ${since}`
   const twins = await listOtherCaseNumbers(ctx, detail, field, sql`((${isDuplicate}) or (${isPast}))`)
   const ofApplicant = field === 'applicant' ? [] : await listOtherCaseNumbers(ctx, detail, 'applicant', isPast)
-  const deaths = await listOtherCaseNumbers(ctx, detail, 'applicant', sql`c.field = 'deceased' and ${isGranted}`)
+  const deaths = await listDeathCases(ctx, detail)
   const isDeath = sql`k.procedure = 'service.death-certificate' and ${isGranted}`
   const childDeaths = pays && field === 'childName' ? await listOtherCaseNumbers(ctx, detail, field, isDeath) : []
   return { twins: [...new Set([...twins, ...ofApplicant])], deaths, childDeaths }
@@ -123,14 +129,10 @@ async function listConflicts(ctx: Context, detail: CaseDetail): Promise<Conflict
   const possible = twins.filter((number) => otherApplicant.includes(number))
   const certain = twins.filter((number) => !possible.includes(number))
   return [
-    ...caseConflict(deaths, '申请人已有身后事办理记录', 'The applicant is on record as deceased'),
-    ...caseConflict(
-      childDeaths,
-      '姓名和出生日期相同的儿童已有身后事办理记录',
-      'A child of this name and birthday is on record as deceased',
-    ),
-    ...caseConflict(certain, '该申请人的同一事项已获批准', 'Already approved for this person'),
-    ...caseConflict(possible, `已批准办件的${otherApplicantNote.zh}`, `An approved case ${otherApplicantNote.en}`),
+    ...deathConflict(deaths),
+    ...caseConflict(childDeaths, '姓名和出生日期相同的孩子办过身后事', 'A child of this name and birthday is on record as deceased'),
+    ...caseConflict(certain, '同一个人的同一事项已经批准过', 'The same was granted for this person already'),
+    ...caseConflict(possible, `已经批准过的一件${otherApplicantNote.zh}`, `A granted case ${otherApplicantNote.en}`),
     ...otherBirthdayConflict(otherBirthday),
     ...listCaseUnmetConditions(ctx, detail).map((says) => ({ keys: [says.zh], says })),
   ]

@@ -445,6 +445,9 @@ describe('abuse prevention', () => {
     await decide(id, desks.window, desks.chief)
     expect(await readLastStepDocument(desks.chief, id)).toMatch(/李大.*李老爹/s)
     const posthumous = await desks.station.open(allowance, allowanceAnswers({ applicant: answers.deceased }), village)
+    expect((await read(desks.window, posthumous)).warnings).toContainEqual(
+      expect.objectContaining({ en: expect.stringContaining('deceased') }),
+    )
     await desks.window.take(posthumous, 'accept')
     await desks.civil.take(posthumous, 'examine', { fits: true })
     expect(await desks.civilHead.refused(posthumous, 'grant', { amount: 5000 })).toContain('身后事')
