@@ -117,7 +117,7 @@ test('adds a duty to a planned, unannounced gathering instead of creating anothe
   const { gatherings: created, additions } = arrangeGatherings(planningInput({ duties: fourthQuarter.slice(1, 3), gatherings }))
   expect(created).toEqual([])
   expect(additions).toMatchObject([{ gatheringId: '党日', kinds: ['GENERAL_MEETING'], day: '2026-12-11' }])
-  expect(additions[0]?.why.zh).toContain('加到12月11日已安排的“活动党日”里，不用另开一次')
+  expect(additions[0]?.why.zh).toContain('并入12月11日已安排的“活动党日”')
 })
 
 test('an announced gathering counts towards duties but is not changed', () => {
@@ -145,7 +145,7 @@ test('on the last day of a month, proposes that day and reports the duties that 
   const duties = [duty('THEME_DAY', '2026-11-01'), duty('COMMITTEE_MEETING', '2026-11-01', 3)]
   const { gatherings, unmet, served } = arrangeGatherings(planningInput({ today: '2026-11-30', duties }))
   expect(gatherings.map(({ day }) => day)).toEqual(['2026-11-30', '2026-11-30'])
-  expect(gatherings[1]?.clashes[0]?.sentence.zh).toBe('离今天太近，来不及提前通知')
+  expect(gatherings[1]?.clashes[0]?.sentence.zh).toBe('日期过近，无法提前通知')
   expect(unmet).toMatchObject([{ kind: 'COMMITTEE_MEETING' }])
   expect(unmet[0]?.why.zh).toContain('还差2次')
   expect(served).toBe(2)

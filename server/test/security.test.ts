@@ -450,7 +450,7 @@ describe('high-impact changes need two people', () => {
     const { others } = await colleague.call(listAgreements)
     await colleague.call(decideAgreement, { params: { agreementId: others.at(-1)?.id ?? '' }, body: { agreed: true } })
     await testApp.catchUp()
-    expect(await notificationTitles(securityAdmin)).toContain('已同意，并已办好')
+    expect(await notificationTitles(securityAdmin)).toContain('复核已通过，事项已办结')
   })
 })
 

@@ -312,12 +312,12 @@ describe('a recusal after the result was released', () => {
     await setState('first', 'CALIBRATING')
     expect([(await readOwnResult()).state, await sendAllResults(releaser, office)]).toEqual(['REOPENED', 0])
     await setState('first', 'SETTLED')
-    expect(await titlesOf(releaser, 'assessments.tell')).toEqual(['考核结果有变化，请重新反馈'])
+    expect(await titlesOf(releaser, 'assessments.tell')).toEqual(['考核结果已变更，请重新反馈'])
     await sendAllResults(releaser, office)
     const { versions, appealUntil } = await readOwnResult()
     expect(appealUntil).toBe('2026-03-11')
     expect(versions[0]).toMatchObject({ number: 3, total: 8692, causes: [{ zh: '有专家回避，其评分不再计入，专家组重新合议。' }] })
-    expect(await titlesOf(secretary, 'assessments.read')).toEqual(['2025年度考核：结果有更正'])
+    expect(await titlesOf(secretary, 'assessments.read')).toEqual(['2025年度考核：结果已更正'])
   })
 })
 
@@ -326,7 +326,7 @@ describe('rectification', () => {
 
   test('is verified from records for a formula indicator, and by a short report for the others', async () => {
     expect(await mending()).toEqual([
-      ['1.1', 'OPEN', '按2026年的记录，做到了0%。'],
+      ['1.1', 'OPEN', '根据2026年记录，做到了0%。'],
       ['2', 'OPEN', undefined],
     ])
     await holdThemeDay(recorder, secretary, testApp.node(units.first))
@@ -338,7 +338,7 @@ describe('rectification', () => {
     await expect(takeResultStep(unitMember, office.organisationId, caseId, 'verify')).rejects.toThrow('SAME_PERSON')
     await takeResultStep(releaser, office.organisationId, caseId, 'verify')
     expect(await mending()).toEqual([
-      ['1.1', 'VERIFIED', '按2026年的记录，做到了100%。'],
+      ['1.1', 'VERIFIED', '根据2026年记录，做到了100%。'],
       ['2', 'VERIFIED', '成立了党员抢险队'],
     ])
   })

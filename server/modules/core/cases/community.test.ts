@@ -86,7 +86,7 @@ test('a unit can have only one open agreement with a community', async () => {
   const agreement = { contact: '找办公室', community: await asChoice(community), terms: '修路灯', until: inDays(20) }
   await expect(estate.open('co-building', agreement)).rejects.toThrow(/已经有一件.*共建中/)
   const id = await town.open('co-building', agreement)
-  await expect(town.open('co-building', agreement)).rejects.toThrow('待社区同意')
+  await expect(town.open('co-building', agreement)).rejects.toThrow('待社区审核')
   await community.take(id, 'refuse', { reason: '写得太笼统' })
   await community.take(await town.open('co-building', agreement), 'refuse', { reason: '还是笼统' })
 })

@@ -66,7 +66,7 @@ test('a serious emergency goes to the county, which dispatches two units, confir
   expect(await town.waiting()).toEqual([])
   expect(await titles(county, id)).toEqual(['指挥调度：待县里定级派人', '指挥调度：待向上级报告'])
   const call = { level: 'II', expected: '到明天中午', unit: await unitChoice('land'), second: await unitChoice('health'), task: '先救人' }
-  expect(await town.refused(id, 'dismiss', { dismissal: '小事' }), 'the town cannot dismiss a county task').toContain('待县里定级派人')
+  expect(await town.refused(id, 'dismiss', { dismissal: '小事' }), 'the town cannot dismiss a county task').toContain('待县级定级指派')
   await county.take(id, 'respond', call)
   await county.take(id, 'reportUp', { reported: '9:10 电话报告州总值班室' })
   await land.take(id, 'arrive')

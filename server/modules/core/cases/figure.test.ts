@@ -38,7 +38,7 @@ test('when a superior disputes a figure, the branch corrects its records and the
   await recorder.take(id, 'correct', { correction: '12月8日主题党日的记录补确认了' })
   expect(await readOwnCase(above.person, id)).toMatchObject({
     end: null,
-    stateWords: { zh: '记录已改，数字跟着变' },
+    stateWords: { zh: '已更正' },
     steps: [{ step: 'insist' }],
   })
   expect(await readLatestDocument(testApp, above.person, id)).toMatch(

@@ -62,7 +62,7 @@ test('a request for data that the platform already has is rejected at once with 
   const id = await desks.clerk.open('info-request', { known: ['CASES', 'REGISTERS'] })
   expect(await readCase(desks.clerk, id)).toMatchObject({
     end: 'refused',
-    stateWords: { zh: expect.stringContaining('平台上已经有') as string },
+    stateWords: { zh: expect.stringContaining('平台已有数据') as string },
   })
   expect(await desks.head.waiting(), 'no approval task is created').toEqual([])
 })
@@ -198,7 +198,7 @@ test('a recurring request creates a task for each due date', async () => {
 test('a request closes automatically after its end date', async () => {
   const id = await createApprovedRequest({ firstOn: until })
   await testApp.passTime(new Date(`${addDays(until, 1)}T09:00:00+08:00`))
-  expect(await readCase(desks.clerk, id)).toMatchObject({ end: 'done', stateWords: { zh: '到期，已停报' } })
+  expect(await readCase(desks.clerk, id)).toMatchObject({ end: 'done', stateWords: { zh: '已到期停报' } })
 })
 
 test('a request lasts at most a year, even with a later end date', async () => {

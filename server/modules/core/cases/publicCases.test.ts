@@ -189,5 +189,5 @@ test('the pending cases of a dissolved branch move to its superior', async () =>
   await testApp.catchUp()
   await runJobToEnd(testApp.app, 'cases.keepTime')
   const states = (await above.waiting()).map((title) => title.split('：')[1])
-  expect(new Set(states)).toEqual(new Set(['收回改正中', '待审核']))
+  expect(new Set(states)).toEqual(new Set(['撤回修改中', '待审核']))
 })

@@ -46,7 +46,7 @@ async function advanceToNotice(name: string, n: number): Promise<{ id: string; a
   const { id } = await applicant.call(contract.openMyCase, await applicationRequest(n))
   const steps: [keyof typeof desks, string, string, object?][] = [
     ['employer', '待单位推荐', 'recommend', { recommendation: '属实', three: false }],
-    ['county', '待县里形式审查', 'accept'],
+    ['county', '待县级形式审查', 'accept'],
     ['prefecture', '待州市审查', 'forward'],
     ['province', '专家评审中', 'choose'],
     ['reviewer', '评审通过，待审核', 'publish'],
@@ -83,7 +83,7 @@ test('civil servants cannot apply, and a person can apply only once a year', asy
     await another.refusal(contract.openMyCase, second),
     await officer.person.refusal(contract.openCase, atCounter),
   ])
-    expect(refusal.fields).toEqual([{ path: 'body.answers.person', message: '一年只能申请一次，这个身份证号今年已经申请过。' }])
+    expect(refusal.fields).toEqual([{ path: 'body.answers.person', message: '每年限申请一次，该身份证号本年度已申请。' }])
   const own = await another.call(contract.openMyCase, await applicationRequest(2))
   await desks.employer.take(own.id, 'recommend', { recommendation: '属实', three: false })
   await desks.county.take(own.id, 'sendBack', { fault: '号码不对' })
@@ -98,10 +98,10 @@ test('civil servants cannot apply, and a person can apply only once a year', asy
   await applicant.call(contract.moveMyCase, withdraw)
   const again = await applicant.call(contract.openMyCase, await applicationRequest(1, { programme: 'YOUNG' }))
   await desks.employer.take(again.id, 'decline', { reason: '不在本系统工作' })
-  expect(await stateLabel(applicant, again.id)).toBe('单位没有推荐，可以换单位再报')
+  expect(await stateLabel(applicant, again.id)).toBe('未获推荐（可更换单位申报）')
   const third = await applicant.call(contract.openMyCase, await applicationRequest(1, { programme: 'YOUNG' }))
   await advanceDays(third.id, 30)
-  expect(await stateLabel(applicant, third.id), 'the unit has not answered').toBe('单位没有答复，待县里核实')
+  expect(await stateLabel(applicant, third.id), 'the unit has not answered').toBe('单位未答复，待县级核实')
   await desks.county.take(third.id, 'reject', { reason: '年龄超过' })
 })
 
@@ -164,7 +164,7 @@ test('the talent card is issued on signing, lists the eligible services, and is 
   expect(await readLatestDocument(testApp, applicant, id)).toMatch(/人才服务卡.*专项名医.*有效期/s)
   const matched = (await card())?.policies.filter(({ holds }) => holds)
   expect(matched?.map(({ code }) => code)).toEqual(['HEALTH', 'RESIDENCE', 'SCHOOL', 'HOUSING', 'SPOUSE'])
-  expect(await refused('ASSISTANT')).toBe('限第1层次，名医是第2层次。请选别的服务。')
+  expect(await refused('ASSISTANT')).toBe('限第1层次，名医是第2层次。请选择其他服务。')
   const stranger = await resident('郑旁人')
   expect([await card(stranger), await refused('SCHOOL', stranger)]).toEqual([null, expect.stringContaining('没有有效的')])
 

@@ -142,7 +142,7 @@ describe('an enrolled member', () => {
     const cases = enrolments.map((caseId) => ({ caseId, seen: 2 }))
     const params = { organisationId: testApp.node(town).id, batchId: randomUUID() }
     const { items } = await organiser.call(contract.takeSteps, { params, body: { step: 'place', cases } })
-    expect(items.map(({ done, why }) => why?.zh ?? done)).toEqual([true, true, '一共2个名额，已经满了。'])
+    expect(items.map(({ done, why }) => why?.zh ?? done)).toEqual([true, true, '名额已满（共2个）。'])
     await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[2], 'queue'))
     const again = randomUUID()
     const answers = { class: classChoice(), member: { memberId: member(0).memberId, name: member(0).name } }
@@ -164,7 +164,7 @@ describe('an enrolled member', () => {
       member: { memberId: member(0).memberId, name: member(0).name },
     })
     const { detail } = await organiser.refusal(contract.takeStep, officeStepRequest(town, newcomer, 'place'))
-    expect(detail, 'the waiting list has priority').toBe('还有1件是“候补”，请先给它们办“递补”。')
+    expect(detail, 'the waiting list has priority').toBe('尚有1件处于“候补”状态，请先办理“递补”。')
     await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[2], 'moveUp'))
     expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, newcomer, 'place'))).detail).toContain('已经满了')
     await organiser.call(contract.takeStep, officeStepRequest(town, newcomer, 'queue'))
@@ -237,7 +237,7 @@ test('cancelling a class closes its enrolments and shows the reason', async () =
   expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, caseId, 'place'))).detail).toContain('已经结束或取消')
   await runTriggeredSteps()
   const off = await member(0).person.call(contract.getMyCase, { params: { caseId } })
-  expect(off).toMatchObject({ end: 'withdrawn', stateWords: { zh: '培训班取消了' } })
+  expect(off).toMatchObject({ end: 'withdrawn', stateWords: { zh: '培训班已取消' } })
   expect(off.entries.at(-1)?.answers).toEqual({ off: '进村的路塌方' })
 })
 

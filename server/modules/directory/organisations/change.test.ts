@@ -277,7 +277,7 @@ describe('a document', () => {
     expect(preview.effects.map(({ zh }) => zh).join('')).toContain(
       '文号金组发〔2026〕3号已经用过：大村党总支（2026-03-31）、学校党支部（2026-03-31）',
     )
-    expect(preview.blockers.map(({ zh }) => zh)).toEqual(['同一上级之下已有中心学校党支部，请换一个简称。'])
+    expect(preview.blockers.map(({ zh }) => zh)).toEqual(['同一上级已下设中心学校党支部，请修改简称。'])
     // `takesTwo`: the change needs a second person's approval.
     expect(preview.takesTwo).toBe(true)
   })

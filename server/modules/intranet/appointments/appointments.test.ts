@@ -229,7 +229,7 @@ test('abolishing a position ends its pending appointment and withdraws the notic
   await transferPackages(intranet, extranet)
   expect(await publicNoticeTitles()).toContain('干部任前公示')
   for (const _ of [1, 2]) await head.call(contract.abolishPosition, { params: { ...params(), positionId: chief.entryId }, body: {} })
-  expect((await officer.call(getCase, { params: running })).stateWords.zh).toBe('职位已撤销，任用终止')
+  expect((await officer.call(getCase, { params: running })).stateWords.zh).toBe('已终止（职位撤销）')
   expect((await officer.refusal(openCase, motion(candidate, chief))).fields).toMatchObject([{ path: 'body.answers.position' }])
   await transferPackages(intranet, extranet)
   expect(await publicNoticeTitles()).toBe('[]')

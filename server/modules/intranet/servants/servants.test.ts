@@ -114,7 +114,7 @@ test('a sanction during the notice period blocks the promotion', async () => {
   expect(readPdf(notice as Buffer).text).toMatch(/何平同志拟晋升四级主任科员.*2026年4月9日.*陈思远2026-04-01/s)
   await advanceTo('2026-04-20')
   const { detail } = await head.refusal(cases.takeStep, await caseStepRequest(head, office, caseId, 'approve', paper))
-  expect(detail).toContain('警告处分期间，到2026年9月30日为止不得晋升')
+  expect(detail).toContain('警告处分期间，2026年9月30日（含）前不得晋升')
 })
 
 test('the heaviest sanction of a year decides the allowed outcomes', async () => {

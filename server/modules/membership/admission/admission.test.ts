@@ -175,7 +175,7 @@ test('an applicant becomes a full member, can see their own progress, and ends w
     counts: false,
   })
   await advanceAdmission(secondBranch, id, stepNumber.requestFullMembership)
-  expect(await listTaskTitles(own)).toEqual(['预备期快满了：请写转正申请书交给支部'])
+  expect(await listTaskTitles(own)).toEqual(['预备期即将届满，请向支部提交转正申请书'])
   await take(secondBranch, id, 'observe', { observedOn: '2023-08-09', findings: '带头调解纠纷。' })
   expect(await advanceAdmission(secondBranch, id, stepNumber.finished)).toMatchObject({ state: 'ARCHIVED', next: null })
   expect(await getMemberRecord(secondBranch, memberId)).toMatchObject({ stage: 'FULL', fullMemberOn: '2024-02-09', counts: true })
@@ -362,7 +362,7 @@ test('a disqualified person can reapply in any branch from the date of disqualif
   expect(await refusal('岩再来', addDays(today, -1), identityNumber)).toBe('DATES_DISAGREE')
   expect(await listAuditRows(), 'the rejected attempt is audited').toHaveLength(length + 1)
   expect((await applyForAdmission(secondBranch, '岩再来', today, identityNumber, phone)).facts).toMatchObject([
-    { words: { zh: '曾有党籍，至' }, value: today },
+    { words: { zh: '原党籍终止日期' }, value: today },
   ])
   expect(await getMemberRecord(firstBranch, memberId), 'the former membership record is kept').toMatchObject({
     stage: 'FORMER',

@@ -246,7 +246,7 @@ test('only the member and the clerk can see the dues base and amount', async () 
     'NOT_THE_CLERK',
   )
   await appointDuesClerks(secretary, branch)
-  expect(await listNotificationTitles(member)).toContain('党费每月5日交给李阿普')
+  expect(await listNotificationTitles(member)).toContain('请于每月5日向李阿普交纳党费')
   expect(await refusals(clerk)).toEqual(['NOT_THE_CLERK'])
 })
 
@@ -270,7 +270,7 @@ test('a repeated payment is recorded once, even by two clerks at the same time; 
   const { id: reversalId } = await addDuesEntry(clerk, branch, { kind: 'REVERSAL', entryId, note: '勾错了人' })
   for (const id of [entryId, reversalId]) expect(await refused({ kind: 'REVERSAL', entryId: id, note: '再冲' })).toBe('WRONG_STATE')
   expect(await getOwnAccount(member)).toMatchObject({ paidUntil: null, months: [{ paid: 0 }, { paid: 20 }, { paid: 0 }] })
-  expect(await listNotificationTitles(member)).toContain('您的一笔党费记录冲销了')
+  expect(await listNotificationTitles(member)).toContain('您的一笔党费记录已冲销')
   expect(textOf(await clerk.call(contract.getReceipt, { params: { ...at, entryId } }))).toContain('已冲销，作废')
   const client = new pg.Client({ connectionString: testApp.url, options: `-c role=yigongli_app -c app.scope=${branch.path}` })
   await client.connect()
@@ -443,7 +443,7 @@ test('the sender records an allotment and the recipient confirms it, so both led
   expect([await both(), await listTaskKinds(clerk), await listNotificationTitles(giver)]).toEqual([
     [1, 4999],
     ['assess'],
-    ['丁村党支部核对下拨的党费，有情况要看'],
+    ['丁村党支部已反馈下拨党费的核对情况，请查看'],
   ])
   await expect(addDuesEntry(giver, committee, { kind: 'REVERSAL', entryId: remittanceId, note: '撤' })).rejects.toThrow('已经核对过')
   await addDuesEntry(clerk, branch, { kind: 'REVERSAL', entryId, note: '数错了' })

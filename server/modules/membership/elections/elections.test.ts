@@ -412,7 +412,7 @@ describe('special cases', () => {
     // The losing candidate is not promoted, and one candidate is too few for a ballot.
     expect(await takeElectionStep(election, 'decline', { leaving: { memberId: a, reason: 'REFUSES' } })).toBe('NOMINATING')
     expect((await refuser.person.call(listNotifications, { query: {} })).items.map(({ title }) => title.zh)).toContain(
-      '已记下：您退出这次选举',
+      '已登记您退出本次选举',
     )
     await takeElectionStep(election, 'nominate', slate([f, g], [c], [b]))
     await takeElectionStep(election, 'consent', { consent: { on: today, excluded: [] } })
@@ -589,7 +589,7 @@ test('an election can be brought forward or postponed by at most one year', asyn
   const says: Record<string, string> = {
     TOO_EARLY: '提前换届不超过1年',
     EARLY: '$选举是提前换届',
-    ON_TIME: '从$起提醒换届.*$选举是按期换届',
+    ON_TIME: '从$起提醒换届.*$选举属按期换届',
     LATE: '$选举已过届满之日',
     granted: '本届任期延至$.*最迟到$',
     refused: '延期不超过1年',

@@ -222,7 +222,7 @@ describe('inside the province', () => {
     const awayId = await drive.requestOwnTransfer(away, '省外党委')
     await drive.confirmTransfer(branch, awayId)
     await approveTransfer(sender, awayId)
-    expect(await tasksOf(away)).toEqual(['请把介绍信交到接收的党组织'])
+    expect(await tasksOf(away)).toEqual(['请将介绍信交至接收党组织'])
     await takeStepAs(sender, awayId, 'cancel', { reason: '不去了' })
     expect((await sender.who.call(listNotifications)).items.map(({ title }) => title.zh)).toContain('回执：白世志已到丙村党支部报到')
     expect(await textOf(sender, caseId, 'arrive')).toContain('本人于2026年10月12日到丙村党支部报到')
@@ -274,14 +274,14 @@ describe('inside the province', () => {
     await approveTransfer(sender, caseId)
     await expect(takeStepAs(receiver, caseId, 'refuse')).rejects.toThrow('body.answers.reason')
     await takeStepAs(receiver, caseId, 'refuse', { reason: '查无此单位' })
-    expect(await tasksOf(department.who)).toContain('1件组织关系转接卡住了')
+    expect(await tasksOf(department.who)).toContain('1件组织关系转接异常')
     await takeStepAs(sender, caseId, 'redirect', drive.destinationAnswers(node('乙镇党委')))
     expect(await listInTransit(department)).toMatchObject({ total: 1, stuck: 0 })
     // Five working days from Monday 12 October end on the 19th.
     await setDay('2026-10-21')
     for (const actor of [department, receiver])
       expect((await listInTransit(actor)).items).toMatchObject([
-        { name: '黄开才', waitsAt: '乙镇党委', stuck: { zh: '超过期限2天，请催办。' } },
+        { name: '黄开才', waitsAt: '乙镇党委', stuck: { zh: '已逾期2天，请催办。' } },
       ])
     expect(await listInTransit({ who: actors.province.who, at: node('丁镇党委') })).toMatchObject({ total: 0 })
     await acceptTransfer(receiver, caseId, node('丙村党支部'))
@@ -371,7 +371,7 @@ describe('inside the province', () => {
       body: { presented, on: addDays(outOn, 5) },
     })
     await testApp.catchUp()
-    expect(await tasksOf(own)).toContain('建议把组织关系转到乙镇党委')
+    expect(await tasksOf(own)).toContain('建议将组织关系转至乙镇党委')
     expect((await actors.branch.who.call(listProposals)).items).toMatchObject([{ name: '陈务工', branchId: node('甲村党支部').id }])
     expect((await actors.receiver.who.call(listProposals)).items).toEqual([])
     const caseId = randomUUID()
@@ -588,7 +588,7 @@ describe('outside the province', () => {
     await expect(fileOf(sender, caseId)).rejects.toThrow('WRONG_STATE')
     await setDay(addMonths(issuedOn, 12))
     await runRecheckJob()
-    expect((await listInTransit(sender)).items).toMatchObject([{ name: '张参军', stuck: { zh: '信已过期：请联系本人，重开或收回。' } }])
+    expect((await listInTransit(sender)).items).toMatchObject([{ name: '张参军', stuck: { zh: '介绍信已过期，请联系本人后重开或收回。' } }])
     await expect(takeStepAs(sender, caseId, 'lateReceipt', { receivedOn: addDays(issuedOn, -1) })).rejects.toThrow(
       'body.answers.receivedOn',
     )

@@ -179,7 +179,7 @@ test('the digest uses only the chosen channels, reveals no content, and is not s
     expect([path, authorization.includes(`k=${pushKey}`)]).toEqual(['/fcm/send/one', true])
     expect(browser.open(body)).toEqual({
       title: { zh: '消息提醒', en: 'Notification' },
-      body: { zh: '有新的提醒，打开看看。', en: 'There is something new; open to see it.' },
+      body: { zh: '您有新消息，请点击查看。', en: 'You have a new notification. Tap to view.' },
       href: '/notices',
     })
     expect(testApp.messages).toEqual([])

@@ -247,7 +247,7 @@ test('public endpoints reveal no exact time, exact location, unreviewed text or 
     service_code: 'E0699',
     requested_datetime: `${today}T00:00:00+08:00`,
     status: 'closed',
-    status_notes: '已转别处办理',
+    status_notes: '已转其他渠道',
   })
   expect(await open311(`tokens/${token}.json`)).toEqual({ service_request_id, token })
   expect(await open311(`tokens/${mine.token.params.tokenId}.json`)).toMatchObject([{ code: 404 }])
@@ -467,7 +467,7 @@ test('a hanging partner blocks no other; deliveries survive a one-day outage, an
   await waitForDeliveries(cleaners)
   expect(await cleaners.deliveries('DEAD')).toEqual([])
   await waitUntil(async () => expect(await builders.deliveries('DEAD')).toMatchObject([{ attempts: 55, failure: 'REFUSED', status: 307 }]))
-  expect((await builders.head.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('1条消息没有送到/builders')
+  expect((await builders.head.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('1条消息未送达/builders')
   responseOverrides.clear()
   expect(await builders.head.call(contract.replayDeliveries, { params: builders.params, body: {} })).toEqual({ count: 1 })
   await rebuildProjection(testApp.app.jobsPool, webhookProjection)

@@ -310,8 +310,8 @@ test("a whistle gives the called units access and appears in the timeline, but d
   await secretary.take(id, 'rate', { solved: 'PARTLY', remark: '只给单位看' })
   expect(await listReportIds(water, { view: 'all', q }), 'not listed while the case is open').toEqual([])
   expect((await sent.follow()).line.slice(2).map((step) => step.note.zh)).toEqual([
-    '社区党支部已吹哨，请楚雄市水务局、楚雄市住房和城乡建设局一起来办。',
-    '楚雄市水务局已办完，社区党支部认为解决了一部分。',
+    '社区党支部已吹哨，请楚雄市水务局、楚雄市住房和城乡建设局联合办理。',
+    '楚雄市水务局已完成办理，社区党支部评价：解决了一部分。',
   ])
   expect((await read(sent.id)).row.dueAt).toBe(dueAt)
   expect(await testApp.inside((ctx) => ctx.get(sql`select answered_at from reports.report where id = ${sent.id}`))).toEqual({

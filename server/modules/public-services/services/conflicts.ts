@@ -130,9 +130,13 @@ async function listConflicts(ctx: Context, detail: CaseDetail): Promise<Conflict
   const certain = twins.filter((number) => !possible.includes(number))
   return [
     ...deathConflict(deaths),
-    ...caseConflict(childDeaths, '姓名和出生日期相同的孩子办过身后事', 'A child of this name and birthday is on record as deceased'),
-    ...caseConflict(certain, '同一个人的同一事项已经批准过', 'The same was granted for this person already'),
-    ...caseConflict(possible, `已经批准过的一件${otherApplicantNote.zh}`, `A granted case ${otherApplicantNote.en}`),
+    ...caseConflict(
+      childDeaths,
+      '姓名和出生日期相同的儿童已有身后事办理记录',
+      'A child of this name and birthday is on record as deceased',
+    ),
+    ...caseConflict(certain, '该申请人的同一事项已获批准', 'Already approved for this person'),
+    ...caseConflict(possible, `已批准办件的${otherApplicantNote.zh}`, `An approved case ${otherApplicantNote.en}`),
     ...otherBirthdayConflict(otherBirthday),
     ...listCaseUnmetConditions(ctx, detail).map((says) => ({ keys: [says.zh], says })),
   ]

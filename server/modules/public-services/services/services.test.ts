@@ -102,7 +102,7 @@ describe('the catalogue', () => {
   test('the guide lists the offices, and the documents that are not needed with the reason', async () => {
     const { papers, offices } = await testApp.stranger.call(getItem, { params: { code: 'life.birth' }, query: { area: village } })
     const spared = Object.fromEntries(papers.map(({ key, spared: why }) => [key, why?.zh]))
-    expect(spared).toMatchObject({ 'identity-card': '公安部门已有，不用交。', 'birth-certificate': expect.stringContaining('会出具') })
+    expect(spared).toMatchObject({ 'identity-card': '由公安部门共享，免提交。', 'birth-certificate': expect.stringContaining('会出具') })
     expect(papers).toHaveLength(Object.keys(spared).length)
     expect(offices[0]).toMatchObject({ id: desks.station.organisationId, decides: false })
   })
@@ -751,7 +751,7 @@ describe('deadlines and expiry', () => {
     expect(await round()).toEqual([])
     await desks.window.take(id, 'return', { what: '银行卡照片' })
     expect(await round()).toEqual(['上寨9号 邓老爹 COLLECT 银行卡照片'])
-    expect(await agent.waiting()).toContain('要上门的：1户')
+    expect(await agent.waiting()).toContain('待上门：1户')
     await agent.take(id, 'correct', answers)
     await desks.window.take(id, 'accept')
     await decide(id, desks.civil, desks.civilHead, { amount: 5000 })

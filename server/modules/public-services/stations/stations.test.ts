@@ -264,8 +264,8 @@ test('low stock shows a task until it is refilled', async () => {
   const entry = { ...params, register: 'stock', entryId: randomUUID() }
   const paper = { name: 'A4纸', least: 10, unit: '包' }
   await clerk.person.call(putEntry, { params: entry, body: { answers: { ...paper, amount: 9 } } })
-  expect(await head.waiting()).toContain('物资该补了')
+  expect(await head.waiting()).toContain('物资库存不足')
   expect(await centre.waiting()).toEqual([])
   await clerk.person.call(putEntry, { params: entry, body: { answers: { ...paper, amount: 10 }, version: 0 } })
-  expect(await head.waiting()).not.toContain('物资该补了')
+  expect(await head.waiting()).not.toContain('物资库存不足')
 })

@@ -186,7 +186,7 @@ test('an impossible schedule returns suggestions; a manual move reports clashes,
   const morning = { hours: frame.hours.slice(0, 1), rooms: 1 }
   const { obstacle } = await solve(morning)
   expect(obstacle?.sentence.zh).toContain('有4个单位要排，1间考核室在大家有空时只排得下2场')
-  expect(obstacle?.helps[0]).toMatchObject({ sentence: { zh: '用2间考核室' }, frame: { rooms: 2 } })
+  expect(obstacle?.helps[0]).toMatchObject({ sentence: { zh: '考核室增至2间' }, frame: { rooms: 2 } })
   await expect(solve({ days: [addDays(dayOf(new Date()), -1)] })).rejects.toThrow('已经过去')
   // Sent from a device in another time zone: 08:00 to 10:00 in Yunnan.
   const away = [{ from: `${addDays(day, -1)}T19:00:00-05:00`, until: `${addDays(day, -1)}T21:00:00-05:00` }]
@@ -197,7 +197,7 @@ test('an impossible schedule returns suggestions; a manual move reports clashes,
   const move = (start: string) =>
     office.call(contract.moveSessions, { params, body: { moves: [{ unitId, room: required(planned).room, start }] } })
   expect((await move(at('08:30'))).clashes.map(({ what }) => what)).toEqual(['UNIT_AWAY', 'ROOM', 'PANEL'])
-  await expect(announce()).rejects.toThrow('日程还有冲突：东局在08:30–10:00另有安排。')
+  await expect(announce()).rejects.toThrow('日程存在冲突：东局在08:30–10:00另有安排。')
   expect((await move(at('14:00'))).clashes).toEqual([])
   expect([await taskKindsOf(office), await taskKindsOf(person('东局'))]).toEqual([['announce'], []])
   expect((await person('东局').call(contract.listMyAssessing)).appointments).toEqual([])
@@ -246,7 +246,7 @@ test('when a unit declines, only its session moves, its calendar updates, and a 
   const others = ({ units }: typeof before) => units.filter(({ name }) => name !== '东局')
   expect(others(await panels())).toEqual(others(before))
   expect(await calendar()).toContain('T024500Z')
-  expect(await noticesOf(person('东局'), 'assessments.schedule')).toMatchObject([{ title: { zh: '年终考核的日程有变动' } }])
+  expect(await noticesOf(person('东局'), 'assessments.schedule')).toMatchObject([{ title: { zh: '年终考核日程已调整' } }])
   await expect(reply('东局', at('14:00'), true)).rejects.toThrow('时间刚刚改过')
   await reply('东局', at('10:15'), true)
   expect([await taskKindsOf(person('东局')), (await unit('东局')).confirmed]).toEqual([[], true])
@@ -279,8 +279,8 @@ test('participants are reminded the day before and on the day, and the second re
     )
     return (await Promise.all(reminders)).flat().map(({ title }) => title.zh)
   }
-  expect(await reminded('16:00', addDays(day, -1))).toEqual(['明天有考核', '明天有考核'])
-  expect(await reminded('07:00', day)).toEqual(['今天有考核', '今天有考核'])
+  expect(await reminded('16:00', addDays(day, -1))).toEqual(['明日考核提醒', '明日考核提醒'])
+  expect(await reminded('07:00', day)).toEqual(['今日考核提醒', '今日考核提醒'])
   expect([await taskKindsOf(office), await taskKindsOf(person('东局'))]).toEqual([['desk'], ['today']])
 })
 

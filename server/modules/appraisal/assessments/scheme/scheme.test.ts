@@ -194,7 +194,7 @@ describe('a scheme', () => {
     await office.call(contract.putScheme, { params, body })
     const { edition, editions, faults } = await office.call(contract.putScheme, { params, body })
     expect(editions).toMatchObject([{ number: 2, byName: '王海燕', changes: [{ zh: '1.1 支部党员大会：分值 14 → 13.9' }] }, { number: 1 }])
-    expect(faults).toMatchObject([{ says: { zh: '分值合计99.9分，还差0.1分才到100分。' } }])
+    expect(faults).toMatchObject([{ says: { zh: '分值合计99.9分，应为100分，尚差0.1分。' } }])
     for (const step of [contract.simulateScheme, contract.consultOnScheme, contract.publishScheme])
       expect(await office.refusal(step, { params, body: { edition } })).toMatchObject({ code: 'SCHEME_FAULTY', detail: faults[0]?.says.zh })
     expect(await office.refusal(contract.putScheme, { params, body: { ...body, title: '别的' } })).toMatchObject({ code: 'STALE_VERSION' })
