@@ -24,7 +24,7 @@ const getTheme = (): Theme => {
   const chosen = getThemeChoice()
   return chosen === 'system' ? (systemIsDark() ? 'dark' : 'light') : chosen
 }
-const isLargeText = () => loadLocal('elder') === 'yes'
+export const isLargeText = (): boolean => loadLocal('elder') === 'yes'
 
 function applyAppearance(): void {
   const root = document.documentElement
