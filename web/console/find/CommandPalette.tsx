@@ -84,7 +84,7 @@ export function CommandPalette({ organisationId, onClose }: CommandPaletteProps)
       key: page,
       name: t(pageTitle(page)),
       spelt: findPage(page)?.keywords ?? '',
-      note: t((areaOf(page) ?? areas.today).title),
+      note: t((areaOf(page) ?? areas.workbench).title),
       path: pathOf(page, organisationId ?? ''),
     }))
     .filter((result) => searchText === '' || `${result.name} ${result.spelt}`.toLowerCase().includes(searchText.toLowerCase()))

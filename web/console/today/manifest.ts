@@ -7,7 +7,7 @@ export const today = defineFeature({
     today: {
       title: { zh: '工作台', en: 'Workbench' },
       keywords: 'jintian jt',
-      area: areas.today,
+      area: areas.workbench,
       order: 10,
       path: '/',
       component: TodayPage,

@@ -1,4 +1,4 @@
-import { areas } from '../areas.ts'
+import { areas } from '../../console/ui/areas.ts'
 import { defineFeature } from '../../console/ui/feature.ts'
 
 export const rights = defineFeature({
@@ -7,7 +7,7 @@ export const rights = defineFeature({
       title: { zh: '查阅记录', en: 'Access log' },
       keywords: 'looks',
       area: areas.cadres,
-      order: 20,
+      order: 200,
       path: '/looks',
       needs: ['decide:personnel'],
       load: async () => (await import('./FileAccessLogPage.tsx')).FileAccessLogPage,

@@ -8,7 +8,7 @@ export const cases = defineFeature({
     moving: {
       title: { zh: '组织关系转接', en: 'Membership transfer' },
       keywords: 'zhuanjie zj 组织关系转接 转出 转入 介绍信 jieshaoxin',
-      area: areas.affairs,
+      area: areas.party,
       order: 30,
       path: '/moving',
       needs: ['write:member'],
@@ -18,7 +18,7 @@ export const cases = defineFeature({
     elections: {
       title: { zh: '换届选举', en: 'Elections' },
       keywords: 'huanjiexuanju hjxj 补选 buxuan',
-      area: areas.affairs,
+      area: areas.party,
       order: 50,
       path: '/elections',
       needs: ['read:member'],
@@ -27,7 +27,7 @@ export const cases = defineFeature({
     standing: {
       title: { zh: '党籍变动', en: 'Membership status' },
       keywords: 'dangjibiandong djbd 失联 shilian 去世 qushi 出国 chuguo 退党 除名 chuming contact death died abroad resignation removal',
-      area: areas.affairs,
+      area: areas.party,
       order: 60,
       path: '/standing',
       needs: ['read:member'],
@@ -36,7 +36,7 @@ export const cases = defineFeature({
     making: {
       title: { zh: '制播与培训', en: 'Production and training' },
       keywords: 'zhizuohepeixun zzhpx',
-      area: areas.education,
+      area: areas.training,
       order: 20,
       path: '/making',
       needs: ['publish:study', 'write:gathering'],
@@ -45,7 +45,7 @@ export const cases = defineFeature({
     news: {
       title: { zh: '已发布内容', en: 'Published content' },
       keywords: 'zixunhegongkai zxhgk',
-      area: areas.education,
+      area: areas.training,
       order: 30,
       path: '/news',
       needs: ['read:organisation'],

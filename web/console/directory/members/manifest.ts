@@ -8,7 +8,7 @@ export const members = defineFeature({
     members: {
       title: { zh: '党员', en: 'Members' },
       keywords: 'dangyuan dy 转接组织关系 zhuanjie 党小组 dangxiaozu dxz transfer group',
-      area: areas.organisation,
+      area: areas.party,
       order: 20,
       path: '/o/:scope/members',
       needs: ['read:member'],

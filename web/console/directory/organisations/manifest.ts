@@ -9,7 +9,7 @@ export const organisations = defineFeature({
     organisation: {
       title: { zh: '概况', en: 'Overview' },
       keywords: 'gaikuang gk',
-      area: areas.organisation,
+      area: areas.party,
       order: 10,
       path: '/o/:scope',
       needs: ['read:organisation'],
@@ -18,7 +18,7 @@ export const organisations = defineFeature({
     changes: {
       title: { zh: '党组织设置与调整', en: 'Organisation changes' },
       keywords: 'tiaozhengwenjian tzwj',
-      area: areas.organisation,
+      area: areas.party,
       order: 60,
       path: '/o/:scope/changes',
       needs: ['read:organisation'],

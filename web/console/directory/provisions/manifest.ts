@@ -7,7 +7,7 @@ export const provisions = defineFeature({
     rules: {
       title: { zh: '制度规则配置', en: 'Rule settings' },
       keywords: 'guize gz',
-      area: areas.organisation,
+      area: areas.party,
       order: 70,
       path: '/o/:scope/rules',
       needs: ['set:rule'],

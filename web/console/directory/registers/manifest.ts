@@ -7,7 +7,7 @@ export const registers = defineFeature({
     registers: {
       title: { zh: '基础台账', en: 'Registers' },
       keywords: 'mingce mc',
-      area: areas.organisation,
+      area: areas.party,
       order: 40,
       path: '/o/:scope/registers',
       needs: ['read:register'],

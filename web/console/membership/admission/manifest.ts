@@ -7,7 +7,7 @@ export const admission = defineFeature({
     admissions: {
       title: { zh: '发展党员', en: 'Admissions' },
       keywords: 'fazhandangyuan fzdy rudang',
-      area: areas.affairs,
+      area: areas.party,
       order: 10,
       path: '/o/:scope/admissions',
       needs: ['read:member'],

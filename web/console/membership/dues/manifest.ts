@@ -7,7 +7,7 @@ export const dues = defineFeature({
     dues: {
       title: { zh: '党费', en: 'Dues' },
       keywords: 'dangfei df',
-      area: areas.affairs,
+      area: areas.party,
       order: 40,
       path: '/o/:scope/dues',
       needs: ['read:member'],

@@ -7,7 +7,7 @@ export const statistics = defineFeature({
     national: {
       title: { zh: '全国系统核对', en: 'National roster' },
       keywords: 'quanguoxitonghedui qgxthd 导入 daoru 导出 daochu import export Excel',
-      area: areas.organisation,
+      area: areas.party,
       order: 50,
       path: '/o/:scope/national',
       needs: ['read:member'],
@@ -16,7 +16,7 @@ export const statistics = defineFeature({
     statistics: {
       title: { zh: '党内统计', en: 'Annual statistics' },
       keywords: 'dangneitongji dntj 年报 nianbao report',
-      area: areas.affairs,
+      area: areas.party,
       order: 70,
       path: '/o/:scope/statistics',
       needs: ['read:overview'],

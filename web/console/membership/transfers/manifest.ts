@@ -7,7 +7,7 @@ export const transfers = defineFeature({
     transfers: {
       title: { zh: '组织关系转接', en: 'Membership transfer' },
       keywords: 'zhuanjie zj 组织关系转接 转出 转入 介绍信 jieshaoxin jsx',
-      area: areas.affairs,
+      area: areas.party,
       order: 20,
       path: '/o/:scope/transfers',
       needs: ['change:organisation'],

@@ -8,7 +8,7 @@ export const duties = defineFeature({
     duties: {
       title: { zh: '组织生活督办', en: 'Meeting compliance' },
       keywords: 'yingbanshixiang ybsx',
-      area: areas.activities,
+      area: areas.party,
       order: 30,
       path: '/o/:scope/duties',
       needs: ['read:duty'],

@@ -7,7 +7,7 @@ export const floating = defineFeature({
     floating: {
       title: { zh: '流动党员', en: 'Floating members' },
       keywords: 'liudongdangyuan lddy',
-      area: areas.organisation,
+      area: areas.party,
       order: 30,
       path: '/o/:scope/floating',
       needs: ['read:floating'],

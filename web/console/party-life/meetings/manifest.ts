@@ -9,7 +9,7 @@ export const meetings = defineFeature({
     gatherings: {
       title: { zh: '三会一课与主题党日', en: 'Meetings and theme days' },
       keywords: 'huiyihehuodong hyhhd',
-      area: areas.activities,
+      area: areas.party,
       order: 10,
       path: '/o/:scope/gatherings',
       needs: ['read:gathering'],

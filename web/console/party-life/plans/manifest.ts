@@ -8,7 +8,7 @@ export const plans = defineFeature({
     year: {
       title: { zh: '年度计划', en: 'Annual plan' },
       keywords: 'nianduanpai ndap',
-      area: areas.activities,
+      area: areas.party,
       order: 20,
       path: '/o/:scope/year',
       needs: ['read:plan'],

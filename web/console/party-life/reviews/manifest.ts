@@ -8,7 +8,7 @@ export const reviews = defineFeature({
     reviews: {
       title: { zh: '民主评议', en: 'Reviews' },
       keywords: 'minzhupingyi mzpy',
-      area: areas.activities,
+      area: areas.party,
       order: 40,
       path: '/o/:scope/reviews',
       needs: ['read:review', 'read:commitment', 'publish:study'],

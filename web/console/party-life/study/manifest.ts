@@ -8,7 +8,7 @@ export const study = defineFeature({
     study: {
       title: { zh: '学习', en: 'Study' },
       keywords: 'xuexi xx',
-      area: areas.education,
+      area: areas.training,
       order: 10,
       path: '/o/:scope/study',
       needs: ['publish:study', 'read:ledger'],
