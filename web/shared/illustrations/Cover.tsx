@@ -28,5 +28,5 @@ function pickPicture(title: string): string | undefined {
 
 /** A decorative default cover, always the same for one title. It is 16:9 and as wide as its parent, unless `className` sizes it. */
 export function Cover({ title, className = '' }: { title: string; className?: string }) {
-  return <img className={`cover ${className}`} src={pickPicture(title)} alt="" width={640} height={360} loading="lazy" />
+  return <img className={`illustration ${className}`} src={pickPicture(title)} alt="" width={640} height={360} loading="lazy" />
 }
