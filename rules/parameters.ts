@@ -219,11 +219,17 @@ const choiceLabels: Readonly<Record<string, LocalizedText>> = {
 export const formatParameterValue = (value: number | string): LocalizedText =>
   isPeriodUnit(value) ? periodUnitLabel(value) : (choiceLabels[value] ?? { zh: String(value), en: String(value) })
 
+/** 期限（年） and 5 become 期限5年. */
+function withUnitLast(label: string, value: string): string {
+  const [, name = label, unit = ''] = /^(.*)（(?!含)(.+)）$/.exec(label) ?? /^(提前|追溯|延后)(月|天)数$/.exec(label) ?? []
+  return `${name}${value}${unit === '月' ? '个月' : unit}`
+}
+
 /** Formats all editable parameters: 每季度，至少1. */
 export function formatRuleParameters(params: Params): LocalizedText {
   const entries = parametersOf(params).map(({ name, value }) => ({ name, value: formatParameterValue(value) }))
   return {
-    zh: entries.map(({ name, value }) => `${name.zh}${value.zh}`).join('，'),
+    zh: entries.map(({ name, value }) => withUnitLast(name.zh, value.zh)).join('，'),
     en: entries.map(({ name, value }) => `${name.en} ${value.en}`).join(', '),
   }
 }

@@ -6,7 +6,7 @@ import { type Form, procedure } from '../engine/procedure.ts'
 import { reasonForm, resultForm, verdictForm, coBuildingGroup } from './community.ts'
 
 const unitField = { type: 'entry', among: { found: 'units' } } as const
-const supportingUnitField = { ...unitField, short: { zh: '配合单位', en: 'Supporting unit' }, optional: true } as const
+const supportingUnitField = { ...unitField, optional: true } as const
 const calledUnitFields = {
   unit: {
     words: { zh: '请哪个单位牵头？', en: 'Which unit will lead?' },

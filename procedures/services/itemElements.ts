@@ -7,6 +7,7 @@ import { matters } from '#contract/directory/agencies'
 import type { LocalizedText } from '#rules'
 import { toHalfWidth } from '../engine/spreadsheet.ts'
 import { categories } from './catalogue/categories.ts'
+import { formerCategoryNames } from './catalogue/formerCategoryNames.ts'
 import { deliveries, type Item, itemLevels, itemStatuses, itemTypes, type ItemTimeLimit, specialLinks } from './item.ts'
 
 /** Formats a value (`says`) and parses it from the Chinese text (`read`). */
@@ -86,11 +87,11 @@ const limitFormat: CellFormat = {
   may: { zh: '如“20个工作日”或“30日”', en: 'like 20个工作日 or 30日' },
 }
 
-function oneOf(labels: Readonly<Record<string, LocalizedText>>): CellFormat {
+function oneOf(labels: Readonly<Record<string, LocalizedText>>, synonyms: Readonly<Record<string, string>> = {}): CellFormat {
   const all = Object.entries(labels)
   return {
     says: (value: string) => labels[value] ?? untranslated(value),
-    read: (content) => all.find(([value, { zh }]) => zh === content || value === content)?.[0],
+    read: (content) => all.find(([value, { zh }]) => zh === content || value === content || value === synonyms[content])?.[0],
     may: joinLocalized(Object.values(labels), '；', '; '),
   }
 }
@@ -162,7 +163,7 @@ export const itemSections = {
       element('basicCode', '基本编码', 'Basic code', text),
       element('about', '事项说明', 'About', bilingualFormat, true),
       element('type', '事项类型', 'Type', oneOf(itemTypes.words), true),
-      element('category', '分类', 'Category', oneOf(categories.words), true),
+      element('category', '分类', 'Category', oneOf(categories.words, formerCategoryNames), true),
       element('matter', '主管领域', 'Matter', oneOf(matters.words), true),
       element('level', '行使层级', 'Level', oneOf(itemLevels.words), true),
       element('basis', '设定和实施依据', 'Legal basis', linesFormat, true),

@@ -3,7 +3,7 @@
  * exceptions are marked.
  */
 import { withCitation as withSource } from '../cite.ts'
-import { electionReminderDay } from '../deadlines.ts'
+import { formatDayWithYear, electionReminderDay } from '../deadlines.ts'
 import { ruleInteger, type LocalizedText, type RuleContext } from '../rule.ts'
 
 /** The fields of an organisation that the checks need. */
@@ -195,11 +195,11 @@ function checkTerm({ county, kind, term: current }: CheckedOrganisation, today: 
   const said =
     today > end
       ? {
-          zh: `本届任期已于${end}届满：应当换届，延期须报上级批准`,
+          zh: `本届任期已于${formatDayWithYear(end).zh}届满：应当换届，延期须报上级批准`,
           en: `The term ended on ${end}: hold the election; an extension needs approval`,
         }
       : {
-          zh: `本届任期至${end}届满，自${from}起提醒：请准备换届`,
+          zh: `本届任期至${formatDayWithYear(end).zh}届满，自${formatDayWithYear(from).zh}起提醒：请准备换届`,
           en: `The term ends on ${end} (reminded from ${from}): prepare the election`,
         }
   return [{ ruleId: 'ORG-TERM-REMIND', severity: 'DUTY', said, since: from, by: end }]

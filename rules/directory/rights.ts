@@ -1,4 +1,5 @@
 /** A member's rights to attend, count in the denominator of a vote, vote and be elected. */
+import { formatDayWithYear } from '../deadlines.ts'
 import { withCitation } from '../cite.ts'
 import { nationalDefault, type CitedVerdict, type LocalizedText } from '../rule.ts'
 
@@ -55,7 +56,7 @@ export function rightsOf(standing: MembershipFacts, where: 'HOME' | 'HOST'): Rig
   }
   if (until !== null && asOf <= until) {
     return buildRights(true, false, {
-      zh: `党员权利中止至${until}，不计入应到会有表决权人数`,
+      zh: `党员权利中止至${formatDayWithYear(until).zh}，不计入应到会有表决权人数`,
       en: `Voting rights suspended until ${until}`,
     })
   }

@@ -14,7 +14,7 @@
 import { type Threshold, parseThreshold, minimumFor } from '../thresholds.ts'
 import { withCitation as withSource } from '../cite.ts'
 import { addDays, addMonths, countDaysInclusive } from '../dates.ts'
-import { electionReminderDay } from '../deadlines.ts'
+import { formatDayWithYear, electionReminderDay } from '../deadlines.ts'
 import { datedFindings, type Headcount, type CheckedOrganisation } from '../directory/findings.ts'
 import { type GatheringKind, gatheringKinds, kindNames } from './gatheringKinds.ts'
 import {
@@ -337,7 +337,7 @@ function evaluateUnmet(progress: DutyProgress): readonly [DutyState, LocalizedTe
     }
     return ['DUE_SOON', join(describeProgress(progress), message)]
   }
-  const said = { zh: `，尚缺${missing}次，请于${period.end}前完成`, en: `: ${missing} due by ${period.end}` }
+  const said = { zh: `，尚缺${missing}次，请于${formatDayWithYear(period.end).zh}前完成`, en: `: ${missing} due by ${period.end}` }
   return [today >= dueSoonFrom(period, when) ? 'DUE_SOON' : 'UPCOMING', join(describeProgress(progress), said)]
 }
 

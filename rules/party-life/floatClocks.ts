@@ -2,6 +2,7 @@
  * Deadlines (clocks) of a floating member's registration, with their messages and recipients. A passed deadline never changes the member's
  * status by itself.
  */
+import { formatDayWithYear } from '../deadlines.ts'
 import { withCitation } from '../cite.ts'
 import { addDays, addMonths } from '../dates.ts'
 import { type FloatState, isAway, isHosted } from './floatSteps.ts'
@@ -52,7 +53,7 @@ const clockDefinitions = {
     },
     until: (from, { county }) => addDays(from, ruleInteger('FLOW-ARRIVE', 'days', { on: from, at: county })),
     says: (due) => ({
-      zh: `请于${due}前到流入地报到。`,
+      zh: `请于${formatDayWithYear(due).zh}前到流入地报到。`,
       en: `Report to the host organisation by ${due}.`,
     }),
   },
@@ -64,7 +65,7 @@ const clockDefinitions = {
       // No contact is needed if the member returns before the due date.
       return expectedBackOn === null || due <= expectedBackOn ? due : null
     },
-    says: (due) => ({ zh: `支部应于${due}前联系一次。`, en: `Branch contact is due by ${due}.` }),
+    says: (due) => ({ zh: `支部应于${formatDayWithYear(due).zh}前联系一次。`, en: `Branch contact is due by ${due}.` }),
   },
   'FLOW-REPORT': {
     tells: ['MEMBER'],
@@ -85,7 +86,7 @@ const clockDefinitions = {
     from: ({ outOn }) => outOn,
     until: (_from, { expectedBackOn }) => expectedBackOn,
     says: (due) => ({
-      zh: `预计${due}返回。已返回的请办理返回查验，未返回的请修改预计日期。`,
+      zh: `预计${formatDayWithYear(due).zh}返回。已返回的请办理返回查验，未返回的请修改预计日期。`,
       en: `Expected back on ${due}. Confirm the return or update the date.`,
     }),
   },
@@ -97,7 +98,7 @@ const clockDefinitions = {
       return isHosted(state) ? reportedOn : areaCode.startsWith(county.slice(0, 2)) ? null : (movedOn ?? outOn)
     },
     says: (due, { county }, from) => ({
-      zh: `至${due}在固定地点满${months('FLOW-TRANSFER', from, county)}个月，可申请转接组织关系。`,
+      zh: `至${formatDayWithYear(due).zh}在固定地点满${months('FLOW-TRANSFER', from, county)}个月，可申请转接组织关系。`,
       en: `Eligible for membership transfer from ${due}.`,
     }),
   },
@@ -105,15 +106,18 @@ const clockDefinitions = {
     tells: ['MEMBER'],
     from: ({ issuedOn, outOn }) => issuedOn ?? outOn,
     until: (_from, { validUntil }) => validUntil,
-    says: (due) => ({ zh: `活动证于${due}到期，请提前换发。`, en: `The pass expires on ${due}. Renew it in advance.` }),
+    says: (due) => ({
+      zh: `活动证于${formatDayWithYear(due).zh}到期，请提前换发。`,
+      en: `The pass expires on ${due}. Renew it in advance.`,
+    }),
   },
   'FLOW-RADAR': {
     tells: ['HOST'],
     from: ({ state, lastTookPartOn, reportedOn, outOn }) => (isHosted(state) ? (lastTookPartOn ?? reportedOn ?? outOn) : null),
     says(due, { lastTookPartOn: last }) {
-      const [zh, en] = last === null ? ['', ''] : [`最近参加日期：${last}。`, `Last attended on ${last}. `]
+      const [zh, en] = last === null ? ['', ''] : [`最近参加日期：${formatDayWithYear(last).zh}。`, `Last attended on ${last}. `]
       return {
-        zh: `${zh}至${due}仍无${last === null ? '' : '新的'}参加记录的，请电话了解情况。`,
+        zh: `${zh}至${formatDayWithYear(due).zh}仍无${last === null ? '' : '新的'}参加记录的，请电话了解情况。`,
         en: `${en}Call the member if no ${last === null ? '' : 'new '}attendance is recorded by ${due}.`,
       }
     },
@@ -121,7 +125,7 @@ const clockDefinitions = {
   'MEM-LOST-SUSPEND': {
     from: ({ lostSince }) => lostSince,
     says: (due, _facts, from) => ({
-      zh: `自${from}起失去联系，请继续查找；至${due}仍查找无果的，方可研究停止党籍。`,
+      zh: `自${formatDayWithYear(from).zh}起失去联系，请继续查找；至${formatDayWithYear(due).zh}仍查找无果的，方可研究停止党籍。`,
       en: `Out of contact since ${from}. Continue searching; suspension cannot be considered before ${due}.`,
     }),
   },

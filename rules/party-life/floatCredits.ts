@@ -1,4 +1,5 @@
 /** Credits a floating member's participation towards the home branch's duties. */
+import { formatDayWithYear } from '../deadlines.ts'
 import { withCitation } from '../cite.ts'
 import type { CitedVerdict, LocalizedText, RuleContext } from '../rule.ts'
 
@@ -40,24 +41,30 @@ export function creditOf(
     ...withCitation('FLOW-LIFE', { on: duty.periodStart, at: duty.county }, sentence),
   })
   if (home !== undefined)
-    return buildCredit('MET_AT_HOME', { zh: `已于${home.on}在${home.place}参加。`, en: `Attended at ${home.place} on ${home.on}.` })
+    return buildCredit('MET_AT_HOME', {
+      zh: `已于${formatDayWithYear(home.on).zh}在${home.place}参加。`,
+      en: `Attended at ${home.place} on ${home.on}.`,
+    })
   if (host !== undefined) {
     return buildCredit('MET_AT_HOST', {
-      zh: `已于${host.on}在流入地${host.place}参加，计为完成。`,
+      zh: `已于${formatDayWithYear(host.on).zh}在流入地${host.place}参加，计为完成。`,
       en: `Completed at the host organisation: ${host.place}, ${host.on}.`,
     })
   }
   if (within.some(({ attendance }) => attendance === 'LEAVE')) return buildCredit('EXCUSED', { zh: '已请假。', en: 'On leave.' })
   if (duty.periodStart > today) return buildCredit('NOT_YET', { zh: '未到期。', en: 'Not due yet.' })
   if (duty.periodEnd < today)
-    return buildCredit('OPEN', { zh: `截至${duty.periodEnd}无参加记录。`, en: `No attendance recorded by ${duty.periodEnd}.` })
+    return buildCredit('OPEN', {
+      zh: `截至${formatDayWithYear(duty.periodEnd).zh}无参加记录。`,
+      en: `No attendance recorded by ${duty.periodEnd}.`,
+    })
   if (!isOut)
     return buildCredit('OPEN', {
-      zh: `请于${duty.periodEnd}前在流出地支部参加一次。`,
+      zh: `请于${formatDayWithYear(duty.periodEnd).zh}前在流出地支部参加一次。`,
       en: `Attend once at your home branch by ${duty.periodEnd}.`,
     })
   return buildCredit('OPEN', {
-    zh: `请于${duty.periodEnd}前在流入地参加一次，无需返回。`,
+    zh: `请于${formatDayWithYear(duty.periodEnd).zh}前在流入地参加一次，无需返回。`,
     en: `Attend once at the host organisation by ${duty.periodEnd}.`,
   })
 }

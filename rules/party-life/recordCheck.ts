@@ -2,6 +2,7 @@
  * Plausibility check of a meeting record before confirmation. The advice is shown only to the secretary. It is not scored, stored or
  * forwarded, and never blocks confirmation. Thresholds come from RECORD-CHECK.
  */
+import { formatDayWithYear } from '../deadlines.ts'
 import { cite } from '../cite.ts'
 import { isLowAttendance } from './quorum.ts'
 import { ruleInteger, nationalDefault, rule, type LocalizedText, type RuleContext } from '../rule.ts'
@@ -139,7 +140,7 @@ function checkOverlaps({ overlaps: others }: RelatedRecords): PartialAdvice[] {
     return {
       about: 'OVERLAP',
       sentence: {
-        zh: `与“${title}”（${heldOn}）时间重叠，${zh}均登记为到会，请核对。`,
+        zh: `与“${title}”（${formatDayWithYear(heldOn).zh}）时间重叠，${zh}均登记为到会，请核对。`,
         en: `Overlaps with “${title}” (${heldOn}), with ${en} marked present at both.`,
       },
     }
@@ -182,7 +183,7 @@ function checkCopiedText(record: RecordToCheck, { texts }: RelatedRecords): Part
     {
       about: 'TEXT',
       sentence: {
-        zh: `内容与“${like.title}”（${like.heldOn}）${same ? '完全相同' : '高度相似'}，请核对。`,
+        zh: `内容与“${like.title}”（${formatDayWithYear(like.heldOn).zh}）${same ? '完全相同' : '高度相似'}，请核对。`,
         en: `The text is ${same ? 'the same as' : 'almost the same as'} “${like.title}” (${like.heldOn}). Please check.`,
       },
     },
@@ -193,7 +194,7 @@ function checkReusedPhotos({ photos }: RelatedRecords): PartialAdvice[] {
   return photos.map(({ name, title, heldOn }) => ({
     about: 'PHOTO',
     sentence: {
-      zh: `附件“${name}”已用于“${title}”（${heldOn}），请核对。`,
+      zh: `附件“${name}”已用于“${title}”（${formatDayWithYear(heldOn).zh}），请核对。`,
       en: `“${name}” is already attached to “${title}” (${heldOn}). Please check.`,
     },
   }))

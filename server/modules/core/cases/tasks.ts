@@ -204,7 +204,7 @@ function actionLabel(defined: Procedure<CompiledCondition>, { stands, count, fol
   if (follows) return { zh: '查看进度', en: 'View progress' }
   const [[, next] = [], ...others] = getAwaitedSteps(defined, stands)
   const only = defined.steps[stands] ?? (others.length === 0 && next?.when === undefined ? next : undefined)
-  return count > 1 || only?.form === undefined || only.words.zh.endsWith('了') ? { zh: '去办理', en: 'Handle' } : only.words
+  return count > 1 || only?.form === undefined ? { zh: '去办理', en: 'Handle' } : only.words
 }
 
 /** Returns the task's link. Applications to an agency open in the console. Other cases open in the user's current app. */

@@ -21,7 +21,7 @@ import {
   sql,
   validationError,
 } from '#platform'
-import { dayOf } from '#rules'
+import { formatDayWithYear, dayOf } from '#rules'
 import { recordMemberChange } from './ledger.ts'
 import { loadMemberAccounts, assertNoProtectedPost } from './membership.ts'
 import { recountBranch } from './tallies.ts'
@@ -203,7 +203,7 @@ async function notifyTransfer(
 ): Promise<void> {
   const names = people.map(({ name }) => name)
   const message: LocalizedText = {
-    zh: `${names.join('、')}自${day}起由${from.name}转至${to.name}。`,
+    zh: `${names.join('、')}自${formatDayWithYear(day).zh}起由${from.name}转至${to.name}。`,
     en: `From ${day} on ${names.join(', ')} belong${names.length === 1 ? 's' : ''} to ${to.name}, no longer to ${from.name}.`,
   }
   const once = `members.transferred:${randomUUID()}`
@@ -218,7 +218,7 @@ async function notifyTransfer(
       accountId,
       title: { zh: `您的组织关系已转至${to.name}`, en: `Your membership has been transferred to ${to.name}` },
       body: {
-        zh: `自${day}起，您由${from.name}转至${to.name}参加组织生活。如有疑问，请联系上级党组织。`,
+        zh: `自${formatDayWithYear(day).zh}起，您由${from.name}转至${to.name}参加组织生活。如有疑问，请联系上级党组织。`,
         en: `From ${day}, you attend meetings at ${to.name} instead of ${from.name}. Contact the superior organisation with any questions.`,
       },
       because: { zh: '涉及您的个人信息。', en: 'This concerns your record.' },

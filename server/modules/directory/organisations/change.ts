@@ -21,7 +21,7 @@ import {
   type Services,
   sql,
 } from '#platform'
-import { dayOf } from '#rules'
+import { formatDayWithYear, dayOf } from '#rules'
 import { findOpenWork } from './hooks.ts'
 import { findingsOf } from './findings.ts'
 import { planMerge, planSplit } from './mergeAndSplit.ts'
@@ -70,11 +70,11 @@ function planChange(request: ChangeContext): Promise<ChangePlan> {
 function checkDates(document: ChangeDocument, today: string): LocalizedText[] {
   return compactMessages(
     document.effectiveOn > today && {
-      zh: `未到生效日期${document.effectiveOn}，请于当日或之后录入。`,
+      zh: `未到生效日期${formatDayWithYear(document.effectiveOn).zh}，请于当日或之后录入。`,
       en: `The change takes effect on ${document.effectiveOn}; please enter it on that day or later.`,
     },
     document.decidedOn > document.effectiveOn && {
-      zh: `决定日期${document.decidedOn}晚于生效日期${document.effectiveOn}，请核对文件。`,
+      zh: `决定日期${formatDayWithYear(document.decidedOn).zh}晚于生效日期${formatDayWithYear(document.effectiveOn).zh}，请核对文件。`,
       en: `The decision date ${document.decidedOn} is after the effective date ${document.effectiveOn}. Check the document.`,
     },
   )

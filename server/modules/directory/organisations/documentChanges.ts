@@ -1,5 +1,5 @@
 /** Plans the changes that move no members: a rename, an approved exception, a term of office. */
-import { addYears, findRule, rule } from '#rules'
+import { formatDayWithYear, addYears, findRule, rule } from '#rules'
 import { type Context, put, Scope, sql, update } from '#platform'
 import { toPinyin } from '#modules/directory/areas'
 import { recordRename } from './affiliations.ts'
@@ -24,7 +24,7 @@ export async function planRename({ ctx, organisation, document }: ChangeContext,
   return {
     effects: [
       {
-        zh: `${organisation.shortName}自${document.effectiveOn}起更名为${change.shortName}，历史记录保留原名。`,
+        zh: `${organisation.shortName}自${formatDayWithYear(document.effectiveOn).zh}起更名为${change.shortName}，历史记录保留原名。`,
         en: `${organisation.shortName} is renamed ${change.shortName} from ${document.effectiveOn}. Earlier records keep the old name.`,
       },
     ],
@@ -48,7 +48,7 @@ export async function planRename({ ctx, organisation, document }: ChangeContext,
 
 /** Plans an exception (例外): the superior allows a threshold to be missed. */
 export async function planException({ ctx, organisation, document }: ChangeContext, change: ChangeOf<'EXCEPTION'>): Promise<ChangePlan> {
-  const until = change.until === null ? '' : `，至${change.until}止`
+  const until = change.until === null ? '' : `，至${formatDayWithYear(change.until).zh}止`
   return {
     effects: [
       {
@@ -123,7 +123,7 @@ export async function planTerm({ ctx, organisation, document, today }: ChangeCon
   return {
     effects: [
       {
-        zh: `${organisation.shortName}第${term.seq}届任期${term.startOn}至${term.extendedTo ?? term.nominalEndOn}，班子${term.seats.length}人。`,
+        zh: `${organisation.shortName}第${term.seq}届任期${formatDayWithYear(term.startOn).zh}至${formatDayWithYear(term.extendedTo ?? term.nominalEndOn).zh}，班子${term.seats.length}人。`,
         en: `Term ${term.seq} of ${organisation.shortName} runs from ${term.startOn} to ${term.extendedTo ?? term.nominalEndOn}, with ${term.seats.length} seats.`,
       },
     ],
@@ -136,7 +136,7 @@ export async function planTerm({ ctx, organisation, document, today }: ChangeCon
         },
       term.extendedTo !== null &&
         term.extendedTo > latestEnd && {
-          zh: `延期一般不超过${years}年（最迟${latestEnd}），请先安排换届。`,
+          zh: `延期一般不超过${years}年（最迟${formatDayWithYear(latestEnd).zh}），请先安排换届。`,
           en: `An extension is generally at most ${years} year (until ${latestEnd}); hold the election first.`,
         },
       current !== null &&

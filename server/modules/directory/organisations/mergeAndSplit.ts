@@ -1,4 +1,5 @@
 /** Plans mergers and splits. The members module moves the members when it receives the events. */
+import { formatDayWithYear } from '#rules'
 import type { Context, LocalizedText } from '#platform'
 import { addOrganisations } from './add.ts'
 import { adjustAncestorCounts, endOrganisation, latestAffiliationStart } from './affiliations.ts'
@@ -32,7 +33,7 @@ export async function planMerge({ ctx, organisation, document }: ChangeContext, 
   return {
     effects: [
       {
-        zh: `${organisation.shortName}的${members.all}名党员自${document.effectiveOn}起编入${into.shortName}。`,
+        zh: `${organisation.shortName}的${members.all}名党员自${formatDayWithYear(document.effectiveOn).zh}起编入${into.shortName}。`,
         en: `The ${members.all} members of ${organisation.shortName} belong to ${into.shortName} from ${document.effectiveOn}.`,
       },
       {
@@ -100,7 +101,7 @@ export async function planSplit({ ctx, organisation, document }: ChangeContext, 
   return {
     effects: [
       {
-        zh: `自${document.effectiveOn}起，从${organisation.shortName}分设${change.shortName}，${leaving}名党员编入新组织，${members.all - leaving}名留在原组织。`,
+        zh: `自${formatDayWithYear(document.effectiveOn).zh}起，从${organisation.shortName}分设${change.shortName}，${leaving}名党员编入新组织，${members.all - leaving}名留在原组织。`,
         en: `From ${document.effectiveOn}, ${change.shortName} is split from ${organisation.shortName}: ${leaving} members transfer and ${members.all - leaving} remain.`,
       },
       ...(names.length === 0 ? [] : [{ zh: `编入新组织的党员：${names.join('、')}。`, en: `Members transferring: ${names.join(', ')}.` }]),

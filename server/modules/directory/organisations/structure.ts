@@ -1,6 +1,6 @@
 /** Changes of the tree: founding, moving and dissolving an organisation. */
 import { type Context, type LocalizedText, sql } from '#platform'
-import { cite } from '#rules'
+import { formatDayWithYear, cite } from '#rules'
 import { areaNames } from '#modules/directory/areas'
 import { addOrganisations } from './add.ts'
 import { adjustAncestorCounts, endOrganisation, latestAffiliationStart, moveSubtree, currentPathSince } from './affiliations.ts'
@@ -27,7 +27,7 @@ export async function planCreate({ ctx, document }: ChangeContext, change: Chang
   const superior = await getOtherOrganisation(ctx, change.parentId)
   const path = pathUnder(superior.path, change.newId)
   const affected = {
-    zh: `自${document.effectiveOn}起成立${change.shortName}，隶属于${superior.shortName}。`,
+    zh: `自${formatDayWithYear(document.effectiveOn).zh}起成立${change.shortName}，隶属于${superior.shortName}。`,
     en: `${change.shortName} is founded under ${superior.shortName} from ${document.effectiveOn}.`,
   }
   const isGroup = change.organisationKind === 'GROUP'
@@ -109,7 +109,7 @@ const findBeforeParentBlocker = (day: string, superior: { shortName: string; est
   day >= superior.establishedOn
     ? undefined
     : {
-        zh: `${superior.shortName}于${superior.establishedOn}成立，生效日期不得早于该日。`,
+        zh: `${superior.shortName}于${formatDayWithYear(superior.establishedOn).zh}成立，生效日期不得早于该日。`,
         en: `${superior.shortName} was founded on ${superior.establishedOn}; the change cannot take effect earlier.`,
       }
 
@@ -128,7 +128,7 @@ export async function planMove({ ctx, organisation, document }: ChangeContext, c
   return {
     effects: [
       {
-        zh: `自${document.effectiveOn}起，${organisation.shortName}及其下级共${moved}个党组织改隶${superior.shortName}，历史统计不变。`,
+        zh: `自${formatDayWithYear(document.effectiveOn).zh}起，${organisation.shortName}及其下级共${moved}个党组织改隶${superior.shortName}，历史统计不变。`,
         en: `${organisation.shortName} and its subordinates (${moved} in total) report to ${superior.shortName} from ${document.effectiveOn}. Past statistics are unchanged.`,
       },
       {
@@ -182,7 +182,7 @@ export const findTooEarlyBlocker = (day: string, latest: string): LocalizedText 
   day >= latest
     ? undefined
     : {
-        zh: `已有自${latest}起生效的记录，生效日期不得早于该日。`,
+        zh: `已有自${formatDayWithYear(latest).zh}起生效的记录，生效日期不得早于该日。`,
         en: `There are records in effect from ${latest}; the change cannot take effect earlier.`,
       }
 
@@ -200,7 +200,7 @@ export async function planDissolve({ ctx, organisation, document }: ChangeContex
   return {
     effects: [
       {
-        zh: `${organisation.shortName}自${document.effectiveOn}起撤销，历史记录保留备查。`,
+        zh: `${organisation.shortName}自${formatDayWithYear(document.effectiveOn).zh}起撤销，历史记录保留备查。`,
         en: `${organisation.shortName} is dissolved from ${document.effectiveOn}. Its records remain available.`,
       },
     ],

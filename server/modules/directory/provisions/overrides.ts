@@ -13,6 +13,7 @@ import {
   sql,
 } from '#platform'
 import {
+  formatDayWithYear,
   citeRuleVersion,
   dayOf,
   defaultReason,
@@ -104,7 +105,7 @@ function describeProvision(node: Node, { ruleId, from, params, source }: Input):
   const name = findRule(ruleId)?.name_zh ?? ruleId
   if (params === null) {
     return {
-      zh: `${node.name}自${from}起不再另行规定“${name}”，执行上级规定。依据：${source}`,
+      zh: `${node.name}自${formatDayWithYear(from).zh}起不再另行规定“${name}”，执行上级规定。依据：${source}`,
       en: `From ${from}, ${node.name} follows the superior’s rule for ${ruleId}. ${source}`,
     }
   }
@@ -119,7 +120,7 @@ function describeProvision(node: Node, { ruleId, from, params, source }: Input):
       ? { zh: '内容不变', en: 'no change' }
       : { zh: changes.map(({ zh }) => zh).join('，'), en: changes.map(({ en }) => en).join(', ') }
   return {
-    zh: `${node.name}自${from}起对“${name}”另行规定：${summary.zh}。依据：${source}`,
+    zh: `${node.name}自${formatDayWithYear(from).zh}起对“${name}”另行规定：${summary.zh}。依据：${source}`,
     en: `From ${from}, ${node.name} sets a local rule for ${ruleId}: ${summary.en}. ${source}`,
   }
 }

@@ -1,4 +1,5 @@
 /** Travel documents in the office's custody, and the step hooks for private travel abroad. */
+import { formatDayWithYear } from '#rules'
 import {
   listConflictedAccounts,
   addFact,
@@ -60,7 +61,7 @@ export const travelHooks: Partial<StepHooks> = {
       throw validationError(
         'INVALID',
         'body.answers.certificate',
-        `该证件有效期至${until}，早于入境日期，请先换发。`,
+        `该证件有效期至${formatDayWithYear(until).zh}，早于入境日期，请先换发。`,
         `The document expires on ${until}, before the return date. Renew it first.`,
       )
     const due = calculateDueDate(backOn, resolveTimeLimit('CADRE-TRAVEL.交回证件', { on, at: office.county }), [], office.county)

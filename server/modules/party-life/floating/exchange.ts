@@ -22,7 +22,7 @@ import {
   queryTrustedKeys,
   validationError,
 } from '#platform'
-import { dayOf } from '#rules'
+import { formatDayWithYear, dayOf } from '#rules'
 import { findPassByCopyId } from './arrive.ts'
 import { insertParticipation } from './participations.ts'
 import { recordRegistrationEvent, refreshDeadlines, selectRegistrations, type StoredRegistration } from './rows.ts'
@@ -147,17 +147,18 @@ export async function verifyPartnerFile<Content extends { madeOn: string }>(
 function assertSignerTrusted(ctx: Context, partner: TrustedKey, madeOn: string): void {
   const untrusted = (zh: string, en: string) =>
     fileError('EXCHANGE_UNTRUSTED', `${zh}，未导入任何记录。`, `${en}; no records were imported.`)
-  if (madeOn > dayOf(ctx.now)) throw untrusted(`文件日期${madeOn}晚于当前日期，请对方核对`, `The file date ${madeOn} is in the future`)
+  if (madeOn > dayOf(ctx.now))
+    throw untrusted(`文件日期${formatDayWithYear(madeOn).zh}晚于当前日期，请对方核对`, `The file date ${madeOn} is in the future`)
   const trustStatus = trustStatusAt(partner, endOfDay(madeOn))
   if (trustStatus === 'TRUSTED') return
   const { name, from, withdrawnAsOf } = partner
   throw trustStatus === 'NOT_YET'
     ? untrusted(
-        `文件日期早于与${name}的互认起始日期${dayOf(new Date(from))}`,
+        `文件日期早于与${name}的互认起始日期${formatDayWithYear(dayOf(new Date(from))).zh}`,
         `The file predates recognition of ${name} on ${dayOf(new Date(from))}`,
       )
     : untrusted(
-        `${name}的密钥已于${dayOf(new Date(withdrawnAsOf ?? from))}停用，请对方使用新密钥签名`,
+        `${name}的密钥已于${formatDayWithYear(dayOf(new Date(withdrawnAsOf ?? from))).zh}停用，请对方使用新密钥签名`,
         `The key of ${name} was withdrawn on ${dayOf(new Date(withdrawnAsOf ?? from))}. Request a file signed with the new key`,
       )
 }

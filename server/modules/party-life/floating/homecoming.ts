@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
 import { type Context, type Node, Scope, sql } from '#platform'
-import { addDays, cite, dayOf, homeSeason, springFestival, type RuleContext } from '#rules'
+import { formatDayWithYear, addDays, cite, dayOf, homeSeason, springFestival, type RuleContext } from '#rules'
 import { calculateCredits } from './ledger.ts'
 import { listMemberParticipations } from './participations.ts'
 import { selectRegistrations, isAbsenceOver } from './rows.ts'
@@ -50,7 +50,7 @@ export async function getHomecoming(ctx: Context, node: Node): Promise<Homecomin
     from,
     until,
     sentence: {
-      zh: `${from}至${until}为集中返乡期，${rows.length}名外出党员可能返乡，建议安排组织生活。${zh}`,
+      zh: `${formatDayWithYear(from).zh}至${formatDayWithYear(until).zh}为集中返乡期，${rows.length}名外出党员可能返乡，建议安排组织生活。${zh}`,
       en: `${rows.length} members may return between ${from} and ${until}. Consider scheduling a meeting. ${en}`,
     },
     people,

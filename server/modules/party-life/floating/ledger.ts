@@ -5,7 +5,7 @@ import { kindsHeldAt } from '#contract/party-life/meetings'
 import { listDuties } from '#modules/party-life/duties'
 import { findNode, namesOf } from '#modules/directory/organisations'
 import { type Context, DomainError, sql } from '#platform'
-import { cite, creditOf, dayOf, gatheringKinds, type FloatParticipation } from '#rules'
+import { formatDayWithYear, cite, creditOf, dayOf, gatheringKinds, type FloatParticipation } from '#rules'
 import { listMemberParticipations, type Participation } from './participations.ts'
 import { recordRegistrationEvent, type StoredRegistration } from './rows.ts'
 
@@ -111,7 +111,7 @@ function buildReportDraft({
   const met = credits.filter(({ credit }) => credit === 'MET_AT_HOME' || credit === 'MET_AT_HOST').length
   return [
     `${year}年情况汇报：`,
-    `我${stored.outOn}外出${stored.unit === '' ? '' : `，在${stored.unit}`}${stored.place === '' ? '' : `（${stored.place}）`}。`,
+    `我${formatDayWithYear(stored.outOn).zh}外出${stored.unit === '' ? '' : `，在${stored.unit}`}${stored.place === '' ? '' : `（${stored.place}）`}。`,
     hostName === '' ? '' : `在${hostName}参加组织生活。`,
     present.length === 0
       ? '本年度暂无流入地活动记录。'

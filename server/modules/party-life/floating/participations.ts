@@ -2,6 +2,7 @@
  * Participation records (参加记录), shared by member, home and host. One row is written per guest when the host confirms a gathering, even
  * if the event is replayed. A dispute and its answer are stored in the same row.
  */
+import { formatDayWithYear } from '#rules'
 import { randomUUID } from 'node:crypto'
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
@@ -291,7 +292,7 @@ export async function disputeParticipation(ctx: Context, participationId: string
   }
   if (row.dispute !== text) {
     const message = {
-      title: { zh: `${row.name}对${row.on}的参加记录有异议`, en: `${row.name} disputes the record of ${row.on}` },
+      title: { zh: `${row.name}对${formatDayWithYear(row.on).zh}的参加记录有异议`, en: `${row.name} disputes the record of ${row.on}` },
       body: {
         zh: '请流入地党组织核实后答复。',
         en: 'The host organisation should check and reply.',

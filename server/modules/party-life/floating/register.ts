@@ -4,7 +4,7 @@ import type * as contract from '#contract/party-life/floating'
 import { findMember, findOwnMember, type MemberSummary, rosterOf } from '#modules/directory/members'
 import { findNode } from '#modules/directory/organisations'
 import { type Context, DomainError, hashOf, type Node, assertNoViolation, save, checkIdempotency, sql, validationError } from '#platform'
-import { validateDepartureDates } from '#rules'
+import { formatDayWithYear, validateDepartureDates } from '#rules'
 import { notifyParties } from './notifications.ts'
 import { isShortAbsence } from './parties.ts'
 import {
@@ -111,7 +111,7 @@ const certifiedFacts = ({ reason, place, outOn, expectedBackOn }: StoredRegistra
 async function assertNoOpenRegistration(ctx: Context, { county, memberId, name }: MemberSummary): Promise<void> {
   const [open] = await selectRegistrations(ctx, sql`r.county = ${county} and r.member_id = ${memberId} and not ${isAbsenceOver}`)
   if (open === undefined) return
-  const zh = `${name}已于${open.outOn}登记外出且未办结，无需重复登记；地点有变请办理“变更地点”。`
+  const zh = `${name}已于${formatDayWithYear(open.outOn).zh}登记外出且未办结，无需重复登记；地点有变请办理“变更地点”。`
   const en = `${name} has been registered out since ${open.outOn}; if the place has changed, take the step “move” instead.`
   throw new DomainError('ALREADY_OUT', { sentence: { zh, en }, fields: [{ path: 'body.memberId', message: `${zh} / ${en}` }] })
 }

@@ -19,6 +19,7 @@ import {
   validationError,
 } from '#platform'
 import {
+  formatDayWithYear,
   addMonths,
   citationOf,
   ruleInteger,
@@ -276,7 +277,7 @@ function assertLostLongEnough({ county, lostSince }: StoredRegistration, on: str
   if (on >= due) return
   throw domainError(
     'WRONG_STATE',
-    `自${lostSince ?? on}失去联系，${due}以前请继续查找，不能办结。依据：${citationOf('MEM-LOST-SUSPEND')}`,
+    `自${formatDayWithYear(lostSince ?? on).zh}失去联系，${formatDayWithYear(due).zh}以前请继续查找，不能办结。依据：${citationOf('MEM-LOST-SUSPEND')}`,
     `Out of contact since ${lostSince ?? on}; go on looking until ${due}. ${citationOf('MEM-LOST-SUSPEND')}`,
   )
 }

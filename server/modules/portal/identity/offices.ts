@@ -25,7 +25,7 @@ import {
   retractNotifications,
   notifyAll,
 } from '#platform'
-import { dayOf, maskPhone } from '#rules'
+import { formatDayWithYear, dayOf, maskPhone } from '#rules'
 import { ensureMemberPosts } from './phoneNumbers.ts'
 import { serializePost, assertSeparationOfDuties } from './posts.ts'
 import { kindsWithSecretary, updateVacancyNotice } from './successors.ts'
@@ -116,7 +116,7 @@ export async function grantSecretaryPost(
       needs: 'grant:post',
       node,
       about: {
-        zh: `授予${seat.name}（${phone}）${node.name}的支部书记岗位：依据任职文件，自${seat.from}起任职。${names.length === 0 ? '' : `${names.join('、')}的支部书记岗位同时终止。`}`,
+        zh: `授予${seat.name}（${phone}）${node.name}的支部书记岗位：依据任职文件，自${formatDayWithYear(seat.from).zh}起任职。${names.length === 0 ? '' : `${names.join('、')}的支部书记岗位同时终止。`}`,
         en: `Grant ${seat.name} (${phone}) the branch secretary role at ${node.name}, as appointed from ${seat.from}.${names.length === 0 ? '' : ` This ends the role for ${names.join(', ')}.`}`,
       },
       beside: { zh: '该手机号由支部登记，请先向本人核实。', en: 'The branch entered this number. Verify it with the holder first.' },

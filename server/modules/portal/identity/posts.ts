@@ -20,7 +20,7 @@ import {
   notifyAll,
   validationError,
 } from '#platform'
-import { maskPhone } from '#rules'
+import { formatDayWithYear, maskPhone } from '#rules'
 import { ensureMemberPosts } from './phoneNumbers.ts'
 import { updateVacancyNotice } from './successors.ts'
 
@@ -170,7 +170,10 @@ export async function grantSinglePost(
   await notifyAll(ctx, [accountId], {
     kind: 'identity.post',
     title: { zh: `您已担任${node.name}的${zh}`, en: `You are now ${en.toLowerCase()} at ${node.name}` },
-    body: { zh: `自${from}起生效，经办人：${ctx.account.name}。`, en: `Effective ${from}. Processed by ${ctx.account.name}.` },
+    body: {
+      zh: `自${formatDayWithYear(from).zh}起生效，经办人：${ctx.account.name}。`,
+      en: `Effective ${from}. Processed by ${ctx.account.name}.`,
+    },
     because: { zh: '您的岗位已变更。', en: 'Your roles have changed.' },
     href: '/me',
     once: `identity.grantPost:${postId}:${from}:${until ?? ''}`,

@@ -5,7 +5,7 @@ import { type StepHooks, eraseCase, revokeReadAccess, type CaseDetail } from '#m
 import { domainError, type Context, sql, update, validationError, type Services } from '#platform'
 import { type Answers, type Chosen, calculateDueDate, getAttachedFiles, resolveTimeLimit } from '#procedures'
 import { isOnNegativeList, suggestHandlingUnit, getCategorySettings, type HandlingUnit } from '#procedures/reports'
-import { dayOf, rule } from '#rules'
+import { formatDayWithYear, dayOf, rule } from '#rules'
 import { screenForAccusation, freeTextOf } from './accused.ts'
 import { returnToCentre, forwardReport } from './reopen.ts'
 import { getRoutingRules } from './routingRules.ts'
@@ -96,7 +96,7 @@ const beforeStep: Record<string, (ctx: Context, detail: CaseDetail, input: Answe
     const today = dayOf(ctx.now)
     const last = calculateDueDate(today, resolveTimeLimit('REPORT-TIMES.longest', { on: openedOn, at: county }), [], county)?.day ?? today
     if (String(until) <= today || String(until) > last)
-      throw fieldError('until', `请选择明天至${last}之间的日期。`, `Select a date from tomorrow to ${last}.`)
+      throw fieldError('until', `请选择明天至${formatDayWithYear(last).zh}之间的日期。`, `Select a date from tomorrow to ${last}.`)
     return assertNotOverdue(ctx, detail)
   },
   async relocate(ctx, detail, input) {

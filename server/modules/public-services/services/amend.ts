@@ -25,7 +25,7 @@ import {
   type ItemRow,
   locateItemField,
 } from '#procedures/services'
-import { addDays, dayOf, type LocalizedText } from '#rules'
+import { formatDayWithYear, addDays, dayOf, type LocalizedText } from '#rules'
 import { lockCatalogue } from './editItems.ts'
 
 type Input = BodyOf<typeof contract.putAmendment>
@@ -169,7 +169,7 @@ function assertValidStartDate(from: string, today: string, changed: readonly Val
   throw validationError(
     'INVALID',
     'body.from',
-    `“${later.name.zh}”已有${later.from}生效的版本，新版本不能早于该日期。`,
+    `“${later.name.zh}”已有${formatDayWithYear(later.from).zh}生效的版本，新版本不能早于该日期。`,
     `“${later.name.en}” has a version effective ${later.from}. A new version cannot start earlier.`,
   )
 }
@@ -185,7 +185,7 @@ function describeAmendment({ from, source }: Input, changed: readonly (Validated
       `${latest ? '' : 'New: '}“${(latest ?? next).name.en}”: ${difference.map((one) => one.en).join('; ')}.`,
   )
   return {
-    zh: `自${from}起调整事项目录，共${changed.length}项。${zh.join('')}依据：${source}`,
+    zh: `自${formatDayWithYear(from).zh}起调整事项目录，共${changed.length}项。${zh.join('')}依据：${source}`,
     en: `Catalogue changes effective ${from} (items: ${changed.length}). ${en.join(' ')} ${source}`,
   }
 }

@@ -2,7 +2,7 @@
 import { matters } from '#contract/directory/agencies'
 import type { RowProblem } from '#contract/administration/imports'
 import { isCatchAll } from '#procedures/definitions'
-import { categories, type Item, type ItemChanges, itemLevels, itemTypes, formatItemLimit } from '#procedures/services'
+import { categories, formerCategoryNames, type Item, type ItemChanges, itemLevels, itemTypes, formatItemLimit } from '#procedures/services'
 import type { ImportField, ImportFormat } from '../definition.ts'
 import { compact, isBlank, matchOption, rowError, rowWarning, withArabicDigits } from '../spreadsheet/cells.ts'
 import { guessMatter } from './agenciesLookup.ts'
@@ -183,7 +183,7 @@ export const itemsFormat: ImportFormat<ItemListRow> = {
     )
     if (levels !== undefined && levels.length > 1)
       warn('level', '填写了多个层级，按其中最高的一级审批。', 'Several levels are named; the highest decides.')
-    const category = matchOption(cells.category ?? '', categories)
+    const category = matchOption(cells.category ?? '', categories, formerCategoryNames)
     // Some lists put the type under the heading 分类.
     const typeAsCategory = matchOption(cells.category ?? '', itemTypes, typeSynonyms)
     if (category === undefined && typeAsCategory === undefined && !isBlank(cells.category ?? ''))

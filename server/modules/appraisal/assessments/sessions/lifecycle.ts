@@ -14,7 +14,7 @@ import type { BodyOf } from '#contract/operation'
 import type { putSessionItem, putSessionStep, sessionSteps } from '#contract/appraisal/sessions'
 import { domainError, type Context, insert, type Node, checkIdempotency, type Services, sql, update, validationError } from '#platform'
 import { closeRoom, findRoom, openRoom, listRoomParticipants, ringAccounts, postRoomAnnouncement } from '#modules/core/rooms'
-import { dayOf, minPanelScores } from '#rules'
+import { formatDayWithYear, dayOf, minPanelScores } from '#rules'
 import { measureUnit } from '../measure.ts'
 import { listUnitAccounts } from '../panels/units.ts'
 import {
@@ -131,7 +131,8 @@ function assertCanBegin({ session: { startsAt }, assessment, seat }: ExpertSessi
   if (startsAt === null)
     throw domainError('TOO_EARLY', '本场尚未安排时间，请联系考核办公室。', 'This session is not scheduled. Contact the assessment office.')
   const day = dayOf(new Date(startsAt))
-  if (dayOf(now) < day) throw domainError('TOO_EARLY', `本场安排在${day}，当日方可开始。`, `This session cannot start before ${day}.`)
+  if (dayOf(now) < day)
+    throw domainError('TOO_EARLY', `本场安排在${formatDayWithYear(day).zh}，当日方可开始。`, `This session cannot start before ${day}.`)
   if (!seat.chairs && now < new Date(startsAt))
     throw domainError(
       'TOO_EARLY',
