@@ -3,6 +3,13 @@ import { type GatheringKind, gatheringKinds, findGatheringKind } from '#rules'
 import { vocabulary } from '../vocabulary.ts'
 
 export const segmentKinds = vocabulary(gatheringKinds)
+
+/** Names a kind of meeting. Above the branches, a committee meeting is not called 支委会. */
+export const segmentName = (
+  kind: (typeof segmentKinds)[number],
+  { aboveBranches }: { aboveBranches: boolean },
+): { zh: string; en: string } =>
+  aboveBranches && kind === 'COMMITTEE_MEETING' ? { ...segmentKinds.words[kind], zh: '委员会会议' } : segmentKinds.words[kind]
 /**
  * Lists the gathering kinds of an organisation. A committee above branches holds theory study (中心组), but not the kinds reserved for
  * branches.

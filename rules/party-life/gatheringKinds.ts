@@ -32,7 +32,7 @@ export const gatheringKinds = {
     ],
   },
   COMMITTEE_MEETING: {
-    zh: '委员会会议',
+    zh: '支委会',
     en: 'Committee meeting',
     heldBy: ['BRANCH', 'COMMITTEE'],
     people: 'COMMITTEE',

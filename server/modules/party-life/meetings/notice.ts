@@ -2,7 +2,7 @@
  * Sends a gathering's time, place and agenda to the roster, and sends them again after a relevant change. Each notice replaces the previous
  * one, so the inbox has one entry per gathering.
  */
-import { segmentKinds } from '#contract/party-life/meetings'
+import { segmentName } from '#contract/party-life/meetings'
 import { isCommittee, recordKeepers } from '#contract/roles'
 import {
   findAccountsBySubject,
@@ -89,7 +89,7 @@ const timeFormatEn = new Intl.DateTimeFormat('en-GB', {
 })
 
 /** Builds the notice body: time, place and agenda, or the reason for a cancellation. */
-function bodyOf({ title, plannedStart, place, segments, agenda, told, cancelReason }: StoredGathering): LocalizedText {
+function bodyOf({ title, plannedStart, place, segments, aboveBranches, agenda, told, cancelReason }: StoredGathering): LocalizedText {
   const start = new Date(plannedStart)
   if (cancelReason !== '')
     return {
@@ -97,7 +97,9 @@ function bodyOf({ title, plannedStart, place, segments, agenda, told, cancelReas
       en: `Originally ${timeFormatEn.format(start)}. Reason: ${cancelReason}`,
     }
   // Segment kinds that the title does not mention.
-  const extraKinds = segments.map(({ kind }) => lowerFirstLetter(segmentKinds.words[kind])).filter(({ zh }) => !title.includes(zh))
+  const extraKinds = segments
+    .map(({ kind }) => lowerFirstLetter(segmentName(kind, { aboveBranches })))
+    .filter(({ zh }) => !title.includes(zh))
   const items = agenda.map((item, n) => `${n + 1}. ${item.title}`)
   const putOff = told?.putOff
   const sentences: LocalizedText[] = [
