@@ -249,6 +249,24 @@ export const listGatherings = operation({
   returns: page(GatheringRow.extend({ may: z.array(z.enum(gatheringStepNames)), there: z.int() })),
 })
 
+export const countGatheringsByDay = operation({
+  id: 'meetings.countGatheringsByDay',
+  method: 'GET',
+  path: '/organisations/:organisationId/gathering-counts',
+  summary: { zh: '按日统计党组织及其下级的会议和活动', en: 'Count the gatherings of an organisation and its subordinates per day' },
+  access: { may: 'read:gathering', within: 'organisationId', expect: gatheringReaders },
+  params: idParams('organisationId'),
+  query: z.strictObject({
+    /** Defaults to this month. Six days on either side are included, to fill a calendar's first and last week. */
+    month: Month.optional(),
+    kind: z.enum(segmentKinds).optional(),
+    state: z.enum(gatheringStates).optional(),
+    q: text(40).default(''),
+  }),
+  /** By planned date, earliest first. Days without a gathering are omitted. */
+  returns: z.object({ days: z.array(z.object({ day: Day, count: z.int() })) }),
+})
+
 export const getGathering = operation({
   id: 'meetings.getGathering',
   method: 'GET',

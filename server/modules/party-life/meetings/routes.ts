@@ -31,7 +31,7 @@ import { acceptNotice, requestLeave } from './leave.ts'
 import { cancelGathering, planGathering, postponeGathering } from './plan.ts'
 import { listCallerGatherings, assertCanReadGathering, loadGathering } from './read.ts'
 import { writeRecord } from './record.ts'
-import { list } from './search.ts'
+import { countByDay, list } from './search.ts'
 import { signRecord } from './sign.ts'
 import { currentCode, checkInBatch } from './checkIn.ts'
 import { assertStepAllowed, allowedGatheringSteps } from './states.ts'
@@ -79,6 +79,7 @@ const confirmerGuards = {
 
 export function routes(services: Services): RouteHandler[] {
   return [
+    handle(contract.countGatheringsByDay, async (ctx, { node, query }) => ({ days: await countByDay(ctx, node, query) })),
     handle(contract.listGatherings, async (ctx, { node, query }) => {
       const { items, next } = await list(ctx, node, query)
       const withAllowedSteps = items.map(async (row) => {
