@@ -266,10 +266,13 @@ export type ReportMeasure = keyof typeof reportMeasures
 export const caseMeasureNames = Object.keys(caseMeasures) as CaseMeasure[]
 export const reportMeasureNames = Object.keys(reportMeasures) as ReportMeasure[]
 
+/** The system of residents' own applications. Service figures count only these, not office work such as articles or shift swaps. */
+export const residentSystem = 'services'
+
 /** Groups of procedures whose figures are summed in one row, in display order. Each unlisted procedure gets its own row after these. */
 export const systems: readonly { code: string; words: Words; kinds: readonly string[] }[] = [
   {
-    code: 'services',
+    code: residentSystem,
     words: { zh: '便民服务', en: 'Public services' },
     kinds: ['service', 'life', 'disability-subsidy', 'senior-card', 'mandate', 'home-visit', 'service-complaint'],
   },

@@ -12,7 +12,7 @@ import {
   type Governance,
   formatFigure,
   measureOf,
-  allCasesLine,
+  residentCasesLine,
   reportsLine,
   countAtThisLevel,
   digitCountStyle,
@@ -64,14 +64,14 @@ export function ChildAreas({ governance, line }: { governance: Governance; line:
   )
 }
 
-/** Tile with the open and overdue counts. The all-cases view adds reports. The shade shows only whether there is any activity. */
+/** Tile with the open and overdue counts. The default view adds reports. The shade shows only whether there is any activity. */
 function Tile({ child, place, line, size }: { child: AreaFigures; place: TilePosition | undefined; line: string; size: CSSProperties }) {
   const t = useT()
   const open = getFigureValue(child, { line, measure: 'open' })
   const late = getFigureValue(child, { line, measure: 'late' }) ?? 0
   const secondaryFigure: Figure =
-    line === allCasesLine || line === reportsLine
-      ? { line: reportsLine, measure: line === allCasesLine ? 'open' : 'received' }
+    line === residentCasesLine || line === reportsLine
+      ? { line: reportsLine, measure: line === residentCasesLine ? 'open' : 'received' }
       : { line, measure: 'opened' }
   const secondaryValue = getFigureValue(child, secondaryFigure) ?? 0
   return (
@@ -93,7 +93,7 @@ function Tile({ child, place, line, size }: { child: AreaFigures; place: TilePos
       </span>
       <span className="tile-note">
         {secondaryValue > 0 &&
-          `${t(line === allCasesLine ? 'screen.governance.reports' : 'screen.governance.month')} ${formatFigure(secondaryValue)}`}
+          `${t(line === residentCasesLine ? 'screen.governance.reports' : 'screen.governance.month')} ${formatFigure(secondaryValue)}`}
       </span>
     </ScreenLink>
   )

@@ -33,6 +33,7 @@ export { packEntries } from './storage/packed.ts'
 export {
   listCountingNodes,
   countDepartmentCases,
+  countDepartmentCasesByMonth,
   sumCaseFigures,
   isCountedFor,
   isDepartment,

@@ -92,7 +92,7 @@ describe('a gathering', () => {
     expect(moved).toEqual([...line.map(() => [1, 6, 5, 1]), [0, 0, 0, 0]])
     const province = after[3]
     expect(province?.measures).toMatchObject({ begun: 1, signIns: 5 })
-    expect(province?.series.at(-1)).toMatchObject({ month, gatherings: 1, present: 5 })
+    expect(province?.series.at(-1)).toMatchObject({ month, gatherings: 1, expected: province?.measures.expected, present: 5 })
     expect(province?.series).toHaveLength(12)
     expect(province?.measures).toMatchObject({ branches: 3, members: 17, fullMembers: 17 })
     expect(province?.children.map((child) => child.measures.gatherings)).toEqual([0, 1])

@@ -43,7 +43,7 @@ export function shadeOf(figure: Figure, measures: Measures): number | null {
 }
 
 /**
- * Returns twelve months of a figure, oldest first. Gatherings and attendance are counts. Duties are the share met, or null if none were
+ * Returns twelve months of a figure, oldest first. Gatherings are counts. Attendance and duties are shares, or null if nothing was
  * due. For the selected month, open duties count in the denominator, as in the headline figure.
  */
 export function seriesOf(
@@ -51,7 +51,7 @@ export function seriesOf(
   { series, month: selectedMonth, measures }: Pick<Overview, 'series' | 'month' | 'measures'>,
 ): (number | null)[] {
   if (figure === 'gatherings') return series.map(({ gatherings }) => gatherings)
-  if (figure === 'attendance') return series.map(({ present }) => present)
+  if (figure === 'attendance') return series.map(attendanceShare)
   return series.map(({ month, dutiesMet, dutiesMissed }) =>
     dutyShare({ dutiesMet, dutiesMissed, dutiesDue: month === selectedMonth ? measures.dutiesDue : 0 }),
   )

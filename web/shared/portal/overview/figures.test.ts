@@ -73,15 +73,15 @@ test('reports a child as changed only if its numbers differ within the same orga
   expect(findChangedChildren(createOverview('a', 25), createOverview('b', 26))).toEqual([])
 })
 
-test('the sparkline series matches the selected figure', () => {
+test('a count is plotted as a count, and a rate as a rate', () => {
   const series = [
-    { month: '2026-10', gatherings: 3, present: 20, dutiesMet: 3, dutiesMissed: 1 },
-    { month: '2026-11', gatherings: 2, present: 12, dutiesMet: 30, dutiesMissed: 2 },
+    { month: '2026-10', gatherings: 3, expected: 40, present: 20, dutiesMet: 3, dutiesMissed: 1 },
+    { month: '2026-11', gatherings: 2, expected: 12, present: 12, dutiesMet: 30, dutiesMissed: 2 },
   ]
   const data = { series, measures, month: '2026-11' }
   expect([seriesOf('gatherings', data), seriesOf('attendance', data)]).toEqual([
     [3, 2],
-    [20, 12],
+    [0.5, 1],
   ])
   expect(seriesOf('duties', data), 'the series ends with the displayed figure').toEqual([0.75, dutyShare(measures)])
 })
