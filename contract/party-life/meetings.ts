@@ -290,6 +290,21 @@ export const getGatheringFile = operation({
   fails: ['NOT_FOUND'],
 })
 
+export const getBranchLife = operation({
+  id: 'meetings.getBranchLife',
+  method: 'GET',
+  path: '/organisations/:organisationId/branch-life',
+  summary: { zh: '查询网上党支部的党员名单和活动照片', en: "Get a branch's member names and activity photos" },
+  access: { may: 'read:gathering', within: 'organisationId', expect: gatheringReaders },
+  params: idParams('organisationId'),
+  returns: z.object({
+    /** No more than a meeting's roster shows. Empty for guests and for callers outside the branch. */
+    members: z.array(z.object({ memberId: Id, name: z.string(), probationary: z.boolean() })),
+    /** The first picture of each of the six latest confirmed records that have one. Download it with `getGatheringFile`. */
+    photos: z.array(z.object({ gatheringId: Id, fileId: Id, title: z.string(), heldOn: Day })),
+  }),
+})
+
 export const putGathering = operation({
   id: 'meetings.putGathering',
   method: 'PUT',

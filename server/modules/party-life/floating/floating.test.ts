@@ -12,7 +12,14 @@ import {
   takeStep,
 } from '#contract/party-life/floating'
 import { openToGuests } from '#contract/party-life/hosts'
-import { answerDispute, disputeParticipation, getLedger, getMyLedger, listParticipations } from '#contract/party-life/participations'
+import {
+  answerDispute,
+  disputeParticipation,
+  getLedger,
+  getMyLedger,
+  getMyMonth,
+  listParticipations,
+} from '#contract/party-life/participations'
 import { getLetter } from '#contract/portal/papers'
 import { bindPass, putDoorCheck } from '#contract/party-life/passes'
 import { getGathering, notifyGathering, putGathering } from '#contract/party-life/meetings'
@@ -135,6 +142,21 @@ describe('the full lifecycle', () => {
       flowDestination: '',
     })
   })
+})
+
+test("the month lists the host's gathering before the member is on its roster", async () => {
+  const { member, memberId, hostBranch, branch } = story
+  const registrationId = await registerDeparture(story, memberId)
+  await issueTestPass(testApp, story, registrationId)
+  await reportInAtHost(story, await bindPassToPhone(member))
+  await assignToHostBranch(story, registrationId)
+  const [gatheringId, day] = [randomUUID(), addDays(today, 1)]
+  await hostBranch.call(putGathering, {
+    params: { organisationId: branch, gatheringId },
+    body: { title: '主题党日', segments: [{ id: randomUUID(), kind: 'THEME_DAY' }], mode: 'ONSITE', plannedStart: `${day}T19:30:00+08:00` },
+  })
+  const { items } = await member.call(getMyMonth, { params: { month: day.slice(0, 7) } })
+  expect(items.filter((item) => item.gatheringId === gatheringId)).toMatchObject([{ side: 'HOST' }])
 })
 
 test('opening or closing an unknown gathering to guests fails with NOT_FOUND', async () => {

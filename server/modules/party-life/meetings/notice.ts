@@ -88,12 +88,22 @@ const timeFormatEn = new Intl.DateTimeFormat('en-GB', {
   minute: '2-digit',
 })
 
+/** Formats as 12月30日（周三）19:30, like the pages. */
+const formatTimeZh = (moment: Date): string => timeFormatZh.format(moment).replace(/\s*(周.)\s*/, '（$1）')
+
+/** Says where and how to attend. An online gathering names no room, so that no member walks there. */
+function venueOf(mode: StoredGathering['mode'], place: string): LocalizedText {
+  if (mode === 'ONLINE') return { zh: '线上召开，请在会议详情页进入视频会议', en: 'online: join by video from the meeting page' }
+  const room = place === '' ? { zh: '地点另行通知', en: 'place to be announced' } : { zh: place, en: place }
+  return mode === 'HYBRID' ? { zh: `${room.zh}（可线上参会）`, en: `${room.en} (or online)` } : room
+}
+
 /** Builds the notice body: time, place and agenda, or the reason for a cancellation. */
-function bodyOf({ title, plannedStart, place, segments, aboveBranches, agenda, told, cancelReason }: StoredGathering): LocalizedText {
+function bodyOf({ title, plannedStart, place, mode, segments, aboveBranches, agenda, told, cancelReason }: StoredGathering): LocalizedText {
   const start = new Date(plannedStart)
   if (cancelReason !== '')
     return {
-      zh: `原定${timeFormatZh.format(start)}。原因：${cancelReason}`,
+      zh: `原定${formatTimeZh(start)}。原因：${cancelReason}`,
       en: `Originally ${timeFormatEn.format(start)}. Reason: ${cancelReason}`,
     }
   // Segment kinds that the title does not mention.
@@ -101,17 +111,18 @@ function bodyOf({ title, plannedStart, place, segments, aboveBranches, agenda, t
     .map(({ kind }) => lowerFirstLetter(segmentName(kind, { aboveBranches })))
     .filter(({ zh }) => !title.includes(zh))
   const items = agenda.map((item, n) => `${n + 1}. ${item.title}`)
+  const venue = venueOf(mode, place)
   const putOff = told?.putOff
   const sentences: LocalizedText[] = [
     {
-      zh: `${timeFormatZh.format(start)}，${place === '' ? '地点另行通知' : place}`,
-      en: `${timeFormatEn.format(start)}, ${place === '' ? 'place to be announced' : place}`,
+      zh: `${formatTimeZh(start)}，${venue.zh}`,
+      en: `${timeFormatEn.format(start)}, ${venue.en}`,
     },
   ]
   if (putOff !== undefined) {
     const from = new Date(putOff.from)
     sentences.push({
-      zh: `原定${timeFormatZh.format(from)}，改期原因：${putOff.reason}`,
+      zh: `原定${formatTimeZh(from)}，改期原因：${putOff.reason}`,
       en: `Originally ${timeFormatEn.format(from)}. Reason: ${putOff.reason}`,
     })
   }
@@ -161,7 +172,7 @@ function buildNotice(
     ? {
         title: { zh: `${heading.zh}：${name}组织生活`, en: `${heading.en}: ${name} meeting` },
         body: {
-          zh: `${timeFormatZh.format(start)}，地点和议题请查看详情。`,
+          zh: `${formatTimeZh(start)}，地点和议题请查看详情。`,
           en: `${timeFormatEn.format(start)}. View details for the venue and agenda.`,
         },
       }

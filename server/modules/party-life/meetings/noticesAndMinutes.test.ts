@@ -463,3 +463,9 @@ describe('a group leader', () => {
     })
   })
 })
+
+test("an online meeting's notice says that it is online and names no room", async () => {
+  const [notice] = await inbox(member, await announceGathering({ mode: 'ONLINE' }))
+  expect(notice?.body.zh).toMatch(/^\d+月\d+日（周.）\d\d:\d\d，线上召开/)
+  expect(notice?.body.zh).not.toContain('村活动室')
+})
