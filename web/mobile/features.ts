@@ -9,6 +9,7 @@ import { registers } from './directory/registers/manifest.ts'
 import { admission } from './membership/admission/manifest.ts'
 import { dues } from './membership/dues/manifest.ts'
 import { transfers } from './membership/transfers/manifest.ts'
+import { branch } from './party-life/branch/manifest.ts'
 import { floating } from './party-life/floating/manifest.ts'
 import { meetings } from './party-life/meetings/manifest.ts'
 import { plans } from './party-life/plans/manifest.ts'
@@ -35,6 +36,7 @@ export const features: Feature[] = [
   admission,
   dues,
   transfers,
+  branch,
   floating,
   meetings,
   plans,

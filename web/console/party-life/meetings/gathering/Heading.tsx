@@ -12,7 +12,7 @@ export function Heading({ gathering }: { gathering: Gathering }) {
   const t = useT()
   const localize = useLocalize()
   const language = useLanguage()
-  const describeVerdict = useVerdictStyle()
+  const describeVerdict = useVerdictStyle(gathering.state)
   const { rows, waiting } = useRoll(gathering)
   const expected = rows.filter((row) => row.expected)
   const present = expected.filter((row) => row.state.startsWith('PRESENT'))
@@ -38,7 +38,9 @@ export function Heading({ gathering }: { gathering: Gathering }) {
                   <StatusBadge tone={describeVerdict(verdict).tone}>
                     {t(segmentName(verdict.kind, gathering))} {describeVerdict(verdict).word}
                   </StatusBadge>
-                  <span>{localize(verdict.sentence)}</span>
+                  <span>
+                    {gathering.state === 'IN_PROGRESS' && !verdict.valid ? describeVerdict(verdict).summary : localize(verdict.sentence)}
+                  </span>
                 </li>
               ))}
             </ul>
