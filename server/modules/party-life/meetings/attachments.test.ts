@@ -97,7 +97,7 @@ test('the branch page shows a member their fellow members, and photos only of co
   const member = await testApp.signIn('MEMBER', '甲村党支部', { memberId: memberIds[3] ?? '' })
   expect(await member.call(getBranchLife, { params })).toMatchObject({ members: { length: 5 }, photos: [] })
 
-  await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set state = 'CONFIRMED'`))
+  await testApp.inside((ctx) => ctx.query(sql`update meetings.gathering set state = 'CONFIRMED', digest = record_hash`))
   expect((await member.call(getBranchLife, { params })).photos).toMatchObject([{ gatheringId, fileId }])
   const guest = await testApp.signIn('GUEST', '甲村党支部')
   expect((await guest.call(getBranchLife, { params })).members).toEqual([])

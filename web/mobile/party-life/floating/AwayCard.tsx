@@ -57,7 +57,7 @@ export function AwayCard({ registration }: { registration: Registration }) {
         <h3>
           <Link href="/floating" className="year-link">
             <span>
-              {[registration.destinationName, localize(floatStateLabels[registration.state])].filter((part) => part !== '').join(' · ')}
+              {[registration.destinationName, localize(floatStateLabels[registration.state])].filter((part) => part !== '').join('，')}
             </span>
             <Icon name="forward" />
           </Link>

@@ -120,11 +120,11 @@ function ItemCard({ item, fitting, all }: ItemCardProps) {
         {formatTime(plannedStart, language)}
         {plannedEnd !== null && <>–{formatTime(plannedEnd, language)}</>}{' '}
         {item.place === '' || item.mode === 'ONLINE' ? t(gatheringModes.words[item.mode]) : item.place}
-        {item.place !== '' && item.mode === 'HYBRID' && <> · {t(gatheringModes.words[item.mode])}</>}
+        {item.place !== '' && item.mode === 'HYBRID' && <>（{t(gatheringModes.words[item.mode])}）</>}
       </p>
       <p className="quiet">
         {organisationName}
-        {kinds !== title && kinds !== '' && <> · {kinds}</>}
+        {kinds !== title && kinds !== '' && <>（{kinds}）</>}
       </p>
       {overlap !== null && (
         <div className="inset">

@@ -56,8 +56,8 @@ export function Ledger() {
                       <span>
                         {row.studied.length === 0 ? row.title : row.studied.join(t('mobile.study.and'))}
                         <small>
-                          {formatShortDay(row.heldOn, language)} · {row.title}
-                          {row.training ? ` · ${t(studyForms.words.TRAINING)}` : ''}
+                          {formatShortDay(row.heldOn, language)} {row.title}
+                          {row.training ? `，${t(studyForms.words.TRAINING)}` : ''}
                         </small>
                       </span>
                       <b>{t('mobile.study.minutes', { minutes: row.minutes })}</b>

@@ -305,7 +305,7 @@ function Amendments({ gathering }: { gathering: Gathering }) {
       {gathering.amendments.map((amendment) => (
         <div key={amendment.id} className="card">
           <p className="quiet">
-            {formatDateTime(amendment.at, language)} · {amendment.byName} · {localize(amendment.words.what)}
+            {formatDateTime(amendment.at, language)} {amendment.byName}（{localize(amendment.words.what)}）
           </p>
           <p>
             <del>{localize(amendment.words.old)}</del> <ins>{localize(amendment.words.new)}</ins>
