@@ -1,5 +1,5 @@
 /** Layout for the pages of the selected organisation: breadcrumbs, name and tabs. */
-import { Suspense } from 'react'
+import { lazy, Suspense } from 'react'
 import { Link, Route, Switch, useLocation } from 'wouter'
 import { getOrganisation } from '#contract/directory/organisations'
 import { formatDate } from '../../shared/dates.ts'
@@ -8,7 +8,6 @@ import { LocalRules } from '../../shared/localRules.ts'
 import { useOperation } from '../../shared/query.ts'
 import { useSession } from '../../shared/session.tsx'
 import { Loading } from '../../shared/states.tsx'
-import { GatheringPage } from '../party-life/meetings/gathering/GatheringPage.tsx'
 import { StatusBadge } from '../ui/list/StatusBadge.tsx'
 import { QueryBoundary } from '../ui/QueryBoundary.tsx'
 import { pathTo } from '../ui/urls.ts'
@@ -16,6 +15,8 @@ import { findPage, pageAt } from '../ui/navigation.ts'
 import { usePermittedPages } from '../ui/permissions.ts'
 import { NotFoundPage } from '../ui/NotFoundPage.tsx'
 import { Tabs } from '../ui/Tabs.tsx'
+
+const GatheringPage = lazy(async () => ({ default: (await import('../party-life/meetings/gathering/GatheringPage.tsx')).GatheringPage }))
 
 export function OrganisationLayout({ organisationId }: { organisationId: string }) {
   const t = useT()

@@ -106,6 +106,7 @@ function RegisterEntries({ organisationId, registers }: { organisationId: string
       empty={t(filters.narrowed ? 'console.registers.notFound' : 'console.registers.empty')}
       columns={columns}
       idOf={({ id }) => id}
+      hasOwnExport
       renderActions={() => (
         <>
           {canManage && <ImportButton kind="registers" organisationId={organisationId} variant={register.code} />}

@@ -72,6 +72,7 @@ export function Registrations({ organisation }: { organisation: Organisation }) 
       columns={columns}
       idOf={(row) => row.id}
       adds={canRegister && { words: t('console.floating.register'), newId: () => newIdFor('float') }}
+      hasOwnExport
       renderActions={(open) => (
         <>
           <AreaField

@@ -2,19 +2,20 @@
  * The standard form. Its fields are declared as data, as in procedures. Input is stored as a draft until saved, and errors appear next to
  * their fields. Ctrl-S, Ctrl-Enter and the button all submit.
  */
-import { Button } from 'antd'
-import { type FormEvent, type ReactNode, useEffect, useRef, useState } from 'react'
+import { Form as AntForm, Button } from 'antd'
+import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
 import { same } from '#contract/portal/merge'
 import type { Problem } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { optionLabel, errorPathsOf, type Question, type Questions } from '../../../shared/questions.ts'
 import { useToast } from '../toast.tsx'
 import { Fields } from '../form/Fields.tsx'
-import { ConflictTable } from '../list/ConflictTable.tsx'
 import { ConfirmPanel } from './ConfirmPanel.tsx'
 import type { Draft } from './draft.ts'
 import { FormError } from './Field.tsx'
 import { useSaveKey } from './keyboard.ts'
+
+const ConflictTable = lazy(async () => ({ default: (await import('../list/ConflictTable.tsx')).ConflictTable }))
 
 type FieldLabels<Value> = { readonly [Name in keyof Value]?: string }
 
@@ -119,11 +120,6 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
   }
   useSaveKey(formRef, send)
 
-  function submit(event: FormEvent) {
-    event.preventDefault()
-    send()
-  }
-
   function leave() {
     const typed = draft.value
     draft.clear()
@@ -143,7 +139,16 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
     )
   }
   return (
-    <form ref={formRef} className="member-form" aria-label={label} onSubmit={submit} noValidate>
+    <AntForm
+      ref={(form) => {
+        formRef.current = (form?.nativeElement ?? null) as HTMLFormElement | null
+      }}
+      layout="vertical"
+      className="member-form"
+      aria-label={label}
+      onFinish={() => send()}
+      noValidate
+    >
       {newer !== null && (
         <FormConflict
           fields={Object.assign({}, ...groups.map((group) => group.fields)) as Questions<Value>}
@@ -194,7 +199,7 @@ export function Form<Value extends object, Result>(props: FormProps<Value, Resul
           {draft.changed && <span className="quiet">{t('console.draft.kept')}</span>}
         </div>
       )}
-    </form>
+    </AntForm>
   )
 }
 
@@ -227,5 +232,9 @@ function FormConflict<Value extends object>({ fields: asks, below, mine, theirs,
     const isSame = localText === storedText && (question !== undefined || same(mine[key as keyof Value], theirs[key as keyof Value]))
     return isSame ? [] : [{ key, name, mine: localText, theirs: storedText }]
   })
-  return <ConflictTable fields={fields} onKeepMine={() => onChoose(mine)} onTake={() => onChoose(theirs)} />
+  return (
+    <Suspense>
+      <ConflictTable fields={fields} onKeepMine={() => onChoose(mine)} onTake={() => onChoose(theirs)} />
+    </Suspense>
+  )
 }
