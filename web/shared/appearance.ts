@@ -2,7 +2,7 @@
 import { useSyncExternalStore } from 'react'
 import { brandColours, defaultBrandColour } from './brandColours.ts'
 import { saveLocal, loadLocal } from './device.ts'
-import { type Colours, cssVariableName, dark, darkHighContrast, light, lightHighContrast } from './tokens.ts'
+import { type Colours, cssVariableName, dark, darkHighContrast, light, lightHighContrast, screenColours } from './tokens.ts'
 
 export type Theme = 'light' | 'dark'
 export type ThemeChoice = Theme | 'system'
@@ -35,8 +35,8 @@ function applyAppearance(): void {
   const [base, highContrast] = getTheme() === 'dark' ? [dark, darkHighContrast] : [light, lightHighContrast]
   colours = { ...base, ...(isLargeText() && highContrast), ...brand }
   // The big screen keeps its own colours.
-  if (!location.pathname.startsWith('/screen'))
-    for (const [name, value] of Object.entries(brand)) root.style.setProperty(cssVariableName(name), value)
+  if (location.pathname.startsWith('/screen')) colours = { ...colours, ...screenColours[getTheme()] }
+  else for (const [name, value] of Object.entries(brand)) root.style.setProperty(cssVariableName(name), value)
   for (const listener of listeners) listener()
 }
 

@@ -1,7 +1,7 @@
 /** Checks the WCAG 2.2 contrast of the colour tokens in both themes. */
 import { expect, test } from 'vitest'
 import { brandColours, contrast } from './brandColours.ts'
-import { dark, darkHighContrast, light, lightHighContrast, tokensCss, cssVariableName } from './tokens.ts'
+import { dark, darkHighContrast, light, lightHighContrast, screenColours, tokensCss, cssVariableName } from './tokens.ts'
 
 test('contrast is computed as WCAG does', () => {
   expect(contrast('#000000', '#ffffff')).toBeCloseTo(21, 5)
@@ -55,3 +55,12 @@ test.each(['#ffff00', '#ffffff', '#000000', '#0b6e5b'])('the brand colour %s giv
       expect(contrast(brand, light.gold)).toBeGreaterThanOrEqual(minimum)
     }
 })
+
+test.each(Object.entries(screenColours))(
+  'big screen, %s: text has 7:1 contrast on panels and 4.5:1 on the strongest tile',
+  (_, colours) => {
+    for (const name of ['ink', 'ink2', 'accent', 'gold', 'late'] as const)
+      for (const ground of [colours.ground, colours.surface]) expect(contrast(colours[name], ground), name).toBeGreaterThanOrEqual(7)
+    expect(contrast(colours.ink, colours.shade4)).toBeGreaterThanOrEqual(4.5)
+  },
+)

@@ -68,6 +68,58 @@ export const darkHighContrast: Partial<Colours> = {
   line: '#626a76',
 }
 
+/** The big screen: deep navy, cyan (`accent`) and gold data, and one alarm colour. Shades fill map tiles; `glow` is decoration. */
+const screenDark = {
+  ground: '#04102b',
+  surface: '#0a1f47',
+  ink: '#f0f7ff',
+  ink2: '#bdd5f2',
+  ink3: '#93b0d6',
+  line: '#1c3f78',
+  accent: '#4fe0ff',
+  accentInk: '#04102b',
+  accentSoft: '#0e2f61',
+  accentFaint: '#0a1f47',
+  gold: '#ffd479',
+  ok: '#4fe0ff',
+  wait: '#ffd479',
+  late: '#ff9c8f',
+  bad: '#ff9c8f',
+  glow: '#1fa8ff40',
+  shade0: '#0a1c40',
+  shade1: '#0b2a5a',
+  shade2: '#0b3873',
+  shade3: '#0a488c',
+  shade4: '#075aa3',
+}
+
+/** For a bright lobby. */
+const screenLight: typeof screenDark = {
+  ground: '#eef4fc',
+  surface: '#ffffff',
+  ink: '#0a1f47',
+  ink2: '#2c4468',
+  ink3: '#4a6083',
+  line: '#bfd3ec',
+  accent: '#08508f',
+  accentInk: '#ffffff',
+  accentSoft: '#dcebfb',
+  accentFaint: '#eef4fc',
+  gold: '#704a00',
+  ok: '#08508f',
+  wait: '#704a00',
+  late: '#9e1b1b',
+  bad: '#9e1b1b',
+  glow: '#1fa8ff20',
+  shade0: '#f3f8fe',
+  shade1: '#e0eefc',
+  shade2: '#c9e2fa',
+  shade3: '#aed4f7',
+  shade4: '#90c4f3',
+}
+
+export const screenColours = { dark: screenDark, light: screenLight }
+
 /** Names of the CSS variables: `accentInk` → `--accent-ink`, `ink2` → `--ink-2`. */
 export function cssVariableName(name: string): string {
   return `--${name.replaceAll(/([A-Z])/g, (letter) => `-${letter.toLowerCase()}`).replaceAll(/(\d)/g, '-$1')}`
@@ -81,4 +133,7 @@ const declarations = (colours: Partial<Colours>) =>
 /** The style sheet that the build puts in place of `tokens.css`. */
 export const tokensCss = (): string =>
   `:root{color-scheme:light;${declarations(light)}}:root[data-theme='dark']{color-scheme:dark;${declarations(dark)}}` +
-  `:root[data-elder]{${declarations(lightHighContrast)}}:root[data-theme='dark'][data-elder]{${declarations(darkHighContrast)}}`
+  `:root[data-elder]{${declarations(lightHighContrast)}}:root[data-theme='dark'][data-elder]{${declarations(darkHighContrast)}}` +
+  Object.entries(screenColours)
+    .map(([theme, colours]) => `:root.screen[data-theme='${theme}']{${declarations(colours)}}`)
+    .join('')
