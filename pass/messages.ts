@@ -288,7 +288,7 @@ const verdictMessages: Record<Variant, VerdictMessage> = {
     }),
   },
   ALTERED: {
-    title: { zh: '签名校验失败', en: 'Invalid signature' },
+    title: { zh: '签名校验失败', en: 'Signature check failed' },
     sentence: () => ({
       zh: '二维码内容与签名不符，可能已被修改或读取不完整。',
       en: 'Content and signature do not fit: it was changed, or not read completely.',

@@ -332,7 +332,7 @@ function evaluateUnmet(progress: DutyProgress): readonly [DutyState, LocalizedTe
     return ['MISSED', join(describeProgress(progress), { zh: `，缺${missing}次`, en: `: ${missing} missed` })]
   if (today > period.end) {
     const message = {
-      zh: `，缺${missing}次；已召开的请于${recordingDeadline(period, when)}前录入`,
+      zh: `，缺${missing}次；已召开的请于${formatDayWithYear(recordingDeadline(period, when)).zh}前录入`,
       en: `: ${missing} outstanding; record any held meetings by ${recordingDeadline(period, when)}`,
     }
     return ['DUE_SOON', join(describeProgress(progress), message)]

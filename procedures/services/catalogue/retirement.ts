@@ -80,7 +80,7 @@ export const retirement: readonly ItemDraft[] = [
     ],
     is: ['PUBLIC_SERVICE', 'PENSION', 'LABOUR', 'TOWNSHIP'],
     basis: ['国务院关于建立统一的城乡居民基本养老保险制度的意见'],
-    conditions: [['年满16周岁（不含在校学生），未参加职工养老保险', 'At least 16, not at school, and not in the employees’ scheme']],
+    conditions: [['年满16周岁，非在校学生，未参加职工养老保险', 'At least 16, not at school, and not in the employees’ scheme']],
     papers: ['identity-card', 'household-book'],
     times: [workingDays(10), workingDays(3)],
     trips: [1, 0],
