@@ -165,7 +165,7 @@ test("calculates a branch's duty states from its first-quarter records", () => {
     ({ ruleId, period }) => ruleId === 'MEET-GENERAL' && period === '2026-Q1',
   )
   expect(general?.sentence.zh).toEqual(
-    '2026年第一季度应召开支部党员大会1次，已有0次，另有1次因到会人数不足不计入，还差1次，请在2026-03-31前完成。《中国共产党支部工作条例（试行）》第十一条',
+    '2026年第一季度应召开支部党员大会1次，已有0次，另有1次因到会人数不足不计入，尚缺1次，请于2026年3月31日前完成。《中国共产党支部工作条例（试行）》第十一条',
   )
 })
 

@@ -50,7 +50,7 @@ test.each<[string, Partial<Item>, string]>([
   [
     'a document a department already has',
     withDocument([...departmentDocuments].find((name) => /\p{Script=Han}/u.test(name)) ?? ''),
-    '部门已经掌握',
+    '可由部门共享',
   ],
   ['a fee without a law', { fee: { fen: 500, basis: '' } }, '收费事项须填写金额和法律依据'],
   [

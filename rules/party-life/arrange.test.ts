@@ -90,7 +90,7 @@ describe('planning the end of a year', () => {
       title: { zh: '11月主题党日、支部党员大会' },
       place: '学习室',
       why: {
-        zh: '合开一次，完成11月主题党日、第四季度支部党员大会；这天是固定的日子。依据：《中国共产党支部工作条例（试行）》第十六条、第十一条',
+        zh: '合并召开，完成11月主题党日、第四季度支部党员大会；当日为固定党日。依据：《中国共产党支部工作条例（试行）》第十六条、第十一条',
       },
     })
     expect(arranged.gatherings[0]?.why.zh).toContain(
@@ -147,7 +147,7 @@ test('on the last day of a month, proposes that day and reports the duties that 
   expect(gatherings.map(({ day }) => day)).toEqual(['2026-11-30', '2026-11-30'])
   expect(gatherings[1]?.clashes[0]?.sentence.zh).toBe('日期过近，无法提前通知')
   expect(unmet).toMatchObject([{ kind: 'COMMITTEE_MEETING' }])
-  expect(unmet[0]?.why.zh).toContain('还差2次')
+  expect(unmet[0]?.why.zh).toContain('尚缺2次')
   expect(served).toBe(2)
 })
 
@@ -171,7 +171,7 @@ test('avoids a fixed day that is a holiday, and suggests a better day for a gath
   }
   const sitting = { people: 'ALL' as const, day: '2026-10-03', start: '19:30', minutes: 90 }
   expect(findDayClashes(sitting, context).map(({ sentence }) => sentence.zh)).toEqual([
-    '这天是国庆节放假（国务院办公厅年度节假日安排通知）',
+    '当日为国庆节假期（国务院办公厅年度节假日安排通知）',
   ])
   expect(findBetterDay(sitting, { from: '2026-10-01', until: '2026-10-31' }, context)).toBe('2026-10-09')
   expect(findBetterDay({ ...sitting, day: '2026-10-09' }, { from: '2026-10-01', until: '2026-10-31' }, context)).toBeUndefined()

@@ -222,7 +222,7 @@ describe('a response', () => {
       return [problem.title, problem.fields[0]?.message]
     }
     const english = ['Please correct the highlighted fields.', 'no such field; remove it']
-    const chinese = ['填写内容有误，请修改标记项。', '不认识这个字段，请删去后再发']
+    const chinese = ['填写内容有误，请修改标记项。', '未知字段，请删除后重试']
     for (const header of ['en', 'en-GB,en;q=0.9', 'fr, en;q=0.8, zh;q=0.5', 'zh;q=0.1, en'])
       expect(await errorTexts(header), header).toEqual(english)
     for (const header of ['', 'zh-CN,zh;q=0.9,en;q=0.8', 'fr', 'en;q=0.1, zh', '*'])

@@ -132,7 +132,7 @@ describe('a subsidy application', () => {
     expect((await people.town.call(contract.takeStep, act)).entries).toHaveLength(2)
     expect(await stepError('town', first.id, 'accept')).toMatchObject({
       code: 'WRONG_STATE',
-      detail: expect.stringContaining('不能办这一步') as string,
+      detail: expect.stringContaining('无法执行该操作') as string,
     })
   })
 
@@ -337,7 +337,7 @@ test('bulk acceptance reports a reason for each case that fails', async () => {
   const body = { step: 'accept', answers: {}, cases: ids.map((caseId) => ({ caseId, seen: 1 })) }
   const { items } = await people.town.call(contract.takeSteps, { params: { organisationId: offices.town, batchId: randomUUID() }, body })
   expect(items.map(({ done }) => done)).toEqual([true, false, true])
-  expect(items[1]?.why?.zh).toContain('不能办这一步')
+  expect(items[1]?.why?.zh).toContain('无法执行该操作')
 })
 
 test('after erasure no answer, name or identity number is recoverable, even with all keys', async () => {

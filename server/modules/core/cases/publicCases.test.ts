@@ -103,7 +103,7 @@ test("any user can ask about a disclosure, and the publisher's answer is shown w
     fields: [{ path: 'body.answers.about' }],
   })
   expect(await resident.call(contract.openMyCase, ask({ about, question }))).toMatchObject({ waitsFor: [{ name: { zh: village } }] })
-  expect((await recorder.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('对公开事项提问：待答复')
+  expect((await recorder.call(listMyTasks)).items.map(({ title }) => title.zh)).toContain('公开事项咨询：待答复')
   expect(await titles(testApp.stranger, { about: caseId }), 'not yet answered').toEqual([])
   const answered = stepRequest('answer', 1, { answer: '镇里的补助，收据在村委会。', others: false })
   await recorder.call(contract.takeStep, { ...answered, params: { ...answered.params, caseId: questionId } })

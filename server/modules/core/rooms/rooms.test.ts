@@ -316,7 +316,7 @@ describe('in a room', () => {
     const bytes = (await host.do(rooms.getShown, { params: { pictureId: shown?.pictureId ?? '' } })) as Buffer
     expect((await sharp(bytes).metadata()).format).toBe('jpeg')
     const pdf = { params: { pictureId: randomUUID() }, body: Buffer.from('%PDF-1.4') }
-    expect((await called.refusal(rooms.putPicture, pdf)).title).toContain('拍一张照片')
+    expect((await called.refusal(rooms.putPicture, pdf)).title).toContain('其他材料请拍照')
     const taken = { params: { pictureId: randomUUID() }, query: { of: called.seatId }, body: page.body }
     expect(await host.refusal(rooms.putPicture, taken)).toMatchObject({ code: 'NOT_FOR_THIS_PART' })
     await connectAndWait(called, host)

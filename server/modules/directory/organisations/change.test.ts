@@ -241,7 +241,7 @@ describe('a move', () => {
 
   test.each([
     ['西镇党委', '大村党总支', '大村党总支在西镇党委之内'],
-    ['大村党总支', '西镇党委', '已经隶属于'],
+    ['大村党总支', '西镇党委', '已隶属于'],
     ['西镇党委', '独村党支部', '不能设在党支部之下'],
   ])('of %s under %s is rejected with the reason', async (what, where, reason) => {
     const error = await captureError(applyDocument('省委', what, { kind: 'MOVE', newParentId: node(where).id }))
@@ -275,7 +275,7 @@ describe('a document', () => {
       await adminAt('西镇党委'),
     )
     expect(preview.effects.map(({ zh }) => zh).join('')).toContain(
-      '文号金组发〔2026〕3号已经用过：大村党总支（2026-03-31）、学校党支部（2026-03-31）',
+      '文号金组发〔2026〕3号已使用：大村党总支（2026-03-31）、学校党支部（2026-03-31）',
     )
     expect(preview.blockers.map(({ zh }) => zh)).toEqual(['同一上级已下设中心学校党支部，请修改简称。'])
     // `takesTwo`: the change needs a second person's approval.
@@ -284,7 +284,7 @@ describe('a document', () => {
 
   test('cannot be entered before its effective day', async () => {
     const error = await captureError(applyDocument('省委', '独村党支部', { kind: 'DISSOLVE' }, { effectiveOn: '2026-04-01' }))
-    expect(error.sentence.zh).toContain('还没有到，请在当天或之后录入')
+    expect(error.sentence.zh).toContain('请于当日或之后录入')
   })
 
   test('cannot take effect before the latest recorded change or its own decision date', async () => {
@@ -337,7 +337,7 @@ describe('members', () => {
     expect([ended.dissolvedOn, before.dissolvedOn]).toEqual(['2026-03-31', null])
     expect(
       (await captureError(applyDocument('西镇党委', '独村党支部', { kind: 'RENAME', name: '甲', shortName: '甲' }))).sentence.zh,
-    ).toContain('已经撤销')
+    ).toContain('已撤销')
   })
 })
 

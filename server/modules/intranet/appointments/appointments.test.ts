@@ -126,7 +126,7 @@ test('a sanction blocks a promotion, and a promotion one day early needs an exce
     { path: 'body.answers.exception', message: expect.stringContaining('到2026年3月3日才满2年') as string },
   ])
   await openCadreCase(officer, motion(early, chief, { exception: '红组复〔3〕号' }))
-  expect(JSON.stringify(await officer.refusal(openCase, motion(early, chief, { exception: '同上' })))).toContain('已经在办理')
+  expect(JSON.stringify(await officer.refusal(openCase, motion(early, chief, { exception: '同上' })))).toContain('已在办理中')
 })
 
 test('an officer who is the candidate or a relative cannot select the file, or list, read or advance the case', async () => {
@@ -263,7 +263,7 @@ test('a travel document is released after approval and due ten days after the tr
     cadreCaseRequest(office, 'cadre-travel', { certificate, where: '越南', why: 'KIN', leavesOn: '2026-03-02', backOn })
   expect(JSON.stringify(await officer.refusal(openCase, journey('2026-05-01')))).toContain('2026-04-30到期')
   const running = await openCadreCase(officer, journey('2026-03-06'))
-  expect(JSON.stringify(await officer.refusal(openCase, journey('2026-03-09')))).toContain('已经有一件')
+  expect(JSON.stringify(await officer.refusal(openCase, journey('2026-03-09')))).toContain('已有一件')
   expect(await stepError(officer, running, 'handOut')).toContain('待审批')
   await takeCadreStep(head, running, 'approve')
   await takeCadreStep(officer, running, 'handOut')
@@ -292,8 +292,8 @@ test('an appointment runs from motion to the end of probation, with a late packa
   const [running, stale] = [await advanceToInspected(candidate, chief), await advanceToInspected(slow, chief)]
   const failing = await advanceToDecided(unfit, (await createBureau(officer, office, '科技局')).chief)
   const { decide, publish, takeOffice } = defaultAppointmentAnswers(today)
-  expect(await stepError(head, running, 'decide', { ...decide, agree: 7, standAside: 1 })).toMatch(/须有8人.*这次决定无效/)
-  expect(await stepError(head, running, 'decide', { ...decide, agree: 11, standAside: 1 })).toContain('回避的人不参加表决')
+  expect(await stepError(head, running, 'decide', { ...decide, agree: 7, standAside: 1 })).toMatch(/须有8人.*本次决定无效/)
+  expect(await stepError(head, running, 'decide', { ...decide, agree: 11, standAside: 1 })).toContain('回避人员不参加表决')
   expect((await takeCadreStep(head, running, 'decide', { ...decide, agree: 5, defer: 3 })).state).toBe('INSPECTED')
   await takeCadreStep(head, running, 'decide', decide)
   expect(await stepError(officer, running, 'publish', { contact: '13812345678' })).toContain('body.answers.contact')
@@ -317,7 +317,7 @@ test('an appointment runs from motion to the end of probation, with a late packa
   await takeCadreStep(officer, running, 'object', { objection: '学历不实' })
   await advanceTo('2026-03-19')
   await runJobToEnd(intranet.app, 'cases.keepTime')
-  expect(await stepError(officer, running, 'takeOffice', takeOffice)).toContain('有反映')
+  expect(await stepError(officer, running, 'takeOffice', takeOffice)).toContain('反映问题待核查')
   await takeCadreStep(head, running, 'clear', { answer: '学历属实' })
   expect(await stepError(officer, failing, 'takeOffice', { ...takeOffice, elected: true })).toContain('body.answers.elected')
   await takeCadreStep(officer, failing, 'takeOffice', takeOffice)

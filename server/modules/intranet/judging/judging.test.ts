@@ -66,7 +66,7 @@ test('an application is checked on the extranet and reviewed blind on the intran
 
   const colleague = await signInReviewer(intranet, extranet.node('省委'), '周同事', '金平县人民医院')
   const refused = async (input: ReturnType<typeof giving>) => (await officer.refusal(contract.putReviewers, input)).fields[0]?.message
-  expect(await refused(giving([one, two, colleague]))).toBe('周同事与申报人同一单位，请换一位。')
+  expect(await refused(giving([one, two, colleague]))).toBe('周同事与申报人同一单位，请另选专家。')
   expect(await refused(giving([one, two, two]))).toBe('须至少3位专家，已选2位。')
   expect(await refused(giving([one, two, three], '李 春华看了六万名儿童'))).toBe('材料中仍含“李春华”，请改为“某某”或调整表述。')
   await officer.call(contract.putReviewers, giving([one, two, three]))
@@ -84,8 +84,8 @@ test('an application is checked on the extranet and reviewed blind on the intran
     [],
     ['1份人才申报待分配专家'],
   ])
-  expect((await head.refusal(contract.decideJudged, { params, body: { chosen: true } })).detail).toContain('现在有2份')
-  expect(await refused(giving([four], '另一份材料'))).toContain('不能再改')
+  expect((await head.refusal(contract.decideJudged, { params, body: { chosen: true } })).detail).toContain('现有2份')
+  expect(await refused(giving([four], '另一份材料'))).toContain('不可修改')
   await officer.call(contract.putReviewers, giving([four]))
   await reviewAll(four, organisationId, 'FOR', '同意')
 

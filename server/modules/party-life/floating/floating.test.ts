@@ -436,18 +436,18 @@ describe('at the host', () => {
       testApp.inside((ctx) =>
         ctx.query(sql`update floating.pass set issued_on = ${daysAgo(60)}, valid_until = ${day} where id = ${passId}`),
       )
-    expect(await said()).toContain('按证号查到')
+    expect(await said()).toContain('按证号查得')
     await until(daysAgo(1))
-    expect(await said()).toContain('已经到期')
-    expect(await said(new Date(Date.now() - 86_400_000)), 'on its last day').toContain('按证号查到')
+    expect(await said()).toContain('已到期')
+    expect(await said(new Date(Date.now() - 86_400_000)), 'on its last day').toContain('按证号查得')
     const arrival = { params: { organisationId: host, stepId: randomUUID() }, body: { presented, on: today } }
     expect(await hostCommittee.refusal(takeIn, arrival)).toMatchObject({ code: 'PASS_REFUSED' })
     await until(today)
     await set('SUSPEND')
-    expect(await said()).toContain('在暂停中')
+    expect(await said()).toContain('已暂停')
     await set('RESUME')
     await set('REVOKE')
-    expect(await said()).toContain('已被收回')
+    expect(await said()).toContain('已收回')
   })
 
   test("the host's answer to a dispute is visible to member, home and host", async () => {
@@ -486,6 +486,6 @@ describe('at the host', () => {
     await testApp.catchUp()
     const { state, clocks } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     expect(state).toBe('PARTICIPATING')
-    expect(clocks.find(({ ruleId }) => ruleId === 'FLOW-RADAR')?.sentence.zh).toContain(`最近一次参加是${today}`)
+    expect(clocks.find(({ ruleId }) => ruleId === 'FLOW-RADAR')?.sentence.zh).toContain(`最近参加日期：${today}`)
   })
 })

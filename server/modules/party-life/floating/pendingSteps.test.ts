@@ -180,7 +180,7 @@ test('a letter becomes invalid when contact is lost or the absence ends', async 
     params: at,
     body: { presented, deviceAt: new Date().toISOString(), admitted: false },
   })
-  expect(check.sentence.zh).toContain('向家乡支部核实')
+  expect(check.sentence.zh).toContain('向流出地支部核实')
 })
 
 test('letter numbers are unique per branch, and a letter ends with the absence or the membership', async () => {

@@ -49,8 +49,8 @@ test('a merge previews open work, cancels future gatherings, ends posts, moves r
     change: { kind: 'MERGE' as const, into: into.id },
   }
   const preview = await town.call(previewChange, { params: { organisationId: from.id }, body: document })
-  expect(preview.effects.map(({ zh }) => zh).join('')).toContain('已安排的1次活动会取消，已通知的人会收到消息')
-  expect(preview.blockers.map(({ zh }) => zh).join('')).toContain('1次活动到了时间、还没有写记录')
+  expect(preview.effects.map(({ zh }) => zh).join('')).toContain('已安排的1次活动将取消，并告知已通知人员')
+  expect(preview.blockers.map(({ zh }) => zh).join('')).toContain('1次活动已到召开时间但无会议记录')
   const { version, roster } = begun.gathering
   const ended = {
     actualStart: begun.at,

@@ -111,9 +111,7 @@ describe('ending a post', () => {
     expect(pending?.about.zh).toBe('吴凯不再担任甲县委的审计管理员。')
     const isAsked = async () => {
       await testApp.catchUp()
-      return (await notificationsOf(department)).some(
-        ({ title, body: about }) => title.startsWith('请您同意') && about === pending?.about.zh,
-      )
+      return (await notificationsOf(department)).some(({ title, body: about }) => title.startsWith('待复核') && about === pending?.about.zh)
     }
     expect(await isAsked()).toBe(true)
     await department.call(decideAgreement, { params: { agreementId: pending?.id ?? '' }, body: { agreed: true } })

@@ -179,7 +179,7 @@ test('Open311 supports form bodies and XML, and updates can be listed and posted
   await urban.take(id, 'fix', { note: '清了 <&>' })
   expect(await open311('servicerequestupdates.xml', { api_key: app.secret })).toMatchObject({
     service_request_updates: {
-      request_update: [{ status: 'CLOSED' }, { service_request_id, status: 'FIXED', description: '已办好，待确认\n清了 <&>' }],
+      request_update: [{ status: 'CLOSED' }, { service_request_id, status: 'FIXED', description: '已处理，待确认\n清了 <&>' }],
     },
   })
   expect(await open311('servicerequestupdates.json', { api_key: hotline.secret })).toEqual([])
@@ -415,7 +415,7 @@ test('an order tracks the report it is merged into but not a complaint, and a un
   const { id } = await rowOf(original)
   await centre.take(id, 'dispatch', rubbish)
   await urban.take(id, 'fix', { note: '清了' })
-  expect((await anonymous.refusal(contract.answerOrder, { ...own, body: { step: 'confirm' } })).detail).toContain('不能替')
+  expect((await anonymous.refusal(contract.answerOrder, { ...own, body: { step: 'confirm' } })).detail).toContain('不能代反映人')
   await deliver(app, hotline, cleaners, builders)
 })
 

@@ -210,7 +210,7 @@ describe('statistics', () => {
     const { rate, read } = await serveApplicant()
     await rate({ level: 'VERY_BAD', reasons: ['PAPERS'] })
     const { id } = await orderAt(colleague)
-    await colleague.take(id, 'verify', { found: '认定不符合条件' })
+    await colleague.take(id, 'verify', { found: '不符合条件' })
     await colleague.take(id, 'appeal', { ground: 'MALICIOUS', facts: '要求违规办理' })
     expect((await getPublishedStatistics(centre)).all).toMatchObject({ excluded: 0, given: { rated: 7, satisfied: 4 } })
     await colleague.refused(id, 'uphold', { answer: '自己说了算' })
