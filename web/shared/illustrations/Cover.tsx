@@ -11,11 +11,11 @@ import './cover.css'
 /** The first match wins, so specific subjects come before general ones. */
 const picturesByKeyword: [RegExp, string][] = [
   [/茶|咖啡|种植|果/, tea],
-  [/边境|界河|河|水|跨省|汛/, stream],
+  [/边境|守边|界碑|界河|河道|饮水|跨省|汛/, stream],
   [/路|交通|外出|流动|务工/, road],
   [/田|粮|农|产业|振兴/, terraces],
   [/服务|办事|医保|养老|补贴|低保/, counter],
-  [/会议|大会|一课|选举|评议|党务/, meeting],
+  [/会议|支部|大会|一课|选举|评议|党务/, meeting],
   [/党章|条例|党课|党史|纪律|党费|理论/, books],
   [/环境|村务|志愿|党日/, village],
 ]

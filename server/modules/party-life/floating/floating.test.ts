@@ -150,6 +150,8 @@ test("the month lists the host's gathering before the member is on its roster", 
   await issueTestPass(testApp, story, registrationId)
   await reportInAtHost(story, await bindPassToPhone(member))
   await assignToHostBranch(story, registrationId)
+  // As in Kunming, the host committee is above the branch's county.
+  await testApp.inside((ctx) => ctx.query(sql`update floating.registration set host_county = '530100' where id = ${registrationId}`))
   const [gatheringId, day] = [randomUUID(), addDays(today, 1)]
   await hostBranch.call(putGathering, {
     params: { organisationId: branch, gatheringId },

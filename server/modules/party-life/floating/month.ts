@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import type * as contract from '#contract/party-life/participations'
 import { listCallerGatherings } from '#modules/party-life/meetings'
-import { namesOf } from '#modules/directory/organisations'
+import { findNode, namesOf } from '#modules/directory/organisations'
 import { type Context, sql } from '#platform'
 import { addDays, addMonths, nationalDefault, adviseOnOverlap, type RuleContext } from '#rules'
 import { calculateCredits } from './ledger.ts'
@@ -85,6 +85,8 @@ function overlapOf(item: Item, all: readonly Item[], when: RuleContext): Item['o
 async function listHostAndOpenGatherings(ctx: Context, registration: StoredRegistration | undefined, month: string): Promise<Item[]> {
   if (registration === undefined) return []
   const { hostCounty, areaCode, branchId, groupId, reportedOn } = registration
+  // A city's committee may assign the member to a branch in any of its counties.
+  const branch = branchId === null ? undefined : await findNode(ctx, branchId)
   const first = `${month}-01T00:00:00+08:00`
   const inMonth = sql`g.planned_start >= ${first}::timestamptz and g.planned_start < ${`${addMonths(`${month}-01`, 1)}T00:00:00+08:00`}::timestamptz`
   const kinds = sql`array(select s.kind from meetings.segment s where s.county = g.county and s.gathering_id = g.id order by s.place)`
@@ -92,7 +94,7 @@ async function listHostAndOpenGatherings(ctx: Context, registration: StoredRegis
   const rows = await ctx.query(sql<Omit<Item, 'organisationName' | 'my' | 'overlap'>>`
     with hosted as (
       select 'HOST' as side, ${columns} from meetings.gathering g
-      where g.county = ${hostCounty} and g.organisation_id = ${branchId} and ${inMonth} and g.state <> 'CANCELLED'
+      where g.county = ${branch?.county ?? null} and g.organisation_id = ${branchId} and ${inMonth} and g.state <> 'CANCELLED'
         and (g.planned_start at time zone 'Asia/Shanghai')::date >= ${reportedOn}::date
         and (g.group_id is null or g.group_id = ${groupId}) and 'COMMITTEE_MEETING' <> all(${kinds}))
     select * from hosted union all (

@@ -124,7 +124,7 @@ function ItemCard({ item, fitting, all }: ItemCardProps) {
       </p>
       <p className="quiet">
         {organisationName}
-        {kinds !== title && kinds !== '' && <>（{kinds}）</>}
+        {!title.includes(kinds) && <>（{kinds}）</>}
       </p>
       {overlap !== null && (
         <div className="inset">

@@ -41,7 +41,7 @@ export function GatheringCard({ gathering, my, named = false, action }: Gatherin
           {formatTime(gathering.plannedStart, language)}{' '}
           {gathering.place === '' || gathering.mode === 'ONLINE' ? t(gatheringModes.words[gathering.mode]) : gathering.place}
         </p>
-        {kinds !== gathering.title && <p className="quiet">{kinds}</p>}
+        {!gathering.title.includes(kinds) && <p className="quiet">{kinds}</p>}
         {named && <p className="quiet">{gathering.organisationName}</p>}
         <p className="meeting-state">
           <GatheringStateLabel id={gathering.id} state={gathering.state} late={gathering.lateEntry} />

@@ -8,13 +8,13 @@ import { type Context, type Services, sql } from '#platform'
 
 /** Pictures with a pattern for the titles that they suit. */
 const titlePatterns = {
-  tea: '茶|种植|产业',
-  stream: '河|水|巡边',
+  stream: '河|水|巡边|界碑',
+  tea: '茶|种植|产业|林',
   road: '路|外出',
   terraces: '田|耕|收',
   counter: '服务|医保|代办',
-  village: '环境|慰问|走访|卫生',
   books: '党课|学习',
+  village: '党日',
   meeting: '',
 }
 
@@ -33,9 +33,9 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
       update meetings.gathering set file_ids = array[${fileId}::uuid] where (county, id) in (
         select distinct on (g.organisation_id) g.county, g.id from meetings.gathering g
         where g.organisation_id in (select node_id from platform.post where role in ('MEMBER', 'GUEST', 'BRANCH_SECRETARY'))
-          and g.state in ('CONFIRMED', 'ARCHIVED') and g.file_ids = '{}'
+          and g.state in ('CONFIRMED', 'ARCHIVED') and g.file_ids = '{}' and g.title ~ ${pattern}
           and exists (select from meetings.segment s where s.county = g.county and s.gathering_id = g.id and s.kind in ('THEME_DAY', 'PARTY_LECTURE'))
           and not exists (select from platform.audit a where a.county = g.county and a.subject_id = g.id)
-        order by g.organisation_id, g.title ~ ${pattern} desc, g.planned_start desc)`)
+        order by g.organisation_id, g.planned_start desc)`)
   }
 }
