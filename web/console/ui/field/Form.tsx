@@ -3,19 +3,18 @@
  * their fields. Ctrl-S, Ctrl-Enter and the button all submit.
  */
 import { Form as AntForm, Button } from 'antd'
-import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { same } from '#contract/portal/merge'
 import type { Problem } from '../../../shared/client.ts'
 import { useT } from '../../../shared/i18n.ts'
 import { optionLabel, errorPathsOf, type Question, type Questions } from '../../../shared/questions.ts'
 import { useToast } from '../toast.tsx'
 import { Fields } from '../form/Fields.tsx'
+import { ConflictTable } from '../list/ConflictTable.tsx'
 import { ConfirmPanel } from './ConfirmPanel.tsx'
 import type { Draft } from './draft.ts'
 import { FormError } from './Field.tsx'
 import { useSaveKey } from './keyboard.ts'
-
-const ConflictTable = lazy(async () => ({ default: (await import('../list/ConflictTable.tsx')).ConflictTable }))
 
 type FieldLabels<Value> = { readonly [Name in keyof Value]?: string }
 
@@ -232,9 +231,5 @@ function FormConflict<Value extends object>({ fields: asks, below, mine, theirs,
     const isSame = localText === storedText && (question !== undefined || same(mine[key as keyof Value], theirs[key as keyof Value]))
     return isSame ? [] : [{ key, name, mine: localText, theirs: storedText }]
   })
-  return (
-    <Suspense>
-      <ConflictTable fields={fields} onKeepMine={() => onChoose(mine)} onTake={() => onChoose(theirs)} />
-    </Suspense>
-  )
+  return <ConflictTable fields={fields} onKeepMine={() => onChoose(mine)} onTake={() => onChoose(theirs)} />
 }
