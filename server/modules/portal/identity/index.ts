@@ -13,7 +13,7 @@ import { postRoutes } from './currentPosts.ts'
 import { inboxRoutes } from './inbox.ts'
 import { syncPostsWithOffices, gettingStartedProjection } from './offices.ts'
 import { routes } from './routes.ts'
-import { seed } from './demo/seed.ts'
+import { seed, seedHistory } from './demo/seed.ts'
 
 export { registerAuditActions } from './auditActions.ts'
 export { type AuditedApprovalHooks, auditedApprovalsHook } from './approvals.ts'
@@ -51,6 +51,7 @@ export const identity: Module = {
   tasks: approvalTasks,
   jobs: (services) => [smsJob(services)],
   seed,
+  seedHistory,
 }
 
 export * from './deprecated.ts'
