@@ -31,6 +31,7 @@ export const serializeDraw = ({ asked, panels, isPublished, ...rest }: Draw): z.
 
 /**
  * Draws the panels and assigns the units to them. The expert in the first seat is the chair.
+ * @param seed only the demo passes one; it must never come from a request
  * @throws DomainError WRONG_STATE, ID_TAKEN, INVALID, NO_DRAW
  */
 export async function runPanelDraw(
@@ -38,6 +39,7 @@ export async function runPanelDraw(
   assessment: Assessment,
   id: string,
   { panels, size, fields, reason }: BodyOf<typeof putDraw>,
+  seed = newSeed(),
 ) {
   const { county, id: assessmentId, state } = assessment
   const before = await listDraws(ctx, assessment)
@@ -75,7 +77,7 @@ export async function runPanelDraw(
     )
   const pool = (await listPoolExperts(ctx, assessment)).filter((expert) => expert.state !== 'LEFT')
   const drawInput = {
-    seed: newSeed(),
+    seed,
     experts: pool.map(toDrawCandidate),
     units: units.map(({ unitId, unitName }) => ({ id: unitId, name: unitName })),
     panels,
