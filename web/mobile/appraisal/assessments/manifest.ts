@@ -14,6 +14,7 @@ export const assessments: Feature = {
       order: 90,
       href: '/assessed',
       title: { zh: '年终考核', en: 'Year-end assessment' },
+      icon: 'chart',
       visible: permittedInOwnOrganisation('answer:assessment'),
     },
     {
@@ -21,6 +22,7 @@ export const assessments: Feature = {
       order: 50,
       href: '/assessing',
       title: { zh: '我的考核安排', en: 'My assessment schedule' },
+      icon: 'calendar',
       visible: ({ me }) => me.posts.some(({ role }) => role === 'EXPERT' || holds(role, 'answer:assessment', true)),
     },
   ],

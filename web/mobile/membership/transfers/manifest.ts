@@ -9,6 +9,7 @@ export const transfers: Feature = {
       order: 50,
       href: '/organisation/cases/transfer',
       title: { zh: '转接管理', en: 'Manage transfers' },
+      icon: 'transfer',
       visible: permitted('take:case', 'read:member'),
     },
     {
@@ -16,6 +17,8 @@ export const transfers: Feature = {
       order: 90,
       href: '/services/transfer',
       title: { zh: '组织关系转接', en: 'Membership transfer' },
+      icon: 'transfer',
+      keywords: '转组织关系 转党组织关系 介绍信',
       visible: isMember,
     },
   ],

@@ -303,7 +303,4 @@ accountListeners.add(() => setState({}))
 window.addEventListener('online', () => void sendAll())
 setInterval(() => void sendAll(), 20_000)
 
-/** Returns the last selected village or community. */
-export const loadLastArea = (): SelectedArea | undefined =>
-  (JSON.parse(loadLocal('neighbourhood') ?? 'null') as SelectedArea | null) ?? undefined
-export const saveLastArea = (place: SelectedArea): void => saveLocal('neighbourhood', JSON.stringify(place))
+export { loadLastArea, saveLastArea } from './lastArea.ts'
