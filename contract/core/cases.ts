@@ -268,6 +268,8 @@ export const listCases = operation({
      * on. `opened` and `closed` cover one month.
      */
     view: z.enum(['waiting', 'all', 'open', 'late', 'opened', 'closed']).default('waiting'),
+    /** With `all` or `q`: adds the cases of lower levels that the caller may open. `q` then searches the newest 500 of the list. */
+    below: z.literal('yes').optional(),
     /** Default: the current month. */
     month: Month.optional(),
     procedure: z.string().max(60).optional(),
@@ -288,8 +290,8 @@ export const listCases = operation({
      */
     q: line(60).optional(),
   }),
-  /** `receivedBy` is the receiving office. A superior opens the case under this id. */
-  returns: page(CaseRow.extend({ receivedBy: Id })),
+  /** `receivedBy` is the receiving office. A superior opens the case under this id, or with `below` under `openAt`. */
+  returns: page(CaseRow.extend({ receivedBy: Id, receivedByName: z.string().optional(), openAt: Id.optional() })),
 })
 
 export const openCase = operation({

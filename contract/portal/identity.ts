@@ -16,6 +16,10 @@ export const Post = z.object({
   organisationKind: z.string(),
   /** Present for a post at the top organisation, whose administrators configure the installation. */
   atTop: z.literal(true).optional(),
+  /** In the caller's own posts at an agency: the level of its area, and the matters that it is responsible for. */
+  agency: z.object({ level: z.string(), matters: z.array(z.string()) }).optional(),
+  /** In the caller's own offices: present if the party organisation leads a township, village or community. */
+  leadsLocalArea: z.literal(true).optional(),
   /** Six-digit code of the county, prefecture or province it works in. */
   county: z.string(),
   from: Day,

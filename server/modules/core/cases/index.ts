@@ -29,6 +29,7 @@ import { caseNotificationsProjection } from './notifications.ts'
 export { decidedAboveError, createFollowUpCase, createCaseWithHistory, type PastStep } from './open.ts'
 export { listIdentitySuffixes, loadListedAnswers, listOwnOpenCaseIds, listMemberCaseAnswers } from './list.ts'
 export { compareWithImported, importClosedCases, type ImportedCase, deleteImportedCases } from './storage/bulkImport.ts'
+export { isLocalLeader } from './community.ts'
 export { packEntries } from './storage/packed.ts'
 export {
   listCountingNodes,

@@ -322,3 +322,25 @@ test('the nightly check frees the place of a member whose suspension no event ha
   await runQueuedJobs(testApp.app, 'cases.applyDeparture')
   expect(await Promise.all(placed.map(stateOf))).toEqual(['GIVEN_BACK', 'PLACED'])
 })
+
+test('a superior lists, finds and opens the classes of lower levels, and another township does not', async () => {
+  const caseId = randomUUID()
+  await open(
+    organiser,
+    town,
+    caseId,
+    'training-class',
+    content({ subject: '茶叶种植培训班', firstDay: addDays(today, 200), lastDay: addDays(today, 201) }),
+  )
+  const query = { view: 'all', procedure: 'training-class', below: 'yes' } as const
+  const top = smallTree[0]?.name ?? ''
+  const superior = await testApp.signIn('ORG_DEPARTMENT', top)
+  const params = { organisationId: testApp.node(top).id }
+  const openAt = testApp.node(town).id
+  expect((await superior.call(contract.listCases, { params, query })).items.map(({ id }) => id)).toContain(caseId)
+  const found = await superior.call(contract.listCases, { params, query: { ...query, q: '茶叶' } })
+  expect(found.items).toMatchObject([{ id: caseId, openAt, receivedByName: town }])
+  await superior.call(contract.getCase, { params: { organisationId: openAt, caseId } })
+  const neighbour = await testApp.signIn('COMMITTEE_ADMIN', '乙镇党委')
+  expect((await neighbour.call(contract.listCases, { params: { organisationId: testApp.node('乙镇党委').id }, query })).items).toEqual([])
+})

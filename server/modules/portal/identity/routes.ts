@@ -32,7 +32,7 @@ import {
 } from '#platform'
 import { auditActionLabel } from './auditActions.ts'
 import { changePhone, isSamePerson, createAccountForPhone } from './phoneNumbers.ts'
-import { serializePost } from './posts.ts'
+import { serializeOwnPost } from './ownPost.ts'
 
 const smsState = async (ctx: Context, { outgoing }: Services) => ((await outgoing.canSend(ctx)) ? {} : { withoutSms: true as const })
 
@@ -48,7 +48,7 @@ async function serializeMe(ctx: Context, services: Services, accountId: string, 
       account.subjectId === null || home === undefined
         ? null
         : { memberId: account.subjectId, county: home.county, organisationId: home.id, organisationName: home.name },
-    posts: posts.map(serializePost),
+    posts: await Promise.all(posts.map((post) => serializeOwnPost(ctx, post))),
     sessionId,
     hasPassword: account.hasPassword,
     ...(account.mustChangePassword && { mustChangePassword: true as const }),
