@@ -57,7 +57,18 @@ function themeOf(name: Theme, largeText: boolean, colours: Colours): ThemeConfig
       motionDurationMid: '0.12s',
       motionDurationSlow: '0.16s',
     },
-    components: { Button: { primaryShadow: 'none', defaultShadow: 'none', dangerShadow: 'none', fontWeight: 500 } },
+    components: {
+      Menu: {
+        itemHeight: largeText ? 46 : 38,
+        itemMarginBlock: 2,
+        itemMarginInline: 8,
+        activeBarBorderWidth: 0,
+        subMenuItemBg: 'transparent',
+        itemSelectedColor: colours.accent,
+        subMenuItemSelectedColor: colours.accent,
+      },
+      Button: { primaryShadow: 'none', defaultShadow: 'none', dangerShadow: 'none', fontWeight: 500 },
+    },
   }
 }
 

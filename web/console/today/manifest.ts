@@ -6,7 +6,7 @@ export const today = defineFeature({
   pages: {
     today: {
       title: { zh: '工作台', en: 'Workbench' },
-      keywords: 'jintian jt',
+      keywords: 'gongzuotai gzt jintian jt',
       area: areas.workbench,
       order: 10,
       path: '/',
@@ -16,7 +16,7 @@ export const today = defineFeature({
       title: { zh: '大屏', en: 'Big screen' },
       keywords: 'daping dp',
       area: areas.data,
-      order: 20,
+      order: 90,
       path: '/screen',
       needs: ['read:governance'],
     },

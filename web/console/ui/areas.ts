@@ -45,3 +45,10 @@ export const areas = {
   settings: { title: { zh: '系统设置', en: 'Settings' }, order: 150, icon: SettingOutlined },
   me: { title: { zh: '个人中心', en: 'My account' }, order: 160 },
 } satisfies Record<string, Area>
+
+/** Menu entries that several pages share as tabs. */
+export const entries = {
+  organisations: { zh: '党组织', en: 'Organisations' },
+  members: { zh: '党员', en: 'Members' },
+  meetings: { zh: '三会一课与主题党日', en: 'Meetings and theme days' },
+} satisfies Record<string, Words>

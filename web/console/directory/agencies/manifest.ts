@@ -7,7 +7,7 @@ export const agencies = defineFeature({
     agency: {
       title: { zh: '机构与部门', en: 'Agency and departments' },
       keywords: 'benjigouhebumen bjghbm',
-      area: areas.services,
+      area: areas.settings,
       order: 70,
       path: '/agency',
       needs: ['change:agency'],

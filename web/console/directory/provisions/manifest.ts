@@ -7,8 +7,8 @@ export const provisions = defineFeature({
     rules: {
       title: { zh: '制度规则配置', en: 'Rule settings' },
       keywords: 'guize gz',
-      area: areas.party,
-      order: 70,
+      area: areas.settings,
+      order: 35,
       path: '/o/:scope/rules',
       needs: ['set:rule'],
       load: async () => (await import('./RulesPage.tsx')).RulesPage,

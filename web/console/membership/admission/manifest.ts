@@ -8,7 +8,7 @@ export const admission = defineFeature({
       title: { zh: '发展党员', en: 'Admissions' },
       keywords: 'fazhandangyuan fzdy rudang',
       area: areas.party,
-      order: 10,
+      order: 50,
       path: '/o/:scope/admissions',
       needs: ['read:member'],
       load: async () => (await import('./AdmissionsPage.tsx')).AdmissionsPage,

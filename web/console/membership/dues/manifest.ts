@@ -8,7 +8,7 @@ export const dues = defineFeature({
       title: { zh: '党费', en: 'Dues' },
       keywords: 'dangfei df',
       area: areas.party,
-      order: 40,
+      order: 80,
       path: '/o/:scope/dues',
       needs: ['read:member'],
       load: async () => (await import('./DuesPage.tsx')).DuesPage,

@@ -8,7 +8,7 @@ export const transfers = defineFeature({
       title: { zh: '组织关系转接', en: 'Membership transfer' },
       keywords: 'zhuanjie zj 组织关系转接 转出 转入 介绍信 jieshaoxin jsx',
       area: areas.party,
-      order: 20,
+      order: 60,
       path: '/o/:scope/transfers',
       needs: ['change:organisation'],
       load: async () => (await import('./TransfersPage.tsx')).TransfersPage,

@@ -1,4 +1,4 @@
-import { areas } from '../../ui/areas.ts'
+import { areas, entries } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { DutiesPage } from './DutiesPage.tsx'
 import './translations.ts'
@@ -7,9 +7,10 @@ export const duties = defineFeature({
   pages: {
     duties: {
       title: { zh: '组织生活督办', en: 'Meeting compliance' },
-      keywords: 'yingbanshixiang ybsx',
+      keywords: 'duban db yingbanshixiang ybsx',
       area: areas.party,
-      order: 30,
+      order: 34,
+      entry: entries.meetings,
       path: '/o/:scope/duties',
       needs: ['read:duty'],
       component: DutiesPage,

@@ -8,7 +8,7 @@ export const floating = defineFeature({
       title: { zh: '流动党员', en: 'Floating members' },
       keywords: 'liudongdangyuan lddy',
       area: areas.party,
-      order: 30,
+      order: 70,
       path: '/o/:scope/floating',
       needs: ['read:floating'],
       hasSubpages: true,

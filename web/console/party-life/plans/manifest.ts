@@ -1,4 +1,4 @@
-import { areas } from '../../ui/areas.ts'
+import { areas, entries } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { YearPage } from './YearPage.tsx'
 import './translations.ts'
@@ -7,9 +7,10 @@ export const plans = defineFeature({
   pages: {
     year: {
       title: { zh: '年度计划', en: 'Annual plan' },
-      keywords: 'nianduanpai ndap',
+      keywords: 'niandujihua ndjh nianduanpai ndap',
       area: areas.party,
-      order: 20,
+      order: 32,
+      entry: entries.meetings,
       path: '/o/:scope/year',
       needs: ['read:plan'],
       component: YearPage,

@@ -11,7 +11,7 @@ export const reviews = defineFeature({
       area: areas.party,
       order: 40,
       path: '/o/:scope/reviews',
-      needs: ['read:review', 'read:commitment', 'publish:study'],
+      needs: ['read:review'],
       component: ReviewsPage,
     },
   },

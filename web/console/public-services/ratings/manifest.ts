@@ -1,4 +1,5 @@
 import { areas } from '../../ui/areas.ts'
+import { counters, departments, serviceManagers } from '../../ui/audience.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
 export const ratings = defineFeature({
@@ -9,6 +10,7 @@ export const ratings = defineFeature({
       keywords: 'pingjiahejiesheng pjhjs haochaping hcp',
       area: areas.services,
       order: 90,
+      audiences: [...counters, ...departments, ...serviceManagers],
       path: '/ratings',
       needs: ['handle:case'],
       load: async () => (await import('./RatingsPage.tsx')).RatingsPage,

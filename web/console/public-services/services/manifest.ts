@@ -1,4 +1,5 @@
 import { areas } from '../../ui/areas.ts'
+import { counters, departments, serviceManagers } from '../../ui/audience.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
 export const services = defineFeature({
@@ -18,6 +19,7 @@ export const services = defineFeature({
       keywords: 'shixiangmulu sxml',
       area: areas.services,
       order: 50,
+      audiences: [...counters, ...departments, ...serviceManagers, 'talent'],
       path: '/catalogue',
       needs: ['handle:case'],
       load: async () => (await import('./catalogue/CataloguePage.tsx')).CataloguePage,
