@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import type { ReturnsOf } from '#contract/operation'
-import { getMe, listDemoPeople } from '#contract/portal/identity'
+import { listDemoPeople, me as getMe } from '#contract/portal/identity'
 import { isOffice } from '#contract/roles'
 import { modules } from '../../server/modules.ts'
 import { seedDemoHistory } from '../../server/seed.ts'
