@@ -6,8 +6,8 @@ export const trades: readonly ItemDraft[] = [
     code: 'food-stall-filing',
     name: ['食品摊贩备案', 'Food stall filing'],
     about: [
-      '摆摊经营小吃、熟食的，须备案领卡。承诺符合条件的当场发卡，事后核查。',
-      'Required to sell food from a stall. The card is issued immediately on a declaration of compliance, subject to later inspection.',
+      '摆摊经营小吃、熟食的，须备案领卡。可选择告知承诺制，先发卡、后核查。',
+      'Required to sell food from a stall. The card can be issued on a declaration of compliance, subject to later inspection.',
     ],
     is: ['FILING', 'FOOD', 'MARKET', 'TOWNSHIP'],
     basis: ['中华人民共和国食品安全法 第三十六条', '云南省食品生产加工小作坊和食品摊贩管理办法'],
@@ -161,8 +161,8 @@ export const trades: readonly ItemDraft[] = [
     code: 'public-hygiene',
     name: ['公共场所卫生许可', 'Public premises hygiene licence'],
     about: [
-      '开办民宿、旅店、理发店、浴室须办理卫生许可证，作出承诺后可当场领证。',
-      'For guest houses, hotels, barbers and bathhouses. Issued immediately on a declaration of compliance.',
+      '开办民宿、旅店、理发店、浴室须办理卫生许可证，可选择告知承诺制，先发证、后核查。',
+      'For guest houses, hotels, barbers and bathhouses. Can be issued on a declaration of compliance, subject to later inspection.',
     ],
     is: ['LICENCE', 'TOURISM', 'HEALTH', 'COUNTY'],
     basis: ['公共场所卫生管理条例', '公共场所卫生管理条例实施细则'],
