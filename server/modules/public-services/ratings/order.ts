@@ -15,7 +15,7 @@ import { type Keys, readCase, withRecordAccess, type RatableCase } from './ratab
 const toChosen = ({ id, name }: Office): Chosen => ({ entryId: id, name, organisationId: id })
 
 /** Finds the office that decides appeals: the nearest 政务服务管理局 other than the rated office, or else the provincial government. */
-async function getAppealOffice(ctx: Context, office: Office): Promise<Office> {
+export async function getAppealOffice(ctx: Context, office: Office): Promise<Office> {
   const centres = ['COUNTY', 'PREFECTURE', 'PROVINCE'].map((level) => ({ matter: 'ANY', level }))
   const found = await officesFor(ctx, await getAgencyAreaCode(ctx, office.id), [...centres, { matter: 'GOVERNMENT', level: 'PROVINCE' }])
   return found.find((each) => each !== undefined && each.id !== office.id) ?? office

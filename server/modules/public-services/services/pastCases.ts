@@ -140,8 +140,8 @@ export async function putPastCases(
 }
 
 /** Builds the case for a valid row, with three entries: received, closed, and imported today. */
-function buildClosedCase(
-  ctx: Context,
+export function buildClosedCase(
+  ctx: { account: { id: string; name: string }; now: Date },
   row: PastCaseRow,
   item: Item,
   place: NamedArea,
