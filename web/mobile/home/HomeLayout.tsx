@@ -10,7 +10,7 @@ import { PostSwitcher } from './PostSwitcher.tsx'
 import './home.css'
 import './translations.ts'
 
-const Feed = lazy(async () => ({ default: (await import('./Feed.tsx')).Feed }))
+const HomeFeed = lazy(async () => ({ default: (await import('./HomeFeed.tsx')).HomeFeed }))
 
 /** The frame of every home page: the coloured header with the search and the four channels, and courses and news at the end. */
 export function HomeLayout({ title, aside, children }: { title: string; aside: ReactNode; children: ReactNode }): ReactElement {
@@ -52,7 +52,7 @@ export function HomeLayout({ title, aside, children }: { title: string; aside: R
     <Page title={title} aside={aside} banner={banner}>
       {children}
       <Suspense>
-        <Feed county={county} newsHref={newsHref} />
+        <HomeFeed county={county} newsHref={newsHref} />
       </Suspense>
     </Page>
   )

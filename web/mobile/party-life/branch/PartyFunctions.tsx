@@ -9,7 +9,7 @@ export function PartyFunctions() {
   const t = useT()
   const session = useSession()
   const itemsOf = (section: 'life' | 'branch') =>
-    menuEntries(session, section).map((entry): IconGridItem => ({ icon: 'flag', ...entry, name: t(entry.name) }))
+    menuEntries(session, section).map((entry): IconGridItem => ({ ...entry, name: t(entry.name) }))
   const own: IconGridItem[] = [
     { href: '/meetings', name: t('branch.meetings'), icon: 'meeting' },
     { href: '/meetings?kind=THEME_DAY', name: t(segmentKinds.words.THEME_DAY), icon: 'flag' },

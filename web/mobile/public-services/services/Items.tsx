@@ -3,7 +3,7 @@ import type { ReactElement } from 'react'
 import { Link, useSearchParams } from 'wouter'
 import { categories } from '#procedures/services'
 import { useT } from '../../../shared/i18n.ts'
-import { Choice } from '../../ui/Choice.tsx'
+import { Channels } from '../../ui/feed/Channels.tsx'
 import { Page } from '../../ui/Page.tsx'
 import { SearchBox, useSearchText } from '../../ui/SearchBox.tsx'
 import { Section } from '../../ui/Section.tsx'
@@ -23,9 +23,8 @@ export function Items(): ReactElement {
     const category = chosen ?? theme.members[0]
     return (
       <Page key={theme.name} title={t(`items.themes.${theme.name}`)} back="/items">
-        <Choice
+        <Channels
           label={t('items.categories')}
-          quiet
           value={category}
           options={theme.members.map((value) => ({ value, name: t(categories.words[value]) }))}
           onChange={(next) => setSearchParams({ category: next }, { replace: true })}

@@ -23,7 +23,9 @@ export function Services(): ReactElement {
   const query = useSearchText()
   const [limit, setLimit] = useState(initialLimit)
   const { request, popular, personal, findFunctions, findServices } = useServiceRows()
-  const others = [...personal.filter(({ voluntary }) => !voluntary), ...popular.slice(popularCount)]
+  const offered = [...popular, ...personal.filter(({ voluntary }) => !voluntary)]
+  // An icon has no note, so a popular service with a draft is also listed below.
+  const others = offered.filter(({ note }, index) => index >= popularCount || note === t('mobile.services.goOn'))
   const volunteering = personal.filter(({ voluntary }) => voluntary)
   return (
     <Page
@@ -34,7 +36,7 @@ export function Services(): ReactElement {
         <>
           {request.data?.items.length !== 0 && (
             <Section title={t('items.common')}>
-              <QueryBoundary request={request}>{() => <IconGrid items={popular.slice(0, popularCount)} />}</QueryBoundary>
+              <QueryBoundary request={request}>{() => <IconGrid items={offered.slice(0, popularCount)} />}</QueryBoundary>
             </Section>
           )}
           {session !== null && <MyCases />}

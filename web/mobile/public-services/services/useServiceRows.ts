@@ -17,7 +17,7 @@ export function useServiceRows() {
   const t = useT()
   const localize = useLocalize()
   const session = useOptionalSession()
-  const all = useOperation(listProcedures, {}, { enabled: session !== null })
+  const all = useOperation(listProcedures, {})
   const itemRow = useItemRow()
   const common = useOperation(listItems, { query: { view: 'common' } })
   const canStart = useCanOpenCase()
@@ -29,6 +29,7 @@ export function useServiceRows() {
       .filter((each) => (own ? isForMe(each) : !isForMe(each) && canStart(each)))
       .map(({ code, words, about, spelt, voluntary = false }) => ({
         voluntary,
+        icon: 'heart' as const,
         href: own ? `/services/${code}` : `/services/${code}/apply?of=${organisationId}`,
         name: localize(words),
         note:

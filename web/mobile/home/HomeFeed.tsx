@@ -3,20 +3,19 @@ import type { ReactElement, ReactNode } from 'react'
 import { Link } from 'wouter'
 import { listAnswering } from '#contract/directory/agencies'
 import { listPacks } from '#contract/party-life/study'
-import { formatMonthDay } from '../../shared/dates.ts'
-import { useLanguage, useT } from '../../shared/i18n.ts'
+import { useT } from '../../shared/i18n.ts'
 import { Cover } from '../../shared/illustrations/Cover.tsx'
 import { useOperation } from '../../shared/query.ts'
 import { useOptionalSession } from '../../shared/session.tsx'
-import { useNews } from '../core/cases/news/news.ts'
+import { toFeedItem, useNews } from '../core/cases/news/news.ts'
 import { loadLastArea } from '../public-services/reports/lastArea.ts'
 import { hasBranch } from '../ui/tabSets.ts'
+import { Feed } from '../ui/feed/Feed.tsx'
 import { LinkList } from '../ui/LinkList.tsx'
 import { Section } from '../ui/Section.tsx'
 
-export function Feed({ county, newsHref }: { county: string | undefined; newsHref: string }): ReactElement {
+export function HomeFeed({ county, newsHref }: { county: string | undefined; newsHref: string }): ReactElement {
   const t = useT()
-  const language = useLanguage()
   const session = useOptionalSession()
   const inBranch = session !== null && hasBranch(session)
   const news = useNews(county).data?.items.slice(0, 4) ?? []
@@ -25,21 +24,7 @@ export function Feed({ county, newsHref }: { county: string | undefined; newsHre
       {inBranch && <Courses />}
       {news.length > 0 && (
         <Section title={t('homePage.tabs.news')} more={newsHref}>
-          <ul className="rows home-news">
-            {news.map(({ id, name, organisationName, on }) => (
-              <li key={id}>
-                <Link href={`/news/${id}`}>
-                  <span>
-                    {name}
-                    <small>
-                      {organisationName}&emsp;<time>{formatMonthDay(on, language)}</time>
-                    </small>
-                  </span>
-                  <Cover title={name} />
-                </Link>
-              </li>
-            ))}
-          </ul>
+          <Feed items={news.map(toFeedItem)} />
         </Section>
       )}
       {!inBranch && <NearestStation />}
