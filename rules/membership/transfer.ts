@@ -42,7 +42,7 @@ export function letterValidity(letter: LetterInput): Deadline & { days: number }
     days,
     ...deadline('TRF-VALIDITY', when, day, {
       zh: `${first.zh}开具，${why.zh}，有效期${days}天，至${end.zh}${day === counted ? '' : `；遇休息日顺延至${last.zh}`}`,
-      en: `Issued on ${first.en}, ${why.en}: valid for ${days} days, until ${end.en}${day === counted ? '' : `, a non-working day, so extended to ${last.en}`}`,
+      en: `Issued on ${first.en}, ${why.en}: valid for ${days} days, until ${end.en}${day === counted ? '' : `, a non-working day, so extended until ${last.en}`}`,
     }),
   }
 }

@@ -50,7 +50,7 @@ export const questions = {
   },
   deceased: {
     words: { zh: '去世的是谁？', en: 'Who has died?' },
-    short: { zh: '逝者信息', en: 'Details of the deceased' },
+    short: { zh: '逝者', en: 'Deceased' },
     type: 'person',
     why: { zh: '用于按身份证号查询逝者登记记录。', en: 'The ID number is used to find their records.' },
   },

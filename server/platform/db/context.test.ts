@@ -277,7 +277,7 @@ test('a statement timeout gives BUSY with advice to narrow the query', async () 
   const { status, code, sentence } = toDomainError(error)
   expect([status, code]).toEqual([503, 'BUSY'])
   expect(sentence.zh).toContain('请缩小查询范围')
-  expect(sentence.en).toContain('ask for less')
+  expect(sentence.en).toContain('Narrow the area')
   await hasty.end()
 })
 

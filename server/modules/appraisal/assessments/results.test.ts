@@ -370,7 +370,7 @@ describe('closing', () => {
     await makeFinding(findingAuthor, atOffice('third'), '4', 300, '获省级表彰')
     await sendAllResults(releaser, office)
     setClock('2026-03-11T23:50:00+08:00')
-    expect((await releaser.refusal(contract.closeAssessment, { params: office, body: {} })).detail).toContain('2个已反馈，申诉期内')
+    expect((await releaser.refusal(contract.closeAssessment, { params: office, body: {} })).detail).toContain('2个已反馈（申诉期内）')
     expect(await releaser.refusal(contract.getAssessmentArchive, { params: office })).toMatchObject({ code: 'WRONG_STATE' })
     const { id } = await submitAppeal(town, atUnit('third'), '2', '连线中断，没有看到现场')
     await takeResultStep(uninvolved, office.organisationId, id, 'uphold', { corrected: 41.11, reason: '补看了现场' })

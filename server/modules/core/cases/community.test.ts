@@ -61,7 +61,7 @@ const openAsMember = (procedure: string, answers: Record<string, unknown>) =>
 async function postComment(caseId: string, view: string, hurts = false) {
   const { name, organisationId, leads } = await readPublicCase(caseId)
   const { id } = await openAsMember(leads[0]?.procedure ?? '', { about: { entryId: caseId, name, organisationId }, view })
-  expect((await community.waiting()).join()).toContain('的意见：待答复')
+  expect((await community.waiting()).join()).toContain('意见：待答复')
   await community.take(id, 'answer', { answer: '记下了', hurts })
   return (await testApp.stranger.call(listShown, { query: { about: caseId } })).items.map(({ said }) => said['view'])
 }

@@ -52,9 +52,9 @@ test('a shift swap that the head approves and a colleague accepts updates the ro
     await expect(outgoing.open('shift-swap', { shift, day: other }), 'not the day of that shift').rejects.toThrow('body.answers.day')
 
   const id = await outgoing.open('shift-swap', { shift, day, wish: '李接班，我替你值周日' })
-  expect([await incoming.waiting(), await head.waiting()]).toEqual([[], ['换班：待负责人审批']])
+  expect([await incoming.waiting(), await head.waiting()]).toEqual([[], ['换班申请：待负责人审批']])
   await head.take(id, 'allow')
-  expect(await incoming.waiting()).toEqual(['换班：待替班'])
+  expect(await incoming.waiting()).toEqual(['换班申请：待替班'])
   expect(await outgoing.waiting()).toEqual([])
   expect(await incoming.refused(id, 'withdraw')).toContain('仅限申请人本人')
   await incoming.take(id, 'take')

@@ -136,7 +136,7 @@ test('when an objection is upheld, the applicant can respond before being disqua
   const objection = await neighbour.call(contract.openMyCase, { params: { caseId: randomUUID() }, body })
   await advanceDays(id, 12)
   expect(await desks.head.refused(id, 'award'), 'an open objection blocks the award').toContain('尚有1件“公示人选异议”未办结')
-  expect(await desks.province.waiting()).toEqual(['对公示人选提异议：核实中'])
+  expect(await desks.province.waiting()).toEqual(['公示人选异议：核实中'])
   await desks.province.take(objection.id, 'uphold', { finding: '经核实，署名有误' })
   await desks.province.take(id, 'question', { charge: '两篇论文的署名有误' })
   expect(await deskOf(applicant, '').waiting()).toEqual(['申报兴滇英才支持计划：说明'])

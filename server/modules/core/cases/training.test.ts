@@ -151,7 +151,7 @@ describe('an enrolled member', () => {
     await organiser.call(contract.takeStep, officeStepRequest(town, again, 'refuse', { reason: '重复' }))
     await testApp.catchUp()
     expect(await notificationTitles(0)).toContain('培训报名：已录取')
-    expect(await notificationTitles(2)).toContain('培训报名：候补')
+    expect(await notificationTitles(2)).toContain('培训报名：候补中')
   })
 
   test('moves up from the waiting list when a place is released', async () => {
@@ -164,7 +164,7 @@ describe('an enrolled member', () => {
       member: { memberId: member(0).memberId, name: member(0).name },
     })
     const { detail } = await organiser.refusal(contract.takeStep, officeStepRequest(town, newcomer, 'place'))
-    expect(detail, 'the waiting list has priority').toBe('尚有1件处于“候补”状态，请先办理“递补”。')
+    expect(detail, 'the waiting list has priority').toBe('尚有1件处于“候补中”状态，请先办理“递补”。')
     await organiser.call(contract.takeStep, officeStepRequest(town, enrolments[2], 'moveUp'))
     expect((await organiser.refusal(contract.takeStep, officeStepRequest(town, newcomer, 'place'))).detail).toContain('名额已满')
     await organiser.call(contract.takeStep, officeStepRequest(town, newcomer, 'queue'))
@@ -311,7 +311,7 @@ test("a member's death frees their place, closes their requests and returns thei
   await organiser.call(contract.takeStep, officeStepRequest(town, next, 'moveUp'))
   expect(await taskTitles(recorder)).toContain('整改事项：待变更责任人')
   await recorder.call(contract.takeStep, officeStepRequest(branch, item, 'reassign', { ...work, owner: memberAnswer(0) }))
-  expect(await taskTitles(member(0).person)).toContain('整改事项：报办结')
+  expect(await taskTitles(member(0).person)).toContain('整改事项：提交整改情况')
 })
 
 test('the nightly check frees the place of a member whose suspension no event has reported, and no other place', async () => {

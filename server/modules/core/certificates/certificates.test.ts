@@ -257,7 +257,7 @@ test('the receipt and the acceptance notice keep their original pages, originals
   }
   await clerk.take(caseId, 'accept')
   const then = await papers()
-  expect(then[0]).toMatch(/收件回执.*扫描件1页.*收取的原件.*亲子.*收件不代表受理/)
+  expect(then[0]).toMatch(/收件回执.*扫描件1页.*已收原件.*亲子.*收件不代表受理/)
   expect(then[1]).toMatch(/受理通知书.*承诺办结2个工作日，\d+年.*法定期限.*不收费/)
   await clerk.take(caseId, 'stop', { reason: '已在别处登记' })
   expect(await papers()).toEqual(then)

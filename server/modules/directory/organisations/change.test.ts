@@ -315,9 +315,9 @@ describe('members', () => {
   })
 
   test('block the dissolution of their branch, but not a merger within the county', async () => {
-    expect((await captureError(applyDocument('西镇党委', '独村党支部', { kind: 'DISSOLVE' }))).sentence.zh).toContain('还有9名党员')
+    expect((await captureError(applyDocument('西镇党委', '独村党支部', { kind: 'DISSOLVE' }))).sentence.zh).toContain('仍有9名党员')
     expect((await captureError(applyDocument('西镇党委', '大村党总支', { kind: 'DISSOLVE' }))).sentence.zh).toContain(
-      '还有2个直接下级党组织',
+      '仍有2个直接下级党组织',
     )
     expect((await captureError(applyDocument('省委', '独村党支部', { kind: 'MERGE', into: node('南村党支部').id }))).sentence.zh).toContain(
       '不在同一县',

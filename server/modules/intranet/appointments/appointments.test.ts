@@ -218,7 +218,7 @@ test('only one of two concurrent appointments gets the last place', async () => 
   expect(JSON.stringify(answers)).toMatch(/"IN_OFFICE"/)
   expect(JSON.stringify(answers)).toContain('职数1名，调整后有2人')
   const abolishing = { params: { ...params(), positionId: deputy.entryId }, body: {} }
-  expect(JSON.stringify(await head.refusal(contract.abolishPosition, abolishing))).toContain('还有1人担任')
+  expect(JSON.stringify(await head.refusal(contract.abolishPosition, abolishing))).toContain('尚有1人在任')
 })
 
 test('abolishing a position ends its pending appointment and withdraws the notice', async () => {
@@ -261,7 +261,7 @@ test('a travel document is released after approval and due ten days after the tr
   }
   const journey = (backOn: string) =>
     cadreCaseRequest(office, 'cadre-travel', { certificate, where: '越南', why: 'KIN', leavesOn: '2026-03-02', backOn })
-  expect(JSON.stringify(await officer.refusal(openCase, journey('2026-05-01')))).toContain('2026-04-30到期')
+  expect(JSON.stringify(await officer.refusal(openCase, journey('2026-05-01')))).toContain('有效期至2026-04-30')
   const running = await openCadreCase(officer, journey('2026-03-06'))
   expect(JSON.stringify(await officer.refusal(openCase, journey('2026-03-09')))).toContain('已有一件')
   expect(await stepError(officer, running, 'handOut')).toContain('待审批')

@@ -250,7 +250,7 @@ describe('meetings', () => {
         new RegExp(`党员6人，实到${present}人；赞成${opinions}.*表决${passed ? '通过' : '未通过'}`),
       )
       if (passed) waiting.shift()
-      else expect(await getVoteError(admissionId)).toContain(present === 3 ? '还差1人' : '未通过')
+      else expect(await getVoteError(admissionId)).toContain(present === 3 ? '尚缺1人' : '未通过')
       for (const id of ids) expect((await readAdmission(firstBranch, id)).state).toBe(waiting.includes(id) ? 'FILLED' : 'ADMITTED')
     }
     const { params, agenda } = last ?? expect.unreachable()

@@ -169,7 +169,7 @@ test('a village election runs from the request to the reply, which transfers the
   expect(await electionStepError(election, 'approve', {}, branch)).toContain('WRONG_STATE')
   await takeElectionStep(election, 'approve', { documentNo: '甲党发〔2026〕8号' })
   expect(await textOf(election, '请示的批复')).toMatch(/^甲镇党委关于同意换届选举的批复甲党发〔2026〕8号甲村党支部：/)
-  expect(await listElectionTasks(branch)).toEqual(['换届选举：酝酿候选人'])
+  expect(await listElectionTasks(branch)).toEqual(['换届选举：候选人酝酿中'])
 
   expect(await electionStepError(election, 'nominate', slate([li, pan, wang], [pan]))).toContain('至少提名4人')
   expect(await electionStepError(election, 'nominate', slate([li, pan, wang, young], [pan]))).toContain('有被选举权')
@@ -207,7 +207,7 @@ test('a village election runs from the request to the reply, which transfers the
   await mark('PRESENT_ONLINE', pu)
   // Eight voters are in the room. That is one short of the quorum for eleven members, but enough for ten.
   expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, [], { agree: 5 }))).toContain(
-    '须有9人（五分之四以上：8×5＜11×4），还差1人',
+    '须有9人（五分之四以上：8×5＜11×4），尚缺1人',
   )
   expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, [], { agree: 8, scrutineers: [li] }))).toContain(
     '非候选人',
@@ -359,7 +359,7 @@ describe('test vectors, checked through the API and in the PDFs', () => {
       ids.push(...(await register('渐增党支部', more)))
       const election = await startElection(branch, 0)
       await nominate(election, slate([], ids.slice(0, 1)))
-      expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, ids.slice(elect - 1)))).toContain('还差1人')
+      expect(await electionStepError(election, 'meet', await buildSittingAnswer(election, ids.slice(elect - 1)))).toContain('尚缺1人')
       await holdSitting(election, ids.slice(elect))
       expect(await textOf(election, '书记计票单（空白）')).toMatch(
         new RegExp(`党员${size}人，实到${elect}人，须有${elect}人.*至少${pass}票`),

@@ -92,7 +92,7 @@ test('lost contact, suspension and removal are separate changes, each with its o
   expect(await listTaskTitles(secretary)).toContain(invitation)
   const { id } = await openChange(member, 'SUSPENDED_LOST')
   expect(await listTaskTitles(secretary)).not.toContain(invitation)
-  expect(await listTaskTitles(committee)).toContain('党籍和状态变动：待党委审批')
+  expect(await listTaskTitles(committee)).toContain('党员信息变更：待党委审批')
   expect(await getOpenError(member, 'SUSPENDED_LOST')).toContain('有未办结事项')
   await secretary.refusal(cases.takeStep, await caseStepRequest(secretary, branch, id, 'approve'))
   await takeCaseStep(committee, town, id, 'approve')
@@ -228,7 +228,7 @@ test('a disposition goes through hearing, correction period, request to resign a
   }
   const isNotDropped = async () =>
     secretary.refusal(cases.takeStep, await caseStepRequest(secretary, branch, id, 'withdraw', { reason: '算了' }))
-  expect(await listTaskTitles(own)).toContain('不合格党员组织处置：说明或申辩')
+  expect(await listTaskTitles(own)).toContain('不合格党员组织处置：提交说明或申辩')
   await takeMemberStep('answer', { view: '家里有病人' })
   await takeCaseStep(committee, town, id, 'allow')
   await pass(`对${member.name}限期改正`)

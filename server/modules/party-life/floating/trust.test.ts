@@ -138,7 +138,7 @@ test('items dated outside the absence, pass or partnership, or after the file, a
   expect(added).toBe(1)
   expect(Object.fromEntries(left.map(({ why, n }) => [why.zh, n]))).toEqual({
     活动日期晚于文件日期: 1,
-    那时还没有与该省互认: 2,
+    早于互认起始日期: 2,
     早于发证日期: 1,
   })
   await story.secretary.call(takeStep, {

@@ -72,7 +72,7 @@ test('a merge previews open work, cancels future gatherings, ends posts, moves r
     cancelReason: expect.stringContaining('已并入乙村党支部'),
   })
   const notices = (await secretary.call(listNotifications)).items
-  expect(notices.map(({ title }) => title.zh)).toEqual(expect.arrayContaining([expect.stringContaining('活动取消'), '甲村党支部已经撤销']))
+  expect(notices.map(({ title }) => title.zh)).toEqual(expect.arrayContaining([expect.stringContaining('活动取消'), '甲村党支部已撤销']))
   // The superior gets a link to each record that it must now confirm.
   const confirmRequests = (await town.call(listNotifications)).items.filter(({ kind }) => kind === 'meetings.toConfirm')
   expect(confirmRequests.map(({ href }) => href)).toEqual([`/meetings/${from.id}/${begun.params.gatheringId}`])

@@ -386,8 +386,8 @@ describe('the record check', () => {
     for (const expected of [
       'TIMES 会议时长仅 4 分钟',
       'TIMES 召开日期与通知不一致',
-      'OVERLAP 同一时间还记了',
-      'TEXT 文字和“支部党员大会：讨论饮水管更换”',
+      'OVERLAP 与“支部党员大会：讨论饮水管更换”',
+      'TEXT 内容与“支部党员大会：讨论饮水管更换”',
       'PHOTO 附件“现场二.pdf”',
       'PARTS 未填写议题',
       'LINES 合并召开支部党员大会、主题党日，但议题仅 0 项',

@@ -83,7 +83,7 @@ test("registering a secretary requests the post; approval grants it and ends the
   await securityAdmin.call(decideAgreement, { params: { agreementId: pending?.id ?? '' }, body: { agreed: true } })
   expect(await secretaries()).toEqual(['白世志'])
   expect(await secretaryWithoutPost()).toBeNull()
-  expect(await notificationTitles(member)).toContain('您担任甲村党支部的支部书记')
+  expect(await notificationTitles(member)).toContain('您已担任甲村党支部的支部书记')
   expect((await former.ask(listPosts, { params: branch() })).status).not.toBe(200)
   expect(await notificationTitles(securityAdmin)).toEqual([])
   // The predecessor must stay in the history of the term.

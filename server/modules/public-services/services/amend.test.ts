@@ -85,7 +85,7 @@ test('unlawful entries are rejected with their sheet, row and column, and nothin
   expect(await faultsOf(rows)).toEqual([
     '“受理条件”表第2行“依据”：条件“子女尚未登记户口”缺少法律依据',
     expect.stringMatching(/^“申请材料”表第3行“已由哪个领域掌握（免交）”：材料“户口簿.*可由部门共享/),
-    '“申请材料”表第5行“材料名称”：材料“其他相关材料”是兜底条款，请逐项写明',
+    '“申请材料”表第5行“材料名称”：材料“其他相关材料”属兜底条款，请逐项列明',
     '“事项”表第2行“承诺时限”：承诺时限不能长于法定时限',
     expect.stringMatching(/^“表单问题”表第3行：.*“出生医学证明”设置不一致/),
   ])

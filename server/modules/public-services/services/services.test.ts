@@ -120,7 +120,7 @@ describe('an application', () => {
     expect(await desks.civilHead.refused(id, 'grant', { amount: 5000 })).toContain('须由其他人员')
     const deputy = await deskAt(testApp, '副局长', county, 'CIVIL_AFFAIRS', 'AGENCY_HEAD')
     await deputy.take(id, 'grant', { amount: 5000 })
-    expect(await desks.station.waiting()).toEqual(['高龄津贴：已批准，到村服务站领取'])
+    expect(await desks.station.waiting()).toEqual(['高龄津贴：已批准，待到村服务站领取'])
     expect(await readLastStepDocument(desks.station, id)).toContain('50.00元')
     await desks.station.take(id, 'handAtStation')
     await testApp.catchUp()
@@ -598,7 +598,7 @@ test('only a child can get a death certificate by name and birthday without an i
   await runQueuedJobs(testApp.app, 'services.advanceLives')
   const id = (await read(desks.window, life)).parts?.[0]?.id ?? ''
   await decide(id, desks.window, desks.chief)
-  expect(await readLastStepDocument(desks.chief, id)).toMatch(/死亡医学证明.*申请人.*白阿爸.*白小苗.*出生日期.*去世日期/s)
+  expect(await readLastStepDocument(desks.chief, id)).toMatch(/死亡医学证明.*申请人.*白阿爸.*白小苗.*出生日期.*死亡日期/s)
   const subsidy = await createChildSubsidy({ childName: infant.childName, childBorn: infant.childBorn })
   expect(await desks.healthHead.refused(subsidy, 'grant', { amount: 360_000 })).toContain('身后事')
   expect(await refused('life.death', { parts: ['funeral-grant'], account })).toMatch(/infant|deceased/)

@@ -217,7 +217,7 @@ describe('a scheme', () => {
     await office.call(contract.simulateScheme, { params, body })
     expect(await publishError()).toContain('先征求')
     for (let n = 0; n < 2; n += 1) await office.call(contract.consultOnScheme, { params, body })
-    expect([await tasksOf(first), await tasksOf(office), (await noticesOf(first)).length]).toEqual([['看方案'], [], 1])
+    expect([await tasksOf(first), await tasksOf(office), (await noticesOf(first)).length]).toEqual([['查看方案'], [], 1])
     const commentRequest = {
       params: await getUnitParams(first, idOf('甲镇'), params),
       body: { id: randomUUID(), text: '主题党日的分值低了' },
@@ -229,7 +229,7 @@ describe('a scheme', () => {
       await second.refusal(contract.listOwnSchemeComments, { params: { ...otherUnit, sessionId: commentRequest.params.sessionId } }),
     ).toMatchObject({ status: 404 })
     expect([await tasksOf(first), await tasksOf(office), await noticesOf(first)]).toEqual([[], ['答复意见'], []])
-    expect(await publishError()).toContain('还有1条意见')
+    expect(await publishError()).toContain('尚有1条意见')
     await office.call(contract.answerSchemeComment, { params, body: { commentId: commentRequest.body.id, answer: '采纳' } })
     expect((await first.call(contract.listOwnSchemeComments, { params: commentRequest.params })).items).toMatchObject([
       { answer: '采纳', answeredBy: '王海燕' },
