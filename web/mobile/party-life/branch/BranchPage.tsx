@@ -52,9 +52,10 @@ export function BranchPage() {
           </dl>
         </div>
       )}
-      <PartyFunctions />
-      {life.data === undefined && life.error !== null && <Failed problem={life.error} retry={() => void life.refetch()} />}
-      <ActivityPhotos organisationId={params.organisationId} photos={photos} />
+      <PartyFunctions>
+        {life.data === undefined && life.error !== null && <Failed problem={life.error} retry={() => void life.refetch()} />}
+        <ActivityPhotos organisationId={params.organisationId} photos={photos} />
+      </PartyFunctions>
       <People title={t('branch.committee')} people={seats.map((seat) => ({ ...seat, note: t(seatRoles.words[seat.role]) }))} />
       <People
         title={t('branch.members')}

@@ -8,6 +8,8 @@ import { Channels } from '../../../ui/feed/Channels.tsx'
 import { Feed } from '../../../ui/feed/Feed.tsx'
 import { Page } from '../../../ui/Page.tsx'
 import { toFeedItem, useNews } from './news.ts'
+import { useKnownUser } from '../../../../shared/session.tsx'
+import { loadLastArea } from '../../../public-services/reports/lastArea.ts'
 
 const toOptions = (names: ReadonlyMap<string, string>) => [...names].map(([value, name]) => ({ value, name }))
 
@@ -16,8 +18,9 @@ export function News() {
   const localize = useLocalize()
   const [, navigate] = useLocation()
   const searchParams = new URLSearchParams(useSearch())
-  // Links for members include their county code.
-  const county = /^\d{6}$/.exec(searchParams.get('in') ?? '')?.[0]
+  const user = useKnownUser()
+  const ownCounty = user?.post?.county ?? user?.me.member?.county ?? loadLastArea()?.code.slice(0, 6)
+  const county = /^\d{6}$/.exec(searchParams.get('in') ?? '')?.[0] ?? ownCounty
   const kind = searchParams.get('kind') ?? ''
   const column = searchParams.get('column') ?? ''
   // The newest items are cached on the device, and are shown until the channel has loaded.
