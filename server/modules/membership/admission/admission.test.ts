@@ -150,7 +150,7 @@ test('an applicant becomes a full member, can see their own progress, and ends w
   expect(await (await signInAsApplicant(testApp.app, '刀玉香', '19800000002')).call(contract.getMyAdmission)).toBeNull()
 
   await advanceAdmission(secondBranch, id, stepNumber.train)
-  expect(await getStepError(secondBranch, id, 'train', { trainedOn: '2023-02-01', days: 2, hours: 23 })).toContain('不到3天或24学时')
+  expect(await getStepError(secondBranch, id, 'train', { trainedOn: '2023-02-01', days: 2, hours: 23 })).toContain('不足3天或24学时')
   await advanceAdmission(secondBranch, id, stepNumber.preliminaryReview)
   expect(await getStepError(secondBranch, id, 'preview', { previewedOn: '2023-02-01', bookNumber: '1234' })).toContain('不在甲镇党委库存中')
   await advanceAdmission(secondBranch, id, stepNumber.fillBooklet)

@@ -422,7 +422,7 @@ describe('special cases', () => {
     await submitTally(election, { [c]: 5 })
     await submitTally(election, { [b]: 3 })
     await takeElectionStep(election, 'report')
-    expect(await electionStepError(election, 'decline', { leaving: { memberId: e, reason: 'GONE' } })).toContain('在任')
+    expect(await electionStepError(election, 'decline', { leaving: { memberId: e, reason: 'GONE' } })).toContain('仍在册')
     await recordDeath(e)
     expect(await electionStepError(election, 'reply')).toContain('登记退选')
     expect(await takeElectionStep(election, 'decline', { leaving: { memberId: e, reason: 'GONE' } })).toBe('NOMINATING')

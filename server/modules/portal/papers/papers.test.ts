@@ -506,7 +506,7 @@ describe('a yearbook', () => {
     await rename(path, `${path}.away`)
     const { bound } = await zipOf()
     await rename(`${path}.away`, path)
-    expect(bound).toMatchObject({ state: 'FAILED', failure: { zh: expect.stringContaining('档案生成失败，请重试') as string } })
+    expect(bound).toMatchObject({ state: 'FAILED', failure: { zh: expect.stringContaining('从备份恢复') as string } })
   })
 
   test('fails with a message when the requester no longer holds the post', async () => {
