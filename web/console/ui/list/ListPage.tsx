@@ -116,8 +116,8 @@ export function ListPage<Row, Name extends string>(props: ListPageProps<Row, Nam
             main={main}
           />
           {children}
-          {filters && list.request.data && (
-            <PrintHeader filters={filters} asOf={list.request.dataUpdatedAt} count={list.request.data.items.length} />
+          {shownFilters && list.request.data && (
+            <PrintHeader filters={shownFilters} asOf={list.request.dataUpdatedAt} count={list.request.data.items.length} />
           )}
           <div ref={container} className="list-body">
             <QueryTable

@@ -101,7 +101,7 @@ export function TableView<Row>({
         expandable={{ childrenColumnName: 'nestedRows' }}
       />
       {more && <p className="on-paper">{t('console.printedPart', counts)}</p>}
-      {search !== '' && <p className="on-paper">{t('console.printed.filters', { filters: search })}</p>}
+      {search !== '' && <p className="on-paper">{t('lists.found', counts)}</p>}
       {!embedded && (
         <div className="rows-more">
           <span aria-live="polite">
