@@ -52,3 +52,19 @@ export const entries = {
   members: { zh: '党员', en: 'Members' },
   meetings: { zh: '三会一课与主题党日', en: 'Meetings and theme days' },
 } satisfies Record<string, Words>
+
+/** The names under which some audiences know an area or a page; see menuLayouts.ts. */
+export const aliases = {
+  dutyAndDispatch: { zh: '值班调度', en: 'Duty and dispatch' },
+  studyAndTraining: { zh: '学习培训', en: 'Study and training' },
+  reporting: { zh: '本级报表', en: 'Reporting' },
+  more: { zh: '其他业务', en: 'More' },
+  myCases: { zh: '我的办件', en: 'My cases' },
+  ratings: { zh: '好差评', en: 'Ratings' },
+  dispatchDesk: { zh: '派单台', en: 'Dispatch desk' },
+  overdueReports: { zh: '督办', en: 'Overdue reports' },
+  statistics: { zh: '统计分析', en: 'Statistics' },
+  routingRules: { zh: '派单规则', en: 'Routing rules' },
+  dutyDesk: { zh: '值班台', en: 'Duty desk' },
+  map: { zh: '一张图', en: 'Map' },
+} satisfies Record<string, Words>

@@ -20,7 +20,7 @@ import {
 } from '@ant-design/icons'
 import type { ComponentType } from 'react'
 import type { Words } from '#contract/vocabulary'
-import { type Area, areas } from './areas.ts'
+import { aliases, type Area, areas } from './areas.ts'
 import type { Audience } from './audience.ts'
 import type { PageId } from './navigation.ts'
 
@@ -33,10 +33,10 @@ interface MenuLayout {
   rest?: Area
 }
 
-const duty: Area = { ...areas.command, title: { zh: '值班调度', en: 'Duty and dispatch' }, order: areas.governance.order + 1 }
-const learning: Area = { ...areas.training, title: { zh: '学习培训', en: 'Study and training' }, order: areas.governance.order + 2 }
-const reporting: Area = { title: { zh: '本级报表', en: 'Reporting' }, order: areas.services.order + 1, icon: BarChartOutlined }
-const rest: Area = { title: { zh: '其他业务', en: 'More' }, order: areas.settings.order, icon: AppstoreOutlined }
+const duty: Area = { ...areas.command, title: aliases.dutyAndDispatch, order: areas.governance.order + 1 }
+const learning: Area = { ...areas.training, title: aliases.studyAndTraining, order: areas.governance.order + 2 }
+const reporting: Area = { title: aliases.reporting, order: areas.services.order + 1, icon: BarChartOutlined }
+const rest: Area = { title: aliases.more, order: areas.settings.order, icon: AppstoreOutlined }
 
 const withoutCentres: [Area, Area][] = [
   [areas.media, learning],
@@ -52,11 +52,11 @@ const counter: MenuLayout = {
   pinned: [
     home,
     { page: 'counter', icon: FormOutlined },
-    { page: 'cases', icon: SolutionOutlined, title: { zh: '我的办件', en: 'My cases' } },
+    { page: 'cases', icon: SolutionOutlined, title: aliases.myCases },
     { page: 'queue', icon: TeamOutlined },
     { page: 'round', icon: EnvironmentOutlined },
     { page: 'catalogue', icon: ProfileOutlined },
-    { page: 'ratings', icon: LikeOutlined, title: { zh: '好差评', en: 'Ratings' } },
+    { page: 'ratings', icon: LikeOutlined, title: aliases.ratings },
   ],
   moved: new Map([[areas.command, duty]]),
   rest,
@@ -74,10 +74,10 @@ export const menuLayouts: Partial<Record<Audience, MenuLayout>> = {
   dispatcher: {
     pinned: [
       home,
-      { page: 'reports', icon: SendOutlined, title: { zh: '派单台', en: 'Dispatch desk' } },
-      { page: 'reports', view: 'late', icon: ClockCircleOutlined, title: { zh: '督办', en: 'Overdue reports' } },
-      { page: 'reports', view: 'numbers', icon: BarChartOutlined, title: { zh: '统计分析', en: 'Statistics' } },
-      { page: 'reports', view: 'book', icon: ControlOutlined, title: { zh: '派单规则', en: 'Routing rules' } },
+      { page: 'reports', icon: SendOutlined, title: aliases.dispatchDesk },
+      { page: 'reports', view: 'late', icon: ClockCircleOutlined, title: aliases.overdueReports },
+      { page: 'reports', view: 'numbers', icon: BarChartOutlined, title: aliases.statistics },
+      { page: 'reports', view: 'book', icon: ControlOutlined, title: aliases.routingRules },
       screen,
     ],
     moved: new Map([[areas.services, areas.services]]),
@@ -85,9 +85,9 @@ export const menuLayouts: Partial<Record<Audience, MenuLayout>> = {
   },
   duty: {
     pinned: [
-      { ...home, title: { zh: '值班台', en: 'Duty desk' } },
+      { ...home, title: aliases.dutyDesk },
       { page: 'governing', icon: AlertOutlined },
-      { page: 'map', icon: EnvironmentOutlined, title: { zh: '一张图', en: 'Map' } },
+      { page: 'map', icon: EnvironmentOutlined, title: aliases.map },
       { page: 'roster', icon: CalendarOutlined },
       { page: 'handovers', icon: SwapOutlined },
       { page: 'stock', icon: InboxOutlined },
