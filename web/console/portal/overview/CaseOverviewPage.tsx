@@ -9,7 +9,8 @@ import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
 import { CaseTrend } from './CaseTrend.tsx'
 import { type KeyFigure, KeyFigures } from './KeyFigures.tsx'
 import { OverdueWarnings } from './OverdueWarnings.tsx'
-import { BreakdownPanel, KindsPanel } from './panels.tsx'
+import { BreakdownPanel } from './BreakdownPanel.tsx'
+import { KindsPanel } from './panels.tsx'
 import { ScopeBar, useScope } from './Scope.tsx'
 import { countOf, type Governance, listPath, measureOf, type Subject, toKeyFigure, type View, viewsOf } from './subjects.ts'
 
@@ -74,7 +75,7 @@ function CaseOverview({ governance, wanted }: { governance: Governance; wanted: 
   ]
   const columns = subjects.flatMap((subject) =>
     viewsOf(subject).map((view) => ({
-      title: subjects.length > 1 ? figureOf(subject, view).title : t(measureOf(subject, view).words),
+      title: `${t(`overview.subject.${subject}`)}\n${t(measureOf(subject, view).words)}`,
       unit: t('overview.unit.cases'),
       cell: (row: (typeof below)[number]) => countOf(row, subject, view)?.toLocaleString('zh-CN') ?? '—',
     })),

@@ -6,7 +6,8 @@ import { attendanceShare, dutyShare, formatCount, formatPercent, type Overview }
 import { useOperation } from '../../../shared/query.ts'
 import { NeedsHelpSection } from '../../today/NeedsHelpSection.tsx'
 import { QueryBoundary } from '../../ui/QueryBoundary.tsx'
-import { BreakdownPanel, KindsPanel } from './panels.tsx'
+import { BreakdownPanel } from './BreakdownPanel.tsx'
+import { KindsPanel } from './panels.tsx'
 import { PartyFigures, PartyTrends } from './PartyFigures.tsx'
 import { ScopeBar, useScope } from './Scope.tsx'
 
