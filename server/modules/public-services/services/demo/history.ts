@@ -20,6 +20,9 @@ import { seedPastCases } from './pastCases.ts'
 /** Enough for an ordinary county's monthly ratings to be shown. */
 const casesPerYear = 80
 
+/** Most demo agencies are in 金平县, so each of its townships gets enough cases too. */
+const countCases = ({ code, weight }: DemoVillage) => casesPerYear * (code.startsWith('532530') ? weight + 1.1 : weight)
+
 const complaints = parseTable(`
 PAPERS | 窗口要求提交办事指南以外的复印件。 | 情况属实，已取消该材料并开展业务培训。
 LATE | 申请已超过承诺时限，仍未收到结果。 | 已督促承办单位办结，并向您致歉。
@@ -63,7 +66,7 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
   const apply = (item: string[], village: DemoVillage, day: string) => applicationScript(item, village, toWeekday(day), (n += 1))
   for (const group of Map.groupBy(villages, ({ code }) => code.slice(0, 4)).values()) {
     const scripts = group.flatMap((village) =>
-      spreadOverYear(today, village.weight * casesPerYear, random).map((day) =>
+      spreadOverYear(today, countCases(village), random).map((day) =>
         apply(random.of(random.permille(15) ? higherItems : weightedItems), village, day),
       ),
     )

@@ -15,6 +15,16 @@ dry | NATURAL | WATER | 水务局 | 水源不足导致群众饮水困难 | 应�
 any | ACCIDENT | POLICE | 公安局 | 货车侧翻造成交通中断 | 救助人员，疏导交通 | 车辆已拖离，交通恢复
 any | HEALTH | HEALTH | 卫生健康局 | 多名群众聚餐后身体不适 | 组织救治，开展调查 | 患者均已好转，样品已送检
 any | OTHER | CIVIL_AFFAIRS | 民政局 | 发现走失老人需要救助 | 妥善安置，联系家属 | 老人已由家属接回
+any | OTHER | CIVIL_AFFAIRS | 民政局 | 困难群众住房受损，需临时安置 | 安排住所，发放救助物资 | 已安置并发放临时救助金
+dry | OTHER | CIVIL_AFFAIRS | 民政局 | 流浪人员露宿街头 | 核实身份，提供救助 | 已护送至救助站
+any | HEALTH | HEALTH | 卫生健康局 | 学校多名学生出现发热症状 | 开展排查，指导消毒 | 学生已就医，教室已消毒
+any | HEALTH | AGRICULTURE | 农业农村局 | 养殖户报告家禽异常死亡 | 采样检测，消毒圈舍 | 已排除重大动物疫情
+any | ACCIDENT | MARKET | 市场监督管理局 | 电梯故障导致人员被困 | 组织救援，停梯检查 | 人员已救出，电梯已检修
+any | ACCIDENT | HOUSING | 住房和城乡建设局 | 餐馆发生燃气泄漏 | 关闭阀门，疏散人员 | 老化软管已更换，险情排除
+any | ACCIDENT | WATER | 水务局 | 供水主管破裂，片区停水 | 抢修管道，临时供水 | 管道已修复
+any | NATURAL | URBAN | 城市管理局 | 大风致行道树倒伏 | 清除树木，排查隐患 | 倒伏树木已清运
+any | ACCIDENT | EMERGENCY | 应急管理局 | 民房电气线路起火 | 断电灭火，疏散住户 | 火已扑灭，无人员伤亡
+any | SECURITY | LABOUR | 人力资源和社会保障局 | 工地发生劳资纠纷 | 核实情况，组织协商 | 用工单位已足额支付工资
 any | SECURITY | JUSTICE | 司法局 | 土地边界纠纷引发争执 | 到场劝导，组织调解 | 双方已签订调解协议`)
 
 function routineEvent(village: DemoVillage, on: string, random: SeededRandom): CaseScript {
