@@ -72,7 +72,7 @@ function VisitorRoutes({ signInPage, hasEnded }: { signInPage: ReactNode; hasEnd
       {mayBrowse && pages.filter((page) => page.visitors).map(toRoute)}
       <Route>
         {!isKiosk && (
-          <nav className="to-home" aria-label={t('homePage.backHome')}>
+          <nav className="to-home" data-tours={searchParams.has('tours')} aria-label={t('homePage.backHome')}>
             <Link href="/" onClick={() => setDeclined(true)}>
               <Icon name="back" />
               {t('homePage.backHome')}

@@ -52,7 +52,7 @@ export function VisitorHome(): ReactElement {
   return (
     <HomeLayout title={t('shared.name')} aside={actions}>
       {isDemo && (
-        <Link href="/sign-in" className="card tour-invitation">
+        <Link href="/sign-in?tours" className="card tour-invitation">
           <TileIcon name="flag" />
           <b>
             {t('homePage.tour')}
