@@ -20,8 +20,9 @@ import { seedPastCases } from './pastCases.ts'
 /** Enough for an ordinary county's monthly ratings to be shown. */
 const casesPerYear = 80
 
-/** Most demo agencies are in 金平县, so each of its townships gets enough cases too. */
-const countCases = ({ code, weight }: DemoVillage) => casesPerYear * (code.startsWith('532530') ? weight + 1.1 : weight)
+/** Most demo agencies are in 金平县 and 楚雄市, so each of their townships gets enough cases too. */
+const countCases = ({ code, weight }: DemoVillage) =>
+  casesPerYear * (['532530', '532301'].includes(code.slice(0, 6)) ? weight + 1.1 : weight)
 
 const complaints = parseTable(`
 PAPERS | 窗口要求提交办事指南以外的复印件。 | 情况属实，已取消该材料并开展业务培训。
