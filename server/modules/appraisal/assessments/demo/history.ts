@@ -1,6 +1,6 @@
 /**
  * Demo history: this year's assessments. The highway bureau has held all sessions but 昭通's, which is today. The other demo users'
- * organisations have published their schemes.
+ * organisations have published their schemes and drawn their panels.
  */
 import { putAppraisal } from '#contract/appraisal/appraisals'
 import { listResults, tellResults } from '#contract/appraisal/results'
@@ -10,7 +10,7 @@ import { type Context, insert, type Node, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { type Assessment, getAssessment } from '../read.ts'
 import { standardScheme as scheme } from '../scheme/defaultScheme.ts'
-import { formPanels } from './panels.ts'
+import { formGuestPanels, formPanels } from './panels.ts'
 import { holdPastSessions, scheduleSessions } from './sessions.ts'
 
 export async function seedHistory(ctx: Context, services: Services): Promise<void> {
@@ -26,7 +26,10 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
   )) {
     const office = await getDemoActor(ctx, services, node, node.kind === 'LOCAL_COMMITTEE' ? 'ORG_DEPARTMENT' : 'COMMITTEE_ADMIN')
     const assessment = await office.run(day(-24), (past) => publishScheme(past, node, year))
-    if (node.id !== demoId('highways')) continue
+    if (node.id !== demoId('highways')) {
+      await office.run(day(-2), (past) => formGuestPanels(past, services, assessment, node.parentId === null))
+      continue
+    }
     const params = { assessmentId: assessment.id }
     await office.run(day(-20), (past) => formPanels(past, services, assessment))
     await office.run(day(-18), (past) => scheduleSessions(past, assessment, ctx.now))

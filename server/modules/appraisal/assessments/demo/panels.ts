@@ -1,6 +1,6 @@
-/** Demo history: the highway bureau's experts and their draw. */
+/** Demo history: the experts and their draws. */
 import { expertFields } from '#contract/appraisal/panels'
-import { demoId } from '#modules/directory/organisations'
+import { demoId, findNodes } from '#modules/directory/organisations'
 import { type Context, Scope, type Services, sql } from '#platform'
 import { drawPanels } from '#rules'
 import { runPanelDraw } from '../panels/draw.ts'
@@ -20,8 +20,8 @@ export async function formPanels(ctx: Context, services: Services, assessment: A
   const people = await ctx.query(sql<{ accountId: string; memberId: string }>`
     select distinct on (left(o.area_code, 4)) a.id as account_id, a.subject_id as member_id
     from platform.post p join platform.account a on a.id = p.account_id join organisations.organisation o on o.id = p.node_id
-    where ${new Scope(assessment.path).covers(sql`o.path`)} and o.parent_id <> ${featuredUnitId}
-      and not exists (select from platform.post x where x.account_id = a.id and x.role <> 'MEMBER')
+    where ${new Scope(assessment.path).covers(sql`o.path`)} and p.role = 'MEMBER' and o.parent_id <> ${featuredUnitId}
+      and not exists (select from platform.post x where x.account_id = a.id and x.role not in ('MEMBER', 'EXPERT'))
     order by left(o.area_code, 4), a.phone_hash = any(${hashes}::bytea[]) desc, a.id limit ${panels * fields.length}`)
   const experts = people.map(({ memberId }, n) => ({ memberId, fields: fields.filter((_, i) => i === n % fields.length) }))
   await inviteToPool(ctx, services, assessment, { experts })
@@ -45,4 +45,24 @@ async function getSeedFor(ctx: Context, assessment: Assessment, wanted: readonly
     if (drawn.panels.some((panel) => panel.units.includes(featuredUnitId) && panel.experts.join() === wanted.join())) return seed
   }
   throw new Error('no draw seats the demo experts')
+}
+
+/**
+ * Draws the panels of another office and leaves the schedule to its user. The experts come from the highway bureau. The province also
+ * assesses that bureau, so it gets a second panel from 金水河镇.
+ */
+export async function formGuestPanels(ctx: Context, services: Services, assessment: Assessment, isProvince: boolean): Promise<void> {
+  const sources = await findNodes(ctx, [demoId('highways'), ...(isProvince ? [demoId('committee', '532530102000')] : [])])
+  for (const { path } of sources) {
+    const people = await ctx.query(sql<{ memberId: string }>`
+      select a.subject_id as member_id
+      from platform.post p join platform.account a on a.id = p.account_id join organisations.organisation o on o.id = p.node_id
+      where ${new Scope(path).covers(sql`o.path`)} and p.role = 'MEMBER' and a.name not in (select name from identity.demo_person)
+      order by md5(a.id::text || ${assessment.id}) limit ${fields.length}`)
+    const experts = people.map(({ memberId }, n) => ({ memberId, fields: fields.slice(n, n + 1) }))
+    await inviteToPool(ctx, services, { ...assessment, path }, { experts })
+  }
+  await ctx.query(sql`update assessments.expert set state = 'ACCEPTED', path = ${assessment.path} where ${matchesAssessment(assessment)}`)
+  const id = demoId('draw', assessment.id)
+  await runPanelDraw(ctx, assessment, id, { panels: sources.length, size: fields.length, fields: [], reason: '' }, id.replaceAll('-', ''))
 }

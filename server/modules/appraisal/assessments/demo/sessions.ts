@@ -2,9 +2,8 @@
 import { randomUUID } from 'node:crypto'
 import { getSeatedSession, giveMarks, putSessionStep, settleSession } from '#contract/appraisal/sessions'
 import { getDemoActor } from '#modules/directory/organisations'
-import { type Context, insert, type Node, type Services, sql } from '#platform'
-import { addDays, dayOf, momentOn } from '#rules'
-import { announceSessions } from '../panels/announce.ts'
+import { type Context, insert, type Node, type Services, sql, update } from '#platform'
+import { addDays, dayOf, formatShanghaiTime, isWorkingDay, momentOn } from '#rules'
 import { matchesAssessment } from '../panels/pool.ts'
 import { listUnitSessions } from '../panels/units.ts'
 import type { Assessment } from '../read.ts'
@@ -18,10 +17,11 @@ const startTimes = ['08:30', '10:30', '14:00', '16:00']
 const former = [{ how: '实地考核', days: 11, experts: 30 }]
 const timeOn = (day: string, time: string) => new Date(momentOn(day, time)).getTime()
 
-/** Schedules the other units on the last weekday, and the featured one at the next start time, so that it is not overdue in the evening. */
+/** Schedules the other units on the last working day, and the featured one at the next start time, so that it is not overdue in the evening. */
 export async function scheduleSessions(ctx: Context, assessment: Assessment, now: Date): Promise<void> {
   const today = dayOf(now)
-  const earlier = addDays(today, -([2, 3][new Date(today).getUTCDay()] ?? 1))
+  let earlier = addDays(today, -1)
+  while (!isWorkingDay(earlier, assessment.county)) earlier = addDays(earlier, -1)
   const time = [...startTimes, '19:00', '21:00'].find((each) => timeOn(today, each) > now.getTime() - 30 * 60_000) ?? '22:25'
   const units = await listUnitSessions(ctx, assessment)
   const placed = [...Map.groupBy(units, ({ panel }) => panel)].flatMap(([room, own]) =>
@@ -31,11 +31,18 @@ export async function scheduleSessions(ctx: Context, assessment: Assessment, now
       start: unitId === featuredUnitId ? timeOn(today, time) : timeOn(earlier, startTimes[n] ?? ''),
     })),
   )
-  const hours = startTimes.includes(time) ? officeHours : [...officeHours, { from: '19:00', until: '23:55' }]
+  const hours = startTimes.includes(time)
+    ? officeHours
+    : [...officeHours, { from: time, until: formatShanghaiTime(timeOn(today, time) + 90 * 60_000) }]
   const frame = { days: [earlier, today], hours, reading: 30, talk: 60, pause: 30, rooms: 4 }
   await ctx.query(insert('assessments.plan', { county: assessment.county, assessmentId: assessment.id, frame, former, placed }))
-  await announceSessions(ctx, assessment)
-  await ctx.query(sql`update assessments.session set is_confirmed = true where ${matchesAssessment(assessment)}`)
+  // Not `announceSessions`: it rejects a holiday, and the demo needs a session on any day.
+  const announced = { minutes: frame.reading + frame.talk, readingMinutes: frame.reading, announcedAt: ctx.now, isConfirmed: true }
+  for (const { unitId, room, start } of placed) {
+    const key = { county: assessment.county, assessmentId: assessment.id, unitId }
+    await ctx.query(update('assessments.session', key, { ...announced, room, startsAt: new Date(start) }))
+  }
+  await ctx.query(sql`update assessments.draw set is_published = true where ${matchesAssessment(assessment)}`)
 }
 
 /** Holds, scores and settles every session but the featured one. */

@@ -1,11 +1,13 @@
 /** Demo history: candidates in every prefecture, a new applicant in each demo user's branch, and the committees' books and quotas. */
+import { applyStep, readCaseDetail } from '#modules/core/cases'
 import { type DemoSite, fakeIdentityNumber, listDemoSites } from '#modules/directory/members'
 import { appointDemoActor, demoId, getDemoActor, openDemoCase } from '#modules/directory/organisations'
 import { type Context, insert, type Node, type Services, sql } from '#platform'
 import { addDays, dayOf } from '#rules'
 import { setBooks } from '../booklets.ts'
 import { isCandidate, openAtCurrentStage } from '../join.ts'
-import { canAdmit, findCandidateRecord } from '../rows.ts'
+import { listDocuments } from '../progress.ts'
+import { canAdmit, findCandidateRecord, progressOf } from '../rows.ts'
 
 const applicants = ['罗小龙', '陈世杰', '普文博', '杨浩然', '马俊峰']
 /** Above the numbers that the demo's members use. */
@@ -28,20 +30,33 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
 async function continueCandidates(ctx: Context, services: Services, sites: readonly DemoSite[]): Promise<void> {
   const today = dayOf(ctx.now)
   const branches = new Map(sites.map(({ branch }) => [branch.id, branch]))
-  const candidates = await ctx.query(sql<{ memberId: string; since: string }>`
-    select id as member_id, coalesce(joined_on + 15, platform.today() - 60) as since from members.member m
+  const candidates = await ctx.query(sql<{ memberId: string }>`
+    select id as member_id from members.member m
     where organisation_id = any(${[...branches.keys()]}::uuid[]) and ${isCandidate} and (stage = 'ACTIVIST' or joined_on > ${addDays(today, -300)})
       and not exists (select from admission.way w where w.member_id = m.id) order by id`)
-  for (const [n, { memberId, since }] of candidates.entries()) {
+  for (const [n, { memberId }] of candidates.entries()) {
     const file = await findCandidateRecord(ctx, memberId)
     const branch = branches.get(file?.organisationId ?? '')
     if (file === undefined || branch === undefined) continue
-    const body = { memberId, activistOn: addDays(since, -(n % 5) * 20) }
+    const [since, id] = [addDays(today, -1 - (n % 15)), demoId('admission', memberId)]
+    const body = { memberId, activistOn: addDays(today, -60 - (n % 5) * 50) }
     const secretary = await getDemoActor(ctx, services, branch, 'BRANCH_SECRETARY')
-    await secretary.run(since, (past) =>
-      openAtCurrentStage(past, services, branch, demoId('admission', memberId), file, body, { id: null, name: past.account.name }),
-    )
+    await secretary.run(since, (past) => openAtCurrentStage(past, services, branch, id, file, body, { id: null, name: past.account.name }))
+    await secretary.run(since, (past) => registerOriginals(past, services, branch, id))
   }
+}
+
+/** Records that the branch holds the earlier documents on paper. */
+async function registerOriginals(ctx: Context, services: Services, branch: Node, id: string): Promise<void> {
+  const detail = await readCaseDetail(ctx, services, sql`k.county = ${branch.county} and k.id = ${id}`)
+  const held = listDocuments(progressOf(detail), dayOf(ctx.now)).flatMap(({ paper, stands }) => (stands === 'MISSING' ? paper : []))
+  await applyStep(ctx, services, detail, {
+    entryId: demoId('step', id),
+    step: 'hold',
+    side: 'branch',
+    nodeId: branch.id,
+    answers: { held },
+  })
 }
 
 async function addApplicant(ctx: Context, services: Services, branch: Node, n: number): Promise<void> {

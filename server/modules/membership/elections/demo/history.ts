@@ -4,6 +4,7 @@ import { type DemoSite, listDemoSites } from '#modules/directory/members'
 import { appointDemoActor, openDemoCase, seatsOf } from '#modules/directory/organisations'
 import { type Context, type Services, sql } from '#platform'
 import { addDays, dayOf, listEligibleTellers, minCandidates } from '#rules'
+import { getOutlook } from '../request.ts'
 
 const request = { what: 'TERM', deputy: false, seats: 3, reason: '按上级党委统一部署集中换届。' }
 
@@ -29,6 +30,22 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
     const [wanted, earliest] = [addDays(today, -20 - ((n * 37) % 260)), addDays(site.endOn, -360)]
     await holdElection(ctx, services, site, await getFreeDay(ctx, site, wanted > earliest ? wanted : earliest))
   }
+  for (const site of sites.values()) if (site.isFeatured) await requestByElection(ctx, services, site)
+}
+
+/** Asks to elect a deputy secretary, or two more members if the branch has one. */
+async function requestByElection(ctx: Context, services: Services, { branch }: DemoSite): Promise<void> {
+  const { led, refusal, runningId, term } = await getOutlook(ctx, branch)
+  if (refusal !== null || runningId !== null || term === null) return
+  const on = addDays(dayOf(ctx.now), -1)
+  const answers = {
+    what: 'BY_ELECTION',
+    seats: led.deputy ? 2 : 0,
+    deputy: !led.deputy,
+    meetOn: addDays(on, 30),
+    reason: '充实支部班子力量。',
+  }
+  await openDemoCase(await appointDemoActor(ctx, services, branch, 'BRANCH_SECRETARY'), on, 'election', answers)
 }
 
 /** Returns the first day from `from` without a gathering, whose attendance would otherwise decide the quorum. */

@@ -2,7 +2,7 @@
 import { type DemoSite, listDemoSites } from '#modules/directory/members'
 import { appointDemoActor, openDemoCase } from '#modules/directory/organisations'
 import { type Context, type Node, type Services, sql } from '#platform'
-import { addDays, dayOf } from '#rules'
+import { addDays, dayOf, SeededRandom } from '#rules'
 
 interface DemoTransfer {
   from: DemoSite
@@ -15,6 +15,8 @@ interface DemoTransfer {
 const otherProvinces = [
   { province: '44', addressee: '中共东莞市长安镇委员会' },
   { province: '33', addressee: '中共义乌市佛堂镇委员会' },
+  { province: '51', addressee: '中共成都市双流区黄水镇委员会' },
+  { province: '35', addressee: '中共晋江市陈埭镇委员会' },
   { province: '31', addressee: '中共上海市闵行区莘庄镇委员会' },
 ]
 const choice = ({ id, name }: Node) => ({ entryId: id, name, organisationId: id })
@@ -56,7 +58,7 @@ async function addTransfer(ctx: Context, services: Services, { from, to, daysAgo
   const home = to && (await appointDemoActor(ctx, services, to.branch, 'BRANCH_SECRETARY'))
   const destination = to
     ? { where: 'INSIDE', committee: choice(to.committee) }
-    : { where: 'OUTSIDE', ...otherProvinces[daysAgo % otherProvinces.length] }
+    : { where: 'OUTSIDE', ...new SeededRandom(member.memberId).of(otherProvinces) }
   const { state, take } = await openDemoCase(secretary, day(0), 'transfer', {
     member,
     ...destination,
