@@ -116,7 +116,7 @@ test('names the missing experts, and does not report an abandoned search as impo
   const others = input.units.slice(2).map(({ id }) => id)
   const apart = input.experts.slice(0, 30).map((expert, n) => ({ ...expert, conflicts: n < 6 ? others : [] }))
   const found = drawPanels({ ...input, experts: apart, seats: times(5, () => null) })
-  expect(found).toMatchObject({ obstacle: { what: 'GAVE_UP' }, sentence: { zh: expect.stringContaining('不能断定') } })
+  expect(found).toMatchObject({ obstacle: { what: 'GAVE_UP' }, sentence: { zh: expect.stringContaining('不代表无法分组') } })
 })
 
 test("a replacement has no conflict, and knows the seat's field if any candidate does", () => {

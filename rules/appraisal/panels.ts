@@ -175,8 +175,8 @@ function describeObstacle(
     }
   if (obstacle.what === 'GAVE_UP')
     return {
-      zh: `尝试${maxAttempts}次仍未完成分组，请重新抽签或增邀专家。`,
-      en: `No grouping was found in ${maxAttempts} attempts. Draw again or invite more experts.`,
+      zh: `尝试${maxAttempts}次仍未完成分组，但不代表无法分组。请重新抽签或增邀专家。`,
+      en: `No grouping was found in ${maxAttempts} attempts, but one may exist. Draw again or invite more experts.`,
     }
   const { fields, needed, have } = obstacle
   const named = (language: 'zh' | 'en') => fields.map((field) => fieldLabels[field]?.[language] ?? field)

@@ -93,9 +93,7 @@ describe('planning the end of a year', () => {
         zh: '合并召开，完成11月主题党日、第四季度支部党员大会；当日为固定党日。依据：《中国共产党支部工作条例（试行）》第十六条、第十一条',
       },
     })
-    expect(arranged.gatherings[0]?.why.zh).toContain(
-      '；和全体党员的活动同一天，不用多跑一趟。依据：《中国共产党支部工作条例（试行）》第十二条',
-    )
+    expect(arranged.gatherings[0]?.why.zh).toContain('；与全体党员活动同日举行。依据：《中国共产党支部工作条例（试行）》第十二条')
     expect(arranged.gatherings[3]?.agenda.map(({ zh }) => zh)).toContain('批评和自我批评')
   })
 

@@ -272,7 +272,7 @@ describe('duties without a period', () => {
     expect(structuralDuties(large)).toMatchObject([{ ruleId: 'ORG-BRANCH-MAX', state: 'DUE_SOON' }])
     const agreed = { ...large, exceptions: [{ ruleId: 'ORG-BRANCH-MAX', from: '2026-01-01', until: null }] }
     expect(structuralDuties(agreed)).toMatchObject([
-      { state: 'EXEMPT', sentence: { zh: expect.stringContaining('已经上级批准例外') as string } },
+      { state: 'EXEMPT', sentence: { zh: expect.stringContaining('上级已批准例外') as string } },
     ])
   })
 

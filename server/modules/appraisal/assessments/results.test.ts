@@ -195,8 +195,8 @@ describe('releasing results', () => {
       '15×100%＝15',
       '5位专家，去掉最高分和最低分，平均85.51分；60×85.51%＝51.31',
       '7月因台账不实被通报',
-      '没有',
-      '没有',
+      '无',
+      '无',
     ])
     expect(await tasksOf(releaser, 'assessments.tell')).toEqual([])
     expect(await tasksOf(secretary, 'assessments.read')).toMatchObject([{ due: '2026-03-09', href: `/assessed/${sessions.first}` }])

@@ -154,7 +154,9 @@ describe('a subsidy application', () => {
     const wrong = { ...step, body: { ...step.body, answers: { ...step.body.answers, grade: '4' } } }
     expect(await resident.refusal(contract.moveMyCase, wrong)).toMatchObject({ fields: [{ path: 'body.answers.grade' }] })
     await resident.call(contract.moveMyCase, step)
-    expect(await stepError('town', id, 'return', { what: '还缺' })).toMatchObject({ detail: expect.stringContaining('最多1次') as string })
+    expect(await stepError('town', id, 'return', { what: '还缺' })).toMatchObject({
+      detail: expect.stringContaining('已达1次上限') as string,
+    })
   })
 
   test('cannot be granted by its reviewer, and is escalated when the office has no other head', async () => {

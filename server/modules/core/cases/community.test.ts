@@ -93,7 +93,7 @@ test('a unit can have only one open agreement with a community', async () => {
 
 test('each kind of whistle has its own deadlines', async () => {
   const [urgent, hard] = [await openWhistle('EMERGENCY'), await openWhistle('HARD')]
-  expect(await housing.refused(urgent, 'refuse', { reason: '不归我们' })).toContain('不能')
+  expect(await housing.refused(urgent, 'refuse', { reason: '不归我们' })).toContain('当前不符合')
   for (const [step, minutes, days] of [
     ['acknowledge', 10, 1],
     ['arrive', 30, 3],

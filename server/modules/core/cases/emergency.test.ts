@@ -184,7 +184,7 @@ test('a serious emergency reaches the county head, and a clerk can neither dismi
     stateWords: { zh: '待县领导阅批' },
     time: expect.stringMatching(/:/) as string,
   })
-  expect(await county.refused(id, 'dismissAbove', { dismissal: '是误报，没有这回事' })).toContain('不能')
+  expect(await county.refused(id, 'dismissAbove', { dismissal: '是误报，没有这回事' })).toContain('当前不符合')
   expect(await head.refused(id, 'dismissAbove', { dismissal: '无' })).toBe('body.answers.dismissal')
   await head.take(id, 'dismissAbove', { dismissal: '和前一件是同一件事' })
   expect(await tasksFor(county, id)).toEqual([])

@@ -123,7 +123,7 @@ test('a sanction blocks a promotion, and a promotion one day early needs an exce
   await addCadreFact(officer, fileOf(warned), { kind: 'SANCTION', from: '2025-09-03', answers: { sanction: 'WARNING', by: '县监委' } })
   expect(JSON.stringify(await officer.refusal(openCase, motion(warned, chief, { exception: '特殊需要' })))).toContain('处分期间')
   expect((await officer.refusal(openCase, motion(early, chief))).fields).toMatchObject([
-    { path: 'body.answers.exception', message: expect.stringContaining('到2026年3月3日才满2年') as string },
+    { path: 'body.answers.exception', message: expect.stringContaining('至2026年3月3日满2年') as string },
   ])
   await openCadreCase(officer, motion(early, chief, { exception: '红组复〔3〕号' }))
   expect(JSON.stringify(await officer.refusal(openCase, motion(early, chief, { exception: '同上' })))).toContain('已在办理中')

@@ -192,7 +192,7 @@ test('the printed file shows the dates that the test vectors expect', async () =
     talk: '最迟$。',
     target: '最早$可以',
     approval: '最迟$；',
-    special: '到$，再晚',
+    special: '至$止，逾期',
     probation: '到$止。',
     shortest: '延长到$至',
     longest: '至$之间',
@@ -492,7 +492,7 @@ test('the quota set by the superior is displayed but not enforced', async () => 
   expect((await listBranchAdmissions(secondBranch)).quota).toMatchObject({
     planned: 1,
     admitted: 1,
-    sentence: { zh: expect.stringContaining('计划已用完') },
+    sentence: { zh: expect.stringContaining('计划名额已满') },
   })
 })
 

@@ -588,10 +588,10 @@ test('an election can be brought forward or postponed by at most one year', asyn
     JSON.stringify(await branch.person.refusal(openCase, electionRequest(branch, answers)))
   const says: Record<string, string> = {
     TOO_EARLY: '提前换届不超过1年',
-    EARLY: '$选举是提前换届',
+    EARLY: '$选举属提前换届',
     ON_TIME: '从$起提醒换届.*$选举属按期换届',
     LATE: '$选举已过届满之日',
-    granted: '本届任期延至$.*最迟到$',
+    granted: '本届任期延至$.*最迟至$',
     refused: '延期不超过1年',
   }
   for (const [endsOn, asked, day, gives] of vectors.electionDayVectors) {

@@ -129,7 +129,7 @@ describe('waiting-period test vectors, checked through the API and in the PDFs',
     }
     const more = what === 'REMOVED_IDLE' ? { idleSince: since } : {}
     const [from, day] = [formatDay(since, '-'), formatDay(first, '-')]
-    const expectedText = new RegExp(`${from.zh}.+从${day.zh}起`)
+    const expectedText = new RegExp(`${from.zh}.+自${day.zh}起`)
     await setDay(addDays(first, -1))
     expect(await getOpenError(member, what, more)).toMatch(expectedText)
     await setDay(first)

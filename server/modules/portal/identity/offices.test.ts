@@ -77,7 +77,7 @@ test("registering a secretary requests the post; approval grants it and ends the
   // Only the security administrator can approve this request.
   expect((await department.call(listAgreements)).others).toEqual([])
   const [pending] = (await securityAdmin.call(listAgreements)).others
-  expect(pending?.about.zh).toMatch(/^授予白世志（199\*{4}\d{4}）甲村党支部的支部书记岗位.*项敏雪的支部书记岗位同时终止。.*向本人核对。$/)
+  expect(pending?.about.zh).toMatch(/^授予白世志（199\*{4}\d{4}）甲村党支部的支部书记岗位.*项敏雪的支部书记岗位同时终止。.*向本人核实。$/)
   expect(await secretaries()).toEqual(['项敏雪'])
 
   await securityAdmin.call(decideAgreement, { params: { agreementId: pending?.id ?? '' }, body: { agreed: true } })

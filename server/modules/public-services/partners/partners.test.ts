@@ -326,7 +326,7 @@ test('a published number stays as closed after a merge or rejection, and an unpu
   const [first, merged, rejected, unpublished] = [await submit(), await submit(), await submit(), await submit(township)]
   await centre.take(merged.id, 'duplicate', { original: first.number })
   for (const { id } of [rejected, unpublished]) await centre.take(id, 'reject', { note: '没有这回事' })
-  const closed = { service_request_id: merged.number, status: 'closed', status_notes: `已并入同一件 ${first.number}` }
+  const closed = { service_request_id: merged.number, status: 'closed', status_notes: `已合并 ${first.number}` }
   expect(await open311(`requests/${merged.number}.json`)).toMatchObject([closed])
   const service_request_id = [first, merged, rejected, unpublished].map(({ number }) => number).join()
   expect(await open311('requests.json', { service_request_id })).toMatchObject([{ status: 'open' }, closed, { status: 'closed' }])

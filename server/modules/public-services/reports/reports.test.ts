@@ -88,7 +88,7 @@ test('a report is reassigned, reopened and confirmed; each office gets its task,
   advanceHours(100)
   await submitted.say({ step: 'reopen', note: '只清了一半' })
   expect(Date.parse((await read(submitted.id)).row.dueAt ?? '')).toBeGreaterThan(Date.now())
-  expect(await urban.refused(submitted.id, 'notOurs', { ...note, to: 'WATER' })).toContain('不能')
+  expect(await urban.refused(submitted.id, 'notOurs', { ...note, to: 'WATER' })).toContain('当前不符合')
   await urban.take(submitted.id, 'fix', note)
   expect((await submitted.follow()).steps).toEqual(['confirm', 'dispute'])
   await submitted.say({ step: 'dispute', note: '还在' })
@@ -115,7 +115,7 @@ test('after a third return, or a return to an earlier unit, the party committee 
   expect(await committee.waiting()).toEqual(['随手拍2件：待党委定责'])
   expect(await listReportIds(committee)).toHaveLength(2)
   await committee.take(round.id, 'assign', { ...note, to: 'URBAN' })
-  for (const step of ['notOurs', 'doubt']) expect(await urban.refused(round.id, step, note)).toContain('不能')
+  for (const step of ['notOurs', 'doubt']) expect(await urban.refused(round.id, step, note)).toContain('当前不符合')
 })
 
 test('a unit cannot return a report after 24 hours, and a late report escalates only as far as the centre', async () => {

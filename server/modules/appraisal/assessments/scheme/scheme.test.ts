@@ -50,7 +50,7 @@ describe('a formula', () => {
   })
 
   test.for([
-    ['themeMet / »themeOwd«', '是不是 themeOwed'],
+    ['themeMet / »themeOwd«', '是否为 themeOwed'],
     ['themeMet »÷« themeOwed', '写成“/”'],
     ['min»（«1, themeMet)', '写成“(”'],
     ['(themeMet / themeOwed»«', '公式不完整'],
@@ -58,7 +58,7 @@ describe('a formula', () => {
     ['1 + »[1, 2].map(x, [1, 2].map(y, x * y))«', '不支持循环'],
     ['themeMet / »units["乙镇"].themeMet«', '仅可引用被考核单位自身的数据'],
     ['»constructor«', '没有“constructor”'],
-    [`»${'('.repeat(100)}terms${')'.repeat(100)}«`, '太复杂'],
+    [`»${'('.repeat(100)}terms${')'.repeat(100)}«`, '过于复杂'],
   ] as const)('%s is rejected with the position of the error', ([marked, says]) => {
     const [from, to] = [marked.indexOf('»'), marked.indexOf('«') - 1]
     expect(findSchemeFaults(schemeWith('1.3', { formula: marked.replaceAll(/[»«]/g, '') }))).toEqual([
