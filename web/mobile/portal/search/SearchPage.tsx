@@ -28,6 +28,7 @@ export function SearchPage(): ReactElement {
   const suggestions = t(session?.me.member ? 'appSearch.forMembers' : 'appSearch.forResidents').split(',')
   return (
     <Page title={t('appSearch.title')} back="/">
+      {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- the user has just tapped the search bar */}
       <SearchBox label={t('homePage.search')} autoFocus={query === ''} />
       {query === '' ? (
         <Section title={t('appSearch.suggested')}>
