@@ -252,7 +252,7 @@ describe('a move', () => {
   test("cannot take effect before the new parent's own last move", async () => {
     const under = { kind: 'MOVE', newParentId: node('大村党总支').id } as const
     const error = await captureError(applyDocument('省委', '独村党支部', under, { decidedOn: '2026-03-01', effectiveOn: '2026-03-30' }))
-    expect(error.sentence.zh).toContain('已有自2026-03-31起生效的记录')
+    expect(error.sentence.zh).toContain('已有自2026年3月31日起生效的记录')
   })
 
   test("to a parent outside the caller's scope returns NOT_FOUND", async () => {
@@ -291,7 +291,7 @@ describe('a document', () => {
     const early = { decidedOn: '2026-03-01', effectiveOn: '2026-03-02' }
     expect(
       (await captureError(applyDocument('省委', '大村党总支', { kind: 'MOVE', newParentId: node('东镇党委').id }, early))).sentence.zh,
-    ).toContain('已有自2026-03-31起生效的记录')
+    ).toContain('已有自2026年3月31日起生效的记录')
     expect(
       (await captureError(applyDocument('省委', '独村党支部', { kind: 'DISSOLVE' }, { ...early, decidedOn: '2026-03-03' }))).sentence.zh,
     ).toContain('晚于生效日期')

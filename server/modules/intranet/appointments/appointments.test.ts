@@ -261,7 +261,7 @@ test('a travel document is released after approval and due ten days after the tr
   }
   const journey = (backOn: string) =>
     cadreCaseRequest(office, 'cadre-travel', { certificate, where: '越南', why: 'KIN', leavesOn: '2026-03-02', backOn })
-  expect(JSON.stringify(await officer.refusal(openCase, journey('2026-05-01')))).toContain('有效期至2026-04-30')
+  expect(JSON.stringify(await officer.refusal(openCase, journey('2026-05-01')))).toContain('有效期至2026年4月30日')
   const running = await openCadreCase(officer, journey('2026-03-06'))
   expect(JSON.stringify(await officer.refusal(openCase, journey('2026-03-09')))).toContain('已有一件')
   expect(await stepError(officer, running, 'handOut')).toContain('待审批')
@@ -338,7 +338,7 @@ test('an appointment runs from motion to the end of probation, with a late packa
   await advanceTo('2027-03-18')
   await runJobToEnd(intranet.app, 'cases.keepTime')
   expect(await stepError(head, running, 'confirm', { assessed: '胜任' })).toContain('试用期')
-  expect(await stepError(head, stale, 'decide', defaultAppointmentAnswers(today).decide)).toContain('到2027年3月1日')
+  expect(await stepError(head, stale, 'decide', defaultAppointmentAnswers(today).decide)).toContain('至2027年3月1日')
   await advanceTo('2027-03-19')
   await runJobToEnd(intranet.app, 'cases.keepTime')
   expect((await takeCadreStep(head, running, 'confirm', { assessed: '胜任' })).end).toBe('done')

@@ -337,7 +337,7 @@ describe('reminders', () => {
     const first = await inbox(branchSecretary)
     expect(first).toMatchObject([
       {
-        title: { zh: '请在2026-05-31前开展主题党日' },
+        title: { zh: '请在2026年5月31日前开展主题党日' },
         because: { zh: '您是丙村党支部的书记或记录人，期末前7天提醒一次。依据：《中国共产党支部工作条例（试行）》第十六条' },
       },
     ])

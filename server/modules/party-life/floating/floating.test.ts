@@ -27,7 +27,7 @@ import { getMember } from '#contract/directory/members'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { verify } from '#pass'
 import { sql } from '#platform'
-import { addDays, addMonths } from '#rules'
+import { addDays, addMonths, formatDayWithYear } from '#rules'
 import {
   daysAgo,
   assignToHostBranch,
@@ -488,6 +488,6 @@ describe('at the host', () => {
     await testApp.catchUp()
     const { state, clocks } = await secretary.call(getRegistration, { params: { organisationId: home, registrationId } })
     expect(state).toBe('PARTICIPATING')
-    expect(clocks.find(({ ruleId }) => ruleId === 'FLOW-RADAR')?.sentence.zh).toContain(`最近参加日期：${today}`)
+    expect(clocks.find(({ ruleId }) => ruleId === 'FLOW-RADAR')?.sentence.zh).toContain(`最近参加日期：${formatDayWithYear(today).zh}`)
   })
 })

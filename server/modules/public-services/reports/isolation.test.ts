@@ -58,7 +58,7 @@ test('a report that mentions an official needs review before assignment, but an 
   for (const what of ['井盖没了，跟物业主任说了也不作为', '罗有才天天不来', '王伟小区有垃圾']) {
     const { id, follow } = await send(what)
     expect((await read(centre, id)).row, what).toMatchObject({ mentions: true, proposed: null })
-    expect(await centre.refused(id, 'dispatch', rubbish)).toContain('当前不符合')
+    expect(await centre.refused(id, 'dispatch', rubbish)).toContain('确认非检举控告后方可派单')
     await centre.take(id, 'vouch')
     await centre.take(id, 'dispatch', rubbish)
     expect((await follow()).line).toHaveLength(2)

@@ -139,7 +139,7 @@ test('a running case keeps its version when the item is changed and then cancell
   const request = amendment(mistaken, '2026-03-05')
   expect((await head.person.refusal(putAmendment, request)).code).toBe('AGREEMENT_NEEDED')
   expect((await deputy.person.call(listAgreements)).others[0]?.about.zh).toMatch(
-    /^自2026-03-05起.*承诺时限由“\d+个工作日”改为“1个工作日”。依据：云政务发/,
+    /^自2026年3月5日起.*承诺时限由“\d+个工作日”改为“1个工作日”。依据：云政务发/,
   )
   await withApproval(deputy.person, () => head.person.call(putAmendment, request))
   await expect.poll(() => getItemVersions('old-age-allowance').length).toBe(2)
