@@ -1,10 +1,10 @@
-import type { ComponentType } from 'react'
+import type { FunctionComponent } from 'react'
 import { workPath } from '../../ui/urls.ts'
 import { areas, entries } from '../../ui/areas.ts'
 import { committees, counters, departments, localLeaders, partyOffices, serviceManagers } from '../../ui/audience.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
-const loadCaseList = async (): Promise<ComponentType> => (await import('./WorkAreaPage.tsx')).CaseListPage
+const loadCaseList = async (): Promise<FunctionComponent> => (await import('./WorkAreaPage.tsx')).CaseListPage
 
 export const cases = defineFeature({
   translations: () => import('./translations.ts'),

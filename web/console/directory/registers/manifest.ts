@@ -1,9 +1,9 @@
-import type { ComponentType } from 'react'
+import type { FunctionComponent } from 'react'
 import { areas } from '../../ui/areas.ts'
 import { committees, counters, departments, localLeaders } from '../../ui/audience.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
-const loadRegister = (code: string) => async (): Promise<ComponentType> => (await import('./Registers.tsx')).createRegisterPage(code)
+const loadRegister = (code: string) => async (): Promise<FunctionComponent> => (await import('./Registers.tsx')).createRegisterPage(code)
 
 export const registers = defineFeature({
   translations: () => import('./translations.ts'),
