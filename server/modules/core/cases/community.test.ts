@@ -114,7 +114,7 @@ test('called units progress independently, and an unresponsive unit does not blo
   await housing.take(id, 'acknowledge')
   expect(await pendingTitles(housing, estate)).toEqual(['吹哨报到：待到场', '吹哨报到：待应哨'])
   await housing.take(id, 'arrive')
-  expect(await pendingTitles(housing, estate)).toEqual(['吹哨报到：正在办', '吹哨报到：待应哨'])
+  expect(await pendingTitles(housing, estate)).toEqual(['吹哨报到：办理中', '吹哨报到：待应哨'])
   expect(await estate.refused(id, 'arrive')).toContain('待应哨')
   await housing.take(id, 'finish', { result: '疏通了' })
   expect(await pendingTitles(housing, estate)).toEqual(['', '吹哨报到：待应哨'])
@@ -151,7 +151,7 @@ test('the caller tracks the whistle on 今天, and sees the overdue unit there, 
 test('the button on 今天 has a neutral label, because it only opens the case', async () => {
   const id = await community.open('whistle', { what: '污水外溢', kind: 'EMERGENCY', unit: await asChoice(housing) })
   for (const step of ['acknowledge', 'arrive', 'finish']) {
-    expect(await tasksOf(housing)).toMatchObject([{ act: { zh: '去办理' }, href: expect.stringMatching(/^\/cases/) as string }])
+    expect(await tasksOf(housing)).toMatchObject([{ act: { zh: '提交结果' }, href: expect.stringMatching(/^\/cases/) as string }])
     await housing.take(id, step, step === 'finish' ? { result: '疏通了' } : {})
   }
   await community.take(id, 'rate', { solved: 'YES', remark: '来得快' })
@@ -166,10 +166,10 @@ test('while the superior rules on one unit, the other units continue and keep th
   // The lead unit has not seen the other unit's refusal.
   await housing.person.call(contract.takeStep, { params, body: { step: 'acknowledge', answers: {}, seen: 1 } })
   await housing.take(id, 'arrive')
-  expect(await pendingTitles(housing, estate, town)).toEqual(['吹哨报到：正在办', '', '吹哨报到：待上级裁定'])
+  expect(await pendingTitles(housing, estate, town)).toEqual(['吹哨报到：办理中', '', '吹哨报到：待上级裁定'])
   const ruling = { ruling: '都去', unit: await asChoice(housing), second: await asChoice(estate) }
   await town.take(id, 'rule', ruling)
-  expect(await pendingTitles(housing, estate, town)).toEqual(['吹哨报到：正在办', '吹哨报到：待到场', ''])
+  expect(await pendingTitles(housing, estate, town)).toEqual(['吹哨报到：办理中', '吹哨报到：待到场', ''])
   await community.take(id, 'appeal', { reason: '物业还是不来' })
   await housing.take(id, 'finish', { result: '疏通了' })
   expect(await pendingTitles(housing, estate, town)).toEqual(['', '吹哨报到：待到场', '吹哨报到：待上级裁定'])
@@ -183,7 +183,7 @@ test('when a ruling swaps the lead and the helper, each keeps its own progress',
   for (const step of ['acknowledge', 'arrive']) await housing.take(id, step)
   await estate.take(id, 'refuse', { reason: '不在小区里' })
   await town.take(id, 'rule', { ruling: '物业牵头', unit: await asChoice(estate), second: await asChoice(housing) })
-  expect(await pendingTitles(housing, estate)).toEqual(['吹哨报到：正在办', '吹哨报到：待到场'])
+  expect(await pendingTitles(housing, estate)).toEqual(['吹哨报到：办理中', '吹哨报到：待到场'])
   await estate.take(id, 'arrive')
   await community.take(id, 'withdraw', { reason: '演练' })
 })
@@ -259,7 +259,7 @@ test('every stage of a topic is public, but insulting comments are hidden', asyn
   for (const [state, step, answers] of [
     ['协商中', 'sumUp', { views: '多数人说桶不够' }],
     ['待制定方案', 'plan', { plan: '加四个桶', dueOn: inDays(9) }],
-    ['正在办', 'finish', { result: '加了四个' }],
+    ['实施中', 'finish', { result: '加了四个' }],
     ['待评估', 'review', { solved: 'YES', remark: '没有再堆' }],
   ] as const) {
     expect(await community.waiting()).toEqual([`社区议事：${state}`])

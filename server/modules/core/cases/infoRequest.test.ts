@@ -41,7 +41,7 @@ const requestAnswers = {
   firstOn: addDays(today, 10),
 }
 const until = addDays(today, 20)
-const taskTitle = `报材料：${requestAnswers.rest}`
+const taskTitle = `材料报送：${requestAnswers.rest}`
 const visibleRequests = async ({ person }: Desk) => (await person.call(listShown, { query: { procedure: 'info-request' } })).items
 const readCase = ({ person, organisationId }: Desk, caseId: string) => person.call(contract.getCase, { params: { organisationId, caseId } })
 /** Creates an approved request and returns its id. */

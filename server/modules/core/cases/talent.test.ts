@@ -139,7 +139,7 @@ test('when an objection is upheld, the applicant can respond before being disqua
   expect(await desks.province.waiting()).toEqual(['公示人选异议：核实中'])
   await desks.province.take(objection.id, 'uphold', { finding: '经核实，署名有误' })
   await desks.province.take(id, 'question', { charge: '两篇论文的署名有误' })
-  expect(await deskOf(applicant, '').waiting()).toEqual(['申报兴滇英才支持计划：说明'])
+  expect(await deskOf(applicant, '').waiting()).toEqual(['申报兴滇英才支持计划：提交说明'])
   const { entries } = await applicant.call(contract.getMyCase, { params: { caseId: id } })
   expect(entries.at(-1)?.answers).toEqual({ charge: '两篇论文的署名有误' })
   const explain = { step: 'explain', seen: entries.length, answers: { hearing: '署名是编辑部加的' } }
@@ -164,7 +164,7 @@ test('the talent card is issued on signing, lists the eligible services, and is 
   expect(await readLatestDocument(testApp, applicant, id)).toMatch(/人才服务卡.*专项名医.*有效期/s)
   const matched = (await card())?.policies.filter(({ holds }) => holds)
   expect(matched?.map(({ code }) => code)).toEqual(['HEALTH', 'RESIDENCE', 'SCHOOL', 'HOUSING', 'SPOUSE'])
-  expect(await refused('ASSISTANT')).toBe('限第1层次，名医是第2层次。请选择其他服务。')
+  expect(await refused('ASSISTANT')).toBe('限第1层次，名医属第2层次。请选择其他服务。')
   const stranger = await resident('郑旁人')
   expect([await card(stranger), await refused('SCHOOL', stranger)]).toEqual([null, expect.stringContaining('暂无有效的')])
 

@@ -67,10 +67,10 @@ test('a dry run reports the result of each row, and repeating an import changes 
     '第3行',
     'Excel',
     'Excel',
-    '民族、出生日期看不懂',
-    '找不到',
+    '民族、出生日期无法识别',
+    '不存在或有重名',
     '转正日期不能早于',
-    '学历没有填',
+    '学历未填写',
   )
   expect(await importRows(committee, '甲镇党委', rows, true)).toEqual(verdicts)
   expect(await members()).toEqual([])

@@ -153,7 +153,7 @@ describe('granting a post again', () => {
     const phone = nextPhone()
     await securityAdmin.call(grantPost, { ...postAt('甲村党支部'), body: body(phone, 'RECORDER', { name: '李阿普' }) })
     const typed = { ...postAt('甲镇党委'), body: body(phone, 'COMMITTEE_ADMIN', { name: '周丽萍' }) }
-    expect((await securityAdmin.refusal(grantPost, typed)).detail).toContain('请李阿普（')
+    expect((await securityAdmin.refusal(grantPost, typed)).detail).toContain('拟由李阿普（')
   })
 })
 

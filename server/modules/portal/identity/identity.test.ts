@@ -217,7 +217,7 @@ describe('changing the phone number', () => {
     const wrong = code === '000000' ? '111111' : '000000'
     expect((await ask(headers, 'PUT', '', { phone: now, code: wrong })).json()).toMatchObject({ code: 'SIGN_IN_REFUSED' })
     expect((await ask(headers, 'PUT', '', { phone: now, code })).statusCode).toBe(200)
-    await expect.poll(() => lastTo(old)).toContain(`登录手机号已变更为${await onFile()}`)
+    await expect.poll(() => lastTo(old)).toContain(`您以后用${await onFile()}登录`)
     expect(await onFile()).toBe(`198****${now.slice(-4)}`)
     expect((await signInOverHttp(now, { code: await codeFor(now) })).headers).toBeDefined()
     expect(await signInError({ phone: old, code: await codeFor(old) }), 'the old number counts as a new user').toMatchObject({

@@ -51,13 +51,13 @@ describe('a formula', () => {
 
   test.for([
     ['themeMet / »themeOwd«', '是否为 themeOwed'],
-    ['themeMet »÷« themeOwed', '写成“/”'],
-    ['min»（«1, themeMet)', '写成“(”'],
+    ['themeMet »÷« themeOwed', '改为“/”'],
+    ['min»（«1, themeMet)', '改为“(”'],
     ['(themeMet / themeOwed»«', '公式不完整'],
     ['»themeMet > 3«', '应为数值'],
     ['1 + »[1, 2].map(x, [1, 2].map(y, x * y))«', '不支持循环'],
     ['themeMet / »units["乙镇"].themeMet«', '仅可引用被考核单位自身的数据'],
-    ['»constructor«', '没有“constructor”'],
+    ['»constructor«', '“constructor”不存在'],
     [`»${'('.repeat(100)}terms${')'.repeat(100)}«`, '过于复杂'],
   ] as const)('%s is rejected with the position of the error', ([marked, says]) => {
     const [from, to] = [marked.indexOf('»'), marked.indexOf('«') - 1]
@@ -181,7 +181,7 @@ describe('a scheme', () => {
     for (const [name, says] of [
       ['县委', '不含本级'],
       ['一支部', '现有的下级'],
-      ['二支部', '已经算在乙镇里'],
+      ['二支部', '已计入乙镇'],
     ] as const) {
       const body = buildSchemeUpdate(await readProgress())
       const { detail } = await office.refusal(contract.putScheme, { params, body: { ...body, unitIds: [...body.unitIds, idOf(name)] } })
