@@ -64,7 +64,7 @@ test('a serious emergency goes to the county, which dispatches two units, confir
   const { town, county, second, land, health } = desks
   const id = await town.open('event', report('山体滑坡，两户被埋', 'III'), inVillage)
   expect(await town.waiting()).toEqual([])
-  expect(await titles(county, id)).toEqual(['指挥调度：待县级定级指派', '指挥调度：待上报'])
+  expect(await titles(county, id)).toEqual(['指挥调度：待上报', '指挥调度：待县级定级指派'])
   const call = { level: 'II', expected: '到明天中午', unit: await unitChoice('land'), second: await unitChoice('health'), task: '先救人' }
   expect(await town.refused(id, 'dismiss', { dismissal: '小事' }), 'the town cannot dismiss a county task').toContain('待县级定级指派')
   await county.take(id, 'respond', call)

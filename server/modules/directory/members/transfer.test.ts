@@ -148,7 +148,7 @@ describe('transfer to another branch', () => {
     const body = memberBody({ name: '陶正学' })
     await town.call(putMember, { params: { organisationId: id(old), memberId }, body })
     const again = { params: { organisationId: id(next), memberId: randomUUID() }, body }
-    expect((await town.refusal(putMember, again)).detail).toContain(`${old}的陶正学`)
+    expect((await town.refusal(putMember, again)).detail).toContain(`陶正学已在${old}`)
     const other = await testApp.signIn('BRANCH_SECRETARY', next)
     expect((await other.refusal(putMember, again)).detail).not.toContain('陶正学')
   })

@@ -240,7 +240,7 @@ describe('a move', () => {
   })
 
   test.each([
-    ['西镇党委', '大村党总支', '大村党总支在西镇党委之内'],
+    ['西镇党委', '大村党总支', '大村党总支属于西镇党委'],
     ['大村党总支', '西镇党委', '已隶属于'],
     ['西镇党委', '独村党支部', '不能设在党支部之下'],
   ])('of %s under %s is rejected with the reason', async (what, where, reason) => {

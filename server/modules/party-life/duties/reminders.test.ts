@@ -15,7 +15,7 @@ import { getChannels, listNotifications, putNotificationChoices, putPush, putSms
 import { openRatings, putReview } from '#contract/party-life/reviews'
 import { type TestApp, createTestApp, type Person } from '#test-app'
 import { Channels, type Context, type Node, notify, sendDigests, sql, transact } from '#platform'
-import { addDays, addMonths, dayOf } from '#rules'
+import { addDays, addMonths, dayOf, formatDayWithYear } from '#rules'
 import { beginThemeDay, backdatePosts, holdThemeDay } from '../../../test/gathering.ts'
 import { sendDutyReminders } from './jobs.ts'
 import { recompute } from './recompute.ts'
@@ -64,7 +64,7 @@ test('the secretary is reminded seven days and one day before the deadline, with
   expect(await runRemindersOn(addDays(end, -8))).toEqual([])
   const [first, ...others] = await runRemindersOn(addDays(end, -7))
   expect(others).toEqual([])
-  expect(first?.title.zh).toBe(`请在${end}前开展主题党日`)
+  expect(first?.title.zh).toBe(`请在${formatDayWithYear(end).zh}前开展主题党日`)
   expect(first?.body.zh).toMatch(/^暂无可合并的活动，建议于\d+月\d+日开展主题党日。\d{4}年\d+月应开展主题党日1次.*第十六条$/)
   expect(first?.because.zh).toContain('期末前7天提醒一次')
   expect(first?.href).toMatch(/^\/meetings\/plan\?kind=THEME_DAY&day=\d{4}-\d\d-\d\d$/)
