@@ -79,9 +79,7 @@ export async function seedHistory(ctx: Context, services: Services): Promise<voi
     locations.set(areaCode, location)
     const { what, address } = life.answers
     const answerBy = dueAt({
-      ...detail,
-      closedOn: null,
-      rows: detail.rows.slice(0, 2),
+      defined: detail.defined,
       life: { ...life, entries: life.entries.slice(0, 2) },
     })
     rows.push({
