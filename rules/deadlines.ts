@@ -82,7 +82,7 @@ export function earliestRemovalDay(suspendedOn: string, at: string): Deadline {
   const years = ruleInteger('MEM-SUSPEND-REMOVE', 'years', when)
   const day = addYears(suspendedOn, years)
   return deadline('MEM-SUSPEND-REMOVE', when, day, {
-    zh: `${formatDayWithYear(suspendedOn).zh}停止党籍，满${years}年仍无法联系的，从${formatDayWithYear(day).zh}起可以按自行脱党除名`,
+    zh: `${formatDayWithYear(suspendedOn).zh}停止党籍，满${years}年仍无法联系的，自${formatDayWithYear(day).zh}起可以按自行脱党除名`,
     en: `Membership suspended on ${formatDayWithYear(suspendedOn).en}: if still unreachable after ${years} years, the member may be removed from ${formatDayWithYear(day).en}`,
   })
 }

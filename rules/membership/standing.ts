@@ -14,7 +14,7 @@ export function abroadSuspensionFrom(leftOn: string, at: string): Deadline {
   const years = ruleInteger('MEM-ABROAD', 'years', when)
   const day = addYears(leftOn, years)
   return deadline('MEM-ABROAD', when, day, {
-    zh: `${formatDayWithYear(leftOn).zh}出国（境）学习，满${years}年未归的，从${formatDayWithYear(day).zh}起可以停止党籍`,
+    zh: `${formatDayWithYear(leftOn).zh}出国（境）学习，满${years}年未归的，自${formatDayWithYear(day).zh}起可以停止党籍`,
     en: `Abroad since ${formatDayWithYear(leftOn).en}: after ${years} years without returning, membership may be suspended from ${formatDayWithYear(day).en}`,
   })
 }
@@ -28,7 +28,7 @@ export function droppedOutFrom(since: string, at: string): Deadline {
   const months = ruleInteger('MEM-SELF-LEAVE', 'months', when)
   const day = addMonths(since, months)
   return deadline('MEM-SELF-LEAVE', when, day, {
-    zh: `自${formatDayWithYear(since).zh}起连续${months}个月的，从${formatDayWithYear(day).zh}起可以认定为自行脱党`,
+    zh: `自${formatDayWithYear(since).zh}起连续${months}个月的，自${formatDayWithYear(day).zh}起可以认定为自行脱党`,
     en: `Inactive since ${formatDayWithYear(since).en}: after ${months} consecutive months, membership may be deemed abandoned from ${formatDayWithYear(day).en}`,
   })
 }

@@ -148,10 +148,12 @@ test('the caller tracks the whistle on 今天, and sees the overdue unit there, 
   expect(await tasksOf(community)).toEqual([])
 })
 
-test('the button on 今天 has a neutral label, because it only opens the case', async () => {
+test('a task button has a neutral label unless its step has a form', async () => {
   const id = await community.open('whistle', { what: '污水外溢', kind: 'EMERGENCY', unit: await asChoice(housing) })
   for (const step of ['acknowledge', 'arrive', 'finish']) {
-    expect(await tasksOf(housing)).toMatchObject([{ act: { zh: '提交结果' }, href: expect.stringMatching(/^\/cases/) as string }])
+    expect(await tasksOf(housing)).toMatchObject([
+      { act: { zh: step === 'finish' ? '提交结果' : '去办理' }, href: expect.stringMatching(/^\/cases/) as string },
+    ])
     await housing.take(id, step, step === 'finish' ? { result: '疏通了' } : {})
   }
   await community.take(id, 'rate', { solved: 'YES', remark: '来得快' })
