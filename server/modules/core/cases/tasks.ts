@@ -197,8 +197,7 @@ function summarizeCase(
 
 /**
  * Chooses the label of the task's button, which only opens the case. The label is generic if several steps are possible or the step is
- * conditional. It is also generic if the step's name would suggest that the click completes it: a step without a form (已到场), or one
- * worded as done (办完了).
+ * conditional. It is also generic if the step's name would suggest that the click completes it: a step without a form (已到场).
  */
 function actionLabel(defined: Procedure<CompiledCondition>, { stands, count, follows }: TaskRow): LocalizedText {
   if (follows) return { zh: '查看进度', en: 'View progress' }

@@ -211,7 +211,7 @@ describe('inside the province', () => {
     expect(await homeOf(member)).toBe('甲村党支部')
     const letter = readPdf(await drive.downloadStepDocument(sender, caseId, 'issue'))
     expect(letter.pages).toBe(1)
-    for (const part of ['存根', '回执联', '白世志同志（男），46岁，哈尼族，系中共正式党员', '党费已交至2026年9月', '民主评议还没有参加'])
+    for (const part of ['存根', '回执联', '白世志同志（男），46岁，哈尼族，系中共正式党员', '党费已交至2026年9月', '民主评议未参加'])
       expect(letter.text).toContain(part)
 
     await confirmArrival(home, caseId)

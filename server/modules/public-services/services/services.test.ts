@@ -409,7 +409,7 @@ describe('abuse prevention', () => {
     ]
     expect(await desks.healthHead.refused(byFather, 'distinguish', { difference: '先写好' })).toContain('未发现重复办件')
     for (const id of [first, twin]) await desks.healthHead.take(id, 'grant')
-    expect(await desks.healthHead.refused(byFather, 'grant')).toContain('已获批准')
+    expect(await desks.healthHead.refused(byFather, 'grant')).toContain('已批准办件')
     const { items } = await desks.station.person.call(cases.listCases, {
       params: { organisationId: desks.station.organisationId },
       query: { q: '周大双' },
