@@ -1927,9 +1927,6 @@ declare module './platform/db/rows.ts' {
       excluded: boolean
       byReceipt: boolean
     }
-    'identity.demo_history': {
-      module: string
-    }
     'identity.demo_person': {
       phone: string
       name: string
@@ -2053,7 +2050,6 @@ declare module './platform/db/rows.ts' {
       linkHash: Buffer | null
       linkUntil: string | null
       inProgress: boolean
-      brandColour: string | null
     }
     'status.backup': {
       id: string

@@ -3,7 +3,6 @@
  * `#procedures/definitions`.
  */
 export { categories } from './catalogue/categories.ts'
-export { formerCategoryNames } from './catalogue/formerCategoryNames.ts'
 export {
   deliveries,
   getDocumentHolderName,

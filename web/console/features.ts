@@ -32,7 +32,6 @@ import { ratings } from './public-services/ratings/manifest.ts'
 import { reports } from './public-services/reports/manifest.ts'
 import { services } from './public-services/services/manifest.ts'
 import { stations } from './public-services/stations/manifest.ts'
-import { overview } from './portal/overview/manifest.ts'
 import { today } from './today/manifest.ts'
 
 export const features = [
@@ -70,7 +69,6 @@ export const features = [
   services,
   stations,
   today,
-  overview,
 ] as const
 
 declare module './ui/navigation.ts' {

@@ -13,7 +13,6 @@ type LocalKey =
   | 'posts'
   | 'language'
   | 'theme'
-  | 'tour'
   | 'elder'
   | 'study.text'
   | 'reports'

@@ -4,15 +4,16 @@ import enUS from 'antd/locale/en_US'
 import zhCN from 'antd/locale/zh_CN'
 import { type ReactNode, useMemo } from 'react'
 import { useLanguage } from '../../shared/i18n.ts'
-import { type Theme, useColours, useLargeText, useTheme } from '../../shared/appearance.ts'
-import type { Colours } from '../../shared/tokens.ts'
+import { type Theme, useLargeText, useTheme } from '../../shared/appearance.ts'
+import { dark, darkHighContrast, light, lightHighContrast } from '../../shared/tokens.ts'
 
 const nonce = document.querySelector<HTMLMetaElement>('meta[name="csp-nonce"]')?.content ?? ''
 
 /** Input borders need a 3:1 contrast with their background. The stylesheet has the same colours as `--edge`. */
-const borderColours: Record<Theme, string> = { light: '#878e99', dark: '#6b7380' }
+const borderColours: Record<Theme, string> = { light: '#8a9591', dark: '#66766f' }
 
-function themeOf(name: Theme, largeText: boolean, colours: Colours): ThemeConfig {
+function themeOf(name: Theme, largeText: boolean): ThemeConfig {
+  const colours = name === 'dark' ? { ...dark, ...(largeText && darkHighContrast) } : { ...light, ...(largeText && lightHighContrast) }
   return {
     algorithm: name === 'dark' ? antd.darkAlgorithm : antd.defaultAlgorithm,
     token: {
@@ -22,9 +23,8 @@ function themeOf(name: Theme, largeText: boolean, colours: Colours): ThemeConfig
       colorPrimaryHover: colours.accent,
       colorPrimaryActive: colours.accent,
       colorPrimaryBg: colours.accentSoft,
-      colorInfo: colours.service,
-      colorLink: colours.service,
-      colorLinkHover: colours.service,
+      colorLink: colours.accent,
+      colorLinkHover: colours.accent,
       colorTextLightSolid: colours.accentInk,
       colorSuccess: colours.ok,
       colorWarning: colours.wait,
@@ -57,18 +57,7 @@ function themeOf(name: Theme, largeText: boolean, colours: Colours): ThemeConfig
       motionDurationMid: '0.12s',
       motionDurationSlow: '0.16s',
     },
-    components: {
-      Menu: {
-        itemHeight: largeText ? 46 : 38,
-        itemMarginBlock: 2,
-        itemMarginInline: 8,
-        activeBarBorderWidth: 0,
-        subMenuItemBg: 'transparent',
-        itemSelectedColor: colours.accent,
-        subMenuItemSelectedColor: colours.accent,
-      },
-      Button: { primaryShadow: 'none', defaultShadow: 'none', dangerShadow: 'none', fontWeight: 500 },
-    },
+    components: { Button: { primaryShadow: 'none', defaultShadow: 'none', dangerShadow: 'none', fontWeight: 500 } },
   }
 }
 
@@ -76,8 +65,7 @@ export function ThemeProvider({ children }: { children: ReactNode }) {
   const name = useTheme()
   const language = useLanguage()
   const largeText = useLargeText()
-  const colours = useColours()
-  const theme = useMemo(() => themeOf(name, largeText, colours), [name, largeText, colours])
+  const theme = useMemo(() => themeOf(name, largeText), [name, largeText])
   return (
     <ConfigProvider
       csp={{ nonce }}

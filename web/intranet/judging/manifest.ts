@@ -1,10 +1,10 @@
-import { areas } from '../../console/ui/areas.ts'
+import { areas } from '../areas.ts'
 import { defineFeature } from '../../console/ui/feature.ts'
 
 export const judging = defineFeature({
   pages: {
     judging: {
-      title: { zh: '人才评审', en: 'Talent review' },
+      title: { zh: '人才评审', en: 'Judging talents' },
       keywords: 'judging',
       area: areas.talent,
       order: 20,

@@ -1,18 +1,23 @@
-import { useEffect, useRef } from 'react'
+import { lazy, Suspense, useEffect, useRef, type ComponentType } from 'react'
 import { measures as defined } from '#contract/portal/measures'
 import { dayOf, formatDate, formatDateTime } from '../../shared/dates.ts'
 import { useLanguage, useT } from '../../shared/i18n.ts'
-import { MonthlyChart } from './MonthlyChart.tsx'
+import type { MonthlyChartProps } from '../chart/MonthlyChart.tsx'
 import { Gatherings } from '../gathering/Gatherings.tsx'
 import { ScreenLink } from '../steer/ScreenLink.tsx'
 import { Duties } from './Duties.tsx'
-import { formatCount } from '../../shared/portal/overview/figures.ts'
-import type { Overview } from '../../shared/portal/overview/figures.ts'
+import { formatCount } from './figures.ts'
+import type { Overview } from './figures.ts'
 import { GatheringsByKind } from './GatheringsByKind.tsx'
 import { contributionOf, isMonthly, isToday } from './metrics.ts'
 import { ScrollRegion } from '../ScrollRegion.tsx'
 import type { Metric } from './metrics.ts'
 import { DutyProgress } from './DutyProgress.tsx'
+
+/** The chart is lazy-loaded. If it fails to load, the panel works without it. */
+const MonthlyChart = lazy<ComponentType<MonthlyChartProps>>(() =>
+  import('../chart/MonthlyChart.tsx').catch(() => ({ default: () => null })),
+)
 
 interface MetricPanelProps {
   opening: Metric
@@ -39,7 +44,11 @@ export function MetricPanel({ opening, overview, onClose }: MetricPanelProps) {
       </header>
       <div className="opening-about">
         <MetricDefinition opening={opening} overview={overview} />
-        {isMonthly(opening) && <MonthlyChart figure={opening} overview={overview} />}
+        {isMonthly(opening) && (
+          <Suspense fallback={<div className="chart" />}>
+            <MonthlyChart figure={opening} overview={overview} />
+          </Suspense>
+        )}
       </div>
       <div className="opening-rows">
         {opening === 'duties' && <DutyProgress organisationId={overview.organisationId} month={overview.month} />}

@@ -53,9 +53,6 @@ export function ScreenHeader({ trail, leaf, freshness, children }: ScreenHeaderP
           </li>
         </ol>
       </nav>
-      <p className="head-banner">
-        {t('shared.name')} · {t('screen.title')}
-      </p>
       {children}
       <ClockAndDataAge freshness={freshness} />
     </header>

@@ -27,22 +27,21 @@ const levelLabels: Readonly<Record<Extract<Side, { matter: string }>['level'], L
   PROVINCE: { zh: '省级部门', en: 'the province' },
 }
 
-const system: LocalizedText = { zh: '系统自动办理', en: 'the system' }
-const publisher: LocalizedText = { zh: '发布单位', en: 'the publisher' }
+const publisher: LocalizedText = { zh: '发布的单位', en: 'whoever published it' }
 
 const describeSide = (side: Side | undefined): LocalizedText =>
   side === 'applicant' || side === undefined
     ? { zh: '您', en: 'you' }
     : side === 'machine'
-      ? system
+      ? { zh: '系统自动办理', en: 'the system' }
       : 'named' in side
-        ? { zh: '责任人', en: 'the assignee' }
+        ? { zh: '责任人', en: 'whoever was named' }
         : 'matter' in side
           ? levelLabels[side.level]
           : 'whose' in side
-            ? { zh: '对方单位', en: 'the unit concerned' }
+            ? { zh: '对方单位', en: 'whose it is' }
             : 'above' in side
-              ? { zh: '上级党组织', en: 'the parent organisation' }
+              ? { zh: '上级党组织', en: 'the superior organisation' }
               : { zh: '党组织', en: 'the organisation' }
 
 /** Summarises a procedure: its name, who may open it, and what its cases belong to. */
@@ -113,9 +112,7 @@ export function getProcedureGuide(code: string, version: number | undefined): Re
   if (defined === undefined) throw new DomainError('NOT_FOUND')
   const { basis, forms, opens, whole, filed, states } = defined
   const when = { ...nationalDefault, on: dayOf(new Date()) }
-  const way = listUsualSteps(defined)
-  // If the system alone decides the usual case, the time limit applies only to exceptions.
-  const [promised] = way.length > 0 && way.every(({ by }) => by === system) ? [] : whole
+  const [promised] = whole
   return {
     ...summarizeProcedure(defined),
     source: defined.source ?? cite(basis),
@@ -123,7 +120,7 @@ export function getProcedureGuide(code: string, version: number | undefined): Re
     opens: opens.form,
     filed: filed ?? null,
     byMinutes: Object.values(states).some(({ within }) => within !== undefined && endsAtExactTime(resolveTimeLimit(within, when))),
-    way,
+    way: listUsualSteps(defined),
     spot: findInstantStep(defined),
     promised: promised === undefined ? null : formatTimeLimit(resolveTimeLimit(promised.within, when)),
   }

@@ -133,7 +133,7 @@ function findEntryViolation(ctx: Context, register: RegisterDefinition, answers:
   const fault = findViolation(register.fields, answers, { today: dayOf(ctx.now) })
   const length = entryName(register, answers).length
   if (length > 0 && length <= maxNameLength) return fault
-  const sentence = { zh: `名称须为 1 至 ${maxNameLength} 个字`, en: `The name must have 1 to ${maxNameLength} characters` }
+  const sentence = { zh: `名称写 1 到 ${maxNameLength} 个字`, en: `A name has 1 to ${maxNameLength} characters` }
   return fault ?? { key: nameField(register), sentence }
 }
 
@@ -143,12 +143,12 @@ const normalizeAnswers = ({ fields }: RegisterDefinition, answers: Answers, ctx:
 const nameTakenMessage = (name: string, ended: boolean): LocalizedText =>
   ended
     ? {
-        zh: `存在已停用的同名记录“${name}”。请更正原记录，或修改名称（如加注年份）。`,
-        en: `An inactive entry named “${name}” exists. Correct it or use another name, such as one with the year.`,
+        zh: `以前有过“${name}”，已经停用。还是它就更正那一条，不是就换个名称，比如写上年份。`,
+        en: `There was a “${name}” here, which has ended. Correct that one, or give this one another name, with the year for example.`,
       }
     : {
-        zh: `“${name}”已存在，请更正原记录或修改名称。`,
-        en: `“${name}” already exists. Correct that entry or use another name.`,
+        zh: `这里已经有“${name}”了。是同一个就更正那一条，不是就换个叫得开的名称。`,
+        en: `There is a “${name}” here already. Correct that one, or give this one a name of its own.`,
       }
 
 /**
@@ -202,15 +202,15 @@ export async function replaceName(ctx: Context, id: string, key: string, from: s
   const before = await ctx.find(sql<StoredEntry & { path: string }>`
     select ${entryColumns}, path from registers.entry where latest and not gone and id = ${id}`)
   if (before === undefined || register === undefined) {
-    const sentence = { zh: '该台账记录已不存在。', en: 'This register entry no longer exists.' }
+    const sentence = { zh: '名册里已经没有这一项了。', en: 'The register has no such entry any more.' }
     throw new DomainError('WRONG_STATE', { sentence })
   }
   const { [key]: now } = before.answers
   const text = typeof now === 'string' ? now : ''
   if (!text.includes(from)) {
     const sentence = {
-      zh: `“${before.name}”已由${from}变更为${text}。`,
-      en: `“${before.name}” has changed from ${from} to ${text}.`,
+      zh: `“${before.name}”已经不是${from}的了，现在写着${text}。`,
+      en: `“${before.name}” is not ${from}’s any more: it says ${text}.`,
     }
     throw new DomainError('WRONG_STATE', { sentence })
   }
@@ -242,7 +242,7 @@ function staleRowVerdict(
   return {
     verdict: 'newer',
     why: {
-      zh: `导出后数据已变更。${differ.map(({ zh, is, was }) => `${zh}：当前为“${formatCell(is)}”，表格中为“${formatCell(was)}”`).join('；')}`,
+      zh: `导出后改过。${differ.map(({ zh, is, was }) => `${zh}：现在是“${formatCell(is)}”，表里是“${formatCell(was)}”`).join('；')}`,
       en: `Changed since the sheet was made. ${differ.map(({ en, is, was }) => `${en}: now “${formatCell(is)}”, in the sheet “${formatCell(was)}”`).join('; ')}`,
     },
   }
@@ -307,14 +307,11 @@ export async function putRows(
     const places = unit === '' || unit === node.name ? [node] : (units.get(unit) ?? [])
     const [place] = places
     if (place === undefined)
-      return invalidRow(
-        `本单位及下级单位中未找到“${cut(unit, maxNameLength)}”。`,
-        `“${cut(unit, maxNameLength)}” was not found in this unit or its subordinates.`,
-      )
+      return invalidRow(`本单位和下级里没有“${cut(unit, maxNameLength)}”。`, `There is no “${cut(unit, maxNameLength)}” here or below.`)
     if (places.length > 1)
       return invalidRow(
-        `有${places.length}个下级单位名为“${unit}”，请由该单位自行登记。`,
-        `${places.length} units are named “${unit}”. The unit must add its own entries.`,
+        `下级里有${places.length}个“${unit}”，请由该单位自己登记。`,
+        `${places.length} places are called “${unit}”: each writes down its own.`,
       )
     const ownerProblem = findEntryOwnerProblem(register.code, place)
     if (ownerProblem !== undefined) return { verdict: 'wrong', why: ownerProblem }
@@ -331,14 +328,14 @@ export async function putRows(
     }
     if (typeof row.until === 'string' && !Day.safeParse(row.until).success)
       return invalidRow(
-        `${untilHeader}：请填写有效日期，如2026-03-31；长期使用请留空`,
-        'Used until: enter a valid date, such as 2026-03-31, or leave blank',
+        `${untilHeader}：请写日历上有的日期，如2026-03-31；一直用就空着`,
+        'Used until: give a day of the calendar, such as 2026-03-31, or leave it empty',
       )
     const answers = normalizeAnswers(register, merged, ctx)
     const key = `${place.id} ${entryName(register, answers)}`
-    if (seen.has(key)) return invalidRow('表格中存在同名记录。', 'An earlier row has the same name.')
+    if (seen.has(key)) return invalidRow('表里前面已经有同名的一行。', 'An earlier row has the same name.')
     seen.add(key)
-    if (before === undefined && register.isPlace === true) return invalidRow('该机构不存在。', 'Agency not found.')
+    if (before === undefined && register.isPlace === true) return invalidRow('没有这个机构。', 'There is no such office.')
     const until = row.until === undefined ? (before?.until ?? null) : row.until
     // A replay of the same batch returns its original outcome.
     if (before !== undefined && isDeepStrictEqual([before.answers, before.until], [answers, until]))

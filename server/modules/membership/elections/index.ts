@@ -8,7 +8,6 @@ import { serializeElection, readElection } from './read.ts'
 import { getOutlook } from './request.ts'
 import { endLapsedElectionsJob, lapsedElectionsProjection } from './seat.ts'
 import { electionHooks } from './steps.ts'
-import { seedHistory } from './demo/history.ts'
 
 export const elections: Module = {
   name: 'elections',
@@ -25,5 +24,4 @@ export const elections: Module = {
   hooks: [caseStepsHook.implement('election', electionHooks)],
   projections: [lapsedElectionsProjection],
   jobs: (services) => [endLapsedElectionsJob(services)],
-  seedHistory,
 }

@@ -11,7 +11,6 @@ import { listTransfersInTransit, stuckTasks } from './inTransit.ts'
 import { reportingTasks } from './reporting.ts'
 import { tables } from './tables.ts'
 import { organisationTransferHooks } from './organisationTransfer.ts'
-import { seedHistory } from './demo/history.ts'
 
 export const transfers: Module = {
   name: 'transfers',
@@ -37,5 +36,4 @@ export const transfers: Module = {
   projections: [transferProjection],
   jobs: (services) => [recheckTransfersJob(services)],
   tasks: async (ctx) => (ctx.caller.post === null ? [...(await reportingTasks(ctx)), ...(await proposedTasks(ctx))] : stuckTasks(ctx)),
-  seedHistory,
 }

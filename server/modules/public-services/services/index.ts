@@ -3,7 +3,6 @@
  */
 import { caseStepsHook } from '#modules/core/cases'
 import type { Module } from '#platform'
-import { seedHistory } from './demo/history.ts'
 import { applicationHooks, mandateHooks } from './application.ts'
 import { serviceComplaintHooks } from './complaints.ts'
 import { assertErasable } from './conflicts.ts'
@@ -36,6 +35,5 @@ export const services: Module = {
     caseStepsHook.implement('home-visit', homeVisitHooks),
     caseStepsHook.implement('service-complaint', serviceComplaintHooks),
   ],
-  seedHistory,
 }
 export * from './deprecated.ts'

@@ -5,9 +5,9 @@ export const agencies = defineFeature({
   translations: () => import('./translations.ts'),
   pages: {
     agency: {
-      title: { zh: '机构与部门', en: 'Agency and departments' },
+      title: { zh: '本机构和部门', en: 'This agency and its departments' },
       keywords: 'benjigouhebumen bjghbm',
-      area: areas.settings,
+      area: areas.services,
       order: 70,
       path: '/agency',
       needs: ['change:agency'],

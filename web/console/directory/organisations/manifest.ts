@@ -1,4 +1,4 @@
-import { areas, entries } from '../../ui/areas.ts'
+import { areas } from '../../ui/areas.ts'
 import { defineFeature } from '../../ui/feature.ts'
 import { OrganisationPage } from './organisation/OrganisationPage.tsx'
 import { ChangesPage } from './changes/ChangesPage.tsx'
@@ -7,21 +7,19 @@ import './translations.ts'
 export const organisations = defineFeature({
   pages: {
     organisation: {
-      title: { zh: '党组织概况', en: 'Organisation profile' },
-      keywords: 'dangzuzhi dzz gaikuang gk',
-      area: areas.party,
+      title: { zh: '概况', en: 'Overview' },
+      keywords: 'gaikuang gk',
+      area: areas.organisation,
       order: 10,
-      entry: entries.organisations,
       path: '/o/:scope',
       needs: ['read:organisation'],
       component: OrganisationPage,
     },
     changes: {
-      title: { zh: '党组织设置与调整', en: 'Organisation changes' },
+      title: { zh: '调整文件', en: 'Documents of change' },
       keywords: 'tiaozhengwenjian tzwj',
-      area: areas.party,
-      order: 12,
-      entry: entries.organisations,
+      area: areas.organisation,
+      order: 60,
       path: '/o/:scope/changes',
       needs: ['read:organisation'],
       component: ChangesPage,

@@ -5,10 +5,10 @@ export const provisions = defineFeature({
   translations: () => import('./translations.ts'),
   pages: {
     rules: {
-      title: { zh: '制度规则配置', en: 'Rule settings' },
+      title: { zh: '规则', en: 'Rules' },
       keywords: 'guize gz',
-      area: areas.settings,
-      order: 35,
+      area: areas.organisation,
+      order: 70,
       path: '/o/:scope/rules',
       needs: ['set:rule'],
       load: async () => (await import('./RulesPage.tsx')).RulesPage,

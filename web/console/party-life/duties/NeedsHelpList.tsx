@@ -19,7 +19,8 @@ export function NeedsHelpList({ organisationId, other }: { organisationId: strin
   )
   return (
     <>
-      <ListToolbar request={request} note={t('console.duties.toHelpNote')} acts={other} />
+      <ListToolbar request={request} acts={other} />
+      <p className="note">{t('console.duties.toHelpNote')}</p>
       <QueryTable
         request={{ ...request, data: items && { items } }}
         empty={t('console.duties.nobodyToHelp')}

@@ -5,10 +5,10 @@ export const floating = defineFeature({
   translations: () => import('./translations.ts'),
   pages: {
     floating: {
-      title: { zh: '流动党员', en: 'Floating members' },
+      title: { zh: '流动党员', en: 'Floating' },
       keywords: 'liudongdangyuan lddy',
-      area: areas.party,
-      order: 70,
+      area: areas.organisation,
+      order: 30,
       path: '/o/:scope/floating',
       needs: ['read:floating'],
       hasSubpages: true,

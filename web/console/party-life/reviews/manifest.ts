@@ -8,10 +8,10 @@ export const reviews = defineFeature({
     reviews: {
       title: { zh: '民主评议', en: 'Reviews' },
       keywords: 'minzhupingyi mzpy',
-      area: areas.party,
+      area: areas.activities,
       order: 40,
       path: '/o/:scope/reviews',
-      needs: ['read:review'],
+      needs: ['read:review', 'read:commitment', 'publish:study'],
       component: ReviewsPage,
     },
   },

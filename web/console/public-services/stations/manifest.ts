@@ -1,5 +1,4 @@
 import { areas } from '../../ui/areas.ts'
-import { counters } from '../../ui/audience.ts'
 import { defineFeature } from '../../ui/feature.ts'
 
 export const stations = defineFeature({
@@ -10,7 +9,6 @@ export const stations = defineFeature({
       keywords: 'paiduijiaohao pdjh 取号 quhao 预约 yuyue number ticket appointment',
       area: areas.services,
       order: 30,
-      audiences: [...counters, 'dispatcher'],
       path: '/queue',
       needs: ['handle:case'],
       worksOffline: true,

@@ -1,4 +1,4 @@
-import { Empty } from 'antd'
+import { Empty } from '../../../shared/states.tsx'
 import { QueryBoundary } from '../QueryBoundary.tsx'
 import { DataTable, type DataTableProps } from './DataTable.tsx'
 
@@ -24,9 +24,7 @@ export function QueryTable<Row>({ request, empty, ...list }: QueryTableProps<Row
     <QueryBoundary request={request}>
       {({ items }) =>
         items.length === 0 ? (
-          <div className="page-state list-empty" data-state="empty">
-            <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={empty} />
-          </div>
+          <Empty text={empty} />
         ) : (
           <DataTable {...list} rows={items} more={hasNextPage && fetch ? { busy, fetch } : undefined} />
         )
