@@ -1,5 +1,6 @@
 /** Detects an upload's type from its bytes, and removes location, device and author metadata from images, audio and video. */
 import sharp from 'sharp'
+import { assertNoTransaction } from '../db/transact.ts'
 import { DomainError } from '../runtime/errors.ts'
 import type { StripResult } from './mediaMetadata.ts'
 import { WorkerThread } from '../load/workerThread.ts'
@@ -91,6 +92,7 @@ async function reencodeImage(bytes: Buffer, mediaType: string, edge = longestEdg
 
 /** Returns a file's media type and the sanitised content to store. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
 export async function sanitizeFile(upload: Buffer, isAnonymous: boolean): Promise<{ mediaType: string; content: Buffer }> {
+  assertNoTransaction('an upload')
   const mediaType = sniffMediaType(upload)
   if (mediaType === undefined) return stripMediaMetadata(upload)
   // A small PNG can become a very large one.

@@ -116,9 +116,9 @@ async function holdGeneralMeeting() {
   })
   // A name that is corrected while the minutes are a draft must reach the documents.
   await testApp.inside(async (ctx) => {
-    const member = await ctx.get(sql<Record<'county' | 'nodeId' | 'path' | 'subjectId', string>>`
+    const row = await ctx.get(sql<Record<'county' | 'nodeId' | 'path' | 'subjectId', string>>`
       update members.member set name = '刁玉香' where id = ${memberIds[1]} returning county, organisation_id as node_id, path, id as subject_id`)
-    ctx.emit({ type: 'members.member.changed', ...member })
+    ctx.emit({ type: 'members.member.changed', ...row })
   })
   await testApp.catchUp()
   await secretary.call(recording.confirmGathering, { params, body: { version: recorded.version } })
@@ -506,7 +506,7 @@ describe('a yearbook', () => {
     await rename(path, `${path}.away`)
     const { bound } = await zipOf()
     await rename(`${path}.away`, path)
-    expect(bound).toMatchObject({ state: 'FAILED', failure: { zh: expect.stringContaining('再编制一次') as string } })
+    expect(bound).toMatchObject({ state: 'FAILED', failure: { zh: expect.stringContaining('从备份恢复') as string } })
   })
 
   test('fails with a message when the requester no longer holds the post', async () => {
