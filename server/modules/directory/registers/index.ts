@@ -16,7 +16,8 @@ export {
   type SelectableEntry,
 } from './read.ts'
 export { resolveRegisterForWrite as registerToKeep, resolveRegisterForRead as registerToRead } from './routes.ts'
-export { putRows as putRegisterRows, type RegisterRow, replaceName, undoRows as undoRegisterRows } from './write.ts'
+export { putRows as putRegisterRows, type RegisterRow, undoRows as undoRegisterRows } from './sheetImport.ts'
+export { replaceName } from './write.ts'
 
 export const registers: Module = {
   name: 'registers',

@@ -5,7 +5,8 @@ import { holds, isAgency } from '#contract/roles'
 import { type Context, DomainError, handle, type RouteHandler, type Node, Scope, type Services, sql } from '#platform'
 import { findRegister, registers } from '#procedures/definitions'
 import { getEntryWithHistory, getPublicEntry, listScopedEntries, listPublicEntries } from './read.ts'
-import { saveEntry, putSheet, undoSheet } from './write.ts'
+import { putSheet, undoSheet } from './sheetImport.ts'
+import { saveEntry } from './write.ts'
 
 const registerDefinitions = registers.map(({ keptBy = null, isPlace = false, open = false, offered: _offered, ...register }) => ({
   ...register,
