@@ -1,6 +1,7 @@
 /** Detects that the uploads are missing as a whole, as when their disk is not mounted. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { fileSubfolders, storedFilePath } from '#platform'
 import { withConnection } from './postgres.ts'
 
 /** @throws Error with the remedy if none of up to 20 recorded uploads is on disk */
@@ -10,7 +11,7 @@ export async function assertFilesPresent(url: string, dataDir: string): Promise<
     client.query<{ name: string }>(`select encode(sha256, 'hex') as name from platform.file limit 20`),
   )
   const isOnDisk = ({ name }: { name: string }): boolean =>
-    ['', 'strangers', 'strangers-encrypted'].some((subfolder) => existsSync(join(folder, subfolder, name.slice(0, 2), name)))
+    fileSubfolders.some((subfolder) => existsSync(storedFilePath(folder, name, subfolder)))
   if (rows.length > 0 && !rows.some(isOnDisk))
     throw new Error(
       `${folder} 中没有已上传的文件。请挂载磁盘、检查 DATA_DIR，或从备份恢复。\n` +

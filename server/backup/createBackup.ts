@@ -3,7 +3,7 @@ import { existsSync, realpathSync, statSync } from 'node:fs'
 import { mkdir, readdir, readFile, rename, rm, truncate } from 'node:fs/promises'
 import { basename, join, sep } from 'node:path'
 import type pg from 'pg'
-import { type Config, hasTable, keyFileOf, readConfig, readSecrets } from '#platform'
+import { type Config, encryptedFolder, hasTable, keyFileOf, readConfig, readSecrets } from '#platform'
 import { entryBytes } from '#witness'
 import { assertKeysMatch } from '../checkKeys.ts'
 import { useExistingDatabase, withConnection } from '../postgres.ts'
@@ -92,7 +92,9 @@ async function listMissingFiles(client: pg.Client, files: Manifest['files']): Pr
     `select distinct encode(sha256, 'hex') as name, bytes from platform.file`,
   )
   const isIntact = ({ name, bytes }: (typeof rows)[number]): boolean =>
-    (copies.get(name) ?? []).some((copy) => (copy.path.includes('-encrypted/') ? copy.bytes > Number(bytes) : copy.sha256 === name))
+    (copies.get(name) ?? []).some((copy) =>
+      copy.path.includes(`/${encryptedFolder}/`) ? copy.bytes > Number(bytes) : copy.sha256 === name,
+    )
   return rows.filter((row) => !isIntact(row)).map(({ name }) => name)
 }
 

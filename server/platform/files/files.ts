@@ -14,6 +14,7 @@ import type { RunInTransaction } from '../operations/handle.ts'
 import type { FileOnDisk } from '../operations/ranges.ts'
 import type { Secrets } from '../runtime/secrets.ts'
 import { encryptFile } from './encryption.ts'
+import { encryptedFolder, fileSubfolders, plainFolder, storedFilePath } from './layout.ts'
 import { sanitizeFile } from './sanitize.ts'
 
 /** Owner of anonymous uploads. They have their own folder and quota, so they cannot use up other users' space. */
@@ -21,8 +22,6 @@ export const anonymousOwner = 'ffffffff-ffff-4fff-bfff-ffffffffffff'
 /** Owner of an anonymous upload once a record claims it. The file stays in the same folder but leaves the anonymous quota. */
 export const claimedFileOwner = 'ffffffff-ffff-4fff-bfff-fffffffffffe'
 const isAnonymousOwner = (accountId: string): boolean => [anonymousOwner, claimedFileOwner].includes(accountId)
-/** Subfolders for anonymous uploads. Only earlier releases wrote to the plain one. */
-const [plainFolder, encryptedFolder] = ['strangers', 'strangers-encrypted']
 /** Quota in bytes for one account, or for all anonymous uploads together. */
 const quotaOf = (accountId: string): number => (accountId === anonymousOwner ? 20 : 2) * 1024 ** 3
 /** Other users of the operating system must not read uploads. */
@@ -92,7 +91,7 @@ export class Files {
   }
 
   #path(sha256: string, subfolder = ''): string {
-    return join(this.#folder, subfolder, sha256.slice(0, 2), sha256)
+    return storedFilePath(this.#folder, sha256, subfolder)
   }
 
   /**
@@ -101,7 +100,6 @@ export class Files {
    * @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE
    */
   async prepare(upload: Buffer, accountId = systemOwner): Promise<PreparedFile> {
-    assertNoTransaction('a file')
     const { mediaType, content } = await sanitizeFile(upload, accountId === anonymousOwner)
     if (accountId === anonymousOwner && !/^(image|audio)\//.test(mediaType)) throw anonymousFileTypeError()
     const sha256 = createHash('sha256').update(content).digest('hex')
@@ -226,7 +224,7 @@ export class Files {
    */
   async sweep(within: RunInTransaction): Promise<number> {
     let deleted = 0
-    for (const subfolder of ['', plainFolder, encryptedFolder])
+    for (const subfolder of fileSubfolders)
       for (const part of await listFolder(join(this.#folder, subfolder))) {
         const path = join(this.#folder, subfolder, part)
         if (part.startsWith('making-') && (await removeIfOld(path))) deleted += 1

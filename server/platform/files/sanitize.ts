@@ -92,7 +92,7 @@ async function reencodeImage(bytes: Buffer, mediaType: string, edge = longestEdg
 
 /** Returns a file's media type and the sanitised content to store. @throws DomainError FILE_TYPE_REFUSED, FILE_NOT_READABLE */
 export async function sanitizeFile(upload: Buffer, isAnonymous: boolean): Promise<{ mediaType: string; content: Buffer }> {
-  assertNoTransaction('an upload')
+  assertNoTransaction('a file')
   const mediaType = sniffMediaType(upload)
   if (mediaType === undefined) return stripMediaMetadata(upload)
   // A small PNG can become a very large one.

@@ -1,9 +1,7 @@
 /** The names that these exports had in earlier releases, for code outside this repository. */
 import { findNode } from '#modules/directory/organisations'
-import type { Context } from '#platform'
+import { type Context, legacyHookSetter } from '#platform'
 import { type RosterMember, rosterOf } from './roster.ts'
-
-import { legacyHookSetter } from '#platform'
 import { transferGuardHook } from './transfer.ts'
 
 /** @deprecated Use `transferGuardHook` in `Module.hooks`. */

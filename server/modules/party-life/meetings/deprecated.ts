@@ -1,7 +1,5 @@
 /** The names that these exports had in earlier releases, for code outside this repository. */
-import { type RawBuilder, sql } from '#platform'
-
-import { legacyHookSetter } from '#platform'
+import { legacyHookSetter, type RawBuilder, sql } from '#platform'
 import { floatingPeopleHook } from './floatingPeople.ts'
 
 /** @deprecated Use `MeetingScope`. */
